@@ -4,10 +4,6 @@
 <context>
     <name>Family</name>
     <message>
-        <source>Real systems</source>
-        <translation>真实系统</translation>
-    </message>
-    <message>
         <source>Consensus</source>
         <translation>共识</translation>
     </message>
@@ -20,12 +16,16 @@
         <translation>存储</translation>
     </message>
     <message>
+        <source>Traffic</source>
+        <translation>流量</translation>
+    </message>
+    <message>
         <source>Across the protocols</source>
         <translation>跨协议</translation>
     </message>
     <message>
-        <source>Traffic</source>
-        <translation>流量</translation>
+        <source>Real systems</source>
+        <translation>真实系统</translation>
     </message>
 </context>
 <context>
@@ -69,8 +69,16 @@
 <context>
     <name>lightcone::panels::charts::Charts</name>
     <message>
-        <source>More of the charts</source>
-        <translation>图表的更多操作</translation>
+        <source>Timeline&apos;s range</source>
+        <translation>随时间线</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>对数</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
     </message>
     <message>
         <source>Charts</source>
@@ -81,44 +89,36 @@
         <translation>选择显示哪些图表</translation>
     </message>
     <message>
-        <source>Timeline&apos;s range</source>
-        <translation>随时间线</translation>
-    </message>
-    <message>
         <source>Shows the timeline&apos;s range instead of the whole run (T)</source>
         <translation>显示时间线所显示的那段时间，而不是整个运行 (T)</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
-        <source>The charts are not measured yet: show them, and try again.</source>
-        <translation>图表尚未测量：请先显示图表，然后重试。</translation>
-    </message>
-    <message>
-        <source>Log</source>
-        <translation>对数</translation>
     </message>
     <message>
         <source>Uses a logarithmic scale (L)</source>
         <translation>使用对数刻度 (L)</translation>
     </message>
     <message>
-        <source>Saves all charts as a picture, or their numbers as a table</source>
-        <translation>把所有图表存为图片，或把它们的数值存为表格</translation>
+        <source>Saves all charts as a picture, or their data as a table</source>
+        <translation>将所有图表保存为图片，或将其数据保存为表格</translation>
     </message>
     <message>
-        <source>In the nodes&apos; states</source>
-        <translation>节点状态中</translation>
+        <source>More chart options</source>
+        <translation>更多图表选项</translation>
     </message>
     <message>
-        <source>The protocol&apos;s suggestions</source>
-        <translation>按协议的建议</translation>
+        <source>Node state</source>
+        <translation>节点状态</translation>
+    </message>
+    <message>
+        <source>Default charts for this protocol</source>
+        <translation>此协议的默认图表</translation>
     </message>
     <message>
         <source>measuring, %1 %</source>
         <translation>正在测量，%1 %</translation>
+    </message>
+    <message>
+        <source>The charts have not been computed yet. Show them, and try again.</source>
+        <translation>图表尚未计算。请先显示图表，然后重试。</translation>
     </message>
 </context>
 <context>
@@ -155,12 +155,12 @@
         <translation>导出…</translation>
     </message>
     <message>
-        <source>Copy the numbers</source>
-        <translation>复制数值</translation>
+        <source>Copy the data</source>
+        <translation>复制数据</translation>
     </message>
     <message>
-        <source>The numbers are on the clipboard.</source>
-        <translation>数值已在剪贴板上。</translation>
+        <source>The data was copied to the clipboard.</source>
+        <translation>数据已复制到剪贴板。</translation>
     </message>
     <message>
         <source>Close this chart</source>
@@ -209,20 +209,20 @@
 <context>
     <name>lightcone::panels::charts::PlotView</name>
     <message>
-        <source>No request was answered here.</source>
-        <translation>这段时间内没有请求得到回答。</translation>
-    </message>
-    <message>
-        <source>Nothing to show here.</source>
-        <translation>这里没有可显示的内容。</translation>
+        <source>latency</source>
+        <translation>延迟</translation>
     </message>
     <message>
         <source>A logarithmic scale cannot show zero.</source>
-        <translation>没有大于零的值，而刻度是对数的。</translation>
+        <translation>对数刻度无法显示零。</translation>
     </message>
     <message>
-        <source>latency</source>
-        <translation>延迟</translation>
+        <source>No responses in this range.</source>
+        <translation>此范围内没有响应。</translation>
+    </message>
+    <message>
+        <source>No data in this range.</source>
+        <translation>此范围内没有数据。</translation>
     </message>
     <message>
         <source> left</source>
@@ -236,10 +236,6 @@
 <context>
     <name>lightcone::panels::charts::TopicWords</name>
     <message>
-        <source>succeeded</source>
-        <translation>成功</translation>
-    </message>
-    <message>
         <source>Latency by percentile</source>
         <translation>各百分位的延迟</translation>
     </message>
@@ -248,12 +244,12 @@
         <translation>每个节点的份额</translation>
     </message>
     <message>
-        <source>%1: how many</source>
+        <source>%1: count</source>
         <translation>%1：数量</translation>
     </message>
     <message>
-        <source>%1: how far behind</source>
-        <translation>%1：落后多少</translation>
+        <source>%1: lag</source>
+        <translation>%1：滞后量</translation>
     </message>
     <message>
         <source>Request latency</source>
@@ -264,8 +260,8 @@
         <translation>吞吐量与错误</translation>
     </message>
     <message>
-        <source>Requests under way</source>
-        <translation>进行中的请求</translation>
+        <source>Pending requests</source>
+        <translation>等待中的请求</translation>
     </message>
     <message>
         <source>Messages by type</source>
@@ -288,8 +284,8 @@
         <translation>每个节点的强制写入</translation>
     </message>
     <message>
-        <source>The share of answered requests that took at most this long</source>
-        <translation>有多少得到答复的请求用时不超过该值</translation>
+        <source>The share of completed requests with at most this latency</source>
+        <translation>延迟不超过此值的已完成请求所占的比例</translation>
     </message>
     <message>
         <source>Each node&apos;s share of messages and requests</source>
@@ -300,40 +296,76 @@
         <translation>每个节点落后于最前者多少</translation>
     </message>
     <message>
+        <source>Each node&apos;s share, according to the other nodes&apos; states</source>
+        <translation>每个节点的份额，依据其他节点的状态</translation>
+    </message>
+    <message>
         <source>According to each node&apos;s state</source>
         <translation>依据各节点的状态</translation>
     </message>
     <message>
-        <source>The time from a request to its answer, shown at the time of the answer</source>
-        <translation>从发出请求到得到答复的时间，按答复的时刻排列</translation>
+        <source>The time from request to response, plotted at the time of the response</source>
+        <translation>从请求到响应的时间，绘制在响应的时刻</translation>
     </message>
     <message>
-        <source>How clients&apos; requests ended</source>
-        <translation>客户端的请求如何结束</translation>
+        <source>Client requests by outcome</source>
+        <translation>按结果分类的客户端请求</translation>
     </message>
     <message>
-        <source>Requests without an answer yet, and those that wait for a free client</source>
-        <translation>尚无答复的请求，以及等待空闲客户端的请求</translation>
+        <source>Requests that await a response, and requests queued for a free client</source>
+        <translation>等待响应的请求，以及排队等待空闲客户端的请求</translation>
     </message>
     <message>
-        <source>Sent between nodes and clients</source>
-        <translation>在节点与客户端之间发送</translation>
+        <source>Messages sent by nodes and clients</source>
+        <translation>节点和客户端发送的消息</translation>
     </message>
     <message>
-        <source>As the wire encodes them, without frames</source>
-        <translation>按线路编码，不含帧</translation>
+        <source>Encoded message size, without framing</source>
+        <translation>消息编码后的大小，不含帧开销</translation>
     </message>
     <message>
         <source>How often each node&apos;s state machine ran</source>
         <translation>每个节点的状态机运行了多少次</translation>
     </message>
     <message>
-        <source>Messages and requests that each node took</source>
-        <translation>每个节点接收的消息与请求</translation>
+        <source>Messages and requests that each node received</source>
+        <translation>每个节点收到的消息和请求</translation>
     </message>
     <message>
-        <source>Writes that a node&apos;s messages had to wait for</source>
-        <translation>节点发送之前必须等待的写入</translation>
+        <source>Disk writes that a node had to wait for before sending messages</source>
+        <translation>节点发送消息之前必须等待的磁盘写入</translation>
+    </message>
+    <message>
+        <source>max</source>
+        <translation>最大</translation>
+    </message>
+    <message>
+        <source>completed</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>timed out</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>succeeded</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>queued</source>
+        <translation>排队中</translation>
+    </message>
+    <message>
+        <source>pending</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <translation>其他</translation>
     </message>
     <message>
         <source>most</source>
@@ -342,10 +374,6 @@
     <message>
         <source>done</source>
         <translation>完成</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>被拒绝</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -358,10 +386,6 @@
     <message>
         <source>under way</source>
         <translation>进行中</translation>
-    </message>
-    <message>
-        <source>others</source>
-        <translation>其他</translation>
     </message>
     <message>
         <source>bytes per second</source>
@@ -395,16 +419,16 @@
         <source>%1 /s</source>
         <translation>%1 /秒</translation>
     </message>
-    <message>
-        <source>Each node&apos;s share, according to the other nodes&apos; states</source>
-        <translation>每个节点的份额，依据其他节点的状态</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::dialogs::connect::ConnectDialog</name>
     <message>
         <source>Connect to nodes</source>
         <translation>连接到节点</translation>
+    </message>
+    <message>
+        <source>Co&amp;nnect</source>
+        <translation>连接(&amp;N)</translation>
     </message>
     <message>
         <source>Cluster &amp;file</source>
@@ -415,20 +439,20 @@
         <translation>集群文件 (*.toml);;所有文件 (*)</translation>
     </message>
     <message>
-        <source>operator/cluster.toml, as lightcone-node init writes it</source>
-        <translation>operator/cluster.toml，由 lightcone-node init 写出</translation>
+        <source>operator/cluster.toml, created by lightcone-node init</source>
+        <translation>operator/cluster.toml，由 lightcone-node init 生成</translation>
     </message>
     <message>
-        <source>or, without such a file, the address of one node&apos;s control port:</source>
-        <translation>或者，在没有这样的文件时，填写某个节点控制端口的地址：</translation>
+        <source>Without a cluster file, enter the address of a node&apos;s control port:</source>
+        <translation>如果没有集群文件，请输入某个节点的控制端口地址：</translation>
     </message>
     <message>
         <source>&amp;Addresses</source>
         <translation>地址(&amp;A)</translation>
     </message>
     <message>
-        <source>A&amp;uthority</source>
-        <translation>证书颁发机构(&amp;U)</translation>
+        <source>CA cert&amp;ificate</source>
+        <translation>CA 证书(&amp;I)</translation>
     </message>
     <message>
         <source>&amp;Certificate</source>
@@ -443,32 +467,28 @@
         <translation>令牌(&amp;T)</translation>
     </message>
     <message>
-        <source>only on this machine and without certificates; it is not remembered</source>
-        <translation>仅限本机且没有证书时使用；不会被记住</translation>
+        <source>for local nodes without certificates; not saved</source>
+        <translation>用于没有证书的本机节点；不会保存</translation>
     </message>
     <message>
-        <source>Start with the oldest events that the nodes &amp;remember</source>
-        <translation>从节点所记得的最早处开始(&amp;R)</translation>
+        <source>Start with the oldest events that the nodes &amp;retain</source>
+        <translation>从节点保留的最早事件开始(&amp;R)</translation>
     </message>
     <message>
-        <source>Co&amp;nnect</source>
-        <translation>连接(&amp;N)</translation>
+        <source>Protocol or system</source>
+        <translation>协议或系统</translation>
+    </message>
+    <message>
+        <source>Lightcone&apos;s own nodes</source>
+        <translation>Lightcone 自己的节点</translation>
     </message>
     <message>
         <source>Choose a cluster file, or enter the address of a node&apos;s control port.</source>
         <translation>请选择集群文件，或填写某个节点控制端口的地址。</translation>
     </message>
     <message>
-        <source>An authority, a certificate and its key are needed together.</source>
-        <translation>颁发机构、证书及其密钥须同时给出。</translation>
-    </message>
-    <message>
-        <source>What the nodes run</source>
-        <translation>节点运行的内容</translation>
-    </message>
-    <message>
-        <source>Lightcone&apos;s own nodes</source>
-        <translation>Lightcone 自己的节点</translation>
+        <source>TLS needs a CA certificate, a certificate and its key. Enter all three.</source>
+        <translation>TLS 需要 CA 证书、证书及其密钥，请全部填写。</translation>
     </message>
 </context>
 <context>
@@ -486,8 +506,8 @@
         <translation>证书和密钥 (*.pem *.crt *.key);;所有文件 (*)</translation>
     </message>
     <message>
-        <source>There is no file %1.</source>
-        <translation>没有文件 %1。</translation>
+        <source>The file %1 does not exist.</source>
+        <translation>文件 %1 不存在。</translation>
     </message>
 </context>
 <context>
@@ -508,8 +528,8 @@
 <context>
     <name>lightcone::dialogs::connect::WatchForm</name>
     <message>
-        <source>Lightcone only reads the members&apos; status, twice a second. It writes nothing, causes no fault, and sees neither their messages nor your data.</source>
-        <translation>Lightcone 只读取成员的状态，每秒两次。它不写入任何内容，不制造故障，也看不到成员之间的消息和你的数据。</translation>
+        <source>Lightcone only reads the members&apos; status, twice a second. It writes nothing, injects no faults, and sees neither their messages nor your data.</source>
+        <translation>Lightcone 只读取各成员的状态，每秒两次。它不写入任何内容，不注入故障，也看不到成员之间的消息和你的数据。</translation>
     </message>
     <message>
         <source>&amp;Addresses</source>
@@ -524,16 +544,16 @@
         <translation>密码(&amp;P)</translation>
     </message>
     <message>
-        <source>it is not remembered</source>
-        <translation>不会被记住</translation>
+        <source>not saved</source>
+        <translation>不会保存</translation>
     </message>
     <message>
-        <source>A&amp;uthority</source>
-        <translation>证书颁发机构(&amp;U)</translation>
+        <source>CA cert&amp;ificate</source>
+        <translation>CA 证书(&amp;I)</translation>
     </message>
     <message>
-        <source>for TLS; without one, those of this machine</source>
-        <translation>用于 TLS；不填则使用本机信任的颁发机构</translation>
+        <source>for TLS; default: this machine&apos;s trusted CAs</source>
+        <translation>用于 TLS；默认使用本机信任的 CA</translation>
     </message>
     <message>
         <source>&amp;Certificate</source>
@@ -552,31 +572,31 @@
         <translation>仅当证书中没有这些主机名时填写</translation>
     </message>
     <message>
-        <source>Also ask the &amp;members that they name, with the same password</source>
-        <translation>也用相同的密码查询它们列出的成员(&amp;M)</translation>
+        <source>Also poll discovered &amp;members, with the same password</source>
+        <translation>同时轮询发现的其他成员，使用相同的密码(&amp;M)</translation>
     </message>
     <message>
         <source>Filled in from %1.</source>
         <translation>已根据 %1 填写。</translation>
     </message>
     <message>
-        <source>Enter the address at which clients reach one member, or several.</source>
-        <translation>请填写一个或多个成员的客户端地址。</translation>
+        <source>Enter the client address of at least one member.</source>
+        <translation>请输入至少一个成员的客户端地址。</translation>
     </message>
     <message>
-        <source>A certificate and its key are needed together.</source>
-        <translation>证书及其密钥须同时给出。</translation>
+        <source>Enter both the certificate and its key.</source>
+        <translation>请同时填写证书及其密钥。</translation>
     </message>
 </context>
 <context>
     <name>lightcone::common::run::SystemWords</name>
     <message>
-        <source>A cut loses messages: they never arrive.</source>
-        <translation>切断会丢失消息：它们不会再到达。</translation>
+        <source>A cut link drops messages: they never arrive.</source>
+        <translation>切断的链路会丢弃消息：这些消息不会再到达。</translation>
     </message>
     <message>
-        <source>A cut holds bytes back: they arrive when it heals, unless a node has closed the connection.</source>
-        <translation>切断会扣住字节：链路恢复后它们才到达，除非节点已关闭连接。</translation>
+        <source>A cut link buffers data and delivers it after healing, unless a node has closed the connection.</source>
+        <translation>切断的链路会缓存数据，并在恢复后送达，除非节点已关闭连接。</translation>
     </message>
 </context>
 <context>
@@ -590,12 +610,12 @@
         <translation>已连接</translation>
     </message>
     <message>
-        <source>silent</source>
-        <translation>无声</translation>
+        <source>unresponsive</source>
+        <translation>无响应</translation>
     </message>
     <message>
-        <source>not reached</source>
-        <translation>无法到达</translation>
+        <source>unreachable</source>
+        <translation>不可达</translation>
     </message>
     <message>
         <source>not running</source>
@@ -607,11 +627,19 @@
     </message>
     <message>
         <source>Faults can be injected.</source>
-        <translation>可以对它施加故障。</translation>
+        <translation>可以注入故障。</translation>
     </message>
     <message>
-        <source>No faults: %1</source>
-        <translation>不可施加故障：%1</translation>
+        <source>Faults cannot be injected: %1</source>
+        <translation>无法注入故障：%1</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1 前</translation>
     </message>
     <message>
         <source>Node</source>
@@ -626,16 +654,8 @@
         <translation>地址</translation>
     </message>
     <message>
-        <source>Clock ahead</source>
-        <translation>时钟超前</translation>
-    </message>
-    <message>
-        <source>just now</source>
-        <translation>刚刚</translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>%1 前</translation>
+        <source>Clock skew</source>
+        <translation>时钟偏差</translation>
     </message>
     <message>
         <source>Polled</source>
@@ -645,16 +665,16 @@
 <context>
     <name>lightcone::dialogs::connect::Nodes</name>
     <message>
-        <source>No real nodes are connected. Use the File menu to connect to some or to start a cluster.</source>
-        <translation>没有观察任何真实节点：可在“文件”菜单中连接到节点，或在本机启动一个集群。</translation>
+        <source>No real nodes are connected. Use the File menu to connect to a cluster or to start one.</source>
+        <translation>尚未连接真实节点。请通过“文件”菜单连接或启动一个集群。</translation>
     </message>
     <message>
         <source>Nodes</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>All bytes on the links were understood.</source>
-        <translation>链路上的字节已全部解析。</translation>
+        <source>All traffic on the links was decoded.</source>
+        <translation>链路上的所有流量均已解码。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -664,12 +684,12 @@
 <context>
     <name>lightcone::dialogs::connect::ProgramLog</name>
     <message>
-        <source>Whose log is shown</source>
-        <translation>显示谁的日志</translation>
+        <source>Node whose log is shown</source>
+        <translation>显示哪个节点的日志</translation>
     </message>
     <message>
-        <source>Only lines with this text</source>
-        <translation>只显示含有这段文字的行</translation>
+        <source>Filter lines by text</source>
+        <translation>按文本筛选日志行</translation>
     </message>
     <message>
         <source>The program&apos;s own log</source>
@@ -687,12 +707,16 @@
 <context>
     <name>lightcone::dialogs::connect::StartDialog</name>
     <message>
-        <source>Start a real cluster here</source>
+        <source>Start a real cluster on this machine</source>
         <translation>在本机启动真实集群</translation>
     </message>
     <message>
-        <source>Real processes on this machine, with real sockets and disks. They end when another run is opened or the window closes; their data stays.</source>
-        <translation>本机上的真实进程，使用真实的套接字和磁盘。打开另一个运行或关闭窗口时它们会结束；它们的数据会保留。</translation>
+        <source>Protocol or system</source>
+        <translation>协议或系统</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>启动(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Nodes</source>
@@ -711,40 +735,36 @@
         <translation>数据目录(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Start</source>
-        <translation>启动(&amp;S)</translation>
+        <source>%1 (real system)</source>
+        <translation>%1（真实系统）</translation>
+    </message>
+    <message>
+        <source>%1 (not installed)</source>
+        <translation>%1（未安装）</translation>
+    </message>
+    <message>
+        <source>Runs the unmodified system on this machine, with a proxy on each link. When you open another run or close the window, its processes stop and its data is deleted.</source>
+        <translation>在本机运行未经修改的系统，每条链路上有一个代理。打开另一个运行或关闭窗口时，其进程会停止，数据会被删除。</translation>
+    </message>
+    <message>
+        <source>Runs real processes on this machine, with real sockets and disks. When you open another run or close the window, they stop and their data is kept.</source>
+        <translation>在本机运行真实进程，使用真实的套接字和磁盘。打开另一个运行或关闭窗口时，进程会停止，数据会保留。</translation>
     </message>
     <message>
         <source>The cluster in this directory is restarted with its data.</source>
         <translation>将重新启动那里已有的集群，并沿用其数据。</translation>
     </message>
     <message>
-        <source>This directory contains other files: choose an empty or a new one.</source>
-        <translation>此目录里有别的内容：请选择一个空目录，或一个尚不存在的目录。</translation>
+        <source>This directory contains other files. Choose an empty or new directory.</source>
+        <translation>此目录中有其他文件。请选择空目录或新目录。</translation>
     </message>
     <message>
         <source>Choose a directory.</source>
         <translation>请选择一个目录。</translation>
     </message>
     <message>
-        <source>Certificates and data of the nodes will be there.</source>
-        <translation>节点的证书和数据将放在那里。</translation>
-    </message>
-    <message>
-        <source>What the nodes run</source>
-        <translation>节点运行的内容</translation>
-    </message>
-    <message>
-        <source>%1, the real program</source>
-        <translation>%1（真实程序）</translation>
-    </message>
-    <message>
-        <source>%1, not installed</source>
-        <translation>%1（未安装）</translation>
-    </message>
-    <message>
-        <source>The unchanged programs on this machine, with a proxy on each link. They end when another run is opened or the window closes, and their data is removed.</source>
-        <translation>在本机运行未经修改的程序，每条链路上都有代理。打开另一次运行或关闭窗口时，它们随之结束，数据也会删除。</translation>
+        <source>The nodes&apos; certificates and data will be stored in this directory.</source>
+        <translation>节点的证书和数据将保存在此目录中。</translation>
     </message>
 </context>
 <context>
@@ -752,6 +772,10 @@
     <message>
         <source>Events</source>
         <translation>事件</translation>
+    </message>
+    <message>
+        <source>Event %1 at %2: %3</source>
+        <translation>事件 %1，时间 %2：%3</translation>
     </message>
     <message>
         <source>Nothing has happened yet.</source>
@@ -764,10 +788,6 @@
     <message>
         <source>No event matches the filter.</source>
         <translation>没有符合筛选条件的事件。</translation>
-    </message>
-    <message>
-        <source>Event %1 at %2: %3</source>
-        <translation>事件 %1，时间 %2：%3</translation>
     </message>
 </context>
 <context>
@@ -803,25 +823,25 @@
 </context>
 <context>
     <name>lightcone::panels::events::Events</name>
-    <message>
-        <source>Go to its guessed cause</source>
-        <translation>跳到推测的原因</translation>
+    <message numerus="yes">
+        <source>%Ln events</source>
+        <translation>
+            <numerusform>%Ln 个事件</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1 events</source>
-        <translation>%1 个事件</translation>
-    </message>
-    <message>
-        <source>%1 of %2 events</source>
-        <translation>%2 个事件中的 %1 个</translation>
+    <message numerus="yes">
+        <source>%1 of %Ln events</source>
+        <translation>
+            <numerusform>%Ln 个事件中的 %1 个</numerusform>
+        </translation>
     </message>
     <message>
         <source>Apply as filter</source>
         <translation>用作筛选条件</translation>
     </message>
     <message>
-        <source>Apply as filter: not this</source>
-        <translation>用作筛选条件：排除它</translation>
+        <source>Exclude with a filter</source>
+        <translation>用筛选条件排除</translation>
     </message>
     <message>
         <source>… and this</source>
@@ -848,6 +868,10 @@
         <translation>复制整行</translation>
     </message>
     <message>
+        <source>Go to its inferred cause</source>
+        <translation>转到推测的原因</translation>
+    </message>
+    <message>
         <source>Go to its cause</source>
         <translation>转到它的原因</translation>
     </message>
@@ -855,80 +879,60 @@
 <context>
     <name>lightcone::dialogs::exports::ExportDialog</name>
     <message>
-        <source>With the solutions of tasks</source>
-        <translation>包含任务的解法</translation>
+        <source>Include the solutions to tasks</source>
+        <translation>包含任务的解答</translation>
     </message>
     <message>
         <source>Export</source>
         <translation>导出</translation>
     </message>
     <message>
-        <source>What</source>
-        <translation>内容</translation>
+        <source>What to export</source>
+        <translation>导出内容</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
     </message>
     <message>
         <source>The whole run</source>
         <translation>整个运行过程</translation>
     </message>
     <message>
-        <source>What the timeline shows</source>
-        <translation>时间线上显示的部分</translation>
-    </message>
-    <message>
-        <source>The selection</source>
-        <translation>当前选择</translation>
+        <source>The timeline&apos;s visible range</source>
+        <translation>时间线的可见范围</translation>
     </message>
     <message>
         <source>Around the cursor</source>
         <translation>光标附近</translation>
     </message>
     <message>
+        <source>The selection</source>
+        <translation>当前选择</translation>
+    </message>
+    <message>
         <source>Range</source>
         <translation>范围</translation>
     </message>
     <message>
-        <source>all events, or such as kind == drop</source>
-        <translation>所有事件，或例如 kind == drop</translation>
+        <source>all events; for example: kind == drop</source>
+        <translation>全部事件；例如：kind == drop</translation>
     </message>
     <message>
         <source>Filter</source>
         <translation>筛选</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>选择…</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>文件</translation>
     </message>
     <message>
+        <source>Choose…</source>
+        <translation>选择…</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Choose a file first.</source>
-        <translation>请先选择文件。</translation>
-    </message>
-    <message>
-        <source>Filter, column %1: %2</source>
-        <translation>筛选条件第 %1 列：%2</translation>
-    </message>
-    <message>
-        <source>Cancelled; nothing was written.</source>
-        <translation>已取消，没有写入任何内容。</translation>
-    </message>
-    <message>
-        <source>%1 exists. Replace it?</source>
-        <translation>%1 已存在。要替换吗？</translation>
-    </message>
-    <message>
-        <source>There is no event in this range.</source>
-        <translation>此范围内没有事件。</translation>
-    </message>
-    <message>
-        <source>Format</source>
-        <translation>格式</translation>
     </message>
     <message>
         <source>Copy</source>
@@ -950,32 +954,72 @@
         <source>FOR OTHER PROGRAMS</source>
         <translation>用于其他程序</translation>
     </message>
+    <message>
+        <source>There is no event in this range.</source>
+        <translation>此范围内没有事件。</translation>
+    </message>
+    <message>
+        <source>Filter, column %1: %2</source>
+        <translation>筛选条件第 %1 列：%2</translation>
+    </message>
+    <message>
+        <source>%1 exists. Replace it?</source>
+        <translation>%1 已存在。要替换吗？</translation>
+    </message>
+    <message>
+        <source>Choose a file first.</source>
+        <translation>请先选择文件。</translation>
+    </message>
+    <message>
+        <source>Cancelled; nothing was written.</source>
+        <translation>已取消，没有写入任何内容。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::dialogs::exports::Offers</name>
     <message>
-        <source>Written, but a line of the lesson fails: %1</source>
-        <translation>已写入，但本课有一行失败：%1</translation>
+        <source>There is not enough memory for this export.</source>
+        <translation>内存不足，无法完成此次导出。</translation>
     </message>
     <message>
-        <source>Written, but it has %1 characters, and %2 draws at most %3 by default. A shorter range or a filter writes less.</source>
-        <translation>已写入，但共有 %1 个字符，而 %2 默认最多绘制 %3 个。缩小范围或使用筛选可以减少内容。</translation>
+        <source>Exported, but Mermaid may reject a diagram of this length. Try a shorter range.</source>
+        <translation>已导出，但 Mermaid 可能不接受这么长的图。请尝试缩短范围。</translation>
     </message>
     <message>
-        <source>Nodes and board</source>
-        <translation>节点和看板</translation>
+        <source>The selected request</source>
+        <translation>选中的请求</translation>
     </message>
     <message>
-        <source>One slide</source>
-        <translation>单张幻灯片</translation>
+        <source>The selected episode</source>
+        <translation>选中的片段</translation>
     </message>
     <message>
-        <source>Written as a film, because a browser cannot run this protocol.</source>
-        <translation>已写成影片，因为浏览器无法运行这个协议。</translation>
+        <source>The selected incident</source>
+        <translation>选中的事故</translation>
     </message>
     <message>
-        <source>As the window draws it.</source>
-        <translation>与窗口中所画的一样。</translation>
+        <source>A summary and the messages, with long waits shortened and repeats collapsed.</source>
+        <translation>摘要和消息；长时间的等待已缩短，重复的消息已折叠。</translation>
+    </message>
+    <message>
+        <source>All episodes</source>
+        <translation>全部片段</translation>
+    </message>
+    <message>
+        <source>One diagram per episode. To export only one, select an episode or a request first.</source>
+        <translation>每个片段一张图。如果只导出一张，请先选中一个片段或请求。</translation>
+    </message>
+    <message>
+        <source>There is no episode in this range.</source>
+        <translation>此范围内没有片段。</translation>
+    </message>
+    <message>
+        <source>Exported, but the diagram has %1 characters, and %2 draws at most %3 by default. Try a shorter range or a filter.</source>
+        <translation>已导出，但该图有 %1 个字符，而 %2 默认最多绘制 %3 个。请尝试缩短范围或使用筛选条件。</translation>
+    </message>
+    <message>
+        <source>As shown in the window.</source>
+        <translation>与窗口中显示的一致。</translation>
     </message>
     <message>
         <source>Events</source>
@@ -986,20 +1030,28 @@
         <translation>每个事件，供脚本（json）、电子表格（csv）、Perfetto（chrome）、ShiViz 或 Mermaid 使用。</translation>
     </message>
     <message>
-        <source>Recorded run (.lightcone)</source>
-        <translation>运行记录（.lightcone）</translation>
+        <source>Trace (.lightcone)</source>
+        <translation>跟踪记录（.lightcone）</translation>
     </message>
     <message>
-        <source>All events and states of this branch. Others open it in Lightcone.</source>
-        <translation>此分支的全部事件和状态。别人可以在 Lightcone 中打开它。</translation>
+        <source>All events and states of this branch, in a file that Lightcone opens.</source>
+        <translation>此分支的全部事件和状态，可用 Lightcone 打开。</translation>
     </message>
     <message>
         <source>Nodes: %1 · Events: %2</source>
         <translation>节点：%1 · 事件：%2</translation>
     </message>
     <message>
-        <source>As the window draws it, or its numbers.</source>
-        <translation>与窗口中所画的一样，或者是它的数据。</translation>
+        <source>The chart as shown in the window, or its data.</source>
+        <translation>窗口中显示的图表，或其数据。</translation>
+    </message>
+    <message>
+        <source>Exported as a replay, because a browser cannot run this protocol.</source>
+        <translation>已导出为回放，因为浏览器无法运行此协议。</translation>
+    </message>
+    <message>
+        <source>Exported, but a line of the lesson failed: %1</source>
+        <translation>已导出，但课程中有一行执行失败：%1</translation>
     </message>
     <message>
         <source>Report</source>
@@ -1007,75 +1059,47 @@
     </message>
     <message>
         <source>One page with these episodes, the nodes, the checks, the version and the scenario.</source>
-        <translation>一个网页，包含这几段经过、节点、检查、版本和场景。</translation>
+        <translation>一个网页，包含这些片段、节点、检查项、版本和场景。</translation>
     </message>
     <message>
         <source>Playable page</source>
         <translation>可操作的网页</translation>
     </message>
     <message>
-        <source>One file with pictures like these, in which people act in their browser.</source>
-        <translation>单个文件，含有这样的画面，可以在浏览器中动手操作。</translation>
+        <source>One file with an interactive simulation that runs in a browser.</source>
+        <translation>单个文件，包含可在浏览器中交互的模拟。</translation>
     </message>
     <message>
         <source>Web page</source>
         <translation>网页</translation>
     </message>
     <message>
-        <source>One file that plays pictures like these in a browser.</source>
-        <translation>单个文件，在浏览器中播放这样的画面。</translation>
+        <source>One file that replays this run in a browser.</source>
+        <translation>单个文件，可在浏览器中回放此次运行。</translation>
     </message>
     <message>
         <source>Slides</source>
         <translation>幻灯片</translation>
     </message>
     <message>
-        <source>They follow the steps of a lesson, or the episodes of any other run.</source>
-        <translation>课程按步骤分页，其他运行按各段经过分页。</translation>
+        <source>The slides follow the steps of a lesson, or the episodes of any other run.</source>
+        <translation>幻灯片按课程的步骤分页；其他运行按片段分页。</translation>
     </message>
     <message>
-        <source>As they are at the cursor.</source>
-        <translation>它们在光标处的样子。</translation>
+        <source>Nodes and board</source>
+        <translation>节点和数据板</translation>
+    </message>
+    <message>
+        <source>Their state at the cursor.</source>
+        <translation>它们在光标处的状态。</translation>
+    </message>
+    <message>
+        <source>One slide</source>
+        <translation>单张幻灯片</translation>
     </message>
     <message>
         <source>The nodes, their board and the messages before the cursor, in 16:9.</source>
-        <translation>节点、看板以及光标之前的消息，比例为 16:9。</translation>
-    </message>
-    <message>
-        <source>Written, but Mermaid may refuse a diagram of this length. A shorter range writes less.</source>
-        <translation>已写入，但 Mermaid 可能拒绝这么长的图。缩小范围可以少写一些。</translation>
-    </message>
-    <message>
-        <source>The selected request</source>
-        <translation>选中的请求</translation>
-    </message>
-    <message>
-        <source>The selected incident</source>
-        <translation>选中的事故</translation>
-    </message>
-    <message>
-        <source>The selected episode</source>
-        <translation>选中的这段经过</translation>
-    </message>
-    <message>
-        <source>Its story and its messages, with long waits shortened and repeats folded.</source>
-        <translation>它的经过和消息；长时间的等待已缩短，重复的消息已折叠。</translation>
-    </message>
-    <message>
-        <source>All episodes</source>
-        <translation>全部经过</translation>
-    </message>
-    <message>
-        <source>A figure for each. For only one, select an episode or a request before you export.</source>
-        <translation>每段经过一张图。如果只要一张，请在导出之前选中一段经过或一个请求。</translation>
-    </message>
-    <message>
-        <source>There is too little memory for this export.</source>
-        <translation>内存不足，无法完成此次导出。</translation>
-    </message>
-    <message>
-        <source>There is no episode in this range.</source>
-        <translation>这个范围内没有任何一段经过。</translation>
+        <translation>节点、数据板以及光标之前的消息，比例为 16:9。</translation>
     </message>
 </context>
 <context>
@@ -1092,6 +1116,10 @@
 <context>
     <name>lightcone::window::FigureCommands</name>
     <message>
+        <source>Copied the diagram to the clipboard.</source>
+        <translation>图已复制到剪贴板。</translation>
+    </message>
+    <message>
         <source>Copy as a picture</source>
         <translation>复制为图片</translation>
     </message>
@@ -1099,16 +1127,12 @@
         <source>Copy as Mermaid</source>
         <translation>复制为 Mermaid</translation>
     </message>
-    <message>
-        <source>The figure is on the clipboard.</source>
-        <translation>图已复制到剪贴板。</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::panels::inspector::AccountView</name>
     <message>
-        <source>BY THE RULE</source>
-        <translation>依据的规则</translation>
+        <source>PROTOCOL RULE</source>
+        <translation>协议规则</translation>
     </message>
     <message>
         <source>AFTER</source>
@@ -1123,20 +1147,20 @@
         <translation>随后</translation>
     </message>
     <message>
-        <source>WHAT BECAME OF IT</source>
-        <translation>它的结局</translation>
+        <source>DELIVERY</source>
+        <translation>投递结果</translation>
     </message>
     <message>
-        <source>THE STEP THAT SENT IT</source>
-        <translation>发出它的那一步</translation>
+        <source>SENT BY THIS STEP</source>
+        <translation>发送它的步骤</translation>
     </message>
     <message>
         <source>IN THIS ROLE SINCE</source>
         <translation>当前角色始于</translation>
     </message>
     <message>
-        <source>ITS LAST STEP</source>
-        <translation>最近一步</translation>
+        <source>LAST STEP</source>
+        <translation>最后一步</translation>
     </message>
     <message>
         <source>NOTABLE STEPS</source>
@@ -1154,12 +1178,12 @@
 <context>
     <name>lightcone::panels::inspector::CodeDialog</name>
     <message>
-        <source>The code of this rule</source>
-        <translation>这条规则的代码</translation>
+        <source>Source code of this rule</source>
+        <translation>此规则的源代码</translation>
     </message>
     <message>
-        <source>Places in the code</source>
-        <translation>代码中的位置</translation>
+        <source>Source locations</source>
+        <translation>源代码位置</translation>
     </message>
     <message>
         <source>%1, line %2 (%3 of %4)</source>
@@ -1169,24 +1193,20 @@
 <context>
     <name>lightcone::panels::inspector::CheckModel</name>
     <message>
-        <source>not judged</source>
-        <translation>未判定</translation>
-    </message>
-    <message>
-        <source>Times that it was put to the test: %1</source>
-        <translation>受检验的次数：%1</translation>
-    </message>
-    <message>
-        <source>suspect</source>
-        <translation>可疑</translation>
-    </message>
-    <message>
-        <source>suspect at event %1</source>
-        <translation>在事件 %1 处可疑</translation>
-    </message>
-    <message>
         <source>Expected by line %1 of the scenario</source>
         <translation>场景第 %1 行的期望</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>Linearizable</source>
+        <translation>线性一致</translation>
+    </message>
+    <message>
+        <source>Each client operation takes effect at one instant between its request and its response.</source>
+        <translation>客户端的每个操作都在其请求与响应之间的某一时刻生效。</translation>
     </message>
     <message>
         <source>held at event %1</source>
@@ -1197,56 +1217,60 @@
         <translation>成立</translation>
     </message>
     <message>
-        <source>broken at event %1</source>
-        <translation>在事件 %1 处被破坏</translation>
+        <source>violated at event %1</source>
+        <translation>在事件 %1 被违反</translation>
     </message>
     <message>
-        <source>broken</source>
-        <translation>被破坏</translation>
+        <source>violated</source>
+        <translation>被违反</translation>
     </message>
     <message>
-        <source>not judged from event %1 on</source>
-        <translation>自事件 %1 起不再判定</translation>
+        <source>not checked</source>
+        <translation>未检查</translation>
     </message>
     <message>
-        <source>not yet judged</source>
-        <translation>尚未判定</translation>
+        <source>not checked from event %1</source>
+        <translation>自事件 %1 起未检查</translation>
     </message>
     <message>
-        <source>Checks</source>
-        <translation>检查项</translation>
+        <source>suspect at event %1</source>
+        <translation>在事件 %1 处存疑</translation>
     </message>
     <message>
-        <source>So far</source>
-        <translation>目前为止</translation>
+        <source>suspect</source>
+        <translation>存疑</translation>
     </message>
     <message>
-        <source>Linearizable</source>
-        <translation>可线性化</translation>
-    </message>
-    <message>
-        <source>Each operation of a client takes effect at one moment between its request and its reply.</source>
-        <translation>客户端的每个操作都在其请求与应答之间的某一时刻生效。</translation>
-    </message>
-    <message>
-        <source>gave up</source>
-        <translation>已放弃判定</translation>
-    </message>
-    <message>
-        <source>not applicable</source>
-        <translation>不适用</translation>
+        <source>not yet checked</source>
+        <translation>尚未检查</translation>
     </message>
     <message>
         <source>event %1</source>
         <translation>事件 %1</translation>
     </message>
     <message>
-        <source>Line %1: %2</source>
-        <translation>第 %1 行：%2</translation>
-    </message>
-    <message>
         <source>remark</source>
         <translation>提示</translation>
+    </message>
+    <message>
+        <source>undecided</source>
+        <translation>无结论</translation>
+    </message>
+    <message>
+        <source>not applicable</source>
+        <translation>不适用</translation>
+    </message>
+    <message>
+        <source>Times checked: %1</source>
+        <translation>检查次数：%1</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>检查项</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
     </message>
 </context>
 <context>
@@ -1256,8 +1280,8 @@
         <translation>检查项</translation>
     </message>
     <message>
-        <source>Choose a check to see its condition and its source. A broken one leads to the event that broke it.</source>
-        <translation>选择一行，可以看到它保证什么、出处在哪里；被破坏或不再判定的条件会带您转到说明此事的事件。</translation>
+        <source>Select a check to see its condition and its source. A failed check takes you to the event that violated it.</source>
+        <translation>选择一个检查项，可查看其条件和出处。未通过的检查项会带你转到违反它的事件。</translation>
     </message>
 </context>
 <context>
@@ -1296,8 +1320,8 @@
         <translation>复制路径</translation>
     </message>
     <message>
-        <source>Run until it changes from this…</source>
-        <translation>运行到它不再是这个值…</translation>
+        <source>Run until this value changes…</source>
+        <translation>运行到此值改变为止…</translation>
     </message>
 </context>
 <context>
@@ -1343,51 +1367,51 @@
     <name>lightcone::panels::inspector::Flights</name>
     <message>
         <source>Next events</source>
-        <translation>接下来可能发生的事</translation>
+        <translation>接下来的事件</translation>
     </message>
     <message>
         <source>Deliver</source>
         <translation>送达</translation>
     </message>
     <message>
-        <source>Does it at once</source>
-        <translation>让它立即发生</translation>
+        <source>Makes this event happen now</source>
+        <translation>立即执行此事件</translation>
     </message>
     <message>
         <source>Drop</source>
         <translation>丢弃</translation>
     </message>
     <message>
-        <source>The message is lost</source>
-        <translation>这条消息消失</translation>
+        <source>Drops the message</source>
+        <translation>丢弃该消息</translation>
     </message>
     <message>
         <source>Duplicate</source>
         <translation>复制一份</translation>
     </message>
     <message>
-        <source>A second copy is under way</source>
-        <translation>途中会多出一份副本</translation>
+        <source>Sends a second copy of the message</source>
+        <translation>再发送一份该消息的副本</translation>
     </message>
     <message>
         <source>Delay…</source>
         <translation>延迟…</translation>
     </message>
     <message>
-        <source>It arrives later</source>
-        <translation>它会晚一些到达</translation>
+        <source>Delays the message</source>
+        <translation>延迟该消息</translation>
     </message>
     <message>
         <source>Delay the message</source>
         <translation>延迟这条消息</translation>
     </message>
     <message>
-        <source>By how long, such as 20ms or 1.5s:</source>
-        <translation>延迟多久，例如 20ms 或 1.5s:</translation>
+        <source>Delay, such as 20ms or 1.5s:</source>
+        <translation>延迟时长，例如 20ms 或 1.5s：</translation>
     </message>
     <message>
         <source>Do this next</source>
-        <translation>接下来就发生它</translation>
+        <translation>作为下一个事件执行</translation>
     </message>
     <message>
         <source>Deliver now</source>
@@ -1398,41 +1422,27 @@
         <translation>立即触发</translation>
     </message>
     <message>
-        <source>Go to where it was sent</source>
-        <translation>转到发送它的地方</translation>
+        <source>Go to the send event</source>
+        <translation>转到发送事件</translation>
     </message>
     <message>
-        <source>No message is under way and no timer is armed.</source>
-        <translation>途中没有消息，也没有设定定时器。</translation>
+        <source>No message is in flight and no timer is set.</source>
+        <translation>没有传输中的消息，也没有已设置的定时器。</translation>
     </message>
     <message>
-        <source>By hand: choose a line and press Enter to make it the next event.</source>
-        <translation>手动：选择一行并按回车，它就是接下来发生的事。</translation>
+        <source>Manual stepping: select a row and press Enter to make it the next event.</source>
+        <translation>手动单步：选中一行并按回车键，使其成为下一个事件。</translation>
     </message>
     <message>
-        <source>Press Enter to make the chosen line the next event.</source>
-        <translation>按回车让选中的一行接下来发生。</translation>
+        <source>Press Enter to make the selected row the next event.</source>
+        <translation>按回车键，使选中的行成为下一个事件。</translation>
     </message>
 </context>
 <context>
     <name>lightcone::panels::inspector::Inspector</name>
     <message>
-        <source>after</source>
-        <translation>在此之前：</translation>
-    </message>
-    <message>
-        <source>Show fewer fields</source>
-        <translation>收起次要字段</translation>
-    </message>
-    <message numerus="yes">
-        <source>Show %n more fields</source>
-        <translation>
-            <numerusform>再显示 %n 个字段</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node in the topology or the timeline to see its state.</source>
-        <translation>在拓扑图或时间线中选择一个节点，查看它的状态。</translation>
+        <source>REFUSED OR IGNORED EARLIER</source>
+        <translation>此前被拒绝或忽略</translation>
     </message>
     <message>
         <source>NEXT TO ARRIVE</source>
@@ -1447,20 +1457,58 @@
         <translation>安全性</translation>
     </message>
     <message>
+        <source>Answer the question first: this panel would reveal the answer.</source>
+        <translation>请先回答问题：此面板会透露答案。</translation>
+    </message>
+    <message>
+        <source>Select a node in the topology or the timeline to see its state.</source>
+        <translation>在拓扑图或时间线中选择一个节点，查看它的状态。</translation>
+    </message>
+    <message>
+        <source>THE STATE OF %1</source>
+        <translation>%1 的状态</translation>
+    </message>
+    <message>
         <source>%1 → %2</source>
         <translation>%1 → %2</translation>
     </message>
     <message>
-        <source>It has done nothing yet.</source>
-        <translation>它还什么都没有做。</translation>
+        <source>This node has taken no step yet.</source>
+        <translation>此节点尚未执行任何步骤。</translation>
+    </message>
+    <message>
+        <source>after</source>
+        <translation>在此之前：</translation>
     </message>
     <message>
         <source>because</source>
         <translation>起因</translation>
     </message>
     <message>
-        <source>its last step, %1 before this moment</source>
-        <translation>它的上一步，在此刻之前 %1</translation>
+        <source>at the cursor</source>
+        <translation>就在光标处</translation>
+    </message>
+    <message>
+        <source>%1 before the cursor</source>
+        <translation>光标之前 %1</translation>
+    </message>
+    <message>
+        <source>last step: at the cursor</source>
+        <translation>最后一步：就在光标处</translation>
+    </message>
+    <message>
+        <source>last step: %1 before the cursor</source>
+        <translation>最后一步：光标之前 %1</translation>
+    </message>
+    <message>
+        <source>Show fewer fields</source>
+        <translation>收起次要字段</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %n more fields</source>
+        <translation>
+            <numerusform>再显示 %n 个字段</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 %2 → %3</source>
@@ -1473,10 +1521,6 @@
     <message>
         <source>cut</source>
         <translation>已切断</translation>
-    </message>
-    <message>
-        <source>REFUSED OR IGNORED EARLIER</source>
-        <translation>此前被拒绝或忽略</translation>
     </message>
     <message>
         <source>in %1</source>
@@ -1499,17 +1543,13 @@
         <translation>丢弃</translation>
     </message>
     <message>
-        <source>Nothing is under way to or from it.</source>
-        <translation>没有发往它或由它发出的消息在途中。</translation>
-    </message>
-    <message>
-        <source>THE STATE OF %1</source>
-        <translation>%1 的状态</translation>
+        <source>No messages in flight to or from this node.</source>
+        <translation>没有发往此节点或由其发出的传输中消息。</translation>
     </message>
     <message numerus="yes">
         <source>and %n more, see In flight</source>
         <translation>
-            <numerusform>还有 %n 条，见“在途”</numerusform>
+            <numerusform>还有 %n 条，见“传输中”</numerusform>
         </translation>
     </message>
     <message>
@@ -1528,22 +1568,6 @@
         <source>event %1</source>
         <translation>事件 %1</translation>
     </message>
-    <message>
-        <source>its last step, at this moment</source>
-        <translation>它的上一步，就在此刻</translation>
-    </message>
-    <message>
-        <source>Answer the question first: the answer stands here.</source>
-        <translation>请先回答问题：答案就在这里。</translation>
-    </message>
-    <message>
-        <source>at this moment</source>
-        <translation>就在此刻</translation>
-    </message>
-    <message>
-        <source>%1 before this moment</source>
-        <translation>在此刻之前 %1</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::pages::lesson::Choices</name>
@@ -1555,31 +1579,31 @@
 <context>
     <name>lightcone::pages::lesson::Dots</name>
     <message>
-        <source>All %1 texts are told</source>
-        <translation>%1 段文字已全部讲完</translation>
+        <source>Lesson finished</source>
+        <translation>课程已结束</translation>
     </message>
     <message>
-        <source>Text %1 of %2</source>
-        <translation>第 %1 段文字，共 %2 段</translation>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
     </message>
 </context>
 <context>
     <name>lightcone::pages::lesson::Heading</name>
     <message>
-        <source>%1 · %2 of %3</source>
-        <translation>%1 · 第 %2 课，共 %3 课</translation>
+        <source>%1 · in depth, %2 of %3</source>
+        <translation>%1 · 深入，第 %2 课，共 %3 课</translation>
     </message>
     <message>
-        <source>about %1 min left</source>
-        <translation>剩余约 %1 分钟</translation>
+        <source>%1 · %2 of %3</source>
+        <translation>%1 · 第 %2 课，共 %3 课</translation>
     </message>
     <message>
         <source>under 1 min left</source>
         <translation>剩余不到 1 分钟</translation>
     </message>
     <message>
-        <source>%1 · deeper, %2 of %3</source>
-        <translation>%1 · 深入，第 %2 课，共 %3 课</translation>
+        <source>about %1 min left</source>
+        <translation>剩余约 %1 分钟</translation>
     </message>
 </context>
 <context>
@@ -1589,27 +1613,23 @@
         <translation>按最近 %1 统计</translation>
     </message>
     <message>
-        <source>99 of 100 answers within %1</source>
-        <translation>99% 的应答在 %1 内</translation>
+        <source>p99 latency: %1</source>
+        <translation>p99 延迟：%1</translation>
     </message>
     <message>
-        <source>%1 answers a second</source>
-        <translation>每秒 %1 个应答</translation>
+        <source>Responses per second: %1</source>
+        <translation>每秒响应数：%1</translation>
     </message>
 </context>
 <context>
     <name>lightcone::pages::lesson::Panel</name>
     <message>
-        <source>Line %1 of this lesson: %2</source>
-        <translation>本课第 %1 行：%2</translation>
+        <source>←  Back</source>
+        <translation>←  返回</translation>
     </message>
     <message>
-        <source>Show it beside its simulated twin</source>
-        <translation>与它的模拟版本并排显示</translation>
-    </message>
-    <message>
-        <source>Go on by itself</source>
-        <translation>自动继续</translation>
+        <source>Autoplay</source>
+        <translation>自动播放</translation>
     </message>
     <message>
         <source>Explore freely</source>
@@ -1620,52 +1640,36 @@
         <translation>课程</translation>
     </message>
     <message>
-        <source>Each text stays for as long as it takes to read it.</source>
-        <translation>每段文字都会停留足够的阅读时间。</translation>
+        <source>Advances automatically, with enough time to read each step.</source>
+        <translation>自动前进，每一步都留有足够的阅读时间。</translation>
     </message>
     <message>
-        <source>Continue  ⏎</source>
-        <translation>继续  ⏎</translation>
+        <source>Continues the run without the lesson&apos;s script, and shows all panels. You can return to the lesson.</source>
+        <translation>脱离课程脚本继续运行，并显示所有面板。你可以随时返回课程。</translation>
     </message>
     <message>
         <source>Next lesson  ⏎</source>
         <translation>下一课  ⏎</translation>
     </message>
     <message>
-        <source>Space or Enter. While the picture moves, it jumps to the next text.</source>
-        <translation>空格键或回车键。画面移动时，会直接跳到下一段文字。</translation>
-    </message>
-    <message>
-        <source>Start again</source>
-        <translation>重新开始</translation>
-    </message>
-    <message>
-        <source>Show what decided it: %1</source>
-        <translation>查看决定答案的事件：%1</translation>
-    </message>
-    <message>
-        <source>Choose an answer with its key, or with Tab and Enter.</source>
-        <translation>按答案前面的键，或用 Tab 和 Enter 选择答案。</translation>
-    </message>
-    <message>
-        <source>←  Back</source>
-        <translation>←  返回</translation>
-    </message>
-    <message>
-        <source>The run goes on without the lesson&apos;s script, with all panels. You can come back.</source>
-        <translation>运行不再按课程的剧本继续，并显示所有面板。你随时可以回来。</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>暂停</translation>
     </message>
     <message>
-        <source>Play on</source>
+        <source>Resume</source>
         <translation>继续播放</translation>
     </message>
     <message>
         <source>Choose an answer</source>
         <translation>请选择答案</translation>
+    </message>
+    <message>
+        <source>Continue  ⏎</source>
+        <translation>继续  ⏎</translation>
+    </message>
+    <message>
+        <source>Space or Enter. During an animation, skips to the next step.</source>
+        <translation>空格键或回车键。动画播放时会跳到下一步。</translation>
     </message>
     <message>
         <source>Back to the lesson</source>
@@ -1676,24 +1680,52 @@
         <translation>下一课</translation>
     </message>
     <message>
-        <source>Right-click a node to crash it or to send it a request. Click a link to cut it. The run then goes on and shows what follows.</source>
-        <translation>右键单击节点，可以让它崩溃或向它发送请求。单击链路可以切断它。随后运行会继续，让你看到后果。</translation>
+        <source>Choose an answer with its key, or with Tab and Enter.</source>
+        <translation>按答案前面的键，或用 Tab 和 Enter 选择答案。</translation>
     </message>
     <message>
-        <source>Right-click a node to crash it or to send it a request.</source>
-        <translation>右键单击节点，可以让它崩溃或向它发送请求。</translation>
+        <source>Line %1 of this lesson: %2</source>
+        <translation>本课第 %1 行：%2</translation>
     </message>
     <message>
         <source>To act on a node or a link yourself, click “Show everything”.</source>
         <translation>若想亲手操作节点或链路，请单击“显示全部”。</translation>
     </message>
     <message>
-        <source>Right-click a node or a link to see what you can do to it.</source>
-        <translation>右键单击节点或链路，看看能对它做什么。</translation>
+        <source>Right-click a node or a link to see its actions.</source>
+        <translation>右键单击节点或链路，可查看可用的操作。</translation>
+    </message>
+    <message>
+        <source>Right-click a node to crash it or to send it a request.</source>
+        <translation>右键单击节点，可以让它崩溃或向它发送请求。</translation>
+    </message>
+    <message>
+        <source>Right-click a node to crash it or to send it a request. Click a link to cut it. The run then continues and shows the effects.</source>
+        <translation>右键单击节点可使其崩溃或向其发送请求。单击链路可将其切断。随后运行会继续，并显示产生的影响。</translation>
+    </message>
+    <message>
+        <source>Compare with the simulated version</source>
+        <translation>与模拟版本比较</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Show the deciding event: %1</source>
+        <translation>显示起决定作用的事件：%1</translation>
     </message>
 </context>
 <context>
     <name>lightcone::pages::lesson::Player</name>
+    <message>
+        <source>explored</source>
+        <translation>自由探索</translation>
+    </message>
+    <message>
+        <source>lesson</source>
+        <translation>课程</translation>
+    </message>
     <message>
         <source>task %1</source>
         <translation>任务 %1</translation>
@@ -1706,14 +1738,6 @@
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
-    <message>
-        <source>lesson</source>
-        <translation>课程</translation>
-    </message>
-    <message>
-        <source>explored</source>
-        <translation>自由探索</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::pages::lesson::Strip</name>
@@ -1722,24 +1746,24 @@
         <translation>回到课程</translation>
     </message>
     <message>
-        <source>Previous text</source>
-        <translation>上一段旁白</translation>
+        <source>Previous step</source>
+        <translation>上一步</translation>
     </message>
     <message>
-        <source>Next text</source>
-        <translation>下一段旁白</translation>
+        <source>Next step</source>
+        <translation>下一步</translation>
     </message>
     <message>
-        <source>Put away</source>
-        <translation>收起</translation>
+        <source>Dismiss</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>You now control the run. Right-click a node or a link to act on it.</source>
+        <translation>现在由你控制运行。右键单击节点或链路即可操作。</translation>
     </message>
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>The run is yours. Right-click a node or a link to act on it.</source>
-        <translation>现在由你来操作。右键单击节点或链路即可动手。</translation>
     </message>
 </context>
 <context>
@@ -1753,8 +1777,8 @@
         <translation>全部修复</translation>
     </message>
     <message>
-        <source>A client&apos;s request</source>
-        <translation>客户端的请求</translation>
+        <source>Client request</source>
+        <translation>客户端请求</translation>
     </message>
     <message>
         <source>Send</source>
@@ -1769,16 +1793,16 @@
         <translation>没有请求</translation>
     </message>
     <message>
-        <source>Real nodes run at their own speed; the recorded past can be replayed at any speed</source>
-        <translation>真实节点按自己的速度运行；过去的部分可以按任意速度回放</translation>
+        <source>Real nodes run in real time; recorded events can be replayed at any speed</source>
+        <translation>真实节点实时运行；已记录的事件可以按任意速度回放</translation>
     </message>
     <message>
-        <source>by hand</source>
-        <translation>手动</translation>
+        <source>manual stepping</source>
+        <translation>手动单步</translation>
     </message>
     <message>
-        <source>Sends a client&apos;s request to the cluster; to ask only one node, add: to n2</source>
-        <translation>由客户端向集群请求；要指定节点，请加上：to n2</translation>
+        <source>Sends a client request to the cluster; to address one node, add: to n2</source>
+        <translation>向集群发送客户端请求；要指定节点，请加上：to n2</translation>
     </message>
     <message>
         <source>Pause</source>
@@ -1796,7 +1820,7 @@
         <translation>筛选…</translation>
     </message>
     <message>
-        <source>Filter of the events</source>
+        <source>Event filter</source>
         <translation>事件筛选</translation>
     </message>
     <message>
@@ -1805,7 +1829,7 @@
     </message>
     <message>
         <source>Highlights the causes and consequences of the selected event (C)</source>
-        <translation>突出导致所选事件的一切，以及由它引出的一切(C)</translation>
+        <translation>突出显示所选事件的原因和后果 (C)</translation>
     </message>
     <message>
         <source>Filter, such as %1</source>
@@ -1848,24 +1872,42 @@
 <context>
     <name>lightcone::panels::logs::Findings</name>
     <message>
-        <source>Nothing is judged. If this is Raft, mark its terms, roles and votes in the mapping.</source>
-        <translation>没有判定任何规则。如果这是 Raft，请在映射中标出任期、角色和投票。</translation>
-    </message>
-    <message>
-        <source>Nothing is judged in these files.</source>
-        <translation>这些文件中没有判定任何规则。</translation>
-    </message>
-    <message>
         <source>Findings</source>
         <translation>发现</translation>
     </message>
     <message>
-        <source>suspect</source>
-        <translation>可疑</translation>
+        <source>violated</source>
+        <translation>被违反</translation>
     </message>
     <message>
-        <source>not judged</source>
-        <translation>未判定</translation>
+        <source>suspect</source>
+        <translation>存疑</translation>
+    </message>
+    <message>
+        <source>holds</source>
+        <translation>成立</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>event %1</source>
+        <translation>事件 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Read as %1: %Ln lines</source>
+        <translation>
+            <numerusform>按%1读取：%Ln 行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2 with protocol fields, %3 with a time and a node</source>
+        <translation>%1，其中 %2 行含协议字段，%3 行含时间和节点</translation>
+    </message>
+    <message>
+        <source>%1 not parsed</source>
+        <translation>%1 行无法解析</translation>
     </message>
     <message>
         <source>change the mapping</source>
@@ -1876,8 +1918,20 @@
         <translation>在 %1 次运行中选择</translation>
     </message>
     <message>
-        <source>VERDICT</source>
-        <translation>判定</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>CHECKS</source>
+        <translation>检查项</translation>
+    </message>
+    <message>
+        <source>No invariants were checked. If this is a Raft log, mark its terms, roles and votes in the mapping.</source>
+        <translation>未检查任何不变式。如果这是 Raft 日志，请在映射中标出任期、角色和投票。</translation>
+    </message>
+    <message>
+        <source>No invariants were checked in these files.</source>
+        <translation>未在这些文件中检查任何不变式。</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -1888,28 +1942,42 @@
         <translation>%1：</translation>
     </message>
     <message>
-        <source>TOPICS: A CLICK FILTERS</source>
-        <translation>主题：点击即可筛选</translation>
+        <source>ELECTIONS AND SHUTDOWNS</source>
+        <translation>选举与进程退出</translation>
     </message>
     <message>
-        <source>%1: all its times are drawn %2 later.</source>
-        <translation>%1：它的所有时间都推后了 %2。</translation>
+        <source>See “What happened”.</source>
+        <translation>见“发生了什么”。</translation>
     </message>
     <message>
-        <source>%1: all its times are drawn %2 earlier.</source>
-        <translation>%1：它的所有时间都提前了 %2。</translation>
+        <source>List them as events</source>
+        <translation>以事件列出</translation>
     </message>
     <message>
-        <source>%1: %2 of its events are moved by up to %3, so that they follow their causes.</source>
-        <translation>%1：有 %2 个事件移动了至多 %3，使其排在各自的原因之后。</translation>
+        <source>TOPICS (CLICK TO FILTER)</source>
+        <translation>主题（单击可筛选）</translation>
+    </message>
+    <message>
+        <source>%1: all timestamps are shifted %2 later.</source>
+        <translation>%1：所有时间戳都向后平移了 %2。</translation>
+    </message>
+    <message>
+        <source>%1: all timestamps are shifted %2 earlier.</source>
+        <translation>%1：所有时间戳都向前平移了 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln events are moved by up to %2 to keep causal order.</source>
+        <translation>
+            <numerusform>%1：为保持因果顺序，%Ln 个事件移动了至多 %2。</numerusform>
+        </translation>
     </message>
     <message>
         <source>and %1 more</source>
         <translation>另有 %1 项</translation>
     </message>
     <message>
-        <source>The log has no times. Events stand in the order of cause and effect.</source>
-        <translation>日志没有时间。事件按因果顺序排列。</translation>
+        <source>The log has no timestamps. Events are shown in causal order.</source>
+        <translation>日志没有时间戳。事件按因果顺序显示。</translation>
     </message>
     <message>
         <source>CLOCKS</source>
@@ -1919,46 +1987,6 @@
         <source>REMARKS</source>
         <translation>备注</translation>
     </message>
-    <message>
-        <source>broken</source>
-        <translation>被破坏</translation>
-    </message>
-    <message>
-        <source>holds</source>
-        <translation>成立</translation>
-    </message>
-    <message>
-        <source>event %1</source>
-        <translation>事件 %1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Read as %1: %2 lines</source>
-        <translation>按%1读取：%2 行</translation>
-    </message>
-    <message>
-        <source>%1, %2 with facts, %3 with a time and a node</source>
-        <translation>%1，%2 行含事实，%3 行含时间和节点</translation>
-    </message>
-    <message>
-        <source>%1 not understood</source>
-        <translation>%1 行未能理解</translation>
-    </message>
-    <message>
-        <source>ELECTIONS AND ENDS</source>
-        <translation>选举与终止</translation>
-    </message>
-    <message>
-        <source>“What happened” tells them.</source>
-        <translation>见“发生了什么”。</translation>
-    </message>
-    <message>
-        <source>List them as events</source>
-        <translation>以事件列出</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::dialogs::general::LogsDialog</name>
@@ -1967,8 +1995,8 @@
         <translation>打开日志</translation>
     </message>
     <message>
-        <source>One on each line: a file, a folder, or a node with the command that prints its log.</source>
-        <translation>每行一项：文件、文件夹，或节点及输出其日志的命令。</translation>
+        <source>One source per line: a file, a folder, or a node and the command that prints its log.</source>
+        <translation>每行一个来源：文件、文件夹，或节点名及输出其日志的命令。</translation>
     </message>
     <message>
         <source>&amp;Add files…</source>
@@ -1991,8 +2019,8 @@
         <translation>读取一次(&amp;R)</translation>
     </message>
     <message>
-        <source>The name %1 does not fit on a line.</source>
-        <translation>名称 %1 无法写在一行中。</translation>
+        <source>The file name %1 cannot be added, because it contains a line break or a special character.</source>
+        <translation>无法添加文件名 %1，因为其中含有换行符或特殊字符。</translation>
     </message>
     <message>
         <source>Line %1: %2</source>
@@ -2010,44 +2038,52 @@
 <context>
     <name>lightcone::window::LogCommands</name>
     <message>
-        <source>nothing found</source>
-        <translation>未发现问题</translation>
+        <source>Log mapping…</source>
+        <translation>日志映射…</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
     </message>
     <message>
         <source>Open &amp;logs…</source>
         <translation>打开日志(&amp;L)…</translation>
     </message>
     <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Read the logs once for that.</source>
-        <translation>请先以“读取一次”打开日志。</translation>
-    </message>
-    <message>
         <source>Open a folder of logs…</source>
         <translation>打开日志文件夹…</translation>
     </message>
     <message>
-        <source>How this log is read…</source>
-        <translation>此日志的读法…</translation>
+        <source>Choose another run in this log…</source>
+        <translation>选择此日志中的另一次运行…</translation>
     </message>
     <message>
-        <source>Another run of this log…</source>
-        <translation>此日志中的另一次运行…</translation>
+        <source>Not available while following logs. Reopen them without following.</source>
+        <translation>持续跟踪日志时不可用。请以“读取一次”重新打开。</translation>
     </message>
     <message>
-        <source>Open the log itself, not its saved run.</source>
-        <translation>请打开日志本身，而不是由它保存的运行。</translation>
+        <source>Open the original log, not a trace saved from it.</source>
+        <translation>请打开原始日志，而不是由它保存的跟踪记录。</translation>
     </message>
     <message>
         <source>Open a log first.</source>
         <translation>请先打开日志。</translation>
     </message>
     <message>
-        <source>These files hold one run.</source>
+        <source>These files contain only one run.</source>
         <translation>这些文件只包含一次运行。</translation>
+    </message>
+    <message>
+        <source>Cannot open %1</source>
+        <translation>无法打开 %1</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
     </message>
     <message>
         <source>Open a folder of logs</source>
@@ -2058,24 +2094,28 @@
         <translation>粘贴的文本</translation>
     </message>
     <message>
-        <source>A mapping says how logs are read: open it together with them.</source>
-        <translation>映射说明如何读取日志：请把它和日志一起打开。</translation>
+        <source>A mapping file describes how to parse logs. Open it together with the log files.</source>
+        <translation>映射文件描述如何解析日志。请把它和日志文件一起打开。</translation>
     </message>
     <message>
         <source>pasted text</source>
         <translation>粘贴的文本</translation>
     </message>
     <message>
-        <source>Reading %1…</source>
-        <translation>正在读取 %1…</translation>
+        <source>Choose a run</source>
+        <translation>选择运行</translation>
     </message>
     <message>
-        <source>Which run?</source>
-        <translation>哪一次运行？</translation>
+        <source>Run</source>
+        <translation>运行</translation>
     </message>
     <message>
         <source>Lines</source>
         <translation>日志行</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
     </message>
     <message>
         <source>Verdict</source>
@@ -2086,28 +2126,12 @@
         <translation>运行 %1</translation>
     </message>
     <message>
-        <source>File</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Cannot open %1</source>
-        <translation>无法打开 %1</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>运行</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
+        <source>no findings</source>
+        <translation>未发现问题</translation>
     </message>
 </context>
 <context>
     <name>lightcone::dialogs::general::MappingDialog</name>
-    <message>
-        <source>Something else</source>
-        <translation>其他含义</translation>
-    </message>
     <message>
         <source>How to read this log</source>
         <translation>如何读取此日志</translation>
@@ -2117,12 +2141,12 @@
         <translation>示例行</translation>
     </message>
     <message>
-        <source>Click a word and say what it is</source>
-        <translation>点击一个词，说明它是什么</translation>
+        <source>Click a word and choose its meaning</source>
+        <translation>单击一个词并选择其含义</translation>
     </message>
     <message>
-        <source>One line of each kind is shown. What you mark holds for all lines like it. Drag to mark more or less than a word.</source>
-        <translation>每类行显示一行。你的标记适用于所有同类的行。拖动可标记任意一段文字。</translation>
+        <source>One line of each kind is shown. Your marks apply to all similar lines. Drag to mark more or less than a word.</source>
+        <translation>每类日志行显示一行。你的标记适用于所有同类的行。拖动可标记任意一段文本。</translation>
     </message>
     <message>
         <source>The mapping</source>
@@ -2133,44 +2157,60 @@
         <translation>撤销</translation>
     </message>
     <message>
-        <source>The proposal</source>
+        <source>Suggested mapping</source>
         <translation>建议的映射</translation>
     </message>
     <message>
-        <source>Begin with</source>
-        <translation>起点</translation>
+        <source>Presets</source>
+        <translation>预设</translation>
     </message>
     <message>
         <source>Load…</source>
         <translation>载入…</translation>
     </message>
     <message>
-        <source>A small file that you can edit and share. The command line takes it too.</source>
-        <translation>一个可以编辑和分享的小文件，命令行也能使用。</translation>
+        <source>Save…</source>
+        <translation>保存…</translation>
+    </message>
+    <message>
+        <source>A small file that you can edit, share and use on the command line.</source>
+        <translation>一个小文件，可以编辑、分享，也可以在命令行中使用。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
     <message>
         <source>Open the log</source>
         <translation>打开日志</translation>
     </message>
     <message>
+        <source>Something else</source>
+        <translation>其他含义</translation>
+    </message>
+    <message>
         <source>This is %1</source>
         <translation>这是%1</translation>
     </message>
     <message>
-        <source>This is another field of the state…</source>
-        <translation>这是状态的另一个字段…</translation>
+        <source>This is another state field…</source>
+        <translation>这是另一个状态字段…</translation>
     </message>
     <message>
-        <source>A field of the state</source>
-        <translation>状态的字段</translation>
+        <source>State field</source>
+        <translation>状态字段</translation>
     </message>
     <message>
-        <source>Its name:</source>
-        <translation>名称：</translation>
+        <source>Field name:</source>
+        <translation>字段名：</translation>
     </message>
     <message>
-        <source>Faint lines are not understood.</source>
-        <translation>浅色的行未能理解。</translation>
+        <source>Dimmed lines could not be parsed.</source>
+        <translation>变暗的行无法解析。</translation>
+    </message>
+    <message>
+        <source>Lines previewed: %1 · parsed: %2 · with protocol fields: %5 · nodes: %3 · messages: %4</source>
+        <translation>预览行数：%1 · 已解析：%2 · 含协议字段：%5 · 节点：%3 · 消息：%4</translation>
     </message>
     <message>
         <source>Load a mapping</source>
@@ -2189,20 +2229,8 @@
         <translation>映射 (*.mapping)</translation>
     </message>
     <message>
-        <source>Save…</source>
-        <translation>保存…</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>Saved as %1.</source>
         <translation>已保存为 %1。</translation>
-    </message>
-    <message>
-        <source>Of the first %1 lines, %2 are read, and %5 give facts. Nodes: %3. Arrows: %4.</source>
-        <translation>前 %1 行中，已读取 %2 行，%5 行给出事实。节点：%3。箭头：%4。</translation>
     </message>
 </context>
 <context>
@@ -2212,20 +2240,20 @@
         <translation>文件中的行</translation>
     </message>
     <message>
-        <source>Lines that were not understood</source>
-        <translation>未能理解的行</translation>
+        <source>Lines that could not be parsed</source>
+        <translation>无法解析的行</translation>
     </message>
     <message>
-        <source>%1, line %2, was not understood</source>
-        <translation>未能理解 %1 第 %2 行</translation>
+        <source>%1, line %2, could not be parsed</source>
+        <translation>%1 第 %2 行无法解析</translation>
     </message>
     <message>
-        <source>Not understood: %1</source>
-        <translation>未理解：%1</translation>
+        <source>Not parsed: %1</source>
+        <translation>无法解析：%1</translation>
     </message>
     <message>
-        <source>This event has no line of its own.</source>
-        <translation>此事件没有对应的行。</translation>
+        <source>This event has no log line.</source>
+        <translation>此事件没有对应的日志行。</translation>
     </message>
     <message>
         <source>and %1 more</source>
@@ -2235,8 +2263,8 @@
 <context>
     <name>lightcone::common::run::Evidence</name>
     <message>
-        <source>Its cause is a guess: %1 from %2 is only the newest message that %3 had received.</source>
-        <translation>其原因只是推测：来自 %2 的 %1 不过是 %3 当时最近收到的消息。</translation>
+        <source>The cause is a guess: %1 from %2 is merely the last message that %3 had received.</source>
+        <translation>原因只是推测：来自 %2 的 %1 只是 %3 当时最后收到的消息。</translation>
     </message>
     <message>
         <source>%1, line %2</source>
@@ -2247,24 +2275,24 @@
         <translation>由 %1推断</translation>
     </message>
     <message>
-        <source>%1, drawn %2 later than its time stamp</source>
+        <source>%1, drawn %2 later than its timestamp</source>
         <translation>%1，比其时间戳推后 %2 绘制</translation>
     </message>
     <message>
-        <source>%1, drawn %2 earlier than its time stamp</source>
+        <source>%1, drawn %2 earlier than its timestamp</source>
         <translation>%1，比其时间戳提前 %2 绘制</translation>
     </message>
     <message>
-        <source>This arrow is inferred: the log does not state both of its ends.</source>
-        <translation>此箭头是推断的：日志没有写明它的两端。</translation>
+        <source>This message is inferred: the log does not record both its send and its delivery.</source>
+        <translation>此消息是推断的：日志没有同时记录它的发送和送达。</translation>
     </message>
     <message>
-        <source>This run was read from files. Its nodes do not run here, so it cannot go on or be changed.</source>
-        <translation>此运行读自文件。它的节点不在这里运行，因此不能继续，也不能改动。</translation>
+        <source>Lightcone only reads the status of this cluster. It injects no faults and sends no requests.</source>
+        <translation>Lightcone 只读取此集群的状态，不注入故障，也不发送请求。</translation>
     </message>
     <message>
-        <source>Lightcone only reads the status of this cluster. It causes no fault and sends no request.</source>
-        <translation>Lightcone 只读取此集群的状态，不制造故障，也不发送请求。</translation>
+        <source>This run was imported from logs, so it cannot be continued or changed.</source>
+        <translation>此运行从日志导入，因此不能继续，也不能修改。</translation>
     </message>
 </context>
 <context>
@@ -2283,6 +2311,112 @@
     <message>
         <source>step %1</source>
         <translation>第 %1 步</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Paused: events are still recorded</source>
+        <translation>已暂停：其间发生的事仍在记录</translation>
+    </message>
+    <message>
+        <source>Manual stepping: pick the next event</source>
+        <translation>手动单步：请选择下一个事件</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>正在运行</translation>
+    </message>
+    <message>
+        <source>Running at %1 speed</source>
+        <translation>以 %1 速度运行</translation>
+    </message>
+    <message>
+        <source>Running as fast as possible</source>
+        <translation>正在全速运行</translation>
+    </message>
+    <message numerus="yes">
+        <source>Running: %1 of %n nodes connected</source>
+        <translation>
+            <numerusform>正在运行：已连接 %n 个节点中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 s behind: %1 of %n nodes connected</source>
+        <translation>
+            <numerusform>落后 %2 秒：已连接 %n 个节点中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Live: %1 of %n nodes connected</source>
+        <translation>
+            <numerusform>实时：已连接 %n 个节点中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replaying the run: %1 %</source>
+        <translation>正在重放运行：%1 %</translation>
+    </message>
+    <message>
+        <source>Stopped: %1</source>
+        <translation>已停止：%1</translation>
+    </message>
+    <message>
+        <source>No further events are possible</source>
+        <translation>不会再有新事件</translation>
+    </message>
+    <message>
+        <source>Waiting for an answer</source>
+        <translation>等待回答</translation>
+    </message>
+    <message>
+        <source>Waiting for you to continue</source>
+        <translation>等待你继续</translation>
+    </message>
+    <message>
+        <source>Waiting for the nodes to respond to init</source>
+        <translation>等待节点响应 init</translation>
+    </message>
+    <message>
+        <source>Waiting for the nodes to agree</source>
+        <translation>等待节点达成一致</translation>
+    </message>
+    <message>
+        <source>Scenario finished</source>
+        <translation>场景已结束</translation>
+    </message>
+    <message>
+        <source>Scenario finished: a check failed</source>
+        <translation>场景已结束：有检查项未通过</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>未通过</translation>
+    </message>
+    <message>
+        <source>Failed, but the nodes responded differently during replay</source>
+        <translation>未通过，但节点在重放时的响应与原来不同</translation>
+    </message>
+    <message>
+        <source>The run ended early</source>
+        <translation>运行提前结束</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>跟踪记录</translation>
+    </message>
+    <message>
+        <source>Incomplete trace: %1</source>
+        <translation>跟踪记录不完整：%1</translation>
     </message>
     <message>
         <source>start</source>
@@ -2338,7 +2472,7 @@
     </message>
     <message>
         <source>reply</source>
-        <translation>答复</translation>
+        <translation>响应</translation>
     </message>
     <message>
         <source>note</source>
@@ -2369,7 +2503,11 @@
         <translation>磁盘</translation>
     </message>
     <message>
-        <source>act</source>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>action</source>
         <translation>操作</translation>
     </message>
     <message>
@@ -2409,8 +2547,20 @@
         <translation>已崩溃</translation>
     </message>
     <message>
-        <source>lost on the way</source>
-        <translation>在途中丢失</translation>
+        <source>delivery unknown</source>
+        <translation>是否送达未知</translation>
+    </message>
+    <message>
+        <source>the sender crashed before transmitting it</source>
+        <translation>发送方在发出前崩溃</translation>
+    </message>
+    <message>
+        <source>the receiver&apos;s queue is full</source>
+        <translation>接收方的队列已满</translation>
+    </message>
+    <message>
+        <source>packet loss</source>
+        <translation>丢包</translation>
     </message>
     <message>
         <source>the link is cut</source>
@@ -2418,38 +2568,34 @@
     </message>
     <message>
         <source>the receiver is down</source>
-        <translation>对方不在</translation>
+        <translation>接收方未运行</translation>
     </message>
     <message>
-        <source>a message rule</source>
-        <translation>一条消息规则</translation>
+        <source>dropped by a message rule</source>
+        <translation>被消息规则丢弃</translation>
     </message>
     <message>
-        <source>not known whether it arrived</source>
-        <translation>不知是否送达</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3 may have arrived</source>
-        <translation>%2 发给 %3 的 %1 可能已送达</translation>
-    </message>
-    <message>
-        <source>dropped by hand</source>
+        <source>dropped manually</source>
         <translation>被手动丢弃</translation>
     </message>
     <message>
-        <source>%1 starts</source>
-        <translation>%1 启动</translation>
+        <source>refused: {}</source>
+        <translation>拒绝：{}</translation>
     </message>
     <message>
         <source>a message</source>
         <translation>一条消息</translation>
     </message>
     <message>
+        <source>%1 starts</source>
+        <translation>%1 启动</translation>
+    </message>
+    <message>
         <source>%1 crashes</source>
         <translation>%1 崩溃</translation>
     </message>
     <message>
-        <source>%1 restarts from its disk</source>
+        <source>%1 restarts from disk</source>
         <translation>%1 从磁盘重启</translation>
     </message>
     <message>
@@ -2457,24 +2603,32 @@
         <translation>%1 被暂停</translation>
     </message>
     <message>
-        <source>%1 goes on</source>
-        <translation>%1 继续运行</translation>
+        <source>%1 resumes</source>
+        <translation>%1 恢复运行</translation>
     </message>
     <message>
         <source>%1 sends %2 to %3</source>
         <translation>%1 向 %3 发送 %2</translation>
     </message>
     <message>
-        <source>%1 gets %2 from %3</source>
+        <source>%1 receives %2 from %3</source>
         <translation>%1 收到来自 %3 的 %2</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 may have arrived</source>
+        <translation>%2 发给 %3 的 %1 可能已送达</translation>
     </message>
     <message>
         <source>%1 from %2 to %3 is lost: %4</source>
         <translation>从 %2 发往 %3 的 %1 丢失：%4</translation>
     </message>
     <message>
-        <source>a second copy of %1 from %2 to %3</source>
-        <translation>从 %2 发往 %3 的 %1 多出一份副本</translation>
+        <source>%1 from %2 to %3 is duplicated</source>
+        <translation>从 %2 发往 %3 的 %1 被复制</translation>
+    </message>
+    <message>
+        <source>%1 is polled for its status</source>
+        <translation>轮询 %1 的状态</translation>
     </message>
     <message>
         <source>%1: the %2 timer fires</source>
@@ -2485,16 +2639,20 @@
         <translation>%1 写入 %2</translation>
     </message>
     <message>
-        <source>%1: its writes are durable</source>
-        <translation>%1：已写入的内容落盘</translation>
+        <source>%1 syncs its writes to disk</source>
+        <translation>%1 将写入的数据落盘</translation>
     </message>
     <message>
-        <source>%1 asks %2: %3</source>
-        <translation>%1 请求 %2：%3</translation>
+        <source>%1 sends a request to %2: %3</source>
+        <translation>%1 向 %2 发送请求：%3</translation>
     </message>
     <message>
-        <source>%1 is answered: %2</source>
-        <translation>%1 得到答复：%2</translation>
+        <source>%1 receives no response</source>
+        <translation>%1 未收到响应</translation>
+    </message>
+    <message>
+        <source>%1 receives a response: %2</source>
+        <translation>%1 收到响应：%2</translation>
     </message>
     <message>
         <source>the link from %1 to %2 is cut</source>
@@ -2505,28 +2663,12 @@
         <translation>从 %1 到 %2 的链路恢复</translation>
     </message>
     <message>
-        <source>%1 is broken: %2</source>
-        <translation>“%1”被破坏：%2</translation>
+        <source>%1 is violated: %2</source>
+        <translation>“%1”被违反：%2</translation>
     </message>
     <message>
-        <source>%1 is no longer judged: %2</source>
-        <translation>自此不再判定“%1”：%2</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <translation>来自 %2 的 %1</translation>
-    </message>
-    <message>
-        <source>the %1 timer fired</source>
-        <translation>%1定时器到期</translation>
-    </message>
-    <message>
-        <source>it started</source>
-        <translation>它启动了</translation>
-    </message>
-    <message>
-        <source>it restarted from its disk</source>
-        <translation>它从磁盘重启了</translation>
+        <source>%1 is no longer checked: %2</source>
+        <translation>不再检查“%1”：%2</translation>
     </message>
     <message>
         <source>the clock of %1: %2</source>
@@ -2537,20 +2679,8 @@
         <translation>%1 的磁盘：%2</translation>
     </message>
     <message>
-        <source>the processor of %1: %2</source>
-        <translation>%1 的处理器：%2</translation>
-    </message>
-    <message>
-        <source>processor</source>
-        <translation>处理器</translation>
-    </message>
-    <message>
-        <source>the sender crashed before it had left</source>
-        <translation>还没发出，发送方就崩溃了</translation>
-    </message>
-    <message>
-        <source>the receiver&apos;s queue is full</source>
-        <translation>接收方的队列已满</translation>
+        <source>the CPU of %1: %2</source>
+        <translation>%1 的 CPU：%2</translation>
     </message>
     <message>
         <source>all links: %1</source>
@@ -2561,128 +2691,32 @@
         <translation>从 %1 到 %2 的链路：%3</translation>
     </message>
     <message>
-        <source>refused: {}</source>
-        <translation>拒绝：{}</translation>
+        <source>%1 from %2</source>
+        <translation>来自 %2 的 %1</translation>
     </message>
     <message>
-        <source>its disk is full</source>
-        <translation>它的磁盘已满</translation>
+        <source>the node was polled for its status</source>
+        <translation>节点的状态被轮询</translation>
     </message>
     <message>
-        <source>somebody ran “%1”</source>
-        <translation>有人执行了“%1”</translation>
+        <source>the %1 timer fired</source>
+        <translation>%1定时器到期</translation>
     </message>
     <message>
-        <source>Ready</source>
-        <translation>就绪</translation>
+        <source>the node started</source>
+        <translation>节点启动</translation>
     </message>
     <message>
-        <source>Paused</source>
-        <translation>已暂停</translation>
+        <source>the node restarted from disk</source>
+        <translation>节点从磁盘重启</translation>
     </message>
     <message>
-        <source>Paused: events are still recorded</source>
-        <translation>已暂停：其间发生的事仍在记录</translation>
+        <source>the disk is full</source>
+        <translation>磁盘已满</translation>
     </message>
     <message>
-        <source>By hand: pick the next event</source>
-        <translation>手动：请选择接下来发生什么</translation>
-    </message>
-    <message>
-        <source>Running</source>
-        <translation>正在运行</translation>
-    </message>
-    <message>
-        <source>Running at %1 speed</source>
-        <translation>以 %1 速度运行</translation>
-    </message>
-    <message>
-        <source>Running as fast as possible</source>
-        <translation>正在全速运行</translation>
-    </message>
-    <message>
-        <source>Running: %1 of %2 nodes connected</source>
-        <translation>正在运行：已连接 %2 个节点中的 %1 个</translation>
-    </message>
-    <message>
-        <source>%3 s behind: %1 of %2 nodes connected</source>
-        <translation>落后 %3 秒：已连接 %2 个节点中的 %1 个</translation>
-    </message>
-    <message>
-        <source>Live: %1 of %2 nodes connected</source>
-        <translation>实时：已连接 %2 个节点中的 %1 个</translation>
-    </message>
-    <message>
-        <source>Repeating the run: %1 %</source>
-        <translation>正在重放运行：%1 %</translation>
-    </message>
-    <message>
-        <source>Stopped: %1</source>
-        <translation>已停止：%1</translation>
-    </message>
-    <message>
-        <source>No further events are possible</source>
-        <translation>不会再有事情发生</translation>
-    </message>
-    <message>
-        <source>Waiting for an answer</source>
-        <translation>等待回答</translation>
-    </message>
-    <message>
-        <source>Waiting for you</source>
-        <translation>等你继续</translation>
-    </message>
-    <message>
-        <source>Waiting for the nodes to answer init</source>
-        <translation>等待节点回答 init</translation>
-    </message>
-    <message>
-        <source>Waiting for the nodes to agree</source>
-        <translation>等待节点达成一致</translation>
-    </message>
-    <message>
-        <source>The scenario is over</source>
-        <translation>场景已结束</translation>
-    </message>
-    <message>
-        <source>The scenario is over: something failed</source>
-        <translation>场景已结束：有检查未通过</translation>
-    </message>
-    <message>
-        <source>Judged good</source>
-        <translation>判定通过</translation>
-    </message>
-    <message>
-        <source>Judged not good</source>
-        <translation>判定未通过</translation>
-    </message>
-    <message>
-        <source>Not good, but the repeated nodes had answered differently</source>
-        <translation>未通过，但重放的节点曾作出不同的回答</translation>
-    </message>
-    <message>
-        <source>The run has ended early</source>
-        <translation>运行提前结束</translation>
-    </message>
-    <message>
-        <source>Recorded run</source>
-        <translation>已录制的运行</translation>
-    </message>
-    <message>
-        <source>Recorded run, incomplete: %1</source>
-        <translation>已录制的运行，不完整：%1</translation>
-    </message>
-    <message>
-        <source>%1 gets no answer</source>
-        <translation>%1 没有得到回答</translation>
-    </message>
-    <message>
-        <source>%1 is asked for its status</source>
-        <translation>查询 %1 的状态</translation>
-    </message>
-    <message>
-        <source>it was asked for its status</source>
-        <translation>查询了它的状态</translation>
+        <source>the action “%1” ran</source>
+        <translation>执行了操作“%1”</translation>
     </message>
 </context>
 <context>
@@ -2734,44 +2768,28 @@
 <context>
     <name>lightcone::panels::timeline::DiagramDescriber</name>
     <message>
+        <source>event %1 at %2</source>
+        <translation>事件 %1，时刻 %2</translation>
+    </message>
+    <message>
         <source>sent %1</source>
         <translation>发送于 %1</translation>
     </message>
     <message>
-        <source>died %1 (%2)</source>
-        <translation>丢失于 %1(%2)</translation>
+        <source>dropped %1 (%2)</source>
+        <translation>于 %1 被丢弃（%2）</translation>
     </message>
     <message>
         <source>arrived %1 (%2 later)</source>
         <translation>到达于 %1(%2 之后)</translation>
     </message>
     <message>
-        <source>under way</source>
-        <translation>在途中</translation>
+        <source>in flight</source>
+        <translation>传输中</translation>
     </message>
     <message>
-        <source>event %1 at %2</source>
-        <translation>事件 %1，时刻 %2</translation>
-    </message>
-    <message>
-        <source>%1 events</source>
-        <translation>%1 个事件</translation>
-    </message>
-    <message>
-        <source>%1 messages %2</source>
-        <translation>%1 条消息 %2</translation>
-    </message>
-    <message>
-        <source>%1 events on %2</source>
-        <translation>%2 上的 %1 个事件</translation>
-    </message>
-    <message>
-        <source>%1 to %2; double-click to zoom in</source>
-        <translation>%1 到 %2；双击可以看得更细</translation>
-    </message>
-    <message>
-        <source>no order of the operations explains its answer</source>
-        <translation>没有任何操作顺序能解释它得到的应答</translation>
+        <source>no order of the operations explains this response</source>
+        <translation>没有任何操作顺序能解释此响应</translation>
     </message>
     <message>
         <source>may have taken effect %1</source>
@@ -2781,40 +2799,62 @@
         <source>clients</source>
         <translation>客户端</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln events</source>
+        <translation>
+            <numerusform>%Ln 个事件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln messages %1</source>
+        <translation>
+            <numerusform>%Ln 条消息 %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln events on %1</source>
+        <translation>
+            <numerusform>%1 上的 %Ln 个事件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 to %2; double-click to zoom in</source>
+        <translation>%1 到 %2；双击可以看得更细</translation>
+    </message>
     <message>
         <source>Click to switch between one lane per client and one shared lane (G)</source>
         <translation>点击：每个客户端一条泳道，或全部共用一条（G）</translation>
     </message>
     <message>
-        <source>Only routine messages here. Click to unfold</source>
-        <translation>这里只有例行消息。单击展开</translation>
+        <source>Click the name to expand</source>
+        <translation>单击名称可展开</translation>
     </message>
     <message>
         <source>Double-click to see its messages</source>
-        <translation>双击查看它的消息</translation>
+        <translation>双击可查看其消息</translation>
+    </message>
+    <message>
+        <source>Idle time: no events</source>
+        <translation>空闲时间：没有事件</translation>
+    </message>
+    <message>
+        <source>Only routine messages here. Click to expand</source>
+        <translation>这里只有例行消息。单击可展开</translation>
     </message>
     <message>
         <source>Double-click to change</source>
         <translation>双击修改</translation>
     </message>
-    <message>
-        <source>Click the name to unfold</source>
-        <translation>单击名称展开</translation>
-    </message>
-    <message>
-        <source>Time passes, and nothing happens</source>
-        <translation>时间流逝，什么也没有发生</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::panels::strip::FaultEditor</name>
     <message>
-        <source>its branch is gone</source>
-        <translation>它的分支已不存在</translation>
+        <source>its branch no longer exists</source>
+        <translation>其分支已不存在</translation>
     </message>
     <message>
-        <source>The run stays as it was: %1.</source>
-        <translation>运行保持不变：%1。</translation>
+        <source>The run was not changed: %1.</source>
+        <translation>运行未被更改：%1。</translation>
     </message>
     <message>
         <source>added at %1</source>
@@ -2832,8 +2872,12 @@
 <context>
     <name>lightcone::panels::strip::FaultStrip</name>
     <message>
-        <source>Faults and answers of the whole run</source>
-        <translation>整个运行的故障与应答</translation>
+        <source>Faults and responses of the whole run</source>
+        <translation>整个运行的故障与响应</translation>
+    </message>
+    <message>
+        <source>To add a fault, drag along a node&apos;s lane in the overview.</source>
+        <translation>在概览中沿节点的泳道拖动，即可添加故障。</translation>
     </message>
     <message>
         <source>from %1</source>
@@ -2844,55 +2888,51 @@
         <translation>正在模拟，%1 %</translation>
     </message>
     <message>
-        <source>the same cost</source>
-        <translation>代价不变</translation>
+        <source>same impact</source>
+        <translation>影响相同</translation>
     </message>
     <message>
-        <source>acts that no longer apply: %1</source>
+        <source>actions that no longer apply: %1</source>
         <translation>不再适用的操作：%1</translation>
     </message>
     <message>
-        <source>Enter keeps it</source>
-        <translation>按 Enter 保留</translation>
+        <source>Enter to apply</source>
+        <translation>按回车键应用</translation>
     </message>
     <message>
-        <source>To add one, drag along a node&apos;s lane in the overview.</source>
-        <translation>在总览中沿节点的泳道拖动，即可添加故障。</translation>
+        <source>Drag to move the fault, or drag an end to resize it. Right-click for more.</source>
+        <translation>拖动可移动故障，拖动两端可调整时长。右键单击可查看更多操作。</translation>
     </message>
     <message>
-        <source>Drag it, or one of its ends. A right click offers more.</source>
-        <translation>可以拖动它或它的一端。右键有更多操作。</translation>
-    </message>
-    <message>
-        <source>Drag to select a range of time.</source>
-        <translation>拖动以选择一个时间段。</translation>
+        <source>Drag to select a time range.</source>
+        <translation>拖动可选择时间段。</translation>
     </message>
     <message>
         <source>Delete this fault</source>
         <translation>删除这个故障</translation>
     </message>
     <message>
-        <source>Give it to %1</source>
-        <translation>转给 %1</translation>
+        <source>Move to %1</source>
+        <translation>移到 %1</translation>
     </message>
 </context>
 <context>
     <name>lightcone::panels::strip::RangeDetails</name>
     <message>
-        <source>Figures of the range</source>
-        <translation>这段时间的数据</translation>
+        <source>Metrics for this range</source>
+        <translation>此时间段的指标</translation>
     </message>
     <message>
         <source>Counting…</source>
         <translation>正在统计…</translation>
     </message>
     <message>
-        <source>The run shows no request in this range.</source>
-        <translation>运行中没有显示这段时间内的请求。</translation>
+        <source>There are no requests in this range.</source>
+        <translation>此时间段内没有请求。</translation>
     </message>
     <message>
-        <source>Requests under way, by their longest wait</source>
-        <translation>进行中的请求，按最长的等待分组</translation>
+        <source>Requests in this range, by their longest wait</source>
+        <translation>此时间段内的请求，按最长的等待分组</translation>
     </message>
     <message>
         <source>%1 neither slow nor failed</source>
@@ -2903,7 +2943,7 @@
         <translation>%1 个与此类似：%2</translation>
     </message>
     <message>
-        <source>%1 without success</source>
+        <source>%1 unsuccessful</source>
         <translation>%1 个未成功</translation>
     </message>
     <message>
@@ -2918,15 +2958,15 @@
         <translation>整个运行过程</translation>
     </message>
     <message>
-        <source>The whole run: drag to move what the timeline shows</source>
-        <translation>整个运行过程：拖动可以移动时间线显示的部分</translation>
+        <source>The whole run: drag to scroll the timeline</source>
+        <translation>整个运行：拖动可滚动时间线</translation>
     </message>
 </context>
 <context>
     <name>lightcone::panels::timeline::StrandView</name>
     <message>
         <source>Messages of the episode</source>
-        <translation>这段经过的消息</translation>
+        <translation>此片段的消息</translation>
     </message>
     <message>
         <source>Messages of the request</source>
@@ -2937,87 +2977,67 @@
     <name>lightcone::panels::timeline::Timeline</name>
     <message>
         <source>Only this episode</source>
-        <translation>只看这段经过</translation>
-    </message>
-    <message>
-        <source>Keeps the timeline and the steps to the selected episode</source>
-        <translation>时间线和单步执行都只限于选中的这段经过</translation>
+        <translation>只看此片段</translation>
     </message>
     <message>
         <source>Only this request</source>
         <translation>只看此请求</translation>
     </message>
     <message>
-        <source>Keeps the timeline, the board and the steps to the selected request</source>
-        <translation>时间线、数据板和单步执行都只限于所选请求</translation>
+        <source>Limits the timeline and stepping to the selected episode</source>
+        <translation>将时间线和单步执行限制在选中的片段内</translation>
+    </message>
+    <message>
+        <source>Limits the timeline, the board and stepping to the selected request</source>
+        <translation>将时间线、数据板和单步执行限制在选中的请求内</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
     </message>
     <message>
         <source>Compact</source>
         <translation>紧凑</translation>
     </message>
     <message>
-        <source>The whole run: its faults, roles and answers (O)</source>
-        <translation>整个运行：故障、角色和应答 (O)</translation>
+        <source>Time</source>
+        <translation>时间</translation>
     </message>
     <message>
-        <source>The messages around the cursor (O)</source>
-        <translation>光标附近的消息 (O)</translation>
+        <source>Spaces events so that their labels fit, and compresses idle time</source>
+        <translation>拉开事件间距以容纳标签，并压缩空闲时间</translation>
+    </message>
+    <message>
+        <source>The log has no timestamps, so all steps are equally wide</source>
+        <translation>日志没有时间戳，因此所有步骤等宽显示</translation>
+    </message>
+    <message>
+        <source>Uses a linear time axis</source>
+        <translation>使用线性时间轴</translation>
     </message>
     <message>
         <source>Overview</source>
         <translation>总览</translation>
     </message>
     <message>
-        <source>The log has no times: draws all steps equally wide</source>
-        <translation>日志没有时间：每一步画得一样宽</translation>
-    </message>
-    <message>
-        <source>Filter of the timeline</source>
-        <translation>时间线筛选</translation>
-    </message>
-    <message>
-        <source>Highlights matching events and dims the rest</source>
-        <translation>突出符合问题的部分，其余变暗</translation>
-    </message>
-    <message>
-        <source>Causal cone</source>
-        <translation>因果锥</translation>
-    </message>
-    <message>
-        <source>Highlights the causes and consequences of the selected event (C)</source>
-        <translation>突出导致所选事件的一切，以及由它引出的一切(C)</translation>
-    </message>
-    <message>
-        <source>%1 events · %2 kinds</source>
-        <translation>%1 个事件 · %2 种</translation>
-    </message>
-    <message>
-        <source>%1 of %2 events</source>
-        <translation>%2 个事件中的 %1 个</translation>
-    </message>
-    <message>
-        <source>searching, %1 %</source>
-        <translation>正在搜索，%1 %</translation>
-    </message>
-    <message>
-        <source>Show all</source>
-        <translation>全部显示</translation>
-    </message>
-    <message>
-        <source>Some messages, nodes or times are hidden or folded</source>
-        <translation>部分消息、节点或时段已隐藏或折叠</translation>
-    </message>
-    <message>
         <source>Messages</source>
         <translation>消息</translation>
+    </message>
+    <message>
+        <source>The whole run: its faults, roles and responses (O)</source>
+        <translation>整个运行：故障、角色和响应 (O)</translation>
+    </message>
+    <message>
+        <source>The messages around the cursor (O)</source>
+        <translation>光标附近的消息 (O)</translation>
     </message>
     <message>
         <source>Clocks</source>
         <translation>时钟</translation>
     </message>
     <message>
-        <source>Numbers the events in which a node sends or receives</source>
-        <translation>给节点发送或接收消息的事件编号</translation>
+        <source>Shows logical clocks on send and receive events</source>
+        <translation>在发送和接收事件上显示逻辑时钟</translation>
     </message>
     <message>
         <source>No clocks</source>
@@ -3032,63 +3052,113 @@
         <translation>向量时钟</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>步骤</translation>
+        <source>Timeline filter</source>
+        <translation>时间线筛选</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>时间</translation>
+        <source>Highlights matching events and dims the rest</source>
+        <translation>突出显示匹配的事件，其余变暗</translation>
     </message>
     <message>
-        <source>Gives each event room for its words, and shrinks idle time</source>
-        <translation>为每个事件留出写字的位置，并压缩空闲时间</translation>
+        <source>Causal cone</source>
+        <translation>因果锥</translation>
     </message>
     <message>
-        <source>Draws equal times equally wide</source>
-        <translation>相等的时间画得一样宽</translation>
+        <source>Highlights the causes and consequences of the selected event (C)</source>
+        <translation>突出显示所选事件的原因和后果 (C)</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>全部显示</translation>
+    </message>
+    <message>
+        <source>Some messages, nodes or intervals are hidden or collapsed</source>
+        <translation>部分消息、节点或时间段已隐藏或折叠</translation>
     </message>
     <message>
         <source>Filter…</source>
         <translation>筛选…</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln events</source>
+        <translation>
+            <numerusform>%Ln 个事件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n kinds</source>
+        <translation>
+            <numerusform>%n 种</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln events</source>
+        <translation>
+            <numerusform>%Ln 个事件中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>searching, %1 %</source>
+        <translation>正在搜索，%1 %</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::panels::topology::Legend</name>
-    <message>
-        <source>In the timeline: a message whose two ends are logged</source>
-        <translation>时间线中：两端都有日志记录的消息</translation>
-    </message>
-    <message>
-        <source>In the timeline: a message that is inferred, not logged</source>
-        <translation>时间线中：推断出的消息，日志没有写明</translation>
-    </message>
-    <message>
-        <source>In the timeline: a message whose cause is a guess. In the causal cone it is dotted.</source>
-        <translation>时间线中：原因只是推测的消息。在因果锥中它是点线。</translation>
-    </message>
     <message>
         <source>Legend</source>
         <translation>图例</translation>
     </message>
     <message>
-        <source>A message on its way</source>
-        <translation>途中的消息</translation>
+        <source>A thick border: {}</source>
+        <translation>粗边框：{}</translation>
     </message>
     <message>
-        <source>Many requests: fresh, waiting, waiting for long</source>
-        <translation>大量请求：刚发出、正在等待、等了很久</translation>
+        <source>The node&apos;s {}</source>
+        <translation>节点的{}</translation>
     </message>
     <message>
-        <source>Their answers: served, refused</source>
-        <translation>请求的结果：已处理、被拒绝</translation>
+        <source>The time until its timer fires</source>
+        <translation>距定时器触发的时间</translation>
     </message>
     <message>
-        <source>A lost message falls down</source>
-        <translation>丢失的消息会落下</translation>
+        <source>A client, with its last request and response</source>
+        <translation>客户端及其最近的请求和响应</translation>
     </message>
     <message>
-        <source>A message that a message rule holds back</source>
-        <translation>被消息规则扣住的消息</translation>
+        <source>The data path</source>
+        <translation>数据路径</translation>
+    </message>
+    <message>
+        <source>A message in flight</source>
+        <translation>传输中的消息</translation>
+    </message>
+    <message>
+        <source>A refusal</source>
+        <translation>拒绝</translation>
+    </message>
+    <message>
+        <source>A heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Many requests: new, waiting, waiting long</source>
+        <translation>大量请求：新到达、等待中、久等</translation>
+    </message>
+    <message>
+        <source>Their responses: succeeded, refused</source>
+        <translation>它们的响应：成功、被拒绝</translation>
+    </message>
+    <message>
+        <source>A dropped message</source>
+        <translation>被丢弃的消息</translation>
+    </message>
+    <message>
+        <source>A message held by a message rule</source>
+        <translation>被消息规则扣留的消息</translation>
+    </message>
+    <message>
+        <source>A partition. Drag a line between nodes to create one; click the wall to heal it.</source>
+        <translation>网络分区。在节点之间拖出一条线即可创建；单击隔墙即可恢复。</translation>
     </message>
     <message>
         <source>A cut link</source>
@@ -3107,67 +3177,43 @@
         <translation>已暂停的节点</translation>
     </message>
     <message>
-        <source>What the text is about</source>
-        <translation>文字所讲的对象</translation>
+        <source>A disk fault or clock skew</source>
+        <translation>磁盘故障或时钟偏差</translation>
+    </message>
+    <message>
+        <source>In the timeline: a message logged by sender and receiver</source>
+        <translation>时间线中：发送方和接收方都有日志记录的消息</translation>
+    </message>
+    <message>
+        <source>In the timeline: a message that is inferred, not logged</source>
+        <translation>时间线中：推断出的消息，日志没有写明</translation>
+    </message>
+    <message>
+        <source>In the timeline: a message whose cause is inferred. In the causal cone it is dotted.</source>
+        <translation>时间线中：原因为推测所得的消息。在因果锥中以点线显示。</translation>
+    </message>
+    <message>
+        <source>Highlighted by the lesson</source>
+        <translation>课程突出显示的部分</translation>
     </message>
     <message>
         <source>Hidden until you have answered the question</source>
         <translation>回答问题之前先遮住</translation>
     </message>
-    <message>
-        <source>A thick border: {}</source>
-        <translation>粗边框：{}</translation>
-    </message>
-    <message>
-        <source>The node&apos;s {}</source>
-        <translation>节点的{}</translation>
-    </message>
-    <message>
-        <source>The time until its timer fires</source>
-        <translation>距定时器触发的时间</translation>
-    </message>
-    <message>
-        <source>A client: what it asked last, and what it was told</source>
-        <translation>客户端：它最近的请求，以及得到的回答</translation>
-    </message>
-    <message>
-        <source>The way that data takes</source>
-        <translation>数据经过的路线</translation>
-    </message>
-    <message>
-        <source>A refusal</source>
-        <translation>拒绝</translation>
-    </message>
-    <message>
-        <source>A heartbeat</source>
-        <translation>心跳</translation>
-    </message>
-    <message>
-        <source>A partition. Drag a line between nodes to make one; a click on the wall heals it.</source>
-        <translation>网络分区。在节点之间拖出一条线即可造成分区；点击这堵墙即可恢复。</translation>
-    </message>
-    <message>
-        <source>A fault of its disk, or of its clock</source>
-        <translation>磁盘故障或时钟故障</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::panels::topology::Topology</name>
-    <message>
-        <source>What the marks mean</source>
-        <translation>各种标记的含义</translation>
-    </message>
     <message>
         <source>Region %1</source>
         <translation>区域 %1</translation>
     </message>
     <message>
-        <source>Cut off %1</source>
+        <source>Isolate %1</source>
         <translation>隔离 %1</translation>
     </message>
     <message>
-        <source>Connect %1 again</source>
-        <translation>重新连通 %1</translation>
+        <source>Reconnect %1</source>
+        <translation>重新连接 %1</translation>
     </message>
     <message>
         <source>Crash all nodes in %1</source>
@@ -3184,10 +3230,6 @@
     <message>
         <source>%1 to %2, one way</source>
         <translation>到 %2 单程 %1</translation>
-    </message>
-    <message>
-        <source>Show the whole picture</source>
-        <translation>显示整幅画面</translation>
     </message>
     <message>
         <source>Send a request…</source>
@@ -3222,16 +3264,20 @@
         <translation>延迟这条消息</translation>
     </message>
     <message>
-        <source>By how much:</source>
-        <translation>延迟多少：</translation>
+        <source>Delay, such as 20ms or 1.5s:</source>
+        <translation>延迟时长，例如 20ms 或 1.5s：</translation>
     </message>
     <message>
-        <source>Go to where it was sent</source>
-        <translation>转到发送它的地方</translation>
+        <source>Go to the send event</source>
+        <translation>转到发送事件</translation>
     </message>
     <message>
         <source>Link %1 – %2</source>
         <translation>链路 %1 – %2</translation>
+    </message>
+    <message>
+        <source>Partition the network</source>
+        <translation>制造网络分区</translation>
     </message>
     <message>
         <source>Heal all links</source>
@@ -3242,6 +3288,30 @@
         <translation>节点恢复原来的排列</translation>
     </message>
     <message>
+        <source>Show the whole picture</source>
+        <translation>显示整幅画面</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>Topology, selected: %1</source>
+        <translation>拓扑，已选中：%1</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>拓扑图</translation>
+    </message>
+    <message>
+        <source>polled just now</source>
+        <translation>刚刚轮询</translation>
+    </message>
+    <message>
+        <source>polled %1 ago</source>
+        <translation>轮询于 %1 前</translation>
+    </message>
+    <message>
         <source>timer %1 at %2</source>
         <translation>定时器 %1，时刻 %2</translation>
     </message>
@@ -3249,13 +3319,15 @@
         <source>disk: %1</source>
         <translation>磁盘：%1</translation>
     </message>
-    <message>
-        <source>%1 writes not yet durable</source>
-        <translation>%1 次写入尚未落盘</translation>
+    <message numerus="yes">
+        <source>%Ln writes not yet durable</source>
+        <translation>
+            <numerusform>%Ln 次写入尚未落盘</numerusform>
+        </translation>
     </message>
     <message>
-        <source>&lt;b&gt;%1 – %2&lt;/b&gt;&lt;br&gt;Click cuts or heals it, with Shift one way only</source>
-        <translation>&lt;b&gt;%1 – %2&lt;/b&gt;&lt;br&gt;单击切断或恢复，按住 Shift 则只作用于一个方向</translation>
+        <source>&lt;b&gt;%1 – %2&lt;/b&gt;&lt;br&gt;Click to cut or heal the link; Shift+click for one direction</source>
+        <translation>&lt;b&gt;%1 – %2&lt;/b&gt;&lt;br&gt;单击可切断或恢复链路；按住 Shift 单击只作用于一个方向</translation>
     </message>
     <message>
         <source>held by a message rule</source>
@@ -3266,20 +3338,26 @@
         <translation>到达于 %1</translation>
     </message>
     <message>
-        <source>%1 clients</source>
-        <translation>%1 个客户端</translation>
+        <source>No message crosses this partition. Click to heal all links.</source>
+        <translation>消息无法穿过此网络分区。单击可恢复所有链路。</translation>
     </message>
     <message>
-        <source>Topology</source>
-        <translation>拓扑图</translation>
+        <source>Drag a line between the nodes to partition the network</source>
+        <translation>在节点之间拖出一条线，即可制造网络分区</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln clients</source>
+        <translation>
+            <numerusform>%Ln 个客户端</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The nodes, their links and the messages under way. Tab selects the next node, Return opens its menu, Delete crashes it.</source>
-        <translation>节点、它们之间的链路和途中的消息。Tab 在节点间移动，回车打开可对节点做的操作，Delete 让它崩溃。</translation>
+        <source>Drag a line between the nodes</source>
+        <translation>在节点之间拖出一条线</translation>
     </message>
     <message>
-        <source>Looking…</source>
-        <translation>正在查找…</translation>
+        <source>The nodes, their links and the messages in flight. Tab selects the next node, Return opens its menu, Delete crashes it.</source>
+        <translation>节点、链路和传输中的消息。Tab 选中下一个节点，回车键打开其菜单，Delete 使其崩溃。</translation>
     </message>
     <message>
         <source>Open a run from the library</source>
@@ -3290,39 +3368,15 @@
         <translation>还没有发生任何事</translation>
     </message>
     <message>
-        <source>Split the network</source>
-        <translation>制造网络分区</translation>
-    </message>
-    <message>
-        <source>Topology, selected: %1</source>
-        <translation>拓扑，已选中：%1</translation>
-    </message>
-    <message>
-        <source>No message passes this wall. A click heals all links.</source>
-        <translation>任何消息都穿不过这堵墙。点击即可恢复所有链路。</translation>
-    </message>
-    <message>
-        <source>Drag a line between the nodes to split the network</source>
-        <translation>在节点之间拖出一条线，即可制造网络分区</translation>
-    </message>
-    <message>
-        <source>Drag a line between the nodes</source>
-        <translation>在节点之间拖出一条线</translation>
-    </message>
-    <message>
-        <source>polled just now</source>
-        <translation>刚刚轮询</translation>
-    </message>
-    <message>
-        <source>polled %1 ago</source>
-        <translation>轮询于 %1 前</translation>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::CommandPalette</name>
     <message>
-        <source>Do anything…</source>
-        <translation>执行任何操作…</translation>
+        <source>Search commands…</source>
+        <translation>搜索命令…</translation>
     </message>
     <message>
         <source>Command</source>
@@ -3355,8 +3409,8 @@
 <context>
     <name>lightcone::window::RateSlider</name>
     <message>
-        <source>The rate of the traffic</source>
-        <translation>流量的速率</translation>
+        <source>Request rate</source>
+        <translation>请求速率</translation>
     </message>
     <message>
         <source>%1 requests/s</source>
@@ -3366,16 +3420,16 @@
 <context>
     <name>lightcone::window::RealShelf</name>
     <message>
-        <source>Real programs</source>
-        <translation>真实的程序</translation>
+        <source>Real systems</source>
+        <translation>真实系统</translation>
     </message>
     <message>
-        <source>The unchanged programs on this machine, with all their messages.</source>
-        <translation>在本机运行未经修改的程序，并显示它们的全部消息。</translation>
+        <source>Run the unmodified systems on this machine and see all their messages.</source>
+        <translation>在本机运行未经修改的系统，并查看它们的全部消息。</translation>
     </message>
     <message>
-        <source>The real thing, beside its simulation</source>
-        <translation>真实的系统，与它的模拟并排</translation>
+        <source>A real system beside its simulation</source>
+        <translation>真实系统与其模拟并排对照</translation>
     </message>
 </context>
 <context>
@@ -3389,20 +3443,20 @@
         <translation>实时</translation>
     </message>
     <message>
-        <source>live, only read</source>
+        <source>live, read-only</source>
         <translation>实时，只读</translation>
     </message>
     <message>
-        <source>read from files</source>
-        <translation>读自文件</translation>
+        <source>from logs</source>
+        <translation>来自日志</translation>
     </message>
     <message>
         <source>simulated</source>
         <translation>模拟</translation>
     </message>
     <message>
-        <source>recorded</source>
-        <translation>记录</translation>
+        <source>trace</source>
+        <translation>跟踪记录</translation>
     </message>
     <message>
         <source>seed %1</source>
@@ -3418,9 +3472,11 @@
         <source>No run is open</source>
         <translation>没有打开的运行</translation>
     </message>
-    <message>
-        <source>%1, %2 events</source>
-        <translation>%1，%2 个事件</translation>
+    <message numerus="yes">
+        <source>%1, %Ln events</source>
+        <translation>
+            <numerusform>%1，%Ln 个事件</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3430,7 +3486,7 @@
         <translation>%1（由 %2 注入）</translation>
     </message>
     <message>
-        <source>Injected faults in force: %1</source>
+        <source>Active injected faults: %1</source>
         <translation>生效中的注入故障：%1</translation>
     </message>
     <message>
@@ -3462,8 +3518,8 @@
         <translation>如果不结束，这些故障会留在真实节点上：</translation>
     </message>
     <message>
-        <source>Leave them</source>
-        <translation>保留</translation>
+        <source>Keep faults</source>
+        <translation>保留故障</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -3473,36 +3529,32 @@
 <context>
     <name>lightcone::window::RunStatus</name>
     <message>
-        <source>Following logs: later lines can change what is inferred</source>
-        <translation>正在跟踪日志：后续的行可能改变推断结果</translation>
+        <source>A node&apos;s steps cannot be replayed. Showing status only, without messages or checks</source>
+        <translation>无法重放某个节点的步骤。仅显示状态，不含消息和检查项</translation>
     </message>
     <message>
-        <source>The steps of a node cannot be repeated. Only the status is read: no messages, no checks</source>
-        <translation>无法重演某个节点的步骤。只读取状态：没有消息，也没有检查</translation>
+        <source>Node state is %1, over the %2 limit. Showing status only, without messages or checks</source>
+        <translation>节点状态为 %1，超过上限 %2。仅显示状态，不含消息和检查项</translation>
     </message>
     <message>
-        <source>The nodes hold %1, more than %2. Only their status is read: no messages, no checks</source>
-        <translation>节点持有 %1，超过 %2。只读取状态：没有消息，也没有检查</translation>
+        <source>Showing node status. Messages and checks are loading</source>
+        <translation>正在显示节点状态。消息和检查项正在加载</translation>
     </message>
     <message>
-        <source>This is the nodes&apos; status. Messages and checks follow</source>
-        <translation>这是节点的当前状态。消息和检查随后显示</translation>
-    </message>
-    <message>
-        <source>This is the nodes&apos; status. Messages and checks are %1 s behind</source>
-        <translation>这是节点的当前状态。消息和检查落后 %1 秒</translation>
+        <source>Showing node status. Messages and checks are %1 s behind</source>
+        <translation>正在显示节点状态。消息和检查项落后 %1 秒</translation>
     </message>
     <message>
         <source>Faults act on the real nodes. Their states are large: only the first keys and the newest log entries are drawn</source>
         <translation>故障作用于真实节点。状态很大：只绘制最前面的键和最新的日志条目</translation>
     </message>
     <message>
-        <source>To the end</source>
-        <translation>到末尾</translation>
+        <source>Go to end</source>
+        <translation>转到末尾</translation>
     </message>
     <message>
-        <source>Parts that are not built yet: %1</source>
-        <translation>尚未构建的部分：%1</translation>
+        <source>Modules not built yet: %1</source>
+        <translation>尚未构建的模块：%1</translation>
     </message>
     <message>
         <source>event %1 of %2</source>
@@ -3517,16 +3569,20 @@
         <translation>没有打开的运行</translation>
     </message>
     <message>
-        <source>%1 · alarms: %2</source>
-        <translation>%1 · 告警：%2</translation>
-    </message>
-    <message>
-        <source>Replaying the recorded part</source>
-        <translation>正在重放记录的内容</translation>
+        <source>Replaying recorded events</source>
+        <translation>正在重放已记录的事件</translation>
     </message>
     <message>
         <source>Waiting for your answer</source>
         <translation>正在等待你的回答</translation>
+    </message>
+    <message>
+        <source>%1 · alarms: %2</source>
+        <translation>%1 · 告警：%2</translation>
+    </message>
+    <message>
+        <source>Following logs: later lines can change what is inferred</source>
+        <translation>正在跟踪日志：后续的行可能改变推断结果</translation>
     </message>
     <message>
         <source>Live: Lightcone only reads the members&apos; status</source>
@@ -3537,24 +3593,24 @@
         <translation>实时：故障会作用于真实节点</translation>
     </message>
     <message>
-        <source>Live: no node takes your faults</source>
-        <translation>实时：没有节点接受你注入的故障</translation>
+        <source>Live: no node accepts injected faults</source>
+        <translation>实时：没有节点接受故障注入</translation>
     </message>
     <message>
         <source>Requests and faults come from seed %1</source>
         <translation>请求和故障由种子 %1 决定</translation>
     </message>
     <message>
-        <source>Read from files: nothing is running</source>
-        <translation>读自文件：没有任何东西在运行</translation>
+        <source>Imported from logs: nothing is running</source>
+        <translation>从日志导入：没有节点在运行</translation>
     </message>
     <message>
-        <source>A recording: nothing is running</source>
-        <translation>这是记录：没有任何节点在运行</translation>
+        <source>Trace: nothing is running</source>
+        <translation>跟踪记录：没有节点在运行</translation>
     </message>
     <message>
-        <source>A simulation: the real nodes are not touched</source>
-        <translation>这是模拟：不会影响真实节点</translation>
+        <source>Simulation: the real nodes are not affected</source>
+        <translation>模拟：不会影响真实节点</translation>
     </message>
     <message>
         <source>Every run replays exactly from seed %1</source>
@@ -3568,8 +3624,8 @@
         <translation>返回</translation>
     </message>
     <message>
-        <source>Leaves the selection (Esc)</source>
-        <translation>退出当前选择 (Esc)</translation>
+        <source>Clears the selection (Esc)</source>
+        <translation>清除选择 (Esc)</translation>
     </message>
     <message>
         <source>%1 to %2</source>
@@ -3588,7 +3644,7 @@
         <translation>事件 %1</translation>
     </message>
     <message>
-        <source>The whole run</source>
+        <source>Whole run</source>
         <translation>整个运行</translation>
     </message>
     <message>
@@ -3609,17 +3665,19 @@
 </context>
 <context>
     <name>lightcone::dialogs::general::SystemConsent</name>
-    <message>
-        <source>It starts %1 nodes on this computer, with %2</source>
-        <translation>它会在这台计算机上启动 %1 个节点，使用 %2</translation>
+    <message numerus="yes">
+        <source>Lightcone will start %n nodes on this computer, using %1</source>
+        <translation>
+            <numerusform>Lightcone 将在这台计算机上启动 %n 个节点，使用 %1</numerusform>
+        </translation>
     </message>
     <message>
-        <source>This lesson runs on a real %1 for some seconds, and then tells what happened.</source>
-        <translation>这一课会先在真实的 %1 上运行几秒钟，然后讲述发生了什么。</translation>
+        <source>This lesson runs on a real %1 cluster for a few seconds, and then explains what happened.</source>
+        <translation>本课程会在真实的 %1 集群上运行几秒钟，然后讲解发生了什么。</translation>
     </message>
     <message>
-        <source>This scenario runs on a real %1. Start it only if you trust the file.</source>
-        <translation>这个场景在真实的 %1 上运行。只有在你信任这个文件时才启动它。</translation>
+        <source>This scenario runs on a real %1 cluster. Start it only if you trust the file.</source>
+        <translation>此场景在真实的 %1 集群上运行。请仅在信任此文件时启动。</translation>
     </message>
     <message>
         <source>%1 is not installed. To run this lesson here, install the package %2.</source>
@@ -3658,15 +3716,15 @@
     </message>
     <message>
         <source>Settings of the scenario&apos;s cluster line; all others stay unchanged</source>
-        <translation>场景的 cluster 行所接受的内容；其余保持原样</translation>
-    </message>
-    <message>
-        <source>The same scenario with other settings</source>
-        <translation>同一场景，使用其他设置</translation>
+        <translation>场景中 cluster 行的设置；其余设置保持不变</translation>
     </message>
     <message>
         <source>Branch: %1</source>
         <translation>分支：%1</translation>
+    </message>
+    <message>
+        <source>The same scenario with other settings</source>
+        <translation>同一场景，使用其他设置</translation>
     </message>
     <message>
         <source>Choose a file…</source>
@@ -3700,35 +3758,29 @@
         <translation>使用对数刻度 (L)</translation>
     </message>
     <message>
-        <source>What differs</source>
+        <source>Differences</source>
         <translation>差异</translation>
     </message>
     <message>
         <source>first different event</source>
         <translation>第一个不同的事件</translation>
     </message>
-    <message>
-        <source>in %1 places</source>
-        <translation>%1 处不同</translation>
+    <message numerus="yes">
+        <source>%Ln differences</source>
+        <translation>
+            <numerusform>%Ln 处不同</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>lightcone::pages::compare::CompareColumn</name>
     <message>
-        <source>no success for</source>
-        <translation>无一成功的时长</translation>
-    </message>
-    <message>
-        <source>succeeded</source>
-        <translation>成功</translation>
-    </message>
-    <message>
         <source>0 s</source>
         <translation>0 s</translation>
     </message>
     <message>
-        <source>FROM THE FORK, FOR %1</source>
-        <translation>从分叉起的 %1</translation>
+        <source>%1 FROM THE FORK</source>
+        <translation>分叉后的 %1</translation>
     </message>
     <message>
         <source>EACH RUN AS A WHOLE</source>
@@ -3739,20 +3791,20 @@
         <translation>从 %1 起的 %2</translation>
     </message>
     <message>
-        <source>FROM THE START, FOR %1</source>
-        <translation>从开始起的 %1</translation>
+        <source>FIRST %1</source>
+        <translation>最初的 %1</translation>
     </message>
     <message>
-        <source>no answers for</source>
-        <translation>无应答时长</translation>
+        <source>outage</source>
+        <translation>不可用时间</translation>
     </message>
     <message>
-        <source>answered</source>
-        <translation>已应答</translation>
+        <source>succeeded</source>
+        <translation>成功</translation>
     </message>
     <message>
-        <source>slowest 1 %</source>
-        <translation>最慢的 1 %</translation>
+        <source>p99 latency</source>
+        <translation>p99 延迟</translation>
     </message>
     <message>
         <source>elections won</source>
@@ -3760,15 +3812,15 @@
     </message>
     <message>
         <source>checks</source>
-        <translation>检查</translation>
+        <translation>检查项</translation>
     </message>
     <message>
-        <source>%1 broken</source>
+        <source>%1 violated</source>
         <translation>%1 项被违反</translation>
     </message>
     <message>
         <source>%1 suspect</source>
-        <translation>%1 项可疑</translation>
+        <translation>%1 项存疑</translation>
     </message>
     <message numerus="yes">
         <source>%n hold</source>
@@ -3777,12 +3829,12 @@
         </translation>
     </message>
     <message>
-        <source>not judged</source>
-        <translation>未判定</translation>
+        <source>not checked</source>
+        <translation>未检查</translation>
     </message>
     <message>
-        <source>ONLY AS IT WAS</source>
-        <translation>仅在原运行中</translation>
+        <source>ONLY IN THE ORIGINAL</source>
+        <translation>仅在原始运行中</translation>
     </message>
     <message>
         <source>ONLY IN THE WHAT-IF</source>
@@ -3794,7 +3846,7 @@
     </message>
     <message>
         <source>No episode differs.</source>
-        <translation>发生的事情没有不同。</translation>
+        <translation>片段没有差异。</translation>
     </message>
     <message>
         <source>IN BOTH</source>
@@ -3817,8 +3869,8 @@
         <translation>还有 %1 个</translation>
     </message>
     <message>
-        <source>WHERE THEY PART</source>
-        <translation>分歧之处</translation>
+        <source>WHERE THE RUNS DIVERGE</source>
+        <translation>两次运行的分歧点</translation>
     </message>
 </context>
 <context>
@@ -3840,24 +3892,24 @@
         <translation>弄坏它(&amp;K)</translation>
     </message>
     <message>
-        <source>The open run has no mistake to show.</source>
-        <translation>当前运行不是带有已知错误的课程。</translation>
+        <source>No injected bug is available for this run.</source>
+        <translation>此运行没有可注入的缺陷。</translation>
     </message>
     <message>
-        <source>Which mistake?</source>
-        <translation>要看哪个错误？</translation>
+        <source>Choose a bug to inject</source>
+        <translation>选择要注入的缺陷</translation>
     </message>
     <message>
         <source>Correct</source>
         <translation>正确</translation>
     </message>
     <message>
-        <source>With the mistake</source>
-        <translation>带有错误</translation>
+        <source>With the bug</source>
+        <translation>带有缺陷</translation>
     </message>
     <message>
-        <source>The upper run is correct. The lower run makes this mistake: %1</source>
-        <translation>上面的运行是正确的。下面的运行犯了这个错误：%1</translation>
+        <source>The upper run is correct. The lower run has this injected bug: %1</source>
+        <translation>上方的运行是正确的。下方的运行带有这个注入的缺陷：%1</translation>
     </message>
     <message>
         <source>Real</source>
@@ -3868,23 +3920,23 @@
         <translation>模拟</translation>
     </message>
     <message>
-        <source>Above the real system, below the same story in the simulator. Nodes and times differ, but the messages follow the same rules.</source>
-        <translation>上面是真实系统，下面是模拟器里的同一个故事。节点和时间不同，但消息遵循同样的规则。</translation>
+        <source>The upper run is the real system, and the lower run simulates the same scenario. Nodes and times differ, but the messages follow the same rules.</source>
+        <translation>上方是真实系统，下方是同一场景的模拟。节点和时间不同，但消息遵循同样的规则。</translation>
     </message>
     <message>
-        <source>No action of this run made it happen.</source>
-        <translation>它不是本次运行中的某个操作造成的。</translation>
+        <source>This fault was not caused by an action in this run.</source>
+        <translation>此故障不是由本次运行中的操作引起的。</translation>
     </message>
     <message>
-        <source>Only a simulation can be run again without it.</source>
-        <translation>只有模拟才能去掉它再运行一次。</translation>
+        <source>Only a simulation can be rerun without a fault.</source>
+        <translation>只有模拟才能去掉故障后重新运行。</translation>
     </message>
     <message>
-        <source>What if not?</source>
-        <translation>如果没有呢？</translation>
+        <source>Rerun without this fault</source>
+        <translation>去掉此故障后重新运行</translation>
     </message>
     <message>
-        <source>As it was</source>
+        <source>Original</source>
         <translation>原运行</translation>
     </message>
     <message>
@@ -3892,20 +3944,20 @@
         <translation>假设</translation>
     </message>
     <message>
-        <source>the what-if</source>
-        <translation>假设</translation>
+        <source>the scenario without the fault</source>
+        <translation>去掉故障后的场景</translation>
     </message>
     <message>
         <source>without %1</source>
         <translation>没有 %1</translation>
     </message>
     <message>
-        <source>The branch from which it forks has been undone or removed.</source>
-        <translation>它所分叉自的分支已被撤销或删除。</translation>
+        <source>The parent branch has been undone or removed.</source>
+        <translation>父分支已被撤销或删除。</translation>
     </message>
     <message>
-        <source>As written</source>
-        <translation>按场景原样</translation>
+        <source>Original settings</source>
+        <translation>原设置</translation>
     </message>
     <message>
         <source>“%1” and “%2”</source>
@@ -3923,23 +3975,19 @@
 <context>
     <name>lightcone::pages::compare::CompareOverview</name>
     <message>
-        <source>A double click shows the messages. The wheel zooms both runs.</source>
-        <translation>双击可查看消息。滚轮同时缩放两次运行。</translation>
+        <source>Double-click to show the messages. Scroll to zoom both runs.</source>
+        <translation>双击可显示消息。滚动滚轮可同时缩放两次运行。</translation>
     </message>
 </context>
 <context>
     <name>lightcone::pages::compare::ComparePage</name>
-    <message>
-        <source>Try both with many seeds</source>
-        <translation>用多个种子试验两者</translation>
-    </message>
     <message>
         <source>Overview</source>
         <translation>概览</translation>
     </message>
     <message>
         <source>Nodes, board</source>
-        <translation>节点、看板</translation>
+        <translation>节点、数据板</translation>
     </message>
     <message>
         <source>Messages</source>
@@ -3950,12 +3998,16 @@
         <translation>图表</translation>
     </message>
     <message>
+        <source>Try both with many seeds</source>
+        <translation>用多个种子试验两者</translation>
+    </message>
+    <message>
         <source>Keep the what-if</source>
         <translation>保留这个假设</translation>
     </message>
     <message>
-        <source>Makes it a branch of this run, and goes there</source>
-        <translation>把它变成本次运行的一个分支，并切换过去</translation>
+        <source>Saves the what-if as a branch of this run, and switches to it</source>
+        <translation>将此假设保存为本次运行的分支，并切换过去</translation>
     </message>
     <message>
         <source>Close</source>
@@ -3982,8 +4034,8 @@
         <translation>速度</translation>
     </message>
     <message>
-        <source>The moment that both runs show</source>
-        <translation>两次运行所处的时刻</translation>
+        <source>Position in both runs</source>
+        <translation>两次运行的当前位置</translation>
     </message>
     <message>
         <source>aligned by time</source>
@@ -4032,10 +4084,6 @@
 <context>
     <name>lightcone::pages::compare::CompareWords</name>
     <message>
-        <source>This is one seed, so chance may decide it. “What if…” tries many.</source>
-        <translation>这只是一个种子，结果可能出于偶然。“如果…”会试验多个种子。</translation>
-    </message>
-    <message>
         <source>What if you had not crashed %1?</source>
         <translation>如果你没有让 %1 崩溃会怎样？</translation>
     </message>
@@ -4044,16 +4092,16 @@
         <translation>如果你没有暂停 %1 会怎样？</translation>
     </message>
     <message>
-        <source>What if you had not cut off %1?</source>
+        <source>What if you had not isolated %1?</source>
         <translation>如果你没有隔离 %1 会怎样？</translation>
     </message>
     <message>
-        <source>What if you had not cut %1 from %2?</source>
-        <translation>如果你没有切断 %1 与 %2 会怎样？</translation>
+        <source>What if you had not cut the link from %1 to %2?</source>
+        <translation>如果你没有切断 %1 到 %2 的链路会怎样？</translation>
     </message>
     <message>
-        <source>What if you had not split the network?</source>
-        <translation>如果你没有让网络分区会怎样？</translation>
+        <source>What if you had not partitioned the network?</source>
+        <translation>如果你没有制造网络分区会怎样？</translation>
     </message>
     <message>
         <source>What if you had left out “%1”?</source>
@@ -4074,36 +4122,40 @@
         <translation>种子 %1</translation>
     </message>
     <message>
-        <source>Given differently: %1</source>
-        <translation>设置不同：%1</translation>
+        <source>Settings that differ: %1</source>
+        <translation>不同的设置：%1</translation>
+    </message>
+    <message>
+        <source>With one seed, the difference may be due to chance. “What if…” tries many seeds.</source>
+        <translation>只用了一个种子，差异可能出于偶然。“如果…”会试验多个种子。</translation>
     </message>
     <message>
         <source>No event differs.</source>
         <translation>没有不同的事件。</translation>
     </message>
     <message>
-        <source>The runs have no time in common, so each is measured whole.</source>
-        <translation>两次运行没有共同的时间段，因此各自整体测量。</translation>
+        <source>The runs do not overlap in time, so each is measured in full.</source>
+        <translation>两次运行在时间上没有重叠，因此分别完整测量。</translation>
     </message>
     <message>
-        <source>“%1” had ended at %2, and was simulated up to %3.</source>
-        <translation>“%1”原本在 %2 结束，已继续模拟到 %3。</translation>
+        <source>“%1” ended at %2, so its simulation was extended to %3.</source>
+        <translation>“%1”在 %2 结束，因此将其模拟延长到 %3。</translation>
     </message>
     <message>
-        <source>“%1” cannot go on after %2, so the rest of “%3” is left out.</source>
-        <translation>“%1”在 %2 之后无法继续，因此略去“%3”的其余部分。</translation>
+        <source>“%1” cannot be extended beyond %2, so the rest of “%3” is left out.</source>
+        <translation>“%1”无法延长到 %2 之后，因此略去“%3”的其余部分。</translation>
     </message>
     <message>
-        <source>Broken check: %1. %2 (%3)</source>
-        <translation>被破坏的检查：%1。%2（%3）</translation>
+        <source>Violated invariant: %1. %2 (%3)</source>
+        <translation>被违反的不变式：%1。%2（%3）</translation>
     </message>
     <message>
         <source>What happened at %1: %2</source>
         <translation>%1 时发生的事：%2</translation>
     </message>
     <message>
-        <source>Broken after that: %1</source>
-        <translation>随后也被破坏的检查：%1</translation>
+        <source>Violated later: %1</source>
+        <translation>随后被违反：%1</translation>
     </message>
     <message>
         <source>no further event</source>
@@ -4114,20 +4166,20 @@
         <translation>第一个不同的领导者</translation>
     </message>
     <message>
-        <source>First different answer</source>
-        <translation>第一个不同的应答</translation>
+        <source>First different response</source>
+        <translation>第一个不同的响应</translation>
     </message>
     <message>
         <source>First different outcome</source>
         <translation>第一个不同的结果</translation>
     </message>
     <message>
-        <source>First broken check</source>
-        <translation>第一项被破坏的检查</translation>
+        <source>First violation</source>
+        <translation>第一次违反</translation>
     </message>
     <message>
-        <source>does not happen up to %1</source>
-        <translation>到 %1 为止未发生</translation>
+        <source>has not happened by %1</source>
+        <translation>截至 %1 尚未发生</translation>
     </message>
     <message>
         <source>%1 %2 becomes %3</source>
@@ -4137,75 +4189,39 @@
 <context>
     <name>lightcone::window::Desktop</name>
     <message>
-        <source>%1 cannot be written as a picture: its name must end in .png, .pdf or .svg.</source>
-        <translation>无法写成图片 %1：文件名须以 .png、.pdf 或 .svg 结尾。</translation>
-    </message>
-    <message>
-        <source>The pictures of a protocol have mistakes</source>
-        <translation>协议的图示中有错误</translation>
+        <source>A protocol&apos;s picture definitions have errors</source>
+        <translation>协议的图示定义中有错误</translation>
     </message>
     <message>
         <source>A protocol was not loaded</source>
         <translation>有协议未能加载</translation>
     </message>
+    <message>
+        <source>%1 cannot be written as a picture: its name must end in .png, .pdf or .svg.</source>
+        <translation>无法写成图片 %1：文件名须以 .png、.pdf 或 .svg 结尾。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::pages::compare::DifferencesModel</name>
     <message>
-        <source>difference</source>
-        <translation>差值</translation>
+        <source>Measuring…</source>
+        <translation>正在测量…</translation>
     </message>
     <message>
-        <source>Nothing differs</source>
+        <source>No differences</source>
         <translation>没有差异</translation>
     </message>
     <message>
-        <source>What differs</source>
+        <source>Differences</source>
         <translation>差异</translation>
     </message>
     <message>
-        <source>Measuring…</source>
-        <translation>正在测量…</translation>
+        <source>difference</source>
+        <translation>差值</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::KeySheet</name>
-    <message>
-        <source>Keyboard</source>
-        <translation>键盘</translation>
-    </message>
-    <message>
-        <source>In the timeline</source>
-        <translation>在时间线中</translation>
-    </message>
-    <message>
-        <source>One event backward or forward</source>
-        <translation>后退或前进一个事件</translation>
-    </message>
-    <message>
-        <source>Wheel</source>
-        <translation>滚轮</translation>
-    </message>
-    <message>
-        <source>Zoom at the pointer</source>
-        <translation>以指针为中心缩放</translation>
-    </message>
-    <message>
-        <source>In the events and in flight</source>
-        <translation>在事件和在途列表中</translation>
-    </message>
-    <message>
-        <source>One line up or down</source>
-        <translation>上移或下移一行</translation>
-    </message>
-    <message>
-        <source>In flight: make this the next event</source>
-        <translation>在途：接下来就发生它</translation>
-    </message>
-    <message>
-        <source>One lane per client, or one for all</source>
-        <translation>每个客户端一条泳道，或全部共用一条</translation>
-    </message>
     <message>
         <source>On the start page</source>
         <translation>在起始页</translation>
@@ -4227,7 +4243,7 @@
         <translation>在课程中</translation>
     </message>
     <message>
-        <source>Go on</source>
+        <source>Continue</source>
         <translation>继续</translation>
     </message>
     <message>
@@ -4239,8 +4255,8 @@
         <translation>回答问题</translation>
     </message>
     <message>
-        <source>On the nodes and their board</source>
-        <translation>在节点和它们的图板上</translation>
+        <source>In the topology and the board</source>
+        <translation>在拓扑图和数据板中</translation>
     </message>
     <message>
         <source>Select the next or previous node</source>
@@ -4255,8 +4271,8 @@
         <translation>让所选节点崩溃</translation>
     </message>
     <message>
-        <source>The next board</source>
-        <translation>下一块图板</translation>
+        <source>Show the next board</source>
+        <translation>显示下一个数据板</translation>
     </message>
     <message>
         <source>Zoom in or out</source>
@@ -4267,23 +4283,31 @@
         <translation>缩放到合适大小</translation>
     </message>
     <message>
-        <source>What the marks mean</source>
-        <translation>各种标记的含义</translation>
+        <source>Show the legend</source>
+        <translation>显示图例</translation>
     </message>
     <message>
-        <source>Select nothing</source>
-        <translation>取消选择</translation>
+        <source>Clear selection</source>
+        <translation>清除选择</translation>
     </message>
     <message>
-        <source>The same among the events of the selected node</source>
-        <translation>同上，但只在所选节点的事件之间</translation>
+        <source>In the timeline</source>
+        <translation>在时间线中</translation>
+    </message>
+    <message>
+        <source>One event backward or forward</source>
+        <translation>后退或前进一个事件</translation>
+    </message>
+    <message>
+        <source>Previous or next event of the selected node</source>
+        <translation>所选节点的上一个或下一个事件</translation>
     </message>
     <message>
         <source>Select the lane above or below</source>
         <translation>选择上一条或下一条泳道</translation>
     </message>
     <message>
-        <source>The first or last event</source>
+        <source>First or last event</source>
         <translation>第一个或最后一个事件</translation>
     </message>
     <message>
@@ -4291,15 +4315,31 @@
         <translation>滚动一页</translation>
     </message>
     <message>
+        <source>Wheel</source>
+        <translation>滚轮</translation>
+    </message>
+    <message>
+        <source>Zoom at the pointer</source>
+        <translation>以指针为中心缩放</translation>
+    </message>
+    <message>
         <source>Causal cone</source>
         <translation>因果锥</translation>
     </message>
     <message>
-        <source>End an arrow at the selected event, or give it up</source>
-        <translation>让箭头止于所选事件，或放弃箭头</translation>
+        <source>Switch between overview and messages</source>
+        <translation>在概览和消息之间切换</translation>
     </message>
     <message>
-        <source>On the strip of faults</source>
+        <source>One lane per client, or one for all</source>
+        <translation>每个客户端一条泳道，或全部共用一条</translation>
+    </message>
+    <message>
+        <source>End an arrow at the selected event, or cancel it</source>
+        <translation>让箭头止于所选事件，或取消箭头</translation>
+    </message>
+    <message>
+        <source>In the fault strip</source>
         <translation>在故障条上</translation>
     </message>
     <message>
@@ -4307,8 +4347,8 @@
         <translation>选择一个故障，或取消选择</translation>
     </message>
     <message>
-        <source>Move the fault, or else the cursor</source>
-        <translation>移动故障；未选故障时移动光标</translation>
+        <source>Move the selected fault, or the cursor</source>
+        <translation>移动所选故障；未选故障时移动光标</translation>
     </message>
     <message>
         <source>Move the start of the fault or the range</source>
@@ -4319,36 +4359,48 @@
         <translation>移动故障或时间段的终点</translation>
     </message>
     <message>
-        <source>Give the fault to another node</source>
-        <translation>把故障转给另一个节点</translation>
+        <source>Move the fault to another node</source>
+        <translation>把故障移到另一个节点</translation>
     </message>
     <message>
-        <source>A new crash; with Shift a pause; Ctrl+Ins isolates</source>
-        <translation>新建崩溃；加 Shift 为暂停；Ctrl+Ins 为隔离</translation>
+        <source>Add a crash (Shift: pause, Ctrl+Ins: isolation)</source>
+        <translation>添加崩溃（Shift：暂停，Ctrl+Ins：隔离）</translation>
     </message>
     <message>
         <source>Delete the fault</source>
         <translation>删除故障</translation>
     </message>
     <message>
-        <source>Keep the change, or cancel it</source>
-        <translation>保留或取消修改</translation>
+        <source>Apply or cancel the change</source>
+        <translation>应用或取消修改</translation>
     </message>
     <message>
         <source>On a watched condition</source>
         <translation>在被监视的条件上</translation>
     </message>
     <message>
-        <source>The previous or next time that it holds</source>
-        <translation>它上一次或下一次成立的时刻</translation>
+        <source>Previous or next time the condition holds</source>
+        <translation>条件上一次或下一次成立的时刻</translation>
     </message>
     <message>
         <source>Stop watching</source>
         <translation>停止监视</translation>
     </message>
     <message>
+        <source>In the Events and In flight lists</source>
+        <translation>在“事件”和“传输中”列表中</translation>
+    </message>
+    <message>
+        <source>One line up or down</source>
+        <translation>上移或下移一行</translation>
+    </message>
+    <message>
         <source>Copy the line</source>
         <translation>复制整行</translation>
+    </message>
+    <message>
+        <source>In flight: make this the next event</source>
+        <translation>传输中：将它作为下一个事件</translation>
     </message>
     <message>
         <source>In a query: complete the word</source>
@@ -4359,16 +4411,16 @@
         <translation>在图表中</translation>
     </message>
     <message>
-        <source>Choose a moment, and go there</source>
-        <translation>选择一个时刻并跳转过去</translation>
+        <source>Select a time and go to it</source>
+        <translation>选择一个时刻并跳转</translation>
     </message>
     <message>
         <source>Logarithmic scale</source>
         <translation>对数刻度</translation>
     </message>
     <message>
-        <source>The time that the timeline shows, or the whole run</source>
-        <translation>时间线所显示的时段，或整个运行</translation>
+        <source>Show the timeline&apos;s range or the whole run</source>
+        <translation>显示时间线的时间段或整个运行</translation>
     </message>
     <message>
         <source>In a comparison</source>
@@ -4387,8 +4439,8 @@
         <translation>在手册中</translation>
     </message>
     <message>
-        <source>Overview or messages</source>
-        <translation>概览或消息</translation>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
     </message>
 </context>
 <context>
@@ -4414,11 +4466,15 @@
         <translation>到</translation>
     </message>
     <message>
+        <source>A time such as 50ms, or a range such as 10ms..80ms</source>
+        <translation>一个时间，例如 50ms；或一个范围，例如 10ms..80ms</translation>
+    </message>
+    <message>
         <source>Latency</source>
         <translation>延迟</translation>
     </message>
     <message>
-        <source>Loss</source>
+        <source>Packet loss</source>
         <translation>丢包</translation>
     </message>
     <message>
@@ -4432,10 +4488,6 @@
     <message>
         <source>Change the link</source>
         <translation>更改链路</translation>
-    </message>
-    <message>
-        <source>A time such as 50ms, or a range such as 10ms..80ms</source>
-        <translation>一个时间，例如 50ms；或一个范围，例如 10ms..80ms</translation>
     </message>
 </context>
 <context>
@@ -4461,8 +4513,8 @@
         <translation>无</translation>
     </message>
     <message>
-        <source>Values, with commas between them</source>
-        <translation>取值，用逗号分隔</translation>
+        <source>Comma-separated values</source>
+        <translation>以逗号分隔的值</translation>
     </message>
     <message>
         <source>MEASURE</source>
@@ -4493,20 +4545,8 @@
         <translation>该节点</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>then</source>
-        <translation>然后</translation>
-    </message>
-    <message>
-        <source>the fork: each run gets its own seed</source>
-        <translation>分叉：每次运行使用各自的种子</translation>
-    </message>
-    <message>
-        <source>wait until %1</source>
-        <translation>等到 %1</translation>
+        <source>%1 (if %2)</source>
+        <translation>%1（当 %2）</translation>
     </message>
     <message>
         <source>%1 (in one half of the runs)</source>
@@ -4517,8 +4557,20 @@
         <translation>%1（在另一半运行中）</translation>
     </message>
     <message>
-        <source>%1 (if %2)</source>
-        <translation>%1（当 %2）</translation>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>then</source>
+        <translation>然后</translation>
+    </message>
+    <message>
+        <source>wait until %1</source>
+        <translation>等到 %1</translation>
+    </message>
+    <message>
+        <source>fork: each run gets its own seed</source>
+        <translation>分叉：每次运行使用各自的种子</translation>
     </message>
     <message>
         <source>the end</source>
@@ -4528,12 +4580,12 @@
 <context>
     <name>lightcone::pages::experiment::RemedyPage</name>
     <message>
-        <source>What would have helped?</source>
-        <translation>怎样做会有帮助？</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>What would have helped?</source>
+        <translation>怎样做会有帮助？</translation>
     </message>
     <message>
         <source>Open this run</source>
@@ -4578,16 +4630,16 @@
         <translation>打开这次运行</translation>
     </message>
     <message>
-        <source>What if not?</source>
-        <translation>如果没有呢？</translation>
+        <source>Rerun without this fault</source>
+        <translation>去掉此故障后重新运行</translation>
     </message>
     <message>
         <source>What if…</source>
         <translation>如果…</translation>
     </message>
     <message>
-        <source>A row selects its worst run</source>
-        <translation>点击一行可选中其最差的运行</translation>
+        <source>Click a row to select its worst run</source>
+        <translation>单击一行可选中其最差的运行</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -4618,11 +4670,11 @@
         <translation>最差的运行。%1</translation>
     </message>
     <message>
-        <source>Go on with %1</source>
-        <translation>用 %1 继续</translation>
+        <source>Continue with %1</source>
+        <translation>以 %1 继续</translation>
     </message>
     <message>
-        <source>The name must end in .html, .svg, .png, .pdf, .csv, .json or .scenario.</source>
+        <source>The file name must end in .html, .svg, .png, .pdf, .csv, .json or .scenario.</source>
         <translation>文件名必须以 .html、.svg、.png、.pdf、.csv、.json 或 .scenario 结尾。</translation>
     </message>
 </context>
@@ -4645,11 +4697,11 @@
         <translation>实验</translation>
     </message>
     <message>
-        <source>Which setting is best, and how sure is that?</source>
-        <translation>哪种设置最好？有多大把握？</translation>
+        <source>Which setting is best, and with what confidence?</source>
+        <translation>哪种设置最好？置信度有多高？</translation>
     </message>
     <message>
-        <source>Only a simulation can be run again with other settings.</source>
+        <source>Only a simulation can be rerun with other settings.</source>
         <translation>只有模拟才能换用其他设置重新运行。</translation>
     </message>
     <message>
@@ -4677,119 +4729,35 @@
         <translation>保存实验</translation>
     </message>
     <message>
-        <source>Scenarios (*.scenario)</source>
-        <translation>场景 (*.scenario)</translation>
-    </message>
-    <message>
         <source>Report (*.html);;Chart (*.svg);;Chart (*.png);;Chart (*.pdf);;Runs (*.csv);;Runs (*.json)</source>
         <translation>报告 (*.html);;图表 (*.svg);;图表 (*.png);;图表 (*.pdf);;各次运行 (*.csv);;各次运行 (*.json)</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.scenario)</source>
+        <translation>场景 (*.scenario)</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::FaultCommands</name>
     <message>
-        <source>the selected node</source>
-        <translation>所选节点</translation>
+        <source>Requests</source>
+        <translation>请求</translation>
     </message>
     <message>
-        <source>1 event</source>
-        <translation>1 个事件</translation>
+        <source>&amp;Traffic</source>
+        <translation>流量(&amp;T)</translation>
     </message>
     <message>
-        <source>%1 events</source>
-        <translation>%1 个事件</translation>
-    </message>
-    <message>
-        <source>Your last action is undone. Redo brings it back.</source>
-        <translation>已撤销你的上一个操作。重做可以恢复它。</translation>
-    </message>
-    <message>
-        <source>Select a node first.</source>
-        <translation>请先选择一个节点。</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>启动</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>启动 %1</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
+        <source>Faults</source>
+        <translation>故障</translation>
     </message>
     <message>
         <source>Crash</source>
         <translation>崩溃</translation>
     </message>
     <message>
-        <source>Resume node</source>
-        <translation>恢复节点</translation>
-    </message>
-    <message>
         <source>Pause node</source>
         <translation>暂停节点</translation>
-    </message>
-    <message>
-        <source>Restart %1 from its disk</source>
-        <translation>让 %1 从磁盘重启</translation>
-    </message>
-    <message>
-        <source>Crash %1</source>
-        <translation>让 %1 崩溃</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>让 %1 继续运行</translation>
-    </message>
-    <message>
-        <source>Pause %1</source>
-        <translation>暂停 %1</translation>
-    </message>
-    <message>
-        <source>The disk of %1</source>
-        <translation>%1 的磁盘</translation>
-    </message>
-    <message>
-        <source>slow=10 (times slower), full, forgets=3 (writes that a crash takes) or ok:</source>
-        <translation>slow=10（慢多少倍）、full（已满）、forgets=3（崩溃时丢失的写入数）或 ok（正常）：</translation>
-    </message>
-    <message>
-        <source>Send a request to %1</source>
-        <translation>向 %1 发送请求</translation>
-    </message>
-    <message>
-        <source>Send a request from %1</source>
-        <translation>从 %1 发送请求</translation>
-    </message>
-    <message>
-        <source>The client finds the node to ask:</source>
-        <translation>客户端会自己找到该问的节点：</translation>
-    </message>
-    <message>
-        <source>Only this node is asked:</source>
-        <translation>只询问这个节点：</translation>
-    </message>
-    <message>
-        <source>Skew the clock of %1</source>
-        <translation>调偏 %1 的时钟</translation>
-    </message>
-    <message>
-        <source>How far ahead of the run&apos;s time, such as 50ms or -1s:</source>
-        <translation>比运行时间快多少，例如 50ms 或 -1s:</translation>
-    </message>
-    <message>
-        <source>Run a line of the scenario language</source>
-        <translation>执行一行场景语言</translation>
-    </message>
-    <message>
-        <source>Such as: cut n1 -&gt; n2 · rule hold Vote from n3 · request put x 1</source>
-        <translation>例如：cut n1 -&gt; n2 · rule hold Vote from n3 · request put x 1</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>故障</translation>
     </message>
     <message>
         <source>Partition</source>
@@ -4804,24 +4772,62 @@
         <translation>慢速链路</translation>
     </message>
     <message>
-        <source>Slow or lossy links stay. Heal again to restore them too.</source>
-        <translation>变慢或丢包的链路保持不变。再恢复一次即可将它们也复原。</translation>
+        <source>&amp;Message rules…</source>
+        <translation>消息规则(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>&amp;Heal all links</source>
+        <translation>恢复所有链路(&amp;H)</translation>
     </message>
     <message>
         <source>&amp;Repair all</source>
         <translation>全部修复(&amp;R)</translation>
     </message>
     <message>
-        <source>Not all can be repaired. %1: %2</source>
-        <translation>无法全部修复。%1：%2</translation>
+        <source>Run a scenario &amp;line…</source>
+        <translation>执行一行场景语句(&amp;D)…</translation>
     </message>
     <message>
-        <source>No fault is known that could be repaired.</source>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>重做(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Some links are still slow or lossy. Heal again to restore them too.</source>
+        <translation>部分链路仍然缓慢或丢包。再恢复一次即可将它们复原。</translation>
+    </message>
+    <message>
+        <source>Some faults cannot be repaired. %1: %2</source>
+        <translation>部分故障无法修复。%1：%2</translation>
+    </message>
+    <message>
+        <source>There are no known faults to repair.</source>
         <translation>没有已知的可修复故障。</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln events</source>
+        <translation>
+            <numerusform>%Ln 个事件</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>&amp;Heal all links</source>
-        <translation>恢复所有链路(&amp;H)</translation>
+        <source>Undid your last action, %1 and %2 of your notes. Redo restores them, unless you perform another action first.</source>
+        <translation>已撤销你的上一个操作、%1和你的 %2 条批注。在执行其他操作之前，重做可以恢复它们。</translation>
+    </message>
+    <message>
+        <source>Undid your last action. Redo restores it.</source>
+        <translation>已撤销你的上一个操作。重做可以恢复它。</translation>
+    </message>
+    <message>
+        <source>Undid your last action and %1. Redo restores them.</source>
+        <translation>已撤销你的上一个操作和 %1。重做可以恢复它们。</translation>
+    </message>
+    <message>
+        <source>the selected node</source>
+        <translation>所选节点</translation>
     </message>
     <message>
         <source>Skew the &amp;clock of %1…</source>
@@ -4840,71 +4846,99 @@
         <translation>让 %1 的磁盘恢复正常</translation>
     </message>
     <message>
-        <source>Run a &amp;line of the scenario language…</source>
-        <translation>执行一行场景语言(&amp;D)…</translation>
+        <source>Clock and disk faults are available only in simulations.</source>
+        <translation>时钟和磁盘故障仅在模拟中可用。</translation>
     </message>
     <message>
-        <source>&amp;Undo</source>
-        <translation>撤销(&amp;U)</translation>
+        <source>Select a node first.</source>
+        <translation>请先选择一个节点。</translation>
     </message>
     <message>
-        <source>&amp;Redo</source>
-        <translation>重做(&amp;R)</translation>
+        <source>Restart</source>
+        <translation>重启</translation>
     </message>
     <message>
-        <source>&amp;Message rules…</source>
-        <translation>消息规则(&amp;M)…</translation>
+        <source>Start</source>
+        <translation>开始时间</translation>
     </message>
     <message>
-        <source>A program has its own clock and disk.</source>
-        <translation>程序有自己的时钟和磁盘。</translation>
+        <source>Resume node</source>
+        <translation>恢复节点</translation>
     </message>
     <message>
-        <source>Crash %1: this ends its process</source>
-        <translation>使 %1 崩溃：这会结束它的进程</translation>
+        <source>Crash %1 (kills its process)</source>
+        <translation>让 %1 崩溃（终止其进程）</translation>
     </message>
     <message>
-        <source>Your last action is undone, with %1. Redo brings them back.</source>
-        <translation>已撤销你的上一个操作，以及 %1。重做可以恢复它们。</translation>
+        <source>Crash %1</source>
+        <translation>让 %1 崩溃</translation>
     </message>
     <message>
-        <source>Your last action is undone, with %1 and %2 of your notes. Redo brings them back, until you act again.</source>
-        <translation>已撤销你的上一个操作，以及 %1和你的 %2 条笔记。在你再次操作之前，重做可以恢复它们。</translation>
+        <source>Restart %1 from disk</source>
+        <translation>让 %1 从磁盘重启</translation>
     </message>
     <message>
-        <source>Requests</source>
-        <translation>请求</translation>
+        <source>Start %1</source>
+        <translation>启动 %1</translation>
     </message>
     <message>
-        <source>&amp;Traffic</source>
-        <translation>流量(&amp;T)</translation>
+        <source>Pause %1</source>
+        <translation>暂停 %1</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>让 %1 继续运行</translation>
+    </message>
+    <message>
+        <source>Skew the clock of %1</source>
+        <translation>调偏 %1 的时钟</translation>
+    </message>
+    <message>
+        <source>Clock offset, such as 50ms (ahead) or -1s (behind):</source>
+        <translation>时钟偏差，例如 50ms（偏快）或 -1s（偏慢）：</translation>
+    </message>
+    <message>
+        <source>Disk of %1</source>
+        <translation>%1 的磁盘</translation>
+    </message>
+    <message>
+        <source>slow=10 (times slower), full, forgets=3 (writes lost in a crash) or ok:</source>
+        <translation>slow=10（慢多少倍）、full（已满）、forgets=3（崩溃时丢失的写入数）或 ok（正常）：</translation>
+    </message>
+    <message>
+        <source>Send a request from %1</source>
+        <translation>从 %1 发送请求</translation>
+    </message>
+    <message>
+        <source>Send a request to %1</source>
+        <translation>向 %1 发送请求</translation>
+    </message>
+    <message>
+        <source>Request (the client chooses the node):</source>
+        <translation>请求（由客户端选择节点）：</translation>
+    </message>
+    <message>
+        <source>Request (sent only to this node):</source>
+        <translation>请求（只发给此节点）：</translation>
+    </message>
+    <message>
+        <source>Run a scenario line</source>
+        <translation>执行一行场景语句</translation>
+    </message>
+    <message>
+        <source>Examples: cut n1 -&gt; n2 · rule hold Vote from n3 · request put x 1</source>
+        <translation>例如：cut n1 -&gt; n2 · rule hold Vote from n3 · request put x 1</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::Autosave</name>
     <message>
-        <source>Saving in the background has failed, so a crash would lose unsaved work. %1</source>
-        <translation>后台保存失败，程序一旦崩溃，未保存的工作就会丢失。%1</translation>
+        <source>Autosave failed, so a crash would lose unsaved work. %1</source>
+        <translation>自动保存失败，程序一旦崩溃，未保存的工作就会丢失。%1</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::RecoveryDialog</name>
-    <message>
-        <source>The recording, with its notes</source>
-        <translation>记录及其笔记</translation>
-    </message>
-    <message>
-        <source>The run opens as it was read, with your notes.</source>
-        <translation>运行将按读取时的样子打开，并带有你的笔记。</translation>
-    </message>
-    <message>
-        <source>Save the recorded run</source>
-        <translation>保存记录的运行</translation>
-    </message>
-    <message>
-        <source>Recorded runs (*.lightcone)</source>
-        <translation>记录的运行 (*.lightcone)</translation>
-    </message>
     <message>
         <source>&amp;Recover</source>
         <translation>恢复(&amp;R)</translation>
@@ -4916,14 +4950,6 @@
     <message>
         <source>&amp;Discard</source>
         <translation>放弃(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Later</source>
-        <translation>以后再说(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>Recover unsaved work</source>
@@ -4946,6 +4972,10 @@
         <translation>未保存的会话</translation>
     </message>
     <message>
+        <source>Trace with notes</source>
+        <translation>跟踪记录及批注</translation>
+    </message>
+    <message>
         <source>Damaged</source>
         <translation>已损坏</translation>
     </message>
@@ -4954,8 +4984,8 @@
         <translation>分支：%1</translation>
     </message>
     <message>
-        <source>Only the scenario</source>
-        <translation>只有场景</translation>
+        <source>Scenario only</source>
+        <translation>仅场景</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -4966,24 +4996,36 @@
         <translation>没有可恢复的未保存工作。</translation>
     </message>
     <message>
-        <source>Lightcone ended before this work was saved. You can also recover it later, under File ▸ Recover unsaved work.</source>
-        <translation>Lightcone 在这些工作保存之前就结束了。你也可以以后通过“文件 ▸ 恢复未保存的工作”来恢复。</translation>
+        <source>Lightcone quit before this work was saved. You can also recover it later, under File ▸ Recover unsaved work.</source>
+        <translation>Lightcone 在保存这些工作之前退出了。你也可以稍后通过“文件 ▸ 恢复未保存的工作”来恢复。</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>以后再说(&amp;L)</translation>
     </message>
     <message>
         <source>This copy is incomplete or was changed. You can save what is left of it, and repair it in a text editor.</source>
         <translation>这份副本不完整或已被改动。你可以保存剩下的内容，再用文本编辑器修复。</translation>
     </message>
     <message>
-        <source>This run had real processes, and nothing is started here. Save its scenario, and open that file to run it again.</source>
-        <translation>这次运行用的是真实进程，这里不会启动任何程序。请保存它的场景，再打开那个文件重新运行。</translation>
+        <source>This run used real processes, which recovery does not start. Save the scenario and open it to run them again.</source>
+        <translation>这次运行使用了真实进程，恢复时不会启动它们。请保存场景，再打开它重新运行。</translation>
     </message>
     <message>
-        <source>Lightcone ended while it opened this copy, and that may happen again. You can save the copy without opening it.</source>
-        <translation>Lightcone 上次在打开这份副本时结束了，这可能再次发生。你可以不打开它，直接另存。</translation>
+        <source>Lightcone quit while opening this copy, and may do so again. You can save the copy without opening it.</source>
+        <translation>Lightcone 上次在打开这份副本时退出，这可能再次发生。你可以不打开它，直接另存。</translation>
+    </message>
+    <message>
+        <source>The trace opens with your notes.</source>
+        <translation>跟踪记录将连同你的批注一起打开。</translation>
     </message>
     <message>
         <source>The session opens with its branches, actions and notes.</source>
-        <translation>会话将连同它的分支、操作和笔记一起打开。</translation>
+        <translation>会话将连同它的分支、操作和批注一起打开。</translation>
     </message>
     <message>
         <source>Recovering %1…</source>
@@ -4994,7 +5036,15 @@
         <translation>无法恢复 %1</translation>
     </message>
     <message>
-        <source>Save the session</source>
+        <source>Save trace</source>
+        <translation>保存跟踪记录</translation>
+    </message>
+    <message>
+        <source>Traces (*.lightcone)</source>
+        <translation>跟踪记录 (*.lightcone)</translation>
+    </message>
+    <message>
+        <source>Save session</source>
         <translation>保存会话</translation>
     </message>
     <message>
@@ -5009,28 +5059,40 @@
 <context>
     <name>lightcone::window::FileCommands</name>
     <message>
-        <source>%1 has changed on disk since this window opened or saved it. If you overwrite it, those changes are lost.</source>
-        <translation>本窗口打开或保存 %1 之后，磁盘上的文件已被修改。如果覆盖它，这些修改将会丢失。</translation>
+        <source>File</source>
+        <translation>文件</translation>
     </message>
     <message>
-        <source>&amp;Overwrite</source>
-        <translation>覆盖(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Save as…</source>
-        <translation>另存为(&amp;S)…</translation>
+        <source>&amp;Open…</source>
+        <translation>打开(&amp;O)…</translation>
     </message>
     <message>
         <source>Recover unsaved work…</source>
         <translation>恢复未保存的工作…</translation>
     </message>
     <message>
-        <source>All files (*);;Scenarios (*.scenario);;Recorded runs (*.lightcone *.flight)</source>
-        <translation>所有文件 (*);;场景 (*.scenario);;录制的运行 (*.lightcone *.flight)</translation>
+        <source>Rerun from the star&amp;t</source>
+        <translation>从头重新运行(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Save session</source>
+        <translation>保存会话(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Save session &amp;as…</source>
+        <translation>会话另存为(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Save recor&amp;ded trace…</source>
+        <translation>保存跟踪记录(&amp;D)…</translation>
     </message>
     <message>
         <source>Open</source>
         <translation>打开</translation>
+    </message>
+    <message>
+        <source>All files (*);;Scenarios (*.scenario);;Traces (*.lightcone *.flight)</source>
+        <translation>所有文件 (*);;场景 (*.scenario);;跟踪记录 (*.lightcone *.flight)</translation>
     </message>
     <message>
         <source>Opening %1…</source>
@@ -5041,20 +5103,68 @@
         <translation>无法打开 %1</translation>
     </message>
     <message>
+        <source>No recent files</source>
+        <translation>没有最近的文件</translation>
+    </message>
+    <message>
+        <source>Clear list</source>
+        <translation>清除列表</translation>
+    </message>
+    <message>
+        <source>Save session</source>
+        <translation>保存会话</translation>
+    </message>
+    <message>
+        <source>%1 has changed on disk since this window opened or saved it. If you overwrite it, those changes are lost.</source>
+        <translation>本窗口打开或保存 %1 之后，磁盘上的文件已被修改。如果覆盖它，这些修改将会丢失。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>&amp;Overwrite</source>
+        <translation>覆盖(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Save as…</source>
+        <translation>另存为(&amp;S)…</translation>
+    </message>
+    <message>
         <source>Scenarios (*.scenario)</source>
         <translation>场景 (*.scenario)</translation>
     </message>
     <message>
-        <source>Saved as %1. It replays exactly this run.</source>
-        <translation>已保存为 %1。它会原样重放这次运行。</translation>
+        <source>This session exceeds the 1 MiB limit for scenario files. Remove a branch, or save each branch as a trace.</source>
+        <translation>此会话超过了场景文件的上限 1 MiB。请删除一个分支，或把每个分支另存为跟踪记录。</translation>
     </message>
     <message>
-        <source>Save the recorded run</source>
-        <translation>保存记录的运行</translation>
+        <source>Saved as %1, with all branches.</source>
+        <translation>已保存为 %1，包含所有分支。</translation>
     </message>
     <message>
-        <source>Recorded runs (*.lightcone)</source>
-        <translation>记录的运行 (*.lightcone)</translation>
+        <source>Saved as %1. The scenario replays this run exactly.</source>
+        <translation>已保存为 %1。该场景会原样重放这次运行。</translation>
+    </message>
+    <message>
+        <source>Saved as %1. The scenario injects this branch&apos;s faults at the same times. Other branches can only be saved as traces.</source>
+        <translation>已保存为 %1。该场景会在相同的时刻注入此分支的故障。其他分支只能保存为跟踪记录。</translation>
+    </message>
+    <message>
+        <source>Saved as %1. The scenario injects the same faults at the same times.</source>
+        <translation>已保存为 %1。该场景会在相同的时刻注入相同的故障。</translation>
+    </message>
+    <message>
+        <source>Save trace of branch %1</source>
+        <translation>保存分支 %1 的跟踪记录</translation>
+    </message>
+    <message>
+        <source>Save trace</source>
+        <translation>保存跟踪记录</translation>
+    </message>
+    <message>
+        <source>Traces (*.lightcone)</source>
+        <translation>跟踪记录 (*.lightcone)</translation>
     </message>
     <message>
         <source>Saving %1…</source>
@@ -5069,92 +5179,28 @@
         <translation>未保存的更改</translation>
     </message>
     <message>
-        <source>Discard</source>
-        <translation>放弃</translation>
+        <source>A run of real nodes cannot be reproduced. Save its trace?</source>
+        <translation>真实节点的运行无法重现。要保存它的跟踪记录吗？</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>&amp;Open…</source>
-        <translation>打开(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Run it from the star&amp;t again</source>
-        <translation>从头再运行一次(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Save the recor&amp;ded run…</source>
-        <translation>保存记录的运行(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>None yet</source>
-        <translation>还没有</translation>
-    </message>
-    <message>
-        <source>Forget them</source>
-        <translation>清除记录</translation>
-    </message>
-    <message>
-        <source>A run of real nodes cannot be repeated. Save its recording?</source>
-        <translation>真实节点的运行无法重现。要保存它的记录吗？</translation>
-    </message>
-    <message>
-        <source>Save the recording…</source>
-        <translation>保存记录…</translation>
-    </message>
-    <message>
-        <source>Saved as %1. It causes the same faults at the same times.</source>
-        <translation>已保存为 %1。它会在相同的时刻引发相同的故障。</translation>
-    </message>
-    <message>
-        <source>Your changes to this recording are not saved. Save it?</source>
-        <translation>对此记录的更改尚未保存。要保存吗？</translation>
-    </message>
-    <message>
-        <source>&amp;Save the session</source>
-        <translation>保存会话(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Save the session &amp;as…</source>
-        <translation>会话另存为(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>Save the session</source>
-        <translation>保存会话</translation>
-    </message>
-    <message>
-        <source>This session needs more than the 1 MiB that a scenario can have: remove a branch, or save each as a recorded run.</source>
-        <translation>此会话超过了场景的上限 1 MiB：请删除一个分支，或把每个分支另存为运行记录。</translation>
-    </message>
-    <message>
-        <source>Saved as %1, with all branches.</source>
-        <translation>已保存为 %1，包含所有分支。</translation>
-    </message>
-    <message>
-        <source>Saved as %1. It causes the faults of this branch at the same times. Other branches can only be saved as recorded runs.</source>
-        <translation>已保存为 %1。它会在相同的时刻引发此分支的故障。其他分支只能保存为运行记录。</translation>
-    </message>
-    <message>
-        <source>Save the recorded run of the branch %1</source>
-        <translation>保存分支 %1 的运行记录</translation>
+        <source>Your changes to this trace are not saved. Save the trace?</source>
+        <translation>对此跟踪记录的更改尚未保存。要保存吗？</translation>
     </message>
     <message>
         <source>Your actions, branches or notes are not saved. Save the session?</source>
-        <translation>你的操作、分支或笔记尚未保存。要保存会话吗？</translation>
+        <translation>你的操作、分支或批注尚未保存。要保存会话吗？</translation>
+    </message>
+    <message>
+        <source>Save trace…</source>
+        <translation>保存跟踪记录…</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::LiveCommands</name>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
     <message>
         <source>File</source>
         <translation>文件</translation>
@@ -5168,47 +5214,35 @@
         <translation>在本机启动真实集群(&amp;H)…</translation>
     </message>
     <message>
-        <source>Continue as &amp;simulation</source>
-        <translation>继续作为模拟(&amp;S)</translation>
+        <source>Cluster health…</source>
+        <translation>集群健康状况…</translation>
     </message>
     <message>
-        <source>Connecting to %1…</source>
-        <translation>正在连接到 %1…</translation>
+        <source>Flight recorder…</source>
+        <translation>飞行记录器…</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Continue as &amp;simulation</source>
+        <translation>继续作为模拟(&amp;S)</translation>
     </message>
     <message>
         <source>Cannot connect to %1</source>
         <translation>无法连接到 %1</translation>
     </message>
     <message>
-        <source>Start a real cluster here</source>
-        <translation>在本机启动真实集群</translation>
-    </message>
-    <message>
-        <source>Making certificates and configurations…</source>
-        <translation>正在生成证书和配置…</translation>
-    </message>
-    <message>
-        <source>%1 ended: %2</source>
-        <translation>%1 已结束：%2</translation>
-    </message>
-    <message>
-        <source>it said nothing</source>
-        <translation>它什么也没说</translation>
-    </message>
-    <message>
-        <source>what if from event %1</source>
-        <translation>从事件 %1 开始的假设</translation>
-    </message>
-    <message>
-        <source>Cluster health…</source>
-        <translation>集群健康状况…</translation>
+        <source>Connecting to %1…</source>
+        <translation>正在连接到 %1…</translation>
     </message>
     <message>
         <source>These nodes run another version of the protocol, so this window cannot show their steps. You can see their status and send requests.</source>
         <translation>这些节点运行的是协议的另一个版本，本窗口无法显示它们的步骤。你仍可查看状态并发送请求。</translation>
     </message>
     <message>
-        <source>The key %1 is encrypted. Its passphrase:</source>
+        <source>The key %1 is encrypted. Enter its passphrase:</source>
         <translation>密钥 %1 已加密。请输入口令：</translation>
     </message>
     <message>
@@ -5216,32 +5250,20 @@
         <translation>口令</translation>
     </message>
     <message>
-        <source>That passphrase is wrong. Try again:</source>
+        <source>Wrong passphrase. Try again:</source>
         <translation>口令不正确，请重试：</translation>
-    </message>
-    <message>
-        <source>Flight recorder…</source>
-        <translation>飞行记录器…</translation>
     </message>
     <message>
         <source>Flight recorder</source>
         <translation>飞行记录器</translation>
     </message>
     <message>
-        <source>Lightcone ended unexpectedly at %1, while it watched %2. Open what it had seen?</source>
-        <translation>Lightcone 在观察 %2 时于 %1 意外退出。要打开它已记录的内容吗？</translation>
+        <source>Lightcone quit unexpectedly at %1 while monitoring %2. Open the recorded trace?</source>
+        <translation>Lightcone 在监控 %2 时于 %1 意外退出。要打开跟踪记录吗？</translation>
     </message>
     <message>
-        <source>You can also open it later under File, Flight recorder.</source>
-        <translation>也可以稍后在“文件”菜单的“飞行记录器”中打开。</translation>
-    </message>
-    <message>
-        <source>it was killed</source>
-        <translation>它被强制结束了</translation>
-    </message>
-    <message>
-        <source>The program lightcone-node was not found, neither beside this program nor in PATH. If installer/run is still building, try again soon.</source>
-        <translation>在本程序旁和 PATH 中都找不到 lightcone-node。如果 installer/run 仍在构建，请稍后再试。</translation>
+        <source>You can also open the trace later under File ▸ Flight recorder.</source>
+        <translation>也可以稍后通过“文件 ▸ 飞行记录器”打开跟踪记录。</translation>
     </message>
     <message>
         <source>Starting %1…</source>
@@ -5250,6 +5272,34 @@
     <message>
         <source>The run cannot start</source>
         <translation>运行无法启动</translation>
+    </message>
+    <message>
+        <source>Start a real cluster here</source>
+        <translation>在本机启动真实集群</translation>
+    </message>
+    <message>
+        <source>lightcone-node was not found next to this program or in PATH. If installer/run is still building, try again soon.</source>
+        <translation>在本程序所在目录和 PATH 中都找不到 lightcone-node。如果 installer/run 仍在构建，请稍后再试。</translation>
+    </message>
+    <message>
+        <source>the process was killed</source>
+        <translation>进程被强制终止</translation>
+    </message>
+    <message>
+        <source>no error message</source>
+        <translation>没有错误信息</translation>
+    </message>
+    <message>
+        <source>%1 exited: %2</source>
+        <translation>%1 已退出：%2</translation>
+    </message>
+    <message>
+        <source>Generating certificates and configuration files…</source>
+        <translation>正在生成证书和配置文件…</translation>
+    </message>
+    <message>
+        <source>what if from event %1</source>
+        <translation>从事件 %1 开始的假设</translation>
     </message>
 </context>
 <context>
@@ -5266,40 +5316,40 @@
 <context>
     <name>lightcone::window::BranchCommands</name>
     <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
         <source>Fork here</source>
         <translation>在此分叉</translation>
     </message>
     <message>
-        <source>Name of the new branch after event %1:</source>
-        <translation>新分支从事件 %1 之后开始。它的名称：</translation>
+        <source>Re&amp;name branch…</source>
+        <translation>重命名分支(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Remove branch</source>
+        <translation>删除分支</translation>
     </message>
     <message>
         <source>what if %1</source>
         <translation>假如 %1</translation>
     </message>
     <message>
-        <source>Rename the branch</source>
+        <source>Name of the new branch after event %1:</source>
+        <translation>新分支从事件 %1 之后开始。它的名称：</translation>
+    </message>
+    <message>
+        <source>Rename branch</source>
         <translation>重命名分支</translation>
     </message>
     <message>
-        <source>Its new name:</source>
+        <source>New name:</source>
         <translation>新名称：</translation>
     </message>
     <message>
-        <source>Remove the branch</source>
-        <translation>删除分支</translation>
-    </message>
-    <message>
-        <source>Remove the branch %1 and all events that only it has?</source>
-        <translation>删除分支 %1 以及只在其中发生的一切？</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Re&amp;name the branch…</source>
-        <translation>重命名分支(&amp;N)…</translation>
+        <source>Remove the branch %1 and all events that are not shared with another branch?</source>
+        <translation>删除分支 %1 及其独有的所有事件？</translation>
     </message>
 </context>
 <context>
@@ -5309,23 +5359,23 @@
         <translation>图表</translation>
     </message>
     <message>
-        <source>The run in &amp;charts</source>
-        <translation>运行图表(&amp;C)</translation>
+        <source>&amp;Charts</source>
+        <translation>图表(&amp;C)</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::ChecksPanel</name>
     <message>
         <source>Checks</source>
-        <translation>检查</translation>
+        <translation>检查项</translation>
     </message>
     <message>
         <source>Checks %1/%2</source>
-        <translation>检查 %1/%2</translation>
+        <translation>检查项 %1/%2</translation>
     </message>
     <message>
         <source>%1, %2?</source>
-        <translation>%1，%2 项未判</translation>
+        <translation>%1，%2 项未检查</translation>
     </message>
 </context>
 <context>
@@ -5335,16 +5385,16 @@
         <translation>拓扑图</translation>
     </message>
     <message>
-        <source>The algorithm</source>
+        <source>Algorithm</source>
         <translation>算法</translation>
     </message>
     <message>
-        <source>The code of this rule is not on this machine.</source>
-        <translation>本机没有这条规则的代码。</translation>
+        <source>No algorithm is available at this point of the run.</source>
+        <translation>运行的此处没有可显示的算法。</translation>
     </message>
     <message>
-        <source>This run shows no algorithm here.</source>
-        <translation>这次运行在此处不显示算法。</translation>
+        <source>The source code of this rule is not on this machine.</source>
+        <translation>本机没有这条规则的源代码。</translation>
     </message>
 </context>
 <context>
@@ -5364,16 +5414,16 @@
 <context>
     <name>lightcone::window::ExportCommands</name>
     <message>
-        <source>Written to %1.</source>
-        <translation>已写入 %1。</translation>
-    </message>
-    <message>
         <source>&amp;Export…</source>
         <translation>导出(&amp;E)…</translation>
     </message>
     <message>
         <source>All charts</source>
         <translation>全部图表</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>已导出到 %1。</translation>
     </message>
     <message>
         <source>This chart was closed.</source>
@@ -5384,11 +5434,11 @@
     <name>lightcone::window::FlightsPanel</name>
     <message>
         <source>In flight</source>
-        <translation>在途</translation>
+        <translation>传输中</translation>
     </message>
     <message>
         <source>In flight %1</source>
-        <translation>在途 %1</translation>
+        <translation>传输中 %1</translation>
     </message>
 </context>
 <context>
@@ -5401,14 +5451,6 @@
 <context>
     <name>lightcone::window::HelpCommands</name>
     <message>
-        <source>About Lightcone</source>
-        <translation>关于 Lightcone</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;Lightcone %1&lt;/b&gt;&lt;p&gt;An explorer for distributed protocols: click through a run, crash nodes, cut links, step back, branch, compare.&lt;/p&gt;&lt;p&gt;GPL-3.0-or-later&lt;/p&gt;</source>
-        <translation>&lt;b&gt;Lightcone %1&lt;/b&gt;&lt;p&gt;分布式协议探索器：逐步观察一次运行，让节点崩溃，切断链路，回退，分叉，比较。&lt;/p&gt;&lt;p&gt;GPL-3.0-or-later&lt;/p&gt;</translation>
-    </message>
-    <message>
         <source>Help</source>
         <translation>帮助</translation>
     </message>
@@ -5417,16 +5459,24 @@
         <translation>手册(&amp;M)</translation>
     </message>
     <message>
-        <source>&amp;Keyboard</source>
-        <translation>键盘(&amp;K)</translation>
+        <source>&amp;Keyboard shortcuts</source>
+        <translation>键盘快捷键(&amp;K)</translation>
     </message>
     <message>
-        <source>The &amp;query language</source>
-        <translation>提问的语言(&amp;L)</translation>
+        <source>&amp;Query language</source>
+        <translation>查询语言(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;About Lightcone</source>
         <translation>关于 Lightcone(&amp;A)</translation>
+    </message>
+    <message>
+        <source>About Lightcone</source>
+        <translation>关于 Lightcone</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Lightcone %1&lt;/b&gt;&lt;p&gt;An explorer for distributed protocols: click through a run, crash nodes, cut links, step back, branch, compare.&lt;/p&gt;&lt;p&gt;GPL-3.0-or-later&lt;/p&gt;</source>
+        <translation>&lt;b&gt;Lightcone %1&lt;/b&gt;&lt;p&gt;分布式协议探索器：逐步观察一次运行，让节点崩溃，切断链路，回退，分叉，比较。&lt;/p&gt;&lt;p&gt;GPL-3.0-or-later&lt;/p&gt;</translation>
     </message>
 </context>
 <context>
@@ -5443,16 +5493,24 @@
 <context>
     <name>lightcone::window::Menus</name>
     <message>
-        <source>&amp;Edit</source>
-        <translation>编辑(&amp;E)</translation>
+        <source>Open &amp;recent</source>
+        <translation>打开最近的文件(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Theme</source>
+        <translation>主题(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>语言(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;File</source>
         <translation>文件(&amp;F)</translation>
     </message>
     <message>
-        <source>Open &amp;recent</source>
-        <translation>打开最近的文件(&amp;R)</translation>
+        <source>&amp;Edit</source>
+        <translation>编辑(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;Run</source>
@@ -5467,39 +5525,23 @@
         <translation>视图(&amp;V)</translation>
     </message>
     <message>
-        <source>&amp;Theme</source>
-        <translation>主题(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Language</source>
-        <translation>语言(&amp;L)</translation>
-    </message>
-    <message>
         <source>&amp;Help</source>
         <translation>帮助(&amp;H)</translation>
     </message>
     <message>
-        <source>%1 Do anything…</source>
-        <translation>%1 执行任何操作…</translation>
+        <source>%1 Commands…</source>
+        <translation>%1 命令…</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::NavigationCommands</name>
     <message>
-        <source>Go to event</source>
-        <translation>转到事件</translation>
-    </message>
-    <message>
-        <source>Its number, from 1 to %1:</source>
-        <translation>事件编号，从 1 到 %1:</translation>
-    </message>
-    <message>
-        <source>Leave the selection</source>
-        <translation>退出当前选择</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Clear selection</source>
+        <translation>清除选择</translation>
     </message>
     <message>
         <source>&amp;Go to event…</source>
@@ -5518,8 +5560,16 @@
         <translation>因果锥(&amp;O)</translation>
     </message>
     <message>
-        <source>&amp;Filter the events</source>
+        <source>&amp;Filter events</source>
         <translation>筛选事件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Go to event</source>
+        <translation>转到事件</translation>
+    </message>
+    <message>
+        <source>Event number (1 to %1):</source>
+        <translation>事件编号（1 到 %1）：</translation>
     </message>
 </context>
 <context>
@@ -5540,20 +5590,12 @@
         <translation>请求</translation>
     </message>
     <message>
-        <source>The clients&apos; operations</source>
-        <translation>客户端的操作</translation>
+        <source>Client operations</source>
+        <translation>客户端操作</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::RunCommands</name>
-    <message>
-        <source>Run for a time</source>
-        <translation>运行一段时间</translation>
-    </message>
-    <message>
-        <source>Virtual time, such as 200ms or 5s:</source>
-        <translation>虚拟时间，例如 200ms 或 5s:</translation>
-    </message>
     <message>
         <source>Run</source>
         <translation>运行</translation>
@@ -5571,12 +5613,16 @@
         <translation>后退一步</translation>
     </message>
     <message>
-        <source>To the start</source>
-        <translation>到开头</translation>
+        <source>Go to start</source>
+        <translation>转到开头</translation>
     </message>
     <message>
-        <source>To the end</source>
-        <translation>到末尾</translation>
+        <source>Go to end</source>
+        <translation>转到末尾</translation>
+    </message>
+    <message>
+        <source>Narrate the &amp;lesson</source>
+        <translation>讲解课程(&amp;L)</translation>
     </message>
     <message>
         <source>Faster</source>
@@ -5591,28 +5637,44 @@
         <translation>全速运行</translation>
     </message>
     <message>
-        <source>By &amp;hand: pick the next event</source>
-        <translation>手动：选择接下来发生什么(&amp;H)</translation>
+        <source>&amp;Manual stepping</source>
+        <translation>手动单步(&amp;H)</translation>
     </message>
     <message>
         <source>Run &amp;until…</source>
         <translation>运行到…(&amp;U)</translation>
     </message>
     <message>
-        <source>Run &amp;for a time…</source>
+        <source>Run &amp;for a duration…</source>
         <translation>运行一段时间(&amp;F)…</translation>
     </message>
     <message>
-        <source>Write a re&amp;quest</source>
-        <translation>填写请求(&amp;Q)</translation>
+        <source>Find a run &amp;where…</source>
+        <translation>查找满足条件的运行(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>Shrink this failing run</source>
+        <translation>缩减这次失败的运行</translation>
+    </message>
+    <message>
+        <source>Enter a re&amp;quest</source>
+        <translation>输入请求(&amp;Q)</translation>
     </message>
     <message>
         <source>Send the request</source>
         <translation>发送这个请求</translation>
     </message>
     <message>
-        <source>Tell the &amp;lesson</source>
-        <translation>讲解课程(&amp;L)</translation>
+        <source>Run for a duration</source>
+        <translation>运行一段时间</translation>
+    </message>
+    <message>
+        <source>Virtual time, such as 200ms or 5s:</source>
+        <translation>虚拟时间，例如 200ms 或 5s:</translation>
+    </message>
+    <message>
+        <source>search result</source>
+        <translation>搜索结果</translation>
     </message>
     <message>
         <source>Starting the run…</source>
@@ -5623,24 +5685,12 @@
         <translation>运行无法启动</translation>
     </message>
     <message>
-        <source>Find a run &amp;where…</source>
-        <translation>查找满足条件的运行(&amp;W)…</translation>
-    </message>
-    <message>
         <source>Shrinking the run…</source>
-        <translation>正在精简运行…</translation>
+        <translation>正在缩减运行…</translation>
     </message>
     <message>
         <source>The run cannot be shrunk</source>
-        <translation>无法精简此运行</translation>
-    </message>
-    <message>
-        <source>Shrink this failing run</source>
-        <translation>精简这次失败的运行</translation>
-    </message>
-    <message>
-        <source>found run</source>
-        <translation>找到的运行</translation>
+        <translation>无法缩减此运行</translation>
     </message>
 </context>
 <context>
@@ -5653,16 +5703,12 @@
 <context>
     <name>lightcone::window::ViewCommands</name>
     <message>
-        <source>Larger text</source>
-        <translation>放大文字</translation>
+        <source>View</source>
+        <translation>视图</translation>
     </message>
     <message>
-        <source>Smaller text</source>
-        <translation>缩小文字</translation>
-    </message>
-    <message>
-        <source>Text size: as the system</source>
-        <translation>文字大小：跟随系统</translation>
+        <source>Search commands…</source>
+        <translation>搜索命令…</translation>
     </message>
     <message>
         <source>Lists beside the t&amp;imeline</source>
@@ -5673,16 +5719,12 @@
         <translation>让此图占满窗口(&amp;F)</translation>
     </message>
     <message>
-        <source>View</source>
-        <translation>视图</translation>
-    </message>
-    <message>
-        <source>Do anything…</source>
-        <translation>执行任何操作…</translation>
-    </message>
-    <message>
         <source>&amp;Reset the layout</source>
         <translation>重置布局(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Presentation mode</source>
+        <translation>演示模式(&amp;P)</translation>
     </message>
     <message>
         <source>Full &amp;screen</source>
@@ -5693,7 +5735,19 @@
         <translation>减少动画(&amp;M)</translation>
     </message>
     <message>
-        <source>Theme: as the system</source>
+        <source>Larger text</source>
+        <translation>放大文字</translation>
+    </message>
+    <message>
+        <source>Smaller text</source>
+        <translation>缩小文字</translation>
+    </message>
+    <message>
+        <source>Text size: system default</source>
+        <translation>文字大小：跟随系统</translation>
+    </message>
+    <message>
+        <source>Theme: system default</source>
         <translation>主题：跟随系统</translation>
     </message>
     <message>
@@ -5704,13 +5758,13 @@
         <source>Theme: light</source>
         <translation>主题：浅色</translation>
     </message>
-    <message>
-        <source>&amp;Present</source>
-        <translation>演示(&amp;P)</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::window::WindowCommands</name>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>退出(&amp;Q)</translation>
+    </message>
     <message>
         <source>Faults</source>
         <translation>故障</translation>
@@ -5727,16 +5781,12 @@
         <source>Panels</source>
         <translation>面板</translation>
     </message>
-    <message>
-        <source>&amp;Quit</source>
-        <translation>退出(&amp;Q)</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::window::Notice</name>
     <message>
-        <source>Put away</source>
-        <translation>收起</translation>
+        <source>Dismiss</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -5746,8 +5796,8 @@
         <translation>网络分区</translation>
     </message>
     <message>
-        <source>Nodes of different groups can no longer reach each other.</source>
-        <translation>不同组的节点彼此不再听得到。</translation>
+        <source>Nodes in different groups cannot reach each other.</source>
+        <translation>不同组的节点之间无法通信。</translation>
     </message>
     <message>
         <source>Group A</source>
@@ -5762,8 +5812,8 @@
         <translation>C 组</translation>
     </message>
     <message>
-        <source>Hears everybody</source>
-        <translation>听得到所有节点</translation>
+        <source>Reaches all groups</source>
+        <translation>与所有组连通</translation>
     </message>
     <message>
         <source>Put nodes into at least two groups.</source>
@@ -5773,40 +5823,40 @@
 <context>
     <name>lightcone::window::QuestionSheet</name>
     <message>
-        <source>The query language</source>
-        <translation>提问的语言</translation>
+        <source>Query language</source>
+        <translation>查询语言</translation>
     </message>
     <message>
-        <source>The same language filters events, stops a run and defines what a scenario expects.</source>
-        <translation>同一种语言用来筛选事件、停下运行，以及写明场景的期望。</translation>
+        <source>Queries filter events, stop a run, and define a scenario&apos;s expectations.</source>
+        <translation>查询可用于筛选事件、停止运行，以及定义场景的期望。</translation>
     </message>
     <message>
         <source>A message was lost</source>
         <translation>一条消息丢失了</translation>
     </message>
     <message>
-        <source>Whatever concerns a node</source>
-        <translation>与一个节点有关的一切</translation>
+        <source>All events that involve a node</source>
+        <translation>涉及某个节点的所有事件</translation>
     </message>
     <message>
         <source>A note that contains the word</source>
         <translation>包含该词的说明</translation>
     </message>
     <message>
-        <source>While this is true of a node&apos;s state</source>
-        <translation>当节点的状态如此时</translation>
+        <source>A condition on a node&apos;s state</source>
+        <translation>关于节点状态的条件</translation>
     </message>
     <message>
         <source>The number of matching nodes</source>
         <translation>符合条件的节点有多少个</translation>
     </message>
     <message>
-        <source>Sends in whose causal past there is a crash</source>
-        <translation>因果过去中有一次崩溃的发送</translation>
+        <source>Sends with a crash in their causal past</source>
+        <translation>因果历史中有崩溃的发送事件</translation>
     </message>
     <message>
         <source>Names in this run</source>
-        <translation>这次运行的词汇</translation>
+        <translation>此运行中的名称</translation>
     </message>
 </context>
 <context>
@@ -5814,6 +5864,10 @@
     <message>
         <source>as fast as possible</source>
         <translation>全速运行</translation>
+    </message>
+    <message>
+        <source>lesson speed</source>
+        <translation>课程速度</translation>
     </message>
     <message>
         <source>×%1 speed</source>
@@ -5828,24 +5882,20 @@
         <translation>请先回答问题。</translation>
     </message>
     <message>
-        <source>This is the end of the recording.</source>
-        <translation>这里是记录的末尾。</translation>
+        <source>This is the end of the trace.</source>
+        <translation>已到跟踪记录的末尾。</translation>
     </message>
     <message>
-        <source>This protocol takes no requests.</source>
-        <translation>此协议不接受请求。</translation>
-    </message>
-    <message>
-        <source>No further events are possible: send a request or step back.</source>
-        <translation>不会再自行发生什么：请发送请求或后退一步。</translation>
-    </message>
-    <message>
-        <source>The run is over: step back and fork, or run it again.</source>
+        <source>The run has finished: step back and fork, or run it again.</source>
         <translation>运行已结束：请后退并分叉，或重新运行。</translation>
     </message>
     <message>
-        <source>as in lessons</source>
-        <translation>课程的节奏</translation>
+        <source>No further events are possible: send a request or step back.</source>
+        <translation>不会再有新事件：请发送请求或后退一步。</translation>
+    </message>
+    <message>
+        <source>This protocol accepts no client requests.</source>
+        <translation>此协议不接受客户端请求。</translation>
     </message>
 </context>
 <context>
@@ -5855,24 +5905,28 @@
         <translation>运行到</translation>
     </message>
     <message>
-        <source>Run until this holds after a step:</source>
-        <translation>继续运行，直到某一步之后以下条件成立：</translation>
+        <source>Run until this query holds:</source>
+        <translation>运行到以下查询成立为止：</translation>
     </message>
     <message>
-        <source>Question</source>
-        <translation>问题</translation>
+        <source>Query</source>
+        <translation>查询</translation>
     </message>
     <message>
-        <source>Such as: %1 · %2 · %3</source>
-        <translation>例如：%1 · %2 · %3</translation>
+        <source>Examples: %1 · %2 · %3</source>
+        <translation>示例：%1 · %2 · %3</translation>
     </message>
     <message>
         <source>Run</source>
         <translation>运行</translation>
     </message>
     <message>
-        <source>When was it true?</source>
-        <translation>它何时成立？</translation>
+        <source>&amp;Watch below the timeline</source>
+        <translation>在时间线下方监视(&amp;W)</translation>
+    </message>
+    <message>
+        <source>When did the query hold?</source>
+        <translation>查询何时成立过？</translation>
     </message>
     <message>
         <source>&amp;First</source>
@@ -5887,64 +5941,28 @@
         <translation>下一次(&amp;N)</translation>
     </message>
     <message>
-        <source>Searching the recorded run…</source>
-        <translation>正在搜索已记录的运行…</translation>
+        <source>Searching the trace…</source>
+        <translation>正在搜索跟踪记录…</translation>
     </message>
     <message>
-        <source>Never, in the recorded run.</source>
-        <translation>在已记录的运行中从未成立。</translation>
+        <source>The query never holds in this trace.</source>
+        <translation>该查询在此跟踪记录中从未成立。</translation>
     </message>
     <message>
-        <source>There is no later moment.</source>
-        <translation>之后没有这样的时刻。</translation>
+        <source>There is no later match.</source>
+        <translation>之后没有匹配项。</translation>
     </message>
     <message>
-        <source>There is no earlier moment.</source>
-        <translation>之前没有这样的时刻。</translation>
+        <source>There is no earlier match.</source>
+        <translation>之前没有匹配项。</translation>
     </message>
     <message>
         <source>Event %1, at %2</source>
         <translation>事件 %1，时间 %2</translation>
     </message>
-    <message>
-        <source>&amp;Watch below the timeline</source>
-        <translation>在时间线下方监视(&amp;W)</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::pages::start::NewRunDialog</name>
-    <message>
-        <source>New run</source>
-        <translation>新建运行</translation>
-    </message>
-    <message>
-        <source>Re&amp;gions</source>
-        <translation>区域(&amp;G)</translation>
-    </message>
-    <message>
-        <source>How long a client waits for one node, before it tries the next</source>
-        <translation>客户端等待一个节点多久，之后才尝试下一个</translation>
-    </message>
-    <message>
-        <source>Client &amp;time-out</source>
-        <translation>客户端超时(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Clients give &amp;up after</source>
-        <translation>客户端放弃时限(&amp;U)</translation>
-    </message>
-    <message>
-        <source>The same seed gives the same run.</source>
-        <translation>种子相同，运行就相同。</translation>
-    </message>
-    <message>
-        <source>How long a message travels, such as 5ms or 1ms..5ms</source>
-        <translation>消息在路上的时间，例如 5ms 或 1ms..5ms</translation>
-    </message>
-    <message>
-        <source>&amp;Protocol</source>
-        <translation>协议(&amp;P)</translation>
-    </message>
     <message>
         <source>▾ Fewer settings</source>
         <translation>▾ 收起设置</translation>
@@ -5958,6 +5976,46 @@
         <translation>▸ 更多设置</translation>
     </message>
     <message>
+        <source>&amp;Clients keep sending requests</source>
+        <translation>客户端持续发送请求(&amp;C)</translation>
+    </message>
+    <message>
+        <source>New run</source>
+        <translation>新建运行</translation>
+    </message>
+    <message>
+        <source>&amp;Defaults</source>
+        <translation>默认值(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>运行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The same seed gives the same run.</source>
+        <translation>种子相同，运行就相同。</translation>
+    </message>
+    <message>
+        <source>One-way network latency, such as 5ms or 1ms..5ms</source>
+        <translation>单向网络延迟，例如 5ms 或 1ms..5ms</translation>
+    </message>
+    <message>
+        <source>&amp;Protocol</source>
+        <translation>协议(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Re&amp;gions</source>
+        <translation>区域(&amp;G)</translation>
+    </message>
+    <message>
+        <source>&amp;Injected bug</source>
+        <translation>注入的缺陷(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>流量</translation>
+    </message>
+    <message>
         <source>&amp;Seed</source>
         <translation>种子(&amp;S)</translation>
     </message>
@@ -5966,8 +6024,16 @@
         <translation>消息延迟(&amp;M)</translation>
     </message>
     <message>
-        <source>Known m&amp;istake</source>
-        <translation>已知错误(&amp;I)</translation>
+        <source>How long a client waits for one node before it tries the next</source>
+        <translation>客户端等待一个节点多久之后改试下一个</translation>
+    </message>
+    <message>
+        <source>Client &amp;timeout</source>
+        <translation>客户端超时(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Req&amp;uest deadline</source>
+        <translation>请求截止时间(&amp;U)</translation>
     </message>
     <message>
         <source>Setting</source>
@@ -5986,67 +6052,57 @@
         <translation>协议的设置</translation>
     </message>
     <message>
-        <source>&amp;Run</source>
-        <translation>运行(&amp;R)</translation>
+        <source>The run gets as many clients as this rate needs.</source>
+        <translation>运行会得到这个速率所需数量的客户端。</translation>
+    </message>
+    <message>
+        <source> per second</source>
+        <translation> 次/秒</translation>
+    </message>
+    <message>
+        <source>Requests per second</source>
+        <translation>每秒请求数</translation>
     </message>
     <message>
         <source>None</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>For this mistake, the run gets: %1</source>
-        <translation>针对此错误，运行会加入：%1</translation>
-    </message>
-    <message>
-        <source>&amp;Clients keep sending requests</source>
-        <translation>客户端持续发送请求(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Traffic</source>
-        <translation>流量</translation>
-    </message>
-    <message>
-        <source>The run gets as many clients as this rate needs.</source>
-        <translation>运行会得到这个速率所需数量的客户端。</translation>
-    </message>
-    <message>
-        <source> a second</source>
-        <translation> 次/秒</translation>
-    </message>
-    <message>
-        <source>Requests a second</source>
-        <translation>每秒请求数</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>&amp;Defaults</source>
-        <translation>默认值(&amp;D)</translation>
+        <source>Added to trigger this bug: %1</source>
+        <translation>为触发此缺陷而加入：%1</translation>
     </message>
 </context>
 <context>
     <name>lightcone::pages::start::PathCard</name>
     <message>
-        <source>%1 questions</source>
-        <translation>%1 个问题</translation>
-    </message>
-    <message>
         <source>%1 %2 of %3 challenges solved.</source>
         <translation>%1 已解决 %3 个挑战中的 %2 个。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 challenges</source>
-        <translation>%1 / %2 个挑战</translation>
     </message>
     <message>
         <source>%1 %2 of %3 lessons finished.</source>
         <translation>%1 已完成 %2 课，共 %3 课。</translation>
     </message>
-    <message>
-        <source>%1 of %2 lessons</source>
-        <translation>%1 / %2 课</translation>
+    <message numerus="yes">
+        <source>%n experiments</source>
+        <translation>
+            <numerusform>%n 个实验</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n challenges</source>
+        <translation>
+            <numerusform>%1 / %n 个挑战</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n lessons</source>
+        <translation>
+            <numerusform>%1 / %n 课</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 min</source>
@@ -6055,14 +6111,6 @@
 </context>
 <context>
     <name>lightcone::pages::start::StartPage</name>
-    <message>
-        <source>%1: many runs answer each question</source>
-        <translation>%1：每个问题都由多次运行来回答</translation>
-    </message>
-    <message>
-        <source>%1: choose a challenge, and a program of yours in any language</source>
-        <translation>%1：选择一个挑战，再选一个你用任何语言写的程序</translation>
-    </message>
     <message>
         <source>Start page</source>
         <translation>起始页</translation>
@@ -6084,34 +6132,6 @@
         <translation>每课只需几分钟。你看到的一切都是真实代码在运行。</translation>
     </message>
     <message>
-        <source>Recent</source>
-        <translation>最近打开</translation>
-    </message>
-    <message>
-        <source>Continue: %1</source>
-        <translation>继续：%1</translation>
-    </message>
-    <message>
-        <source>Begin: %1</source>
-        <translation>开始：%1</translation>
-    </message>
-    <message>
-        <source>%1: the lessons build on each other</source>
-        <translation>%1：各课循序渐进</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>finished</source>
-        <translation>已完成</translation>
-    </message>
-    <message>
-        <source>next</source>
-        <translation>下一课</translation>
-    </message>
-    <message>
         <source>Search the lessons: CAP, consistent hashing, rollback…</source>
         <translation>搜索课程：CAP、一致性哈希、回滚…</translation>
     </message>
@@ -6124,6 +6144,18 @@
         <translation>全部主题</translation>
     </message>
     <message>
+        <source>Recent</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>Continue: %1</source>
+        <translation>继续：%1</translation>
+    </message>
+    <message>
+        <source>Start: %1</source>
+        <translation>开始：%1</translation>
+    </message>
+    <message>
         <source>All paths</source>
         <translation>全部学习路径</translation>
     </message>
@@ -6132,7 +6164,23 @@
         <translation>主题</translation>
     </message>
     <message>
-        <source>Deeper</source>
+        <source>finished</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>%1: choose a challenge, and solve it in any language</source>
+        <translation>%1：选择一个挑战，用任意语言完成</translation>
+    </message>
+    <message>
+        <source>%1: each experiment compares many runs</source>
+        <translation>%1：每个实验都会比较多次运行</translation>
+    </message>
+    <message>
+        <source>%1: the lessons build on each other</source>
+        <translation>%1：各课循序渐进</translation>
+    </message>
+    <message>
+        <source>In depth</source>
         <translation>深入</translation>
     </message>
     <message>
@@ -6140,8 +6188,16 @@
         <translation>想多了解时再看，顺序不限</translation>
     </message>
     <message>
-        <source>No lesson is about “%1”. Try another word, or look at all topics.</source>
-        <translation>没有关于“%1”的课程。请换一个词，或查看全部主题。</translation>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>next</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>No lesson matches “%1”. Try another word, or browse all topics.</source>
+        <translation>没有与“%1”匹配的课程。请换一个词，或浏览全部主题。</translation>
     </message>
     <message>
         <source>Lessons about “%1”</source>
@@ -6155,15 +6211,15 @@
         <translation>编辑后的文本</translation>
     </message>
     <message>
-        <source>This run takes no other text.</source>
-        <translation>这次运行不能换用其他文本。</translation>
+        <source>The scenario of this run cannot be edited.</source>
+        <translation>此运行的场景无法编辑。</translation>
     </message>
 </context>
 <context>
     <name>lightcone::panels::editor::ScenarioPane</name>
     <message>
-        <source>The text of the scenario</source>
-        <translation>场景的文本</translation>
+        <source>Scenario text</source>
+        <translation>场景文本</translation>
     </message>
     <message>
         <source>Errors in the scenario</source>
@@ -6174,20 +6230,20 @@
         <translation>第 %1 行：%2</translation>
     </message>
     <message>
-        <source>Only the text of a simulation can be edited.</source>
-        <translation>只有模拟的文本可以编辑。</translation>
+        <source>Only a simulation&apos;s scenario can be edited.</source>
+        <translation>只有模拟的场景可以编辑。</translation>
     </message>
     <message>
         <source>Simulating…</source>
         <translation>正在模拟…</translation>
     </message>
     <message>
-        <source>The last good run stays until the text is right.</source>
-        <translation>文本改对之前，保留上一次正确的运行。</translation>
+        <source>The last valid run is shown until the errors are fixed.</source>
+        <translation>在错误修正之前，显示最后一次有效的运行。</translation>
     </message>
     <message>
-        <source>The run follows the text.</source>
-        <translation>运行随文本而变。</translation>
+        <source>The run updates as you edit.</source>
+        <translation>运行会随编辑自动更新。</translation>
     </message>
 </context>
 <context>
@@ -6205,8 +6261,8 @@
         <translation>场景文本(&amp;X)</translation>
     </message>
     <message>
-        <source>The typed text has not run, and would be lost: correct it first.</source>
-        <translation>输入的文本尚未运行，会因此丢失：请先改正它。</translation>
+        <source>Your edits to the scenario have not run and would be lost. Fix their errors first.</source>
+        <translation>你对场景的修改尚未运行，会因此丢失。请先改正其中的错误。</translation>
     </message>
     <message>
         <source>%1 has changed on disk. It is not reloaded, because this session has unsaved work.</source>
@@ -6236,8 +6292,8 @@
         <translation>场景 (*.scenario)</translation>
     </message>
     <message>
-        <source>Open %1 in a text editor. The window follows it.</source>
-        <translation>请用文本编辑器打开 %1。窗口会随文件更新。</translation>
+        <source>Open %1 in a text editor. Lightcone reloads the file when you save it.</source>
+        <translation>请用文本编辑器打开 %1。保存后 Lightcone 会重新加载该文件。</translation>
     </message>
 </context>
 <context>
@@ -6262,20 +6318,20 @@
 <context>
     <name>lightcone::pages::programs::FollowPanel</name>
     <message>
-        <source>A guess: %1</source>
+        <source>Inferred: %1</source>
         <translation>推测：%1</translation>
     </message>
     <message>
-        <source>What became of the value</source>
-        <translation>这个值的去向</translation>
+        <source>History of the value</source>
+        <translation>该值的历史</translation>
     </message>
     <message>
         <source>The value to follow</source>
         <translation>要追踪的值</translation>
     </message>
     <message>
-        <source>The list has those that went wrong. Type any other.</source>
-        <translation>列表中是出了问题的值，也可以输入其他值。</translation>
+        <source>Lists the values with anomalies. You can also type any other value.</source>
+        <translation>列出存在异常的值。也可以输入其他任意值。</translation>
     </message>
     <message>
         <source>Finding</source>
@@ -6309,20 +6365,44 @@
         <translation>追踪一个值(&amp;V)</translation>
     </message>
     <message>
-        <source>All targets are met.</source>
-        <translation>所有目标都已达成。</translation>
-    </message>
-    <message>
-        <source>Not solved yet.</source>
-        <translation>尚未解决。</translation>
+        <source>Clients send requests for %1. The verdict follows when the nodes have settled.</source>
+        <translation>客户端持续发送请求 %1。节点稳定后给出判定。</translation>
     </message>
     <message>
         <source>Not solved yet: %1.</source>
         <translation>尚未解决：%1。</translation>
     </message>
     <message>
-        <source>%1 It runs again when the program changes.</source>
-        <translation>%1程序改动后会重新运行。</translation>
+        <source>Not solved yet.</source>
+        <translation>尚未解决。</translation>
+    </message>
+    <message>
+        <source>All targets are met, but not with the challenge&apos;s settings.</source>
+        <translation>所有目标都已达成，但用的不是挑战规定的设置。</translation>
+    </message>
+    <message>
+        <source>All targets are met.</source>
+        <translation>所有目标都已达成。</translation>
+    </message>
+    <message>
+        <source>The shrunk run is in progress</source>
+        <translation>缩减后的运行正在进行</translation>
+    </message>
+    <message>
+        <source>The shrunk run failed %1 of %2</source>
+        <translation>缩减后的运行 %2 次中未通过 %1 次</translation>
+    </message>
+    <message>
+        <source>The shrunk run fails</source>
+        <translation>缩减后的运行未通过</translation>
+    </message>
+    <message>
+        <source>The shrunk run passed %1 of %2</source>
+        <translation>缩减后的运行 %2 次中通过 %1 次</translation>
+    </message>
+    <message>
+        <source>The shrunk run passed this time</source>
+        <translation>缩减后的运行这一次通过了</translation>
     </message>
     <message>
         <source>Challenge %1: %2</source>
@@ -6333,8 +6413,16 @@
         <translation>保存…</translation>
     </message>
     <message>
-        <source>A check is broken</source>
-        <translation>有检查未通过</translation>
+        <source>A check failed</source>
+        <translation>有检查项未通过</translation>
+    </message>
+    <message>
+        <source>Metrics of this run</source>
+        <translation>本次运行的指标</translation>
+    </message>
+    <message>
+        <source>%1 The run restarts when the program changes.</source>
+        <translation>%1程序改动后会重新运行。</translation>
     </message>
     <message>
         <source>Shrink</source>
@@ -6343,38 +6431,6 @@
     <message>
         <source>Run again</source>
         <translation>重新运行</translation>
-    </message>
-    <message>
-        <source>Clients ask for %1. The verdict follows when the nodes have settled.</source>
-        <translation>客户端请求 %1。节点稳定后给出判定。</translation>
-    </message>
-    <message>
-        <source>All targets are met, but with other settings.</source>
-        <translation>所有目标都已达成，但用的是其他设置。</translation>
-    </message>
-    <message>
-        <source>The small run is under way</source>
-        <translation>缩减后的运行正在进行</translation>
-    </message>
-    <message>
-        <source>The small run fails</source>
-        <translation>缩减后的运行失败</translation>
-    </message>
-    <message>
-        <source>The small run failed %1 of %2</source>
-        <translation>缩减后的运行 %2 次中失败 %1 次</translation>
-    </message>
-    <message>
-        <source>The small run passed %1 of %2</source>
-        <translation>缩减后的运行 %2 次中通过 %1 次</translation>
-    </message>
-    <message>
-        <source>The small run broke no check this time</source>
-        <translation>缩减后的运行这一次没有违反检查</translation>
-    </message>
-    <message>
-        <source>Figures of this run</source>
-        <translation>本次运行的指标</translation>
     </message>
     <message>
         <source>Back to %1…</source>
@@ -6400,8 +6456,8 @@
         <translation>未达成：%1</translation>
     </message>
     <message>
-        <source>Messages are those between nodes. A value&apos;s stable latency is the time until no read lacks it. Availability is the share of requests that succeeded.</source>
-        <translation>消息指节点之间的消息。一个值的稳定延迟是指到所有读取都含有它为止的时间。可用性是成功请求所占的比例。</translation>
+        <source>Only messages between nodes are counted. A value&apos;s stable latency is the time until every read includes it. Availability is the share of requests that succeeded.</source>
+        <translation>只统计节点之间的消息。值的稳定延迟是指到所有读取都包含该值为止的时间。可用性是成功请求所占的比例。</translation>
     </message>
 </context>
 <context>
@@ -6419,15 +6475,15 @@
         <translation>寻找会失败的运行</translation>
     </message>
     <message>
-        <source>The program runs again and again, with fewer nodes, requests and faults, for as long as it breaks the same check.</source>
-        <translation>程序会以更少的节点、请求和故障反复运行，只要它仍违反同一项检查。</translation>
+        <source>Reruns the program with fewer nodes, requests and faults, for as long as the same check fails.</source>
+        <translation>用更少的节点、请求和故障反复运行程序，只要同一检查项仍未通过就继续缩减。</translation>
     </message>
     <message>
-        <source>The program runs with one seed after another. The first run that breaks a check is shrunk to fewer nodes, requests and faults.</source>
-        <translation>程序依次用不同的种子运行。第一次违反检查的运行会被缩减到更少的节点、请求和故障。</translation>
+        <source>Runs the program with one seed after another. The first run that fails a check is shrunk to fewer nodes, requests and faults.</source>
+        <translation>依次用不同的种子运行程序。第一个未通过检查的运行会被缩减为更少的节点、请求和故障。</translation>
     </message>
     <message>
-        <source>The scenario of the small run</source>
+        <source>Scenario of the shrunk run</source>
         <translation>缩减后运行的场景</translation>
     </message>
     <message>
@@ -6439,7 +6495,7 @@
         <translation>到此为止</translation>
     </message>
     <message>
-        <source>Open the small run</source>
+        <source>Open the shrunk run</source>
         <translation>打开缩减后的运行</translation>
     </message>
     <message>
@@ -6447,43 +6503,37 @@
         <translation>尝试的种子数</translation>
     </message>
     <message>
+        <source>Shrunk from %1 to %2. Failed reruns at the time of the search: %3 of %4.</source>
+        <translation>已从 %1 缩减到 %2。搜索时重新运行 %4 次，其中 %3 次未通过。</translation>
+    </message>
+    <message>
         <source>Shrunk from %1 to %2. %3</source>
         <translation>已从 %1缩减到 %2。%3</translation>
     </message>
     <message>
-        <source>Shrunk from %1 to %2. When it was found, it failed in %3 of %4 runs.</source>
-        <translation>已从 %1缩减到 %2。发现时，%4 次运行中有 %3 次失败。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 seeds failed, first the seed %3.</source>
-        <translation>%2 个种子中有 %1 个失败，最先失败的是种子 %3。</translation>
+        <source>Failing seeds: %1 of %2. The first was seed %3.</source>
+        <translation>%2 个种子中有 %1 个未通过，第一个是种子 %3。</translation>
     </message>
     <message>
         <source>Shrinking was cut short, so a smaller run may exist.</source>
         <translation>缩减提前结束，可能还有更小的运行。</translation>
     </message>
-    <message>
-        <source>No check was broken with %1 seeds. Another seed may still break one.</source>
-        <translation>%1 个种子都没有违反检查。其他种子仍可能违反。</translation>
+    <message numerus="yes">
+        <source>No check failed with %n seeds. Another seed may still fail.</source>
+        <translation>
+            <numerusform>已尝试 %n 个种子，没有未通过的检查项。其他种子仍可能不通过。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>lightcone::pages::programs::StoryView</name>
     <message>
-        <source>Who got the value from whom</source>
-        <translation>谁从谁那里得到了这个值</translation>
+        <source>How the value spread between nodes</source>
+        <translation>该值在节点间的传播</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::StartCommands</name>
-    <message>
-        <source>Open logs</source>
-        <translation>打开日志</translation>
-    </message>
-    <message>
-        <source>etcd, Jepsen, traces, or any text log</source>
-        <translation>etcd、Jepsen、链路追踪或任何文本日志</translation>
-    </message>
     <message>
         <source>Challenges for your own nodes</source>
         <translation>用你自己的节点来挑战</translation>
@@ -6509,11 +6559,19 @@
         <translation>选择协议、节点和设置</translation>
     </message>
     <message>
+        <source>Run my own nodes</source>
+        <translation>运行我自己的节点</translation>
+    </message>
+    <message>
+        <source>Your program, in any language</source>
+        <translation>你的程序，语言不限</translation>
+    </message>
+    <message>
         <source>Start a real cluster</source>
         <translation>启动真实集群</translation>
     </message>
     <message>
-        <source>Real processes, sockets and disks, here</source>
+        <source>Local processes, sockets and disks</source>
         <translation>在本机使用真实的进程、套接字和磁盘</translation>
     </message>
     <message>
@@ -6525,12 +6583,20 @@
         <translation>观察其他机器上的集群</translation>
     </message>
     <message>
+        <source>Open logs</source>
+        <translation>打开日志</translation>
+    </message>
+    <message>
+        <source>etcd, Jepsen, traces, or any text log</source>
+        <translation>etcd、Jepsen、链路追踪或任何文本日志</translation>
+    </message>
+    <message>
         <source>Open</source>
         <translation>打开</translation>
     </message>
     <message>
-        <source>A scenario or a recorded run</source>
-        <translation>场景或录制的运行</translation>
+        <source>A scenario or a trace file</source>
+        <translation>场景或跟踪记录</translation>
     </message>
     <message>
         <source>Starting the run…</source>
@@ -6540,24 +6606,12 @@
         <source>The run cannot start</source>
         <translation>运行无法启动</translation>
     </message>
-    <message>
-        <source>Run my own nodes</source>
-        <translation>运行我自己的节点</translation>
-    </message>
-    <message>
-        <source>A program of yours, in any language</source>
-        <translation>你自己的程序，语言不限</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::dialogs::connect::HealthDialog</name>
     <message>
-        <source>Warning: %1</source>
-        <translation>警告：%1</translation>
-    </message>
-    <message>
-        <source>Asking the nodes…</source>
-        <translation>正在询问节点…</translation>
+        <source>Querying the nodes…</source>
+        <translation>正在查询节点…</translation>
     </message>
     <message>
         <source>Send</source>
@@ -6585,7 +6639,7 @@
     </message>
     <message>
         <source>Lag</source>
-        <translation>落后</translation>
+        <translation>滞后</translation>
     </message>
     <message>
         <source>Data</source>
@@ -6596,7 +6650,7 @@
         <translation>可用空间</translation>
     </message>
     <message>
-        <source>Up for</source>
+        <source>Uptime</source>
         <translation>运行时长</translation>
     </message>
     <message>
@@ -6616,63 +6670,59 @@
         <translation>请求</translation>
     </message>
     <message>
-        <source>Waiting for the answer…</source>
-        <translation>正在等待应答…</translation>
-    </message>
-    <message>
-        <source>Cluster %1 is healthy.</source>
-        <translation>集群 %1 运行正常。</translation>
-    </message>
-    <message>
-        <source>Cluster %1 is healthy as far as it was checked.</source>
-        <translation>集群 %1 在已检查的范围内运行正常。</translation>
-    </message>
-    <message>
-        <source>Not watched: %1</source>
-        <translation>未观察：%1</translation>
-    </message>
-    <message>
-        <source>Not checked: %1</source>
-        <translation>未检查：%1</translation>
+        <source>Waiting for the response…</source>
+        <translation>正在等待响应…</translation>
     </message>
     <message>
         <source>Cluster %1 needs attention.</source>
         <translation>集群 %1 需要处理。</translation>
     </message>
     <message>
-        <source>%1 has led for %2.</source>
+        <source>Cluster %1 is healthy.</source>
+        <translation>集群 %1 运行正常。</translation>
+    </message>
+    <message>
+        <source>Cluster %1 is healthy, but some checks were skipped.</source>
+        <translation>集群 %1 状态正常，但部分检查项被跳过。</translation>
+    </message>
+    <message>
+        <source>%1 has been the leader for %2.</source>
         <translation>%1 已担任领导者 %2。</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>Not monitored: %1</source>
+        <translation>未监控：%1</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>未检查：%1</translation>
     </message>
     <message>
         <source>removed</source>
         <translation>已移除</translation>
     </message>
     <message>
-        <source>not reached</source>
-        <translation>无法到达</translation>
+        <source>unreachable</source>
+        <translation>不可达</translation>
     </message>
 </context>
 <context>
     <name>lightcone::panels::operations::OperationModel</name>
     <message>
         <source>stale read</source>
-        <translation>过期读取</translation>
+        <translation>陈旧读</translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>不明</translation>
+        <source>pending</source>
+        <translation>等待中</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <translation>原因</translation>
-    </message>
-    <message>
-        <source>under way</source>
-        <translation>进行中</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>已完成</translation>
+        <source>succeeded</source>
+        <translation>成功</translation>
     </message>
     <message>
         <source>refused</source>
@@ -6683,8 +6733,12 @@
         <translation>被重定向</translation>
     </message>
     <message>
-        <source>no answer</source>
-        <translation>无应答</translation>
+        <source>timed out</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
         <source>Operation</source>
@@ -6703,24 +6757,28 @@
         <translation>结果</translation>
     </message>
     <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
         <source>Node</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>Tries</source>
+        <source>Attempts</source>
         <translation>尝试次数</translation>
     </message>
     <message>
-        <source>Began</source>
-        <translation>开始于</translation>
+        <source>Start</source>
+        <translation>开始时间</translation>
     </message>
     <message>
         <source>Queue</source>
         <translation>排队</translation>
     </message>
     <message>
-        <source>Lost tries</source>
-        <translation>失败的尝试</translation>
+        <source>Retries</source>
+        <translation>重试</translation>
     </message>
     <message>
         <source>Network</source>
@@ -6735,8 +6793,12 @@
         <translation>其他节点</translation>
     </message>
     <message>
-        <source>Waiting for a free client, or for its turn at the node</source>
-        <translation>等待空闲的客户端，或在节点上排队</translation>
+        <source>Waiting for a free client, or in the node&apos;s queue</source>
+        <translation>等待空闲客户端，或在节点的队列中等待</translation>
+    </message>
+    <message>
+        <source>Failed attempts by the client or the node, and the backoff after them</source>
+        <translation>客户端或节点失败的尝试，以及之后的退避时间</translation>
     </message>
     <message>
         <source>Between the client and the cluster</source>
@@ -6748,11 +6810,7 @@
     </message>
     <message>
         <source>Waiting for a quorum, a backup or a backend</source>
-        <translation>等待法定人数、备份节点或后端</translation>
-    </message>
-    <message>
-        <source>Failed tries of the client or the node, and the pauses after them</source>
-        <translation>客户端或节点失败的尝试，以及其后的停顿</translation>
+        <translation>等待法定人数、备节点或后端</translation>
     </message>
 </context>
 <context>
@@ -6762,16 +6820,16 @@
         <translation>‹ 返回请求</translation>
     </message>
     <message>
-        <source>Story of the request</source>
-        <translation>请求的经过</translation>
+        <source>Request details</source>
+        <translation>请求详情</translation>
     </message>
     <message>
-        <source>What if not?</source>
-        <translation>如果没有发生呢？</translation>
+        <source>Rerun without this fault</source>
+        <translation>去掉此故障后重新运行</translation>
     </message>
     <message>
-        <source>What if not “%1”?</source>
-        <translation>如果没有“%1”呢？</translation>
+        <source>Rerun without “%1”</source>
+        <translation>去掉“%1”后重新运行</translation>
     </message>
     <message>
         <source>Copy as a picture</source>
@@ -6797,8 +6855,8 @@
         <translation>p%1 及更慢</translation>
     </message>
     <message>
-        <source>Never answered</source>
-        <translation>从未得到应答</translation>
+        <source>No response</source>
+        <translation>没有响应</translation>
     </message>
     <message>
         <source>Operations</source>
@@ -6828,20 +6886,16 @@
         <translation>查找运行</translation>
     </message>
     <message>
-        <source>any check breaks</source>
-        <translation>任何一项检查被破坏</translation>
+        <source>any invariant is violated</source>
+        <translation>任一不变式被违反</translation>
     </message>
     <message>
-        <source>Question</source>
-        <translation>问题</translation>
+        <source>Query</source>
+        <translation>查询</translation>
     </message>
     <message>
-        <source>Find a run where this holds:</source>
-        <translation>查找满足以下条件的运行：</translation>
-    </message>
-    <message>
-        <source>At most, in one run:</source>
-        <translation>每次运行中最多：</translation>
+        <source>Fault budget per run:</source>
+        <translation>每次运行的故障预算：</translation>
     </message>
     <message>
         <source>Search</source>
@@ -6852,64 +6906,8 @@
         <translation>观看这次运行</translation>
     </message>
     <message>
-        <source>Crashes</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>Restarts</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Pauses</source>
-        <translation>暂停</translation>
-    </message>
-    <message>
-        <source>Cuts</source>
-        <translation>断开链路</translation>
-    </message>
-    <message>
-        <source>Lost messages</source>
-        <translation>消息丢失</translation>
-    </message>
-    <message>
-        <source>Doubled messages</source>
-        <translation>消息重复</translation>
-    </message>
-    <message>
-        <source>Late messages</source>
-        <translation>消息迟到</translation>
-    </message>
-    <message>
-        <source>Reordered messages</source>
-        <translation>消息乱序</translation>
-    </message>
-    <message>
-        <source>Slow or full disks</source>
-        <translation>磁盘变慢或写满</translation>
-    </message>
-    <message>
-        <source>Wrong clocks</source>
-        <translation>时钟错误</translation>
-    </message>
-    <message>
-        <source>Disks that lose writes</source>
-        <translation>磁盘丢失写入</translation>
-    </message>
-    <message>
-        <source>Narrow links</source>
-        <translation>带宽受限的链路</translation>
-    </message>
-    <message>
-        <source>Replaced disks</source>
-        <translation>更换的磁盘</translation>
-    </message>
-    <message>
-        <source>Restored disks</source>
-        <translation>恢复的磁盘</translation>
-    </message>
-    <message>
-        <source>Find a run that erases a write after disks were restored</source>
-        <translation>查找在磁盘恢复后抹掉写入的运行</translation>
+        <source>Find a run where this query holds:</source>
+        <translation>查找使以下查询成立的运行：</translation>
     </message>
     <message>
         <source>Find a run that loses an acknowledged write</source>
@@ -6917,79 +6915,43 @@
     </message>
     <message>
         <source>Find a run whose history is not linearizable</source>
-        <translation>查找历史不可线性化的运行</translation>
+        <translation>查找历史不满足线性一致性的运行</translation>
     </message>
     <message>
-        <source>Histories that could not be judged: %1.</source>
-        <translation>无法判定的历史：%1。</translation>
+        <source>Find a run that erases a write after disks were restored</source>
+        <translation>查找在磁盘恢复后抹掉写入的运行</translation>
     </message>
     <message>
-        <source>Found a run: %1</source>
-        <translation>找到了一次运行：%1</translation>
+        <source>Instead: after all faults are repaired, the query does not hold within</source>
+        <translation>改为查找：所有故障修复后，查询在此时间内仍不成立</translation>
     </message>
     <message>
-        <source>Closed connections</source>
-        <translation>关闭的连接</translation>
+        <source>Leave the faults in place, instead of repairing them</source>
+        <translation>保留故障，不修复它们</translation>
     </message>
     <message>
-        <source>Requests</source>
-        <translation>请求</translation>
+        <source>Strategy:</source>
+        <translation>策略：</translation>
     </message>
     <message>
-        <source>Seconds to search</source>
-        <translation>搜索秒数</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Searching…</source>
-        <translation>正在搜索…</translation>
-    </message>
-    <message>
-        <source>Found a run that breaks “%1”: %2</source>
-        <translation>找到一次打破“%1”的运行：%2</translation>
-    </message>
-    <message>
-        <source>Found a run where it holds at %1.</source>
-        <translation>找到一次运行，条件在 %1 成立。</translation>
-    </message>
-    <message>
-        <source>Runs: %1 · steps: %2 · different states: %3</source>
-        <translation>运行：%1 · 步骤：%2 · 不同状态：%3</translation>
-    </message>
-    <message>
-        <source>Instead: where it fails to hold after all faults are repaired, within</source>
-        <translation>改为查找：修复所有故障后，在此时间内仍不成立</translation>
-    </message>
-    <message>
-        <source>Found a run where it still does not hold at %1.</source>
-        <translation>找到一次运行，条件到 %1 仍不成立。</translation>
-    </message>
-    <message>
-        <source>Try:</source>
-        <translation>尝试：</translation>
-    </message>
-    <message>
-        <source>Random runs and orders</source>
-        <translation>随机运行和各种顺序</translation>
+        <source>Random runs and event orders</source>
+        <translation>随机运行和事件顺序</translation>
     </message>
     <message>
         <source>Random runs only</source>
         <translation>仅随机运行</translation>
     </message>
     <message>
-        <source>Orders, the most usual first</source>
-        <translation>各种顺序，常见的优先</translation>
+        <source>Event orders, fewest deviations first</source>
+        <translation>事件顺序，偏离最少的优先</translation>
     </message>
     <message>
-        <source>All states, of a small cluster</source>
-        <translation>小集群的所有状态</translation>
+        <source>All states (small clusters only)</source>
+        <translation>全部状态（仅限小集群）</translation>
     </message>
     <message>
-        <source>There is none within this budget until %1: all %2 states were seen. This holds for the protocol&apos;s random choices with this seed, such as time-outs, and for messages that arrive at once unless they are late.</source>
-        <translation>在此预算内，到 %1 为止不存在这样的运行：已检查全部 %2 个状态。前提是协议的随机选择（如超时）都来自此种子，且未延迟的消息立即到达。</translation>
+        <source>No such run exists within this budget up to %1: all states were explored (%2). This assumes this seed&apos;s random choices, such as timeouts, and that messages arrive immediately unless a fault delays them.</source>
+        <translation>在此预算内，截至 %1 不存在这样的运行：已探索全部状态（%2 个）。此结论假定随机选择（如超时）由当前种子决定，且消息除非被故障延迟，否则立即到达。</translation>
     </message>
     <message>
         <source>Nothing was found, but such a run may still exist.</source>
@@ -7000,28 +6962,124 @@
         <translation>已尝试偏离不超过 %1 次的所有顺序。</translation>
     </message>
     <message>
-        <source>Runs that were stopped after %1 steps, before their end: %2.</source>
-        <translation>在 %1 步后被提前停止的运行数：%2。</translation>
+        <source>Runs stopped at the limit of %1 steps: %2.</source>
+        <translation>达到 %1 步上限而停止的运行：%2。</translation>
     </message>
     <message>
-        <source>There was too little memory for more states.</source>
-        <translation>内存不足，无法检查更多状态。</translation>
+        <source>Histories that could not be checked: %1.</source>
+        <translation>无法检查的历史：%1。</translation>
     </message>
     <message>
-        <source>Leave the faults in place, instead of repairing them</source>
-        <translation>保留故障，不修复它们</translation>
+        <source>There was not enough memory for more states.</source>
+        <translation>内存不足，无法探索更多状态。</translation>
     </message>
     <message>
-        <source>For the mistake %1, the search adds: %2</source>
-        <translation>针对错误 %1，搜索加入了：%2</translation>
+        <source>For the injected bug %1, the search adds: %2</source>
+        <translation>针对注入的缺陷 %1，搜索加入了：%2</translation>
     </message>
     <message>
-        <source>The mistake %1 needs more than 0 %2 to show itself.</source>
-        <translation>错误 %1 需要 %2 大于 0 才会显现。</translation>
+        <source>To trigger the injected bug %1, set the budget for “%2” to at least 1.</source>
+        <translation>要触发注入的缺陷 %1，请将“%2”的预算设为至少 1。</translation>
     </message>
     <message>
         <source>Your own faults were repaired first.</source>
         <translation>你自己注入的故障已先被修复。</translation>
+    </message>
+    <message>
+        <source>Crashes</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Process pauses</source>
+        <translation>进程暂停</translation>
+    </message>
+    <message>
+        <source>Cut links</source>
+        <translation>切断的链路</translation>
+    </message>
+    <message>
+        <source>Lost messages</source>
+        <translation>消息丢失</translation>
+    </message>
+    <message>
+        <source>Duplicated messages</source>
+        <translation>重复的消息</translation>
+    </message>
+    <message>
+        <source>Delayed messages</source>
+        <translation>延迟的消息</translation>
+    </message>
+    <message>
+        <source>Reordered messages</source>
+        <translation>消息乱序</translation>
+    </message>
+    <message>
+        <source>Slow or full disks</source>
+        <translation>磁盘变慢或写满</translation>
+    </message>
+    <message>
+        <source>Clock skews</source>
+        <translation>时钟偏差</translation>
+    </message>
+    <message>
+        <source>Disks that lose writes</source>
+        <translation>磁盘丢失写入</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Bandwidth limits</source>
+        <translation>带宽限制</translation>
+    </message>
+    <message>
+        <source>Closed connections</source>
+        <translation>关闭的连接</translation>
+    </message>
+    <message>
+        <source>Replaced disks</source>
+        <translation>更换的磁盘</translation>
+    </message>
+    <message>
+        <source>Restored disks</source>
+        <translation>恢复的磁盘</translation>
+    </message>
+    <message>
+        <source>Time limit (s)</source>
+        <translation>时间上限（秒）</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Found a run that violates “%1”: %2</source>
+        <translation>找到了违反“%1”的运行：%2</translation>
+    </message>
+    <message>
+        <source>Found a run: %1</source>
+        <translation>找到了一次运行：%1</translation>
+    </message>
+    <message>
+        <source>Found a run where the query still does not hold at %1.</source>
+        <translation>找到了一次运行：到 %1 时查询仍不成立。</translation>
+    </message>
+    <message>
+        <source>Found a run where the query holds at %1.</source>
+        <translation>找到了一次运行：查询在 %1 时成立。</translation>
+    </message>
+    <message>
+        <source>Runs: %1 · steps: %2 · distinct states: %3</source>
+        <translation>运行：%1 · 步数：%2 · 不同状态：%3</translation>
     </message>
 </context>
 <context>
@@ -7031,8 +7089,8 @@
         <translation>飞行记录器</translation>
     </message>
     <message>
-        <source>Real nodes are recorded in %1 while you watch them. Parts beyond 1 GiB or 7 days are removed. Kept files stay.</source>
-        <translation>观察真实节点时，其运行会记录在 %1 中。超出 1 GiB 或 7 天的片段会被删除，保留的文件不受影响。</translation>
+        <source>Real nodes are recorded in %1 while you watch them. Old segments are deleted after 7 days, or when the total exceeds 1 GiB. Files kept by a trigger are not deleted.</source>
+        <translation>观察真实节点时，其运行会记录在 %1 中。超过 7 天或总量超过 1 GiB 时，旧的分段会被删除。由触发器保留的文件不会被删除。</translation>
     </message>
     <message>
         <source>Until</source>
@@ -7084,23 +7142,23 @@
     </message>
     <message>
         <source>Events are kept when a check fails.</source>
-        <translation>检查失败时会保留事件。</translation>
+        <translation>检查项未通过时会保留事件。</translation>
     </message>
     <message>
-        <source>Events are kept when a check fails, and when: %1</source>
-        <translation>检查失败或满足以下条件时会保留事件：%1</translation>
+        <source>Events are kept when a check fails, or when this query holds: %1</source>
+        <translation>检查项未通过或以下查询成立时，会保留事件：%1</translation>
     </message>
     <message>
-        <source>A part of a run</source>
-        <translation>运行的一个片段</translation>
+        <source>Segment of a run</source>
+        <translation>运行的一个分段</translation>
     </message>
     <message>
         <source>Being recorded</source>
         <translation>正在记录</translation>
     </message>
     <message>
-        <source>The last part before a crash</source>
-        <translation>崩溃前的最后一个片段</translation>
+        <source>Last segment before a crash</source>
+        <translation>崩溃前的最后一个分段</translation>
     </message>
     <message>
         <source>Kept around a trigger</source>
@@ -7126,12 +7184,12 @@
         <translation>监视：%1</translation>
     </message>
     <message>
-        <source>Bars show when this holds. A click, ← and → go to where one begins. × or Delete removes the row.</source>
-        <translation>色条表示条件成立的时段。单击或按 ←、→ 可跳到色条的起点。× 或 Delete 移除此行。</translation>
+        <source>Bars show when this query holds. Click, or press ← or →, to go to the start of a bar. × or Delete removes the row.</source>
+        <translation>条形表示此查询成立的时间。单击或按 ←、→ 可转到条形的起点。× 或 Delete 可移除此行。</translation>
     </message>
     <message>
-        <source>never so far</source>
-        <translation>至今从未成立</translation>
+        <source>no match yet</source>
+        <translation>尚无匹配</translation>
     </message>
     <message>
         <source>searching…</source>
@@ -7141,12 +7199,12 @@
 <context>
     <name>lightcone::window::LongWatch</name>
     <message>
-        <source>Older events have left the window. They are under File, Flight recorder.</source>
-        <translation>较早的事件已移出窗口，可在“文件”菜单的“飞行记录器”中找到。</translation>
+        <source>Older events are no longer shown. Open them under File ▸ Flight recorder.</source>
+        <translation>较早的事件不再显示，可通过“文件 ▸ 飞行记录器”打开。</translation>
     </message>
     <message>
-        <source>The events around the trigger are kept in %1.</source>
-        <translation>触发前后的事件已保留在 %1 中。</translation>
+        <source>The events around the trigger were saved to %1.</source>
+        <translation>触发前后的事件已保存到 %1。</translation>
     </message>
 </context>
 <context>
@@ -7168,11 +7226,11 @@
         <translation>运行</translation>
     </message>
     <message>
-        <source>Heal and &amp;judge now</source>
-        <translation>恢复并立即判定(&amp;J)</translation>
+        <source>&amp;Heal and check now</source>
+        <translation>恢复并立即检查(&amp;J)</translation>
     </message>
     <message>
-        <source>Repeating the small run…</source>
+        <source>Repeating the shrunk run…</source>
         <translation>正在重复缩减后的运行…</translation>
     </message>
     <message>
@@ -7191,16 +7249,16 @@
         <translation>将要启动的内容</translation>
     </message>
     <message>
-        <source>Start a program?</source>
-        <translation>要启动程序吗？</translation>
-    </message>
-    <message>
         <source>%1 wants to start this program for each of its nodes (%2).</source>
         <translation>%1 想为它的每个节点（共 %2 个）启动此程序。</translation>
     </message>
     <message>
-        <source>It can do everything that you can do on this computer. Start it only if you trust the file.</source>
-        <translation>你在这台计算机上能做的事，它都能做。请只在信任此文件时启动。</translation>
+        <source>Start a program?</source>
+        <translation>要启动程序吗？</translation>
+    </message>
+    <message>
+        <source>The program can do everything that you can do on this computer. Start it only if you trust the file.</source>
+        <translation>该程序拥有你在这台计算机上的全部权限。请仅在信任此文件时启动。</translation>
     </message>
     <message>
         <source>Start the program</source>
@@ -7226,28 +7284,16 @@
         <translation>程序改动后重新运行</translation>
     </message>
     <message>
-        <source>About the challenges</source>
-        <translation>关于这些挑战</translation>
-    </message>
-    <message>
-        <source>Challenge %1: %2</source>
-        <translation>挑战 %1：%2</translation>
-    </message>
-    <message>
-        <source>It runs as with Maelstrom&apos;s %1</source>
-        <translation>相当于 Maelstrom 的 %1</translation>
-    </message>
-    <message>
-        <source>Type the command of your node, or choose its file.</source>
-        <translation>请输入节点的命令，或选择它的文件。</translation>
-    </message>
-    <message>
         <source>Run my own nodes</source>
         <translation>运行我自己的节点</translation>
     </message>
     <message>
-        <source>A node is a program in any language that reads and writes Maelstrom&apos;s messages: one JSON object a line.</source>
-        <translation>节点是用任意语言编写、读写 Maelstrom 消息的程序：每行一个 JSON 对象。</translation>
+        <source>A node is a program in any language that reads and writes Maelstrom&apos;s messages: one JSON object per line.</source>
+        <translation>节点是用任意语言编写的程序，它读写 Maelstrom 消息：每行一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>About the challenges</source>
+        <translation>关于这些挑战</translation>
     </message>
     <message>
         <source>Your first node</source>
@@ -7255,23 +7301,35 @@
     </message>
     <message>
         <source>Start</source>
-        <translation>启动</translation>
+        <translation>开始时间</translation>
+    </message>
+    <message>
+        <source>Challenge %1: %2</source>
+        <translation>挑战 %1：%2</translation>
+    </message>
+    <message>
+        <source>Targets:</source>
+        <translation>目标：</translation>
+    </message>
+    <message>
+        <source>Equivalent Maelstrom options: %1</source>
+        <translation>等效的 Maelstrom 选项：%1</translation>
     </message>
     <message>
         <source>Command</source>
         <translation>命令</translation>
     </message>
     <message>
-        <source>Started without a shell. Put a word with blanks in quotes.</source>
-        <translation>不经过 shell 启动。含空格的词请加引号。</translation>
+        <source>The command runs without a shell. Quote arguments that contain spaces.</source>
+        <translation>命令不经过 shell 运行。含空格的参数请加引号。</translation>
     </message>
     <message>
         <source>Choose a file…</source>
         <translation>选择文件…</translation>
     </message>
     <message>
-        <source>only those that I send</source>
-        <translation>只有我发送的请求</translation>
+        <source>manual requests only</source>
+        <translation>仅手动发送的请求</translation>
     </message>
     <message>
         <source>Folder</source>
@@ -7282,20 +7340,20 @@
         <translation>工作负载</translation>
     </message>
     <message>
+        <source>Consistency model</source>
+        <translation>一致性模型</translation>
+    </message>
+    <message>
         <source>Nodes</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>Requests a second</source>
+        <source>Requests per second</source>
         <translation>每秒请求数</translation>
     </message>
     <message>
-        <source>Judge after</source>
-        <translation>多久后判定</translation>
-    </message>
-    <message>
-        <source>Consistency model</source>
-        <translation>一致性模型</translation>
+        <source>Check after</source>
+        <translation>多久后检查</translation>
     </message>
     <message>
         <source>Latency</source>
@@ -7310,8 +7368,8 @@
         <translation>节点的程序</translation>
     </message>
     <message>
-        <source>Targets:</source>
-        <translation>目标：</translation>
+        <source>Type the command of your node, or choose its file.</source>
+        <translation>请输入节点的命令，或选择它的文件。</translation>
     </message>
 </context>
 <context>
@@ -7329,11 +7387,11 @@
         <translation>所有类型</translation>
     </message>
     <message>
-        <source>Anybody</source>
-        <translation>任意一方</translation>
+        <source>Any</source>
+        <translation>任意</translation>
     </message>
     <message>
-        <source>Lose them</source>
+        <source>Drop them</source>
         <translation>丢弃</translation>
     </message>
     <message>
@@ -7345,8 +7403,8 @@
         <translation>重复</translation>
     </message>
     <message>
-        <source>Reorder them: some are late</source>
-        <translation>乱序：部分消息迟到</translation>
+        <source>Reorder them (delay some)</source>
+        <translation>乱序（延迟其中一部分）</translation>
     </message>
     <message>
         <source>Hold the next one</source>
@@ -7373,20 +7431,20 @@
         <translation>故障</translation>
     </message>
     <message>
-        <source>Late by</source>
-        <translation>迟到时长</translation>
+        <source>Delay</source>
+        <translation>延迟</translation>
     </message>
     <message>
-        <source>Share of them</source>
-        <translation>比例</translation>
+        <source>Probability</source>
+        <translation>概率</translation>
     </message>
     <message>
-        <source>Message rules in force</source>
+        <source>Active message rules</source>
         <translation>生效中的消息规则</translation>
     </message>
     <message>
-        <source>End this message rule, and let go what it holds</source>
-        <translation>结束此消息规则，并放行它扣留的消息</translation>
+        <source>Remove this rule and release its held messages</source>
+        <translation>移除此规则并放行被扣留的消息</translation>
     </message>
 </context>
 <context>
@@ -7396,16 +7454,16 @@
         <translation>复制为文本</translation>
     </message>
     <message>
-        <source>Open the copied text</source>
-        <translation>打开复制的文本</translation>
+        <source>Open from clipboard</source>
+        <translation>从剪贴板打开</translation>
     </message>
     <message>
-        <source>A text opens only within the first two million events. Save the recorded run instead.</source>
-        <translation>文本只能定位到前两百万个事件。请改为保存运行记录。</translation>
+        <source>Copy as text works only within the first two million events. Save the trace instead.</source>
+        <translation>“复制为文本”只适用于前两百万个事件。请改为保存跟踪记录。</translation>
     </message>
     <message>
-        <source>Copied. Edit ▸ Open the copied text shows it at event %1.</source>
-        <translation>已复制。“编辑 ▸ 打开复制的文本”会定位到事件 %1。</translation>
+        <source>Copied. Edit ▸ Open from clipboard opens this run at event %1.</source>
+        <translation>已复制。“编辑 ▸ 从剪贴板打开”会打开此运行并定位到事件 %1。</translation>
     </message>
     <message>
         <source>Starting the run…</source>
@@ -7419,7 +7477,23 @@
 <context>
     <name>lightcone::window::TimelineCommands</name>
     <message>
-        <source>Hide types of messages…</source>
+        <source>Zoom to fit</source>
+        <translation>缩放到合适大小</translation>
+    </message>
+    <message>
+        <source>Switch between steps and time</source>
+        <translation>在步骤和时间之间切换</translation>
+    </message>
+    <message>
+        <source>Show or hide Lamport clocks</source>
+        <translation>显示或隐藏 Lamport 时钟</translation>
+    </message>
+    <message>
+        <source>Show or hide vector clocks</source>
+        <translation>显示或隐藏向量时钟</translation>
+    </message>
+    <message>
+        <source>Hide message types…</source>
         <translation>隐藏消息类型…</translation>
     </message>
     <message>
@@ -7427,24 +7501,24 @@
         <translation>将节点折叠为一条泳道…</translation>
     </message>
     <message>
-        <source>Fold all quiet stretches</source>
-        <translation>折叠所有平静时段</translation>
+        <source>Fold all quiet intervals</source>
+        <translation>折叠所有平静时间段</translation>
     </message>
     <message>
         <source>Show everything again</source>
         <translation>重新显示全部</translation>
     </message>
     <message>
-        <source>Write a note at this event…</source>
-        <translation>在此事件处写批注…</translation>
+        <source>Add a note at this event…</source>
+        <translation>在此事件处添加批注…</translation>
     </message>
     <message>
         <source>Draw an arrow from this event</source>
         <translation>从此事件画箭头</translation>
     </message>
     <message>
-        <source>Change the text…</source>
-        <translation>修改文字…</translation>
+        <source>Edit text…</source>
+        <translation>编辑文字…</translation>
     </message>
     <message>
         <source>Remove</source>
@@ -7455,32 +7529,32 @@
         <translation>隐藏所有 %1</translation>
     </message>
     <message>
-        <source>Fold this quiet stretch</source>
-        <translation>折叠此平静时段</translation>
+        <source>Fold this quiet interval</source>
+        <translation>折叠此平静时间段</translation>
     </message>
     <message>
-        <source>Hide these types of messages:</source>
-        <translation>隐藏这些类型的消息：</translation>
+        <source>Hide these message types:</source>
+        <translation>隐藏这些消息类型：</translation>
     </message>
     <message>
         <source>Fold these nodes into one lane (select several and press Space):</source>
         <translation>将这些节点折叠为一条泳道（可多选后按空格键）：</translation>
     </message>
     <message>
-        <source>Nothing to fold: a quiet stretch has 60 ms without a request, fault, note or change of role.</source>
-        <translation>没有可折叠的内容：平静时段需要 60 ms 内没有请求、故障、说明或角色变化。</translation>
+        <source>Nothing to fold: a quiet interval needs 60 ms without a request, fault, note or role change.</source>
+        <translation>没有可折叠的内容：平静时间段需要 60 ms 内没有请求、故障、说明或角色变化。</translation>
     </message>
     <message>
-        <source>Click the event at which the arrow points, or go there and press Enter. Esc cancels.</source>
-        <translation>单击箭头指向的事件，或移到该事件后按 Enter。按 Esc 取消。</translation>
+        <source>Click the arrow&apos;s target event, or go to it and press Enter. Esc cancels.</source>
+        <translation>单击箭头的目标事件，或移到该事件后按 Enter。按 Esc 取消。</translation>
     </message>
     <message>
-        <source>The arrow&apos;s text, if it needs one:</source>
-        <translation>箭头的文字（可不填）：</translation>
+        <source>Arrow label (optional):</source>
+        <translation>箭头文字（可选）：</translation>
     </message>
     <message>
-        <source>Your note; an empty one is removed:</source>
-        <translation>你的批注（留空即删除）：</translation>
+        <source>Note (leave empty to remove it):</source>
+        <translation>批注（留空即删除）：</translation>
     </message>
     <message>
         <source>Arrow</source>
@@ -7494,35 +7568,11 @@
         <source>A run keeps at most 10,000 notes of 4,000 bytes each:</source>
         <translation>一次运行最多保留 10,000 条批注，每条最多 4,000 字节：</translation>
     </message>
-    <message>
-        <source>Zoom to fit</source>
-        <translation>缩放到合适大小</translation>
-    </message>
-    <message>
-        <source>Show or hide Lamport clocks</source>
-        <translation>显示或隐藏 Lamport 时钟</translation>
-    </message>
-    <message>
-        <source>Show or hide vector clocks</source>
-        <translation>显示或隐藏向量时钟</translation>
-    </message>
-    <message>
-        <source>Switch between steps and time</source>
-        <translation>在步骤和时间之间切换</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::window::ModuleWatch</name>
     <message>
-        <source>experiments</source>
-        <translation>实验</translation>
-    </message>
-    <message>
-        <source>reading logs</source>
-        <translation>读取日志</translation>
-    </message>
-    <message>
-        <source>the search</source>
+        <source>search</source>
         <translation>搜索</translation>
     </message>
     <message>
@@ -7530,28 +7580,36 @@
         <translation>真实节点</translation>
     </message>
     <message>
-        <source>real systems</source>
-        <translation>真实系统</translation>
-    </message>
-    <message>
-        <source>your own nodes</source>
-        <translation>你自己的节点</translation>
-    </message>
-    <message>
-        <source>A part of Lightcone could not be built; see build/programs.log.</source>
-        <translation>Lightcone 的一部分构建失败；请查看 build/programs.log。</translation>
-    </message>
-    <message>
-        <source>Not built yet: %1. Each appears by itself when installer/run has built it.</source>
-        <translation>尚未构建：%1。installer/run 构建完成后，它们会自动出现。</translation>
-    </message>
-    <message>
-        <source>This needs a part that is not built yet: %1. Try again when installer/run has built it.</source>
-        <translation>此功能需要的部分尚未构建：%1。请等 installer/run 构建完成后再试。</translation>
+        <source>experiments</source>
+        <translation>实验</translation>
     </message>
     <message>
         <source>web pages and slides</source>
         <translation>网页和幻灯片</translation>
+    </message>
+    <message>
+        <source>log import</source>
+        <translation>日志导入</translation>
+    </message>
+    <message>
+        <source>your programs</source>
+        <translation>你的程序</translation>
+    </message>
+    <message>
+        <source>real systems</source>
+        <translation>真实系统</translation>
+    </message>
+    <message>
+        <source>A Lightcone module could not be built; see build/programs.log.</source>
+        <translation>Lightcone 的一个模块构建失败；请查看 build/programs.log。</translation>
+    </message>
+    <message>
+        <source>Not built yet: %1. Each module loads automatically once installer/run has built it.</source>
+        <translation>尚未构建：%1。installer/run 构建完成后，各模块会自动加载。</translation>
+    </message>
+    <message>
+        <source>This feature needs a module that is not built yet: %1. Try again when installer/run has built it.</source>
+        <translation>此功能需要的模块尚未构建：%1。请等 installer/run 构建完成后再试。</translation>
     </message>
 </context>
 <context>
@@ -7568,23 +7626,23 @@
         <translation>数据板</translation>
     </message>
     <message>
-        <source>Click goes to the event that wrote this</source>
-        <translation>点击可跳到写入它的事件</translation>
+        <source>Click to go to the event that wrote this value</source>
+        <translation>单击可转到写入此值的事件</translation>
     </message>
 </context>
 <context>
     <name>lightcone::window::RequestAnswer</name>
     <message>
-        <source>Answer: %1</source>
-        <translation>回答：%1</translation>
+        <source>Response: %1</source>
+        <translation>响应：%1</translation>
     </message>
     <message>
-        <source>Waiting for the answer…</source>
-        <translation>正在等待应答…</translation>
+        <source>Waiting for the response…</source>
+        <translation>正在等待响应…</translation>
     </message>
     <message>
-        <source>Play to get the answer</source>
-        <translation>播放以得到回答</translation>
+        <source>Play to get the response</source>
+        <translation>播放以获得响应</translation>
     </message>
 </context>
 <context>
@@ -7594,24 +7652,22 @@
         <translation>发生了什么</translation>
     </message>
     <message>
-        <source>✕ Broken checks: %1</source>
-        <translation>✕ 被破坏的检查：%1</translation>
+        <source>✕ Failed checks: %1</source>
+        <translation>✕ 未通过的检查项：%1</translation>
     </message>
     <message>
         <source>Suspect checks: %1</source>
-        <translation>可疑的检查：%1</translation>
+        <translation>存疑的检查项：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>✓ %n checks hold</source>
+        <translation>
+            <numerusform>✓ %n 个检查项成立</numerusform>
+        </translation>
     </message>
     <message>
-        <source>✓ 1 check holds</source>
-        <translation>✓ 1 项检查成立</translation>
-    </message>
-    <message>
-        <source>✓ %1 checks hold</source>
-        <translation>✓ %1 项检查成立</translation>
-    </message>
-    <message>
-        <source>No check was judged</source>
-        <translation>没有判定任何检查</translation>
+        <source>Nothing was checked</source>
+        <translation>未进行任何检查</translation>
     </message>
     <message>
         <source>Start a new run, or drop a file here.</source>
@@ -7622,8 +7678,8 @@
         <translation>还没有发生任何事。</translation>
     </message>
     <message>
-        <source>Nothing but routine.</source>
-        <translation>只有例行事件。</translation>
+        <source>No incidents.</source>
+        <translation>没有事故。</translation>
     </message>
     <message>
         <source>Reading the run…</source>
@@ -7645,28 +7701,28 @@
         <translation>怎样做会有帮助？</translation>
     </message>
     <message>
-        <source>Show fewer</source>
-        <translation>收起</translation>
+        <source>Show the messages</source>
+        <translation>显示消息</translation>
+    </message>
+    <message>
+        <source>Rerun without this fault</source>
+        <translation>去掉此故障后重新运行</translation>
+    </message>
+    <message>
+        <source>Runs the simulation again without this fault, and compares the two runs.</source>
+        <translation>去掉此故障后重新模拟，并比较两次运行。</translation>
+    </message>
+    <message>
+        <source>Show an affected request</source>
+        <translation>显示一个受影响的请求</translation>
     </message>
     <message>
         <source>Copy as a picture</source>
         <translation>复制为图片</translation>
     </message>
     <message>
-        <source>Show a request that it hit</source>
-        <translation>查看一个受影响的请求</translation>
-    </message>
-    <message>
-        <source>Show the messages</source>
-        <translation>显示消息</translation>
-    </message>
-    <message>
-        <source>What if not?</source>
-        <translation>如果没有发生呢？</translation>
-    </message>
-    <message>
-        <source>Runs the simulation again without this fault, and compares.</source>
-        <translation>在没有此故障的情况下重新模拟，并进行比较。</translation>
+        <source>Show fewer</source>
+        <translation>收起</translation>
     </message>
 </context>
 <context>
@@ -7676,8 +7732,8 @@
         <translation>对所选节点的操作</translation>
     </message>
     <message>
-        <source>All that can be done to this node</source>
-        <translation>可对此节点做的全部操作</translation>
+        <source>All actions for this node</source>
+        <translation>此节点的全部操作</translation>
     </message>
 </context>
 </TS>

@@ -573,7 +573,7 @@ int run(int argc, char** argv)
 {
     namespace options = boost::program_options;
     options::options_description known("bench_live");
-    known.add_options()("help", "show this and end")(
+    known.add_options()("help", "show this help and exit")(
         "clients", options::value<std::string>()->default_value("1,16,64,256"))(
         "seconds", options::value<double>()->default_value(5))(
         "value-size", options::value<std::size_t>()->default_value(100))(

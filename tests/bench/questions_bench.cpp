@@ -52,7 +52,7 @@ void askForEvents(MainWindow& window)
         "those behind p99", [&] { table->showSlowest(99); }, listed);
     timed(
         "those never answered",
-        [&] { table->findChild<QComboBox*>()->setCurrentText("Never answered"); }, listed);
+        [&] { table->findChild<QComboBox*>()->setCurrentText("No response"); }, listed);
     auto* timeline = window.findChild<panels::timeline::Timeline*>();
     const auto& events = window.findChild<panels::events::Events*>()->model();
     for (const auto* filter : {"operation == c4#300", "underway > 4900us", "anyKey == k7"}) {

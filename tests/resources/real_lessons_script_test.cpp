@@ -77,7 +77,7 @@ TEST(RealLessons, SayWhyTheirRecordingCannotContinue)
 {
     const auto session = openFile((scenarioFolder() / "etcd/a_new_leader.scenario").string());
     EXPECT_EQ(session.value()->whyNot("heal"),
-              "this run was recorded from a real system, so it cannot continue");
+              "this trace was recorded from a real system, so it cannot be continued");
 }
 
 TEST(RealLessons, PointAtTheNodesThatTheirQueriesMet)

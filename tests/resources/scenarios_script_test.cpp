@@ -89,7 +89,7 @@ TEST_P(ScenarioFolder, ShowsTheMistakesThatItsTextsSuggest)
             EXPECT_TRUE(std::ranges::any_of(failures,
                                             [&](const analysis::checkers::Verdict& each) {
                                                 return each.text.starts_with("'" + card->caughtBy
-                                                                             + "' was broken: ");
+                                                                             + "' was violated: ");
                                             }))
                 << name << " does not break '" << card->caughtBy << "' with mistake=" << mistake;
         }

@@ -156,16 +156,17 @@ TEST_F(AnomaliesTest, CheckExplainsACycleWithItsLines)
 {
     const auto outcome = cli("check " + at("skew.edn"));
     EXPECT_EQ(outcome.status, 1) << outcome.err;
-    EXPECT_EQ(outcome.out,
-              "NOT GOOD: txn-list-append, strict-serializable\n"
-              "  G2: each of 2 transactions must come before the next, in a circle\n"
-              "    T1: r 1 [], append 2 20 (lines 1 to 3)\n"
-              "    T2: r 2 [], append 1 10 (lines 2 to 4)\n"
-              "    1. T1 read key 1 without 10, which T2 appended\n"
-              "    2. T2 read key 2 without 20, which T1 appended\n"
-              "  2 transactions on 2 keys were judged as strict-serializable\n"
-              "  assumed: the model strict-serializable; check --consistency-models names another\n"
-              "  the strongest model that holds: strong-snapshot-isolation\n");
+    EXPECT_EQ(
+        outcome.out,
+        "FAILED: txn-list-append, strict-serializable\n"
+        "  G2: each of 2 transactions must come before the next, in a circle\n"
+        "    T1: r 1 [], append 2 20 (lines 1 to 3)\n"
+        "    T2: r 2 [], append 1 10 (lines 2 to 4)\n"
+        "    1. T1 read key 1 without 10, which T2 appended\n"
+        "    2. T2 read key 2 without 20, which T1 appended\n"
+        "  checked 2 transactions on 2 keys against strict-serializable\n"
+        "  assuming strict-serializable; choose another model with check --consistency-models\n"
+        "  the strongest model that holds: strong-snapshot-isolation\n");
     EXPECT_EQ(cli("check - < " + at("skew.edn")).out, outcome.out);
     EXPECT_EQ(cli("check --consistency-models snapshot-isolation " + at("skew.edn")).status, 0);
     const auto json = boost::json::parse(cli("check --json " + at("skew.edn")).out);
@@ -182,8 +183,8 @@ TEST_F(AnomaliesTest, CheckRefusesWhatItDoesNotKnow)
     put("bank.edn",
         "{:process 0 :type :invoke :f :read :value nil}\n"
         "{:process 0 :type :ok :f :read :value {0 60, 1 40}}\n");
-    expectComplaint("check " + at("bank.edn"), "bank.edn:2: the workload bank is not known");
-    expectComplaint("check --workload queue " + at("skew.edn"), "queue is not known");
+    expectComplaint("check " + at("bank.edn"), "bank.edn:2: unknown workload bank");
+    expectComplaint("check --workload queue " + at("skew.edn"), "unknown workload queue");
     expectComplaint("check --consistency-models causal " + at("skew.edn"), "found 'causal'");
     expectComplaint("check --workload kafka " + at("skew.edn"), "of the workload kafka");
     expectComplaint("check --order time " + at("skew.edn"), "expected no --model");

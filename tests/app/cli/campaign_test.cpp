@@ -31,7 +31,7 @@ TEST_F(CliTest, AWholeSearchNamesItsBounds)
     const auto command = "find " + at("small.scenario") + " --broken --settle 400ms --strategy ";
     const auto all = cli(command + "all --crashes 1");
     EXPECT_EQ(all.status, 0);
-    EXPECT_THAT(all.out, testing::HasSubstr("there is none within these bounds"));
+    EXPECT_THAT(all.out, testing::HasSubstr("no such run exists within these bounds"));
     EXPECT_THAT(all.out, testing::HasSubstr("added: --crashes 1 --restarts 1\n"));
     const auto orders = boost::json::parse(cli(command + "orders --deviations 1 --json").out);
     EXPECT_EQ(orders.at("exhausted"), false);
@@ -46,7 +46,8 @@ TEST_F(CliTest, ASearchCountsTheRunsThatItCouldNotFinish)
     const auto endless = cli(command + " --settle 10000s --time 1us");
     EXPECT_EQ(endless.status, 0);
     EXPECT_GE(boost::json::parse(endless.out).at("unfinished").as_int64(), 1);
-    EXPECT_THAT(endless.err, testing::HasSubstr("runs were stopped after 500000 steps"));
+    EXPECT_THAT(endless.err,
+                testing::HasSubstr("after 500000 steps, without checking the final state"));
     EXPECT_EQ(boost::json::parse(cli(command + " --steps 1").out).at("unfinished"), 0);
 }
 
@@ -66,7 +67,7 @@ TEST_F(CliTest, ARecordedRunIsShrunk)
     const auto command = "find --shrink " + at("run.lightcone");
     ASSERT_EQ(cli(record).status, 0);
     expectComplaint(command, "nothing to shrink");
-    expectComplaint(command + " --seed 3", "expected no --set and no --seed");
+    expectComplaint(command + " --seed 3", "--set and --seed apply only to scenarios");
     ASSERT_EQ(cli(record + " --set mistake=acknowledgesBeforeDurable").status, 1);
     EXPECT_EQ(cli(command + " -o " + at("short.scenario")).status, 1);
     EXPECT_EQ(cli("run " + at("short.scenario")).status, 1);

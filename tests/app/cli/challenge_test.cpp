@@ -52,9 +52,10 @@ TEST_F(ChallengeTest, AMissedTargetIsNamedAndFails)
         "challenge 3b --set nodes=2 --set loss=1 --set time=1s --set rate=50 --set settle=1ms -- "
         + sample("broadcast_once.py"));
     EXPECT_EQ(outcome.status, 1) << outcome.err;
-    EXPECT_THAT(outcome.out,
-                testing::HasSubstr("(with other settings)\n  missed: pass every check: broken: no "
-                                   "value is lost\n"));
+    EXPECT_THAT(
+        outcome.out,
+        testing::HasSubstr("(with modified settings)\n  missed: pass every check: broken: no "
+                           "value is lost\n"));
 }
 
 TEST_F(ChallengeTest, FollowsAValueThroughARecording)
@@ -66,7 +67,8 @@ TEST_F(ChallengeTest, FollowsAValueThroughARecording)
     const auto told = cli("follow " + at("r.lightcone")).out;
     EXPECT_THAT(told,
                 testing::StartsWith("7 is missing on 1 of 3 nodes; it stopped between n2 and n3"));
-    EXPECT_THAT(told, testing::HasSubstr("      └─ ✗ n2 sent it to n3, but the link was cut."));
+    EXPECT_THAT(told,
+                testing::HasSubstr("      └─ ✗ n2 sent the value to n3, but the link was cut."));
     EXPECT_EQ(boost::json::parse(cli("follow --json " + at("r.lightcone")).out).at("cause"), 3);
     expectComplaint("follow --value 8 " + at("r.lightcone"), "no client has sent 8");
     expectComplaint("follow " + at("election.scenario"), "expected a run of programs");

@@ -35,7 +35,7 @@ std::vector<SharedHistory> sharedHistories()
     const auto send = done(0, "send", "[[:send 1 7]]", "[[:send 1 [0 7]]]");
     const auto append = done(0, "txn", "[[:append 1 1]]");
     const std::string idle = ": nothing in the history bears on it";
-    const std::string assumed = "assumed: the model strict-serializable";
+    const std::string assumed = "assuming strict-serializable";
     std::string invented;
     for (int i = 0; i < 150; ++i) {
         invented += fmt::format("{} ", 100 + i);
@@ -48,10 +48,10 @@ std::vector<SharedHistory> sharedHistories()
         {write, "not judged", {"nothing was read"}},
         {done(0, "write", "1", "2"),
          "wrong",
-         {"the answer to :write 1, which process 0 began at line 1, found 2"}},
+         {"the response to :write 1, which process 0 began at line 1, found 2"}},
         {done(0, "echo", "1", "{:echo 1}"), "holds", {}},
         {done(0, "echo", "1", "{:echo 2}"), "broken", {"process 0 was sent 1 and answered 2"}},
-        {done(0, "generate", "nil", "1"), "not judged", {"not judged: no id comes twice" + idle}},
+        {done(0, "generate", "nil", "1"), "not judged", {"not checked: no id comes twice" + idle}},
         {done(0, "generate", "nil", "1") + done(1, "generate", "nil", "2"), "holds", {}},
         {add + read("[1]"), "holds", {}},
         {add + read("[]"), "broken", {"1 is missing in the last read of process 1"}},
@@ -61,12 +61,12 @@ std::vector<SharedHistory> sharedHistories()
         {read("[]") + add, "not judged", {"no read was answered after the last addition"}},
         {done(0, "add", "1", "2") + read("[1]"),
          "wrong",
-         {"the answer to :add 1, which process 0 began at line 1, found 2"}},
+         {"the response to :add 1, which process 0 began at line 1, found 2"}},
         {add
              + "{:process 0 :type :invoke :f :add :value 2}\n{:process 0 :type :ok :f :read :value "
                "[1]}\n",
          "wrong",
-         {"the end of :add, which process 0 began at line 3, found :read"}},
+         {"the completion of :add, which process 0 began at line 3, found :read"}},
         {add + "{:process 1 :type :invoke :f :add :value 2}\n{:process 1 :type :info :f :add}\n"
              + read("[1]"),
          "wrong",
@@ -75,16 +75,17 @@ std::vector<SharedHistory> sharedHistories()
         {add + read("2"), "broken", {"returned 2 at the end"}},
         {send + done(1, "poll", "[[:poll]]", "[[:poll {1 [[0 7]]}]]"),
          "holds",
-         {"not judged: offsets rise between sends" + idle,
-          "not judged: offsets rise within a poll" + idle}},
+         {"not checked: offsets rise between sends" + idle,
+          "not checked: offsets rise within a poll" + idle}},
         {send, "broken", {"unseen: no poll has 7 of key 1"}},
         {append + done(1, "txn", "[[:append 2 1]]"),
          "not judged",
-         {"no model is known to hold", "not judged: transactions keep real time" + idle}},
+         {"no consistency model is known to hold",
+          "not checked: transactions keep real time" + idle}},
         {append + done(1, "txn", "[[:r 1 nil]]", "[[:r 1 [1]]]"),
          "holds",
          {assumed, "the strongest model that holds: strict-serializable",
-          "not judged: no lost update" + idle}},
+          "not checked: no lost update" + idle}},
         {append + done(1, "txn", "[[:r 1 nil]]"),
          "broken",
          {assumed,
@@ -92,7 +93,7 @@ std::vector<SharedHistory> sharedHistories()
           "T1 ended before T2 began"}},
         {done(0, "txn", "[[:w 1 1]]") + done(0, "txn", "[[:r 1 nil]]"),
          "broken",
-         {assumed, "as far as registers show: serializable,strong-read-committed"}},
+         {assumed, "as far as a register workload can show: serializable,strong-read-committed"}},
     };
 }
 
@@ -128,7 +129,7 @@ TEST_F(CliTest, CheckAndImportGiveAHistoryTheSameVerdictAndWords)
         }
         const auto json = boost::json::parse(cli("check --json " + at("given.edn")).out);
         EXPECT_EQ(json.at("standing"), standing.c_str());
-        EXPECT_EQ(checked.out.starts_with("good") || checked.out.starts_with("linearizable"),
+        EXPECT_EQ(checked.out.starts_with("passed") || checked.out.starts_with("linearizable"),
                   standing == "holds");
         if (const auto* own = json.as_object().if_contains("rules")) {
             EXPECT_EQ(rules, standingsOfRules(*own));

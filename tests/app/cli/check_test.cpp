@@ -29,11 +29,12 @@ TEST_F(CliTest, CheckJudgesHistories)
     EXPECT_EQ(cli("check --model kv " + shipped("one_vector.edn")).status, 0);
     const auto stale = cli("check " + shipped("stale_read.edn"));
     EXPECT_EQ(stale.status, 1) << stale.err;
-    EXPECT_THAT(stale.out,
-                StartsWith("not linearizable: read x gave 1, where x could only have held 2 or 3\n"
-                           "  cannot be placed: read x gave 1 of process 1, lines 10 to 11 (13 ms "
-                           "to 14 ms)\n"
-                           "  the longest order that was possible on x: 2 of 5 operations\n"));
+    EXPECT_THAT(
+        stale.out,
+        StartsWith("not linearizable: read x gave 1, where x could only have held 2 or 3\n"
+                   "  cannot be linearized: read x gave 1 by process 1, lines 10 to 11 (13 ms "
+                   "to 14 ms)\n"
+                   "  longest linearizable prefix for x: 2 of 5 operations\n"));
     EXPECT_THAT(stale.out, HasSubstr("process 0     write x 2"));
     const auto piped = cli("check - < " + shipped("stale_read.edn"));
     EXPECT_EQ(piped.status, 1) << piped.err;
@@ -79,7 +80,7 @@ TEST_F(CliTest, CheckFindsTheStaleReadOfARun)
     EXPECT_THAT(shown.out, HasSubstr("#" + std::to_string(culprit.at("reply").as_int64()) + " "));
     const auto healthy = cli("check " + at("election.scenario"));
     EXPECT_EQ(healthy.status, 0) << healthy.err;
-    EXPECT_THAT(healthy.out, StartsWith("not judged: 1 operation by 1 process on 1 key"));
+    EXPECT_THAT(healthy.out, StartsWith("not checked: 1 operation by 1 process on 1 key"));
 }
 
 TEST_F(CliTest, CheckGivesUpInTime)
@@ -102,8 +103,9 @@ TEST_F(CliTest, CheckGivesUpInTime)
     put("hard.edn", history);
     const auto outcome = cli("check --timeout 0.2 " + at("hard.edn"));
     EXPECT_EQ(outcome.status, 3) << outcome.out << outcome.err;
-    EXPECT_THAT(outcome.out, StartsWith("gave up: 43 operations by 42 processes on 1 key"));
-    EXPECT_THAT(outcome.out, HasSubstr("not judged in time: the register, 43 operations"));
+    EXPECT_THAT(outcome.out, StartsWith("undecided: 43 operations by 42 processes on 1 key"));
+    EXPECT_THAT(outcome.out,
+                HasSubstr("not checked within the timeout: the register, 43 operations"));
     EXPECT_EQ(
         boost::json::parse(cli("check --json --timeout 0.1 " + at("hard.edn")).out).at("verdict"),
         "gaveUp");
@@ -127,7 +129,7 @@ TEST_F(CliTest, CheckStopsAtABoundOfMemory)
     put("hard.edn", history);
     const auto outcome = cli("check --memory 2MB " + at("hard.edn"));
     EXPECT_EQ(outcome.status, 3) << outcome.out << outcome.err;
-    EXPECT_THAT(outcome.out, HasSubstr("not judged within 2MB of memory: the register"));
+    EXPECT_THAT(outcome.out, HasSubstr("not checked within 2MB of memory: the register"));
     const auto json = boost::json::parse(cli("check --json --memory 500kB " + at("hard.edn")).out);
     EXPECT_EQ(json.at("keys").at(0).at("lacked"), "memory");
 }
@@ -139,9 +141,10 @@ TEST_F(CliTest, CheckWantsEvidence)
         "{:process 0, :type :invoke, :f :write, :value 1}\n"
         "{:process 0, :type :info, :f :write, :value 1, :error :timeout}\n");
     put("quiet.scenario", "# Nobody asks\ncluster raft nodes=3 seed=1\nrun 1s\n");
-    expectComplaint("check " + at("empty.edn"), "empty.edn: expected operations of clients");
-    expectComplaint("check " + at("silent.edn"), "silent.edn: expected an operation that was");
-    expectComplaint("check " + at("quiet.scenario"), "expected operations of clients, found none");
+    expectComplaint("check " + at("empty.edn"), "empty.edn: expected client operations");
+    expectComplaint("check " + at("silent.edn"),
+                    "silent.edn: expected at least one completed operation");
+    expectComplaint("check " + at("quiet.scenario"), "expected client operations, found none");
     put("writes.edn",
         "\xEF\xBB\xBF{:process \"a\", :type :invoke, :f :write, :value 1}\n"
         "{:process \"a\", :type :ok, :f :write, :value 1}\n");
@@ -159,8 +162,8 @@ TEST_F(CliTest, CheckTakesInitialValues)
     EXPECT_EQ(nothing.status, 1);
     EXPECT_THAT(nothing.out,
                 StartsWith("not linearizable: read gave 0, where the register could only have held "
-                           "nothing\n  assumed: in the beginning the register held nothing\n"
-                           "  it is linearizable with --initial 0\n"));
+                           "nothing\n  assumed initial state: the register held nothing\n"
+                           "  the history is linearizable with --initial 0\n"));
     EXPECT_EQ(cli("check --initial 0 " + at("zero.edn")).status, 0);
     const auto json = boost::json::parse(cli("check --json " + at("zero.edn")).out);
     EXPECT_EQ(json.at("keys").at(0).at("couldStart").at(0).at("value"), "0");
@@ -174,7 +177,7 @@ TEST_F(CliTest, CheckTakesInitialValues)
         "{:process 0, :type :ok, :f :read, :value [\"z\" nil]}\n");
     const auto keys = cli("check " + at("keys.edn"));
     const std::string advice = "--initial x=5 --initial 'y=a b'";
-    EXPECT_THAT(keys.out, HasSubstr("it is linearizable with " + advice + "\n"));
+    EXPECT_THAT(keys.out, HasSubstr("the history is linearizable with " + advice + "\n"));
     EXPECT_EQ(cli("check " + advice + " " + at("keys.edn")).status, 0);
     EXPECT_EQ(cli("check --initial 5 " + at("keys.edn")).status, 1);
     expectComplaint("check --initial w=5 " + at("keys.edn"), "with a key of the history");
@@ -207,12 +210,12 @@ TEST_F(CliTest, CheckComplainsInOneSentence)
     put("txn.edn",
         "\n{:process 0, :type :invoke, :f :txn, :value [[:append 1 2]]}\n"
         "{:process 0, :type :ok, :f :txn, :value [[:append 1 2]]}\n");
-    expectComplaint("check " + at("bad.edn"), "bad.edn:2:27: expected '}' for the one opened");
+    expectComplaint("check " + at("bad.edn"), "bad.edn:2:27: expected '}' to close the bracket");
     put("queue.edn",
         "\n{:process 0, :type :invoke, :f :enqueue, :value 1}\n"
         "{:process 0, :type :ok, :f :enqueue, :value 1}\n");
     expectComplaint("check " + at("queue.edn"),
-                    "queue.edn:2: expected an operation that the model kv knows");
+                    "queue.edn:2: expected an operation that the model kv supports");
     expectComplaint("check --model multi-register " + at("txn.edn"),
                     "txn.edn:2: expected a transaction like");
     expectComplaint("check --model register " + shipped("lost_update.edn"), "found cas");
@@ -220,11 +223,11 @@ TEST_F(CliTest, CheckComplainsInOneSentence)
                     "expected --model register, cas-register, kv, append, mutex or multi-register, "
                     "found 'queue'");
     expectComplaint("check --memory 5 " + at("bad.edn"), "expected --memory with a size like");
-    expectComplaint("check --timeout -1 " + at("bad.edn"), "expected --timeout with seconds");
+    expectComplaint("check --timeout -1 " + at("bad.edn"), "expected a --timeout greater than 0");
     expectComplaint("check " + at("nowhere.edn"), "nowhere.edn: the file cannot be read");
     std::filesystem::create_directory(folder / "empty");
-    expectComplaint("check " + at("empty"), "the folder has no files");
-    expectComplaint("check", "expected one file");
+    expectComplaint("check " + at("empty"), "the folder is empty");
+    expectComplaint("check", "expected one or more files");
     expectComplaint("check " LIGHTCONE_SOURCE_DIR "/tests/data/trace/version_1.lightcone",
                     "expected a run whose clients put and get keys, found one of Synthetic");
 }
@@ -245,19 +248,19 @@ TEST_F(CliTest, CheckIsNotGreenAgainstTheTimes)
     put("joined.edn", ask + stale + write);
     expectComplaint(
         "check " + at("joined.edn"),
-        "joined.edn:4: times and lines disagree: by :time, write 4 (line 4) ends before "
-        "read gave nothing (line 1) begins, and by the lines it is the other way round; "
-        "it is linearizable only by the lines");
+        "joined.edn:4: timestamps and line order disagree: by :time, write 4 (line 4) ends before "
+        "read gave nothing (line 1) begins, but by line order the order is reversed; "
+        "the history is linearizable only in line order");
     EXPECT_EQ(cli("check --order lines " + at("joined.edn")).status, 0);
     const auto timed = cli("check --order time " + at("joined.edn"));
     EXPECT_EQ(timed.status, 1);
-    EXPECT_THAT(timed.out, HasSubstr("read gave nothing of process 1, lines 1 to 2"));
+    EXPECT_THAT(timed.out, HasSubstr("read gave nothing by process 1, lines 1 to 2"));
     put("overlap.edn", ask + write + stale);
-    expectComplaint("check " + at("overlap.edn"), "and by the lines it does not");
+    expectComplaint("check " + at("overlap.edn"), "but by line order it does not");
     put("partly.edn", ask + timedLine(1, "ok", ":read", "nil") + write);
-    expectComplaint("check " + at("partly.edn"), "times and lines disagree");
+    expectComplaint("check " + at("partly.edn"), "timestamps and line order disagree");
     put("fresh.edn", ask + timedLine(1, "ok", ":read :value 4", "31") + write);
-    expectComplaint("check " + at("fresh.edn"), "it is linearizable only by :time");
+    expectComplaint("check " + at("fresh.edn"), "the history is linearizable only in :time order");
     EXPECT_EQ(cli("check --order time " + at("fresh.edn")).status, 0);
     expectComplaint("check --order time " + shipped("history.txt"),
                     "expected operations with a :time");
@@ -273,7 +276,7 @@ TEST_F(CliTest, CheckKeepsItsVerdictWhereTimesOnlyJitter)
             + timedLine(1, "ok", ":read :value 4", "30"));
     const auto late = cli("check " + at("late.edn"));
     EXPECT_EQ(late.status, 0) << late.err;
-    EXPECT_THAT(late.out, HasSubstr("both orders give this verdict"));
+    EXPECT_THAT(late.out, HasSubstr("both orders give the same verdict"));
     EXPECT_TRUE(boost::json::parse(cli("check --json " + at("late.edn")).out)
                     .at("disagreement")
                     .is_string());
@@ -284,7 +287,7 @@ TEST_F(CliTest, CheckKeepsItsVerdictWhereTimesOnlyJitter)
     put("stale.edn", early + timedLine(1, "ok", ":read :value nil", "30"));
     const auto stale = cli("check " + at("stale.edn"));
     EXPECT_EQ(stale.status, 1) << stale.err;
-    EXPECT_THAT(stale.out, HasSubstr("it is linearizable with --order time"));
+    EXPECT_THAT(stale.out, HasSubstr("the history is linearizable with --order time"));
 }
 
 } // namespace

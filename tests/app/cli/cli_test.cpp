@@ -183,7 +183,7 @@ TEST_F(CliTest, ExportsEveryFormat)
 
 TEST_F(CliTest, WrongInputIsOneSentenceAndStatus2)
 {
-    expectComplaint("dance", "expected a verb (protocols, ");
+    expectComplaint("dance", "expected a command (protocols, ");
     expectComplaint("run", "expected at least one scenario file");
     expectComplaint("run " + at("nowhere.scenario"), "nowhere.scenario: ");
     expectComplaint("show " + at("nowhere.lightcone"), "nowhere.lightcone");

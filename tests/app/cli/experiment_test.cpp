@@ -52,7 +52,7 @@ TEST_F(ExperimentVerb, ThreadsShardsAndFlagsGiveTheSameResult)
 
 TEST_F(ExperimentVerb, WritesEachFormatOfAResult)
 {
-    EXPECT_THAT(cli(verb).out, HasSubstr("network delay 1ms..5ms"));
+    EXPECT_THAT(cli(verb).out, HasSubstr("network latency 1ms..5ms"));
     EXPECT_EQ(std::ranges::count(cli(verb + " --to csv").out, '\n'), 241);
     EXPECT_THAT(cli(verb + " --to svg --chart distribution").out, HasSubstr(">75 %<"));
     EXPECT_THAT(cli(verb + " --to html").out,
@@ -78,13 +78,13 @@ TEST_F(ExperimentVerb, GuardsADesign)
     EXPECT_THAT(with("expect result worst < 9s"),
                 testing::FieldsAre(1, testing::_, HasSubstr("a.scenario:8")));
     EXPECT_THAT(with("expect n1.up"),
-                testing::FieldsAre(1, testing::StartsWith("A check is broken"), ""));
+                testing::FieldsAre(1, testing::StartsWith("An invariant is violated"), ""));
     EXPECT_EQ(with("measure from 5s").status, 3);
     const auto single = cli("run " + at("a.scenario"));
-    EXPECT_THAT(single.out + single.err, HasSubstr("this is one run"));
+    EXPECT_THAT(single.out + single.err, HasSubstr("this is a single run"));
     EXPECT_THAT(
         cli("compare " + at("a.scenario") + " " + at("a.scenario") + " --right preVote=false").out,
-        HasSubstr("one seed"));
+        HasSubstr("a single seed"));
 }
 
 } // namespace

@@ -21,10 +21,9 @@ TEST_F(ExplainTest, TellsTheEpisodesOfAScenarioAndOfItsRecording)
 {
     const auto told = cli("explain " + at("crash.scenario"));
     EXPECT_EQ(told.status, 0) << told.err;
-    EXPECT_THAT(
-        told.out,
-        testing::ContainsRegex("1.0 s  No answers for [0-9]+ ms\n.*1.0 s  You crashed n.\n.*"
-                               "n. took over in term 2.*without the crash of n. +0 "));
+    EXPECT_THAT(told.out,
+                testing::ContainsRegex("1.0 s  Outage of [0-9]+ ms\n.*1.0 s  You crashed n.\n.*"
+                                       "n. took over in term 2.*without the crash of n. +0 "));
     EXPECT_THAT(told.out,
                 testing::ContainsRegex("At the end, at 3.0 s: n. leads. Clients are served."));
     ASSERT_EQ(cli("run --record " + at("a.lightcone") + " " + at("crash.scenario")).status, 0);
@@ -90,7 +89,7 @@ TEST_F(ExplainTest, TheFiguresOfAnIncidentAreThoseOfStatsForItsRange)
     const auto brief = cli("explain --no-reruns " + at("two.scenario")).out;
     EXPECT_THAT(brief,
                 testing::AllOf(testing::HasSubstr(" more (--all)"),
-                               testing::Not(testing::HasSubstr("as it ran")),
+                               testing::Not(testing::HasSubstr("actual run")),
                                testing::Not(testing::HasSubstr("healed"))));
     EXPECT_THAT(cli("explain --no-reruns --all " + at("two.scenario")).out,
                 testing::HasSubstr("healed"));
@@ -120,7 +119,7 @@ TEST_F(ExplainTest, TakesAHistoryOfJepsen)
         "{:process 0, :type :ok, :f :write, :value 2, :time 3500000000}\n");
     const auto told = cli("explain " + at("history.edn"));
     EXPECT_THAT(told.out,
-                testing::ContainsRegex("No answers for 2.5 s.*n1 went down\n.*while n1 was down"))
+                testing::ContainsRegex("Outage of 2.5 s.*n1 went down\n.*while n1 was down"))
         << told.err;
 }
 

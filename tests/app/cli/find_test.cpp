@@ -31,7 +31,7 @@ TEST_F(FindTest, WritesAScenarioThatFails)
     EXPECT_EQ(read("found.scenario"), std::string(found[0].at("scenario").as_string()));
     const auto run = cli("run " + at("found.scenario"));
     EXPECT_EQ(run.status, 1) << run.out;
-    EXPECT_THAT(run.out, HasSubstr("broken: " + std::string(found[0].at("broken").as_string())));
+    EXPECT_THAT(run.out, HasSubstr("violated: " + std::string(found[0].at("broken").as_string())));
     const auto correct = cli("run " + at("found.scenario") + " --set mistake=none");
     EXPECT_EQ(correct.status, 0) << correct.out;
 }
@@ -56,15 +56,15 @@ TEST_F(FindTest, SaysWhatItAddsForAMistake)
     EXPECT_EQ(outcome.status, 1) << outcome.err;
     EXPECT_THAT(
         outcome.out,
-        HasSubstr("for the mistake countsUnwritten, the search adds grouped=true --disks 2"));
+        HasSubstr("for the injected bug countsUnwritten, the search adds grouped=true --disks 2"));
     const auto kept = boost::json::parse(
         find(
             "--broken --set mistake=countsUnwritten --set grouped=false --disks 0 --steps 1 --json")
             .out);
     const auto& remarks = kept.at("remarks").as_array();
     ASSERT_EQ(remarks.size(), 2U);
-    EXPECT_THAT(remarks[0].as_string().c_str(), HasSubstr("cannot act with grouped=false"));
-    EXPECT_THAT(remarks[1].as_string().c_str(), HasSubstr("needs --disks above 0"));
+    EXPECT_THAT(remarks[0].as_string().c_str(), HasSubstr("has no effect with grouped=false"));
+    EXPECT_THAT(remarks[1].as_string().c_str(), HasSubstr("needs --disks greater than 0"));
 }
 
 TEST_F(FindTest, RunWarnsOfAMistakeThatCannotAct)
@@ -77,7 +77,7 @@ TEST_F(FindTest, RunWarnsOfAMistakeThatCannotAct)
 TEST_F(FindTest, SaysThatTimeOutsWereNotVaried)
 {
     const std::string options = "--broken --strategy all --settle 50ms --seed 7";
-    EXPECT_THAT(find(options).out, HasSubstr("were not varied: they are those of --seed 7\n"));
+    EXPECT_THAT(find(options).out, HasSubstr("were not varied: they come from --seed 7\n"));
     EXPECT_EQ(boost::json::parse(find(options + " --json").out).at("timeoutsOfSeed"), 7);
 }
 

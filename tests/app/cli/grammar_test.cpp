@@ -133,7 +133,7 @@ TEST_F(Grammar, ALessonNeedsNoPath)
           "operations ", "explain ", "stats ", "check ", "compare election.scenario "}) {
         expectSame(cli(verb + "raft/the_leader_crashes"), verb + path);
     }
-    expectComplaint("run cap", "names several lessons: expected ");
+    expectComplaint("run cap", "matches several lessons: expected ");
     expectComplaint("run the_leader_crashes.scenario", "cannot be read");
     put("the_leader_crashes", read("election.scenario"));
     EXPECT_THAT(cli("run the_leader_crashes").out, StartsWith("Who leads?"));
@@ -176,7 +176,7 @@ TEST_F(Grammar, EachVerbThatLooksIntoARunTakesSettingsAndAnOutput)
                                    "operations", "explain", "export --to csv"}) {
         expectSame(cli(verb + " election.scenario --set nodes=4 --seed 2"),
                    verb + " other.scenario");
-        expectComplaint(verb + " a.lightcone --seed 2", "is no scenario");
+        expectComplaint(verb + " a.lightcone --seed 2", "is not a scenario");
     }
     EXPECT_EQ(cli("check election.scenario --set nodes=4").status, 0);
     for (const std::string verb : {"show", "state --at 9", "when --query 'any(up)'", "operations",
@@ -244,7 +244,7 @@ TEST_F(Grammar, ExplainSaysThatALineCameLate)
 {
     put("a.scenario", "cluster raft\nrun 1s\nat 500ms crash leader\nrestart n1\n");
     EXPECT_THAT(cli("explain a.scenario").out,
-                testing::AllOf(HasSubstr("remark: a.scenario:3: 'crash leader' came late"),
+                testing::AllOf(HasSubstr("note: a.scenario:3: 'crash leader' ran late"),
                                HasSubstr("failed: a.scenario:4: cannot restart n1")));
     EXPECT_EQ(
         boost::json::parse(cli("explain a.scenario --json").out).at("remarks").at(0).at("line"), 3);
@@ -281,7 +281,7 @@ TEST_F(Grammar, ATimeStandsForAnEvent)
     EXPECT_THAT(cli(state + time(0)).out, HasSubstr("role leader"));
     EXPECT_THAT(cli(state + time(-1)).out, HasSubstr("role candidate"));
     expectSame(cli(state + "'#20'"), state + "20");
-    expectComplaint(state + "-1s", "not negative");
+    expectComplaint(state + "-1s", "a duration of 0 or more");
 }
 
 TEST_F(Grammar, TimesHaveUnitsAndARunHasADuration)
@@ -299,7 +299,8 @@ TEST_F(Grammar, TimesHaveUnitsAndARunHasADuration)
                 HasSubstr("nothing found"));
     expectComplaint("host --workload echo --duration 1441m", "at most a day");
     expectComplaint("host --workload echo --du x", "expected --duplicate");
-    EXPECT_THAT(cli("challenge 1 --duration 50ms --" + echo).out, HasSubstr("with other settings"));
+    EXPECT_THAT(cli("challenge 1 --duration 50ms --" + echo).out,
+                HasSubstr("with modified settings"));
 }
 
 TEST_F(Grammar, AnExtensionImpliesTheFormat)
@@ -330,7 +331,7 @@ TEST_F(Grammar, ExplainJoinsSeveralLogs)
     const auto joined = cli("explain logs/a.log logs/b.log");
     EXPECT_THAT(joined.out, testing::AllOf(HasSubstr("S0"), HasSubstr("S1")));
     expectSame(joined, "explain logs");
-    expectComplaint("explain logs/a.log election.scenario", "expected it alone");
+    expectComplaint("explain logs/a.log election.scenario", "expected either this file alone");
 }
 
 } // namespace

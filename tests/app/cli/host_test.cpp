@@ -27,7 +27,7 @@ TEST_F(HostTest, JudgesTheSamplesGood)
         const auto blank = both.find(' ');
         const auto outcome = host("--workload " + both.substr(0, blank), both.substr(blank + 1));
         EXPECT_EQ(outcome.status, 0) << words << "\n" << outcome.out << outcome.err;
-        EXPECT_THAT(outcome.out, StartsWith("good: "));
+        EXPECT_THAT(outcome.out, StartsWith("passed: "));
     }
 }
 
@@ -38,7 +38,7 @@ TEST_F(HostTest, APartitionShowsTheMistake)
     EXPECT_EQ(right.status, 0) << right.out << right.err;
     const auto wrong = host(options + "--record " + at("lost.lightcone"), "broadcast_once.py");
     EXPECT_EQ(wrong.status, 1) << wrong.err;
-    EXPECT_THAT(wrong.out, StartsWith("NOT GOOD: "));
+    EXPECT_THAT(wrong.out, StartsWith("FAILED: "));
     EXPECT_THAT(wrong.out, HasSubstr("no value is lost: "));
     const auto drops = cli("show " + at("lost.lightcone")
                            + " --where 'msg is tell and msg.value >= 0 and reason == cut'");
@@ -195,7 +195,8 @@ TEST_F(HostTest, ExpectsTheRightWords)
     expectComplaint("host --workload ech" + program, "found 'ech'");
     expectComplaint("host --workload echo", "expected a program and its arguments");
     expectComplaint("host --workload echo --nodes 0" + program, "expected --nodes from 1 to 100");
-    expectComplaint("host --workload echo --loss 7x" + program, "expected --loss with a share");
+    expectComplaint("host --workload echo --loss 7x" + program,
+                    "expected --loss with a percentage");
     expectComplaint("host --workload echo --rate fast" + program, "expected --rate such as 100/s");
     expectComplaint("host --workload echo --partition '{n9}'" + program, "from n1 to n3");
     expectComplaint("host --workload echo --topology ring" + program, "expected --topology");

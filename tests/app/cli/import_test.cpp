@@ -45,19 +45,19 @@ TEST_F(ImportVerb, ALogThatDoesNotFitIntoMemoryIsRefusedWithTheLimit)
     }
     put("long.txt", lines);
     EXPECT_NE(std::system((limited + " import " + at("long.txt") + " 2>" + at("err")).c_str()), 0);
-    EXPECT_THAT(read("err"),
-                HasSubstr("long.txt: expected a log whose import fits into the 117 MiB"));
+    EXPECT_THAT(read("err"), HasSubstr("long.txt: the log does not fit in the 117 MiB"));
 }
 
 TEST_F(ImportVerb, JudgesEachRunAndWritesTheWorst)
 {
     const auto outcome = cli("import" + log + "--unread -o " + at("run.lightcone"));
     EXPECT_EQ(outcome.status, 1);
-    EXPECT_THAT(outcome.out,
-                AllOf(HasSubstr("run 1 of 2: Test (2A): good"),
-                      HasSubstr("lines: 3 with facts, 3 with a time and a node, 1 not understood"),
-                      HasSubstr("out.txt:5: noise"), HasSubstr("broken: "),
-                      HasSubstr("out.txt:11: becomes leader"), HasSubstr("not judged: ")));
+    EXPECT_THAT(
+        outcome.out,
+        AllOf(HasSubstr("run 1 of 2: Test (2A): good"),
+              HasSubstr("lines: 3 with facts, 3 with a timestamp and a node, 1 not recognised"),
+              HasSubstr("out.txt:5: noise"), HasSubstr("violated: "),
+              HasSubstr("out.txt:11: becomes leader"), HasSubstr("not checked: ")));
     EXPECT_THAT(cli("show " + at("run.lightcone") + " --where 'kind == violation'").out,
                 HasSubstr("[out.txt:11]"));
     EXPECT_EQ(cli("import" + log + "--run good").status, 0);
@@ -86,7 +86,7 @@ TEST_F(ImportVerb, ExpectationsDecideTheExitStatus)
     put("wishes", "# mine\nexpect never any(term > 1)\nnever any(rolle == leader)\n");
     expectComplaint("import" + log + "--expect-file " + at("wishes"), "wishes:3: 'never any(rolle");
     EXPECT_THAT(cli("import" + log + "--expect 'never any(commitIndex > 5)'").out,
-                AllOf(HasSubstr("holds: expect"), HasSubstr("not judged: expect")));
+                AllOf(HasSubstr("holds: expect"), HasSubstr("not checked: expect")));
 }
 
 TEST_F(ImportVerb, SuspicionFailsOnlyIfStrict)
@@ -110,10 +110,9 @@ TEST_F(ImportVerb, EveryVerbTakesLogs)
     EXPECT_EQ(cli("compare " + at("logs") + logs).status, 0);
     const auto when = cli("when" + log + "'S0.role == leader'");
     EXPECT_THAT(when.out, HasSubstr("[out.txt:2]"));
-    EXPECT_THAT(when.err,
-                AllOf(HasSubstr("run 1 of 2"), HasSubstr("1 of 6 lines are not understood")));
+    EXPECT_THAT(when.err, AllOf(HasSubstr("run 1 of 2"), HasSubstr("1 of 6 lines not recognised")));
     EXPECT_THAT(cli("check" + log).err, HasSubstr("but this is a log of MIT's 6.824"));
-    EXPECT_THAT(cli("show " + at("logs")).err, HasSubstr("its form is guessed"));
+    EXPECT_THAT(cli("show " + at("logs")).err, HasSubstr("the log format was guessed"));
 }
 
 TEST_F(ImportVerb, AProposalIsAMappingThatReadsTheSame)
@@ -131,15 +130,14 @@ TEST_F(ImportVerb, SaysHowManyEpisodesItLeavesOut)
     }
     put("long.txt", lines);
     EXPECT_THAT(cli("import " + at("long.txt")).out,
-                AllOf(HasSubstr("earlier episodes that are left out here: 2;"),
-                      HasSubstr("S1 leads in term 21")));
+                AllOf(HasSubstr("2 earlier episodes omitted;"), HasSubstr("S1 leads in term 21")));
 }
 
 TEST_F(ImportVerb, RefusesInOneSentence)
 {
     put("bad.mapping", "line (");
     put("logs.zip", "PK\3\4....");
-    expectComplaint("import", "expected one log");
+    expectComplaint("import", "expected one or more logs");
     expectComplaint("show " + at("logs.zip"), "this is a zip archive");
     expectComplaint("import" + log + "--mapping " + at("bad.mapping"), "bad.mapping:1:");
     expectComplaint("import" + log + "--format yaml", "expected a format (");
@@ -148,7 +146,7 @@ TEST_F(ImportVerb, RefusesInOneSentence)
     expectComplaint("import" + logs + "-o " + at("logs/a.log"), "is the input");
     expectComplaint("export --to csv" + logs + "-o " + at("logs/a.log"), "is the input");
     expectComplaint("export --to csv" + logs + "-o " + at("mine.mapping"), "is the input");
-    expectComplaint("show " + at("election.scenario") + " --run 1", "is no log");
+    expectComplaint("show " + at("election.scenario") + " --run 1", "is not a log");
 }
 
 } // namespace

@@ -37,7 +37,7 @@ TEST_F(LessonVerb, PrintsWhenEachTextComesAndHowLongItStands)
     EXPECT_THAT(outcome.out, HasSubstr("  0:00     2 s  text      Three nodes wait.\n"));
     EXPECT_THAT(outcome.out, HasSubstr("question  Is there a leader soon?\n"));
     EXPECT_THAT(outcome.out, HasSubstr("answer    A timer runs out.\n"));
-    EXPECT_THAT(outcome.out, HasSubstr("in all, with 4 texts. The longest wait is "));
+    EXPECT_THAT(outcome.out, HasSubstr("in total, with 4 texts. The longest wait is "));
 }
 
 TEST_F(LessonVerb, WritesTheDocumentedJson)
@@ -113,7 +113,7 @@ TEST_F(LessonVerb, ChecksTheOffersAndGradesASession)
                                 "cluster raft nodes=3\nrun 1ms\n";
     put("task.scenario", lasting);
     EXPECT_THAT(graded(lasting + "at #40 crash n2\nat #60 stop\n").out,
-                HasSubstr("ends before it has lasted 5 s"));
+                HasSubstr("ends before the goal has held for 5 s"));
 }
 
 TEST_F(LessonVerb, GradesAFolderAsATable)

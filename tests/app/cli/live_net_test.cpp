@@ -89,7 +89,7 @@ TEST_F(LiveCliTest, WatchTellsEachEpisodeOnce)
     EXPECT_EQ(told.status, 0) << told.err;
     EXPECT_THAT(told.out, HasSubstr("Z  " + next + " is elected\n"));
     EXPECT_THAT(told.out, HasSubstr("Now: " + next + " leads."));
-    const auto line = leader + " handed over.";
+    const auto line = leader + " transferred leadership.";
     EXPECT_THAT(told.out, HasSubstr(line));
     EXPECT_EQ(told.out.find(line), told.out.rfind(line)) << told.out;
 
@@ -108,8 +108,9 @@ TEST_F(LiveCliTest, WatchOfALargeStoreBeginsOnce)
         told = cli(watch + std::to_string(time) + "s");
     }
     EXPECT_THAT(told.err, HasSubstr("up to date"));
-    EXPECT_THAT(told.out, HasSubstr("leads at first\n"));
-    EXPECT_EQ(told.out.find("leads at first\n"), told.out.rfind("leads at first\n")) << told.out;
+    EXPECT_THAT(told.out, HasSubstr("is the initial leader\n"));
+    EXPECT_EQ(told.out.find("is the initial leader\n"), told.out.rfind("is the initial leader\n"))
+        << told.out;
 }
 
 TEST_F(LiveCliTest, HealEndsOneFaultOrAll)
@@ -122,9 +123,9 @@ TEST_F(LiveCliTest, HealEndsOneFaultOrAll)
     EXPECT_THAT(cli("status " + control + " --json").out, HasSubstr("resume n2"));
     expectComplaint("heal " + control + " pause n1", "'rule hold any' or 'pause n2'");
     EXPECT_EQ(cli("heal " + control + " pause n2").out,
-              "still in force: rule hold any\nended: pause n2\n");
+              "still active: rule hold any\nremoved: pause n2\n");
     const auto rest = cli("heal " + control);
-    EXPECT_EQ(rest.out, "ended: rule hold any\n");
+    EXPECT_EQ(rest.out, "removed: rule hold any\n");
     EXPECT_EQ(rest.status, 0);
 
     boost::asio::post(io, [this] {
@@ -135,18 +136,19 @@ TEST_F(LiveCliTest, HealEndsOneFaultOrAll)
         cluster->stop(NodeId(3));
     });
     const auto part = cli("heal " + control);
-    EXPECT_THAT(part.out, StartsWith("ended where checked: rule hold any\nnot checked: n3"));
+    EXPECT_THAT(part.out,
+                StartsWith("removed on the checked members: rule hold any\nnot checked: n3"));
     EXPECT_EQ(part.status, 1);
 }
 
 TEST_F(LiveCliTest, WatchSaysWhatIsWrongWithItsAddresses)
 {
     expectComplaint("watch http://" + cluster->members.front().peer + "/stats",
-                    "no member tells its status");
+                    "no member reports its status");
     expectComplaint("watch", "expected an observer's cluster.toml");
     expectComplaint("watch 127.0.0.1:1 --system consul", "or redis for --system");
     expectComplaint("watch 127.0.0.1:1 --user root", "--user needs --system");
-    expectComplaint("watch redis://127.0.0.1:1", "no member tells its status");
+    expectComplaint("watch redis://127.0.0.1:1", "no member reports its status");
     expectComplaint("watch 'postgresql://127.0.0.1:1/db?foo=1'", "after the ?");
     EXPECT_THAT(cli("watch ftp://me:secret@127.0.0.1:1").err, testing::Not(HasSubstr("secret")));
 }
@@ -204,8 +206,8 @@ TEST_F(LiveCliTest, LoadPrintsATable)
     EXPECT_EQ(load.status, 0) << load.err;
     EXPECT_THAT(load.out,
                 StartsWith("raft on 3 nodes, cluster test: 2 clients in an open loop "
-                           "of 300 a second"));
-    EXPECT_THAT(load.out, HasSubstr("99.9 %"));
+                           "at 300/s"));
+    EXPECT_THAT(load.out, HasSubstr("p99.9"));
 }
 
 TEST_F(LiveCliTest, SaysWhatIsWrongWithALoad)
@@ -216,11 +218,12 @@ TEST_F(LiveCliTest, SaysWhatIsWrongWithALoad)
                     "'putt' is not a request of raft: did you mean 'put'?");
     expectComplaint("load " + addresses + " --clients 0", "expected a number of clients from 1 to");
     expectComplaint("load " + addresses + " --duration fast", "expected a duration such as 2s");
-    expectComplaint("load " + addresses + " --rate fast", "expected a rate such as 200/s, or max");
+    expectComplaint("load " + addresses + " --rate fast",
+                    "expected a rate above 0.001/s and up to 1000000000/s, such as 200/s, or max");
     expectComplaint("load " + addresses + " --loop open", "an open loop needs a rate");
     expectComplaint("load " + addresses + " --distribution zipf,11", "expected uniform, ");
     expectComplaint("load " + addresses + " --history h.edn --mix 'put transferLeadership'",
-                    "this load asks raft for transferLeadership");
+                    "this raft workload contains transferLeadership");
     expectComplaint("load " + addresses + " --history /nowhere/h.edn",
                     "/nowhere/h.edn: cannot be written");
 }

@@ -51,12 +51,12 @@ TEST_F(MaelstromFlags, TheRunIsRecordedAndTheLastLineSaysHowToOpenIt)
 {
     const auto outcome = test("-w broadcast --node-count 2 --rate 100 --seed 1");
     ASSERT_EQ(outcome.status, 0) << outcome.out << outcome.err;
-    EXPECT_THAT(outcome.out, StartsWith("good: broadcast with 2 nodes"));
+    EXPECT_THAT(outcome.out, StartsWith("passed: broadcast with 2 nodes"));
     for (const auto* figure : {" messages per operation (", "availability 100%", ", median "}) {
         EXPECT_THAT(outcome.out, HasSubstr(figure));
     }
     const auto last = outcome.out.substr(outcome.out.rfind('\n', outcome.out.size() - 2) + 1);
-    ASSERT_THAT(last, StartsWith("To look at this run: lightcone store/broadcast/"));
+    ASSERT_THAT(last, StartsWith("To open this run: lightcone store/broadcast/"));
     const auto file = last.substr(last.find("store/"), last.size() - last.find("store/") - 1);
     EXPECT_THAT(cli("show " + file + " --where 'node == n0'").out, HasSubstr("n0"));
 }
@@ -96,14 +96,14 @@ TEST_F(MaelstromFlags, HaveItsExitStatuses)
     EXPECT_EQ(test("-w echo --node-count 1 shouts").status, 1);
     const auto unasked = test("-w lin-kv --node-count 1 --rate 0");
     EXPECT_EQ(unasked.status, 0);
-    EXPECT_THAT(unasked.out, StartsWith("not judged"));
+    EXPECT_THAT(unasked.out, StartsWith("not checked"));
     const auto idle = test("-w broadcast --node-count 1 --rate 0");
     EXPECT_EQ(idle.status, 2);
     EXPECT_THAT(idle.out, StartsWith("UNKNOWN: "));
     const auto ended = test("-w echo --node-count 1 exits");
     EXPECT_EQ(ended.status, 255);
     EXPECT_THAT(ended.out, HasSubstr("no tea"));
-    EXPECT_THAT(ended.out, HasSubstr("To look at this run"));
+    EXPECT_THAT(ended.out, HasSubstr("To open this run"));
     for (const std::string wrong :
          {"--workload ech", "--node-count 0", "--nodes n1,n3", "--rate fast", "--latency soon",
           "--latency-dist odd", "--nemesis clock", "--nemesis-interval 0", "--concurrency 2x",
@@ -127,7 +127,7 @@ TEST_F(MaelstromFlags, TestRefusesTheAnswerOnWhichHostRemarks)
     const auto hosted = cli("host --workload broadcast --nodes 1 --time 500ms --settle 1ms "
                             "--timeout 60s -- ./node.py says-more");
     EXPECT_EQ(hosted.status, 0);
-    EXPECT_THAT(hosted.out, HasSubstr("remark: n1 " + finding));
+    EXPECT_THAT(hosted.out, HasSubstr("note: n1 " + finding));
 }
 
 TEST_F(MaelstromFlags, TheClientsOfLinKvWaitForOneSecondOrTenLatencies)
@@ -136,7 +136,7 @@ TEST_F(MaelstromFlags, TheClientsOfLinKvWaitForOneSecondOrTenLatencies)
     const auto hasty = test(oneRequest);
     EXPECT_EQ(hasty.status, 1);
     EXPECT_THAT(hasty.out, HasSubstr("n0 has never answered a request within 1 s"));
-    EXPECT_THAT(test(oneRequest + "--latency 6000").out, HasSubstr("1 requests: 1 answered"));
+    EXPECT_THAT(test(oneRequest + "--latency 6000").out, HasSubstr("1 request: 1 completed"));
 }
 
 TEST_F(MaelstromFlags, TheLastOfARepeatedFlagCountsAndTheNemesesAddUp)

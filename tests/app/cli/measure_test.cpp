@@ -27,9 +27,9 @@ TEST_F(MeasureTest, StatsTellLatenciesMessagesWritesAndUnavailableTime)
 {
     const auto outcome = cli("stats " + at("load.scenario"));
     EXPECT_EQ(outcome.status, 0) << outcome.err;
-    for (const auto* word : {"load.scenario: raft, 3 nodes, 4 clients, ", "done a second",
-                             "round trips each", "unavailable for ", "99.99 %", "put  ", "get  ",
-                             "AppendEntries", "Put (request)", "forced", "lost on the way"}) {
+    for (const auto* word : {"load.scenario: raft, 3 nodes, 4 clients, ", "throughput ",
+                             "round trips per request", "outage: ", "p99.99", "put  ", "get  ",
+                             "AppendEntries", "Put (request)", "forced", "lost in transit"}) {
         EXPECT_THAT(outcome.out, HasSubstr(word));
     }
     const auto json = boost::json::parse(cli("stats --json " + at("load.scenario")).out);
@@ -83,14 +83,14 @@ TEST_F(MeasureTest, StatsOfTwoRangesAddUpToTheWholeRun)
     }
     EXPECT_THAT(cli("stats --from 1s --to 1.5s " + at("load.scenario")).out,
                 HasSubstr("measured from 1 s to 1.5 s"));
-    expectComplaint("stats --from 2s --to 1s " + at("load.scenario"), "expected times in order");
-    expectComplaint("stats --from 60s " + at("load.scenario"), "has nothing of the run");
+    expectComplaint("stats --from 2s --to 1s " + at("load.scenario"), "expected increasing times");
+    expectComplaint("stats --from 60s " + at("load.scenario"), "covers no part of the run");
 }
 
 TEST_F(MeasureTest, PatienceDefinesUnavailability)
 {
     const auto strict = cli("stats --patience 1us " + at("load.scenario"));
-    EXPECT_THAT(strict.out, HasSubstr("more than 1 µs without a success"));
+    EXPECT_THAT(strict.out, HasSubstr("(threshold: 1 µs)"));
     const auto calm =
         boost::json::parse(cli("stats --json --patience 1m " + at("load.scenario")).out);
     EXPECT_EQ(calm.at("operations").at("unavailable").at("nanoseconds"), 0);
@@ -114,8 +114,8 @@ TEST_F(MeasureTest, FindsTheFirstDifferenceOfTwoRuns)
     const auto outcome =
         cli("compare " + at("load.scenario") + " " + at("load.scenario") + " --right seed=8");
     EXPECT_EQ(outcome.status, 0) << outcome.err;
-    for (const auto* word : {"load.scenario with seed=8: ", "requests wanted", "slowest 1 % (p99)",
-                             "forced writes for each request", "AppendEntries",
+    for (const auto* word : {"load.scenario with seed=8: ", "requests submitted",
+                             "p99 response time", "forced writes per request", "AppendEntries",
                              "the first event that differs: #", "    left   ", "    right  "}) {
         EXPECT_THAT(outcome.out, HasSubstr(word));
     }
@@ -150,7 +150,7 @@ TEST_F(MeasureTest, ComparesToTheSameTimeAndFromTheFork)
     EXPECT_THAT(text, HasSubstr("the right run ended at 300 ms, and was simulated further"));
     EXPECT_THAT(text, ContainsRegex("only in the left run:\n +2.0 s .*n1"));
     EXPECT_THAT(text, Not(HasSubstr("only in the right run")));
-    EXPECT_THAT(text, HasSubstr("does not happen up to 3 s"));
+    EXPECT_THAT(text, HasSubstr("does not happen by 3 s"));
     const auto json = boost::json::parse(cli("compare --json " + files).out);
     EXPECT_EQ(json.at("span").at("from"), 2'000'000'000);
     EXPECT_EQ(json.at("span").at("rightEnded"), 300'000'000);
@@ -192,7 +192,7 @@ TEST_F(MeasureTest, ReportsTheProtocolsGauges)
     EXPECT_TRUE(told);
     const auto compared =
         cli("compare --right acknowledge=sync " + at("lost.scenario") + " " + at("lost.scenario"));
-    EXPECT_THAT(compared.out, ContainsRegex("watch.lostEntries, the most +1 +0"));
+    EXPECT_THAT(compared.out, ContainsRegex("max watch.lostEntries +1 +0"));
     EXPECT_THAT(compared.out, Not(HasSubstr("staleReads"))) << "never above zero in either";
 }
 
@@ -231,13 +231,13 @@ TEST_F(MeasureTest, SaysWhatCannotBeCompared)
                     "expected --left KEY=VALUE, found 'nodes'");
     ASSERT_EQ(cli("run --record " + at("a.lightcone") + " " + at("load.scenario")).status, 0);
     expectComplaint("compare " + at("a.lightcone") + " " + at("load.scenario") + " --left nodes=5",
-                    "a.lightcone is a trace: settings can be given to a scenario");
+                    "a.lightcone is a trace: settings apply only to scenarios");
     const auto whole = read("a.lightcone");
     put("b.lightcone", whole.substr(0, whole.size() / 2));
     const auto outcome = cli("compare " + at("b.lightcone") + " " + at("load.scenario"));
     EXPECT_EQ(outcome.status, 2);
     EXPECT_THAT(outcome.err, HasSubstr("b.lightcone"));
-    EXPECT_THAT(outcome.out, HasSubstr("requests wanted")) << "what is whole is compared";
+    EXPECT_THAT(outcome.out, HasSubstr("requests submitted")) << "what is whole is compared";
 }
 
 } // namespace

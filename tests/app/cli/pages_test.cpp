@@ -33,9 +33,10 @@ TEST_F(CliTest, APlayablePageNeedsItsEngineAndASimulatedRun)
                           "/resources/scenarios/etcd/a_new_leader.scenario --to html --play");
     ::unsetenv("LIGHTCONE_WEB_ENGINES");
     EXPECT_EQ(real.status, 0);
-    EXPECT_THAT(real.err, testing::HasSubstr("This page is a film, because only a simulated run"));
+    EXPECT_THAT(real.err,
+                testing::HasSubstr("This page is not interactive, because only a simulated run"));
     EXPECT_THAT(real.out,
-                testing::AllOf(testing::HasSubstr("This page is a film"),
+                testing::AllOf(testing::HasSubstr("This page is not interactive"),
                                testing::Not(testing::HasSubstr("lightconeEngine"))));
 }
 

@@ -25,7 +25,7 @@ TEST_F(CliTest, AReportHasEachEpisodeWithItsPicturesAndEvidence)
     EXPECT_THAT(report.out, HasSubstr(std::string(incident.at("table").at("text").as_string())));
     EXPECT_THAT(report.out, HasSubstr("<th>without both</th>"));
     for (const auto* part : {"<title>Overview</title>", "<title>Nodes</title>", "<summary>Evidence",
-                             "fresh reads: not judged"}) {
+                             "fresh reads: not checked"}) {
         EXPECT_THAT(report.out, HasSubstr(part));
     }
     EXPECT_THAT(report.out, Not(HasSubstr("<script")));
@@ -67,7 +67,7 @@ TEST_F(CliTest, ExportsTheFigureOfAnEpisodeOrARequest)
     expectComplaint(command + " --episode 9 --to svg", "a number from 1 to 2");
     expectComplaint(command + " --request 'c9#9' --to svg", "no request 'c9#9'");
     expectComplaint(command + " --episode 2 -o " + at("x.png"), "lightcone --picture");
-    expectComplaint(command + " --episode 2 --to svg --from 1s", "takes no --from");
+    expectComplaint(command + " --episode 2 --to svg --from 1s", "cannot be combined with --from");
 }
 
 TEST_F(CliTest, AReportOfALogShowsTimesOfDay)

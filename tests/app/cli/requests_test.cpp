@@ -19,8 +19,8 @@ TEST_F(CliTest, SaysWhichRequestsWereNotDoneAndWhy)
                 HasSubstr("  refused: " + at("refused.scenario")
                           + ":5: request changeMembers {}: a cluster needs at least one voter (n"));
     EXPECT_THAT(outcome.out,
-                HasSubstr("  no answer: " + at("refused.scenario")
-                          + ":7: request get x: nobody had answered when the run ended (#"));
+                HasSubstr("  no response: " + at("refused.scenario")
+                          + ":7: request get x: no node had responded when the run ended (#"));
     EXPECT_THAT(outcome.out, HasSubstr("passed: "));
 
     const auto rows = boost::json::parse(cli("run --json " + at("refused.scenario")).out);
@@ -45,8 +45,8 @@ TEST_F(CliTest, PrintsRemarksAndTheValuesBehindAFailure)
     EXPECT_EQ(outcome.status, 0);
     EXPECT_THAT(
         outcome.out,
-        HasSubstr("  remark: " + at("late.scenario")
-                  + ":3: 'pause n2' came late: it was wanted at 5 ms, and ran at 20 ms (#"));
+        HasSubstr("  note: " + at("late.scenario")
+                  + ":3: 'pause n2' ran late: it was scheduled for 5 ms, but ran at 20 ms (#"));
 
     put("false.scenario", late + "expect all(up)\n");
     EXPECT_THAT(cli("run " + at("false.scenario")).out, HasSubstr("at 20 ms: n2.up is false\n"));

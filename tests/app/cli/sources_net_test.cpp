@@ -78,9 +78,9 @@ protected:
             {"expect broken\n", false, {"failed", "'expect broken' does not hold at T"}},
             {"at 1ms say \"late\"\nrule drop any from n1 to n3 chance 0\n",
              true,
-             {"done", "done", "'say \"late\"' came late: it was wanted at T, and ran at T",
-              "'rule drop any from n1 to n3 chance 0' did nothing: it never met a message, or its "
-              "chance never came up"}},
+             {"done", "done", "'say \"late\"' ran late: it was scheduled for T, but ran at T",
+              "'rule drop any from n1 to n3 chance 0' did nothing: no message matched the rule, or "
+              "its probability never triggered it"}},
         };
     }
 };
@@ -178,9 +178,9 @@ TEST_F(EverySource, NothingHoldsThatWasNotExamined)
         "cluster raft\nrun 10ms\nexpect history linearizable\nexpect never kind == crash\n");
     const auto idle = cli("run " + at("case.scenario"));
     EXPECT_EQ(idle.status, 0);
-    EXPECT_THAT(idle.out, HasSubstr("not judged  expect history linearizable"));
-    EXPECT_THAT(idle.out, HasSubstr("is not judged: no read or write was answered"));
-    EXPECT_THAT(idle.out, HasSubstr("not judged  expect never kind == crash"));
+    EXPECT_THAT(idle.out, HasSubstr("not checked expect history linearizable"));
+    EXPECT_THAT(idle.out, HasSubstr("is not checked: no read or write was answered"));
+    EXPECT_THAT(idle.out, HasSubstr("not checked expect never kind == crash"));
     EXPECT_THAT(cli("show " + at("case.scenario") + " --where 'kind == expect'").out,
                 testing::ContainsRegex("not judged +expect history linearizable"));
 

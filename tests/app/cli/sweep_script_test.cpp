@@ -86,7 +86,7 @@ TEST_F(SweepTest, MistakeEndsWithStatus1AndIsNamed)
 {
     const auto outcome = crashPoints("--crash coordinator --set mistake=forgetsTooEarly");
     EXPECT_EQ(outcome.status, 1);
-    EXPECT_THAT(outcome.out, HasSubstr("'nothing is forgotten too early' was broken"));
+    EXPECT_THAT(outcome.out, HasSubstr("'nothing is forgotten too early' was violated"));
 }
 
 TEST_F(SweepTest, AnyProtocolCanBeSwept)

@@ -106,11 +106,11 @@ TEST_F(WithoutDisplay, ComplainsOfWrongWords)
 {
     expectComplaint("--colour", 2, "colour");
     expectComplaint("--picture", 2, "picture");
-    expectComplaint("--theme blue", 2, "--theme is light or dark, not blue.");
+    expectComplaint("--theme blue", 2, "--theme must be light or dark, not blue.");
     expectComplaint("--size 10x10", 2, "--size");
-    expectComplaint("--at noon", 2, "--at takes an event's number.");
-    expectComplaint("--language fr", 2, "--language is en or zh_CN, not fr.");
-    expectComplaint("one.scenario two.scenario", 2, "one file at a time");
+    expectComplaint("--at noon", 2, "--at must be an event number.");
+    expectComplaint("--language fr", 2, "--language must be en or zh_CN, not fr.");
+    expectComplaint("one.scenario two.scenario", 2, "expected one file");
     expectComplaint("--picture " + at("no.png") + " " + at("nowhere.scenario"), 2, "nowhere");
 }
 

@@ -124,8 +124,8 @@ TEST_F(NodeProgramTest, InitSaysWhatIsWrong)
     expectComplaint({"init", "--dir", at("c"), "--base-port", "65500"}, "base port");
     expectComplaint({"init", "--dir", at("c"), "--host", "no host"}, "expected HOST:PORT");
     expectComplaint({"init", "--dir", at("c"), "--no-tls", "--host", "10.0.0.1"},
-                    "without TLS a cluster must stay on this machine");
-    expectComplaint({"init", "--dir", "/proc/nothing"}, "cannot make the directory");
+                    "a cluster without TLS must stay on this machine");
+    expectComplaint({"init", "--dir", "/proc/nothing"}, "cannot create the directory");
     expectComplaint({"init", "--wrong"}, "unrecognised option '--wrong'");
     EXPECT_FALSE(std::filesystem::exists(at("c/n1")));
 }

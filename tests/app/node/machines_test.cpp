@@ -54,7 +54,7 @@ protected:
         const auto begin = said.find("\n# ");
         put("pasted",
             fmt::format("set -e\nexport PATH='{}':$PATH MACHINES='{}'\n", at("bin"), at("machines"))
-                + said.substr(begin, said.find("# Check it") - begin));
+                + said.substr(begin, said.find("# Check the cluster") - begin));
         testing::Process shell({"/bin/sh", at("pasted")}, at("shell"));
         EXPECT_EQ(shell.wait(), 0) << shell.output();
         return shell.output();
@@ -133,7 +133,7 @@ TEST_F(Machines, TimeoutsFollowTheNetwork)
 TEST_F(Machines, GivenTimeoutsStayPossible)
 {
     EXPECT_THAT(init({"--host", "a.test,b.test,c.test", "--set", "electionTimeoutLow=300ms"}),
-                HasSubstr("warning: --set leaves time-outs too short"));
+                HasSubstr("warning: --set leaves timeouts too short"));
     EXPECT_THAT(configuration(), HasSubstr("heartbeat = \"100ms\""));
     EXPECT_EQ(places().size(), 3U);
 }

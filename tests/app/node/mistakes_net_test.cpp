@@ -127,7 +127,7 @@ TEST_P(MistakeWithALog, ADirectoryRefusesFewerMembers)
     const auto refusal = refusalOf(1);
     EXPECT_THAT(refusal, ContainsRegex("a cluster of n1, n2.* n3.*, but the configuration has n1"));
     EXPECT_THAT(refusal, HasSubstr(GetParam() == "raft" ? "recover --alone'" : "node recover'"));
-    EXPECT_THAT(type(commandFor("reconfigure", 1)).output, HasSubstr("need not overlap"));
+    EXPECT_THAT(type(commandFor("reconfigure", 1)).output, HasSubstr("might not overlap"));
     // A directory of release 0.2 or 0.3 knows only whom it has met.
     std::filesystem::remove(dataOf(1) + "/fixed-members");
     EXPECT_THAT(refusalOf(1), HasSubstr("a cluster of more members"));
@@ -228,11 +228,11 @@ TEST_P(MistakeWithALog, RecoverRefusesWhileTheOthersServe)
     const auto identity = testing::contentsOf(dataOf(1) + "/identity");
     const auto refusal = type(commandFor("recover --yes", 1));
     EXPECT_EQ(refusal.status, 2);
-    EXPECT_THAT(refusal.output, ContainsRegex("n2.* n3.* still run, and that is a majority"));
+    EXPECT_THAT(refusal.output, ContainsRegex("n2.* n3.* are still running, and a majority is up"));
     // The directory has the addresses that the configuration has lost.
     const auto whole = cutDown();
     EXPECT_THAT(type(commandFor(GetParam() == "raft" ? "recover --alone" : "recover", 1)).output,
-                HasSubstr("that is a majority"));
+                HasSubstr("a majority is up"));
     EXPECT_EQ(testing::contentsOf(dataOf(1) + "/identity"), identity);
     put(configOf(1), whole);
     nodes->start(1);
@@ -375,7 +375,7 @@ TEST_F(Mistake, WithoutQuorumsAnOperatorCanAcceptOtherMembers)
     EXPECT_THAT(refusalOf(1), HasSubstr("'lightcone-node reconfigure'"));
     const auto asked = type(commandFor("reconfigure", 1), "no").output;
     EXPECT_THAT(asked, HasSubstr("No data moves"));
-    EXPECT_THAT(asked, HasSubstr("all that is only on n2 and n3"));
+    EXPECT_THAT(asked, HasSubstr("all keys that are stored only on n2 and n3"));
     refusalOf(1);
     const auto said = follow("The members have changed");
     ask("put x 1");
@@ -465,10 +465,10 @@ TEST_F(Mistake, RecoverAsksWithTheNodesCertificateAndGoesOnBesideAMinority)
     ask("put x 1");
     untilLevel();
     nodes->kill(1);
-    EXPECT_THAT(type(commandFor("recover --alone", 1)).output, HasSubstr("that is a majority"));
+    EXPECT_THAT(type(commandFor("recover --alone", 1)).output, HasSubstr("a majority is up"));
     nodes->kill(2);
     untilStatus("no member leads");
-    EXPECT_THAT(succeed(commandFor("recover --alone", 1)), StartsWith("Still running, and"));
+    EXPECT_THAT(succeed(commandFor("recover --alone", 1)), StartsWith("Still running, possibly"));
 }
 
 TEST_F(Mistake, MembersWithoutTheirVolumesFoundNoSecondCluster)
@@ -542,7 +542,7 @@ TEST_F(Mistake, AScriptDoesNotChangeUnderAnOpenSaga)
     nodes->kill(1);
     const auto before = edit(1, "step seat", "step look on mail: nothing $&");
     EXPECT_THAT(refusalOf(1), ContainsRegex("the steps of trip in 'script'.*saga . is still open"));
-    EXPECT_THAT(type(commandFor("reconfigure", 1)).output, HasSubstr("put the parameter back"));
+    EXPECT_THAT(type(commandFor("reconfigure", 1)).output, HasSubstr("restore the previous value"));
     EXPECT_THAT(succeed(commandFor("inspect", 1)), HasSubstr("is still open"));
     put(configOf(1), before);
     nodes->start(1);

@@ -295,7 +295,7 @@ TEST_F(OlderCopies, AMemberKeepsTheWritesThatItDiscards)
     ask("put y 1");
     nodes->start(leader);
     ASSERT_TRUE(real::cluster::testing::eventually([&] {
-        return nodes->node(leader).output().find("discards writes from its log")
+        return nodes->node(leader).output().find("discarding writes from the log")
             != std::string::npos;
     }));
     nodes->kill(leader);

@@ -282,7 +282,7 @@ class Storm:
                 cluster.repair("unmark", name).check_returncode()
                 cluster.start([name])
             status = cluster.cli("status").stdout
-            return not re.search("ignores|refuses|not reached|no connection", status)
+            return not re.search("unreachable|ignores|refuses|not reached|no connection", status)
 
         until(all_take_part, "all nodes take part again")
 

@@ -103,7 +103,7 @@ TEST_F(Operator, SeesWhoLeadsAndWhyThatChanged)
     ask(file, "put x 1");
     const auto status = cli({"status", file});
     EXPECT_EQ(status.status, 1);
-    EXPECT_THAT(status.output, HasSubstr("alarm: " + leader + " is not reached"));
+    EXPECT_THAT(status.output, HasSubstr("alarm: " + leader + " is unreachable"));
     EXPECT_THAT(cluster.said(), HasSubstr("leader changed role=leader"));
     EXPECT_THAT(cluster.said(), HasSubstr("the election timer fired"));
 }
@@ -120,7 +120,7 @@ TEST_F(Operator, StatusNamesTheConditionsWhenItLosesAllNodes)
     EXPECT_TRUE(eventually([&] {
         return ::testing::Value(
             status->output(),
-            ::testing::ContainsRegex("no node could be reached.*n3 is not reached"));
+            ::testing::ContainsRegex("no node could be reached.*n3 is unreachable"));
     })) << status->output();
 }
 
@@ -231,7 +231,7 @@ TEST_F(Operator, AWatchTellsNoFaultOfANewMemberBeforeItStarts)
     ASSERT_TRUE(
         eventually([&] { return add->output().find("Waiting for n4") != std::string::npos; }));
     EXPECT_FALSE(watch->wait(std::chrono::seconds(4)));
-    EXPECT_THAT(watch->output(), ::testing::Not(HasSubstr("n4 stops answering")));
+    EXPECT_THAT(watch->output(), ::testing::Not(HasSubstr("n4 stops responding")));
 }
 
 TEST_F(Operator, AWatchTellsWhyAMemberStops)
@@ -297,7 +297,7 @@ TEST_F(Operator, RestoresASnapshotIntoANewCluster)
         return said.find(" from " + leader + " in ") == std::string::npos;
     }));
     ask(file, "put x 2");
-    EXPECT_THAT(cli({"restore", file, at("backup")}).output, HasSubstr("has data of its own"));
+    EXPECT_THAT(cli({"restore", file, at("backup")}).output, HasSubstr("already has data"));
     test::RealCluster fresh(1);
     fresh.startAll();
     const auto where = fresh.path("cluster/operator/cluster.toml");

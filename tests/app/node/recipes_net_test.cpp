@@ -69,7 +69,7 @@ TEST_P(BadDayOfALog, ReplacedMembersWaitUntilTheClusterStartsAgainFromTheSurvivo
     for (const auto* answer : {"no", ""}) {
         const auto asked = type(commandFor("recover", 1), answer);
         EXPECT_EQ(asked.status, 2);
-        EXPECT_THAT(asked.output, HasSubstr("Each write that n1 lacks is lost"));
+        EXPECT_THAT(asked.output, HasSubstr("Every write that n1 does not have will be lost"));
         EXPECT_THAT(asked.output, HasSubstr("--yes"));
     }
     EXPECT_THAT(succeed(commandFor("inspect", 1)), HasSubstr("as the node left it"));
@@ -102,7 +102,7 @@ TEST_P(BadDayOfALog, DataFromBeforeAFreshStartIsRefused)
     nodes->start(3);
     EXPECT_EQ(exitStatusOf(3), 2);
     EXPECT_THAT(nodes->node(3).output(), HasSubstr("from before the cluster was started again"));
-    EXPECT_THAT(type(commandFor("unmark", 3)).output, HasSubstr("cannot be lifted"));
+    EXPECT_THAT(type(commandFor("unmark", 3)).output, HasSubstr("cannot be removed"));
     EXPECT_THAT(ask("get x"), HasSubstr("value 1"));
     EXPECT_THAT(ask("get y"), HasSubstr("value 2"));
 }
@@ -131,7 +131,7 @@ TEST_P(BadDayOfALog, MachinesRestoredFromSnapshotsServeAgain)
     EXPECT_EQ(type(commandFor("unmark", 2), "no").status, 2);
     // The two older copies are a majority, and must not go on without the newest.
     nodes->kill(1);
-    EXPECT_THAT(follow("Lift a mark"), HasSubstr("is lost, unless another member has it"));
+    EXPECT_THAT(follow("Lift a mark"), HasSubstr("are lost, unless another member has them"));
     untilStatus(hasMonitor() ? "n3: it has an older copy"
                              : "n3: it has an older copy.*n1 \\(not heard\\)");
     nodes->start(1);
@@ -232,9 +232,9 @@ TEST_F(BadDay, ADamagedLogIsReadUpToTheDamage)
     const auto said = succeed(commandFor("snapshot -o part", 1));
     EXPECT_THAT(said, HasSubstr("follows the damage"));
     EXPECT_THAT(said, HasSubstr("saved 1 key "));
-    EXPECT_THAT(said, Not(HasSubstr("replaces the file")));
+    EXPECT_THAT(said, Not(HasSubstr("existing file")));
     EXPECT_THAT(type(commandFor("snapshot -o part", 1), "no").output,
-                HasSubstr("replaces the file part"));
+                HasSubstr("existing file part"));
 }
 
 TEST_F(BadDay, ARaftMemberGoesOnAloneAndGrowsAgain)
@@ -403,7 +403,7 @@ TEST_F(BadDay, ReplaceRefusesWhereNoCopyExists)
     begin("--protocol partitioning", 0);
     EXPECT_THAT(refusal("s1"), HasSubstr("would answer notFound"));
     EXPECT_THAT(refusal("map"), HasSubstr("lightcone-node inspect --config demo/map/node.toml"));
-    EXPECT_THAT(succeed(commandFor("replace", 1)), HasSubstr("keeps no data"));
+    EXPECT_THAT(succeed(commandFor("replace", 1)), HasSubstr("stores no data"));
     begin("--protocol two_phase_commit", 0);
     EXPECT_THAT(refusal(nodes->nameOf(1)), HasSubstr("only record of its decisions"));
     EXPECT_THAT(refusal(nodes->nameOf(3)), HasSubstr("only copy of its keys"));
@@ -411,7 +411,7 @@ TEST_F(BadDay, ReplaceRefusesWhereNoCopyExists)
     EXPECT_THAT(refusal("orchestrator"), HasSubstr("only log of the sagas"));
     EXPECT_THAT(refusal(nodes->nameOf(2)), HasSubstr("only copy of its numbers"));
     begin("--protocol load_balancer --set balancers=1", 0);
-    EXPECT_THAT(refusal("lb1"), HasSubstr("Go on?"));
+    EXPECT_THAT(refusal("lb1"), HasSubstr("Continue?"));
     for (const auto* options : {"--nodes 1", "--protocol paxos --nodes 3 --set q1=3 --set q2=1",
                                 "--protocol replication --nodes 1"}) {
         begin(options, 0);

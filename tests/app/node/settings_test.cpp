@@ -79,12 +79,12 @@ TEST_F(NodeSettings, FileErrorsHaveLineAndColumn)
 {
     expectWrong("id = \"n1", "node.toml:1:");
     expectWrong(file("wrong = 1"),
-                "node.toml:1:1: unknown key 'wrong' of this file: expected one "
+                "node.toml:1:1: unknown key 'wrong' in this file: expected one "
                 "of cluster, cluster_id, protocol");
     expectWrong(file("protocol = \"rafd\"", "protocol = \"raft\""),
                 "node.toml:2:12: 'rafd' is not a protocol");
     expectWrong(file("protocol = 5", "protocol = \"raft\""),
-                "node.toml:2:12: expected a text in quotes for 'protocol', found a number");
+                "node.toml:2:12: expected a quoted string for 'protocol', found a number");
     expectWrong(file("allow_faults = \"yes\""), "node.toml:1:16: expected true or false");
     expectWrong(file("nodes = 100", "nodes = 1"), "node.toml:6:9: nodes: expected a number");
     expectWrong(file("nods = 1", "nodes = 1"), "node.toml:6:8: 'nods' is not a parameter of raft");
@@ -98,12 +98,12 @@ TEST_F(NodeSettings, FileErrorsHaveLineAndColumn)
     expectWrong(file("[log]\nlevel = \"loud\"\n[parameters]", "[parameters]"),
                 "node.toml:6:9: expected a log level");
     expectWrong(file("[log]\ncolour = true\n[parameters]", "[parameters]"),
-                "node.toml:6:1: unknown key 'colour' of [log]: expected one of level, format");
+                "node.toml:6:1: unknown key 'colour' in [log]: expected one of level, format");
     expectWrong(file("[tls]\nauthority = \"a.pem\"\n[parameters]", "[parameters]"),
                 "[tls] needs authority, certificate and key together");
     expectWrong(
         file("[[member]]\nname = \"n1\"\npeer = \"127.0.0.1:1\"\n[parameters]", "[parameters]"),
-        "there are two members 'n1'");
+        "duplicate member name 'n1'");
     expectComplaint({"--config", at("none.toml")}, "none.toml: cannot read the file");
 }
 
@@ -138,11 +138,12 @@ TEST_F(NodeSettings, RejectsAnotherNodesCertificateAndData)
                                         "--certificate", at("c/" + who + "/certificate.pem"),
                                         "--key",         at("c/" + who + "/key.pem")};
     };
-    expectComplaint(with("n2"), "the certificate is of 'n2', and this is n1");
+    expectComplaint(with("n2"), "the certificate was issued for 'n2', but this node is n1");
     expectComplaint(with("observer"), "a node needs a certificate whose OU is 'peer'");
     auto other = with("n1");
     other.insert(other.end(), {"--cluster", "else"});
-    expectComplaint(other, "the certificate is of cluster 'demo', and this is 'else'");
+    expectComplaint(other,
+                    "the certificate was issued for cluster 'demo', but this cluster is 'else'");
     // n2 cannot use the data of n1.
     {
         auto words = with("n1");

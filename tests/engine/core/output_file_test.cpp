@@ -99,7 +99,7 @@ TEST_F(OutputFileTest, WritesToTheEndOfSymbolicLinks)
     fs::create_symlink("ring", folder / "ring");
     const auto error = writeFile(folder / "ring", "x");
     ASSERT_FALSE(error);
-    EXPECT_THAT(error.error().text(), HasSubstr("leads nowhere"));
+    EXPECT_THAT(error.error().text(), HasSubstr("broken symbolic link"));
 }
 
 TEST_F(OutputFileTest, AllNamesOfAFileShowTheNewContent)

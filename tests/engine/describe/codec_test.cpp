@@ -140,7 +140,7 @@ void expectTotal(const Bytes& bytes)
         (void)toJson(*value);
         ASSERT_EQ(fromValue<Everything>(*value).has_value(), typed.has_value());
     } else {
-        EXPECT_NE(value.error().message.find("damaged at byte"), std::string::npos);
+        EXPECT_NE(value.error().message.find("corrupt at byte"), std::string::npos);
     }
 }
 
@@ -191,7 +191,7 @@ TEST(Codec, RefusesNumbersThatTheTypeCannotHold)
     EXPECT_FALSE(decodeValue(shapeOf<Role>(), BytesView("\x03")));
     EXPECT_FALSE(decodeValue(shapeOf<Message>(), BytesView("\x03")));
     EXPECT_EQ(fromBytes<Role>("\x03").error().text(),
-              "the bytes do not hold a Role: damaged at byte 1");
+              "cannot decode a value of type Role: the data is corrupt at byte 1");
 }
 
 // A Vote from a newer build: one more field, one less, and another order.
@@ -228,7 +228,7 @@ TEST(FromValue, MatchesByName)
     EXPECT_EQ(std::get<newer::Vote>(*message).term, 3U);
 
     EXPECT_EQ(fromValue<newer::Message>(toValue(Message(RequestVote{}))).error().text(),
-              "expected a known kind, found 'RequestVote'");
+              "expected a known variant, found 'RequestVote'");
 }
 
 struct Limits

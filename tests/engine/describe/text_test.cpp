@@ -186,8 +186,9 @@ TEST(Parse, SaysWhereAndWhatItExpected)
     EXPECT_EQ(read<Role>("boss"),
               "column 1: expected follower, preCandidate or leader, found 'boss'");
     EXPECT_EQ(read<Command>("pot x 1"), "column 1: expected noop, put, get or swap, found 'pot'");
-    EXPECT_EQ(read<Operation>("put x"),
-              "column 6: expected the field 'value' (a word or a \"quoted text\"), found the end");
+    EXPECT_EQ(
+        read<Operation>("put x"),
+        "column 6: expected the field 'value' (a word or a \"quoted string\"), found the end");
     EXPECT_EQ(read<Operation>("put x 1 2"),
               "column 9: expected no more than key or value, found '2'");
     EXPECT_EQ(read<Operation>("put x vlaue=1"), "column 7: expected key or value, found 'vlaue'");
@@ -226,10 +227,11 @@ TEST(ParseFields, KeyAndContentAreRequired)
     };
     EXPECT_EQ(words("x 1"), "Put{key x, value 1}");
     EXPECT_EQ(words("x \"\""), "Put{key x, value \"\"}");
-    EXPECT_EQ(words("x"),
-              "column 2: expected the field 'value' (a word or a \"quoted text\"), found the end");
+    EXPECT_EQ(
+        words("x"),
+        "column 2: expected the field 'value' (a word or a \"quoted string\"), found the end");
     EXPECT_EQ(words(""),
-              "column 1: expected the field 'key' (a word or a \"quoted text\"), found the end");
+              "column 1: expected the field 'key' (a word or a \"quoted string\"), found the end");
     const auto whole = parseFields(toValue(Put{"x", "7"}), "");
     ASSERT_TRUE(whole);
     EXPECT_EQ(toText(*whole), "Put{key x, value 7}") << "but a default that says something counts";

@@ -81,12 +81,13 @@ TEST(Phrases, KeepTheFirstTranslation)
 
 TEST(Phrases, SayWhichLineIsWrong)
 {
-    EXPECT_EQ(mistakeIn("a {}{}\n= {}{}\n"), "words.txt:1:1: expected a text between two places");
-    EXPECT_EQ(mistakeIn("{}\n= {}\n"), "words.txt:1:1: expected a text beside the place");
+    EXPECT_EQ(mistakeIn("a {}{}\n= {}{}\n"),
+              "words.txt:1:1: expected text between two placeholders");
+    EXPECT_EQ(mistakeIn("{}\n= {}\n"), "words.txt:1:1: expected text besides the placeholder");
     EXPECT_EQ(mistakeIn("a {}\n= {} {}\n"),
-              "words.txt:2:6: the translation has place 2, and the text has 1");
+              "words.txt:2:6: the translation uses placeholder 2, but the source text has only 1");
     EXPECT_EQ(mistakeIn("a {} b {}\n= {2}\n"),
-              "words.txt:2:1: the translation lacks place 1 of its text");
+              "words.txt:2:1: the translation is missing placeholder 1 of the source text");
     EXPECT_EQ(mistakeIn("a\nb\n"), "words.txt:2:1: expected '= ' and the translation of line 1");
     EXPECT_EQ(mistakeIn("changeMembers {n1, n2}\n= {n1, n2}\n"), "none")
         << "only empty braces are a place";

@@ -88,7 +88,7 @@ TEST(BallotsBoard, CallsAValueChosenWhenTheThirdDiskHasIt)
     }
     EXPECT_EQ(stops.trace()[EventId(event)].kind, Kind::Sync);
     EXPECT_THAT(allTexts(ballotsAfter(stops, event - 1).drawing),
-                Contains("not chosen before enough disks have it"));
+                Contains("not chosen until a quorum has it on disk"));
 }
 
 TEST(BallotsBoard, ShowsARefusal)
@@ -132,7 +132,7 @@ TEST(BallotsBoard, KnowsQuorumsThatAreNoMajorities)
 TEST(BallotsBoard, FoldsManyBallots)
 {
     const auto texts = ballotTexts(Stops("paxos/duelling_proposers"), "After a second");
-    EXPECT_THAT(texts, Contains(testing::HasSubstr("other ballots are folded")));
+    EXPECT_THAT(texts, Contains(testing::HasSubstr("other ballots are hidden")));
     EXPECT_THAT(texts, Contains(testing::StartsWith("ballot ")).Times(3));
 }
 

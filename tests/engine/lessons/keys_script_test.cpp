@@ -90,9 +90,9 @@ TEST(KeysBoard, ShowsRangesAndTheNodesThatAScanNeeded)
 {
     const Stops stops("partitioning/a_scan_of_ranges");
     const auto drawing = stops.board(stops.size() - 1).drawing;
-    EXPECT_THAT(textsLevelWith(drawing, "h – q"), ElementsAre("before h", "h – q", "q and on"));
+    EXPECT_THAT(textsLevelWith(drawing, "h – q"), ElementsAre("before h", "h – q", "q and up"));
     EXPECT_THAT(textsLevelWith(drawing, "kiwi=5"), ElementsAre("s2", "kiwi=5", "owl=6"));
-    EXPECT_THAT(allTexts(drawing), Contains("asked").Times(2));
+    EXPECT_THAT(allTexts(drawing), Contains("queried").Times(2));
     EXPECT_THAT(allTexts(drawing), Contains("the last request needed 2 of 3 nodes"));
 }
 
@@ -101,9 +101,9 @@ TEST(KeysBoard, ShowsEachCopyOfAMovingShard)
     const Stops stops("partitioning/a_handover");
     EXPECT_THAT(keyTextsAt(stops, "small pieces"),
                 IsSupersetOf({"owner", "a=2", "being copied", "a=1"}));
-    EXPECT_THAT(keyTextsAt(stops, "Only a little"), Contains("handed over"));
+    EXPECT_THAT(keyTextsAt(stops, "Only a little"), Contains("transferred"));
     EXPECT_THAT(keyTextsAt(Stops("partitioning/a_stale_map"), "r1 still has"),
-                IsSupersetOf({"a=old", "old copy", "a=new", "r1 believes"}));
+                IsSupersetOf({"a=old", "stale copy", "a=new", "r1 believes"}));
     EXPECT_THAT(keyTextsAt(Stops("partitioning/a_lost_node"), "s2 has taken over"),
                 IsSupersetOf({"still claims it", "no lease"}));
 }
@@ -158,7 +158,7 @@ TEST(KeysBoard, NeedsOnlyTheFacetAndSaysWhatIsUnknown)
     for (auto& node : run.state.nodes) {
         node.state = {};
     }
-    EXPECT_THAT(run.texts(), IsSupersetOf({"no node tells who owns the keys", "?"}));
+    EXPECT_THAT(run.texts(), IsSupersetOf({"no node reports the key owners", "?"}));
 }
 
 TEST(KeysBoard, SurvivesACardWhosePathsLeadToOtherKinds)

@@ -149,7 +149,7 @@ TEST(LessonLabels, DoNotCallARequestWithoutAnAnswerRefused)
                            labels.push_back(labelOf(stale.trace(), id, {}).text);
                        }
                    });
-    EXPECT_THAT(labels, testing::ElementsAre("unknown"));
+    EXPECT_THAT(labels, testing::ElementsAre("timed out"));
 }
 
 TEST(LessonNodes, NameTheWriteAmongHeartbeatsThatACutHoldsBack)

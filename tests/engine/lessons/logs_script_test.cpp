@@ -53,7 +53,7 @@ TEST(LogsBoard, IsFigure7AtTheFirstText)
     EXPECT_THAT(allTexts(board.drawing), Not(Contains("not on disk")));
     const auto* const warning = "differs from the leader: will be replaced";
     EXPECT_THAT(allTexts(stops.board(stops.saying("n1 leads term 8")).drawing),
-                testing::IsSupersetOf({warning, "it sends this next", "not on disk"}));
+                testing::IsSupersetOf({warning, "next index", "not on disk"}));
     EXPECT_THAT(allTexts(stops.board(stops.saying("What becomes of them")).drawing),
                 Not(Contains(warning)));
 }

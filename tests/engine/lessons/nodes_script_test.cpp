@@ -38,7 +38,7 @@ TEST(LessonCards, NameRolesAsThePapersDo)
     EXPECT_THAT(everSaid("two_phase_commit/in_doubt", "p2"),
                 IsSupersetOf({"participant", "in doubt"}));
     EXPECT_THAT(everSaid("saga/the_card_is_declined", "flights"),
-                IsSupersetOf({"service", "may be undone"}));
+                IsSupersetOf({"service", "provisional"}));
 }
 
 TEST(LessonCards, HideAnEpochThatMeansNothing)
@@ -83,7 +83,7 @@ TEST(LessonTimelines, SayWhatAFaultDoesAndWhatAReadFound)
                 testing::Contains("value 1"));
     const Stops alone("replication/one_copy");
     const auto texts = allTexts(alone.timeline(alone.saying("buys a box")));
-    EXPECT_THAT(texts, testing::Contains("the disk will forget in a crash"));
+    EXPECT_THAT(texts, testing::Contains("disk loses writes in a crash"));
     EXPECT_THAT(texts, testing::Not(testing::Contains(testing::StartsWith("fenced"))));
 }
 

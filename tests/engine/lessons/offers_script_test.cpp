@@ -115,11 +115,11 @@ TEST(Offers, ThatFailAreNamed)
     EXPECT_THAT(flawsWith("# try: A\n#   do: expect term == 99\n"),
                 ElementsAre(HasSubstr("the try \"A\"")));
     EXPECT_THAT(flawsWith("# task: B\n#   goal: any(role == leader)\n"),
-                ElementsAre(HasSubstr("without an act")));
+                ElementsAre(HasSubstr("without any action")));
     EXPECT_THAT(flawsWith("# task: B\n#   goal: broken election safety\n#   solution: crash n1\n"),
                 ElementsAre(HasSubstr("does not reach")));
     EXPECT_THAT(flawsWith("# task: B\n#   goal: broken manners\n"),
-                ElementsAre(HasSubstr("expected a check")));
+                ElementsAre(HasSubstr("expected an invariant")));
     EXPECT_THAT(flawsWith("# control: C\n#   set: latency\n#   switch: 1ms | 9ms\n#   better: 9ms "
                           "than 1ms in p50\n"),
                 ElementsAre(HasSubstr("is not better")));

@@ -52,8 +52,8 @@ TEST(QueuesBoard, ShowsWeightsScoresAndTheOrderOfChoices)
     EXPECT_THAT(textsLevelWith(twice, "b2"), ElementsAre("b2", "2", "1", "0 %", "–"));
     const auto round = stops.board(stops.saying("After seven")).drawing;
     EXPECT_THAT(textsLevelWith(round, "b1"), ElementsAre("b1", "0", "5", "71 %", _));
-    EXPECT_THAT(textsLevelWith(round, "last choices"),
-                ElementsAre("last choices", "b1", "b1", "b2", "b1", "b3", "b1", "b1"));
+    EXPECT_THAT(textsLevelWith(round, "recent picks"),
+                ElementsAre("recent picks", "b1", "b1", "b2", "b1", "b3", "b1", "b1"));
 }
 
 TEST(QueuesBoard, ShowsWhatIsWrongAndWhatTheBalancerThinks)
@@ -146,10 +146,8 @@ TEST(QueuesBoard, SaysHowFastRequestsComeAndGo)
         return allTexts(stops.board(stops.saying(words)).drawing);
     };
     EXPECT_THAT(textsAt("A small web shop"), Not(Contains(testing::StartsWith("arriving"))));
-    EXPECT_THAT(textsAt("30 requests a second"),
-                IsSupersetOf({"arriving: 30 a second", "leaving: 30 a second"}));
-    EXPECT_THAT(textsAt("After one second"),
-                IsSupersetOf({"arriving: 70 a second", "leaving: 50 a second"}));
+    EXPECT_THAT(textsAt("30 requests a second"), IsSupersetOf({"arriving: 30/s", "leaving: 30/s"}));
+    EXPECT_THAT(textsAt("After one second"), IsSupersetOf({"arriving: 70/s", "leaving: 50/s"}));
 }
 
 } // namespace

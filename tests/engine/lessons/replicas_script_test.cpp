@@ -66,7 +66,7 @@ TEST(ReplicasBoard, ShowsEachCopysValueAndLag)
     const auto board = replicasSaying("the_primary_dies_async", "n1 has the only copy");
     EXPECT_THAT(replicaOrder(board), ElementsAre("n1", "n2", "n3"));
     EXPECT_THAT(replicaBox(board, 1), ElementsAre("2"));
-    EXPECT_THAT(replicaBox(board, 2), ElementsAre("old", "1"));
+    EXPECT_THAT(replicaBox(board, 2), ElementsAre("stale", "1"));
     EXPECT_THAT(allTexts(board.drawing), Contains("1 write behind").Times(2));
     EXPECT_THAT(allTexts(board.drawing), Contains("x=2 is on 1 of 3 disks"));
     EXPECT_EQ(replicaArrows(board), 2);
@@ -75,7 +75,7 @@ TEST(ReplicasBoard, ShowsEachCopysValueAndLag)
 TEST(ReplicasBoard, ShowsAWriteThatTheNewPrimaryLacksAndItsLoss)
 {
     EXPECT_THAT(allTexts(replicasSaying("the_primary_dies_async", "never heard of x=2").drawing),
-                IsSupersetOf({"differs", "n1 has another history"}));
+                IsSupersetOf({"differs", "n1 has diverged"}));
     EXPECT_THAT(allTexts(replicasSaying("the_primary_dies_async", "counts one lost").drawing),
                 Contains("acknowledged writes lost: 1"));
 }
@@ -96,22 +96,22 @@ TEST(ReplicasBoard, ShowsSiblingsWithTheirVersions)
     const auto board = replicasSaying("a_shopping_cart", "gets both versions");
     EXPECT_THAT(replicaBox(board, 1), ElementsAre("tea+milk", "tea+eggs"));
     EXPECT_THAT(allTexts(board.drawing),
-                IsSupersetOf({"n1 #2", "n2 #1", "versions of cart that have not seen each other"}));
+                IsSupersetOf({"n1 #2", "n2 #1", "concurrent versions of cart"}));
 }
 
 TEST(ReplicasBoard, ShowsAHintAndTheOldVersionOfItsOwner)
 {
     const auto board = replicasSaying("hinted_handoff", "Three nodes have a=2");
-    EXPECT_THAT(replicaBox(board, 2), ElementsAre("old", "1"));
+    EXPECT_THAT(replicaBox(board, 2), ElementsAre("stale", "1"));
     EXPECT_THAT(replicaBox(board, 3), ElementsAre("2"));
     EXPECT_THAT(replicaBox(board, 4), IsEmpty());
-    EXPECT_THAT(allTexts(board.drawing), IsSupersetOf({"kept for n2", "a is old on n2"}));
+    EXPECT_THAT(allTexts(board.drawing), IsSupersetOf({"kept for n2", "a is stale on n2"}));
 }
 
 TEST(ReplicasBoard, ShowsAReadThatLacksItsQuorum)
 {
     EXPECT_THAT(allTexts(replicasSaying("quorums_that_meet", "needs a second answer").drawing),
-                IsSupersetOf({"n3 has 1 of 2 answers", "a write needs 2, a read 2"}));
+                IsSupersetOf({"n3 has 1 of 2 responses", "quorums: write 2, read 2"}));
 }
 
 TEST(ReplicasBoard, ShowsTimestampsAndAWrongClock)
@@ -151,7 +151,7 @@ TEST(ReplicasBoard, NeedsOnlyAStore)
     const Stops stops("two_phase_commit/a_commit");
     const auto board = replicasOfCard(stops, {}, stops.state(stops.size() - 1));
     EXPECT_GE(board.cells.size(), 2U);
-    EXPECT_THAT(allTexts(board.drawing), Not(Contains("old")));
+    EXPECT_THAT(allTexts(board.drawing), Not(Contains("stale")));
     EXPECT_THAT(flawsOf(board.drawing, SvgMeasure()), IsEmpty());
 }
 

@@ -98,7 +98,7 @@ TEST(StagedBoards, CountNodesThatAreHiddenOrRenamed)
     whole.rename("n1", "first");
     whole.staging.hiddenNodes = {whole.node("n2")};
     EXPECT_THAT(whole.texts(), IsSupersetOf({"first", "3 of 3: green is chosen"}));
-    EXPECT_THAT(whole.texts(), Not(Contains(testing::AnyOf("n1", "n2", "1 more nodes"))));
+    EXPECT_THAT(whole.texts(), Not(Contains(testing::AnyOf("n1", "n2", "1 more node"))));
 
     WholeBoard saga("cluster saga\nrequest start trip\nrun 100ms\n");
     saga.rename("flights", "airline");
@@ -127,7 +127,7 @@ TEST(StagedBoards, LeaveOutEachHiddenPart)
         {"cluster replication\nrun 1s\nrequest put x 1\nrun 1s\n", "lag", "up to date"},
         {load, "times", "peak time"},
         {load, "shares", "share"},
-        {load, "choices", "last choices"},
+        {load, "choices", "recent picks"},
         {load, "counts", "served [0-9]"},
         {load, "rates", "arriving"},
     };
@@ -143,7 +143,7 @@ TEST(StagedBoards, LeaveOutTheHiddenFieldsOfLogs)
 {
     WholeBoard whole("cluster raft nodes=3\nrun 1s\nrequest put x 1\nrun 1s\n");
     const std::vector<std::string> marks{"solid: committed · number and colour: term",
-                                         "the leader's match", "it sends this next"};
+                                         "match index", "next index"};
     EXPECT_THAT(whole.texts(), IsSupersetOf(marks));
     whole.staging.fields.all = false;
     EXPECT_THAT(whole.texts(), Contains("x=1").Times(3));
@@ -216,7 +216,7 @@ TEST(DuelView, HasTwoLinesThatOutbidEachOther)
     ASSERT_EQ(dots.size(), 4U);
     EXPECT_EQ(dots[0].stroke.ink, dots[2].stroke.ink);
     EXPECT_NE(dots[0].stroke.ink, dots[1].stroke.ink);
-    EXPECT_THAT(textsLevelWith(whole.drawing(), "n1"), ElementsAre("6", "n1", "outbid"));
+    EXPECT_THAT(textsLevelWith(whole.drawing(), "n1"), ElementsAre("6", "n1", "preempted"));
     EXPECT_THAT(whole.texts(), Contains("nothing is chosen yet"));
 }
 
@@ -236,7 +236,7 @@ TEST(DuelView, NamesTheChosenValueUnlessAQuestionIsOpen)
     WholeBoard whole(duelWith("20ms", "100ms"), "duel");
     const auto drawn = whole.drawing();
     EXPECT_EQ(std::get<TextItem>(itemSaying(drawn, "blue is chosen").shape).ink, Ink::Calm);
-    EXPECT_THAT(whole.texts(), Not(Contains("outbid")));
+    EXPECT_THAT(whole.texts(), Not(Contains("preempted")));
     whole.covered = {"chosenIndex"};
     EXPECT_THAT(whole.texts(), Not(Contains("blue is chosen")));
 }

@@ -37,7 +37,7 @@ TEST_P(BoardOfSteps, ShowsThePlanBeforeAnythingHasBegun)
 {
     const auto played = tripWith(GetParam(), "");
     EXPECT_THAT(played.cellsOf("flights"), ElementsAre("(seat)", "seats 5"));
-    EXPECT_THAT(played.texts(), IsSupersetOf({"not begun", "undo seat", "pivot", "ticket"}));
+    EXPECT_THAT(played.texts(), IsSupersetOf({"not started", "undo seat", "pivot", "ticket"}));
 }
 
 TEST_P(BoardOfSteps, ShowsStepsForwardAndCompensationsBack)
@@ -47,7 +47,7 @@ TEST_P(BoardOfSteps, ShowsStepsForwardAndCompensationsBack)
     EXPECT_THAT(played.cellsOf("hotels"), ElementsAre("room", "undo room", "rooms 5→4→5"));
     EXPECT_THAT(played.cellsOf("mail"), ElementsAre("(ticket)", "sent 0"));
     EXPECT_THAT(played.texts(),
-                IsSupersetOf({"declined", "under way", "turns back",
+                IsSupersetOf({"declined", "pending", "compensating",
                               "balance is 500, and 1000 are needed"}));
     EXPECT_EQ(played.writerOf("hotels", "undo room"), "write Commit");
     EXPECT_THAT(played.writerOf("hotels", "rooms 5→4→5"),
@@ -60,7 +60,7 @@ TEST_P(BoardOfSteps, ShowsThePivotAndOnlyTheNumbersOfTheNewestSaga)
     const auto played =
         tripWith(GetParam(), "request start trip\nrun 100ms\nrequest start trip\nrun 100ms");
     EXPECT_THAT(played.cellsOf("cards"), ElementsAre("pay", "balance 380→260"));
-    EXPECT_THAT(played.texts(), IsSupersetOf({"saga 2 · trip", "no way back", "all done"}));
+    EXPECT_THAT(played.texts(), IsSupersetOf({"saga 2 · trip", "cannot undo", "completed"}));
     EXPECT_THAT(played.texts(), Not(Contains("saga 1 · trip")));
 }
 
@@ -71,14 +71,14 @@ TEST_P(BoardOfSteps, ShowsTwoSagasAtOnceAndCountsMore)
     EXPECT_THAT(two.cellsOf("flights"), ElementsAre("seat", "seat", "seats 5→4→3"));
     const PlayedBoard many(
         fmt::format("cluster saga clients=6 {}\nload rate=max\nrun 100ms\n", GetParam()));
-    EXPECT_THAT(many.texts(), Contains(HasSubstr(" more beside")));
+    EXPECT_THAT(many.texts(), Contains(HasSubstr(" more in progress")));
 }
 
 TEST_P(BoardOfSteps, ShowsAParkedCompensation)
 {
     const auto played =
         tripWith(GetParam(), "request start trip {price=1000}\nrun 500ms", "fails always");
-    EXPECT_THAT(played.texts(), IsSupersetOf({"parked after 3×", "waits for a person"}));
+    EXPECT_THAT(played.texts(), IsSupersetOf({"parked after 3×", "needs an operator"}));
 }
 
 TEST_P(BoardOfSteps, NeedsNoTraceAndMarksAnUnknownState)
@@ -104,8 +104,8 @@ TEST(StepsOfLessons, ShowWhatTheirTextsSpeakOf)
     EXPECT_THAT(shown("a_late_request", "It leaves a tombstone"), Contains("tombstone"));
     EXPECT_THAT(shown("done_means_durable", "only in memory"), Contains("not on disk"));
     EXPECT_THAT(shown("past_the_pivot", "could not send"), Contains("failed 1×"));
-    EXPECT_THAT(shown("past_the_pivot", "How does the saga end"), Not(Contains("no way back")));
-    EXPECT_THAT(shown("asked_twice", "The answer is lost"), Contains("no answer yet"));
+    EXPECT_THAT(shown("past_the_pivot", "How does the saga end"), Not(Contains("cannot undo")));
+    EXPECT_THAT(shown("asked_twice", "The answer is lost"), Contains("no response yet"));
 }
 
 TEST(StepsOfALongSaga, FoldAroundTheOneUnderWay)
@@ -149,8 +149,8 @@ TEST(StepsUnderLoad, CountAttemptsFromLongAgo)
         "seats 1 step room on hotels: take rooms 1 undo add rooms 1 step pay on cards: take "
         "balance price pivot step ticket on mail: add sent 1 retriable\"\n"
         "load loop=open rate=10/s arrivals=even\nat 3.2s crash cards\nat 6.084s stop\n");
-    EXPECT_THAT(played.texts(), Contains("asked 10×"));
-    EXPECT_THAT(played.texts(), Not(Contains("asked 2×")));
+    EXPECT_THAT(played.texts(), Contains("sent 10×"));
+    EXPECT_THAT(played.texts(), Not(Contains("sent 2×")));
 }
 
 TEST(StepsWithoutAPlan, ComeFromTheFacetProgress)

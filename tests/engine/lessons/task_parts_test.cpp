@@ -230,7 +230,7 @@ TEST(OfferTypos, HaveTheirLine)
     EXPECT_THAT(typosWith(task + "#   hint: H.\n#   soluton: crash n2\n"),
                 typo("5:", "did you mean 'solution'?"));
     EXPECT_THAT(typosWith(task + "#   hint: H.\n#   solution crash n2\n"), typo("5:", "colon"));
-    EXPECT_THAT(typosWith(task + "# hint: H.\n"), typo("4:", "further right"));
+    EXPECT_THAT(typosWith(task + "# hint: H.\n"), typo("4:", "indented two spaces more"));
     EXPECT_THAT(typosWith(task + "#   goal: n3.crashed\n"), typo("4:", "write 'and:'"));
     EXPECT_THAT(typosWith(task + "#   never: n3.crashd\n"), typo("4:", "crashd"));
     EXPECT_THAT(typosWith(task + "#   and: connected n1 n7\n"), typo("4:", "n7"));
@@ -238,7 +238,7 @@ TEST(OfferTypos, HaveTheirLine)
     EXPECT_THAT(typosWith(task + "#   for: long\n"), typo("4:", "long"));
     EXPECT_THAT(typosWith(task + "#   solution: crash n9\n"), typo("4:", "n9"));
     EXPECT_THAT(typosWith(task + "#   solution: set seed=2\n"), typo("4:", "controls"));
-    EXPECT_THAT(typosWith(task + "#   button: B\n"), typo("4:", "'do: ACT'"));
+    EXPECT_THAT(typosWith(task + "#   button: B\n"), typo("4:", "'do: ACTION'"));
     EXPECT_THAT(typosWith(task + "#   button: B\n#   do: request putt x 1\n"), typo("4:", "putt"));
     EXPECT_THAT(typosWith("# tsak: T.\n#   goal: n2.crashed\n"), typo("2:", "'task'"));
     EXPECT_THAT(typosWith("# task: T.\n#   hint: H.\n"), typo("2:", "'goal: QUERY'"));

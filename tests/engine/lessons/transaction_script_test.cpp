@@ -52,7 +52,7 @@ TEST(BoardOfTransactions, KeepsWhatTheNodesHaveForgottenAndCountsItsCost)
     EXPECT_THAT(played.cellsOf("tm1"), ElementsAre("2 of 2", "commit"));
     EXPECT_THAT(played.cellsOf("p1"), ElementsAre("yes", "commit", "a 90→85"));
     EXPECT_THAT(played.texts(),
-                IsSupersetOf({"transaction 2 · dashed: not settled", "has forgotten it",
+                IsSupersetOf({"transaction 2 · dashed: pending", "forgotten",
                               "messages: 8 · forced writes: 5"}));
     EXPECT_FALSE(played.board().showsAges);
 }
@@ -90,7 +90,7 @@ TEST(BoardOfTransactions, ShowsWhoWaitsForWhom)
     const auto one = transferWith("deadlocks=timeout lockTimeout=5s",
                                   "rule hold Commit\nrequest transfer a b 10 from c1\nrun 50ms\n"
                                   "request read b from c2\nrun 210ms");
-    EXPECT_THAT(one.texts(), Contains("T2 has waited for b for 200 ms"));
+    EXPECT_THAT(one.texts(), Contains("T2 has been blocked on b for 200 ms"));
 }
 
 TEST(BoardOfTransactions, HasAColumnForTheThirdPhase)
@@ -98,8 +98,8 @@ TEST(BoardOfTransactions, HasAColumnForTheThirdPhase)
     const auto played = transferWith(
         "variant=threePhase", "rule drop PreCommit to p2\nrequest transfer a b 10\nrun 60ms");
     EXPECT_THAT(played.cellsOf("tm1"), ElementsAre("2 of 2", "(1 of 2)"));
-    EXPECT_THAT(played.cellsOf("p1"), Contains("heard"));
-    EXPECT_THAT(played.cellsOf("p2"), Not(Contains("heard")));
+    EXPECT_THAT(played.cellsOf("p1"), Contains("received"));
+    EXPECT_THAT(played.cellsOf("p2"), Not(Contains("received")));
     EXPECT_THAT(transferWith("", "").texts(), Not(Contains("pre-commit")));
 }
 
@@ -113,7 +113,7 @@ TEST(BoardOfTransactions, KeepsAnOperatorsWrongDecision)
                                  leftInDoubt));
     EXPECT_THAT(played.cellsOf("p2"), ElementsAre("yes", "abort", "b 50"));
     EXPECT_THAT(played.texts(),
-                IsSupersetOf({"decided by hand", "p1 has committed, but p2 has aborted"}));
+                IsSupersetOf({"manual decision", "p1 has committed, but p2 has aborted"}));
 }
 
 TEST(BoardOfTransactions, NeedsNoTraceAndMarksAnUnknownState)
@@ -131,7 +131,7 @@ TEST(BoardOfTransactions, FoldsManyNodesAndTransactions)
     const PlayedBoard played("cluster two_phase_commit participants=30 clients=8 latency=5ms\n"
                              "load mix=\"write:1\" keys=9 rate=max\nrun 200ms\n");
     EXPECT_THAT(played.texts(), Contains(EndsWith(" more nodes")));
-    EXPECT_THAT(played.texts(), Contains(HasSubstr(" more beside")));
+    EXPECT_THAT(played.texts(), Contains(HasSubstr(" more in progress")));
     const auto wide = transferWith("", "request transact [add a 1, add d 1, add g 1]\nrun 12ms");
     EXPECT_THAT(wide.cellsOf("p1"), Contains(StartsWith("(3 keys")));
 }

@@ -76,7 +76,7 @@ TEST(Modules, TheFlagEndsWhereAProgramsArgumentsBegin)
     EXPECT_THAT(*start({"host", "--", "./node", "--protocol-module", "x"}),
                 ElementsAre("host", "--", "./node", "--protocol-module", "x"));
     EXPECT_THAT(start({"run", "--protocol-module"}).error().message,
-                HasSubstr("expected the file"));
+                HasSubstr("expected the path of a module file"));
 }
 
 TEST(Modules, OtherFilesAreRefusedUnread)
@@ -85,7 +85,8 @@ TEST(Modules, OtherFilesAreRefusedUnread)
         EXPECT_THAT(protocolIn(file).error().message, HasSubstr("cannot be read")) << file;
     }
     for (const auto* file : {LIGHTCONE_SOURCE_DIR "/LICENSE", "/bin/sh"}) {
-        EXPECT_THAT(protocolIn(file).error().message, HasSubstr("not the whole module")) << file;
+        EXPECT_THAT(protocolIn(file).error().message, HasSubstr("not a complete protocol module"))
+            << file;
     }
 }
 

@@ -284,10 +284,11 @@ TEST(IncompleteCard, ARangeOfAnotherTypeOrWithoutTheDefaultIsNamed)
 {
     auto card = shelfCard();
     card.parameters[0].range = {1us, 2us};
-    EXPECT_THAT(complete(card), HasSubstr("nodes: expected a range of its type"));
+    EXPECT_THAT(complete(card),
+                HasSubstr("nodes: the bounds of the range must have the parameter's type"));
     card.parameters[0].range = {4, 9};
     EXPECT_THAT(complete(card),
-                HasSubstr("the defaults of shelf are in their ranges: nodes: expected"));
+                HasSubstr("the defaults of shelf are within their ranges: nodes: expected"));
 }
 
 } // namespace

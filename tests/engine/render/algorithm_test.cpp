@@ -139,11 +139,11 @@ TEST_F(ThreeTransfers, AMessageTellsItsFateAsFarAsTheRunIsShown)
     EXPECT_THAT(said(first, Part::Fate), HasSubstr("ms.\np2 votes yes"));
     EXPECT_THAT(said(first, Part::Sent), HasSubstr("tm1 asks for votes"));
     EXPECT_EQ(said(accountOfMessage(run.source(), sends.back()), Part::Fate),
-              "It was lost: p2 was down. \n");
+              "The message was lost: p2 was down. \n");
     auto early = run.source();
     early.last = sends.front();
     EXPECT_EQ(said(accountOfMessage(early, sends.front()), Part::Fate),
-              " It is still under way.\n");
+              " The message is still in flight.\n");
 }
 
 TEST_F(ThreeTransfers, AFileTellsTheSame)
@@ -174,16 +174,16 @@ TEST_F(ThreeTransfers, QueriesFindTheUsesOfARule)
 TEST_F(ThreeTransfers, NextTimeStaysUnderThePointer)
 {
     const auto texts = allTexts(run.draw(run.use("commits")));
-    EXPECT_THAT(texts, Contains(HasSubstr("lit: the step of tm1")));
+    EXPECT_THAT(texts, Contains(HasSubstr("highlighted: step of tm1")));
     EXPECT_EQ(run.control("The third phase").text, "") << "that is another mode";
-    EXPECT_FALSE(run.control("Last time").event);
-    const auto next = run.control("Next time");
+    EXPECT_FALSE(run.control("Previous use").event);
+    const auto next = run.control("Next use");
     ASSERT_EQ(next.event, run.use("commits", 1));
     run.view.use(next);
     run.draw(next.event);
-    EXPECT_EQ(run.view.controlAt(next.place.centre()).value().text, "Next time");
-    EXPECT_FALSE(run.control("Next time").event);
-    EXPECT_EQ(run.control("Last time").event, run.use("commits"));
+    EXPECT_EQ(run.view.controlAt(next.place.centre()).value().text, "Next use");
+    EXPECT_FALSE(run.control("Next use").event);
+    EXPECT_EQ(run.control("Previous use").event, run.use("commits"));
 }
 
 TEST_F(ThreeTransfers, AnOpenQuestionIsNotAnswered)
@@ -213,7 +213,7 @@ TEST_F(AccountOfFaults, AMonitorNamesWhomItDropsAndTheCut)
 {
     const RuledRun cut{"cluster replication\nrun 1s\ncut n1 n2\nrequest put x 1\nrun 2s\n"};
     const auto account = accountOfStep(cut.source(), cut.use("removesMember"));
-    EXPECT_EQ(account.title, "monitor drops n2 from the view");
+    EXPECT_EQ(account.title, "monitor removes n2 from the view");
     EXPECT_THAT(said(account, Part::Lead), HasSubstr(" cut"));
     EXPECT_THAT(said(account, Part::Changed), HasSubstr("members [n1, n2, n3] → [n1, n3]"));
 }
@@ -252,15 +252,16 @@ TEST_F(AccountOfFaults, ANodeBehindACutNamesThePauseOfItsLeaderToo)
                         "pause n3\nuntil applies == missesLeader and node == n2 within 1s\n"};
     const auto uses = both.trace->marks().rules().count("missesLeader", both.state.event);
     EXPECT_THAT(said(accountOfStep(both.source(), both.use("missesLeader", uses - 1)), Part::Lead),
-                HasSubstr("the link from n3 to n2 was cut; besides, n3 was paused"));
+                HasSubstr("the link from n3 to n2 was cut; in addition, n3 was paused"));
 }
 
 TEST_F(AccountOfFaults, ABackendThatReturnsHasOnlyItsOwnPast)
 {
     const RuledRun back{
         "cluster load_balancer\ncut lb1 b4\nrun 1s\ncrash b1\nrun 1s\nheal\nrun 1s\n"};
-    EXPECT_THAT(said(accountOfStep(back.source(), back.use("takesForUp")), Part::Lead),
-                HasSubstr("earlier, b4 counted as down, because the link from lb1 to b4 was cut."));
+    EXPECT_THAT(
+        said(accountOfStep(back.source(), back.use("takesForUp")), Part::Lead),
+        HasSubstr("earlier, b4 had been marked down, because the link from lb1 to b4 was cut."));
 }
 
 class AlgorithmOf : public testing::TestWithParam<std::string>

@@ -190,7 +190,7 @@ TEST_F(GuessedCauses, OnlyAnAnswerOfAProgramNamesItsCause)
         EXPECT_FALSE(hasDiamond(drawing, answer));
         EXPECT_TRUE(hasDiamond(drawing, other));
         EXPECT_EQ(dashOf(drawing, other), Dash::Solid) << "the message itself is a fact";
-        EXPECT_THAT(wordsOf(drawing), HasSubstr("its cause is a guess"));
+        EXPECT_THAT(wordsOf(drawing), HasSubstr("cause is a guess"));
     }
     EXPECT_THAT(legendTexts(), Contains(LegendWords().guessed));
     EXPECT_EQ(linesWith("json", "causeIsGuess"), 1);

@@ -129,7 +129,7 @@ TEST_P(NewRuns, TellWhatEachOfTwoFaultsCost)
     ProposedRun run(faults.protocol,
                     fmt::format("run 2s\n{}\nrun 3s\n", fmt::join(faults.acts, "\nrun 1500ms\n")));
     EXPECT_THAT(run.text(), ContainsRegex(faults.story));
-    EXPECT_THAT(run.text(), testing::Not(ContainsRegex("in line|not known")));
+    EXPECT_THAT(run.text(), testing::Not(ContainsRegex("queued|not known")));
     for (const auto& pattern : faults.overview) {
         EXPECT_THAT(allTexts(run.told()), Contains(ContainsRegex(pattern)));
     }
@@ -144,7 +144,7 @@ TEST_P(NewRuns, ServeOnThreeContinentsAndGroupTheirNodes)
     ProposedRun run(GetParam().protocol + " geography=threeContinents",
                     "run 8s\nisolate us\nrun 1s\nheal us\ncrash eu\nrun 1s\nrestart eu\nrun 1s\n");
     EXPECT_THAT(run.text(),
-                ContainsRegex("8.0 s You cut off the region us.*us is connected "
+                ContainsRegex("8.0 s You isolated the region us.*us is connected "
                               "again.*You crashed the region eu: .*The region eu is back"));
     for (const auto& each : run.story.episodes) { // two candidates may race at the start
         EXPECT_TRUE(each.from >= Instant(8s)
@@ -160,35 +160,35 @@ TEST_P(NewRuns, ServeOnThreeContinentsAndGroupTheirNodes)
 
 INSTANTIATE_TEST_SUITE_P(
     Cards, NewRuns,
-    testing::Values(TwoFaults{"saga",
-                              {"crash hotels", "cut orchestrator cards", "restart hotels", "heal"},
-                              "crashed hotels.*for 4\\.[5-9] s.*undone.*You cut.*undone",
-                              {"waited for", "^up to 3.", "[0-9] undone"}},
-                    TwoFaults{"two_phase_commit",
-                              {"cut tm1 p2", "crash tm1", "heal", "restart tm1"},
-                              "You cut.*aborted.*locked.*crashed tm1\n *No answers for 3.0 s",
-                              {"^in doubt, locks k", "[0-9] aborted"}},
-                    TwoFaults{"partitioning",
-                              {"crash s1", "pause r2", "restart s1", "resume r2"},
-                              "crashed s1.*got no answer.*paused r2.*slow",
-                              {" · 2. keys", "[0-9] unanswered"}},
-                    TwoFaults{
-                        "load_balancer",
-                        {"request slow 10 to b2", "crash b3", "request slow 1 to b2", "restart b3"},
-                        "made b2.*slow.*crashed b3.*slow",
-                        {"b2 is 10 times slower", " · queue", "^up to", "ejected", "[0-9] slow"}},
-                    TwoFaults{"replication",
-                              {"pause n2", "crash n1", "resume n2", "restart n1"},
-                              "paused n2.*slow.*crashed n1.*No answers.*took over",
-                              {"[0-9] slow", "^none for"}},
-                    TwoFaults{"raft",
-                              {"crash n3", "partition {n1 n2} {n3 n4 n5}", "restart n3", "heal"},
-                              "crashed n3.*a total of 1.9 s.*took over.*cut off.*1.7 s.*quorum",
-                              {"^behind by", "^none for", "[0-9] slow"}},
-                    TwoFaults{"paxos",
-                              {"crash n3", "pause n2", "restart n3", "resume n2"},
-                              "crashed n3.*No answers for ... ms.*took over.*paused n2",
-                              {"^behind by", "^none for"}}),
+    testing::Values(
+        TwoFaults{"saga",
+                  {"crash hotels", "cut orchestrator cards", "restart hotels", "heal"},
+                  "crashed hotels.*for 4\\.[5-9] s.*undone.*You cut.*undone",
+                  {"waited for", "^up to 3.", "[0-9] undone"}},
+        TwoFaults{"two_phase_commit",
+                  {"cut tm1 p2", "crash tm1", "heal", "restart tm1"},
+                  "You cut.*aborted.*locked.*crashed tm1\n *Outage of 3.0 s",
+                  {"^in doubt, locks k", "[0-9] aborted"}},
+        TwoFaults{"partitioning",
+                  {"crash s1", "pause r2", "restart s1", "resume r2"},
+                  "crashed s1.*timed out.*paused r2.*slow",
+                  {" · 2. keys", "[0-9] timed out"}},
+        TwoFaults{"load_balancer",
+                  {"request slow 10 to b2", "crash b3", "request slow 1 to b2", "restart b3"},
+                  "made b2.*slow.*crashed b3.*slow",
+                  {"b2 is 10 times slower", " · queue", "^up to", "ejected", "[0-9] slow"}},
+        TwoFaults{"replication",
+                  {"pause n2", "crash n1", "resume n2", "restart n1"},
+                  "paused n2.*slow.*crashed n1.*Outage of.*took over",
+                  {"[0-9] slow", "^outage of"}},
+        TwoFaults{"raft",
+                  {"crash n3", "partition {n1 n2} {n3 n4 n5}", "restart n3", "heal"},
+                  "crashed n3.*1.9 s in total.*took over.*(cut off|isolated).*1.7 s.*quorum",
+                  {"^behind by", "^outage of", "[0-9] slow"}},
+        TwoFaults{"paxos",
+                  {"crash n3", "pause n2", "restart n3", "resume n2"},
+                  "crashed n3.*Outage of ... ms.*took over.*paused n2",
+                  {"^behind by", "^outage of"}}),
     [](const auto& each) { return each.param.protocol; });
 
 TEST(NewRun, TheBalancerLearnsItsRegions)

@@ -118,9 +118,9 @@ TEST(Overview, ShowsTheGapsThatItIsGivenAndNoAnswerInThem)
     const FreeRun run(troubledRaft);
     const auto drawing = run.whole({.gaps = {{Instant(4s), Instant(4212ms), "212 ms"},
                                              {Instant(13s), Instant(18s), "5.0 s"}}});
-    expectBar(run, drawing, "none for 212 ms", 4s, 4212ms);
-    expectBar(run, drawing, "none for 5.0 s", 13s, 18s);
-    const auto gap = barNamed(drawing, "none for 5.0 s").grown(-1);
+    expectBar(run, drawing, "outage of 212 ms", 4s, 4212ms);
+    expectBar(run, drawing, "outage of 5.0 s", 13s, 18s);
+    const auto gap = barNamed(drawing, "outage of 5.0 s").grown(-1);
     std::size_t columns = 0;
     for (const auto& item : drawing.items) {
         if (const auto* rect = std::get_if<RectItem>(&item.shape);
@@ -130,7 +130,7 @@ TEST(Overview, ShowsTheGapsThatItIsGivenAndNoAnswerInThem)
         }
     }
     EXPECT_GT(columns, 60U);
-    EXPECT_THAT(allTexts(run.whole()), Not(Contains(StartsWith("none for"))));
+    EXPECT_THAT(allTexts(run.whole()), Not(Contains(StartsWith("outage of"))));
 }
 
 TEST(Overview, AnAbortIsNotGreenAndIsDrawnInItsGap)
@@ -148,7 +148,7 @@ TEST(Overview, AnAbortIsNotGreenAndIsDrawnInItsGap)
     EXPECT_EQ(columnsOf(run.whole(), Ink::Good), 0);
     const auto drawing = run.whole({.gaps = {{Instant{}, Instant(3s), "3.0 s"}}});
     EXPECT_EQ(columnsOf(drawing, Ink::Cursor), 1);
-    EXPECT_THAT(allTexts(drawing), Contains("no success for 3.0 s"));
+    EXPECT_THAT(allTexts(drawing), Contains("outage of 3.0 s"));
 }
 
 TEST(Overview, TwoBranchesShareAnAxisAndTheFork)
@@ -157,7 +157,7 @@ TEST(Overview, TwoBranchesShareAnAxisAndTheFork)
     const FreeRun other("cluster raft nodes=5 seed=1 clients=3\nrun 6s\n");
     const auto forkIn = [&](const FreeRun& run) {
         const auto drawing = overview(run.trace, one.room(), {.fork = Instant(4s)}, SvgMeasure());
-        EXPECT_THAT(allTexts(drawing), Contains("the same up to here"));
+        EXPECT_THAT(allTexts(drawing), Contains("identical up to here"));
         return std::get<LineItem>(drawing.items.back().shape).from.x;
     };
     EXPECT_EQ(forkIn(one), forkIn(other));
@@ -197,8 +197,8 @@ TEST(Overview, CallsAWatchedMemberSilentAndNotCrashed)
     author.put(1s, NodeId(2), trace::Kind::Crash);
     author.put(3s, NodeId(1), trace::Kind::Timer);
     const auto texts = allTexts(overview(author.trace(), {{}, Instant(3s)}, {}, SvgMeasure()));
-    EXPECT_THAT(texts, IsSupersetOf({"n2 gives no answer", "no answer"}));
-    EXPECT_THAT(texts, Not(Contains("answers"))) << "its clients are not seen";
+    EXPECT_THAT(texts, IsSupersetOf({"n2 is unresponsive", "no response"}));
+    EXPECT_THAT(texts, Not(Contains("responses"))) << "its clients are not seen";
 }
 
 TEST(Overview, ShowsALostConnectionWithoutADirection)
@@ -232,8 +232,8 @@ TEST(Overview, TellsARealNodesSilenceFromItsCrash)
     author.put(6s, NodeId(2), trace::Kind::Timer);
     const auto trace = author.trace();
     EXPECT_THAT(allTexts(overview(trace, {{}, Instant(6s)}, {}, SvgMeasure())),
-                testing::AllOf(IsSupersetOf({"n1 is down", "not known"}),
-                               testing::Not(testing::Contains("n2 gives no answer"))));
+                testing::AllOf(IsSupersetOf({"n1 is down", "no contact"}),
+                               testing::Not(testing::Contains("n2 is unresponsive"))));
     OverviewIndex index(trace);
     index.grow();
     EXPECT_EQ(index.faultsOf(trace::Kind::Crash, NodeId(1)).size(), 1U);
@@ -259,7 +259,7 @@ TEST(Overview, IsExportedInsteadOfTheMessages)
 {
     const FreeRun run(troubledRaft);
     const auto drawing = timelinePicture(run.trace, {.overview = OverviewOptions{}}, SvgMeasure());
-    EXPECT_THAT(allTexts(drawing.value()), IsSupersetOf({"n3 is down", "answers"}));
+    EXPECT_THAT(allTexts(drawing.value()), IsSupersetOf({"n3 is down", "responses"}));
 }
 
 } // namespace

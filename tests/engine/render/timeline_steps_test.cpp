@@ -214,7 +214,7 @@ TEST_F(TimelineOnSteps, ALessonHasNoNarrationAndNoQueryOnEitherAxis)
     EXPECT_THAT(allTexts(inTime(1190ms, 1210ms)), Contains("×2"));
     options.lesson = true;
     for (const auto& drawing : {inTime(1190ms, 1210ms), steps().drawing}) {
-        EXPECT_THAT(allTexts(drawing), Contains("some messages are disturbed"));
+        EXPECT_THAT(allTexts(drawing), Contains("some messages are affected"));
         EXPECT_EQ(drawing.items.end(), std::ranges::find_if(drawing.items, [&](const Item& item) {
                       return item.subject.kind == Subject::Kind::Fault
                           && trace()[item.subject.event].kind == Kind::Say;

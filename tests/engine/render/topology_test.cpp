@@ -662,7 +662,7 @@ TEST(Topology, AClientShowsWhatItAskedAndWhatItWasTold)
     EXPECT_TRUE(hasText(at(4), textOfEvent(4), client));
     EXPECT_EQ(waysIn(at(4), layout), (Ways{{client.value, 3}, {5, client.value}}));
     EXPECT_TRUE(hasText(at(5), "waits for n2", client));
-    EXPECT_TRUE(hasText(at(6), "got no answer", client));
+    EXPECT_TRUE(hasText(at(6), "timed out", client));
 }
 
 TEST(Topology, CardsCanBePutAnywhereInThePicture)

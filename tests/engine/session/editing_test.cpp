@@ -56,15 +56,16 @@ TEST(Editing, MarksWhatNoLongerApplies)
         withFirstFaultAt(two, 900, 1500),
         testing::MatchesRegex("at 900ms crash n1 for 600ms\n"
                               "# no longer applies .cannot crash n1: .*: at 1s crash n1 # again\n"
-                              "# no longer applies .its fault is left out.: at 1.2s restart n1\n"));
+                              "# no longer applies .its fault was removed.: at 1.2s restart n1\n"));
     EXPECT_THAT(withFirstFaultAt(two, 1100, 1500), testing::StartsWith("cannot crash n1"));
     EXPECT_THAT(withFirstFaultAt(two, 900, 900), HasSubstr("ends after it begins"));
     EXPECT_THAT(withFirstFaultAt(two, 2100, 2200), HasSubstr("within the run"));
-    EXPECT_THAT(withFirstFaultAt("at 500ms crash leader for 1s\nuntil any(term > 1)\npause n5\n",
-                                 1600, 1700),
-                testing::MatchesRegex(
-                    "# no longer applies .it would delay a later line.: .*until any.term > 1.\n"
-                    "at [0-9.]+ms pause n5\nat 1.6s crash n3 for 100ms\n"));
+    EXPECT_THAT(
+        withFirstFaultAt("at 500ms crash leader for 1s\nuntil any(term > 1)\npause n5\n", 1600,
+                         1700),
+        testing::MatchesRegex(
+            "# no longer applies .this line would delay a later one.: .*until any.term > 1.\n"
+            "at [0-9.]+ms pause n5\nat 1.6s crash n3 for 100ms\n"));
 }
 
 TEST(Editing, ARepairEndsOnlyItsOwnFault)

@@ -92,7 +92,7 @@ TEST(Judging, ABreakpointThatCannotBeJudgedStopsTheRunAndSaysWhy)
             [](const Snapshot& each) { return !each.running && each.branch().events > 0; });
         EXPECT_THAT(snapshot.status.detail,
                     HasSubstr(std::string("'") + question
-                              + "' cannot be judged: expected a number for '>', "
+                              + "' cannot be evaluated: expected a number for '>', "
                                 "found \"hello\" in "));
     }
 }
@@ -105,7 +105,7 @@ TEST(Judging, ASweepDoesNotFillInWhatCannotBeJudged)
     request.ends.push_back(sweepColumn(*plan, "small: all(store.word < 9)").value());
     const auto ends = sweep(plan, request);
     ASSERT_FALSE(ends);
-    EXPECT_THAT(ends.error().message, HasSubstr("'all(store.word < 9)' cannot be judged at "));
+    EXPECT_THAT(ends.error().message, HasSubstr("'all(store.word < 9)' cannot be evaluated at "));
     std::swap(request.ends, request.whiles);
     EXPECT_FALSE(sweep(plan, request));
 }

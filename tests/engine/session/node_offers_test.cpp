@@ -58,9 +58,9 @@ private:
 TEST_F(NodeOffers, RaftHandsOverAndChangesItsMembers)
 {
     go("cluster raft nodes=3 spares=1\nrequest campaign to n1");
-    EXPECT_THAT(wordsFor("n1"), ElementsAre("Hand over", "Remove"));
+    EXPECT_THAT(wordsFor("n1"), ElementsAre("Transfer leadership", "Remove"));
     EXPECT_THAT(wordsFor("n4"), IsEmpty()) << "it is not started";
-    take("n1", "Hand over");
+    take("n1", "Transfer leadership");
     EXPECT_THAT(wordsFor("n1"), ElementsAre("Make leader", "Remove"));
     take("n3", "Make leader");
     go("start n4");

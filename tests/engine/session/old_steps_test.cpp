@@ -170,7 +170,7 @@ TEST(OldSession, TriesNoOtherReleaseIfItOrTheUserNamesOne)
     const std::string today(node::knownReleases().back());
     for (const auto& plan : {realigned(planInRelease(sessionOfRelease("0.5", today))),
                              realigned(planInRelease(sessionOfRelease("0.5", ""), today))}) {
-        EXPECT_THAT(plan.value()->notice, HasSubstr("differs from the saved one"));
+        EXPECT_THAT(plan.value()->notice, HasSubstr("diverges from the saved run"));
         EXPECT_EQ(describe::toText(*plan.value()->setup->parameters.find("logsAborts")), "true");
     }
 }

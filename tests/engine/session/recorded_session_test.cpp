@@ -182,7 +182,7 @@ TEST(RecordedSession, DoesNotContinueARunThatItCannotRepeat)
     Watched watched(recordedSession(recording, known));
     watched.session->play(unbounded);
     const auto told = watched.until([](const Snapshot& each) { return !each.problem.empty(); });
-    EXPECT_NE(told.problem.find("does not repeat the recorded run"), std::string::npos);
+    EXPECT_NE(told.problem.find("does not reproduce the trace"), std::string::npos);
 }
 
 TEST(OpenFile, TellsScenariosFromRecordedRuns)
@@ -201,7 +201,7 @@ TEST(OpenFile, TellsScenariosFromRecordedRuns)
 
     std::ofstream(scenario.path()) << "cluster raft nodes=3\ncrahs n1\n";
     EXPECT_EQ(openFile(scenario.path()).error().text(),
-              scenario.path() + ":2:1: 'crahs' is not a verb: did you mean 'crash'?");
+              scenario.path() + ":2:1: 'crahs' is not a statement: did you mean 'crash'?");
     std::ofstream(run.path()) << "not a run";
     EXPECT_FALSE(openFile(run.path()));
     EXPECT_FALSE(openFile("/nowhere/at_all.scenario"));

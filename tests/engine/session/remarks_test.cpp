@@ -63,8 +63,8 @@ TEST(Remarks, NameALineThatRanLaterThanItsTime)
 {
     EXPECT_THAT(remarksOn("cluster raft\nrun 30ms\nat 10ms crash n2\nat 20ms run 5ms\n"
                           "at 35ms crash n1\nat 35ms restart n1\nat +1ms say \"in time\""),
-                ElementsAre("3: 'crash n2' came late: it was wanted at 10 ms, and ran at 30 ms",
-                            "4: 'run 5ms' came late: it was wanted at 20 ms, and ran at 30 ms"));
+                ElementsAre("3: 'crash n2' ran late: it was scheduled for 10 ms, but ran at 30 ms",
+                            "4: 'run 5ms' ran late: it was scheduled for 20 ms, but ran at 30 ms"));
 }
 
 TEST(Remarks, AreNoEvents)
@@ -81,9 +81,9 @@ TEST(Remarks, NameRulesThatMetNoMessage)
         remarksOn(elected
                   + "rule drop RequestVote as calm\nrule delay 1ms AppendEntries\n"
                     "rule hold AppendEntries\nrule drop any chance 0\nrun 100ms\nunrule calm"),
-        ElementsAre("3: 'rule drop RequestVote as calm' did nothing: it never met a message",
+        ElementsAre("3: 'rule drop RequestVote as calm' did nothing: no message matched the rule",
                     StartsWith("5: 'rule hold AppendEntries' did nothing"),
-                    AllOf(StartsWith("6: "), EndsWith("or its chance never came up"))));
+                    AllOf(StartsWith("6: "), EndsWith("or its probability never triggered it"))));
     EXPECT_THAT(remarksOn(elected + "rule delay 1ms any\nrun 100ms\nunrule"), IsEmpty());
 }
 
@@ -128,7 +128,7 @@ TEST(Remarks, AreCountedBeyondTheFirstHundred)
     }
     const auto remarks = remarksOn(text);
     ASSERT_EQ(remarks.size(), 101U);
-    EXPECT_EQ(remarks.back(), "0: remarks that are left out: 30");
+    EXPECT_EQ(remarks.back(), "0: further remarks omitted: 30");
 }
 
 TEST(Remarks, NameTheKeysThatWentWithALostNode)

@@ -204,7 +204,7 @@ expect eventually all(chosenIndex == 1 and log.0.command.value == blue) within 2
         const auto cluster = "cluster paxos mode=single latency=1ms clients=2 learning=" + learning;
         EXPECT_THAT(failuresWhenReplacing(cluster + lines), IsEmpty());
         EXPECT_THAT(failuresWhenReplacing(cluster + " mistake=countsLostVotes" + lines),
-                    testing::Contains(HasSubstr("was broken")));
+                    testing::Contains(HasSubstr("was violated")));
     }
 }
 

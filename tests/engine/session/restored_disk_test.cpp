@@ -124,7 +124,7 @@ crash n3
 restart n2
 )")
                     .failures,
-                Contains(HasSubstr("n2 does not start on a disk that it has marked")));
+                Contains(HasSubstr("n2 has marked its disk as unusable and cannot start on it")));
 }
 
 TEST(RestoredDisk, AMajorityErasesAWriteOnlyWithTheGuardOfAnEarlierRelease)

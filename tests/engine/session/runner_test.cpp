@@ -44,9 +44,9 @@ TEST(Plan, ReportsUnknownNamesWithTheirPosition)
     EXPECT_EQ(error("rule hold Tokn"),
               "test.scenario:2:11: 'Tokn' is not a message of ring: did you mean 'Token'?");
     EXPECT_EQ(error("link n1 n2 latncy=5ms"),
-              "test.scenario:2:12: 'latncy' is not a setting of a link: did you mean 'latency'?");
+              "test.scenario:2:12: 'latncy' is not a link setting: did you mean 'latency'?");
     EXPECT_EQ(error("expect broken \"durable\""),
-              "test.scenario:2:15: 'durable' is not a check of ring: expected one of: durable "
+              "test.scenario:2:15: 'durable' is not an invariant of ring: expected one of: durable "
               "before passed");
     EXPECT_EQ(error("load clients=3"),
               "test.scenario:2:14: expected a number of clients from 1 to 1 (the cluster line's "
@@ -162,7 +162,7 @@ TEST(Runner, ABrokenInvariantFailsTheRunUnlessItIsExpected)
     const std::string broken = "cluster ring lazy=true flush=1s sync=1s\nrun 2s\n";
     const auto failures = failuresOf(broken);
     ASSERT_EQ(failures.size(), 1U);
-    EXPECT_TRUE(failures[0].starts_with("0: 'durable before passed' was broken: node "))
+    EXPECT_TRUE(failures[0].starts_with("0: 'durable before passed' was violated: node "))
         << failures[0];
     EXPECT_TRUE(failuresOf(broken + "expect broken \"durable before passed\"").empty());
     EXPECT_TRUE(failuresOf(broken + "expect broken").empty());

@@ -135,7 +135,7 @@ TEST(SavedBranches, AnEditMovesTheActsOfEachBranch)
     auto text = watched.session->asSession({}).value();
     text.replace(text.find("seed=1"), 6, "seed=2");
     const auto opened = openedText(text).session->snapshot();
-    EXPECT_THAT(opened.problem, HasSubstr("differs from the saved one"));
+    EXPECT_THAT(opened.problem, HasSubstr("diverges from the saved run"));
     const auto& side = opened.branches.at(1);
     EXPECT_EQ(side.trace->about().seed, 2U);
     int crashes = 0;

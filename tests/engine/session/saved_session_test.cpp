@@ -102,7 +102,7 @@ TEST_F(SavedSession, KeepsItsStoryWhenTheProtocolBehavesDifferently)
 {
     const auto other = realignedRun(text, {{"preVote", "true"}});
     const auto& trace = *other.trace;
-    EXPECT_THAT(other.run->plan().notice, testing::HasSubstr("differs from the saved one"));
+    EXPECT_THAT(other.run->plan().notice, testing::HasSubstr("diverges from the saved run"));
     EXPECT_TRUE(other.run->failures().empty());
     const auto won = firstWhere(other.trace, wins);
     ASSERT_GT(won, firstWhere(simulation.trace(), wins));

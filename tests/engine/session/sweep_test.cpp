@@ -110,7 +110,7 @@ TEST(Sweep, ReportsFailures)
         return std::any_of(row.failures.begin(), row.failures.end(),
                            [](const analysis::checkers::Verdict& failure) {
                                return failure.text.starts_with(
-                                   "'durable acknowledgements' was broken");
+                                   "'durable acknowledgements' was violated");
                            });
     }));
 }
@@ -120,7 +120,7 @@ TEST(Sweep, RejectsImpossibleRequests)
     const auto plan = planOfText(oneLeader);
     EXPECT_THAT(errorOf(plan, "n9"), HasSubstr("no node to crash: unknown node 'n9'"));
     EXPECT_THAT(errorOf(plan, ""), HasSubstr("no node to crash: "));
-    EXPECT_EQ(errorOf(plan, "learner"), "there is no moment at which learner does something");
+    EXPECT_EQ(errorOf(plan, "learner"), "no crash point was found: learner takes no step");
     EXPECT_THAT(sweepColumn(*plan, "x: any(rol == leader)").error().message, HasSubstr("rol"));
     EXPECT_EQ(sweepColumn(*plan, "any(up)").value().label, "any(up)");
     EXPECT_EQ(sweepColumn(*plan, "up: any(up)").value().label, "up");

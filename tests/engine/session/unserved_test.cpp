@@ -35,7 +35,7 @@ TEST(Unserved, NamesEachRequestThatWasRefusedAndWhy)
               (Texts{"3: request add -1: n1: the total only grows",
                      "6: request add -2 from c2 to n1: n1: the total only grows"}));
     EXPECT_EQ(unserved("\nrequest add 1 to n2\nuntil replied"),
-              Texts{"2: request add 1 to n2: n2: it is for n1 to do"});
+              Texts{"2: request add 1 to n2: n2: the request was redirected to n1"});
     EXPECT_EQ(unserved("\nrequest look\nrequest add 5\nuntil replied\nload stop"), Texts{});
 }
 
@@ -44,14 +44,14 @@ TEST(Unserved, NamesThoseThatNobodyAnswered)
     const std::string nobody = "\nrun 1ms\ncrash n1\ncrash n2\ncrash n3\n";
     EXPECT_EQ(
         unserved(nobody + "request add 1\nuntil replied"),
-        Texts{"6: request add 1: nobody answered within 5 s: it may still be done, or never"});
+        Texts{"6: request add 1: no response within 5 s: the request may or may not take effect"});
     EXPECT_EQ(unserved(nobody + "request add 1\nrequest add 2\nrequest look from c2\nrun 10ms"),
-              (Texts{"6: request add 1: nobody had answered when the run ended",
+              (Texts{"6: request add 1: no node had responded when the run ended",
                      "7: request add 2: its client was busy with an older request when the run "
                      "ended",
-                     "8: request look from c2: nobody had answered when the run ended"}));
+                     "8: request look from c2: no node had responded when the run ended"}));
     EXPECT_EQ(unserved("\nrequest add 1"),
-              Texts{"2: request add 1: nobody had answered when the run ended"});
+              Texts{"2: request add 1: no node had responded when the run ended"});
 }
 
 TEST(Unserved, CountsALoadsOperationsThatFaredAlike)
@@ -67,7 +67,7 @@ TEST(Unserved, CountsALoadsOperationsThatFaredAlike)
     EXPECT_EQ(unserved(look + "run 100ms"), Texts{}) << "it goes on";
     const auto silent = unserved(look + "run 100ms\ncrash n1\ncrash n2\ncrash n3\nrun 1s");
     ASSERT_EQ(silent.size(), 1U);
-    EXPECT_TRUE(silent[0].ends_with(": nobody had answered when the run ended ×2")) << silent[0];
+    EXPECT_TRUE(silent[0].ends_with(": no node had responded when the run ended ×2")) << silent[0];
 }
 
 TEST(Unserved, KnowsWhatWasAskedByHand)

@@ -138,11 +138,11 @@ TEST(WhatIf, ListsTheActsThatNoLongerApply)
     EXPECT_THAT(skippedOf(without(run, "crash n4")),
                 ElementsAre("2 s restart n4: n4 has not crashed"));
     EXPECT_THAT(skippedOf(without(run, "isolate n5")),
-                ElementsAre("2 s heal: it would change nothing"));
+                ElementsAre("2 s heal: the action would have no effect"));
     EXPECT_THAT(skippedOf(without(run, "disk n2 slow=10")),
-                ElementsAre("2 s disk n2 ok: it would change nothing"));
+                ElementsAre("2 s disk n2 ok: the action would have no effect"));
     EXPECT_THAT(skippedOf(without(run, "network loss=0.1")),
-                ElementsAre("2 s network reset: it would change nothing"));
+                ElementsAre("2 s network reset: the action would have no effect"));
 }
 
 TEST(WhatIf, RemovesTheSameRulesUnderOtherNumbers)
@@ -172,7 +172,7 @@ TEST(WhatIf, FindsAMessageByItsEndsAndType)
     EXPECT_EQ(dropped.kind, trace::Kind::Drop);
     EXPECT_EQ(dropped.peer, NodeId(3));
     EXPECT_THAT(skippedOf(without(run, "rule hold AppendEntries to n3")),
-                ElementsAre(testing::EndsWith("no such message is under way")));
+                ElementsAre(testing::EndsWith("no such message is in flight")));
 }
 
 TEST(WhatIf, WorksOnARecordingOfASimulationButOnNoOther)

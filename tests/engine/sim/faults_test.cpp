@@ -391,7 +391,7 @@ TEST(Faults, aSpareStandsByUntilItIsStarted)
     const auto start = run.all(Kind::Start, NodeId(4));
     ASSERT_EQ(start.size(), 1U);
     EXPECT_EQ(run.trace[start.front()].cause, act);
-    EXPECT_EQ(run.world.whyNot(StartNode{NodeId(4)}), "n4 has been started before");
+    EXPECT_EQ(run.world.whyNot(StartNode{NodeId(4)}), "n4 has already been started");
 }
 
 TEST(Faults, impossibleActionsChangeNothing)
@@ -415,7 +415,7 @@ TEST(Faults, impossibleActionsChangeNothing)
               "Ack, Add, Look, Total, Redirect, Refusal");
     EXPECT_EQ(why(RemoveRule{"1"}),
               "there is no rule '1': rules are numbered from 1, and there are 0");
-    EXPECT_EQ(why(DropMessage{EventId(1)}), "message #1 is not under way");
+    EXPECT_EQ(why(DropMessage{EventId(1)}), "message #1 is not in flight");
     EXPECT_EQ(why(Request{clientId(7), test::ringRequest(test::Look{}), {}}),
               "there is no client c7: this run has 1 (clients=1)");
     EXPECT_EQ(why(FireTimer{n2, {1, 0}}), "n2 has no such timer armed: resend");

@@ -138,7 +138,7 @@ TEST(OpenLoop, ArrivalsCanBeTriggeredByHand)
     EXPECT_EQ(run.all(Kind::Request).size(), 2U);
     EXPECT_EQ(run.trace[run.all(Kind::Request).back()].node, clientId(2)) << "the first is busy";
     run.act(StopLoad{});
-    EXPECT_EQ(run.world.whyNot(Arrive{c1}), "c1 takes part in no open loop");
+    EXPECT_EQ(run.world.whyNot(Arrive{c1}), "c1 is not part of an open-loop load");
     EXPECT_EQ(run.world.whyNot(Arrive{n1}), "n1 is not a client");
 }
 

@@ -107,9 +107,9 @@ TEST(Settings, errorsSayWhatWasExpected)
         return assign(settings, name, text).error().message;
     };
     EXPECT_EQ(error("loss", "120%"),
-              "loss: expected a chance from 0 to 1 or from 0% to 100%, found '120%'");
+              "loss: expected a probability from 0 to 1 or from 0% to 100%, found '120%'");
     EXPECT_EQ(error("loss", "nan"),
-              "loss: expected a chance from 0 to 1 or from 0% to 100%, found 'nan'");
+              "loss: expected a probability from 0 to 1 or from 0% to 100%, found 'nan'");
     EXPECT_EQ(error("clients", "0"), "clients: expected a whole number from 1 to 1000, found '0'");
     EXPECT_EQ(error("latency", "fast"),
               "latency: expected a latency such as 5ms, 1ms..5ms, 'exp 3ms' or 'long 2ms 1.2', "

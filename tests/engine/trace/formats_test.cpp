@@ -112,7 +112,7 @@ TEST(Formats, SayWhichInvariantIsNotJudged)
     event.payload = node::makePayload(node::Text{"n2 was killed"});
     trace.record(EventId(1), event);
     const Wording wording(trace.about());
-    EXPECT_EQ(wording.sentence(event), "not judged from here on: order (n2 was killed)");
+    EXPECT_EQ(wording.sentence(event), "not checked from here on: order (n2 was killed)");
     const auto row = json::parse(written("json", trace)).at("events").at(0);
     EXPECT_EQ(row.at("invariant").as_string(), "order");
     EXPECT_EQ(row.at("detail").as_string(), "not judged");

@@ -405,11 +405,11 @@ TEST(LightconeFile, NamesTheEventsLostByTruncation)
     EXPECT_EQ(cut.trace->size(), recording.last.value);
     ASSERT_TRUE(cut.damage);
     EXPECT_THAT(*cut.damage,
-                testing::MatchesRegex("The file ends too early, in the part that begins at byte "
-                                      "[0-9,]+: what came after event 40,00[0-9] is lost."));
+                testing::MatchesRegex("The file is truncated in the block that begins at byte "
+                                      "[0-9,]+: everything after event 40,00[0-9] is lost."));
     const auto half = openBytes(recording.bytes.substr(0, recording.bytes.size() / 2));
     ASSERT_TRUE(half.damage);
-    EXPECT_THAT(*half.damage, HasSubstr("what came after event 16,384 is lost."));
+    EXPECT_THAT(*half.damage, HasSubstr("everything after event 16,384 is lost."));
 }
 
 TEST(LightconeFile, EveryFlippedBitIsDetected)
@@ -458,7 +458,7 @@ TEST(LightconeFile, NamesTheEventsLostByAFlippedBit)
     ASSERT_TRUE(opened.damage);
     EXPECT_THAT(
         *opened.damage,
-        testing::MatchesRegex("The file is damaged in the part that begins at byte [0-9,]+: "
+        testing::MatchesRegex("The file is damaged in the block that begins at byte [0-9,]+: "
                               "events (16,385|32,769) to 40,000 are lost."));
 }
 
@@ -483,16 +483,18 @@ TEST(LightconeFile, LostStatesAreNamedAndEventsStay)
 
 TEST(LightconeFile, RejectsOtherFilesWithTheReason)
 {
-    EXPECT_EQ(errorOf(""),
-              "run.lightcone: is not a Lightcone file: its first bytes are not those of one");
-    EXPECT_EQ(errorOf("cluster raft nodes=5"),
-              "run.lightcone: is not a Lightcone file: its first bytes are not those of one");
+    EXPECT_EQ(
+        errorOf(""),
+        "run.lightcone: is not a Lightcone file: it does not begin with the Lightcone signature");
+    EXPECT_EQ(
+        errorOf("cluster raft nodes=5"),
+        "run.lightcone: is not a Lightcone file: it does not begin with the Lightcone signature");
     const auto trace = synthetic::makeTrace({}, 10);
     std::ostringstream out;
     ASSERT_TRUE(saveLightcone(out, *trace, EventId(10)));
     const auto whole = out.str();
     EXPECT_EQ(errorOf(whole.substr(0, 5)),
-              "run.lightcone: ends at byte 5, within its first 16: nothing can be read");
+              "run.lightcone: ends at byte 5, inside its 16-byte header: nothing can be read");
     EXPECT_EQ(errorOf(whole.substr(0, 30)),
               "run.lightcone: is damaged at byte 16, in the description of the run: nothing can be "
               "read");

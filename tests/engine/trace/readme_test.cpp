@@ -132,7 +132,7 @@ TEST(OldFiles, OfANewerVersionAreRefusedByNumber)
         bytes[static_cast<std::size_t>(12 + i)] = static_cast<char>(check >> (8 * i));
     }
     EXPECT_EQ(readLightcone(bytes, "new.lightcone").error().text(),
-              "new.lightcone: has format version 9, this build reads versions up to 1");
+              "new.lightcone: has format version 9, but this build reads versions up to 1");
 }
 
 } // namespace

@@ -33,12 +33,12 @@ TEST(PlayedLessons, EndWhereTheirStillsDoAndShowTheirMistakes)
         reader.send("step 999");
         EXPECT_EQ(reader.last.at("step"), storyOf(source)->steps.size());
         EXPECT_THAT(reader.texts("narration"),
-                    ::testing::Not(::testing::HasSubstr("no longer fits")));
+                    ::testing::Not(::testing::HasSubstr("no longer matches")));
         for (const auto& input : reader.inputs()) {
             if (input.starts_with("mistake ")) {
                 reader.send(input);
                 EXPECT_THAT(reader.texts("narration"),
-                            ::testing::ContainsRegex("Broken: |The story expected: "));
+                            ::testing::ContainsRegex("Violated: |The lesson expected: "));
                 ++mistakes;
             }
         }
@@ -167,7 +167,7 @@ TEST(PlayedLessons, GiveRandomStudentsTheGradesThatTheySaw)
         EXPECT_EQ(student.reader.said("progress") == "solved", student.sawSolved);
         EXPECT_EQ(grades.answers.at(0).isRight, student.wasRight);
         EXPECT_THAT(student.reader.texts("narration"),
-                    ::testing::HasSubstr(!student.wasRight       ? "That was the lesson"
+                    ::testing::HasSubstr(!student.wasRight       ? "Lesson complete"
                                              : *student.wasRight ? "Every answer"
                                                                  : "0 of 1"));
     }

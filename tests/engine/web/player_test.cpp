@@ -37,7 +37,7 @@ lessons::Grades gradesOf(const std::string& saved)
 TEST(Player, TellsALessonAndJudgesItsQuestion)
 {
     for (const auto& [choice, verdict] :
-         {std::pair("n1", "Right: n1"), std::pair("Nobody", "You said: Nobody")}) {
+         {std::pair("n1", "Right: n1"), std::pair("Nobody", "Your answer: Nobody")}) {
         Reader reader(quiz());
         EXPECT_THAT(reader.texts("narration"), HasSubstr("Nobody leads. </script><b>"));
         reader.press("Continue");
@@ -238,7 +238,7 @@ TEST(Player, TheAlgorithmLeadsToTheLastUseOfARule)
                         "2\nrun 1s\nsay \"Done.\"\n"));
     reader.press("Continue");
     reader.press("Play freely");
-    for (const auto* text : {"Algorithm", "Last time"}) {
+    for (const auto* text : {"Algorithm", "Previous use"}) {
         ASSERT_NE(reader.placeOf(text, 1), "") << text << reader.description(1);
         reader.send("tap " + reader.placeOf(text, 1));
     }

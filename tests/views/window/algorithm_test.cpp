@@ -101,15 +101,15 @@ TEST_F(WhyWindow, TwoClicksSayWhyANodeAborted)
     ASSERT_TRUE(tells("p2 crashed"));
     EXPECT_LE(details().width(),
               window().findChild<panels::inspector::Inspector*>()->viewport()->width());
-    follow("Work or a vote");
+    follow("An operation or a vote");
     EXPECT_EQ(board().algorithm().step, run().cursor().event());
-    EXPECT_TRUE(board().algorithm().focused().value().text.starts_with("Work or a vote"));
+    EXPECT_TRUE(board().algorithm().focused().value().text.starts_with("An operation or a vote"));
 }
 
 TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
 {
     ASSERT_TRUE(board().showAlgorithm("commits"));
-    clickRule("Last time");
+    clickRule("Previous use");
     ASSERT_TRUE(tells("tm1 commits transaction 1"));
     const auto& tree = *window().findChild<panels::inspector::FieldTree*>();
     const auto& model = *tree.model();
@@ -134,14 +134,14 @@ TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
 TEST_F(WhyWindow, AMessageBetweenTheNodesTellsItsFate)
 {
     ASSERT_TRUE(board().showAlgorithm("commits"));
-    clickRule("Last time");
+    clickRule("Previous use");
     ASSERT_TRUE(tells("tm1 commits transaction 1"));
     const auto later = run().cursor().instant() + std::chrono::milliseconds(10);
     run().cursor().setInstant(trace::eventAt(*run().trace(), later), later);
     ASSERT_TRUE(arrives());
     window().reveal(PanelId::Happened);
     clickNodes(render::Subject::Kind::Flight);
-    EXPECT_TRUE(tells("It reached"));
+    EXPECT_TRUE(tells("The message reached"));
     EXPECT_EQ(run().cursor().instant(), later);
     window().actions()["step"]->trigger();
     EXPECT_FALSE(run().cursor().message());
@@ -153,7 +153,7 @@ TEST_F(WhyWindow, AUseOfARuleReplacesTheSelectedRequest)
     ASSERT_TRUE(testing_support::waitUntil([&] { return run().selection().request() != nullptr; }));
     ASSERT_TRUE(arrives());
     ASSERT_TRUE(board().showAlgorithm("abortsOnSilence"));
-    clickRule("Next time");
+    clickRule("Next use");
     EXPECT_FALSE(run().selection().request());
     EXPECT_TRUE(tells("tm1 aborts transaction 2"));
 }

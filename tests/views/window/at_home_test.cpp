@@ -224,7 +224,7 @@ TEST_F(OnADesktop, ARunOnASmallScreenHidesNeitherTheFocusNorANode)
     ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
     auto* nodes = window().findChild<panels::topology::Topology*>();
     for (const auto* button : nodes->findChildren<QToolButton*>()) {
-        if (button->accessibleName() == "Split the network") {
+        if (button->accessibleName() == "Partition the network") {
             QTest::mouseClick(nodes, Qt::LeftButton, {}, button->geometry().topRight());
             EXPECT_FALSE(run().cursor().node());
         }

@@ -134,7 +134,7 @@ TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
         return dialog != nullptr && !dialog->isWorking();
     }));
     window().findChild<pages::programs::SeedDialog*>()->accept();
-    ASSERT_TRUE(says("The small run fails"));
+    ASSERT_TRUE(says("The shrunk run fails"));
     EXPECT_THAT(
         row(),
         testing::ContainsRegex("to 2 nodes, 1 request, 1 fault. It failed in [1-8] of 8 runs."));
@@ -143,8 +143,8 @@ TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
     EXPECT_TRUE(testing_support::waitUntil([&] { return storyTabs() == 1; }));
 
     press("Run again");
-    EXPECT_TRUE(says("The small run failed"));
-    EXPECT_THAT(row(), testing::HasSubstr("When it was found, it failed in"));
+    EXPECT_TRUE(says("The shrunk run failed"));
+    EXPECT_THAT(row(), testing::HasSubstr("Failed reruns at the time of the search:"));
 }
 
 TEST_F(ChallengeWindow, AScenarioWithRepeatsRunsSoOften)
@@ -158,7 +158,7 @@ TEST_F(ChallengeWindow, AScenarioWithRepeatsRunsSoOften)
     QTimer::singleShot(
         0, &window(), [this] { window().findChild<dialogs::general::ConsentDialog*>()->accept(); });
     window().open(file);
-    EXPECT_TRUE(says("The small run passed 3 of 3"));
+    EXPECT_TRUE(says("The shrunk run passed 3 of 3"));
 }
 
 TEST_F(ChallengeWindow, ARecordingShowsItsTargetsAndFigures)
@@ -174,8 +174,8 @@ TEST_F(ChallengeWindow, ARecordingShowsItsTargetsAndFigures)
     real::support::hosting::save(*ended.states, EventId(ended.trace->size()), file.toStdString())
         .value();
     window().open(file);
-    ASSERT_TRUE(
-        says("Challenge 3a: Broadcast, alone|All targets are met, but with other settings."));
+    ASSERT_TRUE(says("Challenge 3a: Broadcast, alone|All targets are met, but not with the "
+                     "challenge's settings."));
     EXPECT_TRUE(says("stable latency: median 0 ms"));
     press("Follow a value");
     EXPECT_TRUE(testing_support::waitUntil([&] { return story().subject == 7; }));

@@ -147,8 +147,8 @@ TEST_F(CompareTest, ShowsBothOverviewsOnOneAxis)
     const auto whole = upper.scale();
     EXPECT_EQ(whole, lower.scale());
     EXPECT_EQ(upper.mapTo(compared.get(), QPoint()).x(), lower.mapTo(compared.get(), QPoint()).x());
-    EXPECT_FALSE(hasText(upper.drawing(), "the same up to here")) << "other seeds have no fork";
-    EXPECT_THAT(remarks(), testing::HasSubstr("and was simulated up to"));
+    EXPECT_FALSE(hasText(upper.drawing(), "identical up to here")) << "other seeds have no fork";
+    EXPECT_THAT(remarks(), testing::HasSubstr("its simulation was extended to"));
     const QPointF middle(400, 100);
     QWheelEvent wheel(middle, middle, {}, {0, 480}, {}, {}, Qt::NoScrollPhase, false);
     QCoreApplication::sendEvent(&lower, &wheel);
@@ -215,7 +215,7 @@ TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
 {
     open(recordingOf("seed=4"), recordingOf("seed=4 preVote=false"),
          pages::compare::CompareView::Charts);
-    EXPECT_THAT(remarks(), testing::StartsWith("Given differently: preVote\n"));
+    EXPECT_THAT(remarks(), testing::StartsWith("Settings that differ: preVote\n"));
     ASSERT_NE(row(QStringLiteral("messages sent")), nullptr);
     const auto* first = row(QStringLiteral("first different event"));
     ASSERT_NE(first, nullptr);
@@ -227,7 +227,7 @@ TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
     compared->lookAt(Instant(std::chrono::milliseconds(700)));
     EXPECT_TRUE(waitUntil([&] { return row(QStringLiteral("n1 commitIndex")) != nullptr; }));
     open(recordingOf("seed=4"), recordingOf("seed=5 latency=9ms"));
-    EXPECT_THAT(remarks(), testing::StartsWith("Given differently: seed, latency\n"));
+    EXPECT_THAT(remarks(), testing::StartsWith("Settings that differ: seed, latency\n"));
 }
 
 TEST_F(CompareTest, IdenticalRunsDifferInNothing)
@@ -240,7 +240,7 @@ TEST_F(CompareTest, IdenticalRunsDifferInNothing)
     // Each side's state comes from its own worker, so one may still be that of an earlier event.
     EXPECT_TRUE(waitUntil([&] {
         return differences().headerData(0, Qt::Horizontal, Qt::DisplayRole)
-            == QStringLiteral("Nothing differs");
+            == QStringLiteral("No differences");
     }));
     EXPECT_TRUE(differences().rows().empty()) << differences().rows().front().name.toStdString();
 }
@@ -337,12 +337,12 @@ TEST_F(WhatIfWindow, ComparesARunWithItselfWithoutAFault)
     EXPECT_TRUE(textsNamed(*page, "inBoth").value(0).contains("n2"));
     EXPECT_TRUE(textsNamed(*page, "skipped").value(0).contains("restart n4"));
     const auto figures = page->findChildren<QLabel*>("figure");
-    EXPECT_EQ(figures.at(3)->accessibleName(), "no answers for");
+    EXPECT_EQ(figures.at(3)->accessibleName(), "outage");
     EXPECT_EQ(figures.at(3)->property("kind"), "good");
-    EXPECT_TRUE(hasText(page->side(0).overview().drawing(), "none for"));
-    EXPECT_FALSE(hasText(page->side(1).overview().drawing(), "none for"));
+    EXPECT_TRUE(hasText(page->side(0).overview().drawing(), "outage of"));
+    EXPECT_FALSE(hasText(page->side(1).overview().drawing(), "outage of"));
     for (std::size_t i = 0; i < 2; ++i) {
-        EXPECT_TRUE(hasText(page->side(i).overview().drawing(), "the same up to here"));
+        EXPECT_TRUE(hasText(page->side(i).overview().drawing(), "identical up to here"));
         EXPECT_EQ(page->side(i).run().cursor().instant(), Instant(std::chrono::seconds(2)));
     }
     EXPECT_EQ(firstAnswersOf(page->side(0).overview()), firstAnswersOf(page->side(1).overview()))

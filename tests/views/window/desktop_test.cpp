@@ -140,8 +140,9 @@ TEST_F(RealWindow, TheErrorOfABadFileStandsAlone)
 
 TEST_F(RealWindow, AHugeFileThatIsNoTraceIsRefusedByItsHeader)
 {
-    for (const auto& [name, error] : {std::pair("disk.lightcone", "is not a Lightcone file"),
-                                      std::pair("disk.flight", "expected the beginning of a")}) {
+    for (const auto& [name, error] :
+         {std::pair("disk.lightcone", "is not a Lightcone file"),
+          std::pair("disk.flight", "expected a flight recording header")}) {
         const auto path = write(name, "");
         ASSERT_TRUE(QFile::resize(path, qint64{1} << 40)); // sparse
         QString said;
@@ -206,7 +207,7 @@ TEST_F(RealWindow, ACrashedNodeNamesTheCrashNotItsLastStep)
     const auto* inspector = window().findChild<panels::inspector::Inspector*>();
     EXPECT_TRUE(waitUntil([&] {
         return std::ranges::any_of(inspector->findChildren<QLabel*>(), [](const QLabel* label) {
-            return rendered(label->text()) == "because somebody ran “crash n3”";
+            return rendered(label->text()) == "because the action “crash n3” ran";
         });
     }));
 }

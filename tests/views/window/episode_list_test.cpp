@@ -70,12 +70,12 @@ TEST_F(WhatHappened, TellsAFaultWithWhatFollowed)
     perform(crash);
     ASSERT_EQ(list().rows().size(), 2U);
     EXPECT_THAT(list().rows().back()->text().toStdString(),
-                testing::ContainsRegex("^No answers for.*You crashed n1\n.*took over in term 2"));
+                testing::ContainsRegex("^Outage of.*You crashed n1\n.*took over in term 2"));
     QString shown;
     for (const auto* label : list().rows().back()->findChildren<QLabel*>()) {
         shown += label->text();
     }
-    EXPECT_THAT(shown.toStdString(), testing::ContainsRegex("No answers for [0-9]+\u00A0ms"));
+    EXPECT_THAT(shown.toStdString(), testing::ContainsRegex("Outage of [0-9]+\u00A0ms"));
     EXPECT_TRUE(nowHas("Clients are served. n1 is down."));
 }
 
@@ -100,7 +100,7 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)
     const auto both = failuresWith(faults[0] + faults[1]);
     ASSERT_EQ(list().rows().size(), 2U);
     const auto text = list().rows().back()->text().toStdString();
-    for (const auto& [label, errors] : {std::pair("as it ran", both),
+    for (const auto& [label, errors] : {std::pair("actual run", both),
                                         {"without the pause of s1", without[0]},
                                         {"without the crash of r2", without[1]},
                                         {"without both", 0}}) {
@@ -343,9 +343,9 @@ TEST_F(WhatHappened, AFaultOffersItsWhatIf)
 TEST_F(WhatHappened, FollowsTheButtonsOfANodeAndAnUndo)
 {
     perform("cluster raft\nrequest campaign to n1\nrun 1m\n");
-    EXPECT_TRUE(nowHas("n1 leads. No client asks."));
+    EXPECT_TRUE(nowHas("n1 leads. No client is sending requests."));
     run().cursor().setNode(NodeId(1));
-    auto* handOver = buttonOfTheNode("Hand over");
+    auto* handOver = buttonOfTheNode("Transfer leadership");
     ASSERT_NE(handOver, nullptr);
     handOver->click();
     runFor(std::chrono::seconds(1));
@@ -370,7 +370,7 @@ TEST_F(WhatHappened, TrafficIsOneSwitch)
     EXPECT_TRUE(traffic->isChecked());
     traffic->trigger();
     runFor(std::chrono::seconds(10));
-    EXPECT_TRUE(nowHas("No client asks."));
+    EXPECT_TRUE(nowHas("No client is sending requests."));
     EXPECT_FALSE(traffic->isChecked());
 }
 

@@ -62,9 +62,9 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     EXPECT_THAT(text("lines"),
                 testing::ContainsRegex("2.0 s.*crash .*the leader.*restart that node"));
     EXPECT_THAT(text("result"),
-                testing::ContainsRegex("For time without answers, election time-out .* is better"));
+                testing::ContainsRegex("For outage, election timeout .* is better"));
     EXPECT_THAT(text("run"), HasSubstr("The worst run"));
-    EXPECT_THAT(text("story"), HasSubstr("No answers "));
+    EXPECT_THAT(text("story"), HasSubstr("Outage of "));
     auto* chart = page()->findChild<pages::experiment::StudyChart*>();
     const auto dot = chart->shown().dots.front();
     const auto sample = page()->study()->samples[dot.run];
@@ -116,7 +116,7 @@ TEST_F(Experiments, AreChangedSavedAndOpened)
     QTest::keyClicks(values, ",");
     QTest::keyClick(values, Qt::Key_Return);
     ASSERT_TRUE(waitUntil([&] { return page()->settled(); }));
-    EXPECT_THAT(text("alarm"), HasSubstr("expected values"));
+    EXPECT_THAT(text("alarm"), HasSubstr("expected comma-separated values"));
 
     window().open(folder.filePath("b.scenario"));
     stopAfter(64);

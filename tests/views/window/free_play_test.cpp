@@ -190,9 +190,9 @@ TEST_F(FreePlay, TheAnswerAppearsBesideTheRequest)
     for (const auto* request : {"put y 42", "get y"}) {
         field->setText(request);
         QTest::keyClick(field, Qt::Key_Return);
-        EXPECT_TRUE(waitUntil([&] { return labelText("answer") == "Play to get the answer"; }));
+        EXPECT_TRUE(waitUntil([&] { return labelText("answer") == "Play to get the response"; }));
         runFor(300ms);
-        EXPECT_TRUE(labelText("answer").startsWith("Answer: "));
+        EXPECT_TRUE(labelText("answer").startsWith("Response: "));
     }
     EXPECT_TRUE(labelText("answer").contains("42")) << labelText("answer").toStdString();
     EXPECT_TRUE(field->isVisible());

@@ -99,8 +99,8 @@ TEST_F(Opened, TabVisitsAllVisibleWidgets)
     for (auto* stop : there) {
         names << stop->accessibleName();
     }
-    for (const auto* wanted : {"Topology", "Timeline", "Filter of the events", "Events",
-                               "State of the node", "A client's request"}) {
+    for (const auto* wanted : {"Topology", "Timeline", "Event filter", "Events",
+                               "State of the node", "Client request"}) {
         EXPECT_FALSE(names.filter(QString::fromLatin1(wanted)).isEmpty()) << wanted;
     }
     EXPECT_FALSE(names.contains(QStringLiteral("Library"))) << "it is closed";

@@ -86,7 +86,8 @@ TEST_F(RealNodes, DeletedDataIsAnAlarm)
     ASSERT_TRUE(testing_support::waitUntil(
         [&] { return run.story() && !run.story()->present.leaders.empty(); }));
     std::filesystem::remove_all(cluster.directory.path);
-    for (const auto* text : {"connected · alarms: ", "Nobody leads.", "was deleted or moved"}) {
+    for (const auto* text :
+         {"connected · alarms: ", "There is no leader.", "was deleted or moved"}) {
         EXPECT_TRUE(testing_support::waitUntil([&] {
             return std::ranges::any_of(window.findChildren<QLabel*>(), [&](const QLabel* label) {
                 return label->text().contains(text);
@@ -102,7 +103,7 @@ TEST_F(RealNodes, AnotherBuildOffersStatusAndRequests)
             Error{.message = "another build", .code = Error::Code::IncompatibleBuild});
     };
     connectWindow();
-    ASSERT_TRUE(healthSays("verdict", "has led"));
+    ASSERT_TRUE(healthSays("verdict", "has been the leader"));
     const auto* dialog = window.findChild<dialogs::connect::HealthDialog*>();
     dialog->findChild<QLineEdit*>()->setText("get x");
     dialog->findChild<QPushButton*>()->click();
@@ -141,7 +142,7 @@ TEST_F(RealNodes, TheWindowSaysWhenItOnlyPollsOrIsBehind)
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return run.story() && !run.story()->present.leaders.empty()
             && std::ranges::any_of(window.findChildren<QLabel*>(), [](const auto* label) {
-                   return label->text().contains("no messages, no checks");
+                   return label->text().contains("without messages or checks");
                });
     }));
     auto late = run.snapshot();
@@ -163,7 +164,7 @@ TEST_F(RealNodes, TheFooterPromisesFaultsOnlyWhileANodeTakesThem)
     for (const auto node : {1U, 2U, 3U}) {
         cluster.stop(NodeId(node));
     }
-    EXPECT_TRUE(says("no node takes your faults"));
+    EXPECT_TRUE(says("no node accepts injected faults"));
 }
 
 TEST_F(RealNodes, TrafficIsOneSwitch)

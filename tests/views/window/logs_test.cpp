@@ -175,7 +175,7 @@ TEST_F(LogsInTheWindow, OpenLogsReadsOnceOrFollows)
     QFile::rename(path, path + ".1");
     write("out.txt", logOfTwoLeaders.substr(logOfOneLeader.size()));
     ASSERT_TRUE(finds("10 lines")) << found();
-    EXPECT_THAT(found(), HasSubstr("One leader a term: broken"));
+    EXPECT_THAT(found(), HasSubstr("One leader a term: violated"));
     EXPECT_THAT(found(), HasSubstr("rotated after line 6"));
     EXPECT_TRUE(run().cursor().followsEnd());
 }
@@ -203,13 +203,14 @@ TEST_F(LogsInTheWindow, OpenAtTheFirstLineThatBreaksARule)
 {
     open(write("raft.log", logOfTwoLeaders));
     EXPECT_TRUE(findings().isVisible());
-    EXPECT_THAT(found(), HasSubstr(": broken · raft.log, line 8"));
+    EXPECT_THAT(found(), HasSubstr(": violated · raft.log, line 8"));
     EXPECT_THAT(found(), HasSubstr("§5.2"));
-    EXPECT_THAT(found(), HasSubstr("not judged:"));
+    EXPECT_THAT(found(), HasSubstr("not checked:"));
     EXPECT_THAT(markedLine(), HasSubstr("S1 becomes leader"));
     EXPECT_TRUE(window().findChild<panels::timeline::Canvas*>()->showsSteps());
     EXPECT_FALSE(window().actions()["crash"]->isEnabled());
-    EXPECT_THAT(window().actions()["crash"]->toolTip().toStdString(), HasSubstr("read from files"));
+    EXPECT_THAT(window().actions()["crash"]->toolTip().toStdString(),
+                HasSubstr("imported from logs"));
 }
 
 TEST_F(LogsInTheWindow, CallAFallingTermAcrossARestartSuspect)
@@ -217,7 +218,7 @@ TEST_F(LogsInTheWindow, CallAFallingTermAcrossARestartSuspect)
     open(write("raft.log",
                logOfOneLeader + "002000 INFO S2 restarted\n002100 VOTE S2 votes for S1 at T1\n"));
     EXPECT_THAT(found(), HasSubstr(": suspect · raft.log, line 8"));
-    EXPECT_THAT(found(), Not(HasSubstr("broken")));
+    EXPECT_THAT(found(), Not(HasSubstr("violated")));
     EXPECT_THAT(found(), Not(HasSubstr("suspect: ")));
     QStringList outcomes;
     const auto& checks = window().findChild<panels::inspector::Checks*>()->model();
@@ -259,8 +260,8 @@ TEST_F(LogsInTheWindow, ALeaderThatIsReplacedAfterItsLastLineLooksOld)
 TEST_F(LogsInTheWindow, ShowTheLinesThatWereNotUnderstood)
 {
     open(write("raft.log", logOfTwoLeaders));
-    EXPECT_THAT(found(), HasSubstr("10 lines, 8 with facts, 9 with a time and a node"));
-    follow("1 not understood");
+    EXPECT_THAT(found(), HasSubstr("10 lines, 8 with protocol fields, 9 with a time and a node"));
+    follow("1 not parsed");
     const auto* list = lines().findChild<QListWidget*>();
     ASSERT_EQ(list->count(), 1);
     EXPECT_TRUE(list->isVisible());
@@ -305,7 +306,7 @@ TEST_F(LogsInTheWindow, ASavedRunKeepsItsFindingsAndLines)
     ASSERT_TRUE(waitUntil([&] { return QFile::exists(saved); }));
     QFile::remove(folder.filePath("raft.log"));
     open(saved);
-    EXPECT_THAT(found(), HasSubstr(": broken · raft.log, line 8"));
+    EXPECT_THAT(found(), HasSubstr(": violated · raft.log, line 8"));
     EXPECT_THAT(markedLine(), HasSubstr("becomes leader"));
     EXPECT_FALSE(window().actions()["mapping"]->isEnabled());
 
@@ -339,7 +340,7 @@ TEST_F(LogsInTheWindow, TakeDroppedFilesAFolderAndPastedText)
     trigger("pasteText");
     settle();
     EXPECT_EQ(nodes(), 2U);
-    EXPECT_THAT(found(), HasSubstr("2 lines, 2 with facts"));
+    EXPECT_THAT(found(), HasSubstr("2 lines, 2 with protocol fields"));
 }
 
 TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
@@ -362,7 +363,7 @@ TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
                            dialog.accept();
                        });
     settle();
-    EXPECT_THAT(found(), Not(HasSubstr("broken")));
+    EXPECT_THAT(found(), Not(HasSubstr("violated")));
     trigger("reload"); // asks nothing
     settle();
     EXPECT_THAT(run().trace()->about().card.title, HasSubstr("calm"));
@@ -463,10 +464,10 @@ TEST_F(LogsInTheWindow, SayHowClocksWereCorrected)
          write("my.mapping",
                "line ^(?<time>\\S+ \\S+) (?<text>.*)\nmatch sends (?<id>\\d+) to (?<to>\\w+)\n"
                "match got (?<id>\\d+) from (?<from>\\w+)\n")}));
-    EXPECT_THAT(found(), HasSubstr("CLOCKS\nb: all its times are drawn 1.999 s later"));
+    EXPECT_THAT(found(), HasSubstr("CLOCKS\nb: all timestamps are shifted 1.999 s later"));
     run().cursor().setEvent(EventId(run().events()), run().now());
     EXPECT_THAT(lines().findChild<QLabel*>("place")->text().toStdString(),
-                HasSubstr("later than its time stamp"));
+                HasSubstr("later than its timestamp"));
 }
 
 TEST_F(LogsInTheWindow, ALogWithoutTimesHasTheAxisOfSteps)
@@ -527,7 +528,7 @@ TEST_F(LogsInTheWindow, SayThatTheModuleIsNotBuiltYet)
     const auto path = write("raft.log", logOfOneLeader);
     answering<QMessageBox>([&] { files().open(path); },
                            [](QMessageBox& box) {
-                               EXPECT_TRUE(box.text().contains("not built yet: reading logs"));
+                               EXPECT_TRUE(box.text().contains("not built yet: log import"));
                                box.accept();
                            });
     testing_support::PartialBuild::finish("logs");

@@ -39,7 +39,7 @@ TEST_F(GrowingWindow, SaysWhatIsNotBuiltUntilItIsThere)
     const auto* paths = window().findChild<QLabel*>("missingPaths");
     EXPECT_TRUE(paths->isVisible() && paths->text().contains("two phase commit"));
     EXPECT_TRUE(answerTo("connect").contains("not built yet: real nodes"));
-    EXPECT_TRUE(answerTo("ownNodes").contains("not built yet: your own nodes"));
+    EXPECT_TRUE(answerTo("ownNodes").contains("not built yet: your programs"));
     for (const auto& name : modules::missing()) {
         PartialBuild::finish(name);
     }

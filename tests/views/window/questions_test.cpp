@@ -74,7 +74,7 @@ TEST_F(Questions, OperationsAreSortedAndFiltered)
     EXPECT_EQ(listed(), "c1#1");
     emit window.findChild<panels::charts::Charts*>()->percentileChosen(99);
     EXPECT_EQ(listed(), "c1#3 c1#2");
-    table->findChild<QComboBox*>()->setCurrentText("Never answered");
+    table->findChild<QComboBox*>()->setCurrentText("No response");
     EXPECT_EQ(listed(), "c1#3");
 }
 
@@ -109,7 +109,7 @@ TEST_F(Questions, MomentsAreFoundInThePast)
     const auto first = answerTo("first");
     const auto second = answerTo("next");
     EXPECT_TRUE(second.contains("Event ") && second != first);
-    EXPECT_EQ(answerTo("next"), "There is no later moment.");
+    EXPECT_EQ(answerTo("next"), "There is no later match.");
     EXPECT_EQ(answerTo("previous"), first);
     EXPECT_EQ(cursor.event(), EventId(2));
     QTest::keyClick(dialog, Qt::Key_Return);

@@ -476,7 +476,7 @@ TEST_F(Recovery, ACrashWhileOpeningMakesLaterTheDefault)
     desktop.reset();
     UnsavedCopy::takeAbandoned(services.unsaved).at(0)->markOpening(true);
     expectDialog<RecoveryDialog>([](QDialog& dialog) {
-        EXPECT_THAT(detailOf(dialog), HasSubstr("ended while it opened this copy"));
+        EXPECT_THAT(detailOf(dialog), HasSubstr("quit while opening this copy"));
         QTest::keyClick(&dialog, Qt::Key_Return);
     });
     start();

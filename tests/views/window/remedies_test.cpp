@@ -57,7 +57,7 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
     canvas.showOverview();
     QTest::mouseClick(button("remedies"), Qt::LeftButton);
     const auto said = answer();
-    ASSERT_THAT(said, testing::HasSubstr("election time-out 150 ms instead of 300 ms"));
+    ASSERT_THAT(said, testing::HasSubstr("election timeout = 150 ms (was 300 ms)"));
     const auto found = page()->study().found.value();
     EXPECT_EQ(found.baseline.impact, page()->study().incident.impact);
     QTest::mouseClick(button("open"), Qt::LeftButton);

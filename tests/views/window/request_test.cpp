@@ -116,7 +116,7 @@ TEST_F(OneRequest, ARowOfTheTableShowsItsStoryMessagesAndBoard)
     EXPECT_FALSE(run().selection().request());
     ASSERT_TRUE(waitUntil([&] { return run().state()->event == run().cursor().event(); }));
     for (const auto* label : the<panels::inspector::Inspector>().findChildren<QLabel*>()) {
-        EXPECT_FALSE(label->isVisible() && label->text().contains("nothing yet"));
+        EXPECT_FALSE(label->isVisible() && label->text().contains("no step yet"));
     }
 }
 

@@ -90,7 +90,7 @@ TEST_F(ScenarioText, ARemarkStandsAtItsLineAndGoesWithIt)
     const auto& banner = *window().findChild<Notice*>();
     enter(m_start + std::string(40, '\n') + "at 200ms crash n1\nat 100ms crash n2");
     ASSERT_EQ(errors.count(), 1);
-    EXPECT_TRUE(errors.item(0)->text().startsWith("Line 43: 'crash n2' came late"));
+    EXPECT_TRUE(errors.item(0)->text().startsWith("Line 43: 'crash n2' ran late"));
     EXPECT_TRUE(banner.isVisible());
     QCoreApplication::processEvents();
     EXPECT_TRUE(field().viewport()->rect().contains(field().cursorRect().center()));

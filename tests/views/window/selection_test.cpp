@@ -122,7 +122,7 @@ run 1m
 TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
 {
     open(commits);
-    EXPECT_EQ(path(), "The whole run");
+    EXPECT_EQ(path(), "Whole run");
     emit lastRow().chosen();
     const auto incident = path();
     const auto inIncident = run().cursor().event();
@@ -152,7 +152,7 @@ TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
     EXPECT_EQ(run().cursor().event(), inIncident);
     EXPECT_TRUE(lastRow().isVisible());
     QTest::keyClick(&the<panels::timeline::Canvas>(), Qt::Key_Escape);
-    EXPECT_EQ(path(), "The whole run");
+    EXPECT_EQ(path(), "Whole run");
     EXPECT_EQ(run().cursor().event().value, run().events());
 }
 
@@ -183,7 +183,7 @@ TEST_F(OneSelection, ARangeRulesNodesTimelineChartsAndExport)
               eventAt(*run().trace(), Instant(1600ms)).value
                   - eventAt(*run().trace(), Instant(800ms - 1ns)).value);
     window().actions()["toEnd"]->trigger();
-    EXPECT_EQ(path(), "The whole run");
+    EXPECT_EQ(path(), "Whole run");
 }
 
 TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
@@ -250,7 +250,7 @@ TEST_F(OneSelection, DamagedLinesOfASavedOneDoNoHarm)
         {std::pair(Instant(1h), Instant(2h)), Instant(7s), Instant(1s), "x", "c99#9", true});
     ASSERT_TRUE(waitUntil([&] { return run().selection().saved() == session::SavedSelection(); }));
     settle();
-    EXPECT_EQ(path(), "The whole run");
+    EXPECT_EQ(path(), "Whole run");
 }
 
 TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)

@@ -203,7 +203,7 @@ TEST_F(Showing, AFailingRunIsShrunkToALesson)
         "n3\nrun 5ms\nresume n3\nrequest put x 1\nrun 600ms");
     window.actions()["shrink"]->trigger();
     const auto text = run.trace()->about().scenario;
-    EXPECT_TRUE(text.starts_with("# How this breaks")) << text;
+    EXPECT_TRUE(text.starts_with("# Invariant violated")) << text;
     EXPECT_EQ(text.find("resume"), std::string::npos) << text;
 }
 

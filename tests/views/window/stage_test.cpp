@@ -184,10 +184,10 @@ TEST_F(FreeStage, ItsButtonsActOnTheRun)
     button("Pause").click();
     EXPECT_TRUE(waitUntil([&] { return !run().snapshot().running; }));
 
-    EXPECT_FALSE(button("To the end").isVisible());
+    EXPECT_FALSE(button("Go to end").isVisible());
     window().actions()["stepBack"]->trigger();
-    ASSERT_TRUE(button("To the end").isVisible());
-    button("To the end").click();
+    ASSERT_TRUE(button("Go to end").isVisible());
+    button("Go to end").click();
     EXPECT_TRUE(run().cursor().followsEnd());
 }
 
@@ -222,7 +222,7 @@ TEST_F(FreeStage, EveryPictureFillsTheWindowWithOneClick)
 
     pressKey(Qt::Key_F9);
     pressKey(Qt::CTRL | Qt::Key_L);
-    EXPECT_EQ(window().focusWidget()->accessibleName(), "A client's request");
+    EXPECT_EQ(window().focusWidget()->accessibleName(), "Client request");
     EXPECT_TRUE(window().focusWidget()->isVisible());
 }
 

@@ -128,7 +128,7 @@ TEST_F(StartWindow, BreaksALessonWithItsMistake)
     const auto shown = both->side(1).at();
     ASSERT_LT(shown.value, trace.size()) << "stops where the promise breaks";
     EXPECT_EQ(trace[shown].at, trace[both->compared().broken(1).at(0).recorded].at);
-    EXPECT_TRUE(both->findChild<QLabel*>("mistake")->text().contains("whom it voted for"));
+    EXPECT_TRUE(both->findChild<QLabel*>("mistake")->text().contains("does not persist its vote"));
     both->findChild<QPushButton*>("back")->click();
     EXPECT_FALSE(both->isVisible());
 }
@@ -201,7 +201,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     auto* watch = dialog->findChild<QPushButton*>("watch");
     auto* question = dialog->findChild<QLineEdit*>("question");
     const auto choices = dialog->findChildren<QComboBox*>();
-    auto* strategy = *std::ranges::find(choices, QString("Try:"), &QComboBox::accessibleName);
+    auto* strategy = *std::ranges::find(choices, QString("Strategy:"), &QComboBox::accessibleName);
     const auto says = [&](const char* part) {
         return waitUntil(
             [&] { return dialog->findChild<QLabel*>("outcome")->text().contains(part); });
@@ -213,11 +213,11 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     EXPECT_FALSE(watch->isEnabled());
     strategy->setCurrentIndex(static_cast<int>(search::find::Strategy::All));
     search->click();
-    EXPECT_TRUE(says("There is none within this budget"));
+    EXPECT_TRUE(says("No such run exists within this budget"));
     strategy->setCurrentIndex(0);
     question->clear();
     search->click();
-    ASSERT_TRUE(says("Found a run that breaks"));
+    ASSERT_TRUE(says("Found a run that violates"));
     watch->click();
     EXPECT_NE(run.session().asScenario().value().find("say \""), std::string::npos);
     ASSERT_EQ(run.snapshot().branches.size(), 2U);
@@ -259,7 +259,7 @@ TEST_F(StartWindow, ASearchSaysThatItStoppedLongRuns)
     dialog->findChild<QPushButton*>("search")->click();
     const auto* outcome = dialog->findChild<QLabel*>("outcome");
     ASSERT_TRUE(waitUntil([&] { return outcome->text().contains("Nothing was found"); }));
-    EXPECT_TRUE(outcome->text().contains("Runs that were stopped after 500"))
+    EXPECT_TRUE(outcome->text().contains("Runs stopped at the limit of 500"))
         << outcome->text().toStdString();
 }
 

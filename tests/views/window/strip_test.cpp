@@ -327,7 +327,7 @@ TEST_F(Strip, OverlappingCutsHaveABarEachAndAMenu)
     QContextMenuEvent event(QContextMenuEvent::Mouse, at, view().mapToGlobal(at));
     QApplication::sendEvent(&view(), &event);
     auto* menu = view().findChild<QMenu*>();
-    EXPECT_EQ(menu->actions().back()->text(), "Give it to n3");
+    EXPECT_EQ(menu->actions().back()->text(), "Move to n3");
     menu->close();
     menu->actions().front()->trigger();
     settle();

@@ -162,11 +162,11 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     fieldOf(dialog, "etcd", "more").setText("preVote=maybe");
     EXPECT_FALSE(goOf(dialog).isEnabled());
     fieldOf(dialog, "etcd", "more").setText("preVote=false");
-    EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("A cut loses messages"));
+    EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("A cut link drops messages"));
     start(dialog);
     EXPECT_EQ(settings.cluster().system, "cluster etcd nodes=3 preVote=false");
     EXPECT_TRUE(says<panels::episodes::EpisodeList>(" leads."));
-    EXPECT_TRUE(says<dialogs::connect::Nodes>("All bytes on the links were understood"));
+    EXPECT_TRUE(says<dialogs::connect::Nodes>("All traffic on the links was decoded"));
     EXPECT_EQ(processesIn(temporary).size(), 3);
     EXPECT_FALSE(window.actions()["continueAsSimulation"]->isEnabled());
     EXPECT_FALSE(window.findChild<FileCommands*>()->hasUnsavedWork());
@@ -201,7 +201,7 @@ TEST_F(SystemsInTheWindow, RedisHoldsBytesBackAndOffersNoLoss)
     fieldOf<QSpinBox>(dialog, "redis", "sentinels").setValue(1);
     start(dialog);
     EXPECT_EQ(run.trace()->about().members.size(), 3U);
-    EXPECT_TRUE(says<dialogs::connect::Nodes>("A cut holds bytes back"));
+    EXPECT_TRUE(says<dialogs::connect::Nodes>("A cut link buffers data"));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 n2");
     EXPECT_TRUE(says<panels::episodes::EpisodeList>("You cut"));
     QTimer::singleShot(0, &window, [&] {
@@ -253,7 +253,7 @@ TEST_F(SystemsInTheWindow, TheEnvironmentFillsTheFormAndNoSecretIsRemembered)
     EXPECT_EQ(last.watches.at("etcd").user, "bob");
     EXPECT_EQ(last.file, "cluster.toml");
     fieldOf(dialog, "etcd", "watchKey").setText("/nowhere/own.key");
-    EXPECT_TRUE(dialog.wrong().contains("together"));
+    EXPECT_TRUE(dialog.wrong().contains("Enter both"));
 }
 
 TEST_F(SystemsInTheWindow, TheFormKeepsItsPasswordAfterAFailure)
@@ -272,7 +272,7 @@ TEST_F(SystemsInTheWindow, TheFormKeepsItsPasswordAfterAFailure)
     });
     answer.start(0);
     goOf(*dialog).click();
-    EXPECT_TRUE(said.startsWith("no member tells its status")) << said.toStdString();
+    EXPECT_TRUE(said.startsWith("no member reports its status")) << said.toStdString();
     ASSERT_TRUE(dialog && dialog->isVisible());
     EXPECT_EQ(fieldOf(*dialog, "etcd", "password").text(), "sesame");
 }
@@ -289,7 +289,7 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("only reads"));
     goOf(dialog).click();
     ASSERT_TRUE(says<panels::episodes::EpisodeList>("n1 leads"));
-    EXPECT_TRUE(says<RunHeading>("only read"));
+    EXPECT_TRUE(says<RunHeading>("read-only"));
     EXPECT_TRUE(says<dialogs::connect::Nodes>("only reads"));
     for (const auto* id : {"crash", "pauseNode", "isolate", "partition", "slowLink", "rules",
                            "line", "send", "traffic", "fork", "continueAsSimulation", "find"}) {
@@ -303,11 +303,11 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
                                testing::Not(testing::Contains("latency"))));
 
     foreign.servers.clear();
-    EXPECT_TRUE(says<panels::episodes::EpisodeList>("n1 does not answer."));
+    EXPECT_TRUE(says<panels::episodes::EpisodeList>("n1 does not respond."));
     EXPECT_TRUE(says<dialogs::connect::Nodes>("cannot be reached"));
     EXPECT_TRUE(std::ranges::any_of(nodes.drawing().items, [](const render::Item& item) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);
-        return text != nullptr && text->text == "no answer";
+        return text != nullptr && text->text == "no response";
     })) << "nobody knows that it has crashed";
     EXPECT_EQ(session::flightEntries(services.flights.toStdString()).size(), 1U);
     QSettings(folder.filePath("settings.ini"), QSettings::IniFormat).sync();

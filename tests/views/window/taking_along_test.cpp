@@ -156,7 +156,7 @@ TEST_F(TakingAlong, ExportWritesTheSelectionInEachFormat)
 TEST_F(TakingAlong, ExportWritesTheRecordedRun)
 {
     auto& dialog = ask();
-    dialog.choose("Recorded run (.lightcone)");
+    dialog.choose("Trace (.lightcone)");
     const auto recording = session::openRecording(exported(dialog, {})).value();
     EXPECT_EQ(recording.trace->size(), run().events());
     EXPECT_NE(recording.states, nullptr);

@@ -278,7 +278,7 @@ TEST_F(TryingWindow, AnActAtAQuestionPlaysOnAndBackReturnsToIt)
     goOnTo(Phase::Asking);
     const auto asked = run().now();
     run().act("crash n3", run().cursor().event());
-    EXPECT_TRUE(comesToSay("It goes on without the story."));
+    EXPECT_TRUE(comesToSay("The run continues without the lesson."));
     EXPECT_TRUE(waitUntil([&] { return run().now() > asked + std::chrono::milliseconds(30); }));
     EXPECT_EQ(count(trace::Kind::Crash), 1) << "the script's crash is left out";
     click("Back");
@@ -331,7 +331,7 @@ TEST_F(TryingWindow, PlayAtTheEndPlaysAndOpensNoOtherLesson)
     EXPECT_TRUE(timePasses());
     EXPECT_EQ(next.count(), 0);
     click("Pause");
-    EXPECT_TRUE(comesToSay("It waits until you act"));
+    EXPECT_TRUE(comesToSay("The run waits until you act"));
     click("Back");
     EXPECT_TRUE(reaches(Phase::Over));
 }
@@ -477,8 +477,8 @@ TEST_F(TryingWindow, AControlGoesOnFromTheSameTimeAndComparesBothChoices)
     EXPECT_TRUE(timePasses());
     EXPECT_GT(figures()[1].readings.at(1).number,
               figures()[0].readings.at(1).number.value() + 20e6);
-    ASSERT_TRUE(comesToSay("Slowest 1 %"));
-    EXPECT_TRUE(label("Slowest 1 %")->text().contains("Near"));
+    ASSERT_TRUE(comesToSay("P99 response time"));
+    EXPECT_TRUE(label("P99 response time")->text().contains("Near"));
     EXPECT_TRUE(button("Far")->isChecked());
     EXPECT_EQ(placeOf(button("Far")), place);
     auto* slider = panel().findChild<QSlider*>();
@@ -516,7 +516,7 @@ say "Last."
     ASSERT_TRUE(comesToSay("4 of 5"));
     EXPECT_NE(label("2 of 5"), nullptr);
     EXPECT_NE(label("Still running"), nullptr);
-    EXPECT_NE(label("whole run and 1"), nullptr);
+    EXPECT_NE(label("in full plus 1"), nullptr);
     EXPECT_EQ(label("Slowest"), nullptr);
     click("Back");
     ASSERT_TRUE(reaches(Phase::Standing));
@@ -549,7 +549,7 @@ say "n1 leads."
     follow("task");
     EXPECT_TRUE(comesToSay("Nobody has y yet."));
     run().act("request put y 2", EventId(run().events() - 3));
-    EXPECT_TRUE(comesToSay("changes the past"));
+    EXPECT_TRUE(comesToSay("changes earlier events"));
     follow("task");
     EXPECT_TRUE(comesToSay("Nobody has y yet."));
     click("Write y");
@@ -653,7 +653,7 @@ TEST_F(TryingWindow, ACaptionIsMeasuredOverASecond)
          "load loop=open arrivals=even rate=130/s\nrun 2003ms\nsay \"Busy.\"\n");
     goOnTo(Phase::Standing, "Busy.");
     const auto words = panel().findChild<pages::lesson::LoadChart*>()->accessibleName();
-    EXPECT_TRUE(words.contains("130 answers a second")) << words.toStdString();
+    EXPECT_TRUE(words.contains("Responses per second: 130")) << words.toStdString();
     EXPECT_TRUE(words.contains("over the last 1")) << words.toStdString();
 }
 

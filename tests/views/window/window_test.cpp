@@ -141,7 +141,7 @@ TEST_F(Opened, ASpeedThatAnEarlierVersionStoredStays)
     EXPECT_EQ(read(3), "×1/100 speed");
     EXPECT_EQ(read(9), "×1 speed");
     EXPECT_EQ(read(13), "as fast as possible");
-    EXPECT_EQ(read(5), "as in lessons") << "it was the default";
+    EXPECT_EQ(read(5), "lesson speed") << "it was the default";
 }
 
 TEST_F(Opened, LiveRunHasNoSpeed)
@@ -299,7 +299,7 @@ TEST_F(Opened, ActionsContinueARecording)
     cursor.setNode(NodeId(1));
     transport.toEnd();
     settle();
-    EXPECT_EQ(transport.whyNotPlay(), QStringLiteral("This is the end of the recording."));
+    EXPECT_EQ(transport.whyNotPlay(), QStringLiteral("This is the end of the trace."));
     for (const auto* id : {"crash", "partition", "send", "fork", "saveScenario"}) {
         EXPECT_TRUE(window.actions()[id]->isEnabled()) << id;
     }

@@ -61,7 +61,8 @@ TEST(Evidence, CountsOnlyWhatTestsTheRule)
 {
     EXPECT_EQ(freshReadsAfter(1, node::Answer::Done).examined(), 1U);
     EXPECT_EQ(freshReadsAfter(0, node::Answer::Done).standing(), Standing::NotJudged);
-    EXPECT_EQ(freshReadsAfter(0, node::Answer::Done).text, "the run has none of these: get");
+    EXPECT_EQ(freshReadsAfter(0, node::Answer::Done).text,
+              "the run contains none of these events: get");
     EXPECT_EQ(freshReadsAfter(1, node::Answer::Refused).standing(), Standing::NotJudged);
 }
 
@@ -70,7 +71,7 @@ TEST(Evidence, FollowsTheSettings)
     EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text=log|lease and text!=log").examined(),
               1U);
     EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text!=lease").text,
-              "it does not apply with these settings");
+              "the invariant does not apply with these settings");
     EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text=leas").standing(), Standing::NotJudged);
 }
 

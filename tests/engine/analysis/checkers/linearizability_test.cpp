@@ -474,7 +474,7 @@ TEST(Linearizability, AModelSaysWhatItDoesNotKnow)
     ASSERT_FALSE(judgement);
     EXPECT_EQ(judgement.error().line, 12U);
     EXPECT_EQ(judgement.error().message,
-              "expected an operation that the model register knows (read and write), found cas");
+              "expected an operation that the model register supports (read and write), found cas");
     for (const auto* name : {"register", "cas-register", "kv"}) {
         ASSERT_TRUE(modelOf(name));
         EXPECT_EQ(nameOf(*modelOf(name)), name);

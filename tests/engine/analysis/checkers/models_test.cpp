@@ -387,10 +387,10 @@ TEST(AppendModel, SaysWhereAValueIsNeitherTextNorList)
         return judgement ? std::string("judged") : judgement.error().text();
     };
     EXPECT_EQ(errorOf("{:process 0 :type :invoke :f :write :value 5}"),
-              "line 3: expected a text or a list in a history with :append, found 5");
+              "line 3: expected a string or a list in a history with :append, found 5");
     EXPECT_EQ(errorOf("{:process 0 :type :invoke :f :write :value \"b\"}\n"
                       "{:process 1 :type :invoke :f :write :value [1]}"),
-              "line 4: expected a text, as at line 3, found [1]");
+              "line 4: expected a string, as at line 3, found [1]");
 }
 
 // A thousand concurrent appends have more orders than a search can try. The following read shows

@@ -66,7 +66,7 @@ TEST(Edn, StepsIntoASequence)
     EXPECT_THAT(textsOf("[1 [2] 3]"), ElementsAre("1", "[2]", "3"));
     EXPECT_THAT(textsOf(" (1 2) ; done\n"), ElementsAre("1", "2"));
     EXPECT_THAT(textsOf("[1] 2"),
-                ElementsAre("1", "1:5: expected nothing after the history's end, found '2'"));
+                ElementsAre("1", "1:5: expected nothing after the end of the history, found '2'"));
     EXPECT_THAT(textsOf("[1 2"),
                 ElementsAre("1", "2",
                             "1:5: expected ']' at the end of the history, found the end of the "
@@ -84,16 +84,15 @@ TEST(Edn, AnErrorSaysWhereAndWhatWasExpected)
 {
     const std::vector<std::pair<std::string, std::string>> cases{
         {"{:a 1\n :b",
-         "2:4: expected '}' for the one opened at line 1, column 1, found the end "
+         "2:4: expected '}' to close the bracket at line 1, column 1, found the end "
          "of the text"},
         {"{:a}", "1:4: expected a value for the map's last key, found '}'"},
         {"{:a (1]}", "1:7: expected ')' or a value, found ']'"},
         {"\"abc",
-         "1:5: expected '\"' for the text that began at line 1, column 1, found the end "
+         "1:5: expected '\"' to close the string at line 1, column 1, found the end "
          "of the text"},
         {"{\"é\" \"\\q\"}", "1:8: expected t, r, n, b, f, u, '\"' or '\\' after '\\', found 'q'"},
-        {"\"\\ud83d\"",
-         "1:8: expected a character's four hexadecimal digits after '\\u', found '\"'"},
+        {"\"\\ud83d\"", "1:8: expected four hexadecimal digits after '\\u', found '\"'"},
         {"\\bogus", "1:1: expected a character after '\\', found 'bogus'"},
         {"#", "1:1: expected a tag after '#', found ''"},
         {"##Nan", "1:1: expected ##NaN, ##Inf or ##-Inf, found '##Nan'"},
@@ -120,7 +119,9 @@ TEST(Edn, DepthIsBounded)
         for (int i = 0; i < 100'000; ++i) {
             text += open;
         }
-        EXPECT_THAT(textOf(text), testing::HasSubstr("expected values at most 64 deep")) << open;
+        EXPECT_THAT(textOf(text),
+                    testing::HasSubstr("expected values nested at most 64 levels deep"))
+            << open;
     }
 }
 

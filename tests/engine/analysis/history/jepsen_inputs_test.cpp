@@ -51,7 +51,7 @@ TEST(JepsenInputs, ProcessesMayHaveNames)
                 ElementsAre("line 1, column 1: expected an :invoke of process \"w1\" before its "
                             ":ok"));
     EXPECT_THAT(readBack("{:process nil :type :invoke :f :read}"),
-                ElementsAre("line 1, column 11: expected a process's number or name, found nil"));
+                ElementsAre("line 1, column 11: expected a process number or name, found nil"));
 }
 
 TEST(JepsenInputs, ReadsJson)
@@ -135,7 +135,7 @@ TEST(JepsenInputs, AnOperationThatLacksItsKeyIsNamed)
         readBack(keyed + "{:process 1, :type :invoke, :f :write, :value 7}\n"),
         ElementsAre(
             "line 3, column 1: expected [key value] as the :value of this operation, because "
-            "others of the history have keys, found 7"));
+            "other operations in the history have keys, found 7"));
     // The response has the key, but the invocation does not.
     EXPECT_THAT(readBack(keyed
                          + "{:process 1, :type :invoke, :f :read, :value nil}\n"
@@ -161,14 +161,14 @@ TEST(JepsenInputs, AVerdictNeedsAnAnswer)
         return checkers::whyNothingToJudge(*readJepsen(text)).value_or("it can be judged");
     };
     const std::string write = "{:process 0 :type :invoke :f :write :value 1}\n";
-    EXPECT_EQ(whyNot(""), "expected operations of clients, found none");
+    EXPECT_EQ(whyNot(""), "expected client operations, found none");
     EXPECT_EQ(whyNot("{:process :nemesis :type :info :f :kill}"),
-              "expected operations of clients, found only 1 of the nemesis");
-    EXPECT_THAT(whyNot(write), HasSubstr("expected an operation that was answered, found 1"));
+              "expected client operations, found only 1 from the nemesis");
+    EXPECT_THAT(whyNot(write), HasSubstr("expected at least one completed operation, found 1"));
     EXPECT_THAT(whyNot(write + "{:process 0 :type :info :f :write :value 1}"),
-                HasSubstr("there is nothing to judge"));
+                HasSubstr("there is nothing to check"));
     EXPECT_THAT(whyNot(write + "{:process 0 :type :fail :f :write :value 1}"),
-                HasSubstr("there is nothing to judge"));
+                HasSubstr("there is nothing to check"));
     const auto written = readJepsen(write + "{:process 0 :type :ok :f :write :value 1}");
     EXPECT_FALSE(checkers::whyNothingToJudge(*written));
     EXPECT_FALSE(checkers::saysWhatItHeld(*written));
@@ -192,9 +192,10 @@ struct Exchange
 
 TEST(JepsenInputs, AnAnswerToAnotherQuestionIsNamed)
 {
-    EXPECT_EQ(errorOfAnswer("write", "3", "4"),
-              "line 2, column 1: expected the answer to :write 3, which process 4 began at line 1, "
-              "found 4");
+    EXPECT_EQ(
+        errorOfAnswer("write", "3", "4"),
+        "line 2, column 1: expected the response to :write 3, which process 4 began at line 1, "
+        "found 4");
     for (const auto& [f, asked, answer] :
          std::vector<Exchange>{{"txn", "[[:r :a nil]]", "[[:w :a 2]]"},
                                {"txn", "[[:r :a nil]]", "[[:r :b 2]]"},
@@ -253,7 +254,7 @@ TEST(JepsenInputs, ALogIsKnownWhereverItsFirstOperationStands)
     EXPECT_THAT(readBack("INFO  jepsen.db - no node came up\n"),
                 ElementsAre(HasSubstr("this log has no operations")));
     EXPECT_THAT(readBack("7 :invoke :read nil\n7 :ok :read [1 2"),
-                ElementsAre(testing::StartsWith("line 2: expected a value in EDN")));
+                ElementsAre(testing::StartsWith("line 2: expected an EDN value")));
     // A map that quotes a log's line is no log.
     EXPECT_THAT(readBack("{:process 1 :type :invoke :f :read :note \"after 7 :ok :write 2\"}"),
                 ElementsAre("1: read ?"));

@@ -77,8 +77,8 @@ TEST(TextSource, HalfACharacterIsReplaced)
 
 TEST(TextSource, NamesUnsupportedEncodings)
 {
-    EXPECT_THAT(readAll(std::string("\x1F\x8B\x08\0", 4)), HasSubstr("compressed by gzip"));
-    EXPECT_THAT(readAll("\x28\xB5\x2F\xFD..."), HasSubstr("compressed by zstd"));
+    EXPECT_THAT(readAll(std::string("\x1F\x8B\x08\0", 4)), HasSubstr("compressed with gzip"));
+    EXPECT_THAT(readAll("\x28\xB5\x2F\xFD..."), HasSubstr("compressed with zstd"));
     EXPECT_THAT(readAll(std::string("JEPSEN\0\0\0\1", 10)), HasSubstr("history.edn"));
     EXPECT_THAT(readAll(std::string("\xFF\xFE\0\0{\0\0\0", 8)), HasSubstr("UTF-32"));
     EXPECT_THAT(readAll(std::string(8, '\0')), HasSubstr("zero bytes"));

@@ -111,7 +111,7 @@ TEST_F(MomentTest, ARunWithoutStatesSaysSo)
     EXPECT_EQ(after("kind == crash", 0), 30'000U);
     const auto found = momentAfter(ask("n1.up"), past, {});
     ASSERT_FALSE(found);
-    EXPECT_EQ(found.error().message, "this run has no states to look at");
+    EXPECT_EQ(found.error().message, "this run has no node states to query");
 }
 
 } // namespace

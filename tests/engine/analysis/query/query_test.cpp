@@ -160,7 +160,8 @@ TEST_F(QueryTest, NestedAggregatesAreComputedOnce)
     EXPECT_TRUE(holds(nested(49, "up"), cluster));
     EXPECT_NE(ask(nested(49, "term > 0"), Scope::Cluster).explain(cluster), "");
     EXPECT_TRUE(holds("count(term < max(term) and term > min(term)) == 1", cluster));
-    EXPECT_TRUE(error(nested(50, "up"), Scope::Cluster).ends_with("nests more than 100 deep"));
+    EXPECT_TRUE(
+        error(nested(50, "up"), Scope::Cluster).ends_with("is nested more than 100 levels deep"));
 }
 
 TEST_F(QueryTest, ExplainsWhichPartsDecideAndWhatTheyRead)
@@ -195,7 +196,7 @@ TEST_F(QueryTest, AMessageNameAloneAsksForThatMessage)
     EXPECT_EQ(matches("Vote preceded by Vote", trace), (Numbers{3}));
     EXPECT_TRUE(ask("Vote", Scope::Both).asksEvents());
     EXPECT_EQ(error("any(Vote)", Scope::Both),
-              "column 5: 'Vote' is a message, and here only the nodes' states can be asked about");
+              "column 5: 'Vote' is a message, but this query can only refer to node states");
 }
 
 TEST_F(QueryTest, ProposesAComparisonForAValueAlone)
@@ -207,7 +208,7 @@ TEST_F(QueryTest, ProposesAComparisonForAValueAlone)
     EXPECT_EQ(error("count(leader) > 1", Scope::Both),
               "column 7: 'leader' is a value: did you mean 'role == leader'?");
     EXPECT_EQ(error("note ~ 'x'", Scope::Events),
-              "column 8: expected a text in double quotes, found a single quote");
+              "column 8: expected a string in double quotes, found a single quote");
 }
 
 TEST_F(QueryTest, AsksOneNodeByItsName)
@@ -388,28 +389,27 @@ TEST_F(QueryTest, ErrorsPointAtTheColumn)
          "paused, "
          "…), found 'rôle'"},
         {"role == leader",
-         "column 1: 'role' is a node's: expected a node before it as in n1.role, or a question "
-         "over all as in "
+         "column 1: 'role' belongs to a node: put a node before it, as in n1.role, or aggregate "
+         "over all nodes, as in "
          "count(role …)"},
         {"n1.term == leader",
          "column 12: expected a number to compare 'n1.term' with, found 'leader'"},
         {"n1.term == 5ms", "column 12: expected a number to compare 'n1.term' with, found '5ms'"},
         {"n1.role < leader",
-         "column 11: 'n1.role' is a word: expected == or != to compare it with"},
+         "column 11: 'n1.role' is a word: it can only be compared with == or !="},
         {"n1.votedFor == x", "column 16: expected a node such as n1, found 'x'"},
         {"kind == drop",
-         "column 1: 'kind' asks about an event, and here only the nodes' states can be asked "
-         "about"},
+         "column 1: 'kind' refers to an event, but this query can only refer to node states"},
         {"cuont(up) == 1",
          "column 1: expected a function (count, any, all, max, min, sum or size), found 'cuont'"},
         {"n1.up and",
          "column 10: expected a field, an attribute, a node, a value or '(', found the end"},
         {"n1.up n2.up", "column 7: expected 'and', 'or' or the end, found 'n2.up'"},
-        {"note ~ \"abc", "column 8: the text that begins here has no closing quote (\")"},
+        {"note ~ \"abc", "column 8: the string that begins here has no closing quote (\")"},
         {"n1.term == 5parsecs",
          "column 12: expected a duration such as 20ms, 1.5s or 300us, found '5parsecs'"},
         {"n1.up ; n2.up",
-         "column 7: expected a word, a number, a \"text\" or an operator, found ';'"},
+         "column 7: expected a word, a number, a \"string\" or an operator, found ';'"},
     }};
     for (const auto& [text, expected] : cases) {
         const auto found = error(text, Scope::Cluster);
@@ -417,7 +417,7 @@ TEST_F(QueryTest, ErrorsPointAtTheColumn)
     }
     EXPECT_EQ(
         error("n1.role == leader", Scope::Events),
-        "column 1: 'n1.role' asks about a node's state, and here only events can be asked about");
+        "column 1: 'n1.role' refers to a node's state, but this query can only refer to events");
     EXPECT_EQ(error("kind == dorp", Scope::Events).substr(0, 25), "column 9: expected drop, ");
     EXPECT_EQ(error("msg.terms == 3", Scope::Events), "column 5: no message has a field 'terms'");
 }

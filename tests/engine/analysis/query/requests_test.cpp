@@ -174,11 +174,10 @@ TEST_F(RequestsTest, AWordIsLookedForInANote)
 TEST_F(RequestsTest, WhatIsNoRequestIsNamed)
 {
     EXPECT_EQ(error("operation == n1#1"),
-              "column 14: expected a client's request such as c1#1, found 'n1#1'");
+              "column 14: expected a client request such as c1#1, found 'n1#1'");
     EXPECT_EQ(error("operation < c1#1"),
-              "column 11: 'operation' can be compared by == and != only");
-    EXPECT_EQ(error("c1#1"),
-              "column 1: 'c1#1' is a client's request: ask for it as operation == c1#1");
+              "column 11: 'operation' can only be compared with == or !=");
+    EXPECT_EQ(error("c1#1"), "column 1: 'c1#1' is a client request: write operation == c1#1");
     EXPECT_EQ(error("anyKey =="), "column 10: expected a key, found the end");
 }
 

@@ -295,7 +295,7 @@ TEST_F(ValuesTest, ListsContainWholeElements)
     EXPECT_EQ(ask("n1.shelf ~ q or n1.shelf ~ labels", nodes), "no") << "a detail";
     EXPECT_EQ(ask("n1.noList ~ 5 or n1.noList ~ n", nodes), "no");
     EXPECT_EQ(ask("n1.nodes ~ n1.nodes", nodes),
-              "refused: expected one thing to look for in 'n1.nodes', found 'n1.nodes'");
+              "refused: expected a single value to search for in 'n1.nodes', found 'n1.nodes'");
 }
 
 TEST_F(ValuesTest, SizesCountCharactersAndElements)
@@ -304,10 +304,8 @@ TEST_F(ValuesTest, SizesCountCharactersAndElements)
     EXPECT_EQ(ask("size(n1.texts.other) == 5 and size(n1.shelf.z) == 1"), "yes");
     EXPECT_EQ(ask("size(n1.goods) == 2 and size(n1.nodes) == 2 and size(n1.map) == 1"), "yes");
     EXPECT_EQ(ask("size(n1.noList) == 0 or size(n1.noList) > 0"), "no") << "there is none";
-    EXPECT_EQ(
-        ask("size(n1.goods.0) == 2"),
-        "refused: 'n1.goods.0' is a record: expected a list, a map or a text to take the size "
-        "of");
+    EXPECT_EQ(ask("size(n1.goods.0) == 2"),
+              "refused: 'n1.goods.0' is a record: size() expects a list, a map or a string");
 }
 
 TEST_F(ValuesTest, TimesAndNumbersDoNotMix)
@@ -333,12 +331,12 @@ TEST_F(ValuesTest, ImpossibleComparisonsAreErrors)
         {"min(list) > 1",
          "'list' is a list: expected a number such as size(list) to take the min of"},
         {"n1.number ~ 5",
-         "'n1.number' is a number: '~' asks what a text, a list or a map contains"},
+         "'n1.number' is a number: '~' searches only in a string, a list or a map"},
         {"n1.texts.decimal",
-         "expected a comparison after 'n1.texts.decimal' (it is a text), found the end"},
+         "expected a comparison after 'n1.texts.decimal' (it is a string), found the end"},
         {"not n1.list", "expected a comparison after 'n1.list' (it is a list), found the end"},
         {"any(texts.decimal)",
-         "expected a comparison after 'texts.decimal' (it is a text), found ')'"},
+         "expected a comparison after 'texts.decimal' (it is a string), found ')'"},
         {"n1.goods.0.wieght > 1", "expected weight, label or colour of 'goods.0', found 'wieght'"},
         {"n1.number.x == 1", "'number' is a number: it has no 'x'"},
         {"count(goods.first.weight > 1) == 1", "'goods' is a list: it has no 'first'"},

@@ -105,7 +105,7 @@ TEST(RaftCauses, WaitingForAFollowerThatCatchesUpNamesTheVoterThatIsMissing)
         "load stop\nload clients=3 rate=30/s keys=20 length=40 mix=\"put:1\" duration=2s\n"
         "crash n3\nrun 2100ms\npause n2\nrestart n3\nrun 150ms\nrequest put x 1 from c4 to n1");
     EXPECT_THAT(faultNamesBehind(run, Type::Outage), ElementsAre("pause"));
-    EXPECT_THAT(textOf(run), HasSubstr("n1 lacked n2 and needed a follower that was behind"));
+    EXPECT_THAT(textOf(run), HasSubstr("n1 could not reach n2 and needed a lagging follower"));
 }
 
 TEST(PaxosCauses, OneAcceptorOfEachColumnBlocksAGrid)

@@ -98,7 +98,7 @@ TEST(Costs, OfTwoNodesTheIsolatedOneIsCutOff)
     for (const std::string name : {"n1", "n2"}) {
         EXPECT_THAT(
             textOf(ExplainedRun("cluster raft nodes=2\nat 1s isolate " + name + "\nrun 1s\n")),
-            HasSubstr("You cut off " + name));
+            HasSubstr("You isolated " + name));
     }
 }
 
@@ -118,13 +118,13 @@ TEST(Costs, CampaignsBehindACutAreNotDueToAnOldCrashOfTheNewLeader)
                            "at #3402 +230.516us crash n3\nat #5184 +1.804522ms restart n3\n"
                            "at #6113 +14.886245ms partition {n1 n2} {n3 n4 n5}\nat #8126 stop\n");
     EXPECT_THAT(textOf(run),
-                ContainsRegex("cut off n1 and n2.*n3 took over.*n1 and n2 campaigned"));
+                ContainsRegex("isolated n1 and n2.*n3 took over.*n1 and n2 campaigned"));
 }
 
 TEST(Costs, ThePresentTellsFailuresFromSilence)
 {
     const std::string load = "cluster two_phase_commit clients=3\nload rate=20/s\nrun 1s\n";
-    const auto isAnswered = HasSubstr("answered in that time, but with a failure");
+    const auto isAnswered = HasSubstr("in that time got responses, but failed");
     EXPECT_THAT(textOf(ExplainedRun(load + "isolate tm1\nrun 2s\n")), isAnswered);
     EXPECT_THAT(textOf(ExplainedRun(load + "pause tm1\nrun 2s\n")), testing::Not(isAnswered));
 }
@@ -135,16 +135,15 @@ TEST(Costs, UndoneSagasTellTheirTime)
     const auto longest =
         std::ranges::max(plainRequestsOf(run), {}, &test::Asked::latency).latency();
     EXPECT_THAT(textOf(run),
-                HasSubstr(fmt::format("{} sagas are undone. They took up to {:.1f} s.",
-                                      endedAs(run, "failed"),
-                                      std::chrono::duration<double>(longest).count())));
+                HasSubstr(fmt::format(
+                    "{} sagas were compensated. The requests took up to {:.1f} s.",
+                    endedAs(run, "failed"), std::chrono::duration<double>(longest).count())));
 }
 
 TEST(Costs, ANodeReturnsToTheViewUnderItsRecovery)
 {
-    EXPECT_THAT(
-        textOf(overlapping("replication", "pause n2", "")),
-        ContainsRegex("paused n2.*new view: n1, n3\\..*n2 runs again.*new view: n1, n3, n2"));
+    EXPECT_THAT(textOf(overlapping("replication", "pause n2", "")),
+                ContainsRegex("paused n2.*new view: n1, n3\\..*n2 resumes.*new view: n1, n3, n2"));
 }
 
 } // namespace

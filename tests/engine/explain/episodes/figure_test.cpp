@@ -136,7 +136,7 @@ TEST(FigureOfRequest, NamesTheCutsThatBeganBeforeIt)
              {"partition {n1 n2} {n3 n4 n5}",
               {"n1 cut off from n3 n4 n5", "n2 cut off from n3 n4 n5"}},
              {"cut n1 -> n3\ncut n1 -> n4\ncut n5 -> n1",
-              {"n1 cannot hear n5 · cannot reach n3 n4"}}}) {
+              {"n1 no messages from n5 · cannot reach n3 n4"}}}) {
         const ExplainedRun run("cluster raft nodes=5\nrun 10ms\nfire n1 election\nrun 1s\n" + cuts
                                + "\nrun 1ms\nrequest put x 1 to n1\nrun 60ms\nheal\nrun 1s\n");
         const auto figures = figuresOfRun(run).named("c1#1", "").value();

@@ -48,7 +48,8 @@ TEST(Episodes, FailedElectionsFoldAndTheLostQuorumIsTheCause)
     EXPECT_THAT(textOf(run),
                 HasSubstr("so far: too few nodes were up and connected for a quorum."));
     EXPECT_TRUE(run.story.outages.back().open);
-    EXPECT_THAT(textOf(run), HasSubstr("Now: Nobody leads. No request has succeeded for 3.0 s."));
+    EXPECT_THAT(textOf(run),
+                HasSubstr("Now: There is no leader. No request has succeeded for 3.0 s."));
 }
 
 TEST(Episodes, AHandOverIsNoConsequenceOfAFault)
@@ -64,7 +65,7 @@ TEST(Episodes, AFastClockIsACauseOnlyWithTheMarkOfItsTimeOut)
     const ExplainedRun run("cluster raft nodes=3 seed=1 preVote=false checkQuorum=false\nrun 1s\n"
                            "clock follower drift=20\nrun 1s\n");
     EXPECT_EQ(theOne(run, "elected").trigger.kind, Trigger::Kind::Unknown);
-    EXPECT_THAT(textOf(run), HasSubstr("because the clock of n1 was wrong"));
+    EXPECT_THAT(textOf(run), HasSubstr("because the clock of n1 was skewed"));
     auto about = run.trace().about();
     about.card.pictures.waits.clear();
     const auto story = storyOf(run.trace().fork(run.last(), about), nullptr, run.last(), {});
@@ -85,7 +86,7 @@ TEST(Episodes, ADeposedLeadersEntriesAreReplaced)
     const std::string lines =
         "cluster raft nodes=3 seed=1 clients=2\nrun 1s\nisolate leader\n"
         "request put a 1 from c1 to leader\nrequest put a 2 from c2 to leader\nrun 1s\n";
-    EXPECT_THAT(textOf(ExplainedRun(lines)), HasSubstr("leader lacks 2 entries of"));
+    EXPECT_THAT(textOf(ExplainedRun(lines)), HasSubstr("leader is missing 2 entries from"));
     EXPECT_THAT(textOf(ExplainedRun(lines + "heal\nrun 1s\n")), HasSubstr("replaced 2 entries on"));
 }
 
@@ -114,7 +115,7 @@ TEST(Episodes, ABrokenCheckIsNeverNested)
     ASSERT_TRUE(broken != story.episodes.end());
     EXPECT_EQ((*recording.trace)[broken->event].kind, trace::Kind::Violation);
     EXPECT_THAT(wordingOf(*broken, recording.trace->about(), {}).title,
-                testing::StartsWith("The check “"));
+                testing::StartsWith("The invariant “"));
 }
 
 TEST(Episodes, ClientsCountAsServedOnlyByARequestThatBeganAfterTheFault)
@@ -175,7 +176,8 @@ TEST(Episodes, AnUndoneSagaNeedsNoFaultAndRepeatsFold)
     const ExplainedRun run("cluster saga seed=1 clients=2\nload rate=20/s\nrun 10s\n");
     EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start", "outage", "undone"))
         << textOf(run);
-    EXPECT_THAT(textOf(run), ContainsRegex("[0-9]+ sagas are undone\n +The first reason: [a-z]"));
+    EXPECT_THAT(textOf(run),
+                ContainsRegex("[0-9]+ sagas were compensated\n +The first reason: [a-z]"));
 }
 
 TEST(Episodes, TheListStaysShortAndKeepsTheWholeCost)

@@ -22,7 +22,7 @@ TEST(LoadBalancerCauses, RefusalsLeadThroughHealthChecks)
                                  "run 2s");
     EXPECT_THAT(faultNamesBehind(run, "unhealthy"), ElementsAre("partition"));
     EXPECT_THAT(faultNamesBehind(run, "refused"), ElementsAre("partition"));
-    EXPECT_THAT(textOf(run), HasSubstr("lb1 had no backend to use"));
+    EXPECT_THAT(textOf(run), HasSubstr("lb1 had no usable backend"));
 }
 
 TEST(LoadBalancerCauses, ASlowBackendLeadsToItsOperator)

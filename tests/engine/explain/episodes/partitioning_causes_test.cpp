@@ -44,7 +44,7 @@ TEST(PartitioningCauses, ALeaseEndsWithoutTheMapService)
                                     "rule drop AskMap\n"
                                     "run 2s");
     EXPECT_THAT(faultNamesBehind(run, "hanging"), ElementsAre("cut"));
-    EXPECT_THAT(textOf(run), HasSubstr("s1 got no lease from map"));
+    EXPECT_THAT(textOf(run), HasSubstr("s1 received no lease from map"));
 }
 
 TEST(PartitioningCauses, AFrozenShardWaitsForItsNewOwner)
@@ -55,7 +55,7 @@ TEST(PartitioningCauses, AFrozenShardWaitsForItsNewOwner)
                                     "cut s1 s2\n"
                                     "run 1s");
     EXPECT_THAT(faultNamesBehind(run, "outage"), ElementsAre("cut"));
-    EXPECT_THAT(textOf(run), HasSubstr("s1 passed requests on to the new owner s2"));
+    EXPECT_THAT(textOf(run), HasSubstr("s1 forwarded requests to the new owner s2"));
 }
 
 TEST(PartitioningCauses, ATakeOverLeadsToTheOperator)

@@ -38,9 +38,9 @@ struct QueuedRun : render::FreeRun
             render::Words::in(std::make_shared<const language::Phrases>(session::chinese("raft")));
         for (const auto& drawing : {nodes(), whole({.words = options.words})}) {
             EXPECT_THAT(flawsOf(drawing, render::SvgMeasure()), IsEmpty());
-            EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|processor|link"))));
+            EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|CPU|link"))));
         }
-        EXPECT_THAT(storyOf("c4#2"), Not(ContainsRegex("queue|ahead|processor")));
+        EXPECT_THAT(storyOf("c4#2"), Not(ContainsRegex("queue|ahead|CPU")));
     }
 };
 
@@ -58,25 +58,24 @@ TEST(Queues, AStoryNamesTheProcessorAndWhatWasAhead)
     const QueuedRun run("nodes=1 heartbeat=1s cpuTime=20ms", fourPutsOf(1));
     EXPECT_THAT(
         run.storyOf("c4#1"),
-        HasSubstr(
-            "60 ms  It stood in the queue for the processor of n1. Served ahead of it: 3 × Put."));
+        HasSubstr("60 ms  The request was queued for the CPU of n1. Ahead in the queue: 3 × Put."));
 }
 
 TEST(Queues, AStoryNamesTheLinkOrTheSendQueue)
 {
     EXPECT_THAT(
         QueuedRun("nodes=2 heartbeat=1s bandwidth=10kB/s", fourPutsOf(200)).storyOf("c4#1"),
-        HasSubstr("queue of the link from n1 to n2. Served ahead of it: 3 × AppendEntries."));
+        HasSubstr("queued on the link from n1 to n2. Ahead in the queue: 3 × AppendEntries."));
     EXPECT_THAT(
         QueuedRun("nodes=3 heartbeat=1s nodeBandwidth=10kB/s", fourPutsOf(200)).storyOf("c4#1"),
-        HasSubstr("send queue of n1. Served ahead of it: 6 × AppendEntries."));
+        HasSubstr("send queue of n1. Ahead in the queue: 6 × AppendEntries."));
 }
 
 TEST(Queues, AStoryNamesAQueueWithoutRoom)
 {
     const QueuedRun run("nodes=1 heartbeat=1s cpuTime=20ms cpuQueue=2", fourPutsOf(1));
     EXPECT_THAT(run.storyOf("c4#1"),
-                HasSubstr("the queue of n1 was full. Served ahead of it: 3 × Put."));
+                HasSubstr("the queue of n1 was full. Ahead in the queue: 3 × Put."));
 }
 
 TEST(Queues, ARequestThatStillWaitsNamesTheSlowedProcessor)
@@ -84,14 +83,14 @@ TEST(Queues, ARequestThatStillWaitsNamesTheSlowedProcessor)
     const QueuedRun run("nodes=1 heartbeat=1s clientTimeout=5s",
                         "cpu n1 slow=400ms\n" + fourPutsOf(1));
     const auto story = run.storyOf("c4#1");
-    EXPECT_THAT(story, HasSubstr("the processor of n1 was slow; it stood in the queue"));
-    EXPECT_THAT(story, HasSubstr("slowed the processor of n1: slow=400ms"));
+    EXPECT_THAT(story, HasSubstr("the CPU of n1 was slow; the request was queued"));
+    EXPECT_THAT(story, HasSubstr("slowed the CPU of n1: slow=400ms"));
 }
 
 TEST(Queues, AreSeenOnTheNodesAndInTheOverview)
 {
     const std::string load = "load rate=max mix=\"put:1\"\nrun 700ms\n";
-    QueuedRun("nodes=3 cpuTime=2ms", load).expectShown("processor 100 %");
+    QueuedRun("nodes=3 cpuTime=2ms", load).expectShown("CPU 100 %");
     QueuedRun("nodes=3 bandwidth=2kB/s", load).expectShown("link to n2 100 %");
     QueuedRun("nodes=3 nodeBandwidth=4kB/s", load).expectShown("all its links (9.|100) %");
 }
@@ -100,9 +99,9 @@ TEST(Queues, AnIdleNodeHasABadgeOnlyWhileItIsSlowed)
 {
     const std::string slowed = "cpu n2 slow=1ms for 1s\n";
     EXPECT_THAT(allTexts(QueuedRun("nodes=3", slowed + "run 500ms\nstop").nodes()),
-                Contains("slow processor"));
+                Contains("slow CPU"));
     EXPECT_THAT(allTexts(QueuedRun("nodes=3", slowed + "run 2s").nodes()),
-                Not(Contains(HasSubstr("processor"))));
+                Not(Contains(HasSubstr("CPU"))));
 }
 
 } // namespace

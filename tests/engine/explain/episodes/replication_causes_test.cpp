@@ -69,7 +69,7 @@ TEST_F(ReplicationCauses, AReportedStallLeadsThroughTheMonitor)
 {
     run("", "at 1s rule drop Ack\nat 1.1s cut n2 n3");
     EXPECT_EQ(faultsOf(Type::Failover), Names{"rule"});
-    expectWords("n1 waited too long for an answer from n2 and n3");
+    expectWords("n1 waited too long for a response from n2 and n3");
 }
 
 TEST_F(ReplicationCauses, AWriteIsFollowedDownTheChain)

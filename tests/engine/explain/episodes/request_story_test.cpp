@@ -183,15 +183,15 @@ TEST(ARequestsStory, SaysWhichFaultUndidASagaAndWhichDelayedIt)
     auto run = toldRun("saga");
     const auto story = run.slowest();
     EXPECT_EQ(run.text(story), R"(Undone after 2.86 s
-The answer was “all undone”. Its client tried 7 times. A request usually takes 32 ms.
-The cause: orchestrator waited for hotels to do its step, but hotels had gone down.
+The response was “compensated”. The client tried 7 times. The baseline latency is 32 ms.
+The cause: orchestrator waited for hotels to execute its step, but hotels had gone down.
 → You crashed hotels, at 3.0 s
     11 ms  It went c1 → orchestrator → flights → orchestrator.
-   336 ms  orchestrator waited for hotels to do its step, but hotels had gone down. It asked 3 times. Then it gave up.
+   336 ms  orchestrator waited for hotels to execute its step, but hotels had gone down. It made 3 attempts. Then it gave up.
            → You crashed hotels, at 3.0 s
-   1.51 s  orchestrator waited for hotels to undo its step, but hotels had gone down. It asked 7 times.
-    86 ms  hotels was back, but orchestrator waited for its next try.
-   914 ms  orchestrator waited for flights to undo its step, but flights was paused. It asked 5 times.
+   1.51 s  orchestrator waited for hotels to compensate its step, but hotels had gone down. It made 7 attempts.
+    86 ms  hotels was back, but orchestrator waited to retry.
+   914 ms  orchestrator waited for flights to compensate its step, but flights was paused. It made 5 attempts.
            → You paused flights, at 4.0 s
    8.0 ms  It went flights → orchestrator → c1.
 6 more requests ended like this.)");
@@ -209,7 +209,7 @@ TEST(ARequestsStory, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
 {
     const auto run = toldRun("commit");
     EXPECT_THAT(wordingOf(run.slowest(), *run.trace, {}).failure.text,
-                HasSubstr("p2 had gone down; besides, tm1 was paused"));
+                HasSubstr("p2 had gone down; in addition, tm1 was paused"));
 }
 
 TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
@@ -234,7 +234,7 @@ TEST(ARequestsStory, IsToldWhileItWaitsAndWhenItsClientGivesUp)
     const std::string hangs = "cluster two_phase_commit clientPatience=2s\nrun 1s\npause tm1\n"
                               "request write x 1\nrun 1s\n";
     for (const auto& [more, outcome] :
-         {std::pair("", "Still under way"), {"run 3s", "Outcome unknown"}}) {
+         {std::pair("", "Still pending"), {"run 3s", "Outcome unknown"}}) {
         const ToldRun run(hangs + more);
         EXPECT_THAT(run.text(run.slowest()),
                     testing::AllOf(testing::StartsWith(outcome), HasSubstr("tm1 was paused"),
@@ -290,9 +290,9 @@ TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
         const auto& refusal = story.failure->waits.at(0);
         const auto state = run.recording.states->at(refusal.step);
         const render::Scope scope(run.trace->about(), *state.node(refusal.node));
-        const std::map<std::string, std::string> words{{"down", "counted as down"},
+        const std::map<std::string, std::string> words{{"down", "had been marked down"},
                                                        {"ejected", "had been ejected"},
-                                                       {"slowStart", "had just come back"}};
+                                                       {"slowStart", "had just recovered"}};
         for (const auto& member : std::span(run.trace->about().members).last(4)) {
             const auto& backend = member.name;
             const auto standing =
@@ -310,14 +310,14 @@ TEST(AStoryOfNewRun, TellsQueuesThatOutlastTheirFaultsBesideTheHealthyLatency)
     const NewRunStories run(
         "load_balancer release=0.5",
         {"request fail 1 to b1", "pause lb1", "request fail 0 to b1", "resume lb1"});
-    EXPECT_THAT(
-        run.textOf("c42#9"),
-        HasSubstr("lb1 was back, but requests waited in the queue of b4; many had come at once"));
+    EXPECT_THAT(run.textOf("c42#9"),
+                HasSubstr("lb1 was back, but requests waited in the queue of b4; many requests had "
+                          "arrived at once"));
     const auto late = run.tell({.from = Instant(7500ms), .to = Instant(7700ms)});
     EXPECT_THAT(run.text(late),
                 testing::AllOf(HasSubstr("waited in the queue of"),
                                HasSubstr("ejected for time-outs"),
-                               HasSubstr("You paused lb1, at 2.7 s (over since 5.8 s)"),
+                               HasSubstr("You paused lb1, at 2.7 s (ended at 5.8 s)"),
                                Not(HasSubstr("health checks"))));
     EXPECT_LT(late.usual, 35ms);
 }
@@ -347,8 +347,9 @@ TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
         }
     }
     EXPECT_EQ(seen.size(), 2U);
-    EXPECT_THAT(run.textOf("c1#107"), HasSubstr("s2 dropped it in favour of a newer write"));
-    EXPECT_THAT(run.textOf("c3#2"), HasSubstr("After its client had given up, r1 answered"));
+    EXPECT_THAT(run.textOf("c1#107"),
+                HasSubstr("s2 dropped the request in favour of a newer write"));
+    EXPECT_THAT(run.textOf("c3#2"), HasSubstr("After the client had timed out, r1 responded"));
 }
 
 TEST(ARequestsStory, DoesNotCallAWriteExecutedThatACrashHasLost)
@@ -360,8 +361,9 @@ TEST(ARequestsStory, DoesNotCallAWriteExecutedThatACrashHasLost)
                                       crashes ? "crash s2" : "", crashes ? "restart s2" : ""));
         EXPECT_THAT(run.text(run.tell({.name = "c1#2"})),
                     HasSubstr(crashes ? "notFound" : "value 7"));
-        EXPECT_THAT(run.text(run.tell({.name = "c1#1"})),
-                    HasSubstr(crashes ? "nothing shows that it took effect" : "s2 executed it"));
+        EXPECT_THAT(
+            run.text(run.tell({.name = "c1#1"})),
+            HasSubstr(crashes ? "nothing shows that the request took effect" : "s2 executed it"));
     }
 }
 
@@ -370,9 +372,9 @@ TEST(AStoryOfNewRun, NamesTheCrashOfACoordinatorThatWasWaiting)
     const NewRunStories run("two_phase_commit",
                             {"pause p1", "crash tm1", "resume p1", "restart tm1"});
     EXPECT_THAT(run.textOf("c4#3"),
-                testing::AllOf(HasSubstr("but tm1 had gone down; besides, p1 was paused."),
+                testing::AllOf(HasSubstr("but tm1 had gone down; in addition, p1 was paused."),
                                HasSubstr("1.60 s  c4 waited for tm1, but tm1 had gone down")));
-    EXPECT_THAT(run.textOf("c15#3"), HasSubstr("It never reached a node"));
+    EXPECT_THAT(run.textOf("c15#3"), HasSubstr("The request never reached a node"));
 }
 
 TEST(AStoryOfNewRun, NamesBothFaultsThatTookTheMajorityAndTellsTheSearchOnce)
@@ -391,7 +393,7 @@ TEST(AStoryOfNewRun, NamesBothFaultsThatTookTheMajorityAndTellsTheSearchOnce)
     }
     EXPECT_GT(unanswered, 5U);
     EXPECT_LE(run.tell({.name = "c4#3"}).passages.size(), 3U);
-    EXPECT_THAT(run.textOf("c2#3"), HasSubstr("n5 executed it"));
+    EXPECT_THAT(run.textOf("c2#3"), HasSubstr("n5 executed the request"));
 }
 
 TEST(AStoryOfNewRun, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
@@ -420,7 +422,7 @@ TEST(AStoryOfNewRun, NamesTheDeadPrimaryToWhichBackupsRedirect)
     EXPECT_THAT(
         run.textOf("c35#1"),
         HasSubstr(
-            "Meanwhile, c35 waited for n1, but n1 had gone down; besides, monitor was paused"));
+            "Meanwhile, c35 waited for n1, but n1 had gone down; in addition, monitor was paused"));
 }
 
 TEST(AStoryOfNewRun, NamesAShortCrashThatEndedAWait)
@@ -429,7 +431,7 @@ TEST(AStoryOfNewRun, NamesAShortCrashThatEndedAWait)
                             {"pause p1", "crash tm1\nrun 700ms\nrestart tm1", "resume p1", ""});
     EXPECT_THAT(run.textOf("c4#3"),
                 testing::AllOf(HasSubstr("700 ms  c4 waited for tm1, but tm1 had gone down"),
-                               HasSubstr("900 ms  tm1 was back, but c4 still waited")));
+                               HasSubstr("900 ms  tm1 was back, but c4 was still waiting")));
 }
 
 TEST(AStoryOfNewRun, TellsWhatWasBelievedWhenItJoinedAnOldQueue)
@@ -439,7 +441,7 @@ TEST(AStoryOfNewRun, TellsWhatWasBelievedWhenItJoinedAnOldQueue)
     for (const auto& passage : story.passages) {
         if (passage.kind == Passage::Kind::Hindered) {
             EXPECT_THAT(causeText(*passage.main.cause, run.trace->about(), {}),
-                        HasSubstr("b1 and b4 counted as down"));
+                        HasSubstr("b1 and b4 had been marked down"));
         }
     }
     EXPECT_THAT(run.textOf("c50#1"), Not(HasSubstr("b3 → lb1"))) << "b3 did not answer in time";
@@ -515,7 +517,7 @@ TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
         "at #16549 +356.734us restart b1\nrun 6s\n");
     EXPECT_THAT(run.text(run.tell({.name = "c37#11"})),
                 testing::AllOf(testing::HasSubstr("had been ejected"),
-                               testing::Not(testing::HasSubstr("b4 had just come back"))));
+                               testing::Not(testing::HasSubstr("b4 had just recovered"))));
 }
 
 TEST(AStoryOfNewRun, TellsNoSlowStartThatEndedWhileAQueueFilled)
@@ -529,16 +531,16 @@ at #11800 +1.651163ms restart b1
 at #14292 +1.415996ms resume b3
 at #21856 stop
 )");
-    EXPECT_THAT(
-        run.text(run.tell({.name = "c17#23"})),
-        testing::AllOf(HasSubstr("b3 had no room in its queue, while b1 and b2 had been ejected"),
-                       Not(HasSubstr("just come back"))));
+    EXPECT_THAT(run.text(run.tell({.name = "c17#23"})),
+                testing::AllOf(HasSubstr("b3 had a full queue, while b1 and b2 had been ejected"),
+                               Not(HasSubstr("just recovered"))));
 }
 
 TEST(AStoryOfNewRun, StaysWithTheOrchestratorWhileItsClientTriesAPausedService)
 {
     const NewRunStories run("saga", {"pause flights", "", "resume flights", ""});
-    EXPECT_THAT(run.textOf("c1#16"), HasSubstr("2.86 s  orchestrator waited for flights to undo"));
+    EXPECT_THAT(run.textOf("c1#16"),
+                HasSubstr("2.86 s  orchestrator waited for flights to compensate"));
 }
 
 TEST(ARequestsBoard, ShowsItsSagaOrTransactionAmongMany)
@@ -550,7 +552,7 @@ TEST(ARequestsBoard, ShowsItsSagaOrTransactionAmongMany)
         const auto texts = allTexts(run.boardOf(story));
         EXPECT_THAT(texts,
                     Contains(ContainsRegex(fmt::format("{} {}", word, story.shown.work.back()))));
-        EXPECT_THAT(texts, Not(Contains(HasSubstr("more beside"))));
+        EXPECT_THAT(texts, Not(Contains(HasSubstr("more in progress"))));
     }
 }
 
@@ -558,7 +560,7 @@ TEST(ARequestsBoard, ShowsItsKeyOrBackends)
 {
     auto shards = toldRun("shards");
     EXPECT_THAT(allTexts(shards.boardOf(shards.tell({.name = "c1#17"}))),
-                testing::IsSupersetOf({"k19", "asked", "this request is for k19"}));
+                testing::IsSupersetOf({"k19", "queried", "this request is for k19"}));
     auto copies = toldRun("primary");
     EXPECT_THAT(
         allTexts(copies.boardOf(copies.tell({.name = "c6#1"}))),
@@ -599,7 +601,7 @@ at 34.946933273s load loop=open rate=40/s duration=5s
 run 4s
 )");
     EXPECT_THAT(run.text(run.tell({.name = "c1#950"})),
-                testing::AllOf(HasSubstr("waited for its next try"), Not(HasSubstr("cut off"))));
+                testing::AllOf(HasSubstr("waited to retry"), Not(HasSubstr("isolated"))));
 }
 
 } // namespace

@@ -11,7 +11,7 @@ TEST(SagaCauses, ASagaIsNotUndoneWhileItsUndoingWaits)
     const ExplainedRun run("cluster saga\ncrash hotels\nrequest start trip\nrun 3s\n");
     EXPECT_THAT(namesOf(flattened(run.story.episodes)), testing::Not(testing::Contains("undone")));
     EXPECT_THAT(namesAbove(run, "undoWaits"), ElementsAre("crash"));
-    EXPECT_THAT(textOf(run), HasSubstr("its undoing waited for hotels"));
+    EXPECT_THAT(textOf(run), HasSubstr("its compensation waited for hotels"));
 }
 
 TEST(SagaCauses, ASagaIsUndoneAfterItsClientHasLeft)
@@ -36,7 +36,7 @@ TEST(SagaCauses, WhatHoldsUpTheUndoingIsNotWhyASagaFailed)
     EXPECT_THAT(namesAbove(run, "undoWaits"), ElementsAre("rule"));
     EXPECT_THAT(namesAbove(run, "undone"), ElementsAre(""));
     EXPECT_THAT(textOf(run), HasSubstr("cards declined its step"));
-    EXPECT_THAT(textOf(run), HasSubstr("its undoing waited for flights"));
+    EXPECT_THAT(textOf(run), HasSubstr("its compensation waited for flights"));
 }
 
 TEST(SagaCauses, AServiceThatTheSagaHasLeftIsNotBlamed)

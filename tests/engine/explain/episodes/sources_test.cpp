@@ -25,11 +25,11 @@ TEST(EpisodeSources, AWatchKnowsNeitherCrashesNorCauses)
     run.fallSilent(10s, 1); // its poll times out only after the election
     run.report(20s, 1, false, 5);
     EXPECT_EQ(run.told(),
-              "0.0 s n1 leads at first\n"
-              "10.0 s n1 stops answering\n"
+              "0.0 s n1 is the initial leader\n"
+              "10.0 s n1 stops responding\n"
               "        n1 gives no answer: refused.\n"
               "        n2 took over in term 5.\n"
-              "20.0 s n1 answers again\n"
+              "20.0 s n1 responds again\n"
               "Now: n2 leads.\n");
 }
 
@@ -38,7 +38,7 @@ TEST(EpisodeSources, AMemberThatNeverAnsweredDoesNotStopAnswering)
     WrittenRun run(trace::watchedOrigin);
     run.report(0s, 1, true, 4);
     run.fallSilent(0s, 2);
-    EXPECT_THAT(run.told(), HasSubstr("0.0 s n2 does not answer\n"));
+    EXPECT_THAT(run.told(), HasSubstr("0.0 s n2 does not respond\n"));
 }
 
 TEST(EpisodeSources, AWatchAccusesNoMemberThatItDoesNotAsk)
@@ -48,9 +48,9 @@ TEST(EpisodeSources, AWatchAccusesNoMemberThatItDoesNotAsk)
     run.fallSilent(0s, 2, trace::addressNotGiven);
     run.fallSilent(0s, 3, trace::addressNotGiven);
     EXPECT_EQ(run.told(),
-              "0.0 s n1 leads at first\n"
-              "0.0 s n2 and n3 are not asked\n"
-              "Now: n1 leads. n2 and n3 are not asked.\n");
+              "0.0 s n1 is the initial leader\n"
+              "0.0 s n2 and n3 are not polled\n"
+              "Now: n1 leads. n2 and n3 are not polled.\n");
 }
 
 TEST(EpisodeSources, AWatchWithoutALeaderNamesTheAddressesThatDoNotAnswer)
@@ -60,9 +60,9 @@ TEST(EpisodeSources, AWatchWithoutALeaderNamesTheAddressesThatDoNotAnswer)
     run.add(1s, trace::Kind::Note, 0, trace::addressNoteText({"[::1]:2", "a: refused"}));
     run.add(1s, trace::Kind::Note, 0, trace::addressNoteText({"b:3", "refused"}));
     EXPECT_THAT(run.told(),
-                HasSubstr("No member answers at [::1]:2\n        The reason: a: refused.\n"));
+                HasSubstr("No member responds at [::1]:2\n        The reason: a: refused.\n"));
     run.add(2s, trace::Kind::Note, 0, trace::addressNoteText({"[::1]:2"}));
-    EXPECT_THAT(run.told(), HasSubstr("Now: Nobody is known to lead. No member answers at b:3.\n"));
+    EXPECT_THAT(run.told(), HasSubstr("Now: No leader is known. No member responds at b:3.\n"));
 }
 
 TEST(EpisodeSources, ASilentRealLeaderStopsAnsweringAndBelievesNothing)
@@ -74,17 +74,19 @@ TEST(EpisodeSources, ASilentRealLeaderStopsAnsweringAndBelievesNothing)
         run.report(1s, 2, true, 5);
         EXPECT_THAT(run.told(), Not(HasSubstr("believes")));
         run.add(9s, trace::Kind::Note, 1, note);
-        EXPECT_THAT(run.told(),
-                    testing::AllOf(
-                        HasSubstr("9.0 s n1 stops answering\n"),
-                        HasSubstr("        n2 took over in term 5.\n"),
-                        HasSubstr("Now: n2 leads. No requests are seen. n1 does not answer.\n")));
+        EXPECT_THAT(
+            run.told(),
+            testing::AllOf(
+                HasSubstr("9.0 s n1 stops responding\n"),
+                HasSubstr("        n2 took over in term 5.\n"),
+                HasSubstr(
+                    "Now: n2 leads. No requests are being observed. n1 does not respond.\n")));
         run.add(12s, trace::Kind::Note, 1, trace::contactNoteText(true, {}));
         run.add(12s, trace::Kind::Timer, 1);
         EXPECT_THAT(run.told(),
-                    testing::AllOf(HasSubstr("12.0 s n1 answers again\n"),
+                    testing::AllOf(HasSubstr("12.0 s n1 responds again\n"),
                                    HasSubstr("n1 still believes that it leads."),
-                                   Not(HasSubstr("does not answer"))));
+                                   Not(HasSubstr("does not respond"))));
     }
 }
 
@@ -102,7 +104,7 @@ TEST(EpisodeSources, AClosedConnectionIsASilenceOnlyIfNothingFollowsSoon)
     EXPECT_THAT(namesOf(story.episodes), testing::ElementsAre("start", "silence", "crash"));
     EXPECT_EQ(story.episodes.at(1).from, Instant(1s));
     EXPECT_EQ(story.present.silent, std::vector{NodeId(1)});
-    EXPECT_THAT(run.told(), HasSubstr("Now: Nobody is known to lead."));
+    EXPECT_THAT(run.told(), HasSubstr("Now: No leader is known."));
 }
 
 TEST(EpisodeSources, PollsThatFailInAStallAreNoAlarmsOfTheCluster)
@@ -130,7 +132,7 @@ TEST(EpisodeSources, ContactIsNotBackIfTheLateRecordEnds)
         run.begin();
         run.add(1s, trace::Kind::Note, 2, std::string(trace::heardLatePrefix));
         run.add(4s, trace::Kind::Note, 2, trace::contactNoteText(isBack, "reset"));
-        EXPECT_EQ(run.told().find("Contact is back") != std::string::npos, isBack);
+        EXPECT_EQ(run.told().find("Contact is restored") != std::string::npos, isBack);
     }
 }
 
@@ -154,7 +156,7 @@ TEST(EpisodeSources, ALogIsNobodysActAndProvesNoSilence)
     run.report(500s, 3, true, 6);
     EXPECT_THAT(run.told(), HasSubstr("5.0 s n1 went down\n        n2 took over in term 5.\n"));
     EXPECT_THAT(run.told(),
-                HasSubstr("n3 is elected\n        It leads in term 6. n2 led before.\n"
+                HasSubstr("n3 is elected\n        n3 leads in term 6. The previous leader was n2.\n"
                           "        The cause is not known.\n"));
     EXPECT_THAT(run.told(), Not(testing::AnyOf(HasSubstr("You"), HasSubstr("because"))));
 }
@@ -237,9 +239,9 @@ TEST(EpisodeSources, ARedirectToANodeBeforeItsRecordIsNoOutage)
     run.begin();
     run.add(1s, trace::Kind::Request, clientId(1).value);
     run.add(1s, trace::Kind::Deliver, clientId(1).value);
-    EXPECT_THAT(run.told(6s), HasSubstr("No answers were seen"));
+    EXPECT_THAT(run.told(6s), HasSubstr("No responses were seen"));
     run.add(1100ms, trace::Kind::Note, 3, std::string(trace::lateRecordNote));
-    EXPECT_THAT(run.told(6s), Not(HasSubstr("No answers")));
+    EXPECT_THAT(run.told(6s), Not(testing::ContainsRegex("Outage of|No responses")));
 }
 
 TEST(EpisodeSources, ARequestOnItsWayToALeaderThatCrashesHasACause)
@@ -263,7 +265,7 @@ TEST(EpisodeSources, ASilenceWithoutClientsIsNoOutage)
 {
     WrittenRun run(trace::realNodesOrigin);
     run.add(0s, trace::Kind::Note, 1, std::string(trace::unheardNote));
-    EXPECT_THAT(run.told(9s), Not(HasSubstr("No answers")));
+    EXPECT_THAT(run.told(9s), Not(testing::ContainsRegex("Outage of|No responses")));
 }
 
 TEST(EpisodeSources, AShortStallOfRealNodesIsRoutine)
@@ -273,7 +275,8 @@ TEST(EpisodeSources, AShortStallOfRealNodesIsRoutine)
         run.serve(1s);
         const auto request = run.add(3s, trace::Kind::Request, clientId(1).value);
         run.add(3s + stall, trace::Kind::Reply, clientId(1).value, {}, request);
-        EXPECT_EQ(testing::Value(run.told(), HasSubstr("No answers")), stall > 1s);
+        EXPECT_EQ(testing::Value(run.told(), testing::ContainsRegex("Outage of|No responses")),
+                  stall > 1s);
     }
 }
 
@@ -286,7 +289,7 @@ TEST(EpisodeSources, AnOutageIsOfASilenceOnlyIfItBeginsShortlyBefore)
         const auto request = run.add(3s, trace::Kind::Request, clientId(1).value);
         run.add(noticed, trace::Kind::Note, 1, std::string(trace::unheardNote));
         run.add(8s, trace::Kind::Reply, clientId(1).value, {}, request);
-        EXPECT_EQ(testing::Value(run.told(), HasSubstr("at first\n3.0 s")), noticed > 7s)
+        EXPECT_EQ(testing::Value(run.told(), HasSubstr("initial leader\n3.0 s")), noticed > 7s)
             << run.told();
     }
 }
@@ -331,7 +334,7 @@ TEST(EpisodeSources, NodesThatFallSilentTogetherAreOneFault)
     run.add(3s, trace::Kind::Request, clientId(1).value);
     run.add(5s, trace::Kind::Note, 2, std::string(trace::unheardNote));
     run.add(5100ms, trace::Kind::Note, 3, std::string(trace::unheardNote));
-    EXPECT_THAT(run.told(9s), HasSubstr("n2 and n3 stop answering\n        No answers"));
+    EXPECT_THAT(run.told(9s), HasSubstr("n2 and n3 stop responding\n        No responses"));
 }
 
 TEST(EpisodeSources, ANodeThatOnlyTheObserverMissesCostsNothing)
@@ -350,7 +353,8 @@ TEST(EpisodeSources, ANodeThatOnlyTheObserverMissesCostsNothing)
         run.serveLate(16s, 13s);
         run.serve(16010ms);
         EXPECT_EQ(testing::Value(run.told(), HasSubstr("heard by other nodes")), heardFrom == 5s);
-        EXPECT_NE(testing::Value(run.told(), HasSubstr("No answers")), heardFrom == 5s)
+        EXPECT_NE(testing::Value(run.told(), testing::ContainsRegex("Outage of|No responses")),
+                  heardFrom == 5s)
             << run.told();
     }
 }
@@ -368,7 +372,8 @@ TEST(EpisodeSources, AnObserverThatLosesAllNodesKnowsOfNoOutage)
     }
     run.serve(16s);
     EXPECT_THAT(run.told(),
-                testing::AllOf(HasSubstr("has lost all nodes"), Not(HasSubstr("No answers"))));
+                testing::AllOf(HasSubstr("has lost all nodes"),
+                               Not(testing::ContainsRegex("Outage of|No responses"))));
 }
 
 TEST(EpisodeSources, OfRealNodesItIsOnlyKnownThatMessagesDidNotArrive)
@@ -387,7 +392,7 @@ TEST(EpisodeSources, AConditionEndsInTheWordsOfItsBeginning)
     run.find(1s, {{"stuck", "n1", "", "saga 9"}});
     run.find(9s, {{"stuck", "n1", "", "saga 10"}});
     run.find(20s, {});
-    EXPECT_THAT(run.told(), HasSubstr("Over: saga 9"));
+    EXPECT_THAT(run.told(), HasSubstr("Resolved: saga 9"));
 }
 
 TEST(EpisodeSources, LostConnectionsExplainWhatCameJustBeforeThem)
@@ -403,11 +408,11 @@ TEST(EpisodeSources, LostConnectionsExplainWhatCameJustBeforeThem)
                 HasSubstr("n1 is cut off. Alarm: n1 has no connection to n2 and n3.\n"));
     run.find(50s, {});
     EXPECT_EQ(run.told(),
-              "0.0 s n1 leads at first\n"
+              "0.0 s n1 is the initial leader\n"
               "29.0 s Alarm: n1 has no connection to n2 and n3\n"
               "        n2 took over in term 5.\n"
-              "50.0 s Over: n1 has no connection to n2 and n3\n"
-              "Now: n2 leads. No requests are seen.\n");
+              "50.0 s Resolved: n1 has no connection to n2 and n3\n"
+              "Now: n2 leads. No requests are being observed.\n");
 }
 
 TEST(EpisodeSources, EachConditionBeginsLastsAndEnds)
@@ -427,7 +432,7 @@ TEST(EpisodeSources, EachConditionBeginsLastsAndEnds)
     EXPECT_THAT(namesOf(storyOf(run.trace, nullptr, EventId(run.trace->size()), {}).episodes),
                 testing::ElementsAre("start", "odd", "over", "odd", "silence", "unseen", "aside"));
     EXPECT_THAT(run.told(),
-                HasSubstr("Now: Nobody is known to lead. n2 does not answer. Alarm: no data.\n"));
+                HasSubstr("Now: No leader is known. n2 does not respond. Alarm: no data.\n"));
 }
 
 session::Recording shippedRecording(const std::string& lesson)
@@ -453,7 +458,8 @@ TEST(EpisodeSources, AFirstRequestThatAFaultEndsAtOnceIsNoOutage)
 {
     const auto run = shippedRecording("postgres/a_prepared_transaction");
     EXPECT_THAT(textOf(wholeStoryOf(run), run.trace->about()),
-                testing::AllOf(HasSubstr("A request got no answer"), Not(HasSubstr("No answers"))));
+                testing::AllOf(HasSubstr("A request timed out"),
+                               Not(testing::ContainsRegex("Outage of|No responses"))));
 }
 
 TEST(EpisodeSources, RequestsThatGetSlowerAreToldUpToTheSlowest)
@@ -488,7 +494,7 @@ TEST(EpisodeSources, NoTimeIsMoreExactThanItsSource)
         log.report(7s, 1 + (i + 1) % 3, true, 5 + i);
     }
     log.report(9s, 2, true, 8);
-    EXPECT_THAT(log.told(), HasSubstr("4 changes of the leader in about 2 s\n"));
+    EXPECT_THAT(log.told(), HasSubstr("4 leader changes in about 2 s\n"));
 }
 
 TEST(EpisodeSources, TheListOutlivesDroppedEvents)

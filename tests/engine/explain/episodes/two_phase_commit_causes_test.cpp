@@ -23,7 +23,7 @@ TEST(TwoPhaseCommitCauses, ADeathAtALockHasTheCauseOfTheHoldersDoubt)
         "clock p1 skew=1ms\nrequest write b 1\nrun 1s\n");
     EXPECT_THAT(namesAbove(run, "inDoubt"), ElementsAre("rule"));
     EXPECT_THAT(namesAbove(run, "abortedByLock"), ElementsAre("rule"));
-    EXPECT_THAT(textOf(run), HasSubstr("transaction 1 blocked a key on p2; p2 was in doubt"));
+    EXPECT_THAT(textOf(run), HasSubstr("transaction 1 held a lock on p2; p2 was in doubt"));
 }
 
 TEST(TwoPhaseCommitCauses, ConflictsOfHealthyTransactionsNameNoFault)

@@ -41,7 +41,7 @@ TEST(Incidents, FaultsThatOverlapAreOneAndTheOthersAreTwo)
     EXPECT_THAT(
         storyOfOne(busyRaft
                    + "at 1s crash n2\nat 2s pause n3\nat 3s restart n2\nat 4s resume n3\nrun 3s\n"),
-        AllOf(StartsWith("No answers for 1."), HasSubstr("It took both faults.\n"),
+        AllOf(StartsWith("Outage of 1."), HasSubstr("Caused by both faults.\n"),
               HasSubstr("8 other seeds agree."), HasSubstr("Clients are served as before")));
     const ToldRun apart(
         busyRaft + "at 1s crash n1\nat 2s restart n1\nat 3s pause n1\nat 4s resume n1\nrun 3s\n");
@@ -54,9 +54,9 @@ TEST(Incidents, FaultsThatOverlapAreOneAndTheOthersAreTwo)
 TEST(Incidents, AFaultThatAddsNothingIsNotNamed)
 {
     EXPECT_THAT(storyOfOne(busyRaft + "at 1s clock n2 skew=+1ns\nat 2s crash n1\nrun 2s\n"),
-                HasSubstr("It took the crash of n1.\n"));
+                HasSubstr("Caused by the crash of n1.\n"));
     EXPECT_THAT(storyOfOne(busyRaft + "at 1s clock n2 skew=+1ns\nrun 2s\n"),
-                HasSubstr("It goes no better without the wrong clock of n2.\n"));
+                HasSubstr("The run is no better without the clock skew of n2.\n"));
 }
 
 TEST(Incidents, AClockCountsAlthoughNoRequestWaitsForIt)
@@ -64,7 +64,7 @@ TEST(Incidents, AClockCountsAlthoughNoRequestWaitsForIt)
     EXPECT_THAT(
         storyOfOne("cluster two_phase_commit seed=4 clients=30\nload loop=open rate=20/s keys=300\n"
                    "at 1s clock tm1 drift=5\nat 2s link tm1 p2 latency=12ms\nat 6s stop\n"),
-        HasSubstr(" took both faults.\n"));
+        HasSubstr("aused by both faults.\n"));
 }
 
 TEST(Incidents, ShortOutagesAddUpAndAllLockedKeysCount)
@@ -72,7 +72,7 @@ TEST(Incidents, ShortOutagesAddUpAndAllLockedKeysCount)
     EXPECT_THAT(storyOfOne("cluster two_phase_commit seed=3 clients=4 logsAborts=false\n"
                            "load rate=40/s keys=20\n"
                            "at 1s rule drop Commit to p2 as r\nat 5s unrule r\nat 6s stop\n"),
-                AllOf(ContainsRegex("for 2.0 s, in [0-9]+ gaps"),
+                AllOf(ContainsRegex("of 2.0 s, in [0-9]+ intervals"),
                       HasSubstr("in doubt for 4.0 s, on 6 keys"), HasSubstr("successes")));
 }
 
@@ -83,7 +83,7 @@ TEST(Incidents, TheKeysOfANodeAreNotOnlyThoseAtWhichClientsHang)
             "cluster partitioning seed=2 clients=4\nload rate=40/s keys=30 mix=\"put:1 get:1\"\n"
             "at 2s crash s3\nat 4s restart s3\nat 5s stop\n",
             false),
-        ContainsRegex("s3 has answered for 1[4-9] of [23]. keys"));
+        ContainsRegex("s3 has responded for 1[4-9] of [23]. keys"));
 }
 
 TEST(Incidents, TheTableHasStaleReadsAndLostWrites)
@@ -92,13 +92,13 @@ TEST(Incidents, TheTableHasStaleReadsAndLostWrites)
                            "versions=lastWriterWins seed=3 clients=10\n"
                            "load loop=open rate=50/s keys=10 mix=\"put:1 get:1\"\nat 2s partition "
                            "{n1 n2} {n3 n4 n5}\nat 4s heal\nat 5s stop\n"),
-                AllOf(StartsWith("6 reads returned an old value"),
+                AllOf(StartsWith("6 reads returned a stale value"),
                       ContainsRegex("without the isolation of n1 and n2 +0 ")));
     EXPECT_THAT(
         storyOfOne("cluster replication acknowledge=async clients=20\nload loop=open rate=30/s\n"
                    "at 1s rule drop Ship from n1\nat 1100ms crash n1\nrun 2s\n"),
         AllOf(ContainsRegex("^[^\n]*acknowledged writes? (is|are) lost"),
-              HasSubstr("The added lost writes took both faults")));
+              HasSubstr("The extra lost writes were caused by both faults")));
 }
 
 TEST(Incidents, ALagIsThatOfTheEnd)
@@ -116,9 +116,9 @@ TEST(Incidents, EntriesAreNotReplacedWhileTheirNodeIsCutOff)
         "cluster replication seed=1 clientTimeout=300ms clientPatience=2s clients=62\n"
         "load loop=open rate=30/s arrivals=even keys=8 mix=\"put:1 get:2\"\n"
         "at 2.903s isolate n1\nat 5.7s crash n2\nrun 3s\n";
-    EXPECT_THAT(
-        storyOfOne(cutOff, false),
-        AllOf(HasSubstr("n1 has entries that the new leader lacks"), Not(HasSubstr("replaced"))));
+    EXPECT_THAT(storyOfOne(cutOff, false),
+                AllOf(HasSubstr("n1 has entries that the new leader is missing"),
+                      Not(HasSubstr("replaced"))));
     EXPECT_THAT(storyOfOne(cutOff + "heal\nrun 2s\n", false), HasSubstr("replaced entries of n1"));
 }
 
@@ -129,7 +129,7 @@ TEST(Incidents, ARiseOfTheLoadBeginsOne)
                            "at 3500ms load loop=open rate=30/s\nat 6s stop\n"),
                 AllOf(HasSubstr("2.0 s  The load rose to 500/s"),
                       ContainsRegex("[1-9].. successful requests took over"),
-                      HasSubstr("It took the rise of the load")));
+                      HasSubstr("Caused by the load increase")));
 }
 
 TEST(Incidents, HarmAfterAllRepairsIsTheHeadline)
@@ -164,7 +164,8 @@ TEST(Incidents, AChangeBackToThePlannedNetworkIsNoFault)
         "cluster raft bandwidth=1MB/s clients=9\nload loop=open rate=20/s length=9000\n"
         "at 1s network bandwidth=9kB/s\nat 2s network bandwidth=1MB/s\nrun 1s\n");
     EXPECT_EQ(run.incidents.at(0).suspects.size(), 1U);
-    EXPECT_THAT(run.printed(run.incidents.at(0), nullptr), HasSubstr("The network is as before"));
+    EXPECT_THAT(run.printed(run.incidents.at(0), nullptr),
+                HasSubstr("The network is back to normal"));
 }
 
 TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
@@ -174,7 +175,7 @@ TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
     const auto table =
         Measurement(session::RunSoFar::of(run.recording), fail("it differs"), incident).table();
     EXPECT_THAT(run.printed(incident, &table),
-                HasSubstr("cannot be repeated to measure what each fault cost: it differs."));
+                HasSubstr("cannot be repeated to measure the impact of each fault: it differs."));
 
     const ToldRun busy("cluster raft nodes=5 clients=60\nload rate=max\nat 1s clock n1 "
                        "skew=+1ns\nat 1s clock n2 skew=+1ns\n"
@@ -213,7 +214,7 @@ TEST(Incidents, TheConclusionIsAboutTheHeadline)
                            "at 500ms load rate=40/s duration=8s\nat 2s clock lb1 drift=10\n"
                            "at 3s link a1 lb1 loss=25%\nat 5s link a1 lb1 reset\nat 10s stop\n"),
                 AllOf(StartsWith("53 requests were refused"),
-                      HasSubstr("The added errors took the wrong clock of lb1")));
+                      HasSubstr("The extra errors were caused by the clock skew of lb1")));
 }
 
 TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)

@@ -142,19 +142,18 @@ private:
     std::string checkCount(const std::string& sentence) const
     {
         static const std::vector<std::pair<std::string, std::regex>> counts{
-            {"unknown", std::regex("(A|[0-9,]+) requests? got no answer.")},
+            {"unknown", std::regex("(A|[0-9,]+) requests? timed out.")},
             {"refused", std::regex("(A|[0-9,]+) requests? (?:was|were) refused.")},
             {"failed",
              std::regex(
                  "(A|[0-9,]+) requests? (?:was|were) (?:aborted|undone|answered with a failure).")},
             {"slow", std::regex("(A|[0-9,]+) successful requests? took over (.*).")},
             {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
-            {"stale reads", std::regex("(A|[0-9,]+) reads? returned an old value.")},
+            {"stale reads", std::regex("(A|[0-9,]+) reads? returned a stale value.")},
             {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};
-        static const std::regex outage(
-            "No (?:answers|request succeeded) for (.*? m?s)(?:, in ([0-9]+) gaps| so far)?.");
+        static const std::regex outage("Outage of (.*? m?s)(?:, in ([0-9]+) intervals| so far)?.");
         static const std::regex successes(
-            "([0-9,]+) succeeded, with a median of (.*); (.*) is usual.");
+            "([0-9,]+) succeeded, with a median of (.*); the baseline is (.*).");
         static const std::regex aftermath(
             "(Requests still fail|Service).* ([0-9.]+ s) after the last repair.");
         SCOPED_TRACE(sentence);
@@ -202,7 +201,7 @@ private:
 
     void checkLine(const IncidentText::Row& row, const Line& line) const
     {
-        static const std::regex keys(R"((\w+) has answered for (\d+) of (\d+) keys\.)");
+        static const std::regex keys(R"((\w+) has responded for (\d+) of (\d+) keys\.)");
         static const std::regex election(R"((\w+) (?:took over in|won|leads in) \w+ (\d+))");
         static const std::regex lag(R"((\w+) is ([0-9,]+) entr(?:y|ies) behind)");
         static const std::regex doubt(
@@ -377,7 +376,7 @@ private:
     void checkTypical(const std::string& sentence) const
     {
         static const std::regex pattern(
-            R"(A typical request, (\w+)#(\d+), (read an old value|took|was \w+(?: up)? after|has waited for)(?: ([0-9.]+ (?:m|µ)?s))?(.*))");
+            R"(A typical request, (\w+)#(\d+), (read a stale value|took|(?:was \w+|timed out) after|has waited for)(?: ([0-9.]+ (?:m|µ)?s))?(.*))");
         std::smatch found;
         if (sentence.empty()) {
             return;
@@ -391,11 +390,11 @@ private:
                 && std::to_string(id.sequence) == found[2];
         });
         ASSERT_NE(asked, m_all.end()) << sentence;
-        const std::map<std::string, std::string> outcomes{{"read an old value", "succeeded"},
+        const std::map<std::string, std::string> outcomes{{"read a stale value", "succeeded"},
                                                           {"took", "succeeded"},
                                                           {"has waited for", "underWay"},
                                                           {"was refused after", "refused"},
-                                                          {"was given up after", "unknown"}};
+                                                          {"timed out after", "unknown"}};
         EXPECT_EQ(asked->outcome, outcomes.contains(found[3]) ? outcomes.at(found[3]) : "failed")
             << sentence;
         EXPECT_TRUE(found[4].matched ? found[4] == shown(asked->latency()) : asked->isStale)
@@ -426,9 +425,9 @@ private:
     void checkConclusion(const TableText& text, const CostTable& table) const
     {
         static const std::regex took(
-            R"((?:It|The added (.*?)(?: requests)?|The drop in (successes)) took (.*?)(, in this run)?\.)");
+            R"((?:Caused|The extra (.*?)(?: requests)? (?:was|were) caused|The drop in (successes) was caused) by (.*?)(, in this run)?\.)");
         static const std::regex seeds(
-            R"((?:With )?(?:(\d) of )?(\d) other seeds (?:agree|it is worse too)\.)");
+            R"((?:The run is also worse with )?(?:(\d) of )?(\d) other seeds(?: agree)?\.)");
         SCOPED_TRACE(text.conclusion + " " + text.seeds);
         const auto conclusion = conclusionOf(m_incident, table);
         const auto excess = [&](std::size_t seed, std::size_t row, Column column) {
@@ -444,7 +443,7 @@ private:
                       columnNames.at(static_cast<std::size_t>(conclusion.column)));
         }
         const auto holdsWith = [&](std::size_t seed) {
-            if (text.conclusion.starts_with("It goes no better")) {
+            if (text.conclusion.starts_with("The run is no better")) {
                 return std::ranges::all_of(allColumns, [&](Column each) {
                     return excess(seed, 0, each) <= 0
                         || (each == Column::Successes
@@ -452,8 +451,8 @@ private:
                 });
             }
             bool holds = excess(seed, 0, conclusion.column) > 0;
-            for (std::size_t row = 1;
-                 row <= m_incident.suspects.size() && !text.conclusion.ends_with("may be chance.");
+            for (std::size_t row = 1; row <= m_incident.suspects.size()
+                 && !text.conclusion.ends_with("may be due to chance.");
                  ++row) {
                 const bool isNamed = named == "both faults" || named.starts_with("all ")
                     || std::regex_search(named,

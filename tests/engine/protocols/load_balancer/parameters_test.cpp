@@ -36,28 +36,31 @@ TEST(LoadBalancerParameters, EachErrorSaysWhatWasExpected)
               "weights: expected weights from 0 to 1000, one of them above 0, found 0 as the "
               "highest");
     EXPECT_EQ(errorOf([](auto& p) { p.regions = "eu us"; }),
-              "regions: expected a region for each of the 4 backends, found 2");
+              "regions: expected a region per backend (4), found 2");
     EXPECT_EQ(errorOf([](auto& p) { p.strategy = Strategy::Geography; }),
               "regions: expected a region for each backend with strategy=geography, as in \"eu eu "
               "us us\"");
     EXPECT_EQ(errorOf([](auto& p) { p.distances = "eu us"; }),
-              "distances: expected two regions and how far they are from each other, as in \"eu us "
+              "distances: expected two regions and the distance between them, as in \"eu us "
               "40ms, us ap 60ms\"");
     EXPECT_EQ(errorOf([](auto& p) {
                   p.regions = "eu eu us us";
                   p.distances = "eu us 40ms, eu ap 90ms";
               }),
               "distances: 'ap' is not the region of any backend");
-    EXPECT_EQ(errorOf([](auto& p) { p.upstreamTimeout = 300ms; }),
-              "upstreamTimeout: expected less than timeout (300 ms), or a silent backend makes "
-              "agents suspect the balancer, found 300 ms");
-    EXPECT_EQ(errorOf([](auto& p) { p.tableSize = 2040; }),
-              "tableSize: expected a prime number not below the number of backends, found 2040");
-    EXPECT_EQ(errorOf([](auto& p) {
-                  p.backends = 7;
-                  p.tableSize = 5;
-              }),
-              "tableSize: expected a prime number not below the number of backends, found 5");
+    EXPECT_EQ(
+        errorOf([](auto& p) { p.upstreamTimeout = 300ms; }),
+        "upstreamTimeout: expected less than timeout (300 ms), or an unresponsive backend makes "
+        "agents suspect the balancer, found 300 ms");
+    EXPECT_EQ(
+        errorOf([](auto& p) { p.tableSize = 2040; }),
+        "tableSize: expected a prime number that is at least the number of backends, found 2040");
+    EXPECT_EQ(
+        errorOf([](auto& p) {
+            p.backends = 7;
+            p.tableSize = 5;
+        }),
+        "tableSize: expected a prime number that is at least the number of backends, found 5");
     EXPECT_EQ(errorOf([](auto& p) { p.deadline = 1ms; }),
               "deadline: expected a duration from timeout (300 ms) to a day, found 1 ms");
     EXPECT_EQ(errorOf([](auto& p) { p.boundFactor = 1; }),

@@ -135,13 +135,14 @@ TEST(PartitioningParameters, ValuesOutOfRangeGiveOneSentence)
     EXPECT_EQ(errorOf([](auto& p) { p.retry = 0ms; }),
               "retry: expected a duration from 1 µs to a day, found 0 s");
     EXPECT_EQ(errorOf([](auto& p) { p.lease = 150ms; }),
-              "lease: expected 0 or at least two reports (200 ms), or nodes stop serving between "
-              "them");
+              "lease: expected 0 or at least two report intervals (200 ms), or leases expire "
+              "between reports");
     EXPECT_EQ(errorOf([](auto& p) { p.leaseDriftBound = 0.5; }),
               "leaseDriftBound: expected a number from 1 to 10, found 0.5");
-    EXPECT_EQ(errorOf([](auto& p) { p.splitKeys = 10; }),
-              "splitKeys, splitLoad, mergeKeys: expected 0 unless strategy=range, the only one "
-              "that splits and merges shards automatically");
+    EXPECT_EQ(
+        errorOf([](auto& p) { p.splitKeys = 10; }),
+        "splitKeys, splitLoad, mergeKeys: expected 0 unless strategy=range, the only strategy "
+        "that splits and merges shards automatically");
     EXPECT_EQ(
         errorOf([](auto& p) {
             p.strategy = Strategy::Range;
@@ -150,16 +151,19 @@ TEST(PartitioningParameters, ValuesOutOfRangeGiveOneSentence)
         }),
         "mergeKeys: expected at most half of splitKeys (10), or merged shards are split again");
     EXPECT_EQ(errorOf([](auto& p) { p.balance = true; }),
-              "balance: expected strategy=range or column, a hash says where its keys are");
+              "balance: expected strategy=range or column, because with the other strategies the "
+              "hash determines where keys are");
     EXPECT_EQ(errorOf([](auto& p) { p.weights = "s9=2"; }),
-              "weights: expected words such as s1=2, of s1 to s4 and from 1 to 16, found 's9=2'");
+              "weights: expected entries such as s1=2, with a node from s1 to s4 and a weight from "
+              "1 to 16, found 's9=2'");
     EXPECT_EQ(errorOf([](auto& p) { p.weights = "s1=0"; }),
-              "weights: expected words such as s1=2, of s1 to s4 and from 1 to 16, found 's1=0'");
+              "weights: expected entries such as s1=2, with a node from s1 to s4 and a weight from "
+              "1 to 16, found 's1=0'");
     EXPECT_EQ(errorOf([](auto& p) { p.bounds = "n g"; }),
               "bounds: expected keys in ascending order, found 'g' after 'n'");
     EXPECT_EQ(errorOf([](auto& p) { p.groups = "a b | | c"; }),
-              "groups: expected columns such as \"name price | text | stock\", found a group "
-              "without any");
+              "groups: expected columns such as \"name price | text | stock\", found an empty "
+              "group");
     EXPECT_EQ(errorOf([](auto& p) { p.groups = "a b | a"; }),
               "groups: expected each column once, found 'a' twice");
 }

@@ -28,7 +28,8 @@ TEST(PaxosParameters, ValuesOutOfRangeGiveOneSentence)
     EXPECT_EQ(errorOf([](auto& p) { p.proposers = "n1 x"; }),
               "proposers: expected nodes from n1 to n5, found 'x'");
     EXPECT_EQ(errorOf([](auto& p) { p.proposers = p.acceptors = p.learners = "n1 n2 n3 n4"; }),
-              "proposers, acceptors, learners: expected each node in one of them, n5 is in none");
+              "proposers, acceptors, learners: expected each node in at least one list, but n5 is "
+              "in none");
     EXPECT_EQ(errorOf([](auto& p) { p.electionTimeoutHigh = 100ms; }),
               "electionTimeoutHigh: expected a duration from electionTimeoutLow (150 ms) to a "
               "day, found 100 ms");
@@ -46,8 +47,8 @@ TEST(PaxosParameters, QuorumsThatNeedNotMeetAreRefusedUnlessTheyAreTheMistake)
         p.q2 = 2;
     };
     EXPECT_EQ(errorOf(disjoint),
-              "q1, q2: expected more than 5 together, or a quorum of phase 1 and one of phase 2 "
-              "need not meet; found 3 and 2");
+              "q1, q2: expected a sum above 5, so that phase 1 and phase 2 quorums "
+              "intersect; found 3 and 2");
     EXPECT_EQ(errorOf([&](auto& p) {
                   disjoint(p);
                   p.mistake = Mistake::DisjointQuorums;
@@ -63,7 +64,7 @@ TEST(PaxosParameters, QuorumsThatNeedNotMeetAreRefusedUnlessTheyAreTheMistake)
                   p.quorums = QuorumKind::Grid;
                   p.columns = 2;
               }),
-              "columns: expected a number that divides the 5 acceptors into whole rows, found 2");
+              "columns: expected a divisor of the number of acceptors (5), found 2");
     EXPECT_EQ(errorOf([](auto& p) {
                   p.quorums = QuorumKind::Grid;
                   p.columns = 5;

@@ -191,8 +191,8 @@ TEST(Parameters, ValuesOutOfRangeGiveOneSentence)
                   p.readMode = ReadMode::Lease;
                   p.checkQuorum = false;
               }),
-              "readMode: a lease needs checkQuorum, which keeps others from being elected while it "
-              "lasts");
+              "readMode: a lease needs checkQuorum, which prevents another leader's election while "
+              "the lease is valid");
     EXPECT_EQ(error([](auto& p) { p.leaseDriftBound = 0.9; }),
               "leaseDriftBound: expected a number from 1 to 10, found 0.9");
     EXPECT_EQ(error([](auto& p) { p.window = 0; }),

@@ -32,8 +32,8 @@ TEST(TwoPhaseCommitParameters, ValuesOutOfRangeGiveOneSentence)
                   p.variant = Variant::ThreePhase;
                   p.voteTimeout = 300ms;
               }),
-              "inquiry: expected more than voteTimeout (300 ms) with variant=threePhase, or "
-              "participants suspect a healthy coordinator; found 250 ms");
+              "inquiry: expected more than voteTimeout (300 ms) with variant=threePhase, so that "
+              "participants do not suspect a healthy coordinator; found 250 ms");
     EXPECT_EQ(errorOf([](auto& p) { p.voteTimeout = 300ms; }), "");
 }
 

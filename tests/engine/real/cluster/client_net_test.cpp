@@ -301,7 +301,7 @@ TEST_F(LoadTest, ContradictoryPlansAreRejected)
     EXPECT_EQ(refusal(plan), "expected at least one client");
     plan = good;
     plan.loop = node::Loop::Poisson;
-    EXPECT_EQ(refusal(plan), "expected an open loop with a rate");
+    EXPECT_EQ(refusal(plan), "expected a rate for an open-loop load");
     plan = good;
     plan.lasts = Duration::zero();
     EXPECT_EQ(refusal(plan), "expected a duration or a number of operations");

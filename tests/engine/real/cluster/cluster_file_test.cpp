@@ -74,16 +74,16 @@ TEST_F(ClusterFileTest, ATildeIsTheHomeFolder)
 TEST_F(ClusterFileTest, SaysWhatIsWrongAndWhere)
 {
     expectWrong("", "expected the cluster's nodes, each as a [[member]]");
-    expectWrong("cluster = 1\n", "cluster.toml:1:11: expected a text in quotes for 'cluster'");
+    expectWrong("cluster = 1\n", "cluster.toml:1:11: expected a quoted string for 'cluster'");
     expectWrong("[member]\nname = \"n1\"\n", "cluster.toml:1:1: expected tables [[member]]");
     expectWrong("[[member]]\npeer = \"127.0.0.1:1\"\n", "a member needs a name");
     expectWrong("[[member]]\nname = \"n1\"\n", "member 'n1' needs an address");
     expectWrong("[[member]]\nname = \"n1\"\npeer = \"here\"\n",
                 "cluster.toml:3:8: peer: expected HOST:PORT");
     expectWrong(member + "pear = 1\n",
-                "cluster.toml:4:1: unknown key 'pear' of [[member]]: expected one of name, peer, "
+                "cluster.toml:4:1: unknown key 'pear' in [[member]]: expected one of name, peer, "
                 "control");
-    expectWrong(member + member, "cluster.toml:5:8: there are two members 'n1'");
+    expectWrong(member + member, "cluster.toml:5:8: duplicate member name 'n1'");
     expectWrong("token_file = \"none\"\n" + member, "none: cannot read the token");
     put("empty", "\n");
     expectWrong("token_file = \"empty\"\n" + member, "expected a token of 1 to 256");

@@ -32,7 +32,7 @@ public:
     {
         auto pattern = (std::filesystem::temp_directory_path() / "lightcone-XXXXXX").string();
         if (::mkdtemp(pattern.data()) == nullptr) {
-            throw std::runtime_error("cannot make " + pattern);
+            throw std::runtime_error("cannot create " + pattern);
         }
         path = pattern;
     }

@@ -54,7 +54,7 @@ TEST(EtcdLogs, ACrashAndAPauseAreToldFromTheLogsAlone)
     EXPECT_EQ(summaries[1],
               "n2 won term 3\n"
               "n1, the leader of term 2, could not be reached by n2.\n"
-              "The log of n1 goes on with a start at 12:00:08.000.\n"
+              "The log of n1 continues with a restart at 12:00:08.000.\n"
               "2026-03-01 12:00:04.000 n2: “lost the TCP streaming connection with peer "
               "aaaaaaaaaaaa (stream)” (b.log:7)\n"
               "12:00:05.500 n2: “became leader at term 3” (b.log:13)\n"
@@ -62,7 +62,7 @@ TEST(EtcdLogs, ACrashAndAPauseAreToldFromTheLogsAlone)
               "n2 campaigned for 500 ms.");
     EXPECT_THAT(summaries[2],
                 HasSubstr("The heartbeats of n2, the leader of term 3, stopped reaching n1.\n"
-                          "The log of n2 does not say why."));
+                          "The log of n2 does not show the cause."));
     EXPECT_THAT(summaries[2], HasSubstr("n2 refused n1: its leader's lease had not run out"));
     EXPECT_FALSE(etcd.accuses());
     EXPECT_EQ(etcd.unjudged(false), Said{"No commit index falls"});

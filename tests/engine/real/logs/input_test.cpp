@@ -92,7 +92,7 @@ TEST(ImportInput, WhatCannotBeReadIsNamed)
     };
     EXPECT_EQ(
         refusal("PK\3\4 and more"),
-        "file: expected a log, a history or a trace, but this is a zip archive: unpack it first");
+        "file: expected a log, a history or a trace, but this is a zip archive: extract it first");
     EXPECT_THAT(refusal("LPKSHHRH...."), HasSubstr("journalctl --file"));
     EXPECT_THAT(refusal("\1\2\3\4\5\6"), HasSubstr("a binary file"));
     EXPECT_THAT(refusal(" \n"), HasSubstr("an empty file"));
@@ -109,7 +109,7 @@ TEST(ImportInput, AFolderGivesItsFilesInOrderWithinLimits)
     const auto folder = fs::temp_directory_path() / "lightcone_import_folder";
     fs::remove_all(folder);
     fs::create_directories(folder / "b");
-    EXPECT_THAT(readInputs({folder}).error().text(), HasSubstr("has no files"));
+    EXPECT_THAT(readInputs({folder}).error().text(), HasSubstr("the folder is empty"));
     for (const auto* name : {"b/x.log", "a.log", ".hidden"}) {
         std::ofstream(folder / name) << std::string(10'000, 'a') << "\n";
     }

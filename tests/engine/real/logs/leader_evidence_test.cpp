@@ -200,7 +200,7 @@ TEST(InferredMappings, AnInferredRoleGivesNoTimeWithoutALeader)
                          "12:00:03 server 0 state[Follower] term 2\n"
                          "12:00:09 server 1 state[Leader] term 2\n");
     EXPECT_THAT(run.summaries(), testing::SizeIs(2));
-    EXPECT_THAT(run.summaries(), testing::Not(Contains(HasSubstr("Nobody led"))));
+    EXPECT_THAT(run.summaries(), testing::Not(Contains(HasSubstr("There was no leader"))));
 }
 
 TEST(InferredMappings, ARoleDirectlyBehindTheNodeIsItsOwn)

@@ -94,8 +94,8 @@ TEST(LogClaims, ATimeoutThatIsAwaitedHasNotRunOut)
                                        "node 1 became leader for term 1"}))
             .summaries();
     };
-    EXPECT_THAT(after("and expects the lease to time out"), ElementsAre(HasSubstr("No reason")));
-    EXPECT_THAT(after("due to timeout"), ElementsAre(HasSubstr("heard no leader")));
+    EXPECT_THAT(after("and expects the lease to time out"), ElementsAre(HasSubstr("no reason")));
+    EXPECT_THAT(after("due to timeout"), ElementsAre(HasSubstr("timed out waiting for a leader")));
 }
 
 TEST(LogClaims, TheNumberOfANodeIsNoTime)
@@ -124,8 +124,9 @@ TEST(LogClaims, ATimeoutThatIsStartedHasNotRunOut)
     EXPECT_THAT(ForeignRun(everySecond(lines)).summaries(),
                 ElementsAre(Not(HasSubstr("timeout started"))));
     lines.insert(lines.begin(), "node 1 timed out: Start Election");
-    EXPECT_THAT(ForeignRun(everySecond(lines)).summaries(),
-                ElementsAre(AllOf(HasSubstr("heard no leader"), HasSubstr("timed out"))));
+    EXPECT_THAT(
+        ForeignRun(everySecond(lines)).summaries(),
+        ElementsAre(AllOf(HasSubstr("timed out waiting for a leader"), HasSubstr("timed out"))));
 }
 
 TEST(LogClaims, AFileOfSeveralNamelessNodesIsNoLeader)

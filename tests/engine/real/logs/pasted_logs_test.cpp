@@ -229,8 +229,10 @@ TEST(SystemMappings, PatroniGetsTimelinesAndIsNotJudged)
         "2026-03-01 12:00:07,000 INFO: Lock owner: pg2; I am pg2\n");
     EXPECT_THAT(
         patroni.summaries(),
-        ElementsAre(StartsWith("pg1 leads"),
-                    StartsWith("pg2 leads in timeline 4\npg1, the leader before, handed over.")));
+        ElementsAre(
+            StartsWith("pg1 leads"),
+            StartsWith(
+                "pg2 leads in timeline 4\npg1, the previous leader, transferred leadership.")));
     EXPECT_TRUE(patroni.run.trace->about().card.invariants.empty());
 }
 

@@ -72,8 +72,8 @@ TEST(ElectionReasons, TheLeadersOwnLineIsTheReasonAndIsQuoted)
         {"21 sync duration of 3.5s, expected less than 1s", "waited for a slow disk."},
         {"25 failed to send out heartbeat on time (exceeded the 100ms timeout for 6s, to B)",
          "sent its heartbeats late."},
-        {"panic: runtime error: index out of range", "died."},
-        {"10 etcd Version: 3.4.0", "started again, and no line says why it had ended."},
+        {"panic: runtime error: index out of range", "crashed."},
+        {"10 etcd Version: 3.4.0", "restarted, and the logs do not show why it had stopped."},
     };
     for (const auto& [line, reason] : cases) {
         EXPECT_THAT(Failover{{line}}.told(),
@@ -91,13 +91,15 @@ TEST(ElectionReasons, EachLogOfAHandOverSaysOnlyWhatItKnows)
                          "20.02 raft.node: A elected leader B at term 3"},
                         {},
                         toldToTakeOver};
+    EXPECT_THAT(stop.told(),
+                AllOf(HasSubstr("was shut down, and transferred leadership."),
+                      HasSubstr("There was no leader for 8 ms.")));
+    EXPECT_THAT(stop.told(0), HasSubstr("was shut down, and transferred leadership."));
     EXPECT_THAT(
-        stop.told(),
-        AllOf(HasSubstr("was shut down, and handed over."), HasSubstr("Nobody led for 8 ms.")));
-    EXPECT_THAT(stop.told(0), HasSubstr("was shut down, and handed over."));
-    EXPECT_THAT(stop.told(1), HasSubstr("handed over.\nThe log of aaaaaaaaaaaa would tell why."));
+        stop.told(1),
+        HasSubstr("transferred leadership.\nThe log of aaaaaaaaaaaa is needed to find the cause."));
     EXPECT_THAT(stop.told(2),
-                HasSubstr("No reason was found in the lines.\nThe log of aaaaaaaaaaaa would"));
+                HasSubstr("The logs show no reason.\nThe log of aaaaaaaaaaaa is needed"));
 }
 
 TEST(ElectionReasons, LinesThatCannotBeTheReasonAreNotTakenForIt)
@@ -124,7 +126,7 @@ TEST(ElectionReasons, TwoCampaignsHaveNoDurationAndTwoNamesAreNoName)
         {}, {"12 B is starting a new election at term 2", "12 B became candidate at term 3"}};
     EXPECT_THAT(twice.told(), Not(HasSubstr("campaigned for")));
     EXPECT_THAT(Failover{etcdStart("30", "A", "other", 2)}.told(),
-                HasSubstr("aaaaaaaaaaaa, the leader"));
+                testing::ContainsRegex("aaaaaaaaaaaa, the (previous )?leader"));
 }
 
 TEST(ElectionReasons, AHandOverThatFailsIsNoReason)
@@ -138,7 +140,7 @@ TEST(ElectionReasons, ThePanicOfAnotherProgramIsNoCrash)
 {
     const Failover other{{"==> dashboard <==", "I0301 12:00:19.000000 1 a.go:1] Starting",
                           "panic: connection refused"}};
-    EXPECT_THAT(ForeignRun(other.files()).summaries(), testing::Each(Not(HasSubstr("died"))));
+    EXPECT_THAT(ForeignRun(other.files()).summaries(), testing::Each(Not(HasSubstr("crashed"))));
 }
 
 TEST(ElectionReasons, AnotherMemberKnowsOfARemovalOrOfALostConnection)
@@ -167,8 +169,9 @@ TEST(ElectionReasons, ANodeThatCampaignedAloneDeposesTheLeader)
                  "8 A [term: 2] received a MsgAppResp message with higher term from B [term: 3]",
                  "8 A became follower at term 3", "10 C is starting a new election at term 3",
                  "10 C became candidate at term 4", "10.1 C became leader at term 4"}));
-    EXPECT_THAT(once.summaries().back(),
-                AllOf(HasSubstr("gave up, and says why"), HasSubstr("with higher term")));
+    EXPECT_THAT(
+        once.summaries().back(),
+        AllOf(HasSubstr("stepped down, and logged the reason"), HasSubstr("with higher term")));
 }
 
 TEST(ElectionReasons, WhatExplainsNoElectionIsAnEpisodeOfItsOwn)
@@ -184,7 +187,7 @@ TEST(ElectionReasons, WhatExplainsNoElectionIsAnEpisodeOfItsOwn)
         etcd.summaries(),
         ElementsAre(
             StartsWith("cccccccccccc was added"), StartsWith("n1 reports a full"),
-            "n1 died\n2026-03-01 12:00:05.000 n1: “tocommit(9) is out of range” (pasted:11)"));
+            "n1 crashed\n2026-03-01 12:00:05.000 n1: “tocommit(9) is out of range” (pasted:11)"));
     EXPECT_EQ(etcd.nodesOf(trace::Kind::Crash), Said{"n1"});
 }
 

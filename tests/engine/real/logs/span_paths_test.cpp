@@ -118,7 +118,7 @@ TEST(SpanStory, SaysWhichServiceTookTheTime)
     finder.grow(EventId(trace.size()));
     const auto story = finder.requestStory({.to = Instant::max()}, {});
     EXPECT_THAT(wordingOf(*story, trace, {}).lines(),
-                testing::Contains("   400 ms  bank worked on it."));
+                testing::Contains("   400 ms  bank processed the request."));
     EXPECT_EQ(strandOf(trace, story->strand, {}).lanes.size(), 3U);
 }
 
@@ -134,7 +134,7 @@ TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
         told.lines,
         testing::ElementsAre(
             "The cause: the call “charge” from orders to payment failed.",
-            "Its time went to stock (32 ms), payment (16 ms), orders (8 ms) and travel (6 ms)."));
+            "Time spent: stock (32 ms), payment (16 ms), orders (8 ms) and network (6 ms)."));
 }
 
 TEST(SpanPaths, TheReplyQuotesItsSpan)

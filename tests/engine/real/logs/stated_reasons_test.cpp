@@ -49,7 +49,7 @@ TEST(StatedReasons, ATimerThatRanOutIsAReasonAndOneThatIsSetIsNone)
                                                 {starts + " on TimeoutNow"},
                                                 {"node 2 election timeout: 300ms", starts},
                                                 {"node 2 dial timed out", starts}}) {
-        EXPECT_THAT(summaryAfter(lines), HasSubstr("No reason was found"));
+        EXPECT_THAT(summaryAfter(lines), HasSubstr("The logs show no reason"));
     }
 }
 
@@ -63,8 +63,8 @@ TEST(StatedReasons, StartingATimerIsNoCampaign)
 TEST(StatedReasons, ALeaderOfLongAgoIsNotTheOneThatWasMissed)
 {
     EXPECT_THAT(summaryAfter({"node 2 timed out, starting election for term 7"}, 7),
-                AllOf(HasSubstr("S2 heard no leader in time"), HasSubstr("who led in between"),
-                      Not(HasSubstr("S1"))));
+                AllOf(HasSubstr("S2 timed out waiting for a leader"),
+                      HasSubstr("which node led in between"), Not(HasSubstr("S1"))));
 }
 
 TEST(StatedReasons, TheLeadersLastWordsCountInAnyLog)
@@ -72,11 +72,11 @@ TEST(StatedReasons, TheLeadersLastWordsCountInAnyLog)
     const std::string starts = "node 2 starts an election";
     EXPECT_THAT(summaryAfter({"node 1 is shutting down", starts}), HasSubstr("was shut down."));
     EXPECT_THAT(summaryAfter({"node 1 is shutting down its cache", starts}),
-                HasSubstr("No reason"));
+                HasSubstr("no reason"));
     EXPECT_THAT(summaryAfter({"node 1 lost its majority, stepping down", starts}),
                 HasSubstr("lost its quorum"));
     EXPECT_THAT(summaryAfter({"node 1 steps down because it is tired", starts}),
-                HasSubstr("gave up, and says why"));
+                HasSubstr("stepped down, and logged the reason"));
 }
 
 TEST(StatedReasons, HashicorpsFirstElectionFollowsItsStart)
@@ -88,7 +88,7 @@ TEST(StatedReasons, HashicorpsFirstElectionFollowsItsStart)
     EXPECT_THAT(ForeignRun(at + "initial configuration: index=1\n" + election).summaries(),
                 ElementsAre(HasSubstr("a:1 had just started")));
     EXPECT_THAT(ForeignRun(election).summaries(),
-                ElementsAre(HasSubstr("a:1 heard no leader in time")));
+                ElementsAre(HasSubstr("a:1 timed out waiting for a leader")));
 }
 
 TEST(StatedReasons, PatroniMissesItsLeaderAfterARestartAlsoInJson)
@@ -102,7 +102,7 @@ TEST(StatedReasons, PatroniMissesItsLeaderAfterARestartAlsoInJson)
                       "32 LOG:  selected new timeline ID: 7",
                       "33 Lock owner: pg2; I am pg2"};
     const auto plain = ForeignRun(patroniLog(lines)).summaries();
-    EXPECT_THAT(plain.back(), HasSubstr("pg1, the leader before, could not be reached by pg2."));
+    EXPECT_THAT(plain.back(), HasSubstr("pg1, the previous leader, could not be reached by pg2."));
     const auto json =
         patroniLog(lines, R"({{"asctime": "2026-03-01 12:00:{},000", "message": "{}"}})");
     EXPECT_EQ(ForeignRun(json).summaries(), plain);
@@ -120,9 +120,9 @@ TEST(StatedReasons, ARecoveryShowsThatPatronisDatabaseHasCrashed)
                                      "14 promoted self to leader because I had the session lock",
                                      "15 LOG:  selected new timeline ID: 2"}));
     EXPECT_THAT(run.summaries().back(),
-                AllOf(HasSubstr("timeline 2\npg1, the leader before, died."),
+                AllOf(HasSubstr("timeline 2\npg1, the previous leader, crashed."),
                       HasSubstr("is not running"), HasSubstr("crash recovery"),
-                      Not(HasSubstr("Nobody led"))));
+                      Not(HasSubstr("There was no leader"))));
 }
 
 } // namespace

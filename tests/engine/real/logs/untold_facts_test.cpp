@@ -31,7 +31,7 @@ TEST(UntoldFacts, ACandidateNamesThePeersThatItCouldNotReach)
     EXPECT_THAT(ForeignRun(log).summaries(),
                 ElementsAre(AllOf(HasSubstr("bb22 refused the connections of aa11aa11aa11."),
                                   HasSubstr("failed to reach cc33."), Not(HasSubstr("dd44")),
-                                  Not(HasSubstr("no line says why")))));
+                                  Not(HasSubstr("the logs do not show why")))));
 }
 
 TEST(UntoldFacts, TheLinesOfAProgramThatEmbedsRaftStayWithTheirTimes)
@@ -43,7 +43,7 @@ TEST(UntoldFacts, TheLinesOfAProgramThatEmbedsRaftStayWithTheirTimes)
     };
     const auto bracketed = runIn("[2026/02/03 09:15:0{}.250 +00:00] [{}] [a.go:7] [\"{}\"]\n");
     EXPECT_THAT(bracketed.summaries(),
-                Contains(AllOf(StartsWith("a1b2c3d4e5f6 died"), HasSubstr("09:15:09.250"))));
+                Contains(AllOf(StartsWith("a1b2c3d4e5f6 crashed"), HasSubstr("09:15:09.250"))));
     const auto other = runIn("time=\"2026-02-03T09:15:0{}.250Z\" level={} msg=\"{}\"\n");
     const auto& trace = *other.run.trace;
     EXPECT_EQ(trace[EventId(trace.size())].at - Instant(), std::chrono::seconds(8));

@@ -103,7 +103,7 @@ TEST(WildLogs, FilesWithoutEventsSayWhatTheyAre)
     EXPECT_THAT(refusal(std::string(wildTestBegins) + "  ... Passed --  3.5\nPASS\n"),
                 HasSubstr("only those of the tester"));
     EXPECT_THAT(refusal("[{:type :invoke, :f :read}\n {:type :ok, :f :read}]\n"),
-                HasSubstr("Jepsen without processes"));
+                HasSubstr("Jepsen history without processes"));
 }
 
 TEST(WildLogs, EtcdsConsoleFormIsRead)

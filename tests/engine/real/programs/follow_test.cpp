@@ -158,7 +158,7 @@ TEST_F(Following, ALostAdditionLeadsToTheTwoWritesThatCollided)
               "sum = 5>n2 reads 5, n2 reads 5>n2 writes 7, sum = 5>n1 reads 5, "
               "n1 reads 5>n1 writes 6");
     EXPECT_EQ(cause().text,
-              "n1 adds 1 and writes 6. It has not seen the 7 that n2 wrote, so that addition is "
+              "n1 adds 1 and writes 6. It has not seen the 7 that n2 wrote, so that increment is "
               "lost.");
     EXPECT_EQ(ended.verdict.breaches.at(0).event, cause().event);
     EXPECT_THAT(ended.verdict.breaches.at(0).text, testing::HasSubstr("two writes collided: n2"));

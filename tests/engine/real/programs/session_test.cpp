@@ -227,7 +227,7 @@ TEST_F(OwnNodes, GetOnlyWhatIsPickedByHand)
     EXPECT_TRUE(all(Kind::Reply).empty()) << "no client gives up while the person thinks";
     session->act("pick " + told, last()).value();
     EXPECT_TRUE(
-        test::comesTrue([&] { return now().problem == "message " + told + " is not under way"; }));
+        test::comesTrue([&] { return now().problem == "message " + told + " is not in flight"; }));
     session->step(1);
     EXPECT_TRUE(flies(1));
 }
@@ -384,7 +384,7 @@ TEST_F(OwnNodes, AreSavedAsARecordingAndAsAScenario)
 
     const auto text = session->asScenario().value();
     act("drop " + flight(0));
-    EXPECT_THAT(session->asScenario().error().message, HasSubstr("save the recorded run"));
+    EXPECT_THAT(session->asScenario().error().message, HasSubstr("save the trace"));
     EXPECT_THAT(openScenario(text).error().message, HasSubstr("needs your consent"));
     start(text);
     ASSERT_TRUE(test::comesTrue([&] { return !all(Kind::Cut).empty(); }));
@@ -424,13 +424,13 @@ TEST(ProgramPlans, SayWhatIsWrongBeforeAnythingStarts)
              {"settle=9999m", "at most a day"},
              {"\ncrash n3", "2:7: unknown node 'n3'"},
              {"\ncrash lin-kv", "a service never fails"},
-             {"\ndrop #4", "other numbers in each run"},
+             {"\ndrop #4", "numbered differently in each run"},
              {"\ndisk n1 full", "its own timers, clock and disk"},
              {"\nclose n1 n2", "no connections that could close"},
              {"\nnetwork bandwidth=1MB/s", "only a simulated link has a bandwidth"},
              {"\nrequest put x", "not a request of echo"},
              {"\nrule delay 9999m tell", "at most a day"},
-             {"\nexpect broken \"tea\"", "not a check of echo"}}) {
+             {"\nexpect broken \"tea\"", "not an invariant of echo"}}) {
         const auto plan = real::programs::planPrograms(
             scenario::parser::parseScenario(probes + rest, "a.scenario").value());
         ASSERT_FALSE(plan) << rest;

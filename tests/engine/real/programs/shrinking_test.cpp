@@ -105,7 +105,7 @@ TEST(ShrinkingPrograms, StoppingGivesTheRunSoFarAndClaimsNothing)
     stopped.cancelled = [] { return true; };
     const auto shrunk = shrinkFailure(settings, *runToTheEnd(settings).trace, {}, stopped).value();
     EXPECT_FALSE(shrunk.smallest);
-    EXPECT_EQ(shrunk.howOften(), "How often it fails was not measured.");
+    EXPECT_EQ(shrunk.howOften(), "The failure rate was not measured.");
     EXPECT_THAT(shrunk.scenario, testing::HasSubstr("request broadcast 7 to n1"));
 }
 

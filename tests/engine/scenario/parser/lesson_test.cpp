@@ -125,9 +125,9 @@ TEST(LessonLines, ErrorsPointAtTheWord)
     EXPECT_EQ(wrong("ask \"?\" choices a | b answer a when because \"b\""),
               "line 1, column 37: expected a query, found the end of the line");
     EXPECT_EQ(wrong("ask \"?\" choices a | b answer a when n1.up because"),
-              "line 1, column 50: expected a text, found the end of the line");
+              "line 1, column 50: expected a string, found the end of the line");
     EXPECT_EQ(wrong("ask \"?\" choices a | b answer a when n1.up because it"),
-              "line 1, column 51: expected a text in quotes, found 'it'");
+              "line 1, column 51: expected a string in quotes, found 'it'");
     EXPECT_EQ(wrong("ask \"?\" choices a | b answer a when n1.up within soon because \"x\""),
               "line 1, column 50: expected a duration such as 20ms, 1.5s or 300us, found 'soon'");
     EXPECT_EQ(wrong("ask \"?\" choices a | b answer a when n1.up because \"x\" within 2s"),

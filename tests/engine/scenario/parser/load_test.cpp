@@ -61,15 +61,14 @@ TEST(LoadLine, SaysWhatIsWrongAndWhere)
               "test.scenario:2:11: expected open or closed for 'loop', found 'opn'");
     EXPECT_EQ(error("load loop=open rate=max"),
               "test.scenario:2:16: an open loop needs a rate such as rate=200/s; use loop=closed "
-              "to send as fast as answers come");
-    EXPECT_EQ(error("load loop=open think=5ms"),
-              "test.scenario:2:16: think= is only possible with loop=closed");
-    EXPECT_EQ(error("load arrivals=even"),
-              "test.scenario:2:6: arrivals= is only possible with loop=open");
+              "to send each request when the previous one completes");
+    EXPECT_EQ(error("load loop=open think=5ms"), "test.scenario:2:16: think= requires loop=closed");
+    EXPECT_EQ(error("load arrivals=even"), "test.scenario:2:6: arrivals= requires loop=open");
     EXPECT_EQ(error("load loop=open arrivals=ofen"),
               "test.scenario:2:25: expected poisson or even for 'arrivals', found 'ofen'");
     EXPECT_EQ(error("load rate=-3"),
-              "test.scenario:2:11: expected a rate such as 200/s, or max for 'rate', found '-3'");
+              "test.scenario:2:11: expected a rate above 0.001/s and up to 1000000000/s, such as "
+              "200/s, or max for 'rate', found '-3'");
     EXPECT_EQ(error("load think=soon"),
               "test.scenario:2:12: think: " + sim::parseLatency("soon").error().message);
     EXPECT_EQ(error("load distribution=\"zipf 11\""),
@@ -84,7 +83,7 @@ TEST(LoadLine, SaysWhatIsWrongAndWhere)
     EXPECT_EQ(error("load mix=\"put:0\""),
               "test.scenario:2:10: expected a share such as put:0.5 for 'put'");
     EXPECT_EQ(error("load mix=\"{put x\""),
-              "test.scenario:2:10: expected a request's words in braces, such as {put x 1}, found "
+              "test.scenario:2:10: expected a request in braces, such as {put x 1}, found "
               "'{put x'");
     EXPECT_THAT(error("load mix=\"{put x 1 2}:3\""),
                 testing::StartsWith("test.scenario:2:10: expected "));
@@ -95,7 +94,7 @@ TEST(LoadLine, SaysWhatIsWrongAndWhere)
               "fine");
     EXPECT_EQ(error("fire c1 arrival"), "fine");
     EXPECT_EQ(error("fire c1 arival"),
-              "test.scenario:2:9: a client has no timer but 'retry' and 'arrival', found 'arival'");
+              "test.scenario:2:9: expected a client timer, 'retry' or 'arrival', found 'arival'");
 }
 
 TEST(LoadLine, OpenLoopKeepsItsRateAndLosesNothing)
@@ -223,10 +222,11 @@ TEST(LiveLoad, SaysWhatIsWrong)
               "expected a number of clients from 1 to 100000 for 'clients', found '0'");
     EXPECT_EQ(liveError({{"loop", "open"}}), "an open loop needs a rate, such as 200/s");
     EXPECT_EQ(liveError({{"loop", "open"}, {"rate", "5/s"}, {"think", "5ms"}}),
-              "think= is only possible with loop=closed");
+              "think= requires loop=closed");
     EXPECT_EQ(liveError({{"mix", "putt"}}), "'putt' is not a request of raft: did you mean 'put'?");
     EXPECT_EQ(liveError({{"rate", "often"}}),
-              "expected a rate such as 200/s, or max for 'rate', found 'often'");
+              "expected a rate above 0.001/s and up to 1000000000/s, such as 200/s, or max for "
+              "'rate', found 'often'");
 }
 
 } // namespace

@@ -24,7 +24,7 @@ TEST(Narration, SaysWhichLineIsWrong)
     EXPECT_EQ(Narration::parse("= eins\n", "a.txt").error().text(),
               "a.txt:1:1: expected a text before its translation");
     EXPECT_EQ(Narration::parse("one\n= eins\none\n= uno\n", "a.txt").error().text(),
-              "a.txt:3:1: this text was translated above already");
+              "a.txt:3:1: this text already has a translation above");
     EXPECT_EQ(Narration::parse("one\n", "a.txt").error().text(),
               "a.txt:1:1: expected '= ' and a translation after the last line");
 }

@@ -28,10 +28,11 @@ TEST(PictureFlaws, ABoardNamesTheNearestWord)
         flawsOfRaftWith({.boards = {{"replicass",
                                      "node=3",
                                      {{"store", "stoer"}, {"epoc", "term"}, {"write", "Apend"}}}}}),
-        ElementsAre("the pictures of raft name no known board 'replicass' in the boards: did you "
-                    "mean 'replicas'?",
-                    EndsWith("did you mean 'nodes'?"), EndsWith("did you mean 'store'?"),
-                    EndsWith("did you mean 'epoch'?"), EndsWith("did you mean 'Append'?")));
+        ElementsAre(
+            "the pictures of raft refer to an unknown board 'replicass' in the boards: did you "
+            "mean 'replicas'?",
+            EndsWith("did you mean 'nodes'?"), EndsWith("did you mean 'store'?"),
+            EndsWith("did you mean 'epoch'?"), EndsWith("did you mean 'Append'?")));
 }
 
 TEST(PictureFlaws, WordsAndLinesAreCheckedAgainstTheirTypes)

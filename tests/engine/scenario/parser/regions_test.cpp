@@ -128,7 +128,7 @@ TEST(Regions, SurviveAnOverrideAndAFile)
 TEST(Regions, WrongInputGetsItsPlace)
 {
     const std::vector<std::tuple<std::string, std::size_t, std::string>> cases{
-        {"regions eu", 9, "two regions or more"},
+        {"regions eu", 9, "at least two regions"},
         {"regions eu {n9} us", 13, "unknown node 'n9'"},
         {"regions eu {n1} us {n1}", 21, "one region only"},
         {"regions eu n1", 12, "no node, role or other region"},

@@ -94,7 +94,7 @@ TEST_P(ScenarioErrors, PointAtTheWordAndSayWhatWasExpected)
 INSTANTIATE_TEST_SUITE_P(
     Typos, ScenarioErrors,
     testing::Values(
-        Typo{"crahs n1", "2:1: 'crahs' is not a verb: did you mean 'crash'?"},
+        Typo{"crahs n1", "2:1: 'crahs' is not a statement: did you mean 'crash'?"},
         Typo{"crash",
              "2:6: expected a node, a role or a query in parentheses, found the end of "
              "the line"},
@@ -103,31 +103,32 @@ INSTANTIATE_TEST_SUITE_P(
         Typo{"until count(role == leader == 1\nrun 1s", "2:12: this '(' is never closed"},
         Typo{"until count(role == leader)) == 1", "2:28: this ')' has no opening bracket"},
         Typo{"say \"no end",
-             "2:5: this text has no closing quote on this line or on the indented lines below"},
-        Typo{"say hello", "2:5: expected a text in quotes, found 'hello'"},
+             "2:5: this string has no closing quote on this line or on the indented lines below"},
+        Typo{"say hello", "2:5: expected a string in quotes, found 'hello'"},
         Typo{"run 20", "2:5: expected a duration such as 20ms, 1.5s or 300us, found '20'"},
         Typo{"until replied within", "2:21: expected a duration such as 2s after 'within'"},
         Typo{"expect eventually up",
              "2:8: expected 'within' and a duration at the end of 'expect eventually'"},
         Typo{"drop Vote from n1 n2", "2:19: expected to, found 'n2'"},
-        Typo{"drop Vote from n1 to n2 number 0", "2:32: expected a number from 1"},
-        Typo{"drop 812", "2:6: expected a message's number such as #812, found '812'"},
+        Typo{"drop Vote from n1 to n2 number 0", "2:32: expected a number of at least 1"},
+        Typo{"drop 812", "2:6: expected a message number such as #812, found '812'"},
         Typo{"rule hold Vote form n3",
              "2:16: expected from, to, times, chance or as, found 'form'"},
-        Typo{"rule drop Vote chance 2", "2:23: expected a chance such as 0.2 or 20%, found '2'"},
+        Typo{"rule drop Vote chance 2",
+             "2:23: expected a probability from 0 to 1 or from 0% to 100%, found '2'"},
         Typo{"clock n3 drfit=2", "2:10: expected skew=DURATION or drift=FACTOR, found 'drfit'"},
         Typo{"ask \"why?\" choices one",
              "2:23: expected '|' and another choice, found the end of the line"},
-        Typo{"load client=3", "2:6: 'client' is not a setting of a load: did you mean 'clients'?"},
+        Typo{"load client=3", "2:6: 'client' is not a load setting: did you mean 'clients'?"},
         Typo{"cluster raft",
              "2:1: the cluster line must be the first line of a scenario, and the only one"},
-        Typo{"at 5ms at 6ms crash n1", "2:8: expected a verb, found another 'at'"},
+        Typo{"at 5ms at 6ms crash n1", "2:8: expected a statement, found another 'at'"},
         Typo{
             "crash n1\n  until replied",
             "3:3: expected the end of the line, found 'until': an indented line continues the line "
             "above it"},
         Typo{"say \"a\x01\"",
-             "2:7: this byte is not text: a scenario is UTF-8 without control characters"}));
+             "2:7: invalid byte: a scenario must be UTF-8 without control characters"}));
 
 TEST(Scenario, AnIndentedLineBelowTheClusterIsNamed)
 {
@@ -202,7 +203,7 @@ TEST(Scenario, SaysWhatIsMissingAtTheBeginning)
               "e:1:1: expected the cluster line first, such as: cluster raft nodes=5 seed=1, "
               "found 'crash'");
     EXPECT_EQ(parseScenario("  cluster raft", "e").error().text(),
-              "e:1:3: an indented line continues the one above it, and there is none");
+              "e:1:3: this line is indented, but there is no line above it to continue");
     EXPECT_EQ(parseScenario("cluster raft nodes=5 nodes=3", "e").error().text(),
               "e:1:22: 'nodes' is given twice");
 }

@@ -276,9 +276,9 @@ TEST(StageLines, NameTheirMistakes)
              {"draw value \"{n1.trem}\"", "trem"},
              {"draw tally \"a\" value 1", "needs 'of'"},
              {"draw value \"a\" bad (max(term))", "expected a comparison"},
-             {"draw value \"a\" on n1 on n2", "'on' stands twice"},
+             {"draw value \"a\" on n1 on n2", "'on' appears twice"},
              {"draw value \"a\" on c1", "only have a mark"},
-             {"erase votes", "'votes' is not the name of anything"},
+             {"erase votes", "'votes' is not the name of a drawn item"},
              {"at 1s hide roles", "without 'at'"},
          }) {
         EXPECT_THAT(stageError(line), HasSubstr(error)) << line;

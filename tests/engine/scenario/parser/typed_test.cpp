@@ -81,12 +81,12 @@ TEST(Typed, DoubtfulFormsAreRefusedAtTheirWord)
              {"partition n1 n2", "2:11: expected groups"},
              {"partition n1 |", "2:15: expected a node"},
              {"partition n1 || n2", "2:15: expected a node"},
-             {"crash n1 for 0s", "2:14: expected a time above 0"},
+             {"crash n1 for 0s", "2:14: expected a duration greater than 0"},
              {"crash n1 for 5", "2:14: expected a duration"},
-             {"restart n1 for 1s", "2:12: expected 'for' only after a load or a fault"},
-             {"rule drop Vote for 1s", "2:16: a rule that ends needs a name"},
+             {"restart n1 for 1s", "2:12: 'for' is only allowed after a load or a fault"},
+             {"rule drop Vote for 1s", "2:16: a rule with a duration needs a name"},
              {"load duration=1s for 1s", "2:18: expected 'for' or the setting"},
-             {"at #5 crash n1 for 1s", "2:16: expected 'for' only in a line without"}}) {
+             {"at #5 crash n1 for 1s", "2:16: 'for' cannot be combined with"}}) {
         EXPECT_THAT(typedError("cluster raft\n" + line), testing::StartsWith("a:" + sentence));
     }
     EXPECT_THAT(readAct(*typedPlan("cluster raft").value(), "crash n1 for 1s").error().message,

@@ -17,7 +17,7 @@ measure lostWrites
 )");
     };
     const auto unlimited = crashWith("");
-    EXPECT_THAT(unlimited, hasRemark("All that a node has sent survives its crash here."));
+    EXPECT_THAT(unlimited, hasRemark("Here, everything that a node has sent survives its crash."));
     const auto limited = crashWith("cpuTime=10us nodeBandwidth=80MB/s");
     EXPECT_GT(limited.outcome.cases[0].aboveZero, unlimited.outcome.cases[0].aboveZero);
     EXPECT_EQ(limited.outcome.cases[1].aboveZero, 0U);
@@ -36,11 +36,11 @@ measure throughput
 measure from 200ms
 )");
     };
-    const auto saysStepsAreFree = hasRemark("Steps take no processor time here");
+    const auto saysStepsAreFree = hasRemark("Steps take no CPU time here");
     EXPECT_THAT(readsWith(""), saysStepsAreFree);
     const auto limited = readsWith("cpuTime=500us");
     EXPECT_THAT(limited, testing::Not(saysStepsAreFree));
-    EXPECT_THAT(tellingOf(limited, {}).assumptions, testing::HasSubstr("for a step 500"));
+    EXPECT_THAT(tellingOf(limited, {}).assumptions, testing::HasSubstr("per step 500"));
     EXPECT_THAT(limited, hasRemark("Every request passes r1"));
     EXPECT_NEAR(limited.outcome.cases[0].centre, 2000, 100);
     EXPECT_GT(limited.outcome.cases[1].centre, 2 * limited.outcome.cases[0].centre);

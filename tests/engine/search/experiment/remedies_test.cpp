@@ -113,9 +113,8 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
     ASSERT_NE(found.winner(), nullptr);
     const auto& winner = *found.winner();
     EXPECT_EQ(remedyIn(found, "grouped"), nullptr) << "a faster answer is no shorter outage";
-    EXPECT_THAT(
-        remediesText(found, {}).answer,
-        testing::StartsWith("With election time-out 150 ms instead of 300 ms: outage down"));
+    EXPECT_THAT(remediesText(found, {}).answer,
+                testing::StartsWith("With election timeout = 150 ms (was 300 ms): outage down"));
     const std::string better =
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=150ms electionTimeoutHigh=200ms";
     double before = 0;
@@ -157,7 +156,8 @@ TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
         "cluster saga clients=20 clientPatience=300ms\nload loop=open "
         "arrivals=even rate=10/s\nat 590ms crash orchestrator\nat 2s stop\n"));
     EXPECT_EQ(found.winner(), nullptr);
-    EXPECT_THAT(remediesText(found, {}).answer, testing::StartsWith("None of these helps"));
+    EXPECT_THAT(remediesText(found, {}).answer,
+                testing::StartsWith("None of these settings helps"));
     EXPECT_FALSE(found.tried.empty());
     EXPECT_EQ(found.untried.at(0).card.name, "mode") << "a choreography only lacks the victim";
 }
@@ -246,7 +246,7 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
     auto slight = found;
     slight.ranked.front().impact = found.baseline.impact;
     EXPECT_THAT(remediesText(found, {}).answer, testing::EndsWith("that it helps."));
-    EXPECT_THAT(remediesText(slight, {}).answer, testing::EndsWith("most of the harm remains."));
+    EXPECT_THAT(remediesText(slight, {}).answer, testing::EndsWith("most of the impact remains."));
 }
 
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)

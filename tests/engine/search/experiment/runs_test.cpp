@@ -104,7 +104,7 @@ TEST(Experiment, SaysWhatCouldNotRunAndWhatNeverHappened)
         "vary electionTimeout=20,100,2000 ms\nvary nodes=2,3\nseeds 4\nmeasure until any(up and "
         "role == leader)");
     EXPECT_THAT(study, hasRemark("20 ms · nodes=2 cannot run: electionTimeoutLow"));
-    EXPECT_THAT(study, hasRemark("counted apart: 4 with 2 s · nodes=2"));
+    EXPECT_THAT(study, hasRemark("excluded: 4 with 2 s · nodes=2"));
     EXPECT_EQ(study.outcome.cases[1].nevers, 4U);
     EXPECT_NEAR(study.outcome.cases[4].median, 150e6, 90e6) << "from the crash on";
     EXPECT_THAT(scenarioOf(study.experiment, 4),
@@ -138,7 +138,7 @@ TEST(Experiment, NamesTheDistancesThatItAssumes)
     EXPECT_THAT(
         tellingOf(studied("cluster saga\nrun 1ms\nvary geography=oneSite,twoRegions\nseeds 1"), {})
             .assumptions,
-        testing::AllOf(HasSubstr("eu-us 40 ms"), HasSubstr("stay those for one site")));
+        testing::AllOf(HasSubstr("eu-us 40 ms"), HasSubstr("keep their values for one site")));
 }
 
 TEST(Experiment, AnOpenLoadGetsItsClientsInAFileAsInTheWindow)
@@ -179,7 +179,7 @@ TEST(Experiment, ARunWhoseFaultComesLatePassesNothing)
         const auto study = with(lines);
         EXPECT_EQ(study.outcome.cases[0].notApplied, 2U) << lines;
         EXPECT_THAT(study.outcome.held, testing::ElementsAre(false));
-        EXPECT_THAT(study, hasRemark("came late: it was wanted at 500 ms, and ran at 1"));
+        EXPECT_THAT(study, hasRemark("ran late: it was scheduled for 500 ms, but ran at 1"));
     }
     const auto harmless = with("run 1s\nat 500ms say \"Now.\"\nat 1s crash leader\nrun 1s");
     EXPECT_THAT(harmless.outcome.held, testing::ElementsAre(true));
@@ -210,7 +210,7 @@ TEST(Experiment, ReadsShortListsOfValuesUnlessTheyAreInDoubt)
     EXPECT_EQ(valuesOf("nodes=1..3, 7"), "1, 2, 3, 7");
     EXPECT_EQ(valuesOf("load.keys=2..3"), "2, 3");
     EXPECT_EQ(valuesOf("latency=1ms..3ms"), "1ms..3ms");
-    EXPECT_THAT(valuesOf("nodes=1..4000000000"), HasSubstr("a rising range of at most 64"));
+    EXPECT_THAT(valuesOf("nodes=1..4000000000"), HasSubstr("an ascending range of at most 64"));
     EXPECT_EQ(valuesOf("loss=0, 1, 2, 5%"), "0%, 1%, 2%, 5%");
     EXPECT_EQ(valuesOf("loss=0, 0.01, 5%"), "0%, 1%, 5%");
     EXPECT_EQ(valuesOf("loss=0, 0.5, 1, 5%"),
@@ -231,7 +231,7 @@ TEST(Experiment, KnowsMeasuresAsPeopleWriteThem)
                 testing::AllOf(testing::Gt(with("p90").samples[0].figure),
                                testing::Lt(with("p99").samples[0].figure)));
     EXPECT_EQ(with("forced writes").experiment.measure.name, "forcedWrites");
-    EXPECT_THAT(with("stale reads"), hasRemark("A load sends reads with mix="));
+    EXPECT_THAT(with("stale reads"), hasRemark("To send reads, give the load mix="));
 }
 
 TEST(Experiment, AMeasureKnowsTheNamesOfLetLines)
@@ -367,7 +367,7 @@ TEST(Transfer, AnEarlyClickWaitsForSlowerSettings)
     run.click(300ms, "crash n3");
     const auto study = studied(run.saved() + "vary electionTimeout=600ms\nseeds 3");
     EXPECT_EQ(study.outcome.cases[0].ranked.size(), 3U);
-    EXPECT_THAT(study, hasRemark("2 s later"));
+    EXPECT_THAT(study, hasRemark("delayed by 2 s"));
 }
 
 TEST(Transfer, ASlowStartIsNoOutage)
@@ -398,7 +398,7 @@ TEST(Transfer, AWhatIfRunsOverManySeedsFromItsFork)
     const auto study = studied(textOf(design));
     EXPECT_EQ(tellingOf(study, {}).result,
               "With “isolate n1”, 12 of 12 runs lose a write; without it, none.");
-    EXPECT_THAT(study, hasRemark("the timers that are running"));
+    EXPECT_THAT(study, hasRemark("the pending timers"));
     EXPECT_THAT(runText(study, 1, {}), HasSubstr("Seed 1 with no “isolate n1”"));
     EXPECT_LT(study.outcome.cases[0].band.low, study.outcome.cases[0].band.high);
     const auto again = recorded(scenarioOf(study.experiment, 6));

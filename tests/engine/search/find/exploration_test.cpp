@@ -212,7 +212,7 @@ TEST(Exploration, SaysWhatOnlyTheRandomSearchCanDo)
     };
     EXPECT_THAT(refusal("load rate=10/s"), testing::HasSubstr("a running load"));
     EXPECT_THAT(refusal("at 1s rule drop any"), testing::HasSubstr("'rule drop any' at 1"));
-    EXPECT_THAT(refusal("", "kind == crash"), testing::HasSubstr("a question about events"));
+    EXPECT_THAT(refusal("", "kind == crash"), testing::HasSubstr("a query about events"));
 }
 
 TEST(Trial, AnswersWithVersionsAreNotCalledLinearizable)

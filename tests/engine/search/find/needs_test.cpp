@@ -39,10 +39,12 @@ TEST(MistakeNeeds, SayWhyAMistakeCannotAct)
     const auto why = [](const std::string& cluster) {
         return whyMistakeCannotAct(*planOf("cluster " + cluster)).value_or("");
     };
-    EXPECT_EQ(why("replication mistake=weakQuorums strategy=chain"),
-              "the mistake weakQuorums cannot act with strategy=chain: it needs strategy=quorum");
-    EXPECT_EQ(why("replication mistake=noFencing strategy=quorum"),
-              "the mistake noFencing cannot act with strategy=quorum: it needs another value");
+    EXPECT_EQ(
+        why("replication mistake=weakQuorums strategy=chain"),
+        "the injected bug weakQuorums has no effect with strategy=chain: it needs strategy=quorum");
+    EXPECT_EQ(
+        why("replication mistake=noFencing strategy=quorum"),
+        "the injected bug noFencing has no effect with strategy=quorum: it needs another value");
     EXPECT_EQ(why("replication mistake=noFencing strategy=chain"), "");
     EXPECT_EQ(why("raft mistake=forgetsVote"), "") << "helpful settings are not needed";
 }

@@ -51,7 +51,7 @@ TEST_P(FindMistake, IsFoundAndShrunk)
     const auto recording = session::recordScenario(planOf(found.scenario)).value();
     const auto failures = recording.run->failures();
     ASSERT_FALSE(failures.empty()) << found.scenario;
-    EXPECT_THAT(failures.front().text, HasSubstr("'" + found.breach.what + "' was broken"));
+    EXPECT_THAT(failures.front().text, HasSubstr("'" + found.breach.what + "' was violated"));
     EXPECT_EQ(needlessLine(found.scenario, found.breach), "") << found.scenario;
 }
 

@@ -35,7 +35,7 @@ TEST(Palette, ReportsInvalidJson)
 {
     const auto palette = Palette::read("{", Shade::Light);
     ASSERT_FALSE(palette.has_value());
-    EXPECT_NE(palette.error().message.find("no JSON"), std::string::npos);
+    EXPECT_NE(palette.error().message.find("not valid JSON"), std::string::npos);
 }
 
 TEST(Palette, MixesAsATranslucentColourWould)

@@ -50,7 +50,7 @@ TEST(ConnectDialog, SaysWhatIsMissingBeforeItIsTried)
     EXPECT_EQ(dialog.wrong(), QString());
     EXPECT_TRUE(goOf(dialog)->isEnabled());
     field(dialog, "authority").setText("/nowhere/a.pem");
-    EXPECT_TRUE(dialog.wrong().contains("together"));
+    EXPECT_TRUE(dialog.wrong().contains("Enter all three"));
     field(dialog, "certificate").setText("/nowhere/c.pem");
     field(dialog, "key").setText("/nowhere/k.pem");
     EXPECT_TRUE(dialog.wrong().contains("/nowhere/a.pem"));

@@ -204,7 +204,7 @@ TEST_F(ExportTest, ATimelineHasTheChosenRangeWithItsNotes)
     run.trace()->annotations().put({EventId(run.events()), {}, "finally"});
     chooseOffer("Lanes", "SVG");
     EXPECT_TRUE(written(QStringLiteral("whole.svg")).contains("finally"));
-    choose(QStringLiteral("What the timeline shows"));
+    choose(QStringLiteral("The timeline's visible range"));
     const auto part = written(QStringLiteral("part.svg"));
     EXPECT_TRUE(part.contains("n3"));
     EXPECT_FALSE(part.contains("finally"));
@@ -221,7 +221,7 @@ TEST_F(ExportTest, WritesAWebPageAndAPdfOfTheEpisodes)
     EXPECT_EQ(written(QStringLiteral("run.pdf")).count("/Type /Page\n"), 3)
         << "the overview, the election and the end";
     chooseOffer("Web page", "HTML");
-    choose(QStringLiteral("What the timeline shows"));
+    choose(QStringLiteral("The timeline's visible range"));
     EXPECT_LT(written(QStringLiteral("part.html")).size(), page.size());
 }
 

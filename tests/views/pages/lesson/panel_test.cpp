@@ -89,7 +89,7 @@ TEST_F(ToldInPanel, VerdictShowsAnswerReasonAndEvent)
     const auto decided = decide(1, "n2");
     skip();
     EXPECT_TRUE(shows("Who leads next?"));
-    EXPECT_TRUE(shows("You said: n2"));
+    EXPECT_TRUE(shows("Your answer: n2"));
     EXPECT_TRUE(shows("n1"));
     EXPECT_TRUE(shows("It has the votes."));
     QSignalSpy wanted(&panel, &Panel::eventWanted);

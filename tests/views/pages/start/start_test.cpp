@@ -126,7 +126,7 @@ TEST(StartPage, CoreLessonsComeFirstAndTheOthersGoDeeper)
     Page shown;
     shown.page.setPaths(pathsWithTopics());
     EXPECT_EQ(titlesOn(shown.page),
-              QStringList({"An election", "Deeper", "Caps and hats", "Two sides"}));
+              QStringList({"An election", "In depth", "Caps and hats", "Two sides"}));
     EXPECT_EQ(pathsWithTopics().front().minutes(), 2) << "a card counts the core lessons";
     const QSignalSpy wanted(&shown.page, &StartPage::fileWanted);
     auto& lessons = shown.page.lessons();
@@ -155,7 +155,7 @@ TEST(StartPage, TypingSearchesAndTopicsRankFirst)
         EXPECT_EQ(titlesOn(page), QStringList{"An election"}) << typed;
     }
     page.search().setText("gossip");
-    EXPECT_TRUE(page.findChild<QLabel*>("heading")->text().startsWith("No lesson is about"));
+    EXPECT_TRUE(page.findChild<QLabel*>("heading")->text().startsWith("No lesson matches"));
     QTest::keyClick(&page.search(), Qt::Key_Return);
     QTest::keyClick(&page.search(), Qt::Key_Escape);
     EXPECT_EQ(titlesOn(page).size(), 4);
@@ -270,7 +270,7 @@ TEST(NewRunDialog, WritesWhatDiffersFromTheDefaults)
               "checkQuorum=false\n");
     EXPECT_EQ(dialog.settings().item(1, 1)->text(), "false");
     EXPECT_EQ(dialog.findChild<QLabel*>("needs")->text(),
-              "For this mistake, the run gets: preVote=false checkQuorum=false");
+              "Added to trigger this bug: preVote=false checkQuorum=false");
     dialog.settings().item(1, 1)->setText(QStringLiteral("true"));
     EXPECT_TRUE(dialog.scenario().endsWith("nodes=4 preVote=true checkQuorum=false\n"))
         << "what the person has typed wins";

@@ -187,7 +187,7 @@ TEST_F(ChartsTest, AnEmptyFrameSaysWhatIsMissing)
     open("cluster raft nodes=3 seed=4\nrun 300ms");
     auto& latency = panel(plot(Chart::Latency));
     EXPECT_EQ(latency.plot()->unit(), QStringLiteral("ms"));
-    EXPECT_EQ(latency.plot()->whyNothing(), QStringLiteral("No request was answered here."));
+    EXPECT_EQ(latency.plot()->whyNothing(), QStringLiteral("No responses in this range."));
     auto& throughput = panel(plot(Chart::Throughput));
     EXPECT_TRUE(throughput.plot()->whyNothing().isEmpty()) << "none a second is a number";
     throughput.setLog(true);

@@ -77,7 +77,7 @@ TEST_F(Watched, InspectorMarksNothingForAnEarlierStep)
     look(14, NodeId(1));
     const auto* tree = inspector.findChild<FieldTree*>();
     EXPECT_FALSE(tree->model()->index(0, 0).data(FieldModel::ChangedRole).toBool());
-    EXPECT_TRUE(shows(inspector, "before this moment"));
+    EXPECT_TRUE(shows(inspector, "before the cursor"));
 }
 
 TEST_F(Watched, TheInspectorAsksForANode)
@@ -193,7 +193,7 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     EXPECT_EQ(model.notJudged(), 1);
     const auto line = model.index(0, CheckModel::What);
     EXPECT_EQ(line.siblingAtColumn(CheckModel::Outcome).data().toString(),
-              "not judged from event 9 on");
+              "not checked from event 9");
     EXPECT_TRUE(line.data(Qt::ToolTipRole).toString().startsWith("n2 was killed\n"));
     EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::Ink::Muted));
     const auto pictureOf = [](const QVariant& icon) {
@@ -231,7 +231,7 @@ TEST_F(Watched, AStaleReadLeadsToItsReply)
     const EventId reply(line.data(CheckModel::EventRole).toULongLong());
     EXPECT_EQ(reply, run.linearizability()->verdict.event);
     EXPECT_EQ(line.siblingAtColumn(CheckModel::Outcome).data().toString(),
-              QString("broken at event %1").arg(reply.value));
+              QString("violated at event %1").arg(reply.value));
     EXPECT_TRUE(line.data(Qt::ToolTipRole).toString().contains("could only have held 2"));
     emit checks.findChild<QTreeView*>()->clicked(line);
     EXPECT_EQ(cursor.event(), reply);

@@ -297,7 +297,7 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     const auto bar = find(render::Subject::Kind::Operation, request);
     ASSERT_GE(bar.x(), 0);
     const auto words = canvas().describe({render::Subject::Kind::Operation, request, clientId(1)});
-    EXPECT_TRUE(words.contains("no order of the operations explains its answer: get x gave 1"))
+    EXPECT_TRUE(words.contains("no order of the operations explains this response: get x gave 1"))
         << words.toStdString();
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, bar);
     EXPECT_EQ(cursor.event(), reply);

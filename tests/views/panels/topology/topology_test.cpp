@@ -132,7 +132,7 @@ TEST_F(ShownTopology, ARealNodeThatIsNotHeardDoesNotKeepItsRole)
     ASSERT_THAT(texts(), Contains("leader"));
     setAll(session::LiveNode::State::Silent);
     EXPECT_THAT(texts(), testing::Not(Contains("leader")));
-    EXPECT_THAT(texts(), Contains("no answer"));
+    EXPECT_THAT(texts(), Contains("no response"));
     EXPECT_THAT(texts(), Contains("was leader"));
 }
 

@@ -65,7 +65,7 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
             : std::string();
         !why.empty() && harmfulChanges(protocol, disk, *stored, wanted).empty()) {
         return fail(fmt::format(
-            "{} was written with different parameters, because {}: restore the old values",
+            "{} was written with different parameters, because {}: restore the previous values",
             directory, printable(why)));
     }
     std::erase_if(wanted.fixed,
@@ -78,7 +78,7 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
         return keepParameters(files, directory, wanted);
     }
     return fail(fmt::format(
-        "{} is incompatible with {}: restore the old value{}", directory, changes.front().text,
+        "{} is incompatible with {}: restore the previous value{}", directory, changes.front().text,
         changes.front().kind == node::Reconfiguration::Kind::Loses
             ? ", or stop all members and accept this with 'lightcone-node reconfigure'"
             : "; only a new cluster can use the new value"));

@@ -151,10 +151,10 @@ TEST(HistoryFiles, AreRefusedWithTheLineOfWhatIsWrong)
     const auto append = done(0, "txn", "[[:append 1 2]]");
     const std::string begins = "{:process 0 :type :invoke :value [[:r 1 nil]]}\n";
     const std::vector<std::tuple<std::string, std::size_t, std::string>> cases{
-        {done(0, "read", "nil", "{0 60, 1 40}"), 2, "the workload bank is not known"},
-        {done(0, "transfer", "{:from 0 :to 1 :amount 5}"), 1, "the workload bank is not known"},
+        {done(0, "read", "nil", "{0 60, 1 40}"), 2, "unknown workload bank"},
+        {done(0, "transfer", "{:from 0 :to 1 :amount 5}"), 1, "unknown workload bank"},
         {append + done(0, "txn", "[[:w 1 3]]"), 3, "an operation of the workload txn-list-append"},
-        {append + begins + begins, 4, "while the one of line 3 is under way"},
+        {append + begins + begins, 4, "while its operation at line 3 is still pending"},
         {append + "{:process 0 :type :ok}", 3, "expected an :invoke of process 0"},
         {append + "{:process 0 :type :maybe}", 3, "expected :type"},
         {append + "7", 3, "expected an operation's map"},
@@ -166,8 +166,9 @@ TEST(HistoryFiles, AreRefusedWithTheLineOfWhatIsWrong)
         EXPECT_THAT(judged.error().message, HasSubstr(message));
     }
     EXPECT_THAT(judgeHistory(begins, {"txn-list-append"}).error().message,
-                HasSubstr("an answered operation"));
-    EXPECT_THAT(judgeHistory(append, {"queue"}).error().message, HasSubstr("queue is not known"));
+                HasSubstr("at least one completed operation"));
+    EXPECT_THAT(judgeHistory(append, {"queue"}).error().message,
+                HasSubstr("unknown workload queue"));
 }
 
 } // namespace

@@ -50,7 +50,7 @@ TEST(Kafka, AcceptsGapsAndSendsWithAnUnknownEnd)
                  {});
     EXPECT_EQ(judged.workload, "kafka");
     EXPECT_EQ(anomaliesOf(judged), "");
-    EXPECT_EQ(judged.verdict.summary, "5 sends were compared with 4 polls");
+    EXPECT_EQ(judged.verdict.summary, "checked 5 sends against 4 polls");
 }
 
 TEST(Kafka, FindsLostAndDuplicateWrites)

@@ -151,7 +151,7 @@ TEST_P(DiskTrouble, AFullDiskStopsWritesUntilThereIsRoom)
                 ::testing::Contains(HasSubstr("MiB of free space")));
     disks[victim].capacity = 0;
     EXPECT_TRUE(cluster.runUntil([&] { return ask("put x 2").answer == node::Answer::Done; }));
-    EXPECT_TRUE(cluster.journals[victim].has("the disk has room again"));
+    EXPECT_TRUE(cluster.journals[victim].has("the disk has free space again"));
 }
 
 TEST_P(DiskTrouble, ASmallDiskTakesMoreWritesThanItsSize)

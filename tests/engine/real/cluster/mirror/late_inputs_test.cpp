@@ -81,8 +81,8 @@ TEST_F(LateInputs, AStallIsNotKnownAndThenFilledIn)
     run.pass(4s);
     const auto note = run.shown()[unknown().at(0)];
     EXPECT_LT(std::chrono::abs(note.at - Instant(2s)), 100ms);
-    EXPECT_EQ(render::absenceWords(run.plan->about, note, {}).state, "not known");
-    EXPECT_THAT(run.told(), HasSubstr("The explorer loses contact"));
+    EXPECT_EQ(render::absenceWords(run.plan->about, note, {}).state, "no contact");
+    EXPECT_THAT(run.told(), HasSubstr("Lightcone loses contact"));
     expectNoHarm();
     run.watcher.setStalled(leader, false);
     run.pass(1s);
@@ -140,7 +140,7 @@ TEST_F(LateInputs, ACrashStandsAtTheLastSignOfLifeAndHasAnInterval)
     EXPECT_LT(std::chrono::abs(run.shown()[run.all(Kind::Crash).at(0)].at - Instant(5s)), 100ms);
     EXPECT_EQ(run.shown()[run.all(Kind::Restart).at(0)].at, Instant(7s));
     EXPECT_THAT(run.told(),
-                ::testing::AllOf(HasSubstr("at this time or up to 2."), HasSubstr("loses contact"),
+                ::testing::AllOf(HasSubstr("may be up to 2."), HasSubstr("loses contact"),
                                  Not(HasSubstr("filled in"))));
 }
 

@@ -67,7 +67,7 @@ TEST_P(UnseenFaults, TwoSlowDisksAreWhyALeaderStepsDown)
 TEST_P(UnseenFaults, AFrozenLeaderHasNoSlowDisk)
 {
     freezeLeader();
-    EXPECT_THAT(told(), ::testing::HasSubstr("led before"));
+    EXPECT_THAT(told(), ::testing::HasSubstr("The previous leader was"));
     EXPECT_THAT(told(), ::testing::Not(::testing::HasSubstr("disk")));
 }
 

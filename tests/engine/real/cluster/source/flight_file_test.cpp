@@ -184,7 +184,7 @@ TEST_F(FlightOfAnotherBuild, KeepsItsEventsInACrash)
     record->flush({});
     record->flush({});
     const auto opened = openRecording(rewrite(forgetProtocol, false)).value();
-    EXPECT_THAT(opened.damage.value(), HasSubstr("not written to its end"));
+    EXPECT_THAT(opened.damage.value(), HasSubstr("The file is incomplete"));
     EXPECT_EQ(opened.trace->size(), watcher->trace->size());
     expectTheBeginningOfTheRun(opened);
 }
@@ -388,9 +388,9 @@ TEST_F(FlightOfAnotherBuild, OfTheReleaseOpensUpToTheFirstDifference)
 {
     fly("paxos mode=multi reads=lease learning=everyone catchUpWindow=0");
     const auto opened = openAsReleased("paxos mode=multi reads=lease");
-    EXPECT_THAT(
-        opened.damage.value(),
-        HasSubstr(fmt::format("after event {}; release 0.2 opens the rest", opened.trace->size())));
+    EXPECT_THAT(opened.damage.value(),
+                HasSubstr(fmt::format("after event {}; use release 0.2 to open the rest",
+                                      opened.trace->size())));
     EXPECT_GE(opened.trace->size(), idle.value);
     EXPECT_LT(opened.trace->size(), watcher->trace->size());
     expectTheBeginningOfTheRun(opened);

@@ -215,7 +215,8 @@ TEST_F(LongRun, ADamagedPartOpensUpToTheDamage)
     EXPECT_GT(opened.trace->size() + 10, watcher->trace->size());
     for (const auto size : {60U, 8U, 0U}) {
         std::filesystem::resize_file(part.path, size);
-        EXPECT_THAT(openRecording(part.path).error().message, HasSubstr("expected the beginning"));
+        EXPECT_THAT(openRecording(part.path).error().message,
+                    HasSubstr("expected a flight recording header"));
     }
 }
 

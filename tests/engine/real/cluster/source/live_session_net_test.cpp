@@ -320,7 +320,7 @@ TEST(LiveSession, SeesACrashAndFindsTheNodeAgain)
         << nodesOf(run);
     EXPECT_TRUE(eventually([&] {
         return testing::Value(run.whyNot("restart n2").value_or(""),
-                              HasSubstr("was not started by this program"));
+                              HasSubstr("was not started by Lightcone"));
     }));
     nodes.run([&] {
         nodes.cluster.start(NodeId(2));
@@ -396,7 +396,8 @@ TEST(LiveSession, SaysWhyAFaultIsImpossible)
         return run.whyNot("crash n1").value_or("").find("allow_faults") != std::string::npos;
     })) << run.whyNot("crash n1").value_or("");
     EXPECT_THAT(run.whyNot("disk n1 forgets=3").value_or(""), HasSubstr("forget"));
-    EXPECT_THAT(run.whyNot("fire n1 election").value_or(""), HasSubstr("cannot be picked"));
+    EXPECT_THAT(run.whyNot("fire n1 election").value_or(""),
+                HasSubstr("do not support manual stepping"));
     EXPECT_FALSE(run.whyNot("request put x 1"));
     ASSERT_TRUE(run.act("crash n1", EventId(run.snapshot().branch().events)));
     ASSERT_TRUE(eventually([&] { return !run.snapshot().problem.empty(); }));

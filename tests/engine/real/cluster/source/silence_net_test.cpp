@@ -61,7 +61,7 @@ TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
     EXPECT_GT(std::ranges::count(session->snapshot().symptoms, "noBackend", &trace::Symptom::name),
               0);
     nodes.run([&] { nodes.cluster.start(backend); });
-    EXPECT_TRUE(tells("Over: lb1: it has had no working backend"));
+    EXPECT_TRUE(tells("Resolved: lb1: it has had no working backend"));
     nodes.run([&] {
         nodes.cluster.daemons.at(backend)
             ->host()
@@ -87,7 +87,7 @@ TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)
         session->fork(EventId(session->snapshot().branch().events), std::to_string(branches));
         ASSERT_TRUE(real::cluster::testing::eventually(
             [&] { return session->snapshot().branches.size() == branches; }));
-        EXPECT_THAT(toldBy(*session), ::testing::HasSubstr("No requests are seen"));
+        EXPECT_THAT(toldBy(*session), ::testing::HasSubstr("No requests are being observed"));
         EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("injected by ann")));
     }
 }

@@ -237,7 +237,7 @@ TEST_F(StorageTest, ReportsALogThatHasLostItsEnd)
     for (const std::size_t lost : {1, 30, 230, 1000, 2500, 6000}) {
         files.become(whole);
         files.bytes(path).resize(end - std::min(end, lost));
-        EXPECT_THAT(refusal(), HasSubstr("data/log-0000000001 has lost its end")) << lost;
+        EXPECT_THAT(refusal(), HasSubstr("data/log-0000000001 was truncated")) << lost;
         if (lost < end - segmentHeadBytes) {
             files.become(whole);
             files.bytes(path).replace(end - lost, lost, Bytes(lost, '\0'));
@@ -259,7 +259,7 @@ TEST_F(StorageTest, ReportsThatTheWholeLogIsGone)
             ASSERT_TRUE(files.remove(path));
         }
     }
-    EXPECT_THAT(refusal(), HasSubstr("data/witness shows that the log has lost its end"));
+    EXPECT_THAT(refusal(), HasSubstr("data/witness shows that the log was truncated"));
 }
 
 /// Earlier builds wrote no witness file. The size of their segments is still known.
@@ -269,7 +269,7 @@ TEST_F(StorageTest, ADirectoryWithoutAWitnessOpensWhole)
     ASSERT_TRUE(files.remove(home + "/" + witnessName));
     const auto whole = files.image();
     files.bytes(home + "/" + segmentName(1)).resize(segmentHeadBytes + 60);
-    EXPECT_THAT(refusal(), HasSubstr("has lost its end"));
+    EXPECT_THAT(refusal(), HasSubstr("was truncated"));
     files.become(whole);
     const auto storage = opened();
     EXPECT_THAT(linesOn(storage->disk()), ElementsAre("one", "two"));
@@ -380,7 +380,8 @@ TEST_F(StorageTest, ReportsMissingFiles)
     ASSERT_TRUE(files.remove(home + "/" + segmentName(1)));
     EXPECT_EQ(refusal(),
               "data/log-0000000001 is missing, and the log begins there: the node does not start, "
-              "because acknowledged writes would be lost. Put the data directory back as the node "
+              "because acknowledged writes would be lost. Return the data directory to the state "
+              "in which the node "
               "left it, or replace the member");
     files.become(whole);
     commit(*opened(), {"one"});

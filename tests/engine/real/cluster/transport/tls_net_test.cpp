@@ -397,7 +397,7 @@ TEST_F(Port, BeginsNoHandshakeThatWasGivenUp)
     socket.set_option(tcp::socket::linger(true, 60)); // until the other side has the end
     socket.close();
     EXPECT_EQ(visit(tls).echo, "hello");
-    EXPECT_FALSE(journal.has("visitor refused")) << journal.text();
+    EXPECT_FALSE(journal.has("connection rejected")) << journal.text();
 }
 
 TEST_F(Port, LimitsConnectionsPerAddress)
@@ -433,12 +433,12 @@ TEST(Certificates, OpeningTlsSaysWhatIsWrongWithTheFiles)
     EXPECT_EQ((*opened)->name, "n1");
     EXPECT_EQ((*opened)->cluster, "test");
     refused({"/nowhere.pem", good.certificate, good.key},
-            "/nowhere.pem: cannot read the authority's certificate");
+            "/nowhere.pem: cannot read a CA certificate");
     refused({good.authority, good.certificate, other.key},
             "the key does not belong to the certificate");
     refused({good.authority, good.key, good.key}, "expected a certificate in PEM");
     refused({good.authority, good.certificate, good.certificate}, "expected a private key in PEM");
-    refused({good.key, good.certificate, good.key}, "expected the authority's certificate in PEM");
+    refused({good.key, good.certificate, good.key}, "expected a CA certificate in PEM");
     const auto stranger = makeAuthority("test").value();
     refused(wallet.files({"n1", Role::Peer, "test"}, {}, &stranger),
             "the certificate is not valid");

@@ -302,7 +302,7 @@ TEST(EtcdSystem, SetsWhatDiffersByVersionAndKnowsItsLimits)
     const auto hasty = etcdSystem().setup(
         describe::toValue(Parameters{.electionTimeout = std::chrono::milliseconds(200)}));
     ASSERT_FALSE(hasty);
-    EXPECT_THAT(hasty.error().message, testing::HasSubstr("at least five heartbeats"));
+    EXPECT_THAT(hasty.error().message, testing::HasSubstr("at least five heartbeat intervals"));
 }
 
 TEST(EtcdSystem, TellsHowFarAMemberIsBehindTheOthers)

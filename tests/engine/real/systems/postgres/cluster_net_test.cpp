@@ -110,7 +110,7 @@ TEST_F(PostgresCluster, ACancelledCommitHasAnUnknownOutcome)
     EXPECT_EQ(report.requests.unknown, 1U);
     EXPECT_THAT(episodesIn(report),
                 testing::AllOf(HasSubstr("A write returned with a warning"),
-                               testing::Not(HasSubstr("got no answer"))));
+                               testing::Not(HasSubstr("timed out"))));
     EXPECT_EQ(report.history->verdict.standing(), analysis::checkers::Standing::Holds);
 }
 
@@ -333,9 +333,10 @@ TEST_F(PostgresCluster, AWatchFollowsTheStreamsThatServersReport)
         return testing::AssertionResult(fits()) << told;
     };
     // Both clusters have a server that calls itself n1.
-    ASSERT_TRUE(tells(fmt::format("Now: n1_{0} leads. Not watched: [^.]*pg_control_system.*n1_{1} "
-                                  "from .n1_{0}.*n2 from .n1_{0}.n3 from .n2",
-                                  ports[0], ports[3])));
+    ASSERT_TRUE(
+        tells(fmt::format("Now: n1_{0} leads. Not monitored: [^.]*pg_control_system.*n1_{1} "
+                          "from .n1_{0}.*n2 from .n1_{0}.n3 from .n2",
+                          ports[0], ports[3])));
     const auto seen = watched->snapshot().branch();
     const auto state = seen.states->at(EventId(seen.events));
     const auto& described = seen.trace->about();
@@ -349,7 +350,7 @@ TEST_F(PostgresCluster, AWatchFollowsTheStreamsThatServersReport)
     EXPECT_TRUE(tells("Now:.*Alarm: n2: its stream to n3 has ended"));
     EXPECT_TRUE(tells(R"(Now:.*Alarm: n3: it streams from no server.*n3 from \[\])"));
     follow(ports[1]);
-    EXPECT_TRUE(tells("Over: n2: its stream to n3 has ended"));
+    EXPECT_TRUE(tells("Resolved: n2: its stream to n3 has ended"));
 
     const auto all =
         deniedIn(execute(other, "SELECT proname FROM pg_proc UNION SELECT relname FROM pg_class")

@@ -80,10 +80,10 @@ TEST(RealPlan, RefusesWhatARealSystemCannotHave)
         {"etcd duplicate=1%", "'duplicate' is not a setting"},
         {"etcd faults=fire", "a.scenario:1:21: faults: expected all, none or some of crash"},
         {"etcd interval=1ms", "at least 100ms"},
-        {"redis loss=1%", "no message can be missing"},
+        {"redis loss=1%", "single messages cannot be dropped"},
         {"redis faults=loss", "found 'loss'"},
         {"redis\nrule drop Ship", "a.scenario:2:1: Redis"},
-        {"redis\nnetwork loss=5%", "no message can be missing"},
+        {"redis\nnetwork loss=5%", "single messages cannot be dropped"},
         {"etcd\nrule duplicate Vote", "expected drop, delay or hold"},
         {"etcd\nrule drop Put", "without a proxy"},
         {"etcd\ncut c1 n1", "without a proxy"},
@@ -92,7 +92,7 @@ TEST(RealPlan, RefusesWhatARealSystemCannotHave)
         {"etcd\nlink n1 n2 reorder=5%", "expected latency or loss"},
         {"etcd\nclock n1 skew=+1s", "its own timers, clock and disk"},
         {"etcd\ndrop #7", "expected a rule"},
-        {"etcd\nat #7 crash n1", "other numbers in each run"},
+        {"etcd\nat #7 crash n1", "numbered differently in each run"},
         {"etcd\nuntil n1.tern == 2", "a.scenario:2:"},
     };
     for (const auto& [text, why] : wrong) {

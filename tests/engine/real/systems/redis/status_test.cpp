@@ -219,7 +219,7 @@ TEST_F(RedisPictures, NameOneOfThePingsThatACutHoldsBack)
     }
     const auto texts = textsOf(render::topology(about, cluster, nullptr, options, measure));
     EXPECT_THAT(texts, testing::Contains("ping").Times(1));
-    EXPECT_THAT(texts, testing::IsSupersetOf({"Sentinel", "n2 is primary", "is replaced"}));
+    EXPECT_THAT(texts, testing::IsSupersetOf({"Sentinel", "n2 is primary", "superseded"}));
 }
 
 } // namespace

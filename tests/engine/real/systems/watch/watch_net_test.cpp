@@ -118,7 +118,7 @@ protected:
                 }
             }
         }
-        EXPECT_NE(all.find("answers at"), std::string::npos);
+        EXPECT_NE(all.find("responds at"), std::string::npos);
         EXPECT_EQ(all.find("sesame"), std::string::npos);
     }
 
@@ -152,7 +152,7 @@ TEST_F(WatchedElsewhere, EtcdWithTlsAndAPasswordElectsAnotherLeader)
     plan.authority = foreign.path("other.pem");
     EXPECT_THAT(whyNotConnect(), testing::HasSubstr("certificate"));
     plan.authority = foreign.path("own.pem");
-    EXPECT_THAT(whyNotConnect(), testing::StartsWith("no member tells its status"));
+    EXPECT_THAT(whyNotConnect(), testing::StartsWith("no member reports its status"));
     plan.certificate = foreign.path("own.pem");
     plan.key = foreign.path("own.key");
     connect();
@@ -193,11 +193,11 @@ TEST_F(WatchedElsewhere, EtcdGetsNoEntryFromUsAndShowsItsAlarm)
     EXPECT_TRUE(sees("any(alarms ~ \"NOSPACE\")"));
     EXPECT_TRUE(says("Alarm: e_1: NOSPACE."));
     foreign.run(control + "alarm disarm");
-    EXPECT_TRUE(says("Over: e_1: NOSPACE", "Alarm"));
+    EXPECT_TRUE(says("Resolved: e_1: NOSPACE", "Alarm"));
     const auto unused = fmt::format("127.0.0.1:{}", Foreign::ports(1)[0]);
     plan.addresses += "," + unused;
     connect();
-    EXPECT_TRUE(says("No member answers at " + unused + "."));
+    EXPECT_TRUE(says("No member responds at " + unused + "."));
 }
 
 TEST_F(WatchedElsewhere, ASentinelLeadsToRedisWhichIsOnlyRead)
@@ -256,7 +256,7 @@ TEST_F(WatchedElsewhere, AlarmsOfRedisBeginAndEnd)
     connect();
     EXPECT_TRUE(says("Alarm: n1: memory is full."));
     foreign.run(cli + "config set maxmemory 0");
-    EXPECT_TRUE(says("Over: n1: memory is full", "Alarm"));
+    EXPECT_TRUE(says("Resolved: n1: memory is full", "Alarm"));
     foreign.startRedis(ports[1], "repl-diskless-sync-delay 0\nuser copy on >right +@all");
     foreign.run(cli + "config set masteruser copy masterauth wrong");
     foreign.run(cli + fmt::format("replicaof 127.0.0.1 {}", ports[1]));
@@ -265,7 +265,7 @@ TEST_F(WatchedElsewhere, AlarmsOfRedisBeginAndEnd)
     const auto known = run->snapshot().branch().trace;
     EXPECT_EQ(arrowsIn(known->about(), state()), "");
     foreign.run(cli + "config set masterauth right");
-    EXPECT_TRUE(says("Over: n1: its link to its primary is down", "Alarm"));
+    EXPECT_TRUE(says("Resolved: n1: its link to its primary is down", "Alarm"));
     EXPECT_TRUE(until([&] { return arrowsIn(known->about(), state()) == "n2>n1 "; }));
 }
 
@@ -457,7 +457,7 @@ listen web
     plan.addresses = fmt::format("tcp://127.0.0.1:{}", ports[2]);
     ASSERT_TRUE(until([&] { return static_cast<bool>(watchSystem(plan, {})); }));
     connect();
-    EXPECT_TRUE(says("Not watched: lb1: 17 of 80 servers have no lane"));
+    EXPECT_TRUE(says("Not monitored: lb1: 17 of 80 servers have no lane"));
     std::list<Connection> clients;
     const auto send = [&](std::uint16_t port, const std::string& text) {
         clients
@@ -469,7 +469,7 @@ listen web
         send(ports[2], "set server web/s70 health down\n");
         ASSERT_TRUE(says("Alarm: lb1: web/s70 is down"));
         send(ports[2], "set server web/s70 health up\n");
-        ASSERT_TRUE(says("Now: Not watched"));
+        ASSERT_TRUE(says("Now: Not monitored"));
     }
     for (int i = 0; i < 5; ++i) {
         send(ports[0], "GET / HTTP/1.0\r\n\r\n");

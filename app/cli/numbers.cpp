@@ -32,11 +32,6 @@ boost::json::array bucketsOf(const Histogram& latency)
     return buckets;
 }
 
-std::string shortText(Duration duration)
-{
-    return trace::durationText(duration, trace::Precision::Measured);
-}
-
 std::string failuresText(const std::map<std::string, std::uint64_t>& byWord)
 {
     std::string text;
@@ -87,12 +82,12 @@ std::string latencyHeading()
 
 std::string latencyRow(std::string_view name, const Histogram& latency)
 {
-    auto row =
-        fmt::format("  {:<12}{:>10}{:>10}", name, latency.count(), shortText(latency.mean()));
+    auto row = fmt::format("  {:<12}{:>10}{:>10}", name, latency.count(),
+                           trace::durationText(latency.mean()));
     for (const auto& [ignored, share] : theQuantiles) {
-        row += fmt::format("{:>10}", shortText(latency.quantile(share)));
+        row += fmt::format("{:>10}", trace::durationText(latency.quantile(share)));
     }
-    return row + fmt::format("{:>10}\n", shortText(latency.most()));
+    return row + fmt::format("{:>10}\n", trace::durationText(latency.most()));
 }
 
 } // namespace lightcone::cli

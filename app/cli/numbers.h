@@ -23,9 +23,6 @@ boost::json::object latencyJson(const Histogram& latency);
 /// [[upTo, count], …]: the complete histogram.
 boost::json::array bucketsOf(const Histogram& latency);
 
-/// Three significant digits: "12.3 ms".
-std::string shortText(Duration);
-
 /// "3 aborted, ", to stand before further counts; empty without failures.
 std::string failuresText(const std::map<std::string, std::uint64_t>& byWord);
 

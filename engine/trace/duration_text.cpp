@@ -1,96 +1,68 @@
 #include "engine/trace/duration_text.h"
 
+#include <array>
+#include <cmath>
 #include <fmt/format.h>
-#include <utility>
+#include <string_view>
 
 namespace lightcone::trace {
 namespace {
 
-/// The unit changes where rounding would give a fourth digit, which would need an exponent.
-std::string measuredText(double nanoseconds)
+struct TimeUnit
 {
-    return nanoseconds < 1e3     ? fmt::format("{:.0f} ns", nanoseconds)
-        : nanoseconds < 999.5e3  ? fmt::format("{:.3g} µs", nanoseconds / 1e3)
-        : nanoseconds < 999.5e6  ? fmt::format("{:.3g} ms", nanoseconds / 1e6)
-        : nanoseconds < 9999.5e9 ? fmt::format("{:.4g} s", nanoseconds / 1e9)
-                                 : fmt::format("{:.0f} s", nanoseconds / 1e9);
-}
+    std::string_view name;
+    double nanoseconds;
+    double limit; ///< a time of this many units is written in the next unit
+};
 
-Duration withThreeDigits(Duration time)
-{
-    std::int64_t unit = 1;
-    while (time.count() / unit >= 1000) {
-        unit *= 10;
-    }
-    return Duration((time.count() + unit / 2) / unit * unit);
-}
+constexpr std::array<TimeUnit, 7> timeUnits{{{"ns", 1, 1000},
+                                             {"µs", 1e3, 1000},
+                                             {"ms", 1e6, 1000},
+                                             {"s", 1e9, 120},
+                                             {"min", 60e9, 120},
+                                             {"h", 3600e9, 48},
+                                             {"d", 86400e9, HUGE_VAL}}};
 
-std::string wholeUnitsText(std::int64_t seconds)
+/// Rounds to three significant digits, but to no digit that is finer than the resolution.
+double roundSignificant(double value, double resolution)
 {
-    for (const auto& [size, unit] : {std::pair(86400, "d"), {3600, "h"}, {60, "min"}}) {
-        if (seconds / size >= 2) {
-            return fmt::format("{} {}", seconds / size, unit);
-        }
+    double scale = 1;
+    while (value * scale < 100 && scale < 100 && resolution * scale * 10 <= 1) {
+        scale *= 10;
     }
-    return fmt::format("{} s", seconds);
+    return std::round(value * scale) / scale;
 }
 
 } // namespace
 
-std::string durationText(Duration duration, Precision precision)
+std::string durationText(Duration duration, Duration resolution)
 {
-    const auto nanoseconds = static_cast<double>(duration.count());
-    const auto ms = nanoseconds / 1e6;
-    const auto seconds = nanoseconds / 1e9;
-    switch (precision) {
-    case Precision::Measured:
-        return measuredText(nanoseconds);
-    case Precision::ThreeDigits:
-        return lightcone::toText(withThreeDigits(duration));
-    case Precision::Running:
-        return ms >= 1000 ? fmt::format("{:.2f} s", seconds)
-                          : fmt::format("{:.{}f} ms", ms, ms >= 10 || ms <= 0 ? 0 : 1);
-    case Precision::Glance:
-        return ms < 999.5 ? fmt::format("{:.0f} ms", ms) : fmt::format("{:.1f} s", seconds);
-    case Precision::Age:
-        return wholeUnitsText(duration / std::chrono::seconds(1));
-    case Precision::ExactMilliseconds:
-        return fmt::format("{} ms", ms);
-    case Precision::Milliseconds:
-        return fmt::format("{} ms", duration / std::chrono::milliseconds(1));
-    case Precision::Thousandths:
-        return fmt::format("{:.3f} s", seconds);
-    case Precision::Tenths:
-        return fmt::format("{:.1f} s", seconds);
-    case Precision::Seconds:
-        return fmt::format("{:.0f} s", seconds);
-    case Precision::Clock:
-        return fmt::format("{}:{:02}", duration / std::chrono::minutes(1),
-                           duration / std::chrono::seconds(1) % 60);
-    case Precision::Hours:
-        break;
+    const auto length = std::abs(static_cast<double>(duration.count()));
+    const auto step = static_cast<double>(resolution.count());
+    for (const auto& unit : timeUnits) {
+        // Whole units must not claim more than the resolution gives.
+        if (step >= 10 * unit.nanoseconds && unit.nanoseconds < 1e9) {
+            continue;
+        }
+        const auto value = roundSignificant(length / unit.nanoseconds, step / unit.nanoseconds);
+        if (value == 0) {
+            break;
+        }
+        if (value < unit.limit) {
+            return fmt::format("{}{:g} {}", duration.count() < 0 ? "-" : "", value, unit.name);
+        }
     }
-    return fmt::format("{:g} h", seconds / 3600);
+    return "0 s";
 }
 
-std::string roundedText(Duration duration, Duration grain)
+std::string secondsText(Duration time, int decimals)
 {
-    using namespace std::chrono_literals;
-    const auto seconds = std::chrono::duration<double>(duration).count();
-    if (seconds >= 5400) {
-        return fmt::format("{:.1f} h", seconds / 3600);
-    }
-    if (seconds >= 99.5) {
-        return fmt::format("{:.0f} min", seconds / 60);
-    }
-    if (grain >= 1s || seconds >= 9.95) {
-        return durationText(duration, Precision::Seconds);
-    }
-    if (grain >= 50ms || seconds >= 0.9995) {
-        return durationText(duration, Precision::Tenths);
-    }
-    return seconds >= 0.00095 || grain > 0s ? fmt::format("{:.0f} ms", seconds * 1e3)
-                                            : fmt::format("{:.0f} µs", seconds * 1e6);
+    return fmt::format("{:.{}f} s", std::chrono::duration<double>(time).count(), decimals);
+}
+
+std::string millisecondsText(Duration time)
+{
+    return fmt::format("{} ms", time / std::chrono::milliseconds(1));
 }
 
 } // namespace lightcone::trace

@@ -2,34 +2,23 @@
 
 #include "engine/core/time.h"
 
-#include <cstdint>
 #include <string>
 
-/// Durations for people, where toText() has too many digits.
+/// The formats of times that users read. The time of a single event is the exception: toText()
+/// prints more digits, so that neighbouring events differ.
 namespace lightcone::trace {
 
-enum class Precision : std::uint8_t {
-    // The unit follows the size.
-    Measured, ///< for tables: "12.3 ms", "1.234 s"
-    ThreeDigits, ///< "12.3 ms", "1.23 s"
-    Running, ///< to be read while it changes: "2.5 ms", "236 ms", "1.25 s"
-    Glance, ///< "236 ms", "1.3 s"
-    Age, ///< rounded down: "90 s", "3 min", "5 h", "40 d"
+/// Formats a length of time with at most three significant digits, in the unit that fits: "236 µs",
+/// "12.3 ms", "1.25 s", "2.5 min", "3 h". `resolution` says how exactly the time is known, and
+/// removes the digits below it: with 100 ms, 236 ms becomes "0.2 s".
+std::string durationText(Duration, Duration resolution = {});
 
-    // The unit is fixed, so that neighbours compare.
-    ExactMilliseconds, ///< "1250.000001 ms"
-    Milliseconds, ///< rounded towards zero: "1250 ms"
-    Thousandths, ///< "1.250 s"
-    Tenths, ///< "1.3 s"
-    Seconds, ///< "1 s"
-    Clock, ///< minutes and seconds: "1:05"
-    Hours, ///< "5.75 h"
-};
+/// Formats a reading of a run's clock in seconds, with a fixed number of decimals so that the rows
+/// of a list line up: "1.3 s", "12.0 s".
+std::string secondsText(Duration, int decimals);
 
-std::string durationText(Duration, Precision);
-
-/// For a story: "236 ms", "1.3 s", "12 s", "3 min", "1.5 h". `grain` is how exactly the source
-/// knows its times; a coarse one gives fewer digits.
-std::string roundedText(Duration, Duration grain = {});
+/// Formats whole milliseconds, rounded towards zero: "1250 ms". Boards use it for values that are
+/// compared with each other, and traces store it in some notes.
+std::string millisecondsText(Duration);
 
 } // namespace lightcone::trace

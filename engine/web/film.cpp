@@ -4,6 +4,7 @@
 #include "engine/render/drawing/gauges.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/stage.h"
+#include "engine/trace/duration_text.h"
 #include "engine/web/reel.h"
 #include "engine/web/scenes/scene.h"
 
@@ -130,8 +131,9 @@ Script scriptOf(const Story& story, bool onlyStills)
             script.moments.push_back(stands ? Moment::at(story, step) : moving);
             script.beats.push_back({i, number, stands});
             const auto skipped = way.skippedAt(elapsed);
-            clock.emplace_back(skipped ? story.wording.own(briefly(*skipped) + " later")
-                                       : briefly(script.moments.back().now - Instant{}));
+            clock.emplace_back(skipped
+                                   ? story.wording.own(trace::durationText(*skipped) + " later")
+                                   : trace::durationText(script.moments.back().now - Instant{}));
         }
         script.steps.push_back(
             boost::json::object{{"moves", jumps ? 0 : beats * beat / milliseconds(1)},

@@ -4,6 +4,7 @@
 #include "engine/render/drawing/sentence.h"
 #include "engine/scenario/pacing/reading_time.h"
 #include "engine/session/library/real_lesson.h"
+#include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/hash.h"
 #include "engine/trace/index.h"
@@ -113,9 +114,10 @@ std::vector<Step> stepsOfRun(const Story& story, EventId last)
     std::vector<Step> steps;
     const auto pass = [&](EventId to) {
         const auto after = steps.empty() ? to : steps.back().at;
-        steps.push_back({Step::Kind::Text,
-                         briefly(story.instantOf(to) - Instant{}) + notesBetween(story, after, to),
-                         to});
+        steps.push_back(
+            {Step::Kind::Text,
+             trace::durationText(story.instantOf(to) - Instant{}) + notesBetween(story, after, to),
+             to});
     };
     const auto approach = [&](EventId to) {
         const auto begin = steps.back().at.value;
@@ -240,7 +242,8 @@ void addLesson(Story& story, const session::Recording& lesson, EventId last, boo
     if (!story.learned.empty() || !story.suggestions.empty()) {
         story.steps.push_back({Step::Kind::Text, "", last});
     } else if (story.instantOf(story.steps.back().at) < story.instantOf(last)) {
-        story.steps.push_back({Step::Kind::Text, briefly(story.instantOf(last) - Instant{}), last});
+        story.steps.push_back(
+            {Step::Kind::Text, trace::durationText(story.instantOf(last) - Instant{}), last});
     }
 }
 

@@ -14,7 +14,6 @@
 #include "engine/real/logs/input/stamp.h"
 #include "engine/scenario/interpreter/finished_run.h"
 #include "engine/trace/capabilities.h"
-#include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 
 #include <fmt/format.h>
@@ -174,7 +173,7 @@ void printFinding(const LogFinding& finding)
 std::string shiftText(Duration shift)
 {
     return shift % real::logs::Quarters(1) == Duration::zero()
-        ? trace::durationText(shift, trace::Precision::Hours)
+        ? fmt::format("{:g} h", std::chrono::duration<double, std::ratio<3600>>(shift).count())
         : toText(shift);
 }
 

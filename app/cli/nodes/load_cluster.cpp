@@ -12,6 +12,7 @@
 #include "engine/real/cluster/source/load_history.h"
 #include "engine/scenario/parser/load.h"
 #include "engine/scenario/parser/workload.h"
+#include "engine/trace/duration_text.h"
 
 #include <boost/asio/signal_set.hpp>
 #include <boost/json/value_from.hpp>
@@ -148,15 +149,16 @@ void print(const LoadSettings& settings, const LoadResult& result,
                       failuresText(result.failures));
     std::cout << fmt::format(
         "  {} {} in {}: {:.0f}/s; {}{} refused, {} with unknown outcome; {} timed out\n",
-        result.done, result.failed == 0 ? "succeeded" : "completed", shortText(result.took),
-        result.perSecond(), parts, result.refused, result.unknown,
+        result.done, result.failed == 0 ? "succeeded" : "completed",
+        trace::durationText(result.took), result.perSecond(), parts, result.refused, result.unknown,
         language::counted(result.silences, "attempt"));
     if (!result.firstRefusal.empty()) {
         std::cout << "  first refusal: " << result.firstRefusal << '\n';
     }
-    std::cout << fmt::format("  longest gap between responses: {}\n", shortText(result.longestGap));
+    std::cout << fmt::format("  longest gap between responses: {}\n",
+                             trace::durationText(result.longestGap));
     if (result.unavailable > Duration::zero()) {
-        std::cout << fmt::format("  outage: {}\n", shortText(result.unavailable));
+        std::cout << fmt::format("  outage: {}\n", trace::durationText(result.unavailable));
     }
     std::cout << latencyHeading();
     for (const auto& kind : result.kinds) {

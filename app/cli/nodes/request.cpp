@@ -6,6 +6,7 @@
 #include "engine/describe/words.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/scenario/parser/binding.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -48,7 +49,7 @@ int print(const real::cluster::Answered& answered, Duration took, const describe
         row["reply"] = value.exists() ? describe::toJson(value, names) : boost::json::value();
         std::cout << readable(row);
     } else {
-        std::cout << word << (by.empty() ? "" : " by " + by) << " in " << toText(took)
+        std::cout << word << (by.empty() ? "" : " by " + by) << " in " << trace::durationText(took)
                   << (value.exists() ? ": " + describe::toText(value, names) : "") << '\n';
         if (answered.answer == node::Answer::Unknown) {
             std::cerr << "lightcone-cli request: " << (value.exists() ? "" : "timed out: ")

@@ -21,6 +21,13 @@ namespace lightcone::cli {
 
 namespace {
 
+/// Formats a position in a lesson as a video player does: "1:05".
+std::string minutesAndSeconds(Duration time)
+{
+    return fmt::format("{}:{:02}", time / std::chrono::minutes(1),
+                       time / std::chrono::seconds(1) % 60);
+}
+
 using lessons::ToldText;
 
 double secondsOf(Duration time)
@@ -73,15 +80,14 @@ void print(const lessons::LessonSchedule& schedule, const std::string& title)
 {
     std::cout << title << "\n\n";
     for (const auto& text : schedule.texts) {
-        std::cout << fmt::format("{:>6}  {:>6}  {:<8}  {}\n",
-                                 trace::durationText(text.comes, trace::Precision::Clock),
-                                 trace::durationText(text.stands, trace::Precision::Seconds),
+        std::cout << fmt::format("{:>6}  {:>6}  {:<8}  {}\n", minutesAndSeconds(text.comes),
+                                 trace::durationText(text.stands, std::chrono::seconds(1)),
                                  word(text.kind), text.text);
     }
     std::cout << fmt::format("\n{:>6}  in total, with {}. The longest wait is {}.\n",
-                             trace::durationText(schedule.length, trace::Precision::Clock),
+                             minutesAndSeconds(schedule.length),
                              language::counted(schedule.texts.size(), "text"),
-                             trace::durationText(schedule.longestWait, trace::Precision::Tenths));
+                             trace::durationText(schedule.longestWait));
 }
 
 void tell(const session::Recording& recording, const std::string& title, const Options& given,

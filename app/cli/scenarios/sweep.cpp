@@ -6,6 +6,7 @@
 #include "app/cli/numbers.h"
 #include "app/cli/run_options.h"
 #include "app/cli/scenarios/line_output.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -74,7 +75,7 @@ void print(const scenario::parser::Plan& plan, const SweepRequest& wanted,
         }
         cells.push_back(fmt::format("{}", fmt::join(row.answers, ", ")));
         for (const auto lasted : row.whiles) {
-            cells.push_back(toText(lasted));
+            cells.push_back(trace::durationText(lasted));
         }
         for (const bool holds : row.ends) {
             cells.emplace_back(holds ? "yes" : "no");

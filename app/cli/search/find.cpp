@@ -11,6 +11,7 @@
 #include "engine/search/find/search.h"
 #include "engine/search/find/shrink.h"
 #include "engine/session/native/open.h"
+#include "engine/trace/duration_text.h"
 
 #include <filesystem>
 #include <fmt/format.h>
@@ -229,7 +230,7 @@ void print(const Findings& findings, const std::vector<std::string>& files)
         if (finding.asWritten) {
             std::cout << "  in the scenario as it is written\n";
         } else if (finding.runs > 0) {
-            std::cout << fmt::format("  after {}, {} and {}\n", shortText(finding.after),
+            std::cout << fmt::format("  after {}, {} and {}\n", trace::durationText(finding.after),
                                      language::counted(finding.runs, "run"),
                                      language::counted(finding.steps, "step"));
         }

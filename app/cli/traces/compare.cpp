@@ -11,6 +11,7 @@
 #include "engine/describe/shape_of.h"
 #include "engine/explain/compare/run_comparison.h"
 #include "engine/language/plural.h"
+#include "engine/trace/duration_text.h"
 #include "engine/trace/formats/text/wording.h"
 
 #include <cmath>
@@ -36,7 +37,7 @@ std::string valueText(Unit unit, double value)
     case Unit::Count:
         return fmt::format("{:.0f}", value);
     case Unit::Time:
-        return shortText(Duration(static_cast<std::int64_t>(value)));
+        return trace::durationText(Duration(static_cast<std::int64_t>(value)));
     case Unit::Bytes:
         return bytesText(value);
     case Unit::PerSecond:

@@ -13,6 +13,7 @@
 #include "engine/describe/naming.h"
 #include "engine/describe/printable.h"
 #include "engine/explain/episodes/wording.h"
+#include "engine/trace/duration_text.h"
 #include "engine/trace/formats/text/wording.h"
 
 #include <algorithm>
@@ -67,8 +68,9 @@ void printServices(const RequestRow& row, const trace::Trace& trace)
     }
     std::string text;
     for (const auto& [node, time] : analysis::requests::timeAtServices(trace, row.request)) {
-        text += fmt::format("{}{} {}", text.empty() ? "" : ", ",
-                            node ? trace.about().nameOf(node) : "network", shortText(time));
+        text +=
+            fmt::format("{}{} {}", text.empty() ? "" : ", ",
+                        node ? trace.about().nameOf(node) : "network", trace::durationText(time));
     }
     if (!text.empty()) {
         std::cout << fmt::format("      time: {}\n", describe::printableLine(text));
@@ -114,10 +116,10 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
         std::cout << fmt::format(
             "  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}",
             analysis::requests::nameOf(row.request.id, trace.about()), toText(row.request.wanted),
-            row.node() ? trace.about().nameOf(row.node()) : "-", shortText(row.latency),
+            row.node() ? trace.about().nameOf(row.node()) : "-", trace::durationText(row.latency),
             row.request.tries, resultOf(row, trace.about()));
         for (const auto& part : analysis::metrics::spentParts) {
-            std::cout << fmt::format("{:>10}", shortText(row.spent.*part.value));
+            std::cout << fmt::format("{:>10}", trace::durationText(row.spent.*part.value));
         }
         std::cout << "  " << wording.brief(trace[row.request.begin]) << '\n';
         printCauses(row, trace.about());

@@ -9,6 +9,7 @@
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
 #include "engine/language/plural.h"
+#include "engine/trace/duration_text.h"
 
 #include <boost/json/value_from.hpp>
 
@@ -60,8 +61,8 @@ void printOperations(const Totals& totals)
     const bool fitsAll = std::ranges::all_of(totals.unavailable, [&](const auto& stretch) {
         return stretch.to - stretch.from > totals.patience;
     });
-    const auto rule = fmt::format(" (threshold: {})", shortText(totals.patience));
-    std::cout << fmt::format("  outage: {}{}\n", shortText(totals.unavailableTime),
+    const auto rule = fmt::format(" (threshold: {})", trace::durationText(totals.patience));
+    std::cout << fmt::format("  outage: {}{}\n", trace::durationText(totals.unavailableTime),
                              fitsAll ? rule : "");
     for (const auto& stretch : totals.unavailable) {
         std::cout << fmt::format("    from {} to {}\n", toText(stretch.from), toText(stretch.to));
@@ -116,8 +117,9 @@ void printLevels(const Totals& totals, const trace::About& about)
     }
     std::cout << fmt::format("\n  {:<28}{:>10}{:>12}\n", "node state", "max", "node");
     for (const auto& level : levels) {
-        const auto most = level.time ? shortText(Duration(static_cast<std::int64_t>(level.most)))
-                                     : fmt::format("{:.6g}", level.most);
+        const auto most = level.time
+            ? trace::durationText(Duration(static_cast<std::int64_t>(level.most)))
+            : fmt::format("{:.6g}", level.most);
         std::cout << fmt::format("  {:<28}{:>10}{:>12}\n", level.path, most,
                                  level.node ? about.nameOf(level.node) : "");
     }

@@ -212,7 +212,7 @@ void FaultTracker::seeLife(EventId id, const trace::Event& event)
     if (type == Type::Crash && id.value > 1 && m_cluster->seesSilenceLate()) {
         const auto note = trace::textOf(m_cluster->trace()[EventId(id.value - 1)]);
         if (const auto interval = trace::crashIntervalIn(note)) {
-            episode.values = {{"within", trace::roundedText(*interval)}};
+            episode.values = {{"within", trace::durationText(*interval)}};
         }
     }
     if (type == Type::Restart && member->isUnrecorded) {

@@ -130,7 +130,7 @@ private:
 
     [[nodiscard]] std::string timeBetween(EventId first, EventId last) const
     {
-        return trace::durationText(m_trace[last].at - m_trace[first].at, trace::Precision::Running);
+        return trace::durationText(m_trace[last].at - m_trace[first].at);
     }
 
     [[nodiscard]] std::string messageText(EventId message) const

@@ -51,9 +51,7 @@ std::vector<std::pair<std::string, Ink>> factsOfHolder(Sheet& sheet, const KeyMa
         const auto left = std::chrono::ceil<std::chrono::milliseconds>(
             until->asInstant() - (sheet.options.now + node.clockOffset));
         facts.emplace_back(
-            words.said(left.count() > 0
-                           ? "lease " + trace::durationText(left, trace::Precision::Milliseconds)
-                           : "no lease"),
+            words.said(left.count() > 0 ? "lease " + trace::millisecondsText(left) : "no lease"),
             left.count() > 0 ? Ink::Good : Ink::Bad);
         sheet.showsAges = true;
     }

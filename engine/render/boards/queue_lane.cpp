@@ -132,11 +132,8 @@ Cell cellOfRequest(const Sheet& sheet, const QueueLane& lane, Instant arrived, D
         });
         return std::string(has ? "here" : "");
     };
-    return {lane.node->id,
-            read,
-            {},
-            sheet.words.said("here for "
-                             + trace::durationText(waited, trace::Precision::Milliseconds))};
+    return {
+        lane.node->id, read, {}, sheet.words.said("here for " + trace::millisecondsText(waited))};
 }
 
 } // namespace
@@ -194,7 +191,7 @@ Queues queuesOf(const Sheet& sheet)
 
 std::string timeOfLane(const QueueLane& lane)
 {
-    return lane.time ? trace::durationText(*lane.time, trace::Precision::Glance) : "–";
+    return lane.time ? trace::durationText(*lane.time, std::chrono::milliseconds(1)) : "–";
 }
 
 void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool withHealth)

@@ -499,8 +499,7 @@ void drawQueues(Sheet& sheet)
     if (sheet.showsAges || !parts.empty()) {
         const auto late =
             std::chrono::round<std::chrono::milliseconds>(patienceOf(sheet.about) * 2 / 3);
-        parts.push_back(sheet.words.said(
-            "red: over " + trace::durationText(late, trace::Precision::Milliseconds)));
+        parts.push_back(sheet.words.said("red: over " + trace::millisecondsText(late)));
     }
     sheet.explain(parts);
 }

@@ -270,8 +270,7 @@ private:
             const auto* time = m_sheet.field(*log.node, "lagTime");
             if (time != nullptr && time->exists() && time->kind() == describe::ShapeKind::Duration
                 && time->asDuration() >= std::chrono::milliseconds(1)) {
-                text +=
-                    ", " + trace::durationText(time->asDuration(), trace::Precision::Milliseconds);
+                text += ", " + trace::millisecondsText(time->asDuration());
             }
             lines.emplace_back(text, Ink::Cursor);
         }
@@ -322,8 +321,8 @@ private:
     {
         const auto offset = m_copies.replicas[column].node->clockOffset;
         if (offset / std::chrono::milliseconds(1) != 0 && !m_sheet.path("time").empty()) {
-            const auto text = (offset > Duration{} ? "clock +" : "clock ")
-                + trace::durationText(offset, trace::Precision::Milliseconds);
+            const auto text =
+                (offset > Duration{} ? "clock +" : "clock ") + trace::millisecondsText(offset);
             centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, Ink::Cursor, 11);
         }
     }

@@ -1,9 +1,9 @@
 #include "engine/render/boards/replicas_copies.h"
 
 #include "engine/describe/text.h"
-#include "engine/trace/duration_text.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <set>
 
 namespace lightcone::render {
@@ -348,7 +348,8 @@ std::vector<HeldValue> Copies::judgeVersions(const LogRow& log, const std::strin
             m_sheet.path("time").empty() ? nullptr : scope.find(m_sheet.path("time"));
         if (time != nullptr && isReplicaKind(time, ShapeKind::Instant) && replicas.size() <= 4) {
             const auto since = time->held().asInstant().time_since_epoch();
-            held.remark = trace::durationText(since, trace::Precision::ExactMilliseconds);
+            // Not rounded, because the last digit may decide which write wins.
+            held.remark = fmt::format("{} ms", static_cast<double>(since.count()) / 1e6);
         }
         if (version.heldFor) {
             held.is = HeldValue::Is::Hint;

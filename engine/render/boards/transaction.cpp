@@ -473,7 +473,7 @@ private:
         const Duration age(static_cast<std::int64_t>(std::clamp(sum, 0.0, 9e18)));
         return age < std::chrono::milliseconds(20)
             ? ""
-            : trace::durationText(age, trace::Precision::Glance);
+            : trace::durationText(age, std::chrono::milliseconds(1));
     }
 
     bool sayWait()

@@ -340,14 +340,13 @@ private:
         for (const auto& wait : m_wanted.waits.empty() ? gaps() : m_wanted.waits) {
             const auto end = lastBefore(wait.to);
             const bool endsWithGap = markGapsIn(wait, end);
-            rows.insert(
-                std::ranges::find_if(rows, [&](const Row& row) { return row.event > end; }),
-                Row{.kind = Row::Kind::Wait,
-                    .text = trace::durationText(wait.to - wait.from, trace::Precision::Running),
-                    .ink = wait.ink,
-                    .event = lastBefore(wait.from),
-                    .end = end,
-                    .followsGap = endsWithGap});
+            rows.insert(std::ranges::find_if(rows, [&](const Row& row) { return row.event > end; }),
+                        Row{.kind = Row::Kind::Wait,
+                            .text = trace::durationText(wait.to - wait.from),
+                            .ink = wait.ink,
+                            .event = lastBefore(wait.from),
+                            .end = end,
+                            .followsGap = endsWithGap});
         }
     }
 

@@ -70,8 +70,7 @@ void drawIdleTimes(Frame& frame)
         if (!trace::capabilitiesOf(frame.trace.about()).seesTimes) {
             continue;
         }
-        const auto text =
-            trace::durationText(idle.to.at - idle.from.at, trace::Precision::ThreeDigits);
+        const auto text = trace::durationText(idle.to.at - idle.from.at);
         const double width = frame.measure.width(text, Typeface::Ui, 10.5);
         const Rect box{(idle.left + idle.right - width) / 2, scale.height - 13, width, 11};
         if (box.x >= left && box.x + width <= right && frame.labels.take(box)) {
@@ -101,7 +100,7 @@ void drawTimesOfSteps(Frame& frame)
         }
         const auto time = knot.at.time_since_epoch();
         const auto text = time < std::chrono::seconds(1)
-            ? trace::durationText(time, trace::Precision::ThreeDigits)
+            ? trace::durationText(time)
             : toText(std::chrono::round<std::chrono::milliseconds>(time));
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
         if (text != before && knot.x - 4 + width <= scale.width) {

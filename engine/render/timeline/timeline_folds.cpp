@@ -1,4 +1,5 @@
 #include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 
@@ -54,8 +55,7 @@ void drawFolds(Frame& frame)
                                    {Ink::Faint, 1, Dash::Dashed},
                                    true},
                           subject);
-        const auto text =
-            toText(std::chrono::round<std::chrono::milliseconds>(fold.to - fold.from));
+        const auto text = trace::durationText(fold.to - fold.from);
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
         frame.label({(left + right - width) / 2, scale.height - 5}, text, Ink::Muted, 10.5,
                     Typeface::Data, subject);

@@ -33,7 +33,7 @@ Progress cancelledAfter(Duration time)
 std::string tookTooLong()
 {
     return fmt::format("This run takes more than {}, which is the limit for a web page.",
-                       trace::durationText(longestWork, trace::Precision::Seconds));
+                       trace::durationText(longestWork));
 }
 
 /// Refuses a branch before it runs.

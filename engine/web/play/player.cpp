@@ -584,9 +584,9 @@ std::string Player::Page::clockText() const
     const auto now = session->cursor().instant.time_since_epoch();
     // A step may be a millisecond long.
     const bool isExact = isFree() && now >= std::chrono::seconds(1);
-    return skipped ? wording.own(briefly(*skipped) + " later")
-        : isExact  ? trace::durationText(now, trace::Precision::Thousandths)
-                   : briefly(now);
+    return skipped ? wording.own(trace::durationText(*skipped) + " later")
+        : isExact  ? trace::secondsText(now, 3)
+                   : trace::durationText(now);
 }
 
 void Player::Page::addColumn(std::string& json)

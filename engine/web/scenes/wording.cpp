@@ -2,7 +2,6 @@
 
 #include "engine/core/ascii.h"
 #include "engine/modules/modules.h"
-#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 
@@ -50,11 +49,6 @@ Result<Wording> Wording::of(const Source& source, std::string_view protocol)
 std::string Wording::told(std::string_view text) const
 {
     return narration.knows(text) ? narration(text) : pictures.said(text);
-}
-
-std::string briefly(Duration time)
-{
-    return trace::durationText(time, trace::Precision::Running);
 }
 
 } // namespace lightcone::web

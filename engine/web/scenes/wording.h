@@ -25,7 +25,4 @@ struct Wording
     [[nodiscard]] std::string told(std::string_view text) const;
 };
 
-/// "236 ms", "1.25 s": short enough to be read while it changes.
-std::string briefly(Duration);
-
 } // namespace lightcone::web

@@ -3,6 +3,7 @@
 #include "engine/describe/facet.h"
 #include "engine/render/drawing/words.h"
 #include "engine/session/session.h"
+#include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"
@@ -56,7 +57,7 @@ public:
     static QString because(const trace::Trace& trace, EventId step);
 
     static QString at(Instant instant) { return QString::fromStdString(toText(instant)); }
-    static QString time(Duration time) { return QString::fromStdString(toText(time)); }
+    static QString time(Duration time) { return QString::fromStdString(trace::durationText(time)); }
 
     /// "1,284", formatted for the window's language.
     static QString count(std::uint64_t number);

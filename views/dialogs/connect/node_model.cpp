@@ -123,12 +123,13 @@ QVariant NodeModel::data(const QModelIndex& index, int role) const
     case Address:
         return q(node.address);
     case Offset:
-        return node.state == LiveNode::State::Connected ? q(toText(node.clockOffset)) : QString();
+        return node.state == LiveNode::State::Connected ? q(trace::durationText(node.clockOffset))
+                                                        : QString();
     case Age: {
         const auto age = m_ages.find(node.id);
         return age == m_ages.end()      ? QString()
             : age->second == Duration{} ? tr("just now")
-                                        : tr("%1 ago").arg(q(toText(age->second)));
+                                        : tr("%1 ago").arg(q(trace::durationText(age->second)));
     }
     default:
         return {};

@@ -131,8 +131,7 @@ void ProgramLog::appendNewLines()
     for (const auto& line : lines) {
         if (const auto row = rowOfProgram(line.text);
             row.contains(m_filter->text(), Qt::CaseInsensitive)) {
-            const auto time =
-                trace::durationText(line.at.time_since_epoch(), trace::Precision::Tenths);
+            const auto time = trace::secondsText(line.at.time_since_epoch(), 1);
             rows << QStringLiteral("%1  ").arg(QString::fromStdString(time), 7) + row;
             m_times.push_back(line.at);
         }

@@ -114,10 +114,6 @@ QString CompareColumn::timeText(Duration time, std::size_t side) const
     if (time == Duration::zero()) {
         return tr("0 s");
     }
-    // Whole minutes would hide a difference.
-    if (time >= std::chrono::minutes(1) && m_compared->runs.aligned.overlap) {
-        return Wording::time(std::chrono::round<std::chrono::seconds>(time));
-    }
     return q(explain::episodes::durationText(time, m_compared->run(side).trace().about(),
                                              m_words.at(side)));
 }

@@ -94,14 +94,6 @@ private:
         return cause ? m_narrator.clause(*cause) : "";
     }
 
-    static std::string time(Duration length)
-    {
-        return trace::durationText(length,
-                                   length < std::chrono::milliseconds(1)
-                                       ? trace::Precision::ThreeDigits
-                                       : trace::Precision::Running);
-    }
-
     /// Chinese has no blank between its sentences.
     static void append(std::string& text, const std::string& sentence)
     {
@@ -128,7 +120,8 @@ private:
             : say(m_story.isStale ? "Read a stale value"
                                   : names.at(static_cast<std::size_t>(m_request.outcome)));
         return trace::capabilitiesOf(m_about).seesTimes
-            ? say("{what} after {time}", {{"what", what}, {"time", time(m_story.latency)}})
+            ? say("{what} after {time}",
+                  {{"what", what}, {"time", trace::durationText(m_story.latency)}})
             : what;
     }
 
@@ -154,7 +147,9 @@ private:
                        {{"number", render::grouped(m_request.tries)}}));
         }
         if (m_story.usual > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
-            append(text, say("The baseline latency is {time}.", {{"time", time(m_story.usual)}}));
+            append(text,
+                   say("The baseline latency is {time}.",
+                       {{"time", trace::durationText(m_story.usual)}}));
         }
         if (!m_story.isWhole) {
             append(text, say("Only the first and last messages are shown."));
@@ -393,7 +388,7 @@ private:
             : m_narrator.sentence(m_words.phrases ? text : capitalised(text));
         appendAhead(text, passage.queue);
         if (isRoutine && passage.disks > passage.length() / 10) {
-            append(text, say("Disks took {time}.", {{"time", time(passage.disks)}}));
+            append(text, say("Disks took {time}.", {{"time", trace::durationText(passage.disks)}}));
         }
         if (pauses && isClient(leg.node) && passage.route.size() > 1) {
             append(text,

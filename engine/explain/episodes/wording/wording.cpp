@@ -128,9 +128,9 @@ std::string Narrator::time(Duration duration) const
     const auto grain = m_episode.grain;
     if (duration < grain) {
         return say(grain == 1s ? "less than a second" : "less than {time}",
-                   {{"time", trace::roundedText(grain, grain)}});
+                   {{"time", trace::durationText(grain, grain)}});
     }
-    const auto text = trace::roundedText(duration, grain);
+    const auto text = trace::durationText(duration, grain);
     return grain >= 50ms ? say("about {time}", {{"time", text}}) : text;
 }
 
@@ -327,7 +327,7 @@ std::string instantText(Instant at, const trace::About& about)
     }
     const auto seconds = std::chrono::duration<double>(at.time_since_epoch()).count();
     if (std::abs(seconds) < 99.95) {
-        return trace::durationText(at.time_since_epoch(), trace::Precision::Tenths);
+        return trace::secondsText(at.time_since_epoch(), 1);
     }
     const auto whole = static_cast<std::int64_t>(std::abs(seconds) + 0.05);
     const auto* sign = seconds < 0 ? "-" : "";

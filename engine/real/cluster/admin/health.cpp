@@ -383,7 +383,7 @@ std::string ageText(std::int64_t seconds)
     // The number comes from a node, and may not fit a Duration.
     const std::chrono::seconds age(
         std::min<std::int64_t>(seconds, Duration::max() / std::chrono::seconds(1)));
-    return seconds < 0 ? "-" : trace::durationText(age, trace::Precision::Age);
+    return seconds < 0 ? "-" : trace::durationText(age, std::chrono::seconds(1));
 }
 
 } // namespace lightcone::real::cluster

@@ -118,7 +118,7 @@ public:
         m_waiting = waiting;
         if (waiting != 0 && now - m_movedAt > m_limits.patience) {
             end(fmt::format("too slow: it has read none of {} bytes for {}", waiting,
-                            trace::durationText(now - m_movedAt, trace::Precision::Milliseconds)));
+                            trace::millisecondsText(now - m_movedAt)));
             return;
         }
         sayPieces();

@@ -402,10 +402,9 @@ void World::judge()
     verdict = m_clients.verdict();
     m_result.figures.stable = verdict.stable;
     if (const auto late = m_result.figures.lateness; late > 10ms) {
-        verdict.remarks.push_back(
-            {fmt::format("messages arrived {} late on average, because the "
-                         "machine was busy: the latencies are too high",
-                         trace::durationText(late, trace::Precision::Milliseconds))});
+        verdict.remarks.push_back({fmt::format("messages arrived {} late on average, because the "
+                                               "machine was busy: the latencies are too high",
+                                               trace::millisecondsText(late))});
     }
     for (const auto& remark : verdict.remarks) {
         m_journal.say(Kind::Note, {}, remark.event, remark.text);

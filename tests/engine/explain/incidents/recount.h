@@ -88,7 +88,7 @@ private:
     static constexpr std::array columnNames{"lost writes", "outage",  "errors",   "stale reads",
                                             "slow",        "waiting", "successes"};
 
-    static std::string shown(Duration duration) { return trace::roundedText(duration); }
+    static std::string shown(Duration duration) { return trace::durationText(duration); }
     static std::string plain(std::string number)
     {
         std::erase(number, ',');
@@ -212,8 +212,7 @@ private:
         EXPECT_EQ(row.time,
                   line.kind == Line::Kind::State
                       ? ""
-                      : trace::durationText(trace[line.event].at.time_since_epoch(),
-                                            trace::Precision::Tenths));
+                      : trace::secondsText(trace[line.event].at.time_since_epoch(), 1));
         std::smatch found;
         for (const auto& detail : row.details) {
             std::regex_match(detail, found, keys) ? checkKeys(found)

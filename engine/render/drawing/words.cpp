@@ -5,6 +5,7 @@
 #include "engine/describe/shape.h"
 #include "engine/language/plural.h"
 #include "engine/render/drawing/staging.h"
+#include "engine/render/drawing/text_pattern.h"
 
 #include <algorithm>
 #include <array>
@@ -97,29 +98,6 @@ constexpr std::array translatedTexts{&Words::crashed,   &Words::restarted, &Word
                                      &Words::isCrashed, &Words::isPaused,  &Words::notStarted,
                                      &Words::clients,   &Words::waitsFor,  &Words::refused};
 
-/// The new text if `text` is the old one. What fills a {} of the old text fills one of the new.
-std::optional<std::string> rephrased(std::string_view text, std::string_view old, std::string now)
-{
-    for (auto hole = old.find("{}"); hole != std::string_view::npos; hole = old.find("{}")) {
-        if (text == old) {
-            return now;
-        }
-        if (!text.starts_with(old.substr(0, hole))) {
-            return std::nullopt;
-        }
-        text.remove_prefix(hole);
-        old.remove_prefix(hole + 2);
-        const auto next = old.substr(0, old.find("{}"));
-        const auto end = old.empty() ? text.size() : text.find(next);
-        if (end == std::string_view::npos) {
-            return std::nullopt;
-        }
-        now = fill(now, {text.substr(0, end)});
-        text.remove_prefix(end);
-    }
-    return text == old ? std::optional(std::move(now)) : std::nullopt;
-}
-
 std::optional<std::string> rephrasedBy(const Staging& staging, std::string_view text)
 {
     if (const auto whole = staging.phrases.find(text); whole != staging.phrases.end()) {
@@ -127,10 +105,10 @@ std::optional<std::string> rephrasedBy(const Staging& staging, std::string_view 
     }
     for (const auto& [old, now] : staging.phrases) {
         // A label passes here twice, and "copy of {}" also fits "copy {}".
-        if (rephrased(now, old, now) && rephrased(text, now, now)) {
+        if (rewriteByPattern(now, old, now) && rewriteByPattern(text, now, now)) {
             return std::string(text);
         }
-        if (auto found = rephrased(text, old, now)) {
+        if (auto found = rewriteByPattern(text, old, now)) {
             return found;
         }
     }

@@ -3,6 +3,7 @@
 #include "engine/analysis/query/vocabulary.h"
 #include "engine/core/ascii.h"
 #include "engine/render/boards/board.h"
+#include "engine/render/drawing/former_texts.h"
 #include "engine/scenario/parser/suggestion.h"
 
 #include <algorithm>
@@ -131,6 +132,11 @@ private:
                               : std::pair(&staging.phrases, line.name.text);
         if (!line.text) {
             names->erase(name);
+            if (kind == "word") {
+                for (const auto& rename : render::renamesForCurrentTexts(name, {})) {
+                    names->erase(rename.first);
+                }
+            }
             return;
         }
         // The pictures fill in the values, so the translation gets their paths back.
@@ -146,6 +152,11 @@ private:
         }
         const auto translation = m_translate(text.pattern);
         (*names)[name] = kind == "word" ? translation : withValues(translation, paths);
+        if (kind == "word") {
+            for (auto& [current, renamed] : render::renamesForCurrentTexts(name, translation)) {
+                (*names)[current] = std::move(renamed);
+            }
+        }
     }
 
     void take(const DrawLine& line)

@@ -198,6 +198,17 @@ TEST(StageLines, RenameAWordOnlyOnce)
     EXPECT_EQ(words.said(words.said("copy x=1")), "copy of x=1");
 }
 
+TEST(StageLines, RenameAWordByItsTextOfRelease06)
+{
+    StagedStory story(stagedStory(R"(rename word "{} gives no answer" "{} is away")",
+                                  R"(rename word "{} gives no answer")"));
+    const auto drawnAt = [&](EventId event) {
+        return render::Words().staged(story.director.stagingAt(event)).said("n2 is unresponsive");
+    };
+    EXPECT_EQ(drawnAt(story.texts.front()), "n2 is away");
+    EXPECT_EQ(drawnAt(story.texts.back()), "n2 is unresponsive");
+}
+
 TEST(StageLines, KeepHiddenTermsOutOfTheLegend)
 {
     StagedStory story(stagedStory("hide roles\nhide fields\nhide timers heartbeats"));

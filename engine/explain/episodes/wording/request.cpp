@@ -62,7 +62,8 @@ public:
             std::erase_if(faults,
                           [&](EventId each) { return std::ranges::count(linked, each) > 0; });
             analysis::requests::addFaults(linked, faults);
-            wording.passages.push_back({time(passage.length()), textOf(passage), linksTo(faults)});
+            wording.passages.push_back(
+                {trace::durationText(passage.length()), textOf(passage), linksTo(faults)});
         }
         if (m_story.alike > 0) {
             wording.alike =

@@ -228,7 +228,9 @@ Phrases phrasesOf(const std::filesystem::path& scenarios, std::string_view proto
     std::vector<std::filesystem::path> others;
     std::error_code missing;
     for (const auto& entry : std::filesystem::directory_iterator(folder, missing)) {
-        if (entry.path() != own && entry.path().filename().string().ends_with(ending)) {
+        // Without a protocol, the folder has the errors, whose templates fit many other texts.
+        const auto name = entry.path().filename().string();
+        if (entry.path() != own && name != "errors" + ending && name.ends_with(ending)) {
             others.push_back(entry.path());
         }
     }

@@ -2,6 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/picture_flaws.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/theme/picture_file.h"
 #include "views/dialogs/exports/errand.h"
@@ -56,7 +57,7 @@ void tell(const QString& sentence)
 int statusOfPicture(const Result<void>& written)
 {
     if (!written) {
-        tell(QString::fromStdString(written.error().text()));
+        tell(common::run::errorText(written.error()));
     }
     return written ? 0 : 2;
 }
@@ -327,7 +328,7 @@ int Desktop::drawPicture()
     m_window->show();
     m_window->resetLayout();
     if (const auto opened = openForPicture(file); !opened) {
-        tell(QString::fromStdString(opened.error().text()));
+        tell(common::run::errorText(opened.error()));
         return 2;
     }
     if (m_run.isOpen()) {

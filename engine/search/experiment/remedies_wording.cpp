@@ -32,11 +32,21 @@ std::string variableLabel(const Variable& variable, const Language& say)
     return variable.card.words.empty() ? variable.card.name : say(variable.card.words);
 }
 
+std::string variableValueText(const Variable& variable, const std::string& value,
+                              const Language& say)
+{
+    const auto time = parseDuration(value);
+    const bool isZero = value == "0" || (time && *time == Duration::zero());
+    return isZero && !variable.zeroMeaning.empty() ? say(variable.zeroMeaning)
+                                                   : valueText(value, say);
+}
+
 std::string remedyLabel(const Remedy& remedy, const Language& say)
 {
     return say("{a} = {b} (was {c})",
-               {variableLabel(remedy.variable, say), valueText(remedy.value, say),
-                valueText(remedy.variable.own, say)});
+               {variableLabel(remedy.variable, say),
+                variableValueText(remedy.variable, remedy.value, say),
+                variableValueText(remedy.variable, remedy.variable.own, say)});
 }
 
 std::string remediesAnswer(const Remedies& found, const Language& say)

@@ -212,6 +212,29 @@ scenario::parser::Cluster withRegionsTold(scenario::parser::Cluster cluster)
     return cluster;
 }
 
+/// Returns what 0 stands for in a protocol's parameter. Cards state this only in prose.
+std::string zeroMeaningOf(const Variable& variable, const std::vector<Variable>& all)
+{
+    constexpr std::array offAtZero{"hedgeAfter",   "passOnAfter", "unhealthyAfter",
+                                   "forgiveEvery", "silentAfter", "splitKeys",
+                                   "splitLoad",    "mergeKeys",   "catchUpLog"};
+    constexpr std::array unlimitedAtZero{"lease", "maxStaleness", "dropAfter"};
+    const auto& name = variable.card.name;
+    if (variable.of != Variable::Of::Protocol) {
+        return {};
+    }
+    if (name == "q1" || name == "q2") {
+        const bool isOtherSet = std::ranges::any_of(all, [&](const Variable& other) {
+            return other.card.name == (name == "q1" ? "q2" : "q1") && other.own != "0";
+        });
+        return isOtherSet ? "the minimum" : "a majority";
+    }
+    const auto isName = [&](const char* each) { return name == each; };
+    return std::ranges::any_of(offAtZero, isName)      ? "off"
+        : std::ranges::any_of(unlimitedAtZero, isName) ? "unlimited"
+                                                       : "";
+}
+
 } // namespace
 
 std::optional<double> rateOf(const faults::actions::Load& load)
@@ -261,6 +284,9 @@ std::vector<Variable> variablesOf(const Design& design, const scenario::parser::
         }
     }
     all.insert(all.end(), singles.begin(), singles.end());
+    for (auto& variable : all) {
+        variable.zeroMeaning = zeroMeaningOf(variable, all);
+    }
     return all;
 }
 

@@ -15,6 +15,7 @@ struct Variable
     std::string text{}; ///< a sentence on it
     std::string own{}; ///< its value in the scenario; empty if it has none
     bool isOffered = true; ///< if not, only a `vary` line can name it
+    std::string zeroMeaning{}; ///< what the value 0 stands for, such as "a majority"; often empty
 };
 
 /// The plan of the cluster line alone.

@@ -609,6 +609,9 @@ private:
                 input->setTextValue(anyOf(std::array{"3s", "300ms", "<h1>a & b</h1>", "heal"}));
             }
             input->accept();
+            if (input->isVisible()) {
+                input->reject(); // the dialog shows an error in the text
+            }
         } else if (auto* chooser = qobject_cast<QFileDialog*>(&dialog)) {
             answerChooser(*chooser, m_dice, folder.path());
         } else if (auto* box = qobject_cast<QMessageBox*>(&dialog)) {

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include <mutex>
 #include <utility>
 #include <vector>
 
@@ -19,6 +20,8 @@ struct Read
 {
     QString folder;
     std::map<std::pair<std::string, QString>, PhrasesPtr> phrases; ///< by protocol and language
+    std::map<std::pair<std::string, QString>, PhrasesPtr> withErrors;
+    std::mutex mutex;
 };
 
 Read& whatWasRead()
@@ -40,12 +43,17 @@ bool isFolderName(const std::string& protocol)
 
 void Glossary::setFolder(const QString& folder)
 {
-    whatWasRead() = {folder, {}};
+    auto& read = whatWasRead();
+    const std::scoped_lock lock(read.mutex);
+    read.folder = folder;
+    read.phrases.clear();
+    read.withErrors.clear();
 }
 
 std::shared_ptr<const language::Phrases> Glossary::of(const std::string& protocol)
 {
     auto& read = whatWasRead();
+    const std::scoped_lock lock(read.mutex);
     const auto language = QLocale().name();
     if (read.folder.isEmpty() || language.startsWith(QStringLiteral("en"))) {
         return nullptr;
@@ -64,6 +72,27 @@ std::shared_ptr<const language::Phrases> Glossary::of(const std::string& protoco
             : std::make_shared<const language::Phrases>(std::move(phrases));
     }
     return place->second;
+}
+
+std::shared_ptr<const language::Phrases> Glossary::withErrors(const std::string& protocol)
+{
+    const auto words = of(protocol);
+    if (!words) {
+        return nullptr;
+    }
+    auto& read = whatWasRead();
+    const std::scoped_lock lock(read.mutex);
+    const auto language = QLocale().name();
+    auto& cached = read.withErrors[{protocol, language}];
+    if (!cached) {
+        auto phrases = *words;
+        const auto file = (read.folder + "/errors." + language + ".txt").toStdString();
+        if (const auto added = phrases.add(language::readText(file), file); !added) {
+            qWarning("%s", added.error().text().c_str());
+        }
+        cached = std::make_shared<const language::Phrases>(std::move(phrases));
+    }
+    return cached;
 }
 
 QString Glossary::text(const std::string& protocol, const std::string& text)

@@ -9,8 +9,8 @@
 
 namespace lightcone::common::run {
 
-/// Translates the texts of protocols and scenarios into the window's language. Use it only on the
-/// window's thread.
+/// Translates the texts of protocols and scenarios into the window's language. Any thread may
+/// use it.
 class Glossary
 {
 public:
@@ -20,6 +20,9 @@ public:
 
     /// The translations for a protocol, read once for each language; nullptr if there are none.
     static std::shared_ptr<const language::Phrases> of(const std::string& protocol);
+
+    /// As of(), with the templates of errors.LANGUAGE.txt. Views use them through errorText().
+    static std::shared_ptr<const language::Phrases> withErrors(const std::string& protocol);
 
     /// The translation of a text or a name, or the text itself.
     static QString text(const std::string& protocol, const std::string& text);

@@ -2,6 +2,7 @@
 
 #include "engine/trace/capabilities.h"
 #include "engine/trace/counterpart.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/staged_run.h"
 #include "views/common/run/story_worker.h"
@@ -423,7 +424,7 @@ void RunView::act(const std::string& line, EventId at)
         return;
     }
     if (const auto done = m_session->act(line, at); !done) {
-        emit failed(QString::fromStdString(done.error().message));
+        emit failed(errorMessage(done.error(), trace() ? trace()->about().card.id : std::string()));
     } else {
         emit acted();
     }

@@ -1,6 +1,7 @@
 #include "views/dialogs/connect/connect_dialog.h"
 
 #include "engine/modules/modules.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/glossary.h"
 #include "views/common/theme/room.h"
 #include "views/common/theme/text.h"
@@ -219,7 +220,7 @@ void ConnectDialog::tryIt()
     if (const auto file = m_file->text().trimmed(); !file.isEmpty()) {
         auto read = modules::loaded<real::cluster::Module>().readConnectPlan(file.toStdString());
         if (!read) {
-            m_error->setText(q(read.error().text()));
+            m_error->setText(common::run::errorText(read.error()));
             common::theme::makeRoom(*this);
             return;
         }

@@ -2,6 +2,7 @@
 
 #include "engine/session/live_watch.h"
 #include "engine/trace/index.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
 
@@ -118,7 +119,7 @@ void RecorderDialog::setTrigger()
         const auto done = watch->setTrigger({m_query->text().trimmed().toStdString(),
                                              std::chrono::seconds(m_before->value()),
                                              std::chrono::seconds(m_after->value())});
-        m_error = done ? QString() : q(done.error().text());
+        m_error = done ? QString() : common::run::errorText(done.error());
         refresh();
     }
 }
@@ -192,7 +193,7 @@ void RecorderDialog::removeChosen()
                               tr("Delete the recording that ends at %1?").arg(writtenAt(entry)))
         == QMessageBox::Yes) {
         const auto removed = session::removeFlightEntry(entry);
-        m_error = removed ? QString() : q(removed.error().text());
+        m_error = removed ? QString() : common::run::errorText(removed.error());
         showFiles();
     }
 }

@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/glossary.h"
 #include "views/common/run/system_words.h"
 #include "views/common/theme/text.h"
@@ -110,7 +111,7 @@ void SystemForm::check()
                      .arg(common::run::Glossary::text(card.id, card.title),
                           joinedNames(m_offer.missing, QStringLiteral(" ")));
     } else {
-        m_note = common::run::Glossary::text(card.id, plan.error().message);
+        m_note = common::run::errorMessage(plan.error(), card.id);
     }
     emit changed();
 }

@@ -1,6 +1,7 @@
 #include "views/dialogs/connect/watch_form.h"
 
 #include "engine/modules/modules.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/glossary.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/connect/form_fields.h"
@@ -143,7 +144,7 @@ QString WatchForm::wrong() const
         return tr("Enter the client address of at least one member.");
     }
     if (const auto endpoints = endpointsIn(m_system.id, m_addresses->text()); !endpoints) {
-        return common::run::Glossary::text(m_system.id, endpoints.error().message);
+        return common::run::errorMessage(endpoints.error(), m_system.id);
     }
     if (now.certificate.empty() != now.key.empty()) {
         return tr("Enter both the certificate and its key.");

@@ -1,6 +1,7 @@
 #include "views/dialogs/exports/export_dialog.h"
 
 #include "engine/analysis/query/query.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/word_completer.h"
 #include "views/common/theme/text.h"
@@ -257,7 +258,7 @@ Result<Choice> ExportDialog::choice() const
         if (const auto parsed = analysis::query::Query::parse(choice.filter, context); !parsed) {
             return fail(tr("Filter, column %1: %2")
                             .arg(parsed.error().column)
-                            .arg(q(parsed.error().message))
+                            .arg(common::run::errorMessage(parsed.error()))
                             .toStdString());
         }
     }
@@ -299,7 +300,7 @@ void ExportDialog::write()
         path.replace(0, 1, QDir::homePath());
     }
     if (const auto made = choice(); !made || path.isEmpty()) {
-        say(made ? tr("Choose a file first.") : q(made.error().text()));
+        say(made ? tr("Choose a file first.") : common::run::errorText(made.error()));
         return;
     }
     if (!mayReplace(this, tr("Export"), path)) {
@@ -340,7 +341,7 @@ void ExportDialog::begin(Job job, std::function<void(const Product&)> use)
                               } else if (product) {
                                   use(*product);
                               } else {
-                                  say(q(product.error().text()));
+                                  say(common::run::errorText(product.error()));
                               }
                           });
 }
@@ -356,7 +357,7 @@ void ExportDialog::setBusy(bool busy)
 
 void ExportDialog::finish(const Result<void>& result, const QString& path, const QString& warning)
 {
-    say(result ? warning : q(result.error().text()));
+    say(result ? warning : common::run::errorText(result.error()));
     if (result) {
         emit written(path);
     }

@@ -4,6 +4,7 @@
 #include "engine/scenario/parser/offers.h"
 #include "engine/session/library/resources.h"
 #include "engine/web/module.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/offers.h"
 
@@ -63,7 +64,7 @@ Result<Product> makeWith(const web::Module& module, Written what, web::Source so
             warning = failure.line == 0
                 ? Offers::tr("Exported as a replay, because a browser cannot run this protocol.")
                 : Offers::tr("Exported, but a line of the lesson failed: %1")
-                      .arg(q(failure.message));
+                      .arg(common::run::errorMessage(failure));
         }
     };
     if (what == Written::Slides) {

@@ -1,5 +1,6 @@
 #include "views/dialogs/exports/preview.h"
 
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 
 #include <QLabel>
@@ -87,7 +88,7 @@ void Preview::present(const Result<Product>& product)
 {
     constexpr std::size_t mostShown = 20'000; // bytes
     if (!product) {
-        m_picture->setText(q(product.error().text()));
+        m_picture->setText(common::run::errorText(product.error()));
     } else if (product->image.isNull()) {
         m_text->setPlainText(q(product->text.substr(0, mostShown)));
         setCurrentWidget(m_text);

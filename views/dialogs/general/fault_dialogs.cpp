@@ -1,5 +1,8 @@
 #include "views/dialogs/general/fault_dialogs.h"
 
+#include "engine/scenario/parser/plan.h"
+#include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/system_words.h"
 #include "views/common/theme/text.h"
 
@@ -35,6 +38,16 @@ QDialogButtonBox* buttonsOf(QDialog* dialog, const QString& text)
     return buttons;
 }
 
+QPushButton* acceptButtonOf(const QDialogButtonBox& buttons)
+{
+    for (auto* button : buttons.buttons()) {
+        if (buttons.buttonRole(button) == QDialogButtonBox::AcceptRole) {
+            return static_cast<QPushButton*>(button);
+        }
+    }
+    return nullptr;
+}
+
 } // namespace
 
 PartitionDialog::PartitionDialog(const trace::About& about, NodeId selected, QWidget* parent)
@@ -66,11 +79,7 @@ PartitionDialog::PartitionDialog(const trace::About& about, NodeId selected, QWi
     layout->addLayout(form);
     layout->addWidget(m_preview);
     auto* buttons = buttonsOf(this, tr("Partition"));
-    for (auto* button : buttons->buttons()) {
-        if (buttons->buttonRole(button) == QDialogButtonBox::AcceptRole) {
-            m_go = static_cast<QPushButton*>(button);
-        }
-    }
+    m_go = acceptButtonOf(*buttons);
     layout->addWidget(buttons);
     refresh();
 }
@@ -146,7 +155,9 @@ LinkDialog::LinkDialog(const trace::About& about, NodeId from, NodeId to, QWidge
     form->addRow(tr("Reordering"), m_reorder);
     layout->addLayout(form);
     layout->addWidget(m_preview);
-    layout->addWidget(buttonsOf(this, tr("Change the link")));
+    auto* buttons = buttonsOf(this, tr("Change the link"));
+    m_apply = acceptButtonOf(*buttons);
+    layout->addWidget(buttons);
     connect(m_from, &QComboBox::currentIndexChanged, this, &LinkDialog::refresh);
     connect(m_to, &QComboBox::currentIndexChanged, this, &LinkDialog::refresh);
     connect(m_oneWay, &QCheckBox::toggled, this, &LinkDialog::refresh);
@@ -188,6 +199,12 @@ void LinkDialog::refresh()
     m_to->setEnabled(!all);
     m_oneWay->setEnabled(!all);
     m_preview->setText(q(line()));
+    const auto latency = m_latency->text().trimmed().toStdString();
+    const auto error = latency.empty()
+        ? std::nullopt
+        : common::run::errorOf(scenario::parser::parseLine("network latency=" + latency));
+    common::run::setFieldError(*m_latency, error ? common::run::errorMessage(*error) : QString());
+    m_apply->setEnabled(!error);
 }
 
 } // namespace lightcone::dialogs::general

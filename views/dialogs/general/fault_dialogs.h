@@ -58,6 +58,7 @@ private:
     QComboBox* m_to;
     QCheckBox* m_oneWay;
     QLineEdit* m_latency;
+    QPushButton* m_apply = nullptr;
     QDoubleSpinBox* m_loss;
     QDoubleSpinBox* m_duplicate;
     QDoubleSpinBox* m_reorder;

@@ -3,6 +3,8 @@
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/scenario/parser/scenario.h"
+#include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/word_completer.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
@@ -259,6 +261,7 @@ void FindDialog::startOrStop()
     if (m_thread) {
         return;
     }
+    common::run::setFieldError(*m_question, {});
     search::find::Search search;
     search.strategy = static_cast<search::find::Strategy>(m_strategy->currentIndex());
     search.anomaly = static_cast<search::find::Anomaly>(m_anomaly->currentIndex());
@@ -306,7 +309,18 @@ void FindDialog::finish()
     m_bar->reset();
     m_start->setText(tr("Search"));
     if (!m_findings) {
-        m_outcome->setText(q(m_findings.error().message));
+        const auto message =
+            common::run::errorMessage(m_findings.error(), m_trace->about().card.id);
+        const auto query = m_question->text().trimmed().toStdString();
+        const auto context =
+            analysis::query::Context::of(m_trace->about(), analysis::query::Scope::Both);
+        const bool isInQuery = m_question->isEnabled() && !query.empty()
+            && !analysis::query::Query::parse(query, context);
+        m_outcome->setText(isInQuery ? QString() : message);
+        if (isInQuery) {
+            common::run::setFieldError(*m_question, message);
+            m_question->setFocus();
+        }
         return;
     }
     auto verdict = coverageText();

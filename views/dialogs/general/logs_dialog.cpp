@@ -2,7 +2,7 @@
 
 #include "engine/core/output_file.h"
 #include "engine/modules/modules.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/ask_where.h"
 #include "views/dialogs/general/program_dialogs.h"
@@ -90,7 +90,7 @@ void LogsDialog::validate()
     m_plan = plan ? *plan : real::logs::FollowPlan{};
     m_problem->clear();
     if (!plan && !list().trimmed().isEmpty()) {
-        const auto why = common::run::Glossary::text({}, plan.error().message);
+        const auto why = common::run::errorMessage(plan.error());
         const auto line = plan.error().line;
         m_problem->setText(line == 0 ? why : tr("Line %1: %2").arg(line).arg(why));
     }
@@ -106,7 +106,7 @@ void LogsDialog::save()
                           tr("Lists of logs (*.follow)"));
     if (!path.isEmpty()) {
         const auto written = writeFile(path.toStdString(), list().toStdString() + '\n');
-        m_problem->setText(written ? QString() : q(written.error().text()));
+        m_problem->setText(written ? QString() : common::run::errorText(written.error()));
     }
 }
 

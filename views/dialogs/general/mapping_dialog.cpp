@@ -2,6 +2,7 @@
 
 #include "engine/core/output_file.h"
 #include "engine/session/sources/recorded/recorded_source.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/glossary.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
@@ -301,7 +302,7 @@ void MappingDialog::mark(const std::string& meaning)
         m_lookedAt = {m_samples[selected->first].file, m_samples[selected->first].line};
         replaceText(q(m_module.mappingText(*marked)));
     } else {
-        say(common::run::Glossary::text({}, marked.error().text()), "bad");
+        say(common::run::errorText(marked.error()), "bad");
     }
 }
 
@@ -323,7 +324,7 @@ void MappingDialog::apply()
     m_open->setEnabled(false);
     if (!samples) {
         m_mapping.reset();
-        say(q(samples.error().text()), "bad");
+        say(common::run::errorText(samples.error()), "bad");
         return;
     }
     m_mapping = std::move(*mapping);
@@ -393,7 +394,7 @@ void MappingDialog::showPreview()
     if (!run) {
         m_preview.open(nullptr);
         m_canvas->setEnabled(false);
-        say(common::run::Glossary::text({}, run.error().text()), "bad");
+        say(common::run::errorText(run.error()), "bad");
         return;
     }
     m_preview.open(session::recordedSession({run->trace, run->states}));
@@ -448,7 +449,7 @@ void MappingDialog::load()
         m_file = path;
         replaceText(q(m_module.mappingText(*mapping)));
     } else {
-        say(q(mapping.error().text()), "bad");
+        say(common::run::errorText(mapping.error()), "bad");
     }
 }
 
@@ -461,7 +462,7 @@ void MappingDialog::save()
     }
     m_file = path;
     const auto written = writeFile(m_file.toStdString(), text().toStdString());
-    say(written ? tr("Saved as %1.").arg(m_file) : q(written.error().text()),
+    say(written ? tr("Saved as %1.").arg(m_file) : common::run::errorText(written.error()),
         written ? "good" : "bad");
 }
 

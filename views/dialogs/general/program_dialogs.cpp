@@ -2,6 +2,7 @@
 
 #include "engine/describe/words.h"
 #include "engine/modules/modules.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/glossary.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
@@ -327,7 +328,7 @@ void ProgramDialog::refresh()
         read ? modules::loaded<real::programs::Module>().planPrograms(*read) : read.error();
     m_plan = plan ? std::optional(*plan) : std::nullopt;
     m_found->setPlainText(plan ? ConsentDialog::describe(*plan)
-                               : common::run::Glossary::text("program", plan.error().message));
+                               : common::run::errorMessage(plan.error(), "program"));
     m_start->setEnabled(plan.has_value());
 }
 

@@ -1,6 +1,8 @@
 #include "views/dialogs/general/rule_dialog.h"
 
-#include "views/common/run/wording.h"
+#include "engine/scenario/parser/plan.h"
+#include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
 
@@ -140,7 +142,13 @@ void RuleDialog::refresh()
     m_delay->setEnabled(fate == Delay || fate == Reorder);
     m_share->setEnabled(fate != HoldOne && fate != HoldAll);
     const auto why = m_run.session().whyNot(line().toStdString());
-    m_preview->setText(why ? common::run::Wording::said(m_run.trace()->about(), *why) : line());
+    const auto message =
+        why ? common::run::errorMessage(fail(*why), m_run.trace()->about().card.id) : QString();
+    // The delay is the only free text in the line, so a syntax error is in that field.
+    const bool isInDelay =
+        why && m_delay->isEnabled() && !scenario::parser::parseLine(line().toStdString());
+    common::run::setFieldError(*m_delay, isInDelay ? message : QString());
+    m_preview->setText(why && !isInDelay ? message : line());
     m_add->setEnabled(!why);
 }
 

@@ -4,6 +4,7 @@
 #include "engine/real/systems/module.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/native/open.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/program_dialogs.h"
 
@@ -54,7 +55,7 @@ public:
                     .arg(q(offer.card->title), packages.join(QStringLiteral(", ")));
             }
         }
-        return q(error.text());
+        return common::run::errorText(error);
     }
 
     static SystemOpener ask(const scenario::parser::Scenario& scenario, QWidget* parent)

@@ -2,6 +2,7 @@
 
 #include "engine/analysis/query/moment.h"
 #include "engine/analysis/query/query.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/examples.h"
 #include "views/common/run/local_time.h"
 #include "views/common/run/word_completer.h"
@@ -188,7 +189,7 @@ void UntilDialog::mark(const std::optional<Error>& error)
     if (error) {
         const auto column = std::max<std::size_t>(error->column, 1);
         m_error->setText(QString(static_cast<qsizetype>(column) - 1, QLatin1Char(' '))
-                         + QStringLiteral("^\n") + QString::fromStdString(error->message));
+                         + QStringLiteral("^\n") + common::run::errorMessage(*error));
         m_field->lineEdit()->setCursorPosition(static_cast<int>(column) - 1);
         m_field->setFocus();
     }

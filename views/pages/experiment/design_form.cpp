@@ -1,6 +1,8 @@
 #include "views/pages/experiment/design_form.h"
 
 #include "engine/scenario/parser/named_nodes.h"
+#include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 
 #include <QMenu>
 #include <QStandardItemModel>
@@ -228,7 +230,40 @@ void DesignForm::change()
     m_design.published.clear();
     m_design.expectations.clear();
     refresh();
+    markErrors();
     emit changed();
+}
+
+QString DesignForm::measureLine() const
+{
+    return QStringLiteral("measure %1 %2")
+        .arg(m_measure->currentData().toString(),
+             m_query->isHidden() ? QString() : m_query->text());
+}
+
+QString DesignForm::varyLine(const Row& row)
+{
+    return QStringLiteral("vary %1=%2")
+        .arg(row.setting->currentData().toString(), row.values->text().replace(u'，', u','));
+}
+
+/// Shows the syntax error of each field below that field.
+void DesignForm::markErrors()
+{
+    const auto mark = [this](QLineEdit& field, bool isUsed, const QString& line) {
+        auto alone = m_design;
+        alone.variations.clear();
+        alone.measure = {};
+        const auto error = isUsed
+            ? common::run::errorOf(m_context.engine.addLine(alone, line.toStdString()))
+            : std::nullopt;
+        common::run::setFieldError(field, error ? common::run::errorMessage(*error) : QString());
+    };
+    mark(*m_query, !m_query->isHidden(), measureLine());
+    for (const auto& row : m_rows) {
+        mark(*row.values, row.setting->currentIndex() > 0 && !row.values->isHidden(),
+             varyLine(row));
+    }
 }
 
 Result<search::experiment::Design> DesignForm::design() const
@@ -236,14 +271,10 @@ Result<search::experiment::Design> DesignForm::design() const
     auto made = m_design;
     made.variations.clear();
     made.measure = {};
-    QStringList lines{QStringLiteral("measure %1 %2")
-                          .arg(m_measure->currentData().toString(),
-                               m_query->isHidden() ? QString() : m_query->text())};
+    QStringList lines{measureLine()};
     for (const auto& row : m_rows) {
         if (row.setting->currentIndex() > 0) {
-            lines << QStringLiteral("vary %1=%2")
-                         .arg(row.setting->currentData().toString(),
-                              row.values->text().replace(u'，', u','));
+            lines << varyLine(row);
         }
     }
     for (const auto& line : lines) {

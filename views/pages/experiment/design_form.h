@@ -39,6 +39,9 @@ private:
     void watch(QLineEdit& field);
     void propose(std::size_t which);
     void change();
+    void markErrors();
+    [[nodiscard]] QString measureLine() const;
+    [[nodiscard]] static QString varyLine(const Row& row);
     [[nodiscard]] QString conditionalText(const QString& text,
                                           const faults::actions::Setting& only) const;
     void refresh();

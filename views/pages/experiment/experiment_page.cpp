@@ -1,6 +1,7 @@
 #include "views/pages/experiment/experiment_page.h"
 
 #include "engine/core/output_file.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/picture_file.h"
 #include "views/pages/experiment/design_form.h"
@@ -74,7 +75,7 @@ ExperimentPage::ExperimentPage(Context context, const search::experiment::Design
         emit studied(grown);
     });
     connect(&m_runner, &StudyRunner::failed, this, [this](const QString& why) {
-        m_problem = q(m_context.say(why.toStdString()));
+        m_problem = common::run::errorMessage(fail(m_context.say(why.toStdString())));
         m_isRunning = false;
         refresh();
     });

@@ -1,6 +1,7 @@
 #include "views/pages/experiment/remedy_page.h"
 
 #include "engine/explain/incidents/wording.h"
+#include "views/common/run/error_text.h"
 #include "views/pages/experiment/memory_watch.h"
 
 #include <QGridLayout>
@@ -122,7 +123,7 @@ void RemedyPage::present(const Result<search::experiment::Remedies>& found)
     }
     delete m_scroll->takeWidget();
     if (!found) {
-        m_answer->setText(q(m_context.say(found.error().message)));
+        m_answer->setText(common::run::errorMessage(fail(m_context.say(found.error().message))));
         return;
     }
     m_study->found = *found;

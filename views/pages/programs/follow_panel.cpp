@@ -1,6 +1,7 @@
 #include "views/pages/programs/follow_panel.h"
 
 #include "engine/modules/modules.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/glossary.h"
 #include "views/common/theme/painter.h"
 #include "views/common/theme/text.h"
@@ -237,7 +238,8 @@ void FollowPanel::take(const Order& order, const Result<real::programs::Story>& 
         || !m_story.take(order.trace, story ? std::optional(*story) : std::nullopt)) {
         return;
     }
-    m_headline->setText(inOurWords(story ? story->headline : story.error().message));
+    m_headline->setText(story ? inOurWords(story->headline)
+                              : common::run::errorMessage(story.error(), "program"));
     m_evidence->setText(story ? inOurWords(story->evidence) : QString());
     m_view->setStory(m_story->value_or(real::programs::Story{}), std::nullopt);
     listSteps();

@@ -1,6 +1,7 @@
 #include "views/pages/programs/seed_dialog.h"
 
 #include "engine/modules/modules.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/glossary.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
@@ -156,7 +157,7 @@ void SeedDialog::end(const Result<real::programs::SeedsTried>& result)
     m_thread.join();
     QStringList news;
     if (!result) {
-        news << common::run::Glossary::text("program", result.error().message);
+        news << common::run::errorMessage(result.error(), "program");
     } else if (result->found) {
         m_found = result->found;
         if (result->tried > 0) {

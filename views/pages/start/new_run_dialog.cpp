@@ -3,8 +3,8 @@
 #include "engine/faults/actions/regions.h"
 #include "engine/scenario/parser/mistake_needs.h"
 #include "engine/scenario/parser/new_run.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/glossary.h"
-#include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
 
 #include <QDialogButtonBox>
@@ -165,13 +165,19 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
     connect(m_mistake, &QComboBox::currentIndexChanged, this, &NewRunDialog::propose);
     connect(m_settings, &QTableWidget::itemChanged, this, [this](const QTableWidgetItem* item) {
         m_typed.insert(item->row());
+        clearErrors();
         propose();
     });
+    for (auto* field : {m_latency, m_timeout, m_patience}) {
+        connect(field, &QLineEdit::textEdited, this, &NewRunDialog::clearErrors);
+    }
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(go, &QPushButton::clicked, this, [this] {
         m_settings->setCurrentItem(
             nullptr); // a shortcut leaves the value that is typed in its editor
-        emit wanted(scenario());
+        if (!showFirstError()) {
+            emit wanted(scenario());
+        }
     });
     connect(m_regions, &QComboBox::currentIndexChanged, this, &NewRunDialog::propose);
     showProtocol();
@@ -276,6 +282,7 @@ void NewRunDialog::choose(const QString& protocol)
 
 void NewRunDialog::showProtocol()
 {
+    clearErrors();
     const QSignalBlocker quietMistakes(m_mistake);
     const QSignalBlocker quietSettings(m_settings);
     const QSignalBlocker quietRegions(m_regions);
@@ -412,7 +419,7 @@ void NewRunDialog::propose()
     }
     const auto plan = own ? prepare(*own, added) : own.error();
     if (const auto why = plan ? whyMistakeCannotAct(**plan) : std::nullopt) {
-        lines << common::run::Wording::said((*plan)->about, *why);
+        lines << common::run::errorMessage(fail(*why), protocol.id.toStdString());
     }
     m_needs->setText(lines.join(u'\n'));
     m_needs->setVisible(!lines.isEmpty());
@@ -441,6 +448,25 @@ QString NewRunDialog::scenario() const
 bool NewRunDialog::hasTraffic() const
 {
     return m_traffic->isChecked();
+}
+
+QStringList NewRunDialog::typedSettings() const
+{
+    QStringList settings;
+    const auto add = [&settings](const QString& name, const QString& value) {
+        if (!value.trimmed().isEmpty()) {
+            settings << name + u'=' + asWord(value);
+        }
+    };
+    for (const auto* field : {m_latency, m_timeout, m_patience}) {
+        add(field->objectName(), field->text());
+    }
+    for (int row = 0; row < m_settings->rowCount(); ++row) {
+        if (m_typed.contains(row)) {
+            add(m_settings->item(row, 0)->text(), m_settings->item(row, 1)->text());
+        }
+    }
+    return settings;
 }
 
 QString NewRunDialog::written(bool withRegions) const

@@ -102,6 +102,13 @@ private:
     void showProtocol();
     void fillIn(const QString& cluster);
     void propose();
+    /// Shows the first invalid setting at its field. Returns false if no field has an error.
+    bool showFirstError();
+    /// Returns false if the dialog has no field for the setting.
+    bool showError(const QString& name, const QString& message);
+    void clearErrors();
+    /// The settings that the user has typed, such as "nodes=3".
+    [[nodiscard]] QStringList typedSettings() const;
     /// What the person has chosen, as a cluster line.
     [[nodiscard]] QString written(bool withRegions = true) const;
 
@@ -124,6 +131,7 @@ private:
     std::map<int, QWidget*> m_mainFields; ///< by their row in m_settings
     QToolButton* m_unfold = nullptr;
     QWidget* m_folded = nullptr;
+    QWidget* m_wrongField = nullptr;
     bool m_hasOwnRate = false;
     QString m_added; ///< the settings that the mistake brings
 };

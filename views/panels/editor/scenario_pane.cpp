@@ -1,5 +1,6 @@
 #include "views/panels/editor/scenario_pane.h"
 
+#include "views/common/run/error_text.h"
 #include "views/common/run/wording.h"
 #include "views/panels/editor/scenario_edit.h"
 
@@ -110,7 +111,7 @@ void ScenarioPane::refresh()
     m_edit->mark(errors, m_previewLine);
     m_errors->clear();
     for (const auto& error : errors) {
-        const auto sentence = common::run::Wording::said(m_run.trace()->about(), error.message);
+        const auto sentence = common::run::errorMessage(error, m_run.trace()->about().card.id);
         m_errors->addItem(error.line == 0 ? sentence
                                           : tr("Line %1: %2").arg(error.line).arg(sentence));
     }

@@ -1,6 +1,7 @@
 #include "views/panels/events/events.h"
 
 #include "engine/trace/guessed_causes.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/wording.h"
 
 #include <QApplication>
@@ -83,7 +84,7 @@ void Events::showProgress()
         m_model.filter().isEmpty()
             ? tr("%Ln events", nullptr, m_model.rowCount())
             : tr("%1 of %Ln events", nullptr, static_cast<int>(m_run.events())).arg(rows));
-    m_error->setText(m_model.problem());
+    m_error->setText(common::run::errorMessage(fail(m_model.problem().toStdString())));
     m_error->setHidden(m_model.problem().isEmpty());
     const auto progress = m_model.progress();
     m_progress->setVisible(progress.has_value());

@@ -1,8 +1,9 @@
 #include "views/panels/inspector/flights.h"
 
+#include "views/common/run/field_error.h"
+
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QInputDialog>
 #include <QMenu>
 #include <QMessageBox>
 #include <QVBoxLayout>
@@ -95,17 +96,10 @@ void Flights::pick()
 
 void Flights::askDelay()
 {
-    bool accepted = false;
-    const auto text =
-        QInputDialog::getText(this, tr("Delay the message"), tr("Delay, such as 20ms or 1.5s:"),
-                              QLineEdit::Normal, QStringLiteral("20ms"), &accepted);
-    if (!accepted || row() < 0) {
-        return;
-    }
+    const auto text = common::run::askDuration(
+        this, tr("Delay the message"), tr("Delay, such as 20ms or 1.5s:"), QStringLiteral("20ms"));
     const auto time = parseDuration(text.toStdString());
-    if (!time) {
-        QMessageBox::warning(this, tr("Delay the message"),
-                             QString::fromStdString(time.error().message));
+    if (!time || row() < 0) {
         return;
     }
     act(messageLine("delay") + " " + toScenarioText(*time));

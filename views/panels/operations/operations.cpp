@@ -1,5 +1,6 @@
 #include "views/panels/operations/operations.h"
 
+#include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
@@ -138,7 +139,7 @@ void Operations::order()
             m_query.toStdString(),
             analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events));
         if (!where) {
-            showError(q(where.error().text()));
+            showError(common::run::errorText(where.error()));
             return;
         }
         selection.where = std::move(*where);
@@ -159,7 +160,7 @@ void Operations::showRows()
                                           : tr("%1 of %2")
                                                 .arg(common::run::Wording::count(rows.size()),
                                                      common::run::Wording::count(m_model.total())));
-    showError(q(m_model.problem()));
+    showError(common::run::errorMessage(fail(m_model.problem())));
     fitColumns();
     markSelected();
 }

@@ -1,5 +1,6 @@
 #include "views/panels/strip/fault_editor.h"
 
+#include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
@@ -249,8 +250,11 @@ void FaultEditor::receive(const DraftResultPtr& result, bool isFinal)
             && session::keepEdit(m_run.session(), m_job->branch.trace, result->edited,
                                  branchName().toStdString());
         if (!m_awaitsBranch) {
-            const auto why = result->error.empty() ? tr("its branch no longer exists")
-                                                   : q(m_job->words.said(result->error));
+            const auto why = result->error.empty()
+                ? tr("its branch no longer exists")
+                : common::run::errorMessage(fail(result->error),
+                                            m_run.trace() ? m_run.trace()->about().card.id
+                                                          : std::string());
             cancel();
             emit failed(tr("The run was not changed: %1.").arg(why));
             return;

@@ -5,6 +5,7 @@
 #include "engine/render/timeline/guesses.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/examples.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/word_completer.h"
@@ -495,7 +496,7 @@ void Timeline::apply()
         if (question) {
             m_canvas->ask(std::move(*question));
         } else {
-            m_wrong = QString::fromStdString(question.error().text());
+            m_wrong = common::run::errorText(question.error());
         }
     }
     m_filter->setProperty("wrong", !m_wrong.isEmpty());
@@ -541,7 +542,7 @@ void Timeline::showCounts()
                       .arg(shown->judged * 100 / std::max<std::uint64_t>(1, shown->events));
         }
         if (!shown->problem.empty()) {
-            text += QStringLiteral(" · ") + QString::fromStdString(shown->problem);
+            text += QStringLiteral(" · ") + common::run::errorMessage(fail(shown->problem));
             m_counts->setToolTip(plainTip(text));
         }
     }

@@ -1,5 +1,6 @@
 #include "views/panels/timeline/watch_row.h"
 
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 
 #include <QKeyEvent>
@@ -143,10 +144,11 @@ void WatchRow::paintEvent(QPaintEvent*)
         x >= scale.gutter && x <= scale.width) {
         painter.fillRect(QRectF(x - 0.7, 0, 1.4, height()), m_theme.colour(Ink::Cursor));
     }
-    const auto remark = !m_found->problem.empty() ? q(m_found->problem)
-        : !m_found->periods.empty()               ? QString()
-        : settled() || m_run.snapshot().running   ? tr("no match yet")
-                                                  : tr("searching…");
+    const auto remark = !m_found->problem.empty()
+        ? common::run::errorMessage(fail(m_found->problem))
+        : !m_found->periods.empty()             ? QString()
+        : settled() || m_run.snapshot().running ? tr("no match yet")
+                                                : tr("searching…");
     painter.setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
     painter.setPen(m_theme.colour(!m_found->problem.empty() ? Ink::Bad
                                       : hasFocus()          ? Ink::Cursor

@@ -2,6 +2,7 @@
 #include "engine/lessons/node_menu.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/glossary.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/system_words.h"
@@ -13,7 +14,6 @@
 
 #include <QAccessible>
 #include <QContextMenuEvent>
-#include <QInputDialog>
 #include <QMenu>
 #include <QToolButton>
 
@@ -209,12 +209,11 @@ QMenu* Topology::messageMenu(const Subject& flight)
     offer(*menu, faults::actions::Menu::Message, {number});
     auto* other = menu->addAction(tr("Delay…"));
     connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
-        bool agreed = false;
         const auto text =
-            QInputDialog::getText(this, tr("Delay the message"), tr("Delay, such as 20ms or 1.5s:"),
-                                  QLineEdit::Normal, QStringLiteral("20ms"), &agreed);
-        if (agreed && trace == m_run.trace() && !text.trimmed().isEmpty()) {
-            act("delay " + number + " " + text.trimmed().toStdString());
+            common::run::askDuration(this, tr("Delay the message"),
+                                     tr("Delay, such as 20ms or 1.5s:"), QStringLiteral("20ms"));
+        if (!text.isEmpty() && trace == m_run.trace()) {
+            act("delay " + number + " " + text.toStdString());
         }
     });
     menu->addSeparator();

@@ -2,6 +2,7 @@
 
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/library/twin.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/progress_task.h"
@@ -348,7 +349,7 @@ bool CompareCommands::compare(const QString& doing, const RunMaker& make,
             runs ? into.read(std::move((*runs)[0]), std::move((*runs)[1]), progress) : runs.error();
     });
     if (!done && !work.cancelled()) {
-        QMessageBox::warning(&m_window, tr("Compare with"), q(done.error().text()));
+        QMessageBox::warning(&m_window, tr("Compare with"), common::run::errorText(done.error()));
     }
     return done && !work.cancelled();
 }

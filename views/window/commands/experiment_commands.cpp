@@ -2,6 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "engine/session/saving/saved_marks.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/wording.h"
 #include "views/dialogs/exports/ask_where.h"
@@ -301,8 +302,9 @@ void ExperimentCommands::askFile(bool ofResult)
 void ExperimentCommands::complain(const Result<void>& done)
 {
     if (!done) {
-        QMessageBox box(QMessageBox::Warning, tr("Experiments"),
-                        q(phrasesOfExperiments(m_shared.services)(done.error().text())),
+        auto error = done.error();
+        error.message = phrasesOfExperiments(m_shared.services)(error.message);
+        QMessageBox box(QMessageBox::Warning, tr("Experiments"), common::run::errorText(error),
                         QMessageBox::Ok, &m_window);
         box.setTextFormat(Qt::PlainText);
         box.exec();

@@ -5,6 +5,8 @@
 #include "engine/scenario/parser/scenario.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
+#include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/system_words.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
@@ -145,7 +147,7 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
         emit run.acted();
         run.soon();
     } else {
-        refusal = q(done.error().message);
+        refusal = translated(done.error().message);
     }
     if (!refusal.isEmpty()) {
         emit run.failed(refusal);
@@ -187,7 +189,7 @@ void FaultCommands::tellUndone()
 QString FaultCommands::translated(const std::string& reason) const
 {
     const auto& trace = m_shared.run.trace();
-    return trace ? common::run::Wording::said(trace->about(), reason) : q(reason);
+    return common::run::errorMessage(fail(reason), trace ? trace->about().card.id : std::string());
 }
 
 /// If a user may not heal links, the other faults are not allowed either.
@@ -336,30 +338,22 @@ void FaultCommands::askLinkBetween(NodeId from, NodeId to)
 
 void FaultCommands::askClock()
 {
-    bool accepted = false;
-    const auto text =
-        QInputDialog::getText(&m_window, tr("Skew the clock of %1").arg(selectedName()),
-                              tr("Clock offset, such as 50ms (ahead) or -1s (behind):"),
-                              QLineEdit::Normal, QStringLiteral("50ms"), &accepted);
-    if (accepted && !text.trimmed().isEmpty()) {
-        auto skew = text.trimmed();
-        if (!skew.startsWith(QLatin1Char('-')) && !skew.startsWith(QLatin1Char('+'))) {
-            skew.prepend(QLatin1Char('+'));
-        }
-        act(QStringLiteral("clock %1 skew=%2").arg(selectedName(), skew));
-    }
+    const auto lineOf = [this](const std::string& skew) {
+        const bool hasSign = skew.starts_with('-') || skew.starts_with('+');
+        return "clock " + selectedName().toStdString() + (hasSign ? " skew=" : " skew=+") + skew;
+    };
+    askAction(tr("Skew the clock of %1").arg(selectedName()),
+              tr("Clock offset, such as 50ms (ahead) or -1s (behind):"), QStringLiteral("50ms"),
+              lineOf);
 }
 
 void FaultCommands::askDisk()
 {
-    bool accepted = false;
-    const auto text = QInputDialog::getText(
-        &m_window, tr("Disk of %1").arg(selectedName()),
-        tr("slow=10 (times slower), full, forgets=3 (writes lost in a crash) or ok:"),
-        QLineEdit::Normal, QStringLiteral("slow=10"), &accepted);
-    if (accepted && !text.trimmed().isEmpty()) {
-        act(QStringLiteral("disk %1 %2").arg(selectedName(), text.trimmed()));
-    }
+    askAction(tr("Disk of %1").arg(selectedName()),
+              tr("slow=10 (times slower), full, forgets=3 (writes lost in a crash) or ok:"),
+              QStringLiteral("slow=10"), [this](const std::string& fault) {
+                  return "disk " + selectedName().toStdString() + " " + fault;
+              });
 }
 
 void FaultCommands::askRequestOf(NodeId node)
@@ -390,13 +384,22 @@ void FaultCommands::askRequestOf(NodeId node)
 
 void FaultCommands::askLine()
 {
-    bool accepted = false;
-    const auto line = QInputDialog::getText(
-        &m_window, tr("Run a scenario line"),
-        tr("Examples: cut n1 -> n2 · rule hold Vote from n3 · request put x 1"), QLineEdit::Normal,
-        {}, &accepted);
-    if (accepted && !line.trimmed().isEmpty()) {
-        act(line.trimmed());
+    askAction(tr("Run a scenario line"),
+              tr("Examples: cut n1 -> n2 · rule hold Vote from n3 · request put x 1"), {},
+              [](const std::string& line) { return line; });
+}
+
+void FaultCommands::askAction(const QString& title, const QString& label, const QString& proposal,
+                              const std::function<std::string(const std::string&)>& lineOf)
+{
+    const auto& trace = m_shared.run.trace();
+    const auto protocol = trace ? trace->about().card.id : std::string();
+    const auto text =
+        common::run::askValidText(&m_window, title, label, proposal, [&](const std::string& typed) {
+            return common::run::errorOf(scenario::parser::parseLine(lineOf(typed), protocol));
+        });
+    if (!text.isEmpty()) {
+        act(q(lineOf(text.toStdString())));
     }
 }
 

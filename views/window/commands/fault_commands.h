@@ -63,6 +63,9 @@ private:
     void askPartition();
     void askLink();
     void askLine();
+    /// Asks for a text until `lineOf` makes a valid scenario line of it, and performs that line.
+    void askAction(const QString& title, const QString& label, const QString& proposal,
+                   const std::function<std::string(const std::string&)>& lineOf);
     [[nodiscard]] trace::Life lifeOf(NodeId node) const;
 
     /// "Restart n3 from its disk"; for another verb only the name.

@@ -1,5 +1,6 @@
 #include "views/window/commands/figure_commands.h"
 
+#include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 #include "views/panels/timeline/strand_view.h"
@@ -69,7 +70,7 @@ void FigureCommands::copy(const dialogs::exports::Format& format)
                 dialogs::exports::copyToClipboard(*product);
                 emit told(tr("Copied the diagram to the clipboard."));
             } else {
-                emit m_shared.run.failed(q(product.error().text()));
+                emit m_shared.run.failed(common::run::errorText(product.error()));
             }
         });
 }

@@ -3,6 +3,7 @@
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/scenario.h"
 #include "engine/search/find/module.h"
+#include "views/common/run/field_error.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/find_dialog.h"
 #include "views/dialogs/general/until_dialog.h"
@@ -13,7 +14,6 @@
 #include "views/window/parts/program_panels.h"
 #include "views/window/stage/controls.h"
 
-#include <QInputDialog>
 #include <QMessageBox>
 
 namespace lightcone::window {
@@ -140,16 +140,11 @@ void RunCommands::askUntil(const QString& question)
 
 void RunCommands::askRunFor()
 {
-    bool accepted = false;
-    const auto text = QInputDialog::getText(&m_window, tr("Run for a duration"),
-                                            tr("Virtual time, such as 200ms or 5s:"),
-                                            QLineEdit::Normal, QStringLiteral("1s"), &accepted);
-    if (!accepted) {
-        return;
-    }
+    const auto text =
+        common::run::askDuration(&m_window, tr("Run for a duration"),
+                                 tr("Virtual time, such as 200ms or 5s:"), QStringLiteral("1s"));
     const auto time = parseDuration(text.toStdString());
     if (!time) {
-        QMessageBox::warning(&m_window, tr("Run for a duration"), q(time.error().message));
         return;
     }
     m_shared.transport.toEnd();

@@ -2,6 +2,7 @@
 
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
+#include "views/common/run/error_text.h"
 #include "views/panels/strip/fault_editor.h"
 #include "views/window/lesson/lesson_writer.h"
 
@@ -109,7 +110,7 @@ void ScenarioCommands::reload(const QString& text)
             tr("%1 has changed on disk. It is not reloaded, because this session has unsaved work.")
                 .arg(QFileInfo(document.file().path()).fileName()));
     } else if (const auto plan = session::planOf(document.file().path().toStdString()); !plan) {
-        emit m_shared.run.failed(QString::fromStdString(plan.error().text()));
+        emit m_shared.run.failed(common::run::errorText(plan.error()));
     } else {
         m_files.open(document.file().path());
     }

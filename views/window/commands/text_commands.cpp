@@ -1,6 +1,7 @@
 #include "views/window/commands/text_commands.h"
 
 #include "engine/session/saving/saved_marks.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
 #include "views/window/commands/opening/log_commands.h"
@@ -35,7 +36,7 @@ void TextCommands::copy()
     if (!scenario || here > session::lastMarkedEvent) {
         emit run.failed(scenario ? tr("Copy as text works only within the first two million "
                                       "events. Save the trace instead.")
-                                 : q(scenario.error().message));
+                                 : common::run::errorMessage(scenario.error()));
         return;
     }
     QGuiApplication::clipboard()->setText(q(session::openingAt(*scenario, *run.trace(), here)));

@@ -2,6 +2,7 @@
 
 #include "engine/core/output_file.h"
 #include "engine/session/runner/recording.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/page.h"
 
@@ -82,7 +83,7 @@ bool LessonWriter::follow(const QString& path)
 {
     if (!QFileInfo::exists(path)) {
         if (const auto written = writeFile(path.toStdString(), lessonTemplate); !written) {
-            m_notice.warn(QString::fromStdString(written.error().text()));
+            m_notice.warn(common::run::errorText(written.error()));
             return false;
         }
     }
@@ -105,7 +106,7 @@ void LessonWriter::read()
     }
     const auto plan = session::planOf(path().toStdString());
     if (!plan) {
-        m_notice.warn(q(plan.error().text()));
+        m_notice.warn(common::run::errorText(plan.error()));
         return;
     }
     m_notice.hide();

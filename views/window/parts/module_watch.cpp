@@ -1,6 +1,7 @@
 #include "views/window/parts/module_watch.h"
 
 #include "engine/modules/modules.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 
 #include <QFileInfo>
@@ -81,7 +82,7 @@ QString ModuleWatch::whyNot(const char* module)
         return {};
     }
     if (std::ranges::count(modules::missing(), module) == 0) {
-        return q(loaded.error().text());
+        return common::run::errorText(loaded.error());
     }
     if (const auto failure = buildFailure(); !failure.isEmpty()) {
         return failure;

@@ -2,6 +2,7 @@
 
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
@@ -146,7 +147,7 @@ void Autosave::report(const Result<void>& done)
     // An error of the disk names a file. One of the session does not, and must not hide it.
     if (m_failure && (!before || before->file.empty() != m_failure->file.empty())) {
         emit failed(tr("Autosave failed, so a crash would lose unsaved work. %1")
-                        .arg(q(done.error().text())));
+                        .arg(common::run::errorText(done.error())));
     }
 }
 

@@ -5,6 +5,7 @@
 #include "engine/session/saving/saved_branches.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/session/sources/simulated/simulated_source.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
 #include "views/dialogs/exports/ask_where.h"
@@ -221,7 +222,7 @@ void RecoveryDialog::saveAs()
     const auto written = content.recorded ? saveRecordingOfCopy(*chosen()->copy, path)
                                           : writeFile(path.toStdString(), content.session);
     if (!written) {
-        m_detail->setText(q(written.error().text()));
+        m_detail->setText(common::run::errorText(written.error()));
         return;
     }
     m_files.addRecent(path);
@@ -241,7 +242,7 @@ void RecoveryDialog::removeChosen(const QString& message)
 {
     const auto row = chosen() - m_offers.data();
     if (const auto removed = chosen()->copy->remove(); !removed) {
-        m_detail->setText((message + u' ' + q(removed.error().text())).trimmed());
+        m_detail->setText((message + u' ' + common::run::errorText(removed.error())).trimmed());
         return;
     }
     m_later->setFocus();

@@ -1,6 +1,7 @@
 #include "views/window/stage/filter_bar.h"
 
 #include "engine/analysis/query/query.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/examples.h"
 #include "views/common/run/word_completer.h"
 #include "views/common/theme/text.h"
@@ -127,7 +128,9 @@ void FilterBar::apply()
             !parsed) {
             const auto column = std::max<std::size_t>(parsed.error().column, 1);
             m_field->setCursorPosition(static_cast<int>(column) - 1);
-            showError(tr("Filter, column %1: %2").arg(column).arg(q(parsed.error().message)));
+            showError(tr("Filter, column %1: %2")
+                          .arg(column)
+                          .arg(common::run::errorMessage(parsed.error())));
             return;
         }
     }

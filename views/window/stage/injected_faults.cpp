@@ -1,6 +1,7 @@
 #include "views/window/stage/injected_faults.h"
 
 #include "engine/session/live_watch.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/progress_task.h"
 
@@ -83,7 +84,7 @@ bool InjectedFaults::end(common::run::RunView& run,
     if (!done) {
         QMessageBox box(QMessageBox::Warning, tr("Injected faults"), {}, QMessageBox::Ok, &window);
         box.setTextFormat(Qt::PlainText);
-        box.setText(tr("Not all faults have ended: %1").arg(q(done.error().text())));
+        box.setText(tr("Not all faults have ended: %1").arg(common::run::errorText(done.error())));
         box.exec();
     }
     return done.has_value();

@@ -7,6 +7,7 @@
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
@@ -230,7 +231,7 @@ bool FileCommands::replaceRun(const Source& source)
         if (!source.recover || !source.recover(result.error())) {
             QMessageBox box(QMessageBox::Warning, source.problem, {}, QMessageBox::Ok, &m_window);
             box.setTextFormat(Qt::PlainText);
-            box.setText(q(result.error().text()));
+            box.setText(common::run::errorText(result.error()));
             box.exec();
         }
         return false;
@@ -387,7 +388,7 @@ bool FileCommands::saveSession(bool askName)
     }
     const auto written = text ? writeFile(path.toStdString(), *text) : text.error();
     if (!written) {
-        QMessageBox::warning(&m_window, title, q(written.error().text()));
+        QMessageBox::warning(&m_window, title, common::run::errorText(written.error()));
         return false;
     }
     m_unsaved.savedScenario(*text);
@@ -423,7 +424,7 @@ bool FileCommands::saveBranch(const session::Branch& branch)
     }
     const auto done = record(branch, path);
     if (!done) {
-        QMessageBox::warning(&m_window, title, q(done.error().text()));
+        QMessageBox::warning(&m_window, title, common::run::errorText(done.error()));
     }
     return done && *done;
 }

@@ -2,7 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
-#include "views/common/run/glossary.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/system_words.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/connect/connect_dialog.h"
@@ -86,7 +86,7 @@ void LiveCommands::openCluster(const QString& file)
         QMessageBox box(QMessageBox::Warning, tr("Cannot connect to %1").arg(file), {},
                         QMessageBox::Ok, &m_window);
         box.setTextFormat(Qt::PlainText);
-        box.setText(q(plan.error().text()));
+        box.setText(common::run::errorText(plan.error()));
         box.exec();
         return;
     }
@@ -105,7 +105,7 @@ bool LiveCommands::watch(real::systems::WatchPlan plan, const QString& title)
     const auto explain = [&](const Error& error) {
         auto reasons = q(error.text()).split(QStringLiteral("; "));
         for (auto& each : reasons) {
-            each = common::run::Glossary::text(plan.system, each.toStdString());
+            each = common::run::errorMessage(fail(each.toStdString()), plan.system);
         }
         QMessageBox box(QMessageBox::Warning, problem, {}, QMessageBox::Ok, &m_window);
         box.setTextFormat(Qt::PlainText);
@@ -281,7 +281,7 @@ void LiveCommands::startCluster(const dialogs::connect::StartPlan& plan)
              plan.nodes, onEnded});
     });
     if (!started) {
-        QMessageBox::warning(&m_window, title, q(started.error().text()));
+        QMessageBox::warning(&m_window, title, common::run::errorText(started.error()));
         return;
     }
     const auto cluster = q(started->cluster);

@@ -4,8 +4,8 @@
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/formats/blocks.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
-#include "views/common/run/glossary.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/logs_dialog.h"
@@ -175,7 +175,8 @@ void LogCommands::openList(const QString& file)
     const auto module = modules::load<real::logs::Module>();
     const auto plan = module ? (*module)->readFollowPlan(file.toStdString()) : module.error();
     if (!plan) {
-        complainOfLogs(m_window, tr("Cannot open %1").arg(name), q(plan.error().text()));
+        complainOfLogs(m_window, tr("Cannot open %1").arg(name),
+                       common::run::errorText(plan.error()));
     } else if (dialogs::general::LogsDialog::allows(name, *plan, &m_window)) {
         follow(*plan, file);
     }
@@ -365,7 +366,7 @@ LogCommands::Outcome LogCommands::work(const Logs& logs,
             return !each.binary && !each.text.empty();
         });
     return complainOfLogs(m_window, tr("Cannot open %1").arg(name),
-                          common::run::Glossary::text({}, done.error().text()), isText)
+                          common::run::errorText(done.error()), isText)
         ? Outcome::WantsMapping
         : Outcome::GivenUp;
 }

@@ -1,6 +1,7 @@
 #include "views/window/commands/opening/program_commands.h"
 
 #include "engine/modules/modules.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/page.h"
 #include "views/dialogs/general/program_dialogs.h"
@@ -132,7 +133,7 @@ bool ProgramCommands::startShrunk(const real::programs::Shrunk& shrunk)
     const auto plan =
         read ? modules::loaded<real::programs::Module>().planPrograms(*read) : read.error();
     if (!plan) {
-        m_notice.warn(q(plan.error().message));
+        m_notice.warn(common::run::errorMessage(plan.error()));
     }
     return plan && start(*plan, m_shared.settings.programWatch.has_value(), shrunk);
 }

@@ -1,0 +1,103 @@
+// Errors appear in Chinese, at the field that caused them.
+
+#include "tests/views/window/real_window.h"
+#include "views/common/run/error_text.h"
+#include "views/common/run/glossary.h"
+#include "views/pages/start/new_run_dialog.h"
+#include "views/panels/editor/scenario_pane.h"
+#include "views/window/stage/filter_bar.h"
+
+#include <QListWidget>
+#include <QPlainTextEdit>
+#include <QSignalSpy>
+#include <QTest>
+
+#include <gmock/gmock.h>
+
+namespace lightcone::window {
+namespace {
+
+using testing::HasSubstr;
+using testing_support::waitUntil;
+
+class ChineseErrorsInTheWindow : public RealWindow
+{
+protected:
+    void SetUp() override
+    {
+        window().open(write("own.scenario", "cluster raft nodes=3\n"));
+        ASSERT_TRUE(waitUntil([&] { return run().trace() != nullptr; }));
+        QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
+        common::run::Glossary::setFolder(
+            QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+    }
+
+    ~ChineseErrorsInTheWindow() override
+    {
+        QLocale::setDefault(m_locale);
+        common::run::Glossary::setFolder({});
+    }
+
+    const QLocale m_locale;
+};
+
+TEST_F(ChineseErrorsInTheWindow, HaveTheirLocationTranslated)
+{
+    const auto error = fail("expected a query", 3, 9);
+    EXPECT_EQ(common::run::errorText(error).toStdString(), "第 3 行第 9 列：应为：查询");
+    EXPECT_EQ(common::run::errorMessage(error).toStdString(), "应为：查询");
+}
+
+TEST_F(ChineseErrorsInTheWindow, NewRunShowsTheRangeAtTheField)
+{
+    pages::start::NewRunDialog dialog(
+        {{"raft", "Raft", {{"nodes", "", "5", "", {}, true}, {"heartbeat", "", "50ms", ""}}, {}}});
+    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+    const QSignalSpy wanted(&dialog, &pages::start::NewRunDialog::wanted);
+    const auto runWith = [&](int row, const char* value) {
+        dialog.settings().item(row, 1)->setText(value);
+        for (auto* button : dialog.findChildren<QPushButton*>()) {
+            if (button->isDefault()) {
+                button->click();
+            }
+        }
+    };
+    runWith(0, "0");
+    const auto* label = dialog.findChild<QLabel*>("fieldError");
+    ASSERT_NE(label, nullptr);
+    EXPECT_THAT(label->text().toStdString(), HasSubstr("应为：1 到 "));
+    EXPECT_TRUE(dialog.findChild<QLineEdit*>("main.nodes")->property("wrong").toBool());
+
+    dialog.settings().item(0, 1)->setText("3");
+    EXPECT_EQ(dialog.findChild<QLabel*>("fieldError"), nullptr);
+    runWith(1, "soon");
+    EXPECT_THAT(dialog.settings().item(1, 2)->text().toStdString(), HasSubstr("应为：时长"));
+    EXPECT_EQ(dialog.settings().currentRow(), 1);
+    EXPECT_EQ(wanted.count(), 0);
+}
+
+TEST_F(ChineseErrorsInTheWindow, TheFilterShowsThem)
+{
+    const auto& bar = *window().findChild<FilterBar*>();
+    auto* field = bar.findChild<QLineEdit*>();
+    field->setText("kind == (");
+    QTest::keyClick(field, Qt::Key_Return);
+    EXPECT_THAT(bar.findChild<QLabel*>()->text().toStdString(), HasSubstr("实际为：结尾"));
+    EXPECT_TRUE(field->property("wrong").toBool());
+}
+
+TEST_F(ChineseErrorsInTheWindow, TheScenarioEditorShowsThem)
+{
+    window().actions()["scenarioText"]->trigger();
+    const auto& pane = *window().findChild<panels::editor::ScenarioPane*>();
+    auto& field = *pane.findChild<QPlainTextEdit*>();
+    ASSERT_TRUE(waitUntil([&] { return field.toPlainText().startsWith("cluster raft"); }));
+    field.selectAll();
+    field.insertPlainText("cluster raft nodes=3\ncrahs n1\n");
+    const auto& errors = *pane.findChild<QListWidget*>();
+    ASSERT_TRUE(waitUntil([&] { return errors.count() > 0; }));
+    EXPECT_THAT(errors.item(0)->text().toStdString(), HasSubstr("“crahs”不是语句"));
+}
+
+} // namespace
+} // namespace lightcone::window

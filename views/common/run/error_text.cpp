@@ -1,0 +1,33 @@
+#include "views/common/run/error_text.h"
+
+#include "views/common/run/glossary.h"
+#include "views/common/theme/text.h"
+
+namespace lightcone::common::run {
+
+QString errorText(const Error& error, const std::string& protocol)
+{
+    const auto phrases = Glossary::withErrors(protocol);
+    if (!phrases) {
+        return q(error.text());
+    }
+    auto translated = error;
+    if (const auto message = phrases->find(error.message)) {
+        translated.message = *message;
+    } else if (!error.file.empty()) {
+        return Glossary::text(protocol, error.text()); // a template may include the file's name
+    }
+    if (!error.file.empty() || (error.line == 0 && error.column == 0)) {
+        return q(translated.text());
+    }
+    auto location = Error{{}, {}, error.line, error.column}.text();
+    location.erase(location.rfind(':'));
+    return q((*phrases)(location) + "：" + translated.message);
+}
+
+QString errorMessage(const Error& error, const std::string& protocol)
+{
+    return errorText(fail(error.message), protocol);
+}
+
+} // namespace lightcone::common::run

@@ -74,7 +74,7 @@ void addMistakes(Blocks& blocks, const PageState& page)
     for (const auto i : suggested) {
         blocks.push_back({"button",
                           suggested.size() == 1
-                              ? page.own("Inject the bug")
+                              ? page.own("Break it")
                               : page.own("Inject a bug: {}", {page.wording.told(known[i].text)}),
                           fmt::format("mistake {}", i), page.mistake == i});
     }

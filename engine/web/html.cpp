@@ -15,7 +15,7 @@ namespace lightcone::web {
 
 namespace {
 
-using render::Ink;
+using render::ColorRole;
 
 /// The variables of the style sheet: each ink by its number, and some by their name.
 Result<std::string> coloursOf(const std::filesystem::path& resources, render::Shade shade)
@@ -26,17 +26,17 @@ Result<std::string> coloursOf(const std::filesystem::path& resources, render::Sh
         return Error{palette.error().message, file.string()};
     }
     std::string css = shade == render::Shade::Dark ? "color-scheme:dark;" : "color-scheme:light;";
-    for (std::size_t i = 0; i < render::inkCount; ++i) {
+    for (std::size_t i = 0; i < render::colorRoleCount; ++i) {
         const auto rgb = palette->colours.at(i);
         css += fmt::format("--i{}:#{:02X}{:02X}{:02X};", i, rgb.red, rgb.green, rgb.blue);
     }
-    constexpr std::array named{std::pair("ground", Ink::Ground), std::pair("panel", Ink::Panel),
-                               std::pair("line", Ink::Line),     std::pair("text", Ink::Text),
-                               std::pair("muted", Ink::Muted),   std::pair("faint", Ink::Faint),
-                               std::pair("cursor", Ink::Cursor), std::pair("calm", Ink::Calm),
-                               std::pair("good", Ink::Good),     std::pair("bad", Ink::Bad)};
-    for (const auto& [name, ink] : named) {
-        css += fmt::format("--{}:var(--i{});", name, static_cast<int>(ink));
+    constexpr std::array named{std::pair("ground", ColorRole::Ground), std::pair("panel", ColorRole::Panel),
+                               std::pair("line", ColorRole::Line),     std::pair("text", ColorRole::Text),
+                               std::pair("muted", ColorRole::Muted),   std::pair("faint", ColorRole::Faint),
+                               std::pair("cursor", ColorRole::Cursor), std::pair("calm", ColorRole::Calm),
+                               std::pair("good", ColorRole::Good),     std::pair("bad", ColorRole::Bad)};
+    for (const auto& [name, color] : named) {
+        css += fmt::format("--{}:var(--i{});", name, static_cast<int>(color));
     }
     return Result<std::string>(boost::system::in_place_value, std::move(css));
 }

@@ -46,8 +46,8 @@ struct Look
     [[nodiscard]] std::uint64_t hash() const
     {
         return hashOf(hashOfText(tag), hashOfText(role),
-                      fill ? hashOf(fill->ink, percent(fill->opacity)) : 0,
-                      stroke ? hashOf(stroke->ink, stroke->dash, scaled(stroke->width, 10),
+                      fill ? hashOf(fill->color, percent(fill->opacity)) : 0,
+                      stroke ? hashOf(stroke->color, stroke->dash, scaled(stroke->width, 10),
                                       percent(stroke->opacity))
                              : 0,
                       text != nullptr ? hashOf(hashOfText(text->text), scaled(text->size, 10),
@@ -55,17 +55,17 @@ struct Look
                                       : 0);
     }
 
-    [[nodiscard]] std::string paint(std::string_view name, Ink ink, double share) const
+    [[nodiscard]] std::string paint(std::string_view name, ColorRole color, double share) const
     {
-        return fmt::format("{0}:var(--i{1});{0}-opacity:{2:.2f};", name, static_cast<int>(ink),
+        return fmt::format("{0}:var(--i{1});{0}-opacity:{2:.2f};", name, static_cast<int>(color),
                            static_cast<double>(percent(share)) / 100);
     }
 
     [[nodiscard]] std::string style() const
     {
-        auto css = fill ? paint("fill", fill->ink, fill->opacity) : "fill:none;";
+        auto css = fill ? paint("fill", fill->color, fill->opacity) : "fill:none;";
         if (stroke) {
-            css += paint("stroke", stroke->ink, stroke->opacity);
+            css += paint("stroke", stroke->color, stroke->opacity);
             css += fmt::format("stroke-width:{:.1f};", stroke->width);
             css += stroke->dash == Dash::Dashed ? "stroke-dasharray:4 4;"
                 : stroke->dash == Dash::Dotted  ? "stroke-dasharray:1.5 3;"

@@ -54,8 +54,8 @@ std::string coverOf(const Source& source)
         return {};
     }
     render::Palette numbered;
-    for (std::uint8_t ink = 0; auto& colour : numbered.colours) {
-        colour = {0, 0, ink++};
+    for (std::uint8_t color = 0; auto& colour : numbered.colours) {
+        colour = {0, 0, color++};
     }
     std::string svg;
     auto moment = Moment::at(*story, story->steps[story->steps.size() / 2]);
@@ -68,9 +68,9 @@ std::string coverOf(const Source& source)
                 && (staged == nullptr || staged->nodesPicture || staged->boardPicture);
             svg = toSvg(hasStage ? scene.stage(place) : scene.timeline(place), numbered);
         });
-    for (std::size_t ink = 0; ink < numbered.colours.size(); ++ink) {
-        boost::replace_all(svg, fmt::format("\"#{:06X}\"", ink),
-                           fmt::format("\"var(--i{})\"", ink));
+    for (std::size_t colorRole = 0; colorRole < numbered.colours.size(); ++colorRole) {
+        boost::replace_all(svg, fmt::format("\"#{:06X}\"", colorRole),
+                           fmt::format("\"var(--i{})\"", colorRole));
     }
     return R"(<div aria-hidden="true">)" + svg + "</div>";
 }

@@ -27,36 +27,36 @@ struct Paragraph
 {
     std::string text;
     double size = 21;
-    Ink ink = Ink::Text;
+    ColorRole color = ColorRole::Text;
     Typeface face = Typeface::Ui;
 };
 
 std::vector<Paragraph> paragraphsOf(const Story& story, std::size_t number)
 {
     const auto& step = story.steps[number];
-    std::vector<Paragraph> all{{story.title, 24, Ink::Text, Typeface::UiBold}};
+    std::vector<Paragraph> all{{story.title, 24, ColorRole::Text, Typeface::UiBold}};
     if (step.kind == Step::Kind::Verdict) {
         if (const auto question = story.questionOf(number)) {
-            all.push_back({story.steps[*question].text, 16, Ink::Muted});
+            all.push_back({story.steps[*question].text, 16, ColorRole::Muted});
         }
-        all.push_back({step.answer, 21, Ink::Good, Typeface::UiBold});
+        all.push_back({step.answer, 21, ColorRole::Good, Typeface::UiBold});
     }
     std::istringstream lines(step.text == step.answer ? "" : step.text);
     for (std::string line; std::getline(lines, line);) {
         all.push_back({line});
     }
     for (std::size_t i = 0; step.kind == Step::Kind::Question && i < step.choices.size(); ++i) {
-        all.push_back({fmt::format("{}. {}", i + 1, step.choices[i]), 19, Ink::Calm});
+        all.push_back({fmt::format("{}. {}", i + 1, step.choices[i]), 19, ColorRole::Calm});
     }
     if (auto paper = story.paperOf(step); !paper.empty()) {
-        all.push_back({std::move(paper), 13, Ink::Muted});
+        all.push_back({std::move(paper), 13, ColorRole::Muted});
     }
     if (number + 1 < story.steps.size()) {
         return all;
     }
     const auto heading = [&](bool wanted, std::string_view text) {
         if (wanted) {
-            all.push_back({story.wording.own(text), 15, Ink::Muted, Typeface::UiBold});
+            all.push_back({story.wording.own(text), 15, ColorRole::Muted, Typeface::UiBold});
         }
     };
     heading(!story.learned.empty(), "What you have learned");
@@ -75,11 +75,11 @@ Drawing columnOf(const std::vector<Paragraph>& paragraphs, double factor,
                  const TextMeasure& measure)
 {
     Drawing column;
-    for (const auto& [text, usual, ink, face] : paragraphs) {
+    for (const auto& [text, usual, color, face] : paragraphs) {
         const double size = usual * factor;
         for (auto& line : wrapped(measure, text, face, size, columnWidth - 2 * columnInset)) {
             column.height += 1.4 * size;
-            column.add(TextItem{{0, column.height}, std::move(line), ink, size, face});
+            column.add(TextItem{{0, column.height}, std::move(line), color, size, face});
         }
         column.height += 0.8 * size;
     }
@@ -92,7 +92,7 @@ void addTexts(Drawing& slide, const std::vector<Paragraph>& paragraphs, std::siz
     constexpr double top = 46;
     slide.add(RectItem{{0, 0, columnWidth, slideHeight}});
     slide.add(TextItem{
-        {columnInset, top - 8}, fmt::format("{} / {}", number + 1, count), Ink::Muted, 14});
+        {columnInset, top - 8}, fmt::format("{} / {}", number + 1, count), ColorRole::Muted, 14});
     auto column = columnOf(paragraphs, 1, measure);
     for (int percent = 95; percent >= 30 && column.height > slideHeight - top - slideMargin;
          percent -= 5) {
@@ -212,7 +212,7 @@ private:
         const auto& story = m_figures.story();
         OverviewOptions options{.now = story.now, .words = m_words};
         showInOverview(story, m_run.trace().about(), options);
-        Topic topic{{{m_run.title, 24, Ink::Text, Typeface::UiBold}, {m_run.summary}}};
+        Topic topic{{{m_run.title, 24, ColorRole::Text, Typeface::UiBold}, {m_run.summary}}};
         topic.addSlideOf(overview(m_run.recording.trace,
                                   {m_run.instantOf(m_run.from), story.now, room.width, 480},
                                   options, m_measure));
@@ -223,11 +223,11 @@ private:
     [[nodiscard]] Topic topicOf(const explain::episodes::Figure& figure, const Scene& scene) const
     {
         constexpr double leastStage = 280;
-        Topic topic{{{figure.title, 24, Ink::Text, Typeface::UiBold}}};
+        Topic topic{{{figure.title, 24, ColorRole::Text, Typeface::UiBold}}};
         for (const auto& line : figure.lines) {
             topic.texts.push_back({line.text, 19});
         }
-        topic.texts.push_back({figure.key, 13, Ink::Muted});
+        topic.texts.push_back({figure.key, 13, ColorRole::Muted});
         if (!figure.hasMessages()) {
             addPictures(topic.addSlide(), m_run, scene, columnWidth);
             return topic;

@@ -343,10 +343,10 @@ private:
         m_sheet.drawing.add(PathItem{
             isOpen(row) ? std::vector<Point>{{x - 3, y - 1.5}, {x, y + 1.5}, {x + 3, y - 1.5}}
                         : std::vector<Point>{{x - 1.5, y - 3}, {x + 1.5, y}, {x - 1.5, y + 3}},
-            {Ink::Muted, 1.3}});
+            {ColorRole::Muted, 1.3}});
         m_sheet.text({{place.x + indent, place.y + pitch},
                       title,
-                      hidesLit ? Ink::Calm : Ink::Text,
+                      hidesLit ? ColorRole::Calm : ColorRole::Text,
                       type,
                       Typeface::UiBold},
                      m_width - indent);
@@ -361,11 +361,11 @@ private:
             return;
         }
         if (m_isLit[row]) {
-            m_sheet.drawing.add(RectItem{place, 5, {Ink::Calm, 0.15}});
+            m_sheet.drawing.add(RectItem{place, 5, {ColorRole::Calm, 0.15}});
             m_sheet.drawing.add(
-                RectItem{{place.x + 5, place.y + 4, 3, place.height - 8}, 1.5, {Ink::Calm}});
+                RectItem{{place.x + 5, place.y + 4, 3, place.height - 8}, 1.5, {ColorRole::Calm}});
         } else if (isOpened) {
-            m_sheet.drawing.add(RectItem{place, 5, {Ink::Raised}});
+            m_sheet.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
         }
         const bool counts = hasMarks() && !m_sheet.isAsking();
         const auto count =
@@ -374,23 +374,23 @@ private:
         if (counts) {
             m_sheet.text({{place.x + m_width - 6, at.y},
                           grouped(count),
-                          Ink::Muted,
+                          ColorRole::Muted,
                           smallType,
                           Typeface::Ui,
                           Align::Right},
                          countRoom - 8);
         }
-        const auto write = [&](const Lines& lines, Ink ink, double size, double room) {
+        const auto write = [&](const Lines& lines, ColorRole color, double size, double room) {
             for (const auto& line : lines) {
-                m_sheet.text({at, line, ink, size}, room);
+                m_sheet.text({at, line, color, size}, room);
                 at.y += pitch;
             }
         };
-        const auto ink = counts && count == 0 && !isOpened ? Ink::Muted : Ink::Text;
-        write(textOf(row), isBrokenIn(m_sheet.about, rule) ? Ink::Bad : ink, type,
+        const auto colorRole = counts && count == 0 && !isOpened ? ColorRole::Muted : ColorRole::Text;
+        write(textOf(row), isBrokenIn(m_sheet.about, rule) ? ColorRole::Bad : colorRole, type,
               m_width - indent - countRoom);
         if (isOpened) {
-            write(purposeOf(rule), Ink::Muted, smallType, m_width - indent - 6);
+            write(purposeOf(rule), ColorRole::Muted, smallType, m_width - indent - 6);
             addLinks(row, {at.x, at.y + 3});
         }
     }
@@ -406,7 +406,7 @@ private:
         const auto link = [&](Control kind, std::string_view words, bool leads, EventId event) {
             const auto text = m_sheet.words.said(words);
             const double width = m_sheet.measure.width(text, Typeface::Ui, smallType);
-            m_sheet.text({at, text, leads ? Ink::Calm : Ink::Faint, smallType}, right - at.x);
+            m_sheet.text({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType}, right - at.x);
             m_view.controls.push_back({{row, kind},
                                        {at.x - 4, at.y - 13, width + 8, 18},
                                        text,
@@ -444,7 +444,7 @@ private:
             m_sheet.text(
                 {{body.x + indent, m_sheet.captionLine()},
                  fill(words.said(text), {m_sheet.about.nameOf(step.node), toText(step.at)}),
-                 Ink::Muted,
+                 ColorRole::Muted,
                  smallType},
                 body.width - indent - 64);
         }
@@ -464,9 +464,9 @@ private:
         const auto arrow = [&](std::size_t row, double fromRight, double tip) {
             const Rect place{body.x + body.width - fromRight, m_sheet.captionLine() - 13, 28, 19};
             const auto [x, y] = place.centre();
-            m_sheet.drawing.add(RectItem{place, 5, {Ink::Raised}});
+            m_sheet.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
             m_sheet.drawing.add(
-                PathItem{{{x - 4, y - tip}, {x, y + tip}, {x + 4, y - tip}}, {Ink::Calm, 1.5}});
+                PathItem{{{x - 4, y - tip}, {x, y + tip}, {x + 4, y - tip}}, {ColorRole::Calm, 1.5}});
             m_view.controls.push_back({{row, Control::Scroll}, place});
         };
         if (above < m_view.first) {
@@ -481,7 +481,7 @@ private:
     {
         const auto focused = m_view.focused();
         if (m_view.showsFocus && focused && focused->place.width > 0) {
-            m_sheet.drawing.add(RectItem{focused->place, 5, {}, false, {Ink::Calm, 1.5}, true});
+            m_sheet.drawing.add(RectItem{focused->place, 5, {}, false, {ColorRole::Calm, 1.5}, true});
         }
     }
 

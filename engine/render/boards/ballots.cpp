@@ -182,7 +182,7 @@ private:
     void drawHead(const std::string& text, const Rect& cell, double room)
     {
         m_sheet.text(
-            {{cell.centre().x, m_rows.top - 9}, text, Ink::Muted, 11, Typeface::Ui, Align::Centre},
+            {{cell.centre().x, m_rows.top - 9}, text, ColorRole::Muted, 11, Typeface::Ui, Align::Centre},
             room);
     }
 
@@ -240,11 +240,11 @@ private:
                        std::uint64_t ballot, const Rect& rect)
     {
         const bool accepted = action.is == AcceptorAction::Is::Accepted;
-        CellLook look{CellLook::Style::Dashed, m_sheet.words.said("promised"), Ink::Muted};
+        CellLook look{CellLook::Style::Dashed, m_sheet.words.said("promised"), ColorRole::Muted};
         if (accepted) {
-            look = {CellLook::Style::Solid, action.value, inkOfValue(action.value)};
+            look = {CellLook::Style::Solid, action.value, colorOfValue(action.value)};
         } else if (action.is == AcceptorAction::Is::Refused) {
-            look = {CellLook::Style::Dashed, m_sheet.words.said("refused"), Ink::Bad};
+            look = {CellLook::Style::Dashed, m_sheet.words.said("refused"), ColorRole::Bad};
         }
         const auto promised = numberIn(m_sheet.field(node, "epoch", Facet::Epoch));
         look.struck = action.disk == AcceptorAction::Disk::Lost
@@ -258,27 +258,27 @@ private:
         if (action.disk == AcceptorAction::Disk::Writing && m_sheet.staging.shows("disks")) {
             m_hasUnwritten = true;
             m_sheet.drawing.add(
-                MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, Ink::Cursor});
+                MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
     }
 
     /// One value has one colour in all ballots.
-    [[nodiscard]] Ink inkOfValue(const std::string& value) const
+    [[nodiscard]] ColorRole colorOfValue(const std::string& value) const
     {
         for (const auto& [ballot, round] : m_history.rounds) {
             if (std::ranges::find(round.deeds, value, &AcceptorAction::value)
                 != round.deeds.end()) {
-                return inkNamedBy(value).value_or(termInk(ballot));
+                return colorNamedBy(value).value_or(termColor(ballot));
             }
         }
-        return inkNamedBy(value).value_or(Ink::Calm);
+        return colorNamedBy(value).value_or(ColorRole::Calm);
     }
 
     void drawLearned()
     {
         Rect rect{m_rows.right - learnedWidth, 0, learnedWidth, m_rows.height};
         const double x = rect.x - 7;
-        m_sheet.drawing.add(LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {Ink::Line, 1}});
+        m_sheet.drawing.add(LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {ColorRole::Line, 1}});
         drawHead(m_sheet.words.said("has learned"), rect, learnedWidth + 6);
         for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
             const auto& node = *m_rows.nodes[row];
@@ -287,7 +287,7 @@ private:
             if (const auto value = learnedBy(m_sheet, node, m_history.slot)) {
                 look = {CellLook::Style::Solid,
                         value->empty() ? m_sheet.words.said("snapshot") : *value,
-                        inkOfValue(*value)};
+                        colorOfValue(*value)};
                 m_learned = value;
             } else if (node.life != trace::Life::NotStarted
                        && m_sheet.field(node, "committed", Facet::Committed) == nullptr) {
@@ -309,7 +309,7 @@ private:
             if (above != 0 && above % m_quorums.columns == 0) {
                 const double y = m_rows.y(row) - (m_rows.pitch - m_rows.height) / 2;
                 m_sheet.drawing.add(
-                    LineItem{{m_sheet.body.x, y}, {m_rows.right, y}, {Ink::Muted, 1}});
+                    LineItem{{m_sheet.body.x, y}, {m_rows.right, y}, {ColorRole::Muted, 1}});
             }
             ++above;
         }
@@ -317,7 +317,7 @@ private:
 
     void frameChoices()
     {
-        const auto ink = m_choices.size() > 1 ? Ink::Bad : Ink::Good;
+        const auto color = m_choices.size() > 1 ? ColorRole::Bad : ColorRole::Good;
         for (const auto& choice : m_choices) {
             const auto column = columnOf(choice.ballot);
             std::optional<Rect> run;
@@ -327,7 +327,7 @@ private:
                     run = run.value_or(cellAt(column, row));
                     run->height = m_rows.y(row) + m_rows.height - run->y;
                 } else if (run) {
-                    m_sheet.frame(*run, ink);
+                    m_sheet.frame(*run, color);
                     run.reset();
                 }
             }
@@ -335,15 +335,15 @@ private:
         if (m_choices.size() > 1) {
             tell(fmt::format("two values are chosen: {} and {}", m_choices[0].value,
                              m_choices[1].value),
-                 ink, m_choices[0].ballot);
+                 color, m_choices[0].ballot);
         } else if (!m_choices.empty()) {
             const auto& choice = m_choices.front();
             tell(m_quorums.columns != 0 ? fmt::format("a whole column: {} is chosen", choice.value)
                                         : fmt::format("{} of {}: {} is chosen", choice.nodes.size(),
                                                       m_quorums.acceptors.size(), choice.value),
-                 ink, choice.ballot);
+                 color, choice.ballot);
         } else if (m_learned && !m_learned->empty() && !m_history.complete) {
-            tell(fmt::format("{} is chosen", *m_learned), ink, 0);
+            tell(fmt::format("{} is chosen", *m_learned), color, 0);
         }
     }
 
@@ -364,13 +364,13 @@ private:
             tell(isGrid ? "no whole row has promised"
                         : fmt::format("promised by {}, needs {}", promisers.size(),
                                       m_quorums.promises),
-                 Ink::Cursor, ballot);
+                 ColorRole::Cursor, ballot);
         } else if (isBound && (!m_learned || round.hasProposal())) {
-            tell(fmt::format("must propose {}", m_choices.front().value), Ink::Cursor, ballot);
+            tell(fmt::format("must propose {}", m_choices.front().value), ColorRole::Cursor, ballot);
         } else if (!round.hasProposal() && (!m_learned || !m_sheet.path("slots").empty())) {
             tell(isGrid ? "a whole row has promised"
                         : fmt::format("promised by {}: a quorum", promisers.size()),
-                 Ink::Cursor, ballot);
+                 ColorRole::Cursor, ballot);
         }
     }
 
@@ -387,13 +387,13 @@ private:
                  : m_quorums.columns != 0
                  ? "no whole column has accepted"
                  : fmt::format("accepted by {}, needs {}", nodes.size(), m_quorums.acceptances),
-             Ink::Cursor, ballot);
+             ColorRole::Cursor, ballot);
     }
 
-    void tell(const std::string& text, Ink ink, std::uint64_t ballot)
+    void tell(const std::string& text, ColorRole color, std::uint64_t ballot)
     {
-        ink = ink == Ink::Good ? inkNamedBy(text).value_or(ink) : ink;
-        m_sheet.caption(m_sheet.words.said(text), ink, cellAt(columnOf(ballot), 0).centre().x);
+        color = color == ColorRole::Good ? colorNamedBy(text).value_or(color) : color;
+        m_sheet.caption(m_sheet.words.said(text), color, cellAt(columnOf(ballot), 0).centre().x);
     }
 
     void drawKey()

@@ -74,33 +74,33 @@ private:
     }
 
     /// Neither green nor blue, which are often the values.
-    [[nodiscard]] Ink inkOfRival(NodeId rival) const
+    [[nodiscard]] ColorRole colorOfRival(NodeId rival) const
     {
-        static constexpr std::array inks{Ink::Strong, Ink::Cursor, Ink::Owner3, Ink::Busy,
-                                         Ink::Owner7};
+        static constexpr std::array colors{ColorRole::Strong, ColorRole::Cursor, ColorRole::Owner3, ColorRole::Busy,
+                                         ColorRole::Owner7};
         const auto& members = m_sheet.about.members;
         const auto place = std::ranges::find(members, rival, &node::Member::id) - members.begin();
-        return inks.at(static_cast<std::size_t>(place) % inks.size());
+        return colors.at(static_cast<std::size_t>(place) % colors.size());
     }
 
     void drawAxes()
     {
         const auto& body = m_sheet.body;
         const Point corner{body.x + 4, body.y + body.height - 4};
-        m_sheet.drawing.add(LineItem{corner, {corner.x, body.y}, {Ink::Faint, 1}, true});
-        m_sheet.drawing.add(LineItem{corner, {right(), corner.y}, {Ink::Faint, 1}, true});
+        m_sheet.drawing.add(LineItem{corner, {corner.x, body.y}, {ColorRole::Faint, 1}, true});
+        m_sheet.drawing.add(LineItem{corner, {right(), corner.y}, {ColorRole::Faint, 1}, true});
         m_sheet.text(
-            {{corner.x + 9, body.y + 8}, m_sheet.words.said("higher ballot"), Ink::Muted, 11},
+            {{corner.x + 9, body.y + 8}, m_sheet.words.said("higher ballot"), ColorRole::Muted, 11},
             body.width / 2);
-        m_sheet.text({{right() + 8, corner.y + 4}, m_sheet.words.said("later"), Ink::Muted, 11},
+        m_sheet.text({{right() + 8, corner.y + 4}, m_sheet.words.said("later"), ColorRole::Muted, 11},
                      rivalWidth - 8);
     }
 
     /// Solid while its ballot is the highest, and dashed from the next one on.
     void drawLine(NodeId rival)
     {
-        const Stroke ahead{inkOfRival(rival), 3};
-        const Stroke behind{ahead.ink, 1.5, Dash::Dashed, 0.7};
+        const Stroke ahead{colorOfRival(rival), 3};
+        const Stroke behind{ahead.color, 1.5, Dash::Dashed, 0.7};
         std::optional<std::size_t> last;
         for (std::size_t place = 0; place <= m_bids.size(); ++place) {
             const bool isEnd = place == m_bids.size();
@@ -133,7 +133,7 @@ private:
         const auto name = fit(m_sheet.measure,
                               {{right() + 8, at(place).y + 4.5},
                                m_sheet.about.nameOf(rival),
-                               inkOfRival(rival),
+                               colorOfRival(rival),
                                13,
                                Typeface::UiBold},
                               rivalWidth / 2);
@@ -141,7 +141,7 @@ private:
         const bool isOutbid = m_bids[place].ballot < m_bids.back().ballot && !m_chosen;
         auto state = node->life != trace::Life::Up
             ? m_sheet.roleText(*node)
-            : TextItem{{}, isOutbid ? m_sheet.words.said("preempted") : "", Ink::Muted, 11};
+            : TextItem{{}, isOutbid ? m_sheet.words.said("preempted") : "", ColorRole::Muted, 11};
         state.at = {box.x + box.width + 6, name.at.y};
         m_sheet.drawing.add(name, subject);
         m_sheet.text(std::move(state), rivalWidth - box.width - 10, subject);
@@ -151,7 +151,7 @@ private:
     {
         const auto [ballot, proposer] = m_bids[place];
         const auto centre = at(place);
-        const auto ink = inkOfRival(proposer);
+        const auto color = colorOfRival(proposer);
         const bool chose =
             !m_sheet.isAsking() && std::ranges::count(m_choices, ballot, &BallotChoice::ballot) > 0;
         const bool isFilled = chose || ballot == m_bids.back().ballot;
@@ -161,15 +161,15 @@ private:
                                        bidRadius, 2 * bidRadius);
         if (chose) {
             m_sheet.drawing.add(
-                EllipseItem{centre, wide + 4, bidRadius + 4, {}, false, {Ink::Good, 2.5}, true});
+                EllipseItem{centre, wide + 4, bidRadius + 4, {}, false, {ColorRole::Good, 2.5}, true});
         }
         m_sheet.drawing.add(
             EllipseItem{
-                centre, wide, bidRadius, {isFilled ? ink : Ink::Panel}, true, {ink, 1.8}, true},
+                centre, wide, bidRadius, {isFilled ? color : ColorRole::Panel}, true, {color, 1.8}, true},
             subject);
         m_sheet.text({{centre.x, centre.y + 4.3},
                       text,
-                      isFilled ? Ink::Panel : ink,
+                      isFilled ? ColorRole::Panel : color,
                       12,
                       Typeface::UiBold,
                       Align::Centre},
@@ -183,9 +183,9 @@ private:
             : m_chosen                         ? *m_chosen + " is chosen"
                                                : "nothing is chosen yet";
         m_sheet.caption(m_sheet.words.said(text),
-                        m_choices.size() > 1 ? Ink::Bad
-                            : m_chosen       ? inkNamedBy(*m_chosen).value_or(Ink::Good)
-                                             : Ink::Text,
+                        m_choices.size() > 1 ? ColorRole::Bad
+                            : m_chosen       ? colorNamedBy(*m_chosen).value_or(ColorRole::Good)
+                                             : ColorRole::Text,
                         m_sheet.body.centre().x);
     }
 

@@ -114,12 +114,12 @@ double drawTabs(Sheet& sheet, const std::vector<node::BoardCard>& cards, std::si
             cards.size() > 1 ? Subject{Subject::Kind::Tab, {}, {}, {}, i} : Subject{};
         sheet.drawing.add(TextItem{{x, 23},
                                    title,
-                                   chosen ? Ink::Text : Ink::Muted,
+                                   chosen ? ColorRole::Text : ColorRole::Muted,
                                    13,
                                    chosen ? Typeface::UiBold : Typeface::Ui},
                           subject);
         if (chosen && cards.size() > 1) {
-            sheet.drawing.add(LineItem{{x, 28}, {x + width, 28}, {Ink::Calm, 2}});
+            sheet.drawing.add(LineItem{{x, 28}, {x + width, 28}, {ColorRole::Calm, 2}});
         }
         x += width + 16;
     }
@@ -210,9 +210,9 @@ Board board(const trace::About& about, const trace::ClusterState& state, const t
     Sheet sheet(renamed ? *renamed : about, state, trace, inUnits, measure, cards[which]);
     sheet.drawing.add(RectItem{Rect{0, 0, inUnits.width, inUnits.height}.grown(-0.5),
                                10,
-                               {Ink::Panel},
+                               {ColorRole::Panel},
                                true,
-                               {Ink::Line, 1},
+                               {ColorRole::Line, 1},
                                true});
     sheet.titleEnd = staging.isAlone() || !staging.shows("legend") ? sheet.body.x
                                                                    : drawTabs(sheet, cards, which);

@@ -32,13 +32,13 @@ CellLook lookOfField(const Sheet& sheet, const trace::NodeState& node,
         return {CellLook::Style::Unknown};
     }
     CellLook look{node.life == trace::Life::Up ? CellLook::Style::Solid : CellLook::Style::Dashed,
-                  scope.text(field.name, sheet.words), Ink::Line};
+                  scope.text(field.name, sheet.words), ColorRole::Line};
     if (field.facet == Facet::Role) {
         const auto role = sheet.roleText(node);
         look.text = role.text;
-        look.ink = role.ink == Ink::Muted ? Ink::Line : role.ink;
+        look.color = role.color == ColorRole::Muted ? ColorRole::Line : role.color;
     } else if (const auto epoch = numberIn(value); epoch && field.facet == Facet::Epoch) {
-        look.ink = termInk(*epoch);
+        look.color = termColor(*epoch);
     }
     return look;
 }
@@ -88,7 +88,7 @@ void drawFields(Sheet& sheet)
         const auto& node = *nodes[column];
         sheet.text({{xOf(column) + width / 2, body.y + 12},
                     sheet.about.nameOf(node.id),
-                    Ink::Text,
+                    ColorRole::Text,
                     12.5,
                     Typeface::UiBold,
                     Align::Centre},
@@ -97,7 +97,7 @@ void drawFields(Sheet& sheet)
     for (std::size_t row = 0; row < rows; ++row) {
         const auto& field = fields[row];
         const double y = body.y + fieldsHead + pitch * static_cast<double>(row);
-        sheet.text({{body.x, y + pitch / 2 + 2}, sheet.words.said(field.name), Ink::Muted, 11},
+        sheet.text({{body.x, y + pitch / 2 + 2}, sheet.words.said(field.name), ColorRole::Muted, 11},
                    gutter - 4);
         const auto read = [name = field.name](const describe::Value& state) {
             const auto* value = state.find(name);
@@ -112,11 +112,11 @@ void drawFields(Sheet& sheet)
     }
     if (nodes.size() < all) {
         sheet.caption(sheet.words.counted(all - nodes.size(), "1 more node", "{} more nodes"),
-                      Ink::Muted, body.x + body.width);
+                      ColorRole::Muted, body.x + body.width);
     }
     if (rows < fields.size()) {
         sheet.caption(sheet.words.counted(fields.size() - rows, "1 more field", "{} more fields"),
-                      Ink::Muted, body.x);
+                      ColorRole::Muted, body.x);
     }
     sheet.explain({sheet.words.said("click a value to see where it was set")});
 }

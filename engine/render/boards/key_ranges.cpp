@@ -67,7 +67,7 @@ private:
         const auto subject = m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part));
         m_sheet.text({{x, m_sheet.body.y + 12},
                       m_sheet.words.said(range),
-                      Ink::Text,
+                      ColorRole::Text,
                       12,
                       Typeface::UiBold,
                       Align::Centre},
@@ -76,7 +76,7 @@ private:
                       m_sheet.staging.shows("shards")
                           ? m_sheet.words.said(fmt::format("shard {}", part.number))
                           : "",
-                      Ink::Muted,
+                      ColorRole::Muted,
                       10.5,
                       Typeface::Ui,
                       Align::Centre},
@@ -113,19 +113,19 @@ private:
         const bool owns =
             copy != nullptr ? copy->copyState == CopyState::Owned : part.owner == node.id;
         const auto state = copyStateInWords(copy, part, node.id);
-        const auto ink = ownerInk(m_sheet.about, node.id);
+        const auto color = ownerColor(m_sheet.about, node.id);
         m_sheet.drawing.add(RectItem{box,
                                      6,
-                                     owns ? Fill{ink, 0.1} : Fill{Ink::Raised, 0.6},
+                                     owns ? Fill{color, 0.1} : Fill{ColorRole::Raised, 0.6},
                                      true,
-                                     {ink, 1.4, owns ? Dash::Solid : Dash::Dashed},
+                                     {color, 1.4, owns ? Dash::Solid : Dash::Dashed},
                                      owns || part.movesTo == node.id || part.owner == node.id});
         auto room = box.grown(-4);
         if (!state.empty() && room.height >= 30) {
             const bool clashes = owns && copy != nullptr && !copy->isCurrent;
             m_sheet.text({{room.x + room.width, room.y + room.height - 1},
                           m_sheet.words.said(state),
-                          clashes ? Ink::Bad : Ink::Muted,
+                          clashes ? ColorRole::Bad : ColorRole::Muted,
                           10.5,
                           Typeface::UiBold,
                           Align::Right},
@@ -164,14 +164,14 @@ private:
             const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
             m_sheet.text({{body.x, y + 13},
                           m_sheet.words.said(m_sheet.about.nameOf(node.id) + " believes"),
-                          Ink::Muted,
+                          ColorRole::Muted,
                           10.5},
                          rangeGutter - 4, subject);
             for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
                 const auto& part = m_map.parts[column];
                 m_sheet.text({{left(column) + m_width / 2 - 2, y + 13},
                               m_sheet.about.nameOf(partWith(old, part.begin).owner),
-                              isWrong(part) ? Ink::Bad : Ink::Muted,
+                              isWrong(part) ? ColorRole::Bad : ColorRole::Muted,
                               11.5,
                               isWrong(part) ? Typeface::UiBold : Typeface::Ui,
                               Align::Centre},

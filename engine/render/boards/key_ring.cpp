@@ -116,12 +116,12 @@ private:
             const bool first = &line == &lines.front();
             const TextItem text{{m_centre.x, y},
                                 line,
-                                first ? Ink::Text : Ink::Muted,
+                                first ? ColorRole::Text : ColorRole::Muted,
                                 first ? 12.0 : 11.0,
                                 first ? Typeface::UiBold : Typeface::Ui,
                                 Align::Centre};
             if (m_sheet.measure.width(line, text.face, text.size) > 2 * m_radius - 24) {
-                m_sheet.caption(line, Ink::Text, m_centre.x);
+                m_sheet.caption(line, ColorRole::Text, m_centre.x);
             } else {
                 write(text);
             }
@@ -141,7 +141,7 @@ private:
             }
             const double from = 360 * part.from;
             const double sweep = 360 * parts[i - 1].to - from;
-            const Stroke stroke{ownerInk(m_sheet.about, part.owner), keyRingWidth, Dash::Solid,
+            const Stroke stroke{ownerColor(m_sheet.about, part.owner), keyRingWidth, Dash::Solid,
                                 0.6};
             m_sheet.drawing.add(ArcItem{m_centre, m_radius, from, sweep, stroke},
                                 sweep > 2 ? m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part))
@@ -151,7 +151,7 @@ private:
                                             m_radius - keyRingWidth / 2 - 4,
                                             from,
                                             sweep,
-                                            {ownerInk(m_sheet.about, part.movesTo), 5}});
+                                            {ownerColor(m_sheet.about, part.movesTo), 5}});
             }
         }
     }
@@ -194,7 +194,7 @@ private:
             const auto centre = at(places[i], radius);
             m_sheet.drawing.add(
                 PathItem{{at(ends[i]->to, m_radius - keyRingWidth / 2), edge, centre},
-                         {ownerInk(m_sheet.about, node), 2.2}});
+                         {ownerColor(m_sheet.about, node), 2.2}});
             const auto first = m_sheet.drawing.items.size();
             drawDisc(node, centre);
             m_sheet.drawing.name(first, fmt::format("token {} {}", node.value, ends[i]->to));
@@ -209,14 +209,14 @@ private:
         m_sheet.drawing.add(EllipseItem{centre,
                                         tokenDisc,
                                         tokenDisc,
-                                        {crashed ? Ink::Panel : ownerInk(m_sheet.about, id)},
+                                        {crashed ? ColorRole::Panel : ownerColor(m_sheet.about, id)},
                                         true,
-                                        {Ink::Bad, 1.5, Dash::Dashed},
+                                        {ColorRole::Bad, 1.5, Dash::Dashed},
                                         crashed},
                             subject);
         m_sheet.text({{centre.x, centre.y + 4},
                       m_sheet.about.nameOf(id),
-                      crashed ? Ink::Bad : Ink::Panel,
+                      crashed ? ColorRole::Bad : ColorRole::Panel,
                       11.5,
                       Typeface::UiBold,
                       Align::Centre},
@@ -236,13 +236,13 @@ private:
             if (part.owner == parts[isLast ? 0 : i + 1].owner && (isLast || !allOwn)) {
                 continue;
             }
-            const auto ink = ownerInk(m_sheet.about, part.owner);
+            const auto color = ownerColor(m_sheet.about, part.owner);
             m_sheet.drawing.add(LineItem{at(part.to, m_radius - keyRingWidth / 2 - 4),
                                          at(part.to, m_radius + keyRingWidth / 2 + 1),
-                                         {ink, 2.5}});
+                                         {color, 2.5}});
             if (namesTokens(m_map)) {
                 writeBeside(part.to, -keyRingWidth / 2 - 7,
-                            {{}, m_sheet.about.nameOf(part.owner), ink, 11, Typeface::UiBold},
+                            {{}, m_sheet.about.nameOf(part.owner), color, 11, Typeface::UiBold},
                             {Subject::Kind::Node, {}, part.owner});
             }
         }
@@ -262,18 +262,18 @@ private:
         const double token = wraps ? 1 + parts.front().to : part->to;
         const double radius = m_radius + keyRingWidth / 2 + 3;
         const double head = std::max(place, token - 9 / (2 * std::numbers::pi * radius));
-        const Stroke stroke{ownerInk(m_sheet.about, part->owner), 1.6};
+        const Stroke stroke{ownerColor(m_sheet.about, part->owner), 1.6};
         m_sheet.drawing.add(ArcItem{m_centre, radius, 360 * place, 360 * (head - place), stroke});
         m_sheet.drawing.add(LineItem{at(head, radius), at(token, radius), stroke, true});
     }
 
     /// The colour of the node that a key moves to or has moved to; otherwise that of text.
-    [[nodiscard]] Ink inkOfKey(const HeldKey& key) const
+    [[nodiscard]] ColorRole colorOfKey(const HeldKey& key) const
     {
         const auto* part = m_map.part(key.in.part);
         const bool moves =
             part != nullptr && (part->movesTo || (m_moves.joins && part->owner == m_moves.changed));
-        return moves && m_isLarge ? ownerInk(m_sheet.about, finalOwnerOf(*part)) : Ink::Text;
+        return moves && m_isLarge ? ownerColor(m_sheet.about, finalOwnerOf(*part)) : ColorRole::Text;
     }
 
     /// Inside the large ring. A name that has no room there stands further in, on a line.
@@ -285,14 +285,14 @@ private:
                 if (further > 0) {
                     m_sheet.drawing.add(LineItem{at(place, m_radius - keyRingWidth / 2),
                                                  at(place, m_radius - nearest - further + 2),
-                                                 {Ink::Faint, 0.7, Dash::Solid, 0.6}});
+                                                 {ColorRole::Faint, 0.7, Dash::Solid, 0.6}});
                 }
                 return;
             }
         }
     }
 
-    void drawPoint(const std::string& key, bool lit, const Subject& subject, Ink ink = Ink::Text)
+    void drawPoint(const std::string& key, bool lit, const Subject& subject, ColorRole color = ColorRole::Text)
     {
         const auto place = hashedPlace(m_sheet, key);
         if (!place) {
@@ -307,9 +307,9 @@ private:
         m_sheet.drawing.add(EllipseItem{at(*place, m_radius),
                                         size,
                                         size,
-                                        {lit ? Ink::Text : Ink::Panel},
+                                        {lit ? ColorRole::Text : ColorRole::Panel},
                                         true,
-                                        {Ink::Text, size / 3},
+                                        {ColorRole::Text, size / 3},
                                         true},
                             subject);
         m_sheet.drawing.name(first, "point " + key);
@@ -317,13 +317,13 @@ private:
             nameInside(*place,
                        {{},
                         key,
-                        ink,
+                        color,
                         m_map.total <= 12 ? 13.0 : 10.5,
-                        ink == Ink::Text ? Typeface::Data : Typeface::UiBold},
+                        color == ColorRole::Text ? Typeface::Data : Typeface::UiBold},
                        subject);
         } else if (isNamed) {
             writeBeside(*place, keyRingWidth / 2 + (lit ? 7 : 4),
-                        {{}, key, Ink::Text, m_map.total <= 12 ? 11.0 : 10.0, Typeface::Data},
+                        {{}, key, ColorRole::Text, m_map.total <= 12 ? 11.0 : 10.0, Typeface::Data},
                         subject);
         }
     }
@@ -344,7 +344,7 @@ private:
                 const auto& key = m_map.keys[i];
                 if (key.in.isCurrent && key.name != m_map.popular && rank(key) == wanted) {
                     drawPoint(key.name, wanted == 0, m_sheet.subjectOf(cellOfKey(m_sheet, key)),
-                              inkOfKey(key));
+                              colorOfKey(key));
                 }
             }
         }
@@ -374,7 +374,7 @@ void drawKeyCounts(Sheet& sheet, const KeyMap& map, const Rect& room)
         drawHolder(sheet, map, *node, {room.x, y, room.width / 2, pitch - 2});
         sheet.text({{room.x + room.width / 2, y + 13},
                     node->state.exists() ? sheet.words.counted(keys, "1 key", "{} keys") : "?",
-                    Ink::Text,
+                    ColorRole::Text,
                     13},
                    room.width / 2);
         y += pitch;

@@ -81,7 +81,7 @@ public:
             m_sheet.text({{column.x + column.width / 2, body.y + tableHead - 8},
                           column.name.empty() ? m_sheet.words.said("value")
                                               : shownData(column.name, m_sheet.words),
-                          Ink::Text,
+                          ColorRole::Text,
                           12,
                           Typeface::UiBold,
                           Align::Centre},
@@ -91,7 +91,7 @@ public:
         std::size_t shown = 0;
         for (const auto& [row, cells] : m_rows) {
             m_sheet.text(
-                {{body.x, y + 20}, shownData(row, m_sheet.words), Ink::Text, 12, Typeface::Data},
+                {{body.x, y + 20}, shownData(row, m_sheet.words), ColorRole::Text, 12, Typeface::Data},
                 m_gutter - 10);
             for (const auto& column : m_columns) {
                 const Rect box{column.x, y, column.width, tablePitch - 6};
@@ -159,11 +159,11 @@ private:
     {
         const auto& body = m_sheet.body;
         const auto& part = partWith(m_map, first.group + std::string(m_sheet.path("groupEnd")));
-        const auto ink = ownerInk(m_sheet.about, part.owner);
+        const auto color = ownerColor(m_sheet.about, part.owner);
         const auto rows = static_cast<double>(std::max<std::size_t>(m_rows.size(), 1));
         const Rect box{first.x - 4, body.y, last.x + last.width - first.x + 8,
                        tableHead + tablePitch * rows};
-        m_sheet.drawing.add(RectItem{box, 7, {ink, 0.07}, true, {ink, 1.4}, true},
+        m_sheet.drawing.add(RectItem{box, 7, {color, 0.07}, true, {color, 1.4}, true},
                             m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part)));
         if (const auto* node = m_sheet.state.node(part.owner)) {
             drawHolder(m_sheet, m_map, *node, {box.x + 6, box.y + 4, box.width - 8, 30});
@@ -171,7 +171,7 @@ private:
         if (part.movesTo) {
             m_sheet.text({{box.x + box.width - 5, box.y + 17},
                           "→ " + m_sheet.about.nameOf(part.movesTo),
-                          ownerInk(m_sheet.about, part.movesTo),
+                          ownerColor(m_sheet.about, part.movesTo),
                           11,
                           Typeface::UiBold,
                           Align::Right},

@@ -33,18 +33,18 @@ double loadOfHolder(const Sheet& sheet, const KeyMap& map, NodeId node)
 }
 
 /// The lines below a node's name, the most important one first.
-std::vector<std::pair<std::string, Ink>> factsOfHolder(Sheet& sheet, const KeyMap& map,
+std::vector<std::pair<std::string, ColorRole>> factsOfHolder(Sheet& sheet, const KeyMap& map,
                                                        const trace::NodeState& node)
 {
     const auto& words = sheet.words;
     if (node.life != trace::Life::Up) {
         const auto life = sheet.roleText(node);
-        return {{life.text, life.ink}};
+        return {{life.text, life.color}};
     }
-    std::vector<std::pair<std::string, Ink>> facts;
+    std::vector<std::pair<std::string, ColorRole>> facts;
     if (std::ranges::count(map.asked, node.id) > 0
         || (sheet.options.request && sheet.options.request->asks(node.id))) {
-        facts.emplace_back(words.said("queried"), Ink::Cursor);
+        facts.emplace_back(words.said("queried"), ColorRole::Cursor);
     }
     if (const auto* until = heldAs(sheet.field(node, "lease"), describe::ShapeKind::Instant);
         until != nullptr && hasLeases(sheet)) {
@@ -52,14 +52,14 @@ std::vector<std::pair<std::string, Ink>> factsOfHolder(Sheet& sheet, const KeyMa
             until->asInstant() - (sheet.options.now + node.clockOffset));
         facts.emplace_back(
             words.said(left.count() > 0 ? "lease " + trace::millisecondsText(left) : "no lease"),
-            left.count() > 0 ? Ink::Good : Ink::Bad);
+            left.count() > 0 ? ColorRole::Good : ColorRole::Bad);
         sheet.showsAges = true;
     }
     if (map.isMeasured && sheet.staging.shows("shares")) {
-        facts.emplace_back(inPercent(map.shareOf(node.id)), Ink::Muted);
+        facts.emplace_back(inPercent(map.shareOf(node.id)), ColorRole::Muted);
     }
     if (const double load = loadOfHolder(sheet, map, node.id); load > 0) {
-        facts.emplace_back(words.said(fmt::format("{:.0f}/s", load)), Ink::Text);
+        facts.emplace_back(words.said(fmt::format("{:.0f}/s", load)), ColorRole::Text);
     }
     return facts;
 }
@@ -105,24 +105,24 @@ void drawKeyStrip(Sheet& sheet, const KeyMap& map, const Rect& room)
         const Rect box{room.x + pitch * static_cast<double>(i), room.y + 14,
                        pitch > 6 ? pitch - 2 : pitch, 20};
         const auto subject = pitch > 6 ? sheet.subjectOf(cellOfPart(sheet, map, part)) : Subject{};
-        const auto write = [&](const std::string& text, double y, Ink ink, Typeface face) {
+        const auto write = [&](const std::string& text, double y, ColorRole color, Typeface face) {
             const double size = pitch < 24 ? 9.5 : 11;
             if (!text.empty() && sheet.measure.width(text, face, size) <= box.width - 1) {
                 sheet.drawing.add(
-                    TextItem{{box.centre().x, y}, text, ink, size, face, Align::Centre}, subject);
+                    TextItem{{box.centre().x, y}, text, color, size, face, Align::Centre}, subject);
             }
         };
         const auto first = sheet.drawing.items.size();
-        const auto ink = ownerInk(sheet.about, part.owner);
-        sheet.drawing.add(RectItem{box, 3, {ink, 0.3}, true, {ink, 1}, pitch > 6}, subject);
+        const auto colorRole = ownerColor(sheet.about, part.owner);
+        sheet.drawing.add(RectItem{box, 3, {colorRole, 0.3}, true, {colorRole, 1}, pitch > 6}, subject);
         if (pitch > 12) {
-            write(sheet.about.nameOf(part.owner), box.y + 14, Ink::Text, Typeface::UiBold);
+            write(sheet.about.nameOf(part.owner), box.y + 14, ColorRole::Text, Typeface::UiBold);
             sheet.drawing.name(first, fmt::format("part {} {}", part.number, part.owner.value));
-            write(numbered ? std::to_string(part.number) : part.begin, room.y + 10, Ink::Muted,
+            write(numbered ? std::to_string(part.number) : part.begin, room.y + 10, ColorRole::Muted,
                   Typeface::Data);
         }
         if (part.movesTo) {
-            const auto next = ownerInk(sheet.about, part.movesTo);
+            const auto next = ownerColor(sheet.about, part.movesTo);
             sheet.drawing.add(RectItem{{box.x, box.y + 22, box.width, 16},
                                        3,
                                        {next, 0.1},
@@ -141,18 +141,18 @@ void concludeKeys(Sheet& sheet, const KeyMap& map, bool withMoves)
     const double middle = sheet.body.centre().x;
     const auto moves = withMoves ? movesInWords(sheet, map) : std::vector<std::string>();
     if (const auto& request = sheet.options.request; request && !request->key.empty()) {
-        sheet.caption(fill(words.said("this request is for {}"), {request->key}), Ink::Cursor,
+        sheet.caption(fill(words.said("this request is for {}"), {request->key}), ColorRole::Cursor,
                       middle);
     } else if (!map.asked.empty()) {
         sheet.caption(words.said(fmt::format("the last request needed {} of {} nodes",
                                              map.asked.size(), map.holders.size())),
-                      Ink::Cursor, middle);
+                      ColorRole::Cursor, middle);
     } else if (!map.popular.empty()) {
         sheet.caption(words.said(fmt::format("{} % of the last requests were for {}",
                                              std::lround(100 * map.popularShare), map.popular)),
-                      Ink::Bad, middle);
+                      ColorRole::Bad, middle);
     } else if (!moves.empty()) {
-        sheet.caption(fmt::format("{}", fmt::join(moves, " · ")), Ink::Text, middle);
+        sheet.caption(fmt::format("{}", fmt::join(moves, " · ")), ColorRole::Text, middle);
     }
 }
 
@@ -165,8 +165,8 @@ KeyChip chipOf(const Sheet& sheet, const KeyMap& map, const HeldKey& key)
     const bool settled = key.in.isCurrent || key.in.copyState == CopyState::Owned;
     CellLook look{settled ? CellLook::Style::Solid : CellLook::Style::Dashed,
                   withValue ? key.name + "=" + key.value : key.name,
-                  key.in.copyState == CopyState::Old ? Ink::Faint
-                                                     : ownerInk(sheet.about, key.in.node)};
+                  key.in.copyState == CopyState::Old ? ColorRole::Faint
+                                                     : ownerColor(sheet.about, key.in.node)};
     look.lit = key.in.isCurrent && map.touched.contains(key.name);
     const bool glides = key.in.isCurrent && key.in.part != 0;
     const bool dimmed = !map.asked.empty() && !look.lit;
@@ -217,7 +217,7 @@ void flowKeys(Sheet& sheet, const Rect& room, std::span<const KeyChip> chips, st
             : at;
         sheet.text({{at.x, at.y + height / 2 + 4},
                     fill(sheet.words.more, {grouped(all - shown)}),
-                    Ink::Muted,
+                    ColorRole::Muted,
                     10.5,
                     Typeface::UiBold},
                    right - at.x + keyChipGap);
@@ -230,14 +230,14 @@ void drawHolder(Sheet& sheet, const KeyMap& map, const trace::NodeState& node, c
     double y = room.y + 13;
     sheet.text({{room.x, y},
                 sheet.about.nameOf(node.id),
-                ownerInk(sheet.about, node.id),
+                ownerColor(sheet.about, node.id),
                 13,
                 Typeface::UiBold},
                room.width, subject);
-    for (const auto& [text, ink] : factsOfHolder(sheet, map, node)) {
+    for (const auto& [text, color] : factsOfHolder(sheet, map, node)) {
         y += 13;
         if (y <= room.y + room.height) {
-            sheet.text({{room.x, y}, text, ink, 10.5}, room.width, subject);
+            sheet.text({{room.x, y}, text, color, 10.5}, room.width, subject);
         }
     }
 }
@@ -277,14 +277,14 @@ void drawKeyRows(Sheet& sheet, const KeyMap& map, const Rect& room)
             const double share = loadOfHolder(sheet, map, node.id) / busiest;
             const auto first = sheet.drawing.items.size();
             sheet.drawing.add(RectItem{
-                {keys.x, y + 1, keys.width * share, 16}, 4, {ownerInk(sheet.about, node.id), 0.6}});
+                {keys.x, y + 1, keys.width * share, 16}, 4, {ownerColor(sheet.about, node.id), 0.6}});
             sheet.drawing.name(first, fmt::format("load of {}", node.id.value));
         }
     }
     if (shown < all) {
         sheet.text({{room.x, room.y + pitch * static_cast<double>(shown) + 12},
                     sheet.words.counted(all - shown, "1 more node", "{} more nodes"),
-                    Ink::Muted,
+                    ColorRole::Muted,
                     10.5},
                    room.width);
     }
@@ -299,7 +299,7 @@ void drawKeyMoves(Sheet& sheet, const KeyMap& map, const Rect& room)
         return;
     }
     sheet.text(
-        {{room.x, room.y + 12}, movesInWords(sheet, map).back(), Ink::Cursor, 13, Typeface::UiBold},
+        {{room.x, room.y + 12}, movesInWords(sheet, map).back(), ColorRole::Cursor, 13, Typeface::UiBold},
         room.width);
     const auto perLine = static_cast<std::size_t>(std::max(1.0, room.width / pitch));
     const auto lines = static_cast<std::size_t>(std::max(0.0, (room.height - 20) / pitch));
@@ -309,7 +309,7 @@ void drawKeyMoves(Sheet& sheet, const KeyMap& map, const Rect& room)
                                        room.y + 27 + pitch * static_cast<double>(line)},
                                       4.8,
                                       4.8,
-                                      {i < moves.moved + moves.moving ? Ink::Cursor : Ink::Line}});
+                                      {i < moves.moved + moves.moving ? ColorRole::Cursor : ColorRole::Line}});
     }
 }
 

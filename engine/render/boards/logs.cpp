@@ -71,9 +71,9 @@ private:
         return follows ? firstReplaced(log, *m_leader) : 0;
     }
 
-    [[nodiscard]] Ink inkOfEpoch(std::uint64_t epoch) const
+    [[nodiscard]] ColorRole colorOfEpoch(std::uint64_t epoch) const
     {
-        return m_showsEpochs ? termInk(epoch) : Ink::Calm;
+        return m_showsEpochs ? termColor(epoch) : ColorRole::Calm;
     }
 
     /// Long keys mostly differ at their ends: "…fic-3=213".
@@ -92,10 +92,10 @@ private:
         const auto epoch = entryEpoch(entry);
         const bool committed = !log.committed || !m_showsCommitted || log.isCommitted(index);
         CellLook look{committed ? CellLook::Style::Solid : CellLook::Style::Dashed,
-                      shownText(entry, m_sheet.about, m_sheet.words), inkOfEpoch(epoch),
+                      shownText(entry, m_sheet.about, m_sheet.words), colorOfEpoch(epoch),
                       epoch != 0 && m_showsEpochs ? std::to_string(epoch) : ""};
         shortenKey(look.text);
-        look.ink = inkNamedBy(look.text).value_or(look.ink);
+        look.color = colorNamedBy(look.text).value_or(look.color);
         look.struck = log.node->life == trace::Life::Crashed && log.isUnwritten(index);
         look.lit = m_asked.at(log.node->id) == index
             || (m_light.isOn() && m_light.entry(entryText(entry, m_sheet.about.names()), epoch));
@@ -254,7 +254,7 @@ private:
                        : "···";
             m_sheet.drawing.add(TextItem{{column.x + column.width / 2, m_rows.top - 7},
                                          text,
-                                         Ink::Muted,
+                                         ColorRole::Muted,
                                          10.5,
                                          text == "···" ? Typeface::Ui : Typeface::Data,
                                          Align::Centre});
@@ -289,7 +289,7 @@ private:
             const auto word = m_sheet.words.said(
                 !trace::capabilitiesOf(m_sheet.about).seesEachState ? "earlier" : "snapshot");
             const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
-            m_sheet.cell(rect, {CellLook::Style::Solid, rect.width >= 50 ? word : "", Ink::Faint},
+            m_sheet.cell(rect, {CellLook::Style::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
                          fmt::format("{} snapshot {}", log.node->id.value, log.start),
                          sourceOf(log, log.start - 1, fmt::format("{} 1–{}", word, log.start - 1)));
         }
@@ -316,10 +316,10 @@ private:
                 m_sheet.cell(rect, {unknown ? CellLook::Style::Unknown : CellLook::Style::Empty},
                              {}, {});
             } else if (column.folded) {
-                m_sheet.drawing.add(RectItem{rect, 4, {inkOfEpoch(entryEpoch(*entry)), 0.26}});
+                m_sheet.drawing.add(RectItem{rect, 4, {colorOfEpoch(entryEpoch(*entry)), 0.26}});
                 m_sheet.text({{rect.centre().x, rect.centre().y + 4},
                               "···",
-                              Ink::Muted,
+                              ColorRole::Muted,
                               10.5,
                               Typeface::Ui,
                               Align::Centre},
@@ -332,7 +332,7 @@ private:
         if (column != nullptr && m_showsCommitted) {
             const double x = column->x + column->width + columnGap / 2;
             const auto first = m_sheet.drawing.items.size();
-            m_sheet.drawing.add(LineItem{{x, y - 2}, {x, y + m_rows.height + 2}, {Ink::Good, 2.6}});
+            m_sheet.drawing.add(LineItem{{x, y - 2}, {x, y + m_rows.height + 2}, {ColorRole::Good, 2.6}});
             m_sheet.drawing.name(first, fmt::format("{} committed", log.node->id.value));
         }
     }
@@ -356,15 +356,15 @@ private:
 
     static MarkItem diskMark(Point at, bool lost)
     {
-        return {lost ? Mark::Crash : Mark::Clock, at, 12, lost ? Ink::Bad : Ink::Cursor};
+        return {lost ? Mark::Crash : Mark::Clock, at, 12, lost ? ColorRole::Bad : ColorRole::Cursor};
     }
-    static EllipseItem matchMark(Point at) { return {at, 2.6, 2.6, {Ink::Strong}}; }
+    static EllipseItem matchMark(Point at) { return {at, 2.6, 2.6, {ColorRole::Strong}}; }
     static PathItem nextMark(Point at)
     {
         return {{{at.x, at.y - 3}, {at.x + 4, at.y + 3}, {at.x - 4, at.y + 3}},
-                {Ink::Strong, 0},
+                {ColorRole::Strong, 0},
                 true,
-                {Ink::Strong},
+                {ColorRole::Strong},
                 true};
     }
 
@@ -405,13 +405,13 @@ private:
             if (first != nullptr && last != nullptr && m_logs[row].node->life == trace::Life::Up) {
                 const Rect cells{first->x, m_rows.y(row), last->x + last->width - first->x,
                                  m_rows.height};
-                m_sheet.frame(cells.grown(-0.5), Ink::Bad);
+                m_sheet.frame(cells.grown(-0.5), ColorRole::Bad);
                 middle = cells.centre().x;
             }
         }
         if (middle) {
             m_sheet.caption(m_sheet.words.said("differs from the leader: will be replaced"),
-                            Ink::Bad, *middle);
+                            ColorRole::Bad, *middle);
         }
         return middle.has_value();
     }
@@ -432,13 +432,13 @@ private:
                 if (own != nullptr
                     && entryText(*own, names) != entryText(*knower->at(index), names)) {
                     const Rect cell{column.x, m_rows.y(row), column.width, m_rows.height};
-                    m_sheet.frame(cell.grown(-0.5), Ink::Bad);
+                    m_sheet.frame(cell.grown(-0.5), ColorRole::Bad);
                     middle = cell.centre().x;
                 }
             }
         }
         if (middle) {
-            m_sheet.caption(m_sheet.words.said("differs from what was chosen"), Ink::Bad, *middle);
+            m_sheet.caption(m_sheet.words.said("differs from what was chosen"), ColorRole::Bad, *middle);
         }
         return middle.has_value();
     }
@@ -457,7 +457,7 @@ private:
                 const auto text = fmt::format("{} is in {} of {} logs",
                                               shownText(*entry, m_sheet.about, m_sheet.words),
                                               copies, m_logs.size());
-                m_sheet.caption(m_sheet.words.said(text), Ink::Cursor,
+                m_sheet.caption(m_sheet.words.said(text), ColorRole::Cursor,
                                 column->x + column->width / 2);
             }
             return;
@@ -505,7 +505,7 @@ private:
         m_sheet.explain(parts);
         Point at{m_sheet.body.x + 5, m_sheet.body.y + m_sheet.body.height - 4};
         const auto add = [&](bool used, Shape mark, std::string_view meaning) {
-            const TextItem text{{at.x + 10, at.y + 3.8}, words.said(meaning), Ink::Muted, 10.5};
+            const TextItem text{{at.x + 10, at.y + 3.8}, words.said(meaning), ColorRole::Muted, 10.5};
             const auto box = boxOf(m_sheet.measure, text);
             if (used && m_sheet.staging.shows("legend") && box.x + box.width <= m_rows.right) {
                 m_sheet.drawing.add(std::move(mark));

@@ -66,7 +66,7 @@ public:
             drawLane(lane);
         }
         for (const auto* chooser : m_choosers) {
-            drawCard(*chooser, *chooserBox(chooser->id), Ink::Strong, m_sheet.roleText(*chooser));
+            drawCard(*chooser, *chooserBox(chooser->id), ColorRole::Strong, m_sheet.roleText(*chooser));
         }
         m_sheet.showsAges = true;
     }
@@ -104,9 +104,9 @@ private:
         return alongLine({m_room.x, box.centre().y}, {box.x, box.centre().y}, share);
     }
 
-    void dot(Point centre, Ink ink, const Subject& subject = {})
+    void dot(Point centre, ColorRole color, const Subject& subject = {})
     {
-        m_sheet.drawing.add(EllipseItem{centre, flowDot, flowDot, {ink}}, subject);
+        m_sheet.drawing.add(EllipseItem{centre, flowDot, flowDot, {color}}, subject);
     }
 
     /// The way of its newest choice stands out.
@@ -114,12 +114,12 @@ private:
     {
         const auto box = *chooserBox(chooser);
         const auto newest = std::ranges::find(m_queues.sends, chooser, &trace::Event::node);
-        m_sheet.drawing.add(LineItem{before(box, 0), before(box, 1), {Ink::Line, 1.5}});
+        m_sheet.drawing.add(LineItem{before(box, 0), before(box, 1), {ColorRole::Line, 1.5}});
         for (const auto& lane : m_lanes) {
             const bool isNewest =
                 newest != m_queues.sends.end() && (*newest)->peer == lane.node->id;
             m_sheet.drawing.add(LineItem{
-                exitOf(box), *mouthOf(lane.node->id), {isNewest ? Ink::Strong : Ink::Line, 1.5}});
+                exitOf(box), *mouthOf(lane.node->id), {isNewest ? ColorRole::Strong : ColorRole::Line, 1.5}});
         }
     }
 
@@ -137,16 +137,16 @@ private:
             const double flown =
                 flight.held ? 0.5 : shareOfSpan(now - flight.sent, flight.due - flight.sent);
             const double share = asks ? flown : 1 - flown;
-            const auto ink = asks ? Ink::Calm : Ink::Good;
+            const auto color = asks ? ColorRole::Calm : ColorRole::Good;
             if (!asks && !answers) {
                 continue;
             }
             if (const auto box = chooserBox(outer); box && mouthOf(inner)) {
                 dot(alongLine(exitOf(*box), *mouthOf(inner),
                               share * (m_streams ? streamFlightShare : 1)),
-                    ink);
+                    color);
             } else if (const auto target = chooserBox(inner); target && !m_streams) {
-                dot(before(*target, share), ink);
+                dot(before(*target, share), color);
             }
         }
     }
@@ -158,7 +158,7 @@ private:
             const auto& send = *moving.sends[i];
             const double share = shareOfSpan(now - send.at, streamSpan);
             if (const auto box = chooserBox(send.peer); box && share < 1) {
-                dot(before(*box, share), Ink::Calm,
+                dot(before(*box, share), ColorRole::Calm,
                     m_sheet.subjectOf({send.node, {}, moving.sendIds[i]}));
             }
         }
@@ -177,7 +177,7 @@ private:
         for (const auto* send : moving.sends) {
             const double share = shareOfSpan(replay.now - send->at, streamGlide);
             if (const auto box = chooserBox(send->node); box && mouthOf(send->peer) && share < 1) {
-                dot(alongLine(exitOf(*box), *mouthOf(send->peer), share), Ink::Calm);
+                dot(alongLine(exitOf(*box), *mouthOf(send->peer), share), ColorRole::Calm);
             }
         }
     }
@@ -222,15 +222,15 @@ private:
         const auto atWork =
             std::min({lane.atWork, lane.length.value_or(0), std::uint64_t{mostDotsAtWork}});
         const bool isFine = lane.health.empty();
-        drawCard(node, card, isFine ? Ink::Faint : lane.healthInk,
-                 {{}, lane.health, lane.healthInk, 10.5, Typeface::UiBold}, lane.briefHealth);
+        drawCard(node, card, isFine ? ColorRole::Faint : lane.healthColor,
+                 {{}, lane.health, lane.healthColor, 10.5, Typeface::UiBold}, lane.briefHealth);
         const auto patience = patienceOf(m_sheet.about);
         for (std::uint64_t i = 0; i < atWork; ++i) {
-            const auto ink = lane.arrivals.empty()
-                ? Ink::Faint
-                : waitInk(m_sheet.options.now + node.clockOffset - lane.arrivals.front(), patience);
+            const auto color = lane.arrivals.empty()
+                ? ColorRole::Faint
+                : waitColor(m_sheet.options.now + node.clockOffset - lane.arrivals.front(), patience);
             dot({card.x + card.width - 13 - (2 * flowDot + 2) * static_cast<double>(i), middle - 8},
-                ink);
+                color);
             lane.length = *lane.length - 1;
             if (!lane.arrivals.empty()) {
                 lane.arrivals.erase(lane.arrivals.begin());
@@ -239,12 +239,12 @@ private:
         lane.atWork -= atWork;
         drawQueueTrack(m_sheet, lane, track, false);
         for (const auto centre : gliding) {
-            dot(centre, Ink::Calm);
+            dot(centre, ColorRole::Calm);
         }
     }
 
     /// A node's name, and below it a remark, or its brief form if it has no room.
-    void drawCard(const trace::NodeState& node, const Rect& box, Ink border, TextItem remark,
+    void drawCard(const trace::NodeState& node, const Rect& box, ColorRole border, TextItem remark,
                   const std::string& brief = {})
     {
         const bool crashed = node.life == trace::Life::Crashed;
@@ -252,14 +252,14 @@ private:
         m_sheet.drawing.add(
             RectItem{box,
                      8,
-                     {Ink::Panel},
+                     {ColorRole::Panel},
                      true,
-                     {crashed ? Ink::Bad : border, 1.5, crashed ? Dash::Dashed : Dash::Solid},
+                     {crashed ? ColorRole::Bad : border, 1.5, crashed ? Dash::Dashed : Dash::Solid},
                      true},
             subject);
         m_sheet.text({{box.x + 8, box.centre().y - 3},
                       m_sheet.about.nameOf(node.id),
-                      m_sheet.isLit(node.id) ? Ink::Cursor : Ink::Text,
+                      m_sheet.isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold},
                      box.width - 14, subject);

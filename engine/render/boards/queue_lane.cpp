@@ -90,7 +90,7 @@ void readOpinions(const Sheet& sheet, const Queues& queues, QueueLane& lane)
             && health->asUInt() < health->shape()->enumerators.size()) {
             const auto tone = health->shape()->enumerators[health->asUInt()].tone;
             lane.health = lane.briefHealth = sheet.words.named(health->name());
-            lane.healthInk = tone == describe::Tone::Neutral ? Ink::Muted : inkOf(tone);
+            lane.healthColor = tone == describe::Tone::Neutral ? ColorRole::Muted : colorOf(tone);
         }
     }
     if (timed > 0) {
@@ -114,10 +114,10 @@ void readCondition(const Sheet& sheet, QueueLane& lane)
     if (own.empty()) {
         return;
     }
-    lane.healthInk = node.life == trace::Life::Crashed ? Ink::Bad
-        : node.life != trace::Life::Up                 ? Ink::Muted
-        : alarms                                       ? inkOf(role.tone)
-                                                       : Ink::Bad;
+    lane.healthColor = node.life == trace::Life::Crashed ? ColorRole::Bad
+        : node.life != trace::Life::Up                 ? ColorRole::Muted
+        : alarms                                       ? colorOf(role.tone)
+                                                       : ColorRole::Bad;
     lane.health = lane.health.empty() ? own : own + " · " + lane.health;
     lane.briefHealth = std::move(own);
 }
@@ -205,12 +205,12 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
         return std::to_string(lengthOfQueue(state.findPath(path)).value_or(0));
     };
     const auto whole = sheet.subjectOf({lane.node->id, std::move(read), {}, grouped(length)});
-    sheet.drawing.add(RectItem{track, track.height / 2, {Ink::Raised}, true, {Ink::Line, 1}, true},
+    sheet.drawing.add(RectItem{track, track.height / 2, {ColorRole::Raised}, true, {ColorRole::Line, 1}, true},
                       whole);
     double left = track.x + 3;
-    const auto write = [&](const std::string& text, Ink ink) {
+    const auto write = [&](const std::string& text, ColorRole color) {
         auto item =
-            fit(sheet.measure, {{left + 5, track.centre().y + 4}, text, ink, 11, Typeface::UiBold},
+            fit(sheet.measure, {{left + 5, track.centre().y + 4}, text, color, 11, Typeface::UiBold},
                 track.x + track.width - left - 24);
         left += sheet.measure.width(item.text, item.face, item.size) + 8;
         sheet.drawing.add(std::move(item), whole);
@@ -218,7 +218,7 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
     if (withHealth && !lane.health.empty()) {
         const bool fits =
             sheet.measure.width(lane.health, Typeface::UiBold, 11) < track.width * 0.6;
-        write(fits ? lane.health : lane.briefHealth, lane.healthInk);
+        write(fits ? lane.health : lane.briefHealth, lane.healthColor);
     }
     // A queue that is too long for large dots gets its number, and fills the track with smaller
     // ones, in two lines if need be.
@@ -227,7 +227,7 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
     double step = pitch;
     int lines = 1;
     if (static_cast<double>(length) * pitch > room()) {
-        write(grouped(length), Ink::Text);
+        write(grouped(length), ColorRole::Text);
         const double least = std::min(9.0, (track.height - 2) / 2);
         step = std::max(room() / static_cast<double>(length), least / 2);
         lines = step < least ? 2 : 1;
@@ -254,9 +254,9 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
         sheet.drawing.add(EllipseItem{centre,
                                       pitch * 0.38,
                                       pitch * 0.38,
-                                      {known ? waitInk(waited, patience) : Ink::Faint},
+                                      {known ? waitColor(waited, patience) : ColorRole::Faint},
                                       true,
-                                      {Ink::Text, pitch / 9},
+                                      {ColorRole::Text, pitch / 9},
                                       i < lane.atWork},
                           isOwn ? sheet.subjectOf(cellOfRequest(sheet, lane, arrived, waited))
                                 : whole);

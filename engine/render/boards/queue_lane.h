@@ -21,7 +21,7 @@ struct QueueLane
     std::optional<Duration> time{};
     std::string health{}; ///< translated; empty if all is well
     std::string briefHealth{}; ///< the part of it that matters most
-    Ink healthInk = Ink::Muted;
+    ColorRole healthColor = ColorRole::Muted;
 };
 
 struct Queues

@@ -104,13 +104,13 @@ private:
         const bool isDark = std::ranges::all_of(
             lanes, [](const auto* lane) { return lane->node->life == trace::Life::Crashed; });
         const Rect area{left(region), m_sheet.body.y + 2, m_width, m_bottom - m_sheet.body.y - 2};
-        const auto ink = isDark ? Ink::Bad : Ink::Calm;
+        const auto color = isDark ? ColorRole::Bad : ColorRole::Calm;
         m_sheet.drawing.add(RectItem{
-            area, 12, {ink, 0.06}, true, {ink, 1.3, isDark ? Dash::Dashed : Dash::Solid}, true});
+            area, 12, {color, 0.06}, true, {color, 1.3, isDark ? Dash::Dashed : Dash::Solid}, true});
         const auto inside = area.grown(-8);
         m_sheet.text({{area.centre().x, area.y + 19},
                       m_sheet.words.said(m_names[region]),
-                      isDark ? Ink::Bad : Ink::Text,
+                      isDark ? ColorRole::Bad : ColorRole::Text,
                       14,
                       Typeface::UiBold,
                       Align::Centre},
@@ -129,7 +129,7 @@ private:
             m_sheet.text(
                 {{inside.x, y + 12},
                  m_sheet.words.counted(lanes.size() - shown, "1 more node", "{} more nodes"),
-                 Ink::Muted,
+                 ColorRole::Muted,
                  10.5},
                 inside.width);
         }
@@ -148,13 +148,13 @@ private:
             const bool crashed = node->life == trace::Life::Crashed;
             const Subject subject{Subject::Kind::Node, node->lastStep, id};
             const Rect box{x, line.y, pitch - 4, line.height};
-            const auto ink = crashed ? Ink::Bad : m_sheet.isLit(id) ? Ink::Cursor : Ink::Muted;
+            const auto color = crashed ? ColorRole::Bad : m_sheet.isLit(id) ? ColorRole::Cursor : ColorRole::Muted;
             m_sheet.drawing.add(
-                RectItem{box, 5, {}, true, {ink, 1, crashed ? Dash::Dashed : Dash::Solid}, true},
+                RectItem{box, 5, {}, true, {color, 1, crashed ? Dash::Dashed : Dash::Solid}, true},
                 subject);
             m_sheet.text({{box.centre().x, box.y + 13.5},
                           m_sheet.about.nameOf(id),
-                          crashed ? Ink::Bad : Ink::Text,
+                          crashed ? ColorRole::Bad : ColorRole::Text,
                           11,
                           Typeface::UiBold,
                           Align::Centre,
@@ -173,18 +173,18 @@ private:
         const double height = isTall ? 22 : 16;
         m_sheet.text({{room.x, room.y + 12},
                       m_sheet.about.nameOf(node.id),
-                      m_sheet.isLit(node.id) ? Ink::Cursor : Ink::Text,
+                      m_sheet.isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       12.5,
                       Typeface::UiBold},
                      26, subject);
         const TextItem health{
-            {room.x, room.y + 28 + height}, lane.health, lane.healthInk, 10.5, Typeface::UiBold};
+            {room.x, room.y + 28 + height}, lane.health, lane.healthColor, 10.5, Typeface::UiBold};
         const auto& staging = m_sheet.staging;
         const auto share = staging.shows("shares") ? inPercent(lane.share.value_or(0)) : "";
         const auto time = staging.shows("times") ? timeOfLane(lane) : "";
         TextItem figures{{room.x + room.width, room.y + 12},
                          share + (share.empty() || time.empty() ? "" : " · ") + time,
-                         Ink::Text,
+                         ColorRole::Text,
                          10.5,
                          Typeface::Ui,
                          Align::Right};
@@ -192,7 +192,7 @@ private:
             m_sheet.text(health, room.width, subject);
         } else if (!lane.health.empty()) {
             figures.text = lane.briefHealth;
-            figures.ink = lane.healthInk;
+            figures.color = lane.healthColor;
         }
         m_sheet.text(figures, room.width - 27, subject);
         drawQueueTrack(m_sheet, lane, {room.x, room.y + 16, room.width, height}, false);
@@ -213,10 +213,10 @@ private:
         const double from = left(west) + m_width - inset - m_width * 0.2;
         const double to = left(east) + inset + m_width * 0.2;
         const double y = m_bottom + distancePitch * span - 3;
-        const auto stroke = eastward || westward ? Stroke{Ink::Cursor, 2.2} : Stroke{Ink::Faint, 1};
+        const auto stroke = eastward || westward ? Stroke{ColorRole::Cursor, 2.2} : Stroke{ColorRole::Faint, 1};
         TextItem label{{(from + to) / 2, y + 4},
                        toText(distance),
-                       eastward || westward ? Ink::Cursor : Ink::Muted,
+                       eastward || westward ? ColorRole::Cursor : ColorRole::Muted,
                        11.5,
                        Typeface::UiBold,
                        Align::Centre};

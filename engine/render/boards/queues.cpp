@@ -87,7 +87,7 @@ public:
         if (m_shown < all) {
             m_sheet.text({{body.x, y(m_shown) + 12},
                           m_sheet.words.counted(all - m_shown, "1 more node", "{} more nodes"),
-                          Ink::Muted,
+                          ColorRole::Muted,
                           10.5},
                          body.width);
         }
@@ -133,7 +133,7 @@ private:
         const double left = body.x + std::min(names, body.width / 4) + 8;
         const double right = drawColumns(left + leastTrack);
         const auto path = m_sheet.path("queue", describe::Facet::Level);
-        m_sheet.text({{left + 4, body.y + 11}, m_sheet.words.named(path), Ink::Muted, 10.5},
+        m_sheet.text({{left + 4, body.y + 11}, m_sheet.words.named(path), ColorRole::Muted, 10.5},
                      right - left);
         for (std::size_t i = 0; i < m_shown; ++i) {
             drawLane(m_lanes[i], {left, y(i), right - left, m_height});
@@ -148,13 +148,13 @@ private:
         const double base = track.centre().y + 4.5;
         m_sheet.text({{x, base},
                       m_sheet.about.nameOf(node.id),
-                      m_sheet.isLit(node.id) ? Ink::Cursor : Ink::Text,
+                      m_sheet.isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold},
                      track.x - x - 6, subject);
         drawQueueTrack(m_sheet, lane, track, true);
         if (m_sheet.options.request && m_sheet.options.request->asks(node.id)) {
-            m_sheet.frame(track.grown(-2), Ink::Cursor);
+            m_sheet.frame(track.grown(-2), ColorRole::Cursor);
         }
     }
 
@@ -185,7 +185,7 @@ private:
             column.texts.push_back(isChooser ? "" : isKnown ? textOf(lane) : "?");
             column.cells.push_back(cellAbout(lane, chooser, meaning));
             column.alarms.push_back(meaning == "time" && lane.time
-                                    && waitInk(*lane.time, patience) == Ink::Bad);
+                                    && waitColor(*lane.time, patience) == ColorRole::Bad);
         }
     }
 
@@ -281,7 +281,7 @@ private:
             }
             m_sheet.text({{right, m_sheet.body.y + 11},
                           column.title,
-                          Ink::Muted,
+                          ColorRole::Muted,
                           10.5,
                           Typeface::Ui,
                           Align::Right},
@@ -289,7 +289,7 @@ private:
             for (std::size_t i = 0; i < m_shown; ++i) {
                 m_sheet.text({{right, y(i) + m_height / 2 + 4},
                               column.texts[i],
-                              column.alarms[i] ? Ink::Bad : Ink::Text,
+                              column.alarms[i] ? ColorRole::Bad : ColorRole::Text,
                               12,
                               Typeface::Data,
                               Align::Right},
@@ -306,7 +306,7 @@ private:
     {
         constexpr double pitch = 84;
         const auto& body = m_sheet.body;
-        const TextItem title{{body.x, top + 14}, m_sheet.words.said("waited"), Ink::Muted, 10.5};
+        const TextItem title{{body.x, top + 14}, m_sheet.words.said("waited"), ColorRole::Muted, 10.5};
         const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
         const auto most = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
         std::vector<std::tuple<EventId, NodeId, Duration>> answers;
@@ -330,10 +330,10 @@ private:
         Rect box{left, top, pitch - 3, 20};
         for (const auto& [id, node, waited] : answers) {
             const auto subject = m_sheet.subjectOf({node, {}, id});
-            m_sheet.drawing.add(RectItem{box, 5, {ownerInk(m_sheet.about, node), 0.25}}, subject);
+            m_sheet.drawing.add(RectItem{box, 5, {ownerColor(m_sheet.about, node), 0.25}}, subject);
             m_sheet.text({{box.centre().x, top + 14},
                           m_sheet.about.nameOf(node) + " · " + timeOfLane({.time = waited}),
-                          Ink::Text,
+                          ColorRole::Text,
                           11,
                           Typeface::Ui,
                           Align::Centre},
@@ -366,7 +366,7 @@ private:
         const TextItem title{
             {body.x, top + 14},
             m_sheet.words.said(m_sheet.options.request ? "this request went to" : "recent picks"),
-            Ink::Muted,
+            ColorRole::Muted,
             10.5};
         const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
         constexpr double pitch = 30;
@@ -383,14 +383,14 @@ private:
             const auto subject = m_sheet.subjectOf({send.node, {}, chosen[place]});
             m_sheet.drawing.add(RectItem{box,
                                          5,
-                                         {ownerInk(m_sheet.about, send.peer), 0.25},
+                                         {ownerColor(m_sheet.about, send.peer), 0.25},
                                          true,
-                                         {Ink::Text, 1.3},
+                                         {ColorRole::Text, 1.3},
                                          place + 1 == chosen.size()},
                                 subject);
             m_sheet.text({{box.centre().x, top + 14},
                           m_sheet.about.nameOf(send.peer),
-                          Ink::Text,
+                          ColorRole::Text,
                           11,
                           Typeface::Ui,
                           Align::Centre},
@@ -446,8 +446,8 @@ void drawQueueTotals(Sheet& sheet)
 {
     const auto senders = sheet.members("senders");
     double x = sheet.body.x;
-    const auto write = [&](std::string words, Ink ink, Typeface face) {
-        const TextItem text{{x, sheet.captionLine()}, std::move(words), ink, 12, face};
+    const auto write = [&](std::string words, ColorRole color, Typeface face) {
+        const TextItem text{{x, sheet.captionLine()}, std::move(words), color, 12, face};
         const double width = sheet.measure.width(text.text, text.face, text.size);
         if (x + width <= sheet.body.x + sheet.body.width) {
             sheet.drawing.add(text);
@@ -464,13 +464,13 @@ void drawQueueTotals(Sheet& sheet)
         }
         if (sum > 0 && sheet.staging.shows("counts")) {
             write(sheet.words.named(field.path) + " " + grouped(sum),
-                  field.meaning == "total" ? Ink::Text : Ink::Bad, Typeface::UiBold);
+                  field.meaning == "total" ? ColorRole::Text : ColorRole::Bad, Typeface::UiBold);
         }
     }
     for (const auto& [kind, word] :
          {std::pair(trace::Kind::Request, "arriving"), std::pair(trace::Kind::Reply, "leaving")}) {
         if (const auto rate = recentRate(sheet, kind); rate && sheet.staging.shows("rates")) {
-            write(sheet.words.said(fmt::format("{}: {}/s", word, *rate)), Ink::Text, Typeface::Ui);
+            write(sheet.words.said(fmt::format("{}: {}/s", word, *rate)), ColorRole::Text, Typeface::Ui);
         }
     }
 }

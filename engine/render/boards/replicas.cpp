@@ -164,9 +164,9 @@ private:
         return column;
     }
 
-    void centred(const std::string& text, const Rect& box, double y, Ink ink, double size = 10.5)
+    void centred(const std::string& text, const Rect& box, double y, ColorRole color, double size = 10.5)
     {
-        m_sheet.text({{box.centre().x, y}, text, ink, size, Typeface::Ui, Align::Centre},
+        m_sheet.text({{box.centre().x, y}, text, color, size, Typeface::Ui, Align::Centre},
                      box.width - 4);
     }
 
@@ -182,11 +182,11 @@ private:
                      8,
                      {},
                      false,
-                     {crashed ? Ink::Bad : Ink::Faint, 1, crashed ? Dash::Dashed : Dash::Solid},
+                     {crashed ? ColorRole::Bad : ColorRole::Faint, 1, crashed ? Dash::Dashed : Dash::Solid},
                      true});
         m_sheet.text({{box.centre().x, box.y + 18},
                       m_sheet.about.nameOf(node.id),
-                      m_sheet.isLit(node.id) ? Ink::Cursor : Ink::Text,
+                      m_sheet.isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold,
                       Align::Centre},
@@ -201,7 +201,7 @@ private:
     /// The way that writes take: from the primary to each backup, or down the chain.
     void drawFlow()
     {
-        const Stroke stroke{Ink::Muted, 1.5};
+        const Stroke stroke{ColorRole::Muted, 1.5};
         const auto& view = m_copies.view;
         for (std::size_t i = 1; i < view.size(); ++i) {
             const auto from = columnOf(view[m_isStar ? 0 : i - 1]);
@@ -262,39 +262,39 @@ private:
             return;
         }
         const auto& words = m_sheet.words;
-        std::vector<std::pair<std::string, Ink>> lines;
+        std::vector<std::pair<std::string, ColorRole>> lines;
         const auto stray = m_copies.strayFrom(log);
         if (stray != 0 && !m_sheet.isAsking()) {
-            lines.emplace_back(words.said("differs"), Ink::Bad);
+            lines.emplace_back(words.said("differs"), ColorRole::Bad);
         } else if (auto text = behind(log, *newest); stray == 0 && !text.empty()) {
             const auto* time = m_sheet.field(*log.node, "lagTime");
             if (time != nullptr && time->exists() && time->kind() == describe::ShapeKind::Duration
                 && time->asDuration() >= std::chrono::milliseconds(1)) {
                 text += ", " + trace::millisecondsText(time->asDuration());
             }
-            lines.emplace_back(text, Ink::Cursor);
+            lines.emplace_back(text, ColorRole::Cursor);
         }
         const bool runs = log.node->life != Life::Crashed;
         if (!log.entries.empty() && log.isUnwritten(log.last())) {
             const auto* brief = runs ? "unsynced" : "lost";
             const auto* full = runs ? "not on disk" : "lost in the crash";
             lines.emplace_back(words.said(m_pitch < 90 ? brief : full),
-                               runs ? Ink::Cursor : Ink::Bad);
+                               runs ? ColorRole::Cursor : ColorRole::Bad);
         }
         const auto* waits = m_sheet.field(*log.node, "waitsFor", Facet::WaitingFor);
         if (runs && !elementsOf(waits).empty() && !m_sheet.isAsking()) {
             lines.emplace_back(fill(words.waitsFor, {shownText(*waits, m_sheet.about, words)}),
-                               Ink::Cursor);
+                               ColorRole::Cursor);
         }
         if (lines.empty() && stray == 0 && runs && log.last() > 0) {
             lines.emplace_back(
-                words.said(log.last() < newest->last() ? "all writes" : "up to date"), Ink::Good);
+                words.said(log.last() < newest->last() ? "all writes" : "up to date"), ColorRole::Good);
         }
         lines.resize(std::min<std::size_t>(lines.size(), 2));
         double y = m_bottom - 8 - 13 * static_cast<double>(lines.size());
-        for (const auto& [text, ink] : lines) {
+        for (const auto& [text, color] : lines) {
             y += 13;
-            centred(text, boxAt(column), y, ink, 11);
+            centred(text, boxAt(column), y, color, 11);
         }
     }
 
@@ -312,8 +312,8 @@ private:
                 + std::string(m_pitch < 120
                                   ? " B behind"
                                   : language::plural(*lag, " byte behind", " bytes behind"));
-        const auto ink = *lag > 0 ? Ink::Cursor : Ink::Good;
-        centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, strays ? Ink::Bad : ink, 11);
+        const auto color = *lag > 0 ? ColorRole::Cursor : ColorRole::Good;
+        centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, strays ? ColorRole::Bad : color, 11);
     }
 
     /// Where time orders the versions, a wrong clock matters.
@@ -323,7 +323,7 @@ private:
         if (offset / std::chrono::milliseconds(1) != 0 && !m_sheet.path("time").empty()) {
             const auto text =
                 (offset > Duration{} ? "clock +" : "clock ") + trace::millisecondsText(offset);
-            centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, Ink::Cursor, 11);
+            centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, ColorRole::Cursor, 11);
         }
     }
 
@@ -331,12 +331,12 @@ private:
     {
         using Is = HeldValue::Is;
         const bool settled = held.is != Is::Coming && held.is != Is::Hint;
-        const auto ink = held.is == Is::Old ? Ink::Cursor
-            : held.is == Is::Stray          ? Ink::Bad
-            : held.is == Is::Sibling        ? termInk(2 + held.sibling % 3)
-                                            : Ink::Calm;
+        const auto color = held.is == Is::Old ? ColorRole::Cursor
+            : held.is == Is::Stray          ? ColorRole::Bad
+            : held.is == Is::Sibling        ? termColor(2 + held.sibling % 3)
+                                            : ColorRole::Calm;
         CellLook look{settled ? CellLook::Style::Solid : CellLook::Style::Dashed, held.text,
-                      inkNamedBy(held.text).value_or(ink)};
+                      colorNamedBy(held.text).value_or(color)};
         look.struck = crashed && held.unwritten;
         return look;
     }
@@ -345,7 +345,7 @@ private:
     {
         const double height = m_line - remarkRoom() - (m_line > 30 ? 6 : 3);
         m_sheet.text(
-            {{m_sheet.body.x, top + height / 2 + 4.5}, row.key, Ink::Text, 13, Typeface::Data},
+            {{m_sheet.body.x, top + height / 2 + 4.5}, row.key, ColorRole::Text, 13, Typeface::Data},
             m_left - m_sheet.body.x - 6);
         for (std::size_t column = 0; column < m_count; ++column) {
             const auto& log = m_copies.replicas[column];
@@ -386,27 +386,27 @@ private:
                      {node, m_copies.readerOf(key, held.is), {}, key + ": " + held.text});
         if (held.unwritten && !look.struck) {
             m_sheet.drawing.add(
-                MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, Ink::Cursor});
+                MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
         centred(held.remark, rect.grown(5), rect.y + rect.height + 11,
-                held.is == Is::Hint ? Ink::Calm : Ink::Muted, 10);
+                held.is == Is::Hint ? ColorRole::Calm : ColorRole::Muted, 10);
     }
 
-    void tell(const std::string& text, Ink ink)
+    void tell(const std::string& text, ColorRole color)
     {
-        m_sheet.caption(m_sheet.words.said(text), ink, m_sheet.body.x);
+        m_sheet.caption(m_sheet.words.said(text), color, m_sheet.body.x);
     }
 
     void conclude()
     {
         for (const auto& node : m_sheet.state.nodes) {
             if (const auto lost = numberIn(m_sheet.field(node, "lost")).value_or(0); lost > 0) {
-                tell(fmt::format("acknowledged writes lost: {}", lost), Ink::Bad);
+                tell(fmt::format("acknowledged writes lost: {}", lost), ColorRole::Bad);
             }
         }
         for (const auto& log : m_copies.replicas) {
             if (m_copies.strays(log)) {
-                tell(m_sheet.about.nameOf(log.node->id) + " has diverged", Ink::Bad);
+                tell(m_sheet.about.nameOf(log.node->id) + " has diverged", ColorRole::Bad);
             }
         }
         const auto first = std::ranges::find(m_keys, m_first, &ReplicaKey::key);
@@ -432,13 +432,13 @@ private:
         }
         const auto* newest = m_copies.newest();
         if (hasSiblings) {
-            tell(fmt::format("concurrent versions of {}", row.key), Ink::Strong);
+            tell(fmt::format("concurrent versions of {}", row.key), ColorRole::Strong);
         } else if (newest != nullptr && !m_sheet.options.request) {
             tellOfNewestWrite(*newest);
         } else if (!old.empty()) {
-            tell(fmt::format("{} is stale on{}", row.key, old), Ink::Cursor);
+            tell(fmt::format("{} is stale on{}", row.key, old), ColorRole::Cursor);
         } else if (m_copies.differIn(row.key)) {
-            tell(fmt::format("the replicas of {} differ", row.key), Ink::Cursor);
+            tell(fmt::format("the replicas of {} differ", row.key), ColorRole::Cursor);
         }
     }
 
@@ -463,7 +463,7 @@ private:
         const auto all = m_copies.replicas.size();
         tell(fmt::format("{} is on {} of {} disks", shownText(*entry, m_sheet.about, m_sheet.words),
                          disks, all),
-             static_cast<std::size_t>(disks) == all ? Ink::Good : Ink::Cursor);
+             static_cast<std::size_t>(disks) == all ? ColorRole::Good : ColorRole::Cursor);
     }
 
     [[nodiscard]] std::optional<std::uint64_t> parameter(std::string_view meaning) const
@@ -487,7 +487,7 @@ private:
                     operation.text(m_sheet.path(reads ? "readAnswers" : "writeAnswers"), {});
                 tell(fmt::format("{} has {} of {} responses", m_sheet.about.nameOf(log.node->id),
                                  answers, *needed),
-                     Ink::Cursor);
+                     ColorRole::Cursor);
                 return;
             }
         }

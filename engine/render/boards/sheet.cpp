@@ -188,12 +188,12 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
                     : node.life == Life::Paused
                     ? words.isPaused
                     : unstartedWords(about, trace, node.id, state.event, words),
-                node.life == Life::Crashed ? Ink::Bad : Ink::Muted,
+                node.life == Life::Crashed ? ColorRole::Bad : ColorRole::Muted,
                 10.5};
     }
     if (isUnheard) {
         const bool isLog = trace::capabilitiesOf(about).readsLines;
-        return {{}, words.said(isLog ? "log ends here" : "no response"), Ink::Muted, 10.5};
+        return {{}, words.said(isLog ? "log ends here" : "no response"), ColorRole::Muted, 10.5};
     }
     const auto& covered = options.covered;
     if (std::ranges::find(covered, path("role", Facet::Role)) != covered.end()) {
@@ -202,7 +202,7 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
     const auto role = roleOf(about, node, words);
     const bool plain = role.tone == describe::Tone::Neutral || role.tone == describe::Tone::Calm;
     const bool repeatsName = role.name == about.nameOf(node.id);
-    return {{}, repeatsName ? "" : role.name, plain ? Ink::Muted : inkOf(role.tone), 10.5};
+    return {{}, repeatsName ? "" : role.name, plain ? ColorRole::Muted : colorOf(role.tone), 10.5};
 }
 
 Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double bottom)
@@ -235,7 +235,7 @@ Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double 
         const double base = twoLines && !role.text.empty() ? middle - 2 : middle + 4.5;
         text({{body.x, base},
               about.nameOf(node.id),
-              isLit(node.id) ? Ink::Cursor : Ink::Text,
+              isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
               12.5,
               Typeface::UiBold},
              names + 1, subject);
@@ -245,7 +245,7 @@ Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double 
     if (rows.nodes.size() < all) {
         text({{body.x, rows.y(rows.nodes.size()) + 11},
               words.counted(all - rows.nodes.size(), "1 more node", "{} more nodes"),
-              Ink::Muted,
+              ColorRole::Muted,
               10.5},
              body.width);
     }
@@ -265,10 +265,10 @@ void Sheet::cell(const Rect& rect, const CellLook& look, std::string_view name, 
     const double size = std::clamp(std::floor(rect.height * 0.62), 9.5, 12.0);
     const double base = rect.centre().y + size * 0.36;
     if (look.style == Style::Empty || look.style == Style::Unknown) {
-        drawing.add(RectItem{rect, radius, {Ink::Raised}});
+        drawing.add(RectItem{rect, radius, {ColorRole::Raised}});
         text({{rect.centre().x, base},
               look.style == Style::Unknown ? "?" : look.text,
-              Ink::Muted,
+              ColorRole::Muted,
               size - 1,
               Typeface::Ui,
               Align::Centre},
@@ -279,14 +279,14 @@ void Sheet::cell(const Rect& rect, const CellLook& look, std::string_view name, 
     const bool solid = look.style == Style::Solid;
     if (look.lit) {
         drawing.add(RectItem{
-            rect.grown(2), radius + 2, {}, false, {Ink::Cursor, 3, Dash::Solid, 0.55}, true});
+            rect.grown(2), radius + 2, {}, false, {ColorRole::Cursor, 3, Dash::Solid, 0.55}, true});
     }
     const auto first = drawing.items.size();
     drawing.add(RectItem{rect,
                          radius,
-                         {look.ink, solid ? 0.3 : 0.1},
+                         {look.color, solid ? 0.3 : 0.1},
                          true,
-                         {look.ink, 1.3, solid ? Dash::Solid : Dash::Dashed},
+                         {look.color, 1.3, solid ? Dash::Solid : Dash::Dashed},
                          true},
                 subject);
     double left = rect.x + 3;
@@ -294,7 +294,7 @@ void Sheet::cell(const Rect& rect, const CellLook& look, std::string_view name, 
     if (look.text.empty()) {
         text({{rect.centre().x, base},
               look.number,
-              Ink::Text,
+              ColorRole::Text,
               size,
               Typeface::UiBold,
               Align::Centre,
@@ -304,13 +304,13 @@ void Sheet::cell(const Rect& rect, const CellLook& look, std::string_view name, 
     } else {
         if (!look.number.empty()) {
             drawing.add(
-                TextItem{{left + 2, base}, look.number, look.ink, size - 1.5, Typeface::UiBold},
+                TextItem{{left + 2, base}, look.number, look.color, size - 1.5, Typeface::UiBold},
                 subject);
             left += measure.width(look.number, Typeface::UiBold, size - 1.5) + 6;
         }
         text({{(left + right) / 2, base},
               look.text,
-              Ink::Text,
+              ColorRole::Text,
               size,
               Typeface::Data,
               Align::Centre,
@@ -322,17 +322,17 @@ void Sheet::cell(const Rect& rect, const CellLook& look, std::string_view name, 
                  fmt::format("{} {} {} {} {}", name, look.number, look.text, solid, look.struck));
 }
 
-void Sheet::frame(const Rect& around, Ink ink)
+void Sheet::frame(const Rect& around, ColorRole color)
 {
-    drawing.add(RectItem{around.grown(3), 7, {}, false, {ink, 1.8}, true});
+    drawing.add(RectItem{around.grown(3), 7, {}, false, {color, 1.8}, true});
 }
 
-void Sheet::caption(const std::string& said, Ink ink, double x)
+void Sheet::caption(const std::string& said, ColorRole color, double x)
 {
     if (!staging.shows("conclusions")) {
         return;
     }
-    auto item = fit(measure, {{0, captionLine()}, said, ink, 12, Typeface::UiBold}, body.width);
+    auto item = fit(measure, {{0, captionLine()}, said, color, 12, Typeface::UiBold}, body.width);
     auto box = boxOf(measure, item);
     const double last = std::max(body.x, body.x + body.width - box.width);
     constexpr double gap = 14;
@@ -373,7 +373,7 @@ void Sheet::explain(const std::vector<std::string>& parts)
     }
     text({{right, staging.isAlone() ? body.y - 11 : 23},
           line,
-          Ink::Muted,
+          ColorRole::Muted,
           11,
           Typeface::Ui,
           Align::Right},

@@ -24,7 +24,7 @@ struct CellLook
     };
     Style style = Style::Empty;
     std::string text{};
-    Ink ink = Ink::Calm;
+    ColorRole color = ColorRole::Calm;
     std::string number{}; ///< in bold before the text, such as a term
     bool struck = false;
     bool lit = false;
@@ -136,11 +136,11 @@ public:
     Subject subjectOf(Cell);
 
     /// A frame around cells that belong together.
-    void frame(const Rect& cells, Ink);
+    void frame(const Rect& cells, ColorRole);
 
     /// A short conclusion in the line below the body, as near to x as earlier ones allow. It is
     /// left out if they leave no room.
-    void caption(const std::string& text, Ink, double x);
+    void caption(const std::string& text, ColorRole, double x);
 
     /// The baseline of the captions.
     [[nodiscard]] double captionLine() const { return body.y + body.height + 16; }

@@ -21,7 +21,7 @@ constexpr double stepNumbersHeight = 46;
 struct StepRemark
 {
     std::string text{};
-    Ink ink = Ink::Cursor;
+    ColorRole color = ColorRole::Cursor;
 };
 
 /// The columns of a row of cells. If not all fit, a number at each side counts the others.
@@ -83,10 +83,10 @@ public:
         const auto& body = m_sheet.body;
         const double y = m_forward + m_height / 2 + 4;
         if (m_columns.first > 0) {
-            m_sheet.text({{body.x, y}, "+" + grouped(m_columns.first), Ink::Muted, 11}, 26);
+            m_sheet.text({{body.x, y}, "+" + grouped(m_columns.first), ColorRole::Muted, 11}, 26);
         }
         if (const auto rest = m_chain.steps.size() - m_columns.end; rest > 0) {
-            m_sheet.text({{body.x + body.width - 24, y}, "+" + grouped(rest), Ink::Muted, 11}, 26);
+            m_sheet.text({{body.x + body.width - 24, y}, "+" + grouped(rest), ColorRole::Muted, 11}, 26);
         }
     }
 
@@ -112,23 +112,23 @@ private:
         const auto any = [&](auto test) { return std::ranges::any_of(m_chain.steps, test); };
         switch (m_chain.end) {
         case StepChain::End::None:
-            return {m_chain.number == 0 ? "not started" : "", Ink::Muted};
+            return {m_chain.number == 0 ? "not started" : "", ColorRole::Muted};
         case StepChain::End::Completed:
-            return {"completed", Ink::Good};
+            return {"completed", ColorRole::Good};
         case StepChain::End::Compensated:
             return any([](const ChainStep& step) { return step.undo.is == Is::Done; })
-                ? StepRemark{"compensated", Ink::Cursor}
-                : StepRemark{"nothing done", Ink::Bad};
+                ? StepRemark{"compensated", ColorRole::Cursor}
+                : StepRemark{"nothing done", ColorRole::Bad};
         case StepChain::End::Forgotten:
-            return {"abandoned midway", Ink::Bad};
+            return {"abandoned midway", ColorRole::Bad};
         case StepChain::End::Open:
             break;
         }
         if (any([](const ChainStep& step) { return step.undo.is == Is::Parked; })) {
-            return {"needs an operator", Ink::Bad};
+            return {"needs an operator", ColorRole::Bad};
         }
         return any([](const ChainStep& step) { return step.undo.is != Is::Ahead; })
-            ? StepRemark{"compensating", Ink::Cursor}
+            ? StepRemark{"compensating", ColorRole::Cursor}
             : StepRemark{};
     }
 
@@ -140,53 +140,53 @@ private:
             ? type
             : fmt::format("{} {} · {}", m_sheet.words.named(m_sheet.path("chainWord")),
                           m_chain.number, type);
-        m_sheet.text({{body.x, m_top + 10}, name, Ink::Text, 11.5, Typeface::UiBold},
+        m_sheet.text({{body.x, m_top + 10}, name, ColorRole::Text, 11.5, Typeface::UiBold},
                      body.width * 0.6);
         const auto said = status();
         m_sheet.text({{body.x + body.width, m_top + 10},
                       m_sheet.words.said(said.text),
-                      said.ink,
+                      said.color,
                       11.5,
                       Typeface::UiBold,
                       Align::Right},
                      body.width * 0.38);
     }
 
-    void centred(std::size_t index, double y, const std::string& text, Ink ink, Typeface face,
+    void centred(std::size_t index, double y, const std::string& text, ColorRole color, Typeface face,
                  const Subject& subject = {})
     {
         m_sheet.text(
-            {{m_columns.rect(index, 0, 0).centre().x, y}, text, ink, m_size, face, Align::Centre},
+            {{m_columns.rect(index, 0, 0).centre().x, y}, text, color, m_size, face, Align::Centre},
             m_columns.pitch - 8, subject);
     }
 
     void remark(std::size_t index, double cellTop, const StepRemark& said)
     {
-        centred(index, cellTop + m_height + m_size + 1.5, m_sheet.words.said(said.text), said.ink,
+        centred(index, cellTop + m_height + m_size + 1.5, m_sheet.words.said(said.text), said.color,
                 Typeface::UiBold);
     }
 
     [[nodiscard]] StepRemark troubleOf(const StepExecution& action) const
     {
         if (action.fate == WriteFate::Lost) {
-            return {"lost in the crash", Ink::Bad};
+            return {"lost in the crash", ColorRole::Bad};
         }
         if (action.is == Is::Parked) {
-            return {fmt::format("parked after {}×", action.failures), Ink::Bad};
+            return {fmt::format("parked after {}×", action.failures), ColorRole::Bad};
         }
         if (action.is == Is::Asked && action.failures > 0) {
             return {action.lockedOut ? "blocked" : fmt::format("failed {}×", action.failures),
-                    Ink::Bad};
+                    ColorRole::Bad};
         }
         if (action.is == Is::Asked) {
             return {action.asks > 1 ? fmt::format("sent {}×", action.asks) : "pending"};
         }
         if (action.is == Is::Done && action.fate == WriteFate::Writing
             && m_sheet.staging.shows("disks")) {
-            return {"not on disk", Ink::Muted};
+            return {"not on disk", ColorRole::Muted};
         }
         if (action.is == Is::Done && action.asks > 1) {
-            return {fmt::format("sent {}×", action.asks), Ink::Muted};
+            return {fmt::format("sent {}×", action.asks), ColorRole::Muted};
         }
         return action.unanswered ? StepRemark{"no response yet"} : StepRemark{};
     }
@@ -195,17 +195,17 @@ private:
     {
         const auto& action = step.action;
         if (action.is == Is::Refused) {
-            return {"declined", Ink::Bad};
+            return {"declined", ColorRole::Bad};
         }
         if (action.is == Is::Withdrawn) {
-            return {"never ran", Ink::Muted};
+            return {"never ran", ColorRole::Muted};
         }
         if (action.is == Is::Asked && step.undo.is != Is::Ahead) {
-            return {"timed out", Ink::Bad};
+            return {"timed out", ColorRole::Bad};
         }
         if (!step.read.empty() && action.fate != WriteFate::Lost) {
-            return step.dirty ? StepRemark{"dirty read of " + step.read, warningInk(m_sheet.words)}
-                              : StepRemark{"has read " + step.read, Ink::Calm};
+            return step.dirty ? StepRemark{"dirty read of " + step.read, warningColor(m_sheet.words)}
+                              : StepRemark{"has read " + step.read, ColorRole::Calm};
         }
         return troubleOf(action);
     }
@@ -239,9 +239,9 @@ private:
                                        .sign,
                                    {name})
                             : name,
-                    crashed                        ? Ink::Bad
-                        : m_sheet.isLit(step.node) ? Ink::Cursor
-                                                   : Ink::Muted,
+                    crashed                        ? ColorRole::Bad
+                        : m_sheet.isLit(step.node) ? ColorRole::Cursor
+                                                   : ColorRole::Muted,
                     Typeface::Ui, {Subject::Kind::Node, node->lastStep, step.node});
         }
         const auto is = step.action.is;
@@ -249,10 +249,10 @@ private:
                           : is == Is::Done || is == Is::Refused ? Style::Solid
                                                                 : Style::Dashed,
                       shownData(step.name, m_sheet.words),
-                      is == Is::Done          ? Ink::Good
-                          : is == Is::Refused ? Ink::Bad
-                          : is == Is::Asked   ? Ink::Cursor
-                                              : Ink::Muted};
+                      is == Is::Done          ? ColorRole::Good
+                          : is == Is::Refused ? ColorRole::Bad
+                          : is == Is::Asked   ? ColorRole::Cursor
+                                              : ColorRole::Muted};
         look.struck = is == Is::Withdrawn;
         cell(index, false, look);
         remark(index, m_forward, remarkOn(step));
@@ -270,28 +270,28 @@ private:
         if (is != Is::Ahead) {
             cell(index, true,
                  {is == Is::Asked ? Style::Dashed : Style::Solid, text,
-                  is == Is::Parked ? Ink::Bad : Ink::Cursor});
+                  is == Is::Parked ? ColorRole::Bad : ColorRole::Cursor});
             remark(index, m_back, troubleOf(step.undo));
         } else if (step.undoable && m_sheet.staging.shows("undo")) {
             cell(index, true, {Style::Empty, text});
         } else if (divides) {
             const bool passed = step.action.is == Is::Done && !m_sheet.isAsking();
             const double y = m_back + m_height / 2 + 4;
-            centred(index, y, m_sheet.words.said("pivot"), Ink::Strong, Typeface::UiBold);
+            centred(index, y, m_sheet.words.said("pivot"), ColorRole::Strong, Typeface::UiBold);
             centred(index, y + m_size + 3, passed ? m_sheet.words.said("cannot undo") : "",
-                    Ink::Strong, Typeface::Ui);
+                    ColorRole::Strong, Typeface::Ui);
         }
         if (divides) {
             const auto rect = m_columns.rect(index, m_forward, m_height);
             const double x = rect.x + rect.width + 4;
             m_sheet.drawing.add(LineItem{
-                {x, m_forward - 12}, {x, m_back + m_height + 8}, {Ink::Strong, 1.5, Dash::Dashed}});
+                {x, m_forward - 12}, {x, m_back + m_height + 8}, {ColorRole::Strong, 1.5, Dash::Dashed}});
         }
     }
 
-    void arrow(Point from, Point to, Ink ink)
+    void arrow(Point from, Point to, ColorRole color)
     {
-        m_sheet.drawing.add(LineItem{from, to, {ink, 1.6}, true});
+        m_sheet.drawing.add(LineItem{from, to, {color, 1.6}, true});
     }
 
     /// The arrow to the next step, and the one by which this step's compensation is reached.
@@ -306,14 +306,14 @@ private:
         }
         const auto& next = steps[index + 1];
         arrow({right, rect.centre().y}, {right + stepGap - 2, rect.centre().y},
-              next.action.is == Is::Ahead ? Ink::Faint : Ink::Good);
+              next.action.is == Is::Ahead ? ColorRole::Faint : ColorRole::Good);
         if (steps[index].undo.is == Is::Ahead) {
             return;
         }
         if (next.undo.is != Is::Ahead) {
-            arrow({right + stepGap - 2, low}, {right, low}, Ink::Cursor);
+            arrow({right + stepGap - 2, low}, {right, low}, ColorRole::Cursor);
         } else if (next.action.is == Is::Refused) {
-            arrow({right + stepGap + 4, m_forward + m_height + 2}, {right, low}, Ink::Cursor);
+            arrow({right + stepGap + 4, m_forward + m_height + 2}, {right, low}, ColorRole::Cursor);
         }
     }
 
@@ -354,7 +354,7 @@ void drawNumbersOfService(Sheet& sheet, NodeId node, const std::vector<StepNumbe
     const auto more = numbers.size() > shown ? " +" + grouped(numbers.size() - shown) : "";
     sheet.text({{place.centre().x, place.y + 8},
                 sheet.about.nameOf(node) + more,
-                sheet.isLit(node) ? Ink::Cursor : Ink::Muted,
+                sheet.isLit(node) ? ColorRole::Cursor : ColorRole::Muted,
                 10.5,
                 Typeface::Ui,
                 Align::Centre},
@@ -371,9 +371,9 @@ void drawNumbersOfService(Sheet& sheet, NodeId node, const std::vector<StepNumbe
         sheet.cell(rect,
                    {number.pending ? CellLook::Style::Dashed : CellLook::Style::Solid,
                     stepNumberText(sheet, number, rect.width - 6),
-                    number.pending && locks                          ? warningInk(sheet.words)
-                        : number.pending || number.values.size() > 1 ? Ink::Calm
-                                                                     : Ink::Faint},
+                    number.pending && locks                          ? warningColor(sheet.words)
+                        : number.pending || number.values.size() > 1 ? ColorRole::Calm
+                                                                     : ColorRole::Faint},
                    fmt::format("{} {}", node.value, number.key),
                    cellWrittenBy(node, {}, path,
                                  fmt::format("{} {}", number.key, fmt::join(number.values, "→"))));
@@ -385,7 +385,7 @@ std::string drawNumbersOfSteps(Sheet& sheet, const StepFacts& facts, double top)
 {
     const auto& body = sheet.body;
     const bool locks = CardValue(sheet, &sheet.about.parameters).is("locks");
-    sheet.drawing.add(LineItem{{body.x, top}, {body.x + body.width, top}, {Ink::Line, 1}});
+    sheet.drawing.add(LineItem{{body.x, top}, {body.x + body.width, top}, {ColorRole::Line, 1}});
     std::size_t busiest = 0;
     std::size_t index = 0;
     std::string locked;
@@ -408,7 +408,7 @@ std::string drawNumbersOfSteps(Sheet& sheet, const StepFacts& facts, double top)
         ++index;
     }
     if (const auto rest = facts.numbers.size() - (columns.end - columns.first); rest > 0) {
-        sheet.text({{body.x + body.width - 20, top + 34}, "+" + grouped(rest), Ink::Muted, 11}, 26);
+        sheet.text({{body.x + body.width - 20, top + 34}, "+" + grouped(rest), ColorRole::Muted, 11}, 26);
     }
     return locked;
 }
@@ -419,7 +419,7 @@ void drawCaptionsOfSteps(Sheet& sheet, const StepFacts& facts, const std::string
     const auto& words = sheet.words;
     const double right = sheet.body.x + sheet.body.width;
     if (!locked.empty()) {
-        sheet.caption(words.said(shownData(locked, words) + " is locked"), warningInk(words), 0);
+        sheet.caption(words.said(shownData(locked, words) + " is locked"), warningColor(words), 0);
     }
     for (const auto& field : sheet.card.fields) {
         std::uint64_t count = 0;
@@ -431,13 +431,13 @@ void drawCaptionsOfSteps(Sheet& sheet, const StepFacts& facts, const std::string
         if (count > 0 && !sheet.isAsking()) {
             auto name = spoken(field.path);
             std::ranges::replace(name, '-', ' ');
-            sheet.caption(fmt::format("{} ×{}", words.said(name), count), warningInk(words), 0);
+            sheet.caption(fmt::format("{} ×{}", words.said(name), count), warningColor(words), 0);
         }
     }
     for (const auto& chain : facts.chains) {
         for (const auto& step : chain.steps) {
             if (step.action.is == StepExecution::Is::Refused && !step.action.reason.empty()) {
-                sheet.caption(words.said(step.action.reason), Ink::Bad, right);
+                sheet.caption(words.said(step.action.reason), ColorRole::Bad, right);
                 return;
             }
         }

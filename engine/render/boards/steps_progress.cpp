@@ -71,14 +71,14 @@ void drawProgressRow(Sheet& sheet, const Rows& rows, std::size_t row, std::size_
         if (i > first) {
             const double y = rect.centre().y;
             sheet.drawing.add(
-                LineItem{{rect.x - gap + 1, y}, {rect.x - 1, y}, {Ink::Muted, 1.4}, true});
+                LineItem{{rect.x - gap + 1, y}, {rect.x - 1, y}, {ColorRole::Muted, 1.4}, true});
         }
         const auto mark = progressMarkOf(sheet, steps[i]);
         const bool settled =
             mark.tone == Tone::Good || mark.tone == Tone::Bad || mark.tone == Tone::Calm;
-        const auto ink = mark.tone == Tone::Neutral ? Ink::Muted : inkOf(mark.tone);
+        const auto color = mark.tone == Tone::Neutral ? ColorRole::Muted : colorOf(mark.tone);
         sheet.cell(rect,
-                   {settled ? Style::Solid : Style::Dashed, mark.name, ink,
+                   {settled ? Style::Solid : Style::Dashed, mark.name, color,
                     steps.size() > columns ? std::to_string(i + 1) : ""},
                    fmt::format("{} {}", node.id.value, i),
                    cellWrittenBy(node.id, {}, fmt::format("{}.{}", path, i),
@@ -86,7 +86,7 @@ void drawProgressRow(Sheet& sheet, const Rows& rows, std::size_t row, std::size_
         if (rows.pitch - rows.height >= 12) {
             sheet.text({{rect.centre().x, rect.y + rect.height + 10.5},
                         mark.state,
-                        ink,
+                        color,
                         10,
                         Typeface::Ui,
                         Align::Centre},

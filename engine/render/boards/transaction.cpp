@@ -73,7 +73,7 @@ private:
             m_left = std::max(m_left, one.left);
             if (row > 0 && m_shown.size() > 1) {
                 const double y = m_tops.back() - 6;
-                m_sheet.drawing.add(LineItem{{m_sheet.body.x, y}, {one.right, y}, {Ink::Line, 1}});
+                m_sheet.drawing.add(LineItem{{m_sheet.body.x, y}, {one.right, y}, {ColorRole::Line, 1}});
             }
         }
     }
@@ -114,7 +114,7 @@ private:
             if (width > 0) {
                 m_sheet.text({{x + width / 2, m_sheet.body.y + 11},
                               shows(static_cast<Column>(i)) ? m_words.said(titles[i]) : "",
-                              Ink::Muted,
+                              ColorRole::Muted,
                               11,
                               Typeface::Ui,
                               Align::Centre},
@@ -191,7 +191,7 @@ private:
             const auto number = m_shown[lane].number;
             m_sheet.text({{m_left, rectOf(row, lane, Vote).centre().y + 4},
                           fmt::format("T{}", number),
-                          termInk(number),
+                          termColor(number),
                           11,
                           Typeface::UiBold},
                          labelWidth() + 1);
@@ -213,7 +213,7 @@ private:
             if (m_threePhases) {
                 cell(row, lane, PreCommit,
                      part.preCommitted
-                         ? CellLook{Style::Solid, m_words.said("received"), Ink::Strong}
+                         ? CellLook{Style::Solid, m_words.said("received"), ColorRole::Strong}
                          : CellLook{},
                      part.preCommit, "branches");
             }
@@ -227,23 +227,23 @@ private:
     void drawVoteOrDecision(std::size_t row, std::size_t lane, Column column,
                             const VoteOrDecision& position, std::string_view meaning)
     {
-        static constexpr std::array<std::pair<std::string_view, Ink>, 7> looks{{
-            {"", Ink::Calm},
-            {"yes", Ink::Good},
-            {"no", Ink::Bad},
-            {"read-only", Ink::Calm},
-            {"in doubt", Ink::Cursor},
-            {"commit", Ink::Good},
-            {"abort", Ink::Bad},
+        static constexpr std::array<std::pair<std::string_view, ColorRole>, 7> looks{{
+            {"", ColorRole::Calm},
+            {"yes", ColorRole::Good},
+            {"no", ColorRole::Bad},
+            {"read-only", ColorRole::Calm},
+            {"in doubt", ColorRole::Cursor},
+            {"commit", ColorRole::Good},
+            {"abort", ColorRole::Bad},
         }};
         if (position.is == Is::Nothing) {
             cell(row, lane, column, {});
             return;
         }
-        const auto& [text, ink] = looks.at(static_cast<std::size_t>(position.is));
+        const auto& [text, color] = looks.at(static_cast<std::size_t>(position.is));
         const bool unsettled = position.is == Is::InDoubt || position.fate == WriteFate::Lost
             || (position.fate == WriteFate::Writing && position.forced);
-        CellLook look{unsettled ? Style::Dashed : Style::Solid, m_words.said(text), ink};
+        CellLook look{unsettled ? Style::Dashed : Style::Solid, m_words.said(text), color};
         look.struck = position.fate == WriteFate::Lost;
         cell(row, lane, column, look, position.event, meaning);
         drawRecord(row, lane, column, position);
@@ -251,10 +251,10 @@ private:
 
     static MarkItem markOf(Sign sign, Point at)
     {
-        static constexpr std::array<std::pair<Mark, Ink>, 4> marks{{{Mark::Disk, Ink::Text},
-                                                                    {Mark::Clock, Ink::Cursor},
-                                                                    {Mark::Crash, Ink::Bad},
-                                                                    {Mark::Rule, Ink::Bad}}};
+        static constexpr std::array<std::pair<Mark, ColorRole>, 4> marks{{{Mark::Disk, ColorRole::Text},
+                                                                    {Mark::Clock, ColorRole::Cursor},
+                                                                    {Mark::Crash, ColorRole::Bad},
+                                                                    {Mark::Rule, ColorRole::Bad}}};
         return {marks.at(sign).first, at, 13, marks.at(sign).second};
     }
 
@@ -267,7 +267,7 @@ private:
         const auto rect = rectOf(row, lane, column);
         const auto add = [&](Sign sign, double x) {
             m_signs.at(sign) = true;
-            m_sheet.drawing.add(EllipseItem{{x, rect.y + 1}, 7, 7, {Ink::Panel}});
+            m_sheet.drawing.add(EllipseItem{{x, rect.y + 1}, 7, 7, {ColorRole::Panel}});
             m_sheet.drawing.add(markOf(sign, {x, rect.y + 1}));
         };
         const double corner = rect.x + rect.width - 4;
@@ -281,24 +281,24 @@ private:
         }
     }
 
-    [[nodiscard]] CellLook tally(std::size_t some, std::size_t all, Ink complete) const
+    [[nodiscard]] CellLook tally(std::size_t some, std::size_t all, ColorRole complete) const
     {
         if (all == 0) {
             return {};
         }
         return {some >= all ? Style::Solid : Style::Dashed,
                 m_words.said(fmt::format("{} of {}", std::min(some, all), all)),
-                some >= all ? complete : Ink::Cursor};
+                some >= all ? complete : ColorRole::Cursor};
     }
 
     void drawCoordinator(std::size_t row, std::size_t lane, const TransactionPart& part)
     {
-        cell(row, lane, Vote, tally(part.agreed.size(), part.asked.size(), Ink::Good),
+        cell(row, lane, Vote, tally(part.agreed.size(), part.asked.size(), ColorRole::Good),
              part.vote.event, "coordinated");
         drawRecord(row, lane, Vote, part.vote);
         if (m_threePhases) {
             cell(row, lane, PreCommit,
-                 tally(part.ready.size(), part.preCommitted ? part.asked.size() : 0, Ink::Strong),
+                 tally(part.ready.size(), part.preCommitted ? part.asked.size() : 0, ColorRole::Strong),
                  part.preCommit, "coordinated");
         }
         drawVoteOrDecision(row, lane, Decision, part.decision, "coordinated");
@@ -318,7 +318,7 @@ private:
         const auto rect = rectOf(row, lane, Locks);
         m_sheet.text({{rect.x + 4, rect.centre().y + 4},
                       m_words.said(memory),
-                      part.open ? Ink::Cursor : Ink::Muted,
+                      part.open ? ColorRole::Cursor : ColorRole::Muted,
                       11},
                      m_sheet.body.x + m_sheet.body.width - rect.x - 4);
     }
@@ -338,7 +338,7 @@ private:
         const auto wanted = std::ranges::find_if(part.locks, &TransactionLock::waits);
         if (wanted != part.locks.end() && shows(Locks)) {
             cell(row, lane, Locks,
-                 {Style::Dashed, m_words.said("wants " + wanted->key), Ink::Cursor}, {}, "locks");
+                 {Style::Dashed, m_words.said("wants " + wanted->key), ColorRole::Cursor}, {}, "locks");
             drawWait(row, lane, wanted->key);
             return;
         }
@@ -352,7 +352,7 @@ private:
         cell(row, lane, Locks,
              {keys.empty() ? Style::Empty : Style::Solid,
               reads && keys.size() == 1 ? m_words.said("reads " + text) : text,
-              reads ? Ink::Calm : warningInk(m_words)},
+              reads ? ColorRole::Calm : warningColor(m_words)},
              {}, "locks");
     }
 
@@ -362,7 +362,7 @@ private:
         const auto from = rectOf(row, lane, Locks);
         const double edge = from.x + from.width;
         const double out = edge + arrowRoom + 2;
-        const Stroke stroke{Ink::Cursor, 1.5};
+        const Stroke stroke{ColorRole::Cursor, 1.5};
         for (std::size_t other = 0; other < m_shown.size(); ++other) {
             const auto& locks = m_shown[other].parts[m_nodes[row]->id].locks;
             if (other != lane && std::ranges::any_of(locks, [&](const TransactionLock& lock) {
@@ -407,14 +407,14 @@ private:
         }
         const bool shows = lane == 0 && untouched && !texts.empty();
         cell(row, lane, Data,
-             shows ? CellLook{Style::Solid, folded(texts, store.size() / 2, Data), Ink::Faint}
+             shows ? CellLook{Style::Solid, folded(texts, store.size() / 2, Data), ColorRole::Faint}
                    : CellLook{},
              {}, "store");
     }
 
-    bool say(const std::string& text, Ink ink, Column column)
+    bool say(const std::string& text, ColorRole color, Column column)
     {
-        m_sheet.caption(m_words.said(text), ink, m_columns[column].centre().x);
+        m_sheet.caption(m_words.said(text), color, m_columns[column].centre().x);
         return true;
     }
 
@@ -431,7 +431,7 @@ private:
                 return say(fmt::format("{} has committed, but {} has aborted",
                                        m_sheet.about.nameOf(deciders[Is::Commit]),
                                        m_sheet.about.nameOf(deciders[Is::Abort])),
-                           Ink::Bad, Decision);
+                           ColorRole::Bad, Decision);
             }
         }
         return false;
@@ -456,7 +456,7 @@ private:
             && say(stuck.size() == 2 ? fmt::format("deadlock: T{} wait for each other",
                                                    fmt::join(stuck, " and T"))
                                      : "deadlock: circular wait",
-                   Ink::Bad, Locks);
+                   ColorRole::Bad, Locks);
     }
 
     /// "400 ms", or empty if that is unknown or too short to matter.
@@ -488,7 +488,7 @@ private:
                                    ? fmt::format("T{} waits for {}", facts.number, lock->key)
                                    : fmt::format("T{} has been blocked on {} for {}", facts.number,
                                                  lock->key, age),
-                               warningInk(m_words), Locks);
+                               warningColor(m_words), Locks);
                 }
                 const auto age = doubt.empty() ? ageOf(part.doubtsSince, node) : "";
                 if (!age.empty()) {
@@ -497,7 +497,7 @@ private:
                 }
             }
         }
-        return !doubt.empty() && say(doubt, Ink::Cursor, Decision);
+        return !doubt.empty() && say(doubt, ColorRole::Cursor, Decision);
     }
 
     void sayCost()
@@ -507,7 +507,7 @@ private:
             && std::ranges::any_of(facts.parts,
                                    [](const auto& each) { return !each.second.asked.empty(); })) {
             say(fmt::format("messages: {} · forced writes: {}", facts.messages, facts.forcedWrites),
-                Ink::Muted, Decision);
+                ColorRole::Muted, Decision);
         }
     }
 
@@ -531,7 +531,7 @@ private:
         Point at{m_sheet.body.x + 6, m_sheet.body.y + m_sheet.body.height - 4};
         for (const auto sign : {Forced, Writing, Lost, ByHand}) {
             const TextItem text{
-                {at.x + 10, at.y + 3.8}, m_words.said(meanings.at(sign)), Ink::Muted, 10.5};
+                {at.x + 10, at.y + 3.8}, m_words.said(meanings.at(sign)), ColorRole::Muted, 10.5};
             const auto box = boxOf(m_sheet.measure, text);
             if (m_signs.at(sign) && m_sheet.staging.shows("legend")
                 && box.x + box.width <= m_sheet.body.x + m_sheet.body.width) {

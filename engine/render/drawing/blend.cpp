@@ -117,7 +117,7 @@ Drawing blend(const Drawing& from, const Drawing& to, double share)
                                  cell->radius + 2,
                                  {},
                                  false,
-                                 {Ink::Cursor, 2.5, Dash::Solid, 1 - share},
+                                 {ColorRole::Cursor, 2.5, Dash::Solid, 1 - share},
                                  true});
         }
     }

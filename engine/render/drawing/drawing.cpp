@@ -10,30 +10,30 @@
 
 namespace lightcone::render {
 
-Ink inkOf(describe::Tone tone)
+ColorRole colorOf(describe::Tone tone)
 {
     switch (tone) {
     case describe::Tone::Neutral:
-        return Ink::Muted;
+        return ColorRole::Muted;
     case describe::Tone::Calm:
-        return Ink::Calm;
+        return ColorRole::Calm;
     case describe::Tone::Strong:
-        return Ink::Strong;
+        return ColorRole::Strong;
     case describe::Tone::Busy:
-        return Ink::Busy;
+        return ColorRole::Busy;
     case describe::Tone::Good:
-        return Ink::Good;
+        return ColorRole::Good;
     case describe::Tone::Bad:
-        return Ink::Bad;
+        return ColorRole::Bad;
     }
-    return Ink::Muted;
+    return ColorRole::Muted;
 }
 
-Ink termInk(std::uint64_t epoch)
+ColorRole termColor(std::uint64_t epoch)
 {
-    constexpr std::array inks{Ink::Owner7, Ink::Calm,   Ink::Strong, Ink::Busy,
-                              Ink::Owner3, Ink::Owner4, Ink::Owner5};
-    return inks[epoch % inks.size()];
+    constexpr std::array colors{ColorRole::Owner7, ColorRole::Calm,   ColorRole::Strong, ColorRole::Busy,
+                              ColorRole::Owner3, ColorRole::Owner4, ColorRole::Owner5};
+    return colors[epoch % colors.size()];
 }
 
 bool Rect::contains(Point point) const

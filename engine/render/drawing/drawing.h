@@ -14,7 +14,7 @@ namespace lightcone::render {
 
 /// Colours by meaning. A palette (that of views/common/theme or of the SVG writer) assigns RGB
 /// values; no other code names colours.
-enum class Ink : std::uint8_t {
+enum class ColorRole : std::uint8_t {
     Ground,
     Panel,
     Raised,
@@ -38,14 +38,14 @@ enum class Ink : std::uint8_t {
     Owner6,
     Owner7, ///< the owner of a part of a key space, by index modulo eight
 };
-constexpr std::size_t inkCount = static_cast<std::size_t>(Ink::Owner7) + 1;
-constexpr std::size_t ownerInks = 8;
+constexpr std::size_t colorRoleCount = static_cast<std::size_t>(ColorRole::Owner7) + 1;
+constexpr std::size_t ownerColorCount = 8;
 
 /// The colour for an enumerator's tone.
-Ink inkOf(describe::Tone);
+ColorRole colorOf(describe::Tone);
 
 /// The colour of a term, ballot or view. Seven consecutive ones differ.
-Ink termInk(std::uint64_t epoch);
+ColorRole termColor(std::uint64_t epoch);
 
 struct Point
 {
@@ -71,7 +71,7 @@ enum class Dash : std::uint8_t { Solid, Dashed, Dotted };
 
 struct Stroke
 {
-    Ink ink = Ink::Line;
+    ColorRole color = ColorRole::Line;
     double width = 1;
     Dash dash = Dash::Solid;
     double opacity = 1;
@@ -80,7 +80,7 @@ struct Stroke
 
 struct Fill
 {
-    Ink ink = Ink::Panel;
+    ColorRole color = ColorRole::Panel;
     double opacity = 1;
     friend bool operator==(const Fill&, const Fill&) = default;
 };
@@ -174,7 +174,7 @@ struct TextItem
     Point at{}; ///< left end of the baseline
 
     std::string text{};
-    Ink ink = Ink::Text;
+    ColorRole color = ColorRole::Text;
     double size = 12.5;
     Typeface face = Typeface::Ui;
     Align align = Align::Left;
@@ -212,7 +212,7 @@ struct MarkItem
     Mark mark = Mark::Star;
     Point centre{};
     double size = 12;
-    Ink ink = Ink::Bad;
+    ColorRole color = ColorRole::Bad;
     friend bool operator==(const MarkItem&, const MarkItem&) = default;
 };
 

@@ -27,7 +27,7 @@ struct Gauge
     double value = 0;
     double whole = 0;
     std::optional<double> needs{}; ///< a threshold, such as a majority
-    Ink ink = Ink::Calm;
+    ColorRole color = ColorRole::Calm;
     std::size_t line = 0; ///< of the scenario; with the node it identifies the gauge
     friend bool operator==(const Gauge&, const Gauge&) = default;
 };

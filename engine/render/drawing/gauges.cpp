@@ -24,11 +24,11 @@ void drawValueBox(Drawing& drawing, const Gauge& gauge, const Rect& row, const S
                   const TextMeasure& measure)
 {
     const Rect box{row.x, row.y, row.width, row.height - 6};
-    drawing.add(RectItem{box, 5, {gauge.ink, 0.16}, true, {gauge.ink, 1.1}, true}, subject);
+    drawing.add(RectItem{box, 5, {gauge.color, 0.16}, true, {gauge.color, 1.1}, true}, subject);
     auto text = fit(measure,
                     {{},
                      gauge.text,
-                     gauge.ink == Ink::Calm ? Ink::Text : gauge.ink,
+                     gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color,
                      12.5,
                      looksLikeData(gauge.text) ? Typeface::Data : Typeface::UiBold,
                      Align::Centre},
@@ -42,14 +42,14 @@ void drawTallyDots(Drawing& drawing, const Gauge& gauge, const Rect& track, cons
     const double pitch = std::min(14.0, track.width / gauge.whole);
     const double radius = std::min(track.height / 2, 0.4 * pitch);
     for (int dot = 0; dot < static_cast<int>(gauge.whole); ++dot) {
-        const Fill fill = dot < gauge.value ? Fill{gauge.ink} : Fill{Ink::Faint, 0.3};
+        const Fill fill = dot < gauge.value ? Fill{gauge.color} : Fill{ColorRole::Faint, 0.3};
         drawing.add(
             EllipseItem{{track.x + radius + pitch * dot, track.centre().y}, radius, radius, fill},
             subject);
     }
     if (gauge.needs && *gauge.needs > 0 && *gauge.needs < gauge.whole) {
         const double x = track.x + radius + pitch * (*gauge.needs - 0.5);
-        drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {Ink::Muted, 1}},
+        drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {ColorRole::Muted, 1}},
                     subject);
     }
 }
@@ -59,16 +59,16 @@ void drawGaugeBar(Drawing& drawing, const Gauge& gauge, const Rect& track, const
     const auto widthOf = [&](double value) {
         return gauge.whole > 0 ? track.width * std::clamp(value / gauge.whole, 0.0, 1.0) : 0;
     };
-    drawing.add(RectItem{track, 3, {gauge.ink == Ink::Bad ? Ink::Bad : Ink::Faint, 0.22}}, subject);
+    drawing.add(RectItem{track, 3, {gauge.color == ColorRole::Bad ? ColorRole::Bad : ColorRole::Faint, 0.22}}, subject);
     if (const double width = widthOf(gauge.value); width > 0) {
         drawing.add(RectItem{{track.x, track.y, width, track.height},
                              std::min(3.0, width / 2),
-                             {gauge.ink}},
+                             {gauge.color}},
                     subject);
     }
     if (gauge.needs) {
         const double x = track.x + widthOf(*gauge.needs);
-        drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {Ink::Text, 1}},
+        drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {ColorRole::Text, 1}},
                     subject);
     }
 }
@@ -86,9 +86,9 @@ void drawGauge(Drawing& drawing, const Gauge& gauge, const Rect& row, const Subj
     if (gauge.kind == GaugeKind::Value || gauge.kind == GaugeKind::Mark) {
         return drawValueBox(drawing, gauge, row, subject, measure);
     }
-    const auto ink = gauge.ink == Ink::Calm ? Ink::Text : gauge.ink;
+    const auto color = gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color;
     drawing.add(
-        fit(measure, {{row.x, row.y + 9.5}, gauge.text, ink, 11, Typeface::UiBold}, row.width, 8),
+        fit(measure, {{row.x, row.y + 9.5}, gauge.text, color, 11, Typeface::UiBold}, row.width, 8),
         subject);
     const Rect track{row.x, row.y + 14, row.width, 9};
     if (gauge.kind == GaugeKind::Tally && gauge.whole >= 1 && gauge.whole <= mostTallyDots) {

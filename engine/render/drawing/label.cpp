@@ -37,16 +37,16 @@ Voice ownVoice(const trace::About& about, const node::Payload& payload)
     return card != nullptr ? card->voice : Voice::Plain;
 }
 
-Ink typeInk(const node::Payload& payload, Channel channel)
+ColorRole typeColor(const node::Payload& payload, Channel channel)
 {
     const auto& shape = *payload.shape();
     const bool isVariant =
         shape.kind == describe::ShapeKind::Variant && payload.tag() < shape.fields.size();
     const auto tone = isVariant ? shape.fields[payload.tag()].shape->tone : shape.tone;
     if (tone == describe::Tone::Neutral) {
-        return channel == Channel::Message ? Ink::Calm : Ink::Busy;
+        return channel == Channel::Message ? ColorRole::Calm : ColorRole::Busy;
     }
-    return inkOf(tone);
+    return colorOf(tone);
 }
 
 /// The Send behind a message's event; none for other events.
@@ -142,16 +142,16 @@ Label ownLabel(const trace::About& about, const node::Payload& payload, Channel 
     if (payload.name() == refusalName) {
         const auto* reason = scope.find("reason");
         const bool known = reason != nullptr && reason->kind() == describe::ShapeKind::Text;
-        return {known ? refusalFor(reason->asText(), words) : words.said("refused"), Ink::Bad,
+        return {known ? refusalFor(reason->asText(), words) : words.said("refused"), ColorRole::Bad,
                 Voice::Refusal};
     }
     if (payload.name() == redirectName && channel == Channel::Reply) {
-        return {scope.say(scope.holds("to") ? "ask {to}" : "ask another", words), Ink::Muted};
+        return {scope.say(scope.holds("to") ? "ask {to}" : "ask another", words), ColorRole::Muted};
     }
     const auto* card = scope.choose(about.card.pictures.messages, payload.name());
     Label label{card != nullptr && !card->words.empty() ? scope.say(card->words, words)
                                                         : words.content(payload, about.names()),
-                typeInk(payload, channel), card != nullptr ? card->voice : Voice::Plain};
+                typeColor(payload, channel), card != nullptr ? card->voice : Voice::Plain};
     if (card == nullptr && channel == Channel::Reply && label.text == "done") {
         label.text = words.said(label.text);
     }
@@ -159,12 +159,12 @@ Label ownLabel(const trace::About& about, const node::Payload& payload, Channel 
         label.text = card->words.empty() || !stagingOf(words).shows("reasons")
             ? words.said("refused")
             : fill(words.refused, {label.text});
-        label.ink = Ink::Bad;
+        label.color = ColorRole::Bad;
     } else if (label.voice == Voice::Routine) {
-        label.ink = Ink::Faint;
+        label.color = ColorRole::Faint;
     } else {
-        label.ink =
-            inkNamedBy(label.text).value_or(label.voice == Voice::Consent ? Ink::Good : label.ink);
+        label.color =
+            colorNamedBy(label.text).value_or(label.voice == Voice::Consent ? ColorRole::Good : label.color);
     }
     return label;
 }
@@ -195,10 +195,10 @@ Label labelOf(const trace::Trace& trace, EventId id, const Words& words)
     if (event.kind == Kind::Reply
         && event.detail == static_cast<std::uint8_t>(node::Answer::Unknown)
         && (payload == nullptr || payload->name() == refusalName)) {
-        return {words.said("timed out"), Ink::Muted}; // it may still take effect
+        return {words.said("timed out"), ColorRole::Muted}; // it may still take effect
     }
     if (payload == nullptr) {
-        return {event.kind == Kind::Reply ? words.said("unknown") : "?", Ink::Muted};
+        return {event.kind == Kind::Reply ? words.said("unknown") : "?", ColorRole::Muted};
     }
     const auto send = sendBehind(trace, id);
     const auto channel = send       ? static_cast<Channel>(trace[send].detail)
@@ -207,9 +207,9 @@ Label labelOf(const trace::Trace& trace, EventId id, const Words& words)
     auto label = labelOf(trace.about(), *payload, channel, words);
     label.voice = voiceInContext(trace, id, label.voice);
     if (label.voice == Voice::Routine) {
-        label.ink = Ink::Faint;
+        label.color = ColorRole::Faint;
     } else if (label.voice == Voice::Refusal && send && payload->name() != refusalName) {
-        label.ink = Ink::Bad;
+        label.color = ColorRole::Bad;
         const auto reason = reasonOf(trace, send);
         const bool isRenamed = newNameOf(trace.about(), *payload, label.voice, words) != nullptr;
         label.text = reason && !isRenamed && isLabelled(*payload, channel, words)

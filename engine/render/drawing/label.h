@@ -13,7 +13,7 @@ namespace lightcone::render {
 struct Label
 {
     std::string text; ///< "append x=5", "refused: its log is longer, up to 4"
-    Ink ink = Ink::Calm;
+    ColorRole color = ColorRole::Calm;
     node::Voice voice = node::Voice::Plain;
 };
 

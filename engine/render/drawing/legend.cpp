@@ -43,24 +43,24 @@ public:
 
     void add(Shape shape) { m_entries.back().sample.add(std::move(shape)); }
 
-    void card(const Stroke& border, Ink inside = Ink::Raised)
+    void card(const Stroke& border, ColorRole inside = ColorRole::Raised)
     {
         add(RectItem{{12, 3, 60, 20}, 6, {inside}, true, border, true});
     }
 
-    void text(const std::string& words, Ink ink, double base = middle + 4)
+    void text(const std::string& words, ColorRole color, double base = middle + 4)
     {
-        add(TextItem{{legendSampleWidth / 2, base}, words, ink, 10.5, Typeface::Ui, Align::Centre});
+        add(TextItem{{legendSampleWidth / 2, base}, words, color, 10.5, Typeface::Ui, Align::Centre});
     }
 
-    void pill(const std::string& text, const Fill& fill, const Stroke& border, Ink ink)
+    void pill(const std::string& text, const Fill& fill, const Stroke& border, ColorRole color)
     {
         const double width = m_measure.width(text, Typeface::UiBold, 10.5) + 18;
         const Rect rect{(legendSampleWidth - width) / 2, middle - 9, width, 18};
         add(RectItem{rect, 9, fill, true, border, true});
         add(TextItem{{legendSampleWidth / 2, middle + 3.8},
                      text,
-                     ink,
+                     color,
                      10.5,
                      Typeface::UiBold,
                      Align::Centre});
@@ -71,14 +71,14 @@ public:
         add(LineItem{{4, middle}, {legendSampleWidth - 4, middle}, stroke, arrow});
     }
 
-    void mark(Mark mark, double size, Ink ink, double x = legendSampleWidth / 2)
+    void mark(Mark mark, double size, ColorRole color, double x = legendSampleWidth / 2)
     {
-        add(MarkItem{mark, {x, middle}, size, ink});
+        add(MarkItem{mark, {x, middle}, size, color});
     }
 
-    void dot(double x, Ink ink, double radius, double opacity = 1)
+    void dot(double x, ColorRole color, double radius, double opacity = 1)
     {
-        add(EllipseItem{{x, middle}, radius, radius, {ink, opacity}});
+        add(EllipseItem{{x, middle}, radius, radius, {color, opacity}});
     }
 
 private:
@@ -108,14 +108,14 @@ void explainCards(Samples& samples, const node::Card& card, const LegendWords& w
     const auto& state = *card.state;
     if (const auto roles = rolesInCharge(state, words.terms); !roles.empty()) {
         samples.next(fill(words.authority, {roles}));
-        samples.card({Ink::Strong, 2.6});
+        samples.card({ColorRole::Strong, 2.6});
     }
     const auto& staging = stagingOf(words.terms);
     if (const auto epoch = state.fieldWith(Facet::Epoch);
         epoch && staging.showsField(state.fields[*epoch].name)) {
         const auto name = words.terms.named(state.fields[*epoch].name);
         samples.next(fill(words.epoch, {name}));
-        samples.text(name + " 3", Ink::Muted);
+        samples.text(name + " 3", ColorRole::Muted);
     }
     const bool namesTimers = std::ranges::any_of(
         card.pictures.fields, [](const auto& field) { return field.name.starts_with("timer."); });
@@ -123,79 +123,79 @@ void explainCards(Samples& samples, const node::Card& card, const LegendWords& w
         && staging.shows("timers")) {
         const Point centre{legendSampleWidth / 2, middle};
         samples.next(words.timer);
-        samples.add(ArcItem{centre, 5, 0, 360, {Ink::Faint, 2.2, Dash::Solid, 0.25}});
-        samples.add(ArcItem{centre, 5, 0, 240, {Ink::Cursor, 2.2}});
+        samples.add(ArcItem{centre, 5, 0, 360, {ColorRole::Faint, 2.2, Dash::Solid, 0.25}});
+        samples.add(ArcItem{centre, 5, 0, 240, {ColorRole::Cursor, 2.2}});
     }
 }
 
 void explainMessages(Samples& samples, const node::Card& card, const LegendWords& words)
 {
     samples.next(words.client);
-    samples.add(RectItem{{8, 0, 68, 26}, 8, {Ink::Panel}, true, {Ink::Faint, 1}, true});
-    samples.text("c1 get x", Ink::Text, 11);
-    samples.text("x=5", Ink::Good, 22);
+    samples.add(RectItem{{8, 0, 68, 26}, 8, {ColorRole::Panel}, true, {ColorRole::Faint, 1}, true});
+    samples.text("c1 get x", ColorRole::Text, 11);
+    samples.text("x=5", ColorRole::Good, 22);
     samples.next(words.way);
-    samples.link({Ink::Faint, 1.4, Dash::Solid, 0.75}, true);
+    samples.link({ColorRole::Faint, 1.4, Dash::Solid, 0.75}, true);
     samples.next(words.message);
-    samples.pill("Ping", {Ink::Calm}, {Ink::Calm, 0}, Ink::Panel);
+    samples.pill("Ping", {ColorRole::Calm}, {ColorRole::Calm, 0}, ColorRole::Panel);
     samples.next(words.refusal);
-    samples.pill(words.terms.said("refused"), {Ink::Bad}, {Ink::Bad, 0}, Ink::Panel);
+    samples.pill(words.terms.said("refused"), {ColorRole::Bad}, {ColorRole::Bad, 0}, ColorRole::Panel);
     if (std::ranges::count(card.pictures.messages, node::Voice::Routine, &node::WordsCard::voice)
             > 0
         && stagingOf(words.terms).shows("heartbeats") && stagingOf(words.terms).messages.all) {
         samples.next(words.heartbeat);
-        samples.link({Ink::Faint, 1, Dash::Solid, 0.25});
-        samples.dot(legendSampleWidth / 2, Ink::Faint, 3, 0.55);
+        samples.link({ColorRole::Faint, 1, Dash::Solid, 0.25});
+        samples.dot(legendSampleWidth / 2, ColorRole::Faint, 3, 0.55);
     }
     if (card.state && card.state->fieldWith(Facet::Level) && !card.state->fieldWith(Facet::Log)) {
         samples.next(words.stream);
-        samples.dot(20, Ink::Calm, 3.2);
-        samples.dot(42, Ink::Cursor, 3.8);
-        samples.dot(64, Ink::Bad, 4.5);
+        samples.dot(20, ColorRole::Calm, 3.2);
+        samples.dot(42, ColorRole::Cursor, 3.8);
+        samples.dot(64, ColorRole::Bad, 4.5);
         samples.next(words.answers);
-        samples.dot(31, Ink::Good, 3.2);
-        samples.mark(Mark::Death, 9, Ink::Bad, 53);
+        samples.dot(31, ColorRole::Good, 3.2);
+        samples.mark(Mark::Death, 9, ColorRole::Bad, 53);
     }
     samples.next(words.lost);
-    samples.pill("× Ping", {Ink::Panel}, {Ink::Bad, 1.3, Dash::Dashed}, Ink::Bad);
+    samples.pill("× Ping", {ColorRole::Panel}, {ColorRole::Bad, 1.3, Dash::Dashed}, ColorRole::Bad);
     samples.next(words.held);
-    samples.pill("Ping", {Ink::Panel}, {Ink::Calm, 1.2, Dash::Dashed}, Ink::Calm);
+    samples.pill("Ping", {ColorRole::Panel}, {ColorRole::Calm, 1.2, Dash::Dashed}, ColorRole::Calm);
 }
 
 void explainFaults(Samples& samples, const LegendWords& words)
 {
     samples.next(words.wall);
-    samples.add(RectItem{{12, 1, 30, 24}, 0, {Ink::Owner1, 0.11}});
-    samples.add(LineItem{{42, 1}, {42, 25}, {Ink::Bad, 4.5}});
+    samples.add(RectItem{{12, 1, 30, 24}, 0, {ColorRole::Owner1, 0.11}});
+    samples.add(LineItem{{42, 1}, {42, 25}, {ColorRole::Bad, 4.5}});
     samples.next(words.cut);
-    samples.link({Ink::Bad, 1.5, Dash::Dashed});
-    samples.mark(Mark::Cut, 18, Ink::Bad);
+    samples.link({ColorRole::Bad, 1.5, Dash::Dashed});
+    samples.mark(Mark::Cut, 18, ColorRole::Bad);
     samples.next(words.changed);
-    samples.link({Ink::Strong, 1.1, Dash::Dotted});
-    samples.mark(Mark::Link, 15, Ink::Strong);
+    samples.link({ColorRole::Strong, 1.1, Dash::Dotted});
+    samples.mark(Mark::Link, 15, ColorRole::Strong);
     samples.next(words.crashed);
-    samples.card({Ink::Bad, 1.4, Dash::Dashed}, Ink::Panel);
-    samples.mark(Mark::Crash, 14, Ink::Bad, 12);
+    samples.card({ColorRole::Bad, 1.4, Dash::Dashed}, ColorRole::Panel);
+    samples.mark(Mark::Crash, 14, ColorRole::Bad, 12);
     samples.next(words.paused);
-    samples.card({Ink::Muted, 1.6, Dash::Dotted});
-    samples.mark(Mark::Pause, 14, Ink::Strong, 12);
+    samples.card({ColorRole::Muted, 1.6, Dash::Dotted});
+    samples.mark(Mark::Pause, 14, ColorRole::Strong, 12);
     samples.next(words.faulty);
-    samples.mark(Mark::Disk, 14, Ink::Bad, 31);
-    samples.mark(Mark::Clock, 14, Ink::Bad, 53);
+    samples.mark(Mark::Disk, 14, ColorRole::Bad, 31);
+    samples.mark(Mark::Clock, 14, ColorRole::Bad, 53);
 }
 
 void explainGuesses(Samples& samples, const trace::About& about, const LegendWords& words)
 {
     if (trace::capabilitiesOf(about).readsLines) {
         samples.next(words.logged);
-        samples.link({Ink::Calm, 1.5}, true);
+        samples.link({ColorRole::Calm, 1.5}, true);
         samples.next(words.inferred);
-        samples.link({Ink::Calm, 1.5, Dash::Dotted}, true);
+        samples.link({ColorRole::Calm, 1.5, Dash::Dotted}, true);
     }
     if (trace::guessesCauses(about)) {
         samples.next(words.guessed);
-        samples.link({Ink::Calm, 1.5}, true);
-        samples.add(guessedCauseMark({6, middle}, Ink::Calm));
+        samples.link({ColorRole::Calm, 1.5}, true);
+        samples.add(guessedCauseMark({6, middle}, ColorRole::Calm));
     }
 }
 
@@ -213,11 +213,11 @@ std::vector<LegendEntry> legend(const trace::About& about, const LegendWords& wo
     explainMessages(samples, about.card, words);
     explainFaults(samples, words);
     samples.next(words.lit);
-    samples.add(RectItem{{9.5, 0.5, 65, 25}, 8, {}, false, {Ink::Cursor, 2.5}, true});
-    samples.card({Ink::Faint, 1.1});
+    samples.add(RectItem{{9.5, 0.5, 65, 25}, 8, {}, false, {ColorRole::Cursor, 2.5}, true});
+    samples.card({ColorRole::Faint, 1.1});
     samples.next(words.covered);
-    samples.add(RectItem{{16, middle - 8, 52, 16}, 3, {Ink::Line, 0.7}});
-    samples.add(TextItem{{42, middle + 4}, "?", Ink::Muted, 11.5, Typeface::UiBold, Align::Centre});
+    samples.add(RectItem{{16, middle - 8, 52, 16}, 3, {ColorRole::Line, 0.7}});
+    samples.add(TextItem{{42, middle + 4}, "?", ColorRole::Muted, 11.5, Typeface::UiBold, Align::Centre});
     return entries;
 }
 
@@ -259,7 +259,7 @@ Drawing drawLegend(const std::vector<LegendEntry>& entries, double width, double
         const auto lines = static_cast<double>(texts[i].size());
         double base = y + std::max(0.0, legendSampleHeight - lineHeight * lines) / 2 + 12.7;
         for (const auto& line : texts[i]) {
-            drawing.add(TextItem{{x + left, base}, line, Ink::Text, textSize});
+            drawing.add(TextItem{{x + left, base}, line, ColorRole::Text, textSize});
             base += lineHeight;
         }
         y += heights[i];

@@ -10,19 +10,19 @@ class Sign
 public:
     explicit Sign(const MarkItem& mark)
         : m_centre(mark.centre)
-        , m_ink(mark.ink)
+        , m_color(mark.color)
         , m_unit(mark.size / 2)
     {
         stroke();
     }
 
-    void stroke(double width = 1.5) { stroke(width, m_ink); }
-    void stroke(double width, Ink ink) { m_stroke = {ink, width}; }
+    void stroke(double width = 1.5) { stroke(width, m_color); }
+    void stroke(double width, ColorRole color) { m_stroke = {color, width}; }
 
     void badge()
     {
         m_shapes.push_back(
-            EllipseItem{m_centre, m_unit, m_unit, {Ink::Ground}, true, {m_ink, 1.4}, true});
+            EllipseItem{m_centre, m_unit, m_unit, {ColorRole::Ground}, true, {m_color, 1.4}, true});
     }
 
     void line(double x1, double y1, double x2, double y2)
@@ -43,9 +43,9 @@ public:
             path.points.push_back(at(corner.x, corner.y));
         }
         path.closed = true;
-        path.fill = {m_ink};
+        path.fill = {m_color};
         path.filled = true;
-        path.stroke = {m_ink, 0};
+        path.stroke = {m_color, 0};
         m_shapes.push_back(std::move(path));
     }
 
@@ -65,10 +65,10 @@ public:
                                     true});
     }
 
-    void dot(double x, double y, double r) { dot(x, y, r, m_ink); }
-    void dot(double x, double y, double r, Ink ink)
+    void dot(double x, double y, double r) { dot(x, y, r, m_color); }
+    void dot(double x, double y, double r, ColorRole color)
     {
-        m_shapes.push_back(EllipseItem{at(x, y), r * m_unit, r * m_unit, {ink}});
+        m_shapes.push_back(EllipseItem{at(x, y), r * m_unit, r * m_unit, {color}});
     }
 
     std::vector<Shape> take() { return std::move(m_shapes); }
@@ -80,7 +80,7 @@ private:
     }
 
     Point m_centre;
-    Ink m_ink;
+    ColorRole m_color;
     double m_unit;
     Stroke m_stroke{};
     std::vector<Shape> m_shapes;
@@ -240,9 +240,9 @@ std::vector<Shape> shapesOf(const MarkItem& mark)
         return sign.take();
     case Mark::Violation:
         sign.fill({{0, -0.95}, {1.0, 0.85}, {-1.0, 0.85}});
-        sign.stroke(1.6, Ink::Ground);
+        sign.stroke(1.6, ColorRole::Ground);
         sign.line(0, -0.3, 0, 0.2);
-        sign.dot(0, 0.55, 0.13, Ink::Ground);
+        sign.dot(0, 0.55, 0.13, ColorRole::Ground);
         return sign.take();
     case Mark::Act:
         sign.fill({{-0.4, -0.7}, {0.6, 0.25}, {0.1, 0.3}, {-0.05, 0.75}});

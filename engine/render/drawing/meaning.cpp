@@ -91,25 +91,25 @@ std::uint64_t entryEpoch(const Value& entry)
     return known ? epoch->held().asUInt() : 0;
 }
 
-std::optional<Ink> inkNamedBy(std::string_view text)
+std::optional<ColorRole> colorNamedBy(std::string_view text)
 {
-    static constexpr std::array<std::pair<std::string_view, Ink>, 10> colours{{
-        {"red", Ink::Bad},
-        {"green", Ink::Good},
-        {"blue", Ink::Calm},
-        {"purple", Ink::Strong},
-        {"violet", Ink::Strong},
-        {"teal", Ink::Busy},
-        {"pink", Ink::Owner3},
-        {"yellow", Ink::Owner4},
-        {"orange", Ink::Owner5},
-        {"grey", Ink::Owner7},
+    static constexpr std::array<std::pair<std::string_view, ColorRole>, 10> colours{{
+        {"red", ColorRole::Bad},
+        {"green", ColorRole::Good},
+        {"blue", ColorRole::Calm},
+        {"purple", ColorRole::Strong},
+        {"violet", ColorRole::Strong},
+        {"teal", ColorRole::Busy},
+        {"pink", ColorRole::Owner3},
+        {"yellow", ColorRole::Owner4},
+        {"orange", ColorRole::Owner5},
+        {"grey", ColorRole::Owner7},
     }};
     while (!text.empty()) {
         const auto end = std::min(text.find_first_of(" =,:"), text.size());
-        for (const auto& [name, ink] : colours) {
+        for (const auto& [name, color] : colours) {
             if (text.substr(0, end) == name) {
-                return ink;
+                return color;
             }
         }
         text.remove_prefix(std::min(end + 1, text.size()));
@@ -200,9 +200,9 @@ std::string Scope::say(std::string_view words, const Words& language) const
     return language.said(said);
 }
 
-Ink warningInk(const Words& words)
+ColorRole warningColor(const Words& words)
 {
-    return words.staging ? Ink::Bad : Ink::Cursor;
+    return words.staging ? ColorRole::Bad : ColorRole::Cursor;
 }
 
 bool isPassingRole(const trace::About& about, std::string_view enumerator)
@@ -247,18 +247,18 @@ ShownRole roleOf(const trace::About& about, const trace::NodeState& node, const 
     return role;
 }
 
-Ink ownerInk(const trace::About& about, NodeId owner)
+ColorRole ownerColor(const trace::About& about, NodeId owner)
 {
     const auto found = std::ranges::find(about.members, owner, &node::Member::id);
     if (found == about.members.end()) {
-        return Ink::Faint;
+        return ColorRole::Faint;
     }
     const auto place =
         std::ranges::count_if(about.members.begin(), found, [&](const node::Member& member) {
             return member.tier == found->tier;
         });
-    return static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0)
-                            + static_cast<std::size_t>(place) % ownerInks);
+    return static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0)
+                            + static_cast<std::size_t>(place) % ownerColorCount);
 }
 
 } // namespace lightcone::render

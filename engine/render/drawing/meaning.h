@@ -35,7 +35,7 @@ std::string entryText(const describe::Value& entry, const describe::NodeNames&);
 std::uint64_t entryEpoch(const describe::Value& entry);
 
 /// The colour that a text names, as in "green" or "accept green"; nothing if it names none.
-std::optional<Ink> inkNamedBy(std::string_view text);
+std::optional<ColorRole> colorNamedBy(std::string_view text);
 
 /// Words the values that a card's paths lead to.
 class Scope : public trace::CardScope
@@ -65,7 +65,7 @@ std::string shownData(const std::string& name, const Words&);
 
 /// For what is part of healthy work, but has a price: a lock, a dirty read. It is red only in a
 /// lesson, which is about it.
-Ink warningInk(const Words&);
+ColorRole warningColor(const Words&);
 
 /// Whether each request can bring this role for a moment, so that it is no trouble in itself.
 bool isPassingRole(const trace::About&, std::string_view enumerator);
@@ -80,6 +80,6 @@ ShownRole roleOf(const trace::About&, const trace::NodeState&, const Words&);
 
 /// The colour of a node that owns keys, from its index among the members of its tier. It is the
 /// same in all pictures.
-Ink ownerInk(const trace::About&, NodeId owner);
+ColorRole ownerColor(const trace::About&, NodeId owner);
 
 } // namespace lightcone::render

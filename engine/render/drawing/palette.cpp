@@ -57,14 +57,14 @@ Result<Palette> Palette::read(std::string_view tokens, Shade shade)
     }
     const auto* owners = set->get_object().if_contains("owners");
     const auto* list = owners != nullptr ? owners->if_array() : nullptr;
-    for (std::size_t i = 0; i < ownerInks; ++i) {
+    for (std::size_t i = 0; i < ownerColorCount; ++i) {
         const auto* text = list != nullptr && i < list->size() ? (*list)[i].if_string() : nullptr;
         const auto colour = text != nullptr ? parseColour(*text) : std::nullopt;
         if (!colour) {
             return fail("the colour " + name + ".owners[" + std::to_string(i)
                         + "] is missing or invalid: expected a value such as #0F131A");
         }
-        palette.colours[static_cast<std::size_t>(Ink::Owner0) + i] = *colour;
+        palette.colours[static_cast<std::size_t>(ColorRole::Owner0) + i] = *colour;
     }
     return palette;
 }

@@ -22,9 +22,9 @@ struct Rgb
 /// RGB values for inks, for output without a window.
 struct Palette
 {
-    std::array<Rgb, inkCount> colours{};
+    std::array<Rgb, colorRoleCount> colours{};
 
-    [[nodiscard]] Rgb of(Ink ink) const { return colours[static_cast<std::size_t>(ink)]; }
+    [[nodiscard]] Rgb of(ColorRole color) const { return colours[static_cast<std::size_t>(color)]; }
 
     /// Reads resources/theme/tokens.json. The error names a token that is missing or invalid.
     static Result<Palette> read(std::string_view tokens, Shade shade);

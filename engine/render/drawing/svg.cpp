@@ -83,9 +83,9 @@ public:
     std::string take() { return std::move(m_out); }
     void raw(std::string_view text) { m_out += text; }
 
-    [[nodiscard]] std::string hex(Ink ink) const
+    [[nodiscard]] std::string hex(ColorRole color) const
     {
-        const auto rgb = m_palette.of(ink);
+        const auto rgb = m_palette.of(color);
         return fmt::format("#{:02X}{:02X}{:02X}", rgb.red, rgb.green, rgb.blue);
     }
 
@@ -98,7 +98,7 @@ private:
 
     [[nodiscard]] std::string line(const Stroke& stroke) const
     {
-        auto text = fmt::format(" stroke=\"{}\" stroke-width=\"{}\"", hex(stroke.ink),
+        auto text = fmt::format(" stroke=\"{}\" stroke-width=\"{}\"", hex(stroke.color),
                                 number(stroke.width));
         if (stroke.dash == Dash::Dashed) {
             text += " stroke-dasharray=\"4 4\"";
@@ -111,7 +111,7 @@ private:
     [[nodiscard]] std::string area(const Fill& fill, bool filled) const
     {
         return filled
-            ? fmt::format(" fill=\"{}\"", hex(fill.ink)) + share("fill-opacity", fill.opacity)
+            ? fmt::format(" fill=\"{}\"", hex(fill.color)) + share("fill-opacity", fill.opacity)
             : std::string(" fill=\"none\"");
     }
 
@@ -143,7 +143,7 @@ private:
         m_out += fmt::format("<path d=\"M{} {}L{} {}L{} {}Z\" fill=\"{}\"{}/>\n", number(item.to.x),
                              number(item.to.y), number(base.x - uy * half),
                              number(base.y + ux * half), number(base.x + uy * half),
-                             number(base.y - ux * half), hex(item.stroke.ink),
+                             number(base.y - ux * half), hex(item.stroke.color),
                              share("fill-opacity", std::min(1.0, item.stroke.opacity + 0.1)));
         return base;
     }
@@ -212,7 +212,7 @@ private:
             "</text>\n",
             number(item.at.x), number(item.at.y), family, number(item.size),
             item.face == Typeface::UiBold ? " font-weight=\"600\"" : "", anchor,
-            item.struck ? " text-decoration=\"line-through\"" : "", hex(item.ink),
+            item.struck ? " text-decoration=\"line-through\"" : "", hex(item.color),
             share("fill-opacity", item.opacity), escaped(item.text));
     }
 
@@ -257,7 +257,7 @@ std::string toSvg(const Drawing& drawing, const Palette& palette, std::string_vi
         writer.raw("<title>" + escaped(title) + "</title>\n");
     }
     writer.raw(fmt::format("<rect width=\"100%\" height=\"100%\" fill=\"{}\"/>\n",
-                           writer.hex(Ink::Ground)));
+                           writer.hex(ColorRole::Ground)));
     for (const auto& item : drawing.items) {
         writer.write(item.shape, item.dimmed ? dimmedOpacity : 1);
     }

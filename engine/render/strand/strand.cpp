@@ -98,18 +98,18 @@ private:
             addToClient(id, event);
         }
         if (std::ranges::binary_search(m_wanted.idleTries, id)) {
-            addNote(id, event.node, m_words.said("retries"), Ink::Muted);
+            addNote(id, event.node, m_words.said("retries"), ColorRole::Muted);
         } else if (event.kind == Is::Send && event.node && event.peer) {
             addMessage(id, end, event.node, event.peer);
         } else if (event.kind == Is::Reply && gotNoAnswer(m_trace, id)) {
-            addNote(id, event.node, m_words.said("times out"), Ink::Bad);
+            addNote(id, event.node, m_words.said("times out"), ColorRole::Bad);
         } else if (isOfClient && !m_seesClients && event.node && event.peer) {
             const bool asks = event.kind == Is::Request;
             addMessage(id, id, asks ? event.node : event.peer, asks ? event.peer : event.node);
         } else if (isOfClient && !m_seesClients) {
-            addNote(id, event.node, labelOf(m_trace, id, m_words).text, Ink::Text);
+            addNote(id, event.node, labelOf(m_trace, id, m_words).text, ColorRole::Text);
         } else if (event.kind == Is::Note) {
-            addNote(id, event.node, m_words.said(trace::textOf(event)), Ink::Muted);
+            addNote(id, event.node, m_words.said(trace::textOf(event)), ColorRole::Muted);
         } else if (event.kind >= Is::Cut) {
             addLandmark(id, event);
         } else if (event.kind <= Is::Resume) {
@@ -124,7 +124,7 @@ private:
         auto& bars = m_strand.bars;
         m_nodes.insert(event.node);
         if (event.kind == Is::Request) {
-            bars.push_back({event.node, {}, Ink::Busy, id});
+            bars.push_back({event.node, {}, ColorRole::Busy, id});
         } else if (const auto own = std::find_if(bars.rbegin(), bars.rend(),
                                                  [&](auto& bar) { return bar.node == event.node; });
                    own != bars.rend() && !own->to) {
@@ -141,24 +141,24 @@ private:
         const auto fate = !end              ? Row::Fate::UnderWay
             : m_trace[end].kind == Is::Drop ? Row::Fate::Lost
                                             : Row::Fate::Arrived;
-        const auto ink = fate == Row::Fate::Lost ? Ink::Bad
-            : label.ink == Ink::Faint            ? Ink::Muted
-                                                 : label.ink;
+        const auto color = fate == Row::Fate::Lost ? ColorRole::Bad
+            : label.color == ColorRole::Faint            ? ColorRole::Muted
+                                                 : label.color;
         auto likeness = shortForm(label.text);
         if (periodOf(event.at) % 2 == 1) {
             likeness = likeness.substr(0, likeness.find(' '));
         } else if (!isClient(to) && event.cause && m_trace[event.cause].kind == Is::Deliver) {
             likeness += " " + shortForm(labelOf(m_trace, event.cause, m_words).text);
         }
-        fold({Row::Kind::Message, from, to, std::move(label.text), ink, fate, 1, id, end,
+        fold({Row::Kind::Message, from, to, std::move(label.text), color, fate, 1, id, end,
               trace::isInferred(m_trace, id) || trace::restsOnGuess(m_trace, id)},
              std::to_string(event.tag) + " " + likeness);
     }
 
-    void addNote(EventId id, NodeId node, std::string text, Ink ink)
+    void addNote(EventId id, NodeId node, std::string text, ColorRole color)
     {
         if (!text.empty()) {
-            fold({.kind = Row::Kind::Note, .node = node, .text = text, .ink = ink, .event = id},
+            fold({.kind = Row::Kind::Note, .node = node, .text = text, .color = color, .event = id},
                  text);
         }
     }
@@ -177,7 +177,7 @@ private:
         } else if (!text.empty()) {
             m_folds.clear();
             addNote(id, isOfOneNode(event) ? event.node : NodeId{}, std::move(text),
-                    signLookOf(event).ink);
+                    signLookOf(event).color);
         }
     }
 
@@ -192,7 +192,7 @@ private:
                 || m_trace[id].kind == Is::Timer)) {
             const auto& change = changes[after - 1];
             addNote(id, change.node, roleWords(m_trace.about(), change, m_words),
-                    roleInk(m_trace.about(), change, m_words));
+                    roleColor(m_trace.about(), change, m_words));
         }
     }
 
@@ -240,7 +240,7 @@ private:
         std::for_each(middle, rows.end() - kept, [&](const Row& row) { count += row.count; });
         *middle = {.kind = Row::Kind::Note,
                    .text = fill(m_words.said("{} more not shown"), {grouped(count)}),
-                   .ink = Ink::Muted,
+                   .color = ColorRole::Muted,
                    .event = middle->event};
         rows.erase(middle + 1, rows.end() - kept);
     }
@@ -276,7 +276,7 @@ private:
                     && !m_events.contains(change.front()))) {
                 addNote(change.front(), isOfLife ? event.node : NodeId{},
                         landmarkWords(m_trace.about(), event, change.size(), m_words),
-                        signLookOf(event).ink);
+                        signLookOf(event).color);
             }
         }
     }
@@ -343,7 +343,7 @@ private:
             rows.insert(std::ranges::find_if(rows, [&](const Row& row) { return row.event > end; }),
                         Row{.kind = Row::Kind::Wait,
                             .text = trace::durationText(wait.to - wait.from),
-                            .ink = wait.ink,
+                            .color = wait.color,
                             .event = lastBefore(wait.from),
                             .end = end,
                             .followsGap = endsWithGap});

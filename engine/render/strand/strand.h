@@ -19,7 +19,7 @@ struct StrandEvents
     {
         Instant from{};
         Instant to{};
-        Ink ink = Ink::Muted;
+        ColorRole color = ColorRole::Muted;
         friend bool operator==(const Wait&, const Wait&) = default;
     };
 
@@ -55,7 +55,7 @@ struct Strand
         NodeId node{};
         NodeId peer{};
         std::string text{}; ///< without the count
-        Ink ink = Ink::Calm;
+        ColorRole color = ColorRole::Calm;
         Fate fate = Fate::Arrived;
         std::uint64_t count = 1; ///< of folded repeats
         EventId event{}; ///< the first of them; for a wait, the event before it
@@ -69,7 +69,7 @@ struct Strand
     {
         NodeId node{};
         std::string text{};
-        Ink ink = Ink::Bad;
+        ColorRole color = ColorRole::Bad;
         EventId from{};
         EventId to{}; ///< none: it outlasts the strand
         std::string brief{}; ///< of a cut, where its text has no room

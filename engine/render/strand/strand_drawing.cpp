@@ -195,7 +195,7 @@ private:
             const auto text =
                 isShort && row.kind == Row::Kind::Message ? shortForm(row.text) : row.text;
             row.text =
-                fit(m_measure, {{}, text, row.ink, type, Typeface::UiBold}, longest, type).text;
+                fit(m_measure, {{}, text, row.color, type, Typeface::UiBold}, longest, type).text;
             m_places[i].text = needsWords(i) ? textOf(row) : "";
             m_places[i].width = m_measure.width(m_places[i].text, Typeface::UiBold, type);
         }
@@ -317,10 +317,10 @@ private:
             const Rect band{m_places[i].from.x, 2, m_places[i].to.x - m_places[i].from.x,
                             m_drawing.height - foot};
             if (row.kind == Row::Kind::Wait) {
-                m_drawing.add(RectItem{band, 5, {row.ink, 0.08}});
+                m_drawing.add(RectItem{band, 5, {row.color, 0.08}});
                 m_drawing.add(TextItem{{band.centre().x, m_drawing.height - 6},
                                        row.text,
-                                       row.ink,
+                                       row.color,
                                        type,
                                        Typeface::UiBold,
                                        Align::Centre});
@@ -333,8 +333,8 @@ private:
         const double right = m_drawing.width - 4;
         for (const auto& lane : m_strand.lanes) {
             const double y = m_y[lane.node];
-            m_drawing.add(LineItem{{m_left, y}, {right, y}, {Ink::Line, 1.3}});
-            m_drawing.add(fit(m_measure, {{4, y + 4}, lane.name, Ink::Text, 12.5, Typeface::UiBold},
+            m_drawing.add(LineItem{{m_left, y}, {right, y}, {ColorRole::Line, 1.3}});
+            m_drawing.add(fit(m_measure, {{4, y + 4}, lane.name, ColorRole::Text, 12.5, Typeface::UiBold},
                               m_left - 8),
                           {Subject::Kind::Lane, {}, lane.node});
         }
@@ -344,19 +344,19 @@ private:
             const Rect rect{x, m_y[bar.node] - half,
                             std::max((bar.to ? xOf(bar.to) : right) - x, 3.0), 2 * half};
             const Subject subject{Subject::Kind::Event, bar.from, bar.node};
-            m_drawing.add(RectItem{rect, 4, {Ink::Ground}}, subject);
+            m_drawing.add(RectItem{rect, 4, {ColorRole::Ground}}, subject);
             m_drawing.add(RectItem{rect,
                                    4,
-                                   {bar.ink, bar.text.empty() ? 0.3 : 0.12},
+                                   {bar.color, bar.text.empty() ? 0.3 : 0.12},
                                    true,
-                                   {bar.ink, 1, Dash::Dashed},
+                                   {bar.color, 1, Dash::Dashed},
                                    !bar.text.empty()},
                           subject);
             for (const auto& text : {bar.text, bar.brief}) {
                 if (!text.empty()
                     && m_measure.width(text, Typeface::UiBold, 10.5) + 8 <= rect.width) {
                     m_drawing.add(
-                        TextItem{{x + 4, rect.y + 11.5}, text, bar.ink, 10.5, Typeface::UiBold},
+                        TextItem{{x + 4, rect.y + 11.5}, text, bar.color, 10.5, Typeface::UiBold},
                         subject);
                     break;
                 }
@@ -364,7 +364,7 @@ private:
         }
         if (m_look.cursor) {
             const double x = xOf(m_look.cursor);
-            m_drawing.add(LineItem{{x, 2}, {x, m_drawing.height - foot}, {Ink::Cursor, 1.4}},
+            m_drawing.add(LineItem{{x, 2}, {x, m_drawing.height - foot}, {ColorRole::Cursor, 1.4}},
                           {Subject::Kind::Cursor});
         }
     }
@@ -383,18 +383,18 @@ private:
             if (row.kind == Row::Kind::Message) {
                 m_drawing.add(
                     LineItem{
-                        place.from, place.to, {row.ink, isAtCursor ? 2.6 : 1.4, dash}, !isLost},
+                        place.from, place.to, {row.color, isAtCursor ? 2.6 : 1.4, dash}, !isLost},
                     subjectOf(row));
             } else if (row.kind == Row::Kind::Note && !row.node) {
                 m_drawing.add(LineItem{{place.from.x, 2},
                                        {place.from.x, m_drawing.height - foot},
-                                       {row.ink, 1, Dash::Dashed}},
+                                       {row.color, 1, Dash::Dashed}},
                               subjectOf(row));
             } else if (!place.text.empty()) {
-                m_drawing.add(EllipseItem{place.from, 3, 3, {row.ink}}, subjectOf(row));
+                m_drawing.add(EllipseItem{place.from, 3, 3, {row.color}}, subjectOf(row));
             }
             if (isLost) {
-                m_drawing.add(MarkItem{Mark::Death, place.to, 9, Ink::Bad}, subjectOf(row));
+                m_drawing.add(MarkItem{Mark::Death, place.to, 9, ColorRole::Bad}, subjectOf(row));
             }
         }
     }
@@ -405,11 +405,11 @@ private:
             const auto& row = m_strand.rows[i];
             if (const auto& box = m_places[i].box) {
                 m_drawing.add(
-                    RectItem{{box->x - 1, box->y, box->width + 2, line}, 3, {Ink::Ground, 0.8}},
+                    RectItem{{box->x - 1, box->y, box->width + 2, line}, 3, {ColorRole::Ground, 0.8}},
                     subjectOf(row));
                 m_drawing.add(
                     TextItem{
-                        {box->x, box->y + 11}, m_places[i].text, row.ink, type, Typeface::UiBold},
+                        {box->x, box->y + 11}, m_places[i].text, row.color, type, Typeface::UiBold},
                     subjectOf(row));
             }
         }

@@ -173,18 +173,18 @@ private:
     {
         if (life.life == trace::Life::Crashed) {
             const auto begin = life.event ? m_trace[life.event] : trace::Event{};
-            return {node, absenceWords(m_trace.about(), begin, m_words).state, Ink::Bad,
+            return {node, absenceWords(m_trace.about(), begin, m_words).state, ColorRole::Bad,
                     life.event};
         }
         if (life.life == trace::Life::Paused && cut.contains(node)) {
             return {node,     m_words.isPaused + " · " + textOfCuts(node, cut.at(node)),
-                    Ink::Bad, now,
+                    ColorRole::Bad, now,
                     {},       m_words.isPaused};
         }
         if (life.life == trace::Life::Paused) {
-            return {node, m_words.isPaused, Ink::Muted, life.event};
+            return {node, m_words.isPaused, ColorRole::Muted, life.event};
         }
-        return cut.contains(node) ? Strand::Bar{node, textOfCuts(node, cut.at(node)), Ink::Bad, now,
+        return cut.contains(node) ? Strand::Bar{node, textOfCuts(node, cut.at(node)), ColorRole::Bad, now,
                                                 {},   m_words.said("cut off")}
                                   : Strand::Bar{};
     }

@@ -21,11 +21,11 @@ void drawAnomalyBadge(Frame& frame, Point at, const std::string& text, bool stro
     const double radius = strong ? anomalyBadge : 7.5;
     frame.labels.block({at.x - radius, at.y - radius, 2 * radius, 2 * radius});
     frame.drawing.add(
-        EllipseItem{at, radius, radius, {Ink::Raised}, true, {Ink::Bad, strong ? 2.0 : 1.0}, true},
+        EllipseItem{at, radius, radius, {ColorRole::Raised}, true, {ColorRole::Bad, strong ? 2.0 : 1.0}, true},
         subject);
     frame.drawing.add(TextItem{{at.x, at.y + 3.8},
                                std::string(describe::utf8Prefix(text, 4)),
-                               strong ? Ink::Text : Ink::Bad,
+                               strong ? ColorRole::Text : ColorRole::Bad,
                                10.5,
                                Typeface::UiBold,
                                Align::Centre},
@@ -54,7 +54,7 @@ void drawAnomalyArrow(Frame& frame, Point from, Point to, std::size_t number,
             points.push_back(point);
         }
     }
-    const Stroke stroke{Ink::Bad, 2};
+    const Stroke stroke{ColorRole::Bad, 2};
     if (points.size() >= 2) {
         auto tail = points.rbegin() + 1;
         while (tail + 1 != points.rend()
@@ -81,7 +81,7 @@ std::vector<Point> drawAnomalyOperations(Frame& frame, const trace::Explanation&
         const double right = std::max(xOf(std::max(each.reply, each.request)), left + 4);
         const auto lane = frame.yOf(frame.trace[EventId(each.request)].peer);
         Point place{(left + right) / 2, lane.value_or(rulerHeight + anomalyBadge)};
-        frame.drawing.add(RectItem{{left, place.y - 4, right - left, 8}, 3, {Ink::Bad, 0.55}},
+        frame.drawing.add(RectItem{{left, place.y - 4, right - left, 8}, 3, {ColorRole::Bad, 0.55}},
                           {Subject::Kind::Event, EventId(each.request)});
         constexpr double apart = 4 * anomalyBadge;
         while (std::ranges::any_of(places, [&](Point other) {
@@ -98,7 +98,7 @@ std::vector<Point> drawAnomalyOperations(Frame& frame, const trace::Explanation&
 struct AnomalyLine
 {
     std::string text;
-    Ink ink = Ink::Text;
+    ColorRole color = ColorRole::Text;
     Typeface face = Typeface::Ui;
 };
 
@@ -118,7 +118,7 @@ void addAnomalyLines(const Frame& frame, const AnomalyLine& whole, double width,
                 ? line.substr(0, blank)
                 : describe::utf8Prefix(line, line.size() - 1);
         }
-        lines.push_back({indent + std::string(line), whole.ink, whole.face});
+        lines.push_back({indent + std::string(line), whole.color, whole.face});
         rest.remove_prefix(line.size());
     }
 }
@@ -132,7 +132,7 @@ void drawAnomalyCard(Frame& frame, const trace::Explanation& explanation,
         std::max((frame.scale.height - rulerHeight - 14) / anomalyRow, 2.0));
     const auto& words = frame.options.words;
     std::vector<AnomalyLine> lines;
-    addAnomalyLines(frame, {words.said(explanation.text), Ink::Bad, Typeface::UiBold}, widest,
+    addAnomalyLines(frame, {words.said(explanation.text), ColorRole::Bad, Typeface::UiBold}, widest,
                     lines);
     for (std::size_t i = 0; i < std::min(explanation.steps.size(), room); ++i) {
         addAnomalyLines(frame,
@@ -141,7 +141,7 @@ void drawAnomalyCard(Frame& frame, const trace::Explanation& explanation,
     }
     for (std::size_t i = 0; i < std::min(explanation.operations.size(), room); ++i) {
         const auto& each = explanation.operations[i];
-        addAnomalyLines(frame, {each.label + ": " + each.text, Ink::Muted, Typeface::Data}, widest,
+        addAnomalyLines(frame, {each.label + ": " + each.text, ColorRole::Muted, Typeface::Data}, widest,
                         lines);
     }
     if (lines.size() > room) {
@@ -158,12 +158,12 @@ void drawAnomalyCard(Frame& frame, const trace::Explanation& explanation,
         card.x = frame.scale.gutter + 8;
     }
     frame.labels.block(card);
-    frame.drawing.add(RectItem{card, 5, {Ink::Raised}, true, {Ink::Bad, 1}, true}, subject);
+    frame.drawing.add(RectItem{card, 5, {ColorRole::Raised}, true, {ColorRole::Bad, 1}, true}, subject);
     double y = card.y;
     for (auto& line : lines) {
         y += anomalyRow;
         frame.drawing.add(
-            TextItem{{card.x + 8, y}, std::move(line.text), line.ink, anomalyTextSize, line.face},
+            TextItem{{card.x + 8, y}, std::move(line.text), line.color, anomalyTextSize, line.face},
             subject);
     }
 }

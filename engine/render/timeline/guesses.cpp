@@ -4,14 +4,14 @@
 
 namespace lightcone::render {
 
-PathItem guessedCauseMark(Point at, Ink ink)
+PathItem guessedCauseMark(Point at, ColorRole color)
 {
     constexpr double reach = 4.5;
     return {
         {{at.x, at.y - reach}, {at.x + reach, at.y}, {at.x, at.y + reach}, {at.x - reach, at.y}},
-        {ink, 1.2},
+        {color, 1.2},
         true,
-        {Ink::Ground},
+        {ColorRole::Ground},
         true};
 }
 

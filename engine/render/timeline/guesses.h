@@ -10,7 +10,7 @@
 namespace lightcone::render {
 
 /// The mark at the tail of a message whose cause is a guess: a hollow diamond.
-PathItem guessedCauseMark(Point at, Ink);
+PathItem guessedCauseMark(Point at, ColorRole);
 
 /// In a run without times, the instants count steps.
 constexpr Duration stepLength = std::chrono::milliseconds(1);

@@ -65,7 +65,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
     drawing.height = scale.height;
     const Subject subject{Subject::Kind::Minimap};
     const Rect frame{0.5, 0.5, scale.width - 1, scale.height - 1};
-    drawing.add(RectItem{frame, 5, {Ink::Ground}, true, {Ink::Line, 1}, true}, subject);
+    drawing.add(RectItem{frame, 5, {ColorRole::Ground}, true, {ColorRole::Line, 1}, true}, subject);
     if (index.size() == 0) {
         return drawing;
     }
@@ -100,10 +100,10 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
         const double share =
             std::sqrt(static_cast<double>(column.count) / static_cast<double>(most));
         const double height = std::max(2.0, std::round(room * share));
-        const auto ink = column.found ? Ink::Cursor : Ink::Calm;
+        const auto color = column.found ? ColorRole::Cursor : ColorRole::Calm;
         drawing.add(RectItem{{column.x, scale.height - 4 - height, minimapStep - 1, height},
                              0,
-                             {ink, column.found ? 0.8 : 0.42}},
+                             {color, column.found ? 0.8 : 0.42}},
                     subject);
     }
     double free = -1;
@@ -111,7 +111,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
         const auto& event = index.trace()[EventId(index.landmarks()[i])];
         const double x = scale.x(event.at);
         if (x >= free && beginsTrouble(index.model(), event)) {
-            drawing.add(RectItem{{std::round(x) - 1, 2, 2, scale.height - 4}, 0, {Ink::Bad}},
+            drawing.add(RectItem{{std::round(x) - 1, 2, 2, scale.height - 4}, 0, {ColorRole::Bad}},
                         subject);
             free = x + 3;
             // Skip to the next event that is far enough to get its own marker.
@@ -124,14 +124,14 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
         ++i;
     }
     const double at = scale.x(cursor);
-    drawing.add(LineItem{{at, 2}, {at, scale.height - 2}, {Ink::Cursor, 1}, false}, subject);
+    drawing.add(LineItem{{at, 2}, {at, scale.height - 2}, {ColorRole::Cursor, 1}, false}, subject);
     const double from = std::clamp(scale.x(viewFirst), 0.0, scale.width - 6);
     const double to = std::clamp(scale.x(viewLast), from + 6, scale.width);
     drawing.add(RectItem{{from, 1, to - from, scale.height - 2},
                          4,
-                         {Ink::Cursor, 0.07},
+                         {ColorRole::Cursor, 0.07},
                          true,
-                         {Ink::Cursor, 1.4},
+                         {ColorRole::Cursor, 1.4},
                          true},
                 subject);
     return drawing;
@@ -152,7 +152,7 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
     for (const auto& line : lines) {
         end = std::max(end, line.to);
     }
-    drawing.add(TextItem{{4, 3 + rowHeight / 2 + 4}, title, Ink::Muted, 11.5, Typeface::UiBold});
+    drawing.add(TextItem{{4, 3 + rowHeight / 2 + 4}, title, ColorRole::Muted, 11.5, Typeface::UiBold});
     const double room = std::max(1.0, width - left - 220);
     const auto x = [&](Instant instant) {
         return left
@@ -170,11 +170,11 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
         const double own = rows[line.id];
         const double from = x(line.from);
         const double to = std::max(x(line.to), from + 4);
-        const Stroke stroke{line.current ? Ink::Busy : Ink::Faint, line.current ? 2.2 : 1.6};
+        const Stroke stroke{line.current ? ColorRole::Busy : ColorRole::Faint, line.current ? 2.2 : 1.6};
         // The whole row can be clicked.
         drawing.add(RectItem{{left - 6, own - rowHeight / 2, width - left + 6, rowHeight},
                              3,
-                             {Ink::Selected, line.current ? 0.35 : 0.0}},
+                             {ColorRole::Selected, line.current ? 0.35 : 0.0}},
                     subject);
         const auto parent = rows.find(line.parent);
         if (parent != rows.end() && parent->second < own) {
@@ -189,13 +189,13 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
             bend.points.push_back({std::max(to, from + reach), own});
             bend.stroke = stroke;
             drawing.add(std::move(bend), subject);
-            drawing.add(EllipseItem{{from, parent->second}, 3.5, 3.5, {Ink::Faint}}, subject);
+            drawing.add(EllipseItem{{from, parent->second}, 3.5, 3.5, {ColorRole::Faint}}, subject);
         } else {
             drawing.add(LineItem{{from, own}, {to, own}, stroke, false}, subject);
         }
         if (line.current && cursor >= line.from) {
             const double at = std::clamp(x(cursor), left, left + room);
-            drawing.add(EllipseItem{{at, own}, 4.5, 4.5, {Ink::Cursor}}, subject);
+            drawing.add(EllipseItem{{at, own}, 4.5, 4.5, {ColorRole::Cursor}}, subject);
         }
         auto name = line.name;
         while (name.size() > 4 && measure.width(name, Typeface::Ui, 10.5) > 200) {
@@ -206,7 +206,7 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
         }
         drawing.add(TextItem{{std::max(to, from) + 12, own + 3.8},
                              name == line.name ? name : name + "…",
-                             line.current ? Ink::Busy : Ink::Muted,
+                             line.current ? ColorRole::Busy : ColorRole::Muted,
                              10.5},
                     subject);
     }

@@ -23,11 +23,11 @@ void drawFork(OverviewFrame& frame, Instant fork, double base)
     const double x = std::clamp(scale.x(fork), scale.gutter, scale.width);
     const double top = overviewTop - 4;
     frame.drawing.add(
-        RectItem{{scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {Ink::Line, 0.3}});
+        RectItem{{scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {ColorRole::Line, 0.3}});
     const auto text = frame.words.said("identical up to here");
     const double width = frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
-    if (x == scale.x(fork) && !frame.label({x - width - 7, base}, text, Ink::Cursor, {})) {
-        frame.label({x + 7, base}, "← " + text, Ink::Cursor, {});
+    if (x == scale.x(fork) && !frame.label({x - width - 7, base}, text, ColorRole::Cursor, {})) {
+        frame.label({x + 7, base}, "← " + text, ColorRole::Cursor, {});
     }
 }
 
@@ -42,7 +42,7 @@ void drawOverviewMatches(OverviewFrame& frame, const std::vector<std::uint32_t>&
     auto match = before(matches.begin(), frame.scale.gutter);
     for (const double x : columnEdges(frame.scale.gutter, frame.scale.width, column)) {
         if (const auto next = before(match, x + column); next != match) {
-            frame.drawing.add(RectItem{{x, overviewTop - 7, column, 4}, 0, {Ink::Cursor}},
+            frame.drawing.add(RectItem{{x, overviewTop - 7, column, 4}, 0, {ColorRole::Cursor}},
                               frame.subjectOf(Subject::Kind::Event, EventId(*match), {},
                                               frame.words.said("matches the filter")));
             match = next;
@@ -125,7 +125,7 @@ Subject OverviewFrame::subjectOf(Subject::Kind kind, EventId event, NodeId node,
     return {kind, event, node, {}, tips.size() - 1};
 }
 
-bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>& texts, Ink ink,
+bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>& texts, ColorRole color,
                                 const Subject& subject)
 {
     const double size = std::min(type, bar.height - 2);
@@ -137,26 +137,26 @@ bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>&
     });
     if (text != texts.end()) {
         drawing.add(
-            TextItem{{bar.x + 6, bar.centre().y + size * 0.35}, *text, ink, size, Typeface::UiBold},
+            TextItem{{bar.x + 6, bar.centre().y + size * 0.35}, *text, color, size, Typeface::UiBold},
             subject);
     }
     return text != texts.end();
 }
 
-bool OverviewFrame::labelBeside(const Rect& bar, const std::vector<std::string>& texts, Ink ink,
+bool OverviewFrame::labelBeside(const Rect& bar, const std::vector<std::string>& texts, ColorRole color,
                                 const Subject& subject)
 {
     const double base = bar.centre().y + type * 0.35;
     return std::ranges::any_of(texts, [&](const std::string& text) {
-        return label({bar.x + bar.width + 5, base}, text, ink, subject)
-            || label({bar.x - 5 - measure.width(text, Typeface::UiBold, type), base}, text, ink,
+        return label({bar.x + bar.width + 5, base}, text, color, subject)
+            || label({bar.x - 5 - measure.width(text, Typeface::UiBold, type), base}, text, color,
                      subject);
     });
 }
 
-bool OverviewFrame::label(Point at, const std::string& text, Ink ink, const Subject& subject)
+bool OverviewFrame::label(Point at, const std::string& text, ColorRole color, const Subject& subject)
 {
-    TextItem item{at, text, ink, type, Typeface::UiBold};
+    TextItem item{at, text, color, type, Typeface::UiBold};
     const auto box = boxOf(measure, item);
     const bool fits = box.x >= scale.gutter && box.x + box.width <= scale.width
         && labels.take({box.x - 4, box.y, box.width + 8, box.height});
@@ -166,10 +166,10 @@ bool OverviewFrame::label(Point at, const std::string& text, Ink ink, const Subj
     return fits;
 }
 
-void OverviewFrame::title(double y, const std::string& text, Ink ink, Typeface face,
+void OverviewFrame::title(double y, const std::string& text, ColorRole color, Typeface face,
                           const Subject& subject)
 {
-    drawing.add(fit(measure, {{4, y + 4.3}, text, ink, 12, face}, scale.gutter - 8), subject);
+    drawing.add(fit(measure, {{4, y + 4.3}, text, color, 12, face}, scale.gutter - 8), subject);
 }
 
 std::string namesInRow(const trace::About& about, const std::vector<NodeId>& nodes)
@@ -259,7 +259,7 @@ Drawing overview(const OverviewIndex& index, const Scale& scale, const OverviewO
     }
     if (const double x = options.fork ? scale.x(*options.fork) : 0;
         x >= scale.gutter && x <= scale.width) {
-        frame.drawing.add(LineItem{{x, overviewTop - 4}, {x, scale.height}, {Ink::Cursor, 1.6}});
+        frame.drawing.add(LineItem{{x, overviewTop - 4}, {x, scale.height}, {ColorRole::Cursor, 1.6}});
     }
     if (options.matches != nullptr) {
         drawOverviewMatches(frame, *options.matches);

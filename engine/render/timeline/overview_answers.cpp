@@ -31,17 +31,17 @@ std::vector<AnswerKind> answerKinds(const OverviewFrame& frame)
     const auto& words = frame.words;
     const bool isRoutine = analysis::requests::refusesRoutinely(trace::capabilitiesOf(frame.about));
     std::vector<AnswerKind> kinds{
-        {&index.unanswered(), words.said("{} timed out"), {Ink::Bad, 0.65}},
+        {&index.unanswered(), words.said("{} timed out"), {ColorRole::Bad, 0.65}},
         {&index.refusals(),
          words.said("{} refused"),
-         {isRoutine ? Ink::Faint : Ink::Bad, 0.42},
+         {isRoutine ? ColorRole::Faint : ColorRole::Bad, 0.42},
          false,
          isRoutine}};
     for (const auto& [word, instants] : index.failures()) {
-        kinds.push_back({&instants, "{} " + words.said(word), {Ink::Cursor, 0.7}});
+        kinds.push_back({&instants, "{} " + words.said(word), {ColorRole::Cursor, 0.7}});
     }
-    kinds.push_back({&frame.options.stale, words.said("{} stale"), {Ink::Strong, 0.6}, true});
-    kinds.push_back({&frame.options.slow, words.said("{} slow"), {Ink::Cursor, 0.38}, true});
+    kinds.push_back({&frame.options.stale, words.said("{} stale"), {ColorRole::Strong, 0.6}, true});
+    kinds.push_back({&frame.options.slow, words.said("{} slow"), {ColorRole::Cursor, 0.38}, true});
     return kinds;
 }
 
@@ -116,18 +116,18 @@ private:
     }
 
     /// "3 aborted, 5 slow", in the colour of the worst. Empty if all went well.
-    [[nodiscard]] std::pair<std::string, Ink> troubleIn(const TimeColumn& time) const
+    [[nodiscard]] std::pair<std::string, ColorRole> troubleIn(const TimeColumn& time) const
     {
         std::string text;
-        auto ink = Ink::Muted;
+        auto color = ColorRole::Muted;
         for (const auto& kind : m_kinds) {
             if (const auto count = countBetween(*kind.instants, time.from, time.to);
                 count > 0 && !kind.isRoutine) {
-                ink = text.empty() ? kind.fill.ink : ink;
+                color = text.empty() ? kind.fill.color : color;
                 text += (text.empty() ? "" : ", ") + fill(kind.words, {grouped(count)});
             }
         }
-        return {text, ink};
+        return {text, color};
     }
 
     void drawColumn(const TimeColumn& column, double full)
@@ -159,7 +159,7 @@ private:
         };
         stack(count(m_frame.index.answers()) - count(m_frame.options.slow)
                   - count(m_frame.options.stale),
-              beside, {Ink::Good, 0.42}, {});
+              beside, {ColorRole::Good, 0.42}, {});
         const auto trouble = troubleIn(column).first;
         const auto subject = trouble.empty()
             ? Subject{}
@@ -177,38 +177,38 @@ private:
                                              : fill(words.said("outage of {}"), {gap.length});
         const auto subject = m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(gap.from),
                                                {}, words.said("responses") + ": " + text);
-        m_frame.drawing.add(RectItem{rect, 0, {Ink::Bad, rect.width > 12 ? 0.16 : 0.4}}, subject);
+        m_frame.drawing.add(RectItem{rect, 0, {ColorRole::Bad, rect.width > 12 ? 0.16 : 0.4}}, subject);
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         const auto middle = rect.centre();
         if (width + 12 > rect.width) {
-            labelAbove(rect.x, rect.x + rect.width, text, Ink::Bad, subject);
+            labelAbove(rect.x, rect.x + rect.width, text, ColorRole::Bad, subject);
             return;
         }
         if (endedBetween(m_frame.index, gap.from + Duration(1), gap.to) > 0) {
             m_frame.drawing.add(RectItem{{middle.x - width / 2 - 4, middle.y - 7.5, width + 8, 15},
                                          3,
-                                         {Ink::Panel}},
+                                         {ColorRole::Panel}},
                                 subject);
         }
-        m_frame.label({middle.x - width / 2, middle.y + 4}, text, Ink::Bad, subject);
+        m_frame.label({middle.x - width / 2, middle.y + 4}, text, ColorRole::Bad, subject);
     }
 
-    bool labelAt(double x, const std::string& text, Ink ink, const Subject& subject)
+    bool labelAt(double x, const std::string& text, ColorRole color, const Subject& subject)
     {
         const auto& scale = m_frame.scale;
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         return m_frame.label(
             {std::max(scale.gutter, std::min(x, scale.width - width - 3)), m_strip.y - 6}, text,
-            ink, subject);
+            color, subject);
     }
 
-    bool labelAbove(double from, double to, const std::string& text, Ink ink,
+    bool labelAbove(double from, double to, const std::string& text, ColorRole color,
                     const Subject& subject)
     {
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         return std::ranges::any_of(
             std::array{(from + to - width) / 2, from, to - width, to - 12, from + 12 - width},
-            [&](double x) { return labelAt(x, text, ink, subject); });
+            [&](double x) { return labelAt(x, text, color, subject); });
     }
 
     /// Columns with trouble that lie close together, the longest stretch first.
@@ -233,7 +233,7 @@ private:
 
     void nameOutcomes(const TimeColumn& stretch)
     {
-        const auto [text, ink] = troubleIn(stretch);
+        const auto [text, color] = troubleIn(stretch);
         const auto ended = endedBetween(m_frame.index, stretch.from, stretch.to);
         const auto whole = ended < 20
             ? text
@@ -242,15 +242,15 @@ private:
             m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(stretch.from), {}, whole);
         const double wide = m_frame.measure.width(whole, Typeface::UiBold, OverviewFrame::type);
         const double middle = (stretch.left + stretch.right) / 2;
-        if (labelAt(middle - wide / 2, whole, ink, subject)) {
+        if (labelAt(middle - wide / 2, whole, color, subject)) {
             return;
         }
         // The words of a gap may have taken the middle.
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         constexpr double furthest = 70;
         for (int away = 0; middle + away - width / 2 < stretch.right + furthest; away += 4) {
-            if (labelAt(middle - width / 2 + away, text, ink, subject)
-                || labelAt(middle - width / 2 - away, text, ink, subject)) {
+            if (labelAt(middle - width / 2 + away, text, color, subject)
+                || labelAt(middle - width / 2 - away, text, color, subject)) {
                 return;
             }
         }
@@ -267,7 +267,7 @@ private:
 
 void drawAnswers(OverviewFrame& frame, const Rect& strip)
 {
-    frame.title(strip.centre().y, frame.words.said("responses"), Ink::Muted, Typeface::Ui);
+    frame.title(strip.centre().y, frame.words.said("responses"), ColorRole::Muted, Typeface::Ui);
     AnswerStrip(frame, strip).draw();
 }
 

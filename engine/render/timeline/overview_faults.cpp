@@ -273,7 +273,7 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t mostR
 
 double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
 {
-    frame.title(top + faultHeight / 2, frame.words.said("faults"), Ink::Muted, Typeface::Ui);
+    frame.title(top + faultHeight / 2, frame.words.said("faults"), ColorRole::Muted, Typeface::Ui);
     std::vector<std::tuple<Rect, FaultTexts, Subject>> unlabelled;
     std::size_t rows = 1;
     std::map<FaultTarget, TimeSpans> told;
@@ -299,12 +299,12 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
             addActBars(frame, bar, rect, subject, bar.others > 0 || bar.place.count > 1);
         }
         const double opacity = bar.target->kind == Kind::Violation ? 0.9 : 0.45;
-        frame.drawing.add(width > 12 ? RectItem{rect, 4, {Ink::Bad, 0.15}}
-                                     : RectItem{rect, 0, {Ink::Bad, opacity}},
+        frame.drawing.add(width > 12 ? RectItem{rect, 4, {ColorRole::Bad, 0.15}}
+                                     : RectItem{rect, 0, {ColorRole::Bad, opacity}},
                           subject);
         frame.labels.block(rect);
         // All of a fault's name beside its bar says more than a part of it within.
-        if (!frame.labelInside(rect, {texts.front()}, Ink::Bad, subject)) {
+        if (!frame.labelInside(rect, {texts.front()}, ColorRole::Bad, subject)) {
             unlabelled.emplace_back(rect, std::move(texts), subject);
         }
     }
@@ -313,9 +313,9 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
                              [](const auto& each) { return std::get<Rect>(each).width; });
     unlabelled.resize(std::min(unlabelled.size(), mostLabelled));
     for (const auto& [rect, texts, subject] : unlabelled) {
-        if (!frame.labelBeside(rect, {texts.front()}, Ink::Bad, subject)
-            && !frame.labelInside(rect, texts, Ink::Bad, subject)) {
-            frame.labelBeside(rect, texts, Ink::Bad, subject);
+        if (!frame.labelBeside(rect, {texts.front()}, ColorRole::Bad, subject)
+            && !frame.labelInside(rect, texts, ColorRole::Bad, subject)) {
+            frame.labelBeside(rect, texts, ColorRole::Bad, subject);
         }
     }
     return top + faultPitch * static_cast<double>(rows);

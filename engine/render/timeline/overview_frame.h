@@ -61,16 +61,16 @@ struct OverviewFrame
     Subject subjectOf(Subject::Kind, EventId, NodeId, std::string tip);
 
     /// Writes the first of the texts that fits into the bar. Returns whether one did.
-    bool labelInside(const Rect& bar, const std::vector<std::string>& texts, Ink, const Subject&);
+    bool labelInside(const Rect& bar, const std::vector<std::string>& texts, ColorRole, const Subject&);
 
     /// Writes the first of the texts that has a free place beside the bar.
-    bool labelBeside(const Rect& bar, const std::vector<std::string>& texts, Ink, const Subject&);
+    bool labelBeside(const Rect& bar, const std::vector<std::string>& texts, ColorRole, const Subject&);
 
     /// Writes the text from `at` on, if that place is free and within the plot.
-    bool label(Point at, const std::string& text, Ink, const Subject&);
+    bool label(Point at, const std::string& text, ColorRole, const Subject&);
 
     /// The name of a row, in the gutter.
-    void title(double y, const std::string& text, Ink, Typeface, const Subject& = {});
+    void title(double y, const std::string& text, ColorRole, Typeface, const Subject& = {});
 };
 
 /// Draws the faults in at most that many rows. Returns where they end.

@@ -270,7 +270,7 @@ public:
         if (m_lane.isRest) {
             const auto text =
                 m_frame.words.counted(m_lane.nodes.size(), "1 more node", "{} more nodes");
-            m_frame.label({m_frame.scale.gutter + 6, m_y + 4}, text, Ink::Muted, {});
+            m_frame.label({m_frame.scale.gutter + 6, m_y + 4}, text, ColorRole::Muted, {});
             return;
         }
         if (m_meter != nullptr) {
@@ -281,16 +281,16 @@ public:
                 drawRole(bar);
             }
         }
-        drawAbsences(Kind::Pause, {Ink::Muted, 1.2, Dash::Dotted});
-        drawAbsences(Kind::Crash, {Ink::Bad, 1.1, Dash::Dashed});
+        drawAbsences(Kind::Pause, {ColorRole::Muted, 1.2, Dash::Dotted});
+        drawAbsences(Kind::Crash, {ColorRole::Bad, 1.1, Dash::Dashed});
         for (const auto& state : m_frame.options.states) {
             if (state.node == m_node && m_lane.nodes.size() == 1
                 && state.span.event <= m_frame.index.size()) {
                 drawState(state);
             }
         }
-        for (const auto& [rect, texts, ink, subject] : m_unlabelled) {
-            pointAt(rect, texts, ink, subject);
+        for (const auto& [rect, texts, color, subject] : m_unlabelled) {
+            pointAt(rect, texts, color, subject);
         }
         drawBusy();
         if (m_meter != nullptr) {
@@ -315,10 +315,10 @@ private:
         const auto subject = m_frame.subjectOf(Subject::Kind::Lane, {}, m_node, std::move(names));
         m_frame.drawing.add(RectItem{{0, m_y - m_height / 2, m_frame.scale.gutter - 4, m_height},
                                      3,
-                                     {Ink::Selected},
+                                     {ColorRole::Selected},
                                      m_node == m_frame.options.selected},
                             subject);
-        m_frame.title(m_y, name, m_lane.nodes.size() > 1 ? Ink::Muted : Ink::Text, Typeface::UiBold,
+        m_frame.title(m_y, name, m_lane.nodes.size() > 1 ? ColorRole::Muted : ColorRole::Text, Typeface::UiBold,
                       subject);
         if (m_meter == nullptr || m_lane.nodes.size() > 1) {
             return;
@@ -327,7 +327,7 @@ private:
         const TextItem words{
             {x, m_y + 4.3},
             meterWords(m_meter->card(), m_frame.index.meters().keysOf(m_node), m_frame.words),
-            Ink::Muted,
+            ColorRole::Muted,
             OverviewFrame::type};
         if (!words.text.empty() && x + boxOf(m_frame.measure, words).width < m_frame.scale.gutter) {
             m_frame.drawing.add(words, subject);
@@ -339,7 +339,7 @@ private:
         const double base = m_y + m_height / 2;
         const double start = m_frame.x(Instant{});
         m_frame.drawing.add(
-            RectItem{{start, base, m_frame.x(m_frame.end) - start, 1}, 0, {Ink::Faint, 0.3}});
+            RectItem{{start, base, m_frame.x(m_frame.end) - start, 1}, 0, {ColorRole::Faint, 0.3}});
         const auto& values = readings.values.at(m_node);
         const double full = readings.full.at(&m_meter->card());
         for (std::size_t i = 0; i < values.size(); ++i) {
@@ -351,7 +351,7 @@ private:
                 m_frame.drawing.add(
                     RectItem{{column.left, base - height, column.right - column.left, height},
                              0,
-                             {isHigh ? Ink::Cursor : Ink::Calm, 0.42}});
+                             {isHigh ? ColorRole::Cursor : ColorRole::Calm, 0.42}});
             }
         }
     }
@@ -370,7 +370,7 @@ private:
                                   text + "\n" + m_frame.timeOf(busy.spans, bar));
             const auto rect = rectOf(bar);
             m_frame.drawing.add(
-                RectItem{{rect.x, rect.y + rect.height - 1, rect.width, 4}, 0, {Ink::Cursor, 0.8}},
+                RectItem{{rect.x, rect.y + rect.height - 1, rect.width, 4}, 0, {ColorRole::Cursor, 0.8}},
                 subject);
             if (!labelAtEnd(rect, text, subject)) {
                 labelAtEnd(rect, std::to_string(peak.percent) + " %", subject);
@@ -393,7 +393,7 @@ private:
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         const auto names = [&](double x) {
             const Rect place{x, m_y - m_height / 2, width + 12, m_height};
-            return isWithoutWords(place) && labelInside(place, {text}, Ink::Cursor, subject);
+            return isWithoutWords(place) && labelInside(place, {text}, ColorRole::Cursor, subject);
         };
         const double x = readings.columns[top].left - width / 2;
         for (int away = 0; away < m_frame.scale.plotWidth(); away += 8) {
@@ -414,7 +414,7 @@ private:
     }
 
     /// An arrow says that the words are about the band, and not about the time that they stand at.
-    void pointAt(const Rect& band, const std::vector<std::string>& texts, Ink ink,
+    void pointAt(const Rect& band, const std::vector<std::string>& texts, ColorRole color,
                  const Subject& subject)
     {
         for (const auto& text : texts) {
@@ -422,10 +422,10 @@ private:
             for (const double side : {1.0, -1.0}) {
                 const double edge = side > 0 ? band.x + band.width : band.x;
                 const double x = side > 0 ? edge + 16 : edge - 16 - width;
-                if (m_frame.label({x, m_y + 4}, text, ink, subject)) {
+                if (m_frame.label({x, m_y + 4}, text, color, subject)) {
                     addPlate();
                     m_frame.drawing.add(
-                        LineItem{{edge + 14 * side, m_y}, {edge + side, m_y}, {ink, 1.2}, true});
+                        LineItem{{edge + 14 * side, m_y}, {edge + side, m_y}, {color, 1.2}, true});
                     return cover({std::min(edge, x - 3), band.y, width + 19, band.height});
                 }
             }
@@ -452,14 +452,14 @@ private:
             const auto rect = rectOf(bar);
             const auto subject = m_frame.subjectOf(Subject::Kind::Event, state.span.event, m_node,
                                                    state.text + "\n" + m_frame.timeOf(spans, bar));
-            m_frame.drawing.add(rect.width > 12 ? RectItem{rect, 4, {Ink::Cursor, 0.18}}
-                                                : RectItem{rect, 0, {Ink::Cursor, 0.5}},
+            m_frame.drawing.add(rect.width > 12 ? RectItem{rect, 4, {ColorRole::Cursor, 0.18}}
+                                                : RectItem{rect, 0, {ColorRole::Cursor, 0.5}},
                                 subject);
             cover(rect);
             const std::vector texts{state.text, shortForm(state.text)};
-            if (!labelInside(rect, texts, Ink::Cursor, subject)
+            if (!labelInside(rect, texts, ColorRole::Cursor, subject)
                 && !labelAtEnd(whole, state.text, subject)) {
-                m_unlabelled.emplace_back(rect, texts, Ink::Cursor, subject);
+                m_unlabelled.emplace_back(rect, texts, ColorRole::Cursor, subject);
             }
         }
     }
@@ -471,21 +471,21 @@ private:
             m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type) + 12;
         const Rect end{whole.x + whole.width - width, whole.y, width, whole.height};
         const bool fits = width <= whole.width && isWithoutWords(end)
-            && m_frame.labelInside(end, {text}, Ink::Cursor, subject);
+            && m_frame.labelInside(end, {text}, ColorRole::Cursor, subject);
         if (fits) {
             auto& items = m_frame.drawing.items;
             items.insert(std::prev(items.end()),
-                         Item{RectItem{end, 4, {Ink::Cursor, 0.18}}, subject});
+                         Item{RectItem{end, 4, {ColorRole::Cursor, 0.18}}, subject});
             addPlate();
             cover(end);
         }
         return fits;
     }
 
-    bool labelInside(const Rect& rect, const std::vector<std::string>& texts, Ink ink,
+    bool labelInside(const Rect& rect, const std::vector<std::string>& texts, ColorRole color,
                      const Subject& subject)
     {
-        const bool fits = m_frame.labelInside(rect, texts, ink, subject);
+        const bool fits = m_frame.labelInside(rect, texts, color, subject);
         if (fits) {
             addPlate();
         }
@@ -498,7 +498,7 @@ private:
         if (auto& items = m_frame.drawing.items; m_meter != nullptr) {
             const auto box = boxOf(m_frame.measure, std::get<TextItem>(items.back().shape));
             items.insert(std::prev(items.end()),
-                         Item{RectItem{box.grown(2), 3, {Ink::Panel, 0.8}}});
+                         Item{RectItem{box.grown(2), 3, {ColorRole::Panel, 0.8}}});
         }
     }
 
@@ -525,23 +525,23 @@ private:
                                                text + "\n" + m_frame.timeOf(spans, bar));
         const bool leads = bar.count == 1 && span.tone == describe::Tone::Strong;
         // Only authority has the colour of its epoch.
-        const auto ink = bar.count > 1 || span.tone == describe::Tone::Busy ? Ink::Muted
-            : leads && span.firstEpoch > 0 ? termInk(span.firstEpoch)
-                                           : inkOf(span.tone);
+        const auto color = bar.count > 1 || span.tone == describe::Tone::Busy ? ColorRole::Muted
+            : leads && span.firstEpoch > 0 ? termColor(span.firstEpoch)
+                                           : colorOf(span.tone);
         auto rect = rectOf(bar);
         if (bar.isShort && !(leads && span.isOpen())
             && rect.width < m_frame.scale.plotWidth() / 2) {
-            m_frame.drawing.add(RectItem{{rect.x, m_y - 3, rect.width, 6}, 0, {Ink::Muted, 0.25}},
+            m_frame.drawing.add(RectItem{{rect.x, m_y - 3, rect.width, 6}, 0, {ColorRole::Muted, 0.25}},
                                 subject);
             return;
         }
-        m_frame.drawing.add(RectItem{rect, rect.width > 12 ? 4.0 : 0.0, {ink, leads ? 0.22 : 0.14}},
+        m_frame.drawing.add(RectItem{rect, rect.width > 12 ? 4.0 : 0.0, {color, leads ? 0.22 : 0.14}},
                             subject);
         cover(rect);
         const std::vector texts{text, shortForm(text)};
         const bool matters = span.isOpen() && (leads || span.tone == describe::Tone::Bad);
-        if (!m_frame.labelInside(rect, texts, ink, subject) && matters) {
-            m_unlabelled.emplace_back(rect, texts, ink, subject);
+        if (!m_frame.labelInside(rect, texts, color, subject) && matters) {
+            m_unlabelled.emplace_back(rect, texts, color, subject);
         }
     }
 
@@ -551,7 +551,7 @@ private:
         for (const auto& bar : m_frame.barsOf(spans)) {
             const auto& begin = m_frame.index.trace()[spans[bar.first].event];
             auto stroke = ofFault;
-            stroke.ink = trace::contactOf(m_frame.about, begin) ? Ink::Muted : stroke.ink;
+            stroke.color = trace::contactOf(m_frame.about, begin) ? ColorRole::Muted : stroke.color;
             const auto word = kind == Kind::Crash
                 ? absenceWords(m_frame.about, begin, m_frame.words).state
                 : m_frame.words.isPaused;
@@ -565,16 +565,16 @@ private:
             if (bar.count > 1 && rect.width > 12) {
                 m_frame.drawing.add(RectItem{{rect.x, rect.y + rect.height - 3, rect.width, 3},
                                              0,
-                                             {stroke.ink, 0.5}},
+                                             {stroke.color, 0.5}},
                                     subject);
                 continue;
             }
             m_frame.drawing.add(rect.width > 12
-                                    ? RectItem{rect, 4, {stroke.ink, 0.06}, true, stroke, true}
-                                    : RectItem{rect, 0, {stroke.ink, 0.45}},
+                                    ? RectItem{rect, 4, {stroke.color, 0.06}, true, stroke, true}
+                                    : RectItem{rect, 0, {stroke.color, 0.45}},
                                 subject);
             cover(rect);
-            labelInside(rect, {text}, stroke.ink, subject);
+            labelInside(rect, {text}, stroke.color, subject);
         }
     }
 
@@ -589,7 +589,7 @@ private:
         for (const auto& rect : m_covered) {
             if (const double to = std::min(rect.x, end); to > x + 2) {
                 m_frame.drawing.add(RectItem{
-                    {x, std::round(m_y - width / 2), to - x, width}, 0, {Ink::Faint, 0.4}});
+                    {x, std::round(m_y - width / 2), to - x, width}, 0, {ColorRole::Faint, 0.4}});
             }
             x = std::max(x, rect.x + rect.width);
         }
@@ -603,7 +603,7 @@ private:
     double m_meterHeight;
     const MeterTrack* m_meter;
     std::vector<Rect> m_covered{};
-    std::vector<std::tuple<Rect, std::vector<std::string>, Ink, Subject>> m_unlabelled{};
+    std::vector<std::tuple<Rect, std::vector<std::string>, ColorRole, Subject>> m_unlabelled{};
 };
 
 /// Tints the lanes of all sides but the largest, and draws a wall between lanes of different sides.
@@ -623,11 +623,11 @@ void drawSides(OverviewFrame& frame, const std::vector<OverviewLane>& lanes, dou
             const Rect rect{bar.from, top + pitch * static_cast<double>(i), bar.to - bar.from,
                             pitch};
             if (side != largest && side < cuts.sides.size()) {
-                frame.drawing.add(RectItem{rect, 0, {Ink::Cursor, 0.09}});
+                frame.drawing.add(RectItem{rect, 0, {ColorRole::Cursor, 0.09}});
             }
             if (i > 0 && side != cuts.sideOf(lanes[i - 1].nodes.front())) {
                 frame.drawing.add(
-                    RectItem{{rect.x, rect.y - 1, rect.width, 1.5}, 0, {Ink::Bad, 0.8}});
+                    RectItem{{rect.x, rect.y - 1, rect.width, 1.5}, 0, {ColorRole::Bad, 0.8}});
             }
         }
     }

@@ -66,7 +66,7 @@ void drawIdleTimes(Frame& frame)
                               idle.hides ? 1U : 0U,
                               EventId(idle.to.event.value - 1)};
         frame.drawing.add(
-            RectItem{{left, 22, right - left, scale.height - 23}, 5, {Ink::Faint, 0.13}}, subject);
+            RectItem{{left, 22, right - left, scale.height - 23}, 5, {ColorRole::Faint, 0.13}}, subject);
         if (!trace::capabilitiesOf(frame.trace.about()).seesTimes) {
             continue;
         }
@@ -74,7 +74,7 @@ void drawIdleTimes(Frame& frame)
         const double width = frame.measure.width(text, Typeface::Ui, 10.5);
         const Rect box{(idle.left + idle.right - width) / 2, scale.height - 13, width, 11};
         if (box.x >= left && box.x + width <= right && frame.labels.take(box)) {
-            frame.drawing.add(TextItem{{box.x, scale.height - 4}, text, Ink::Muted, 10.5}, subject);
+            frame.drawing.add(TextItem{{box.x, scale.height - 4}, text, ColorRole::Muted, 10.5}, subject);
         }
     }
 }
@@ -83,7 +83,7 @@ void drawIdleTimes(Frame& frame)
 void drawTimesOfSteps(Frame& frame)
 {
     const auto& scale = frame.scale;
-    frame.drawing.add(RectItem{{0, 0, scale.width, 18}, 0, {Ink::Ground}});
+    frame.drawing.add(RectItem{{0, 0, scale.width, 18}, 0, {ColorRole::Ground}});
     double free = scale.gutter;
     std::string before;
     for (const auto& knot : scale.steps->knots) {
@@ -104,7 +104,7 @@ void drawTimesOfSteps(Frame& frame)
             : toText(std::chrono::round<std::chrono::milliseconds>(time));
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
         if (text != before && knot.x - 4 + width <= scale.width) {
-            frame.drawing.add(TextItem{{knot.x - 4, 13}, text, Ink::Faint, 10.5, Typeface::Data});
+            frame.drawing.add(TextItem{{knot.x - 4, 13}, text, ColorRole::Faint, 10.5, Typeface::Data});
             free = knot.x + width + 40;
             before = text;
         }
@@ -147,9 +147,9 @@ void drawArrowsOfSteps(Frame& frame, const AxisLayout& layout)
         if (const auto known = layout.arrows.find(id); known != layout.arrows.end()) {
             drawMessage(frame, id, known->second);
         } else if (id < layout.axis.knots.front().event) {
-            drawMessage(frame, id, {labelOf(frame.trace, id, frame.options.words).ink, 1, 0.5});
+            drawMessage(frame, id, {labelOf(frame.trace, id, frame.options.words).color, 1, 0.5});
         } else if (!layout.axis.folds(id) && !(end && layout.axis.folds(end))) {
-            drawMessage(frame, id, {Ink::Faint, 1, 0.3});
+            drawMessage(frame, id, {ColorRole::Faint, 1, 0.3});
         }
     }
 }
@@ -163,20 +163,20 @@ void drawSignOfStep(Frame& frame, EventId id, double x)
     const auto to = frame.yOf(event.peer);
     if (isOfOneNode(event) && from) {
         frame.drawing.add(
-            MarkItem{look.mark, {x, *from}, std::min(17.0, frame.places.spacing), look.ink},
+            MarkItem{look.mark, {x, *from}, std::min(17.0, frame.places.spacing), look.color},
             subject);
     } else if (isNarration(event)) {
         const bool free = frame.labels.take({x - 6, flagRow - 6, 12, 12});
-        if (free || look.ink == Ink::Bad) {
-            frame.drawing.add(MarkItem{look.mark, {x, flagRow}, 12, look.ink}, subject);
+        if (free || look.color == ColorRole::Bad) {
+            frame.drawing.add(MarkItem{look.mark, {x, flagRow}, 12, look.color}, subject);
         }
     } else if (const auto count = countAtOnce(frame, id); count > 0) {
         const bool single = count == 1 && from && to;
         frame.drawing.add(LineItem{{x, single ? *from : flagRow},
                                    {x, single ? *to : frame.scale.height - 8},
-                                   {look.ink, 1.4, Dash::Dashed, 0.8}},
+                                   {look.color, 1.4, Dash::Dashed, 0.8}},
                           subject);
-        frame.drawing.add(MarkItem{look.mark, {x, flagRow}, 15, look.ink}, subject);
+        frame.drawing.add(MarkItem{look.mark, {x, flagRow}, 15, look.color}, subject);
     }
 }
 
@@ -198,7 +198,7 @@ void drawEventsOfSteps(Frame& frame, const AxisLayout& layout)
                 continue;
             }
             if (event.kind == Kind::Note && !lesson) {
-                frame.drawing.add(RectItem{{x - 1, *y - 5, 2, 10}, 0, {Ink::Strong, 0.9}},
+                frame.drawing.add(RectItem{{x - 1, *y - 5, 2, 10}, 0, {ColorRole::Strong, 0.9}},
                                   {Subject::Kind::Event, id, event.node, event.peer},
                                   frame.dims() && !frame.lit(id));
             } else if (std::ranges::binary_search(layout.timers, id) || (writes && !lesson)) {
@@ -226,7 +226,7 @@ void drawCaptions(Frame& frame, const AxisLayout& layout)
         const bool dimmed = caption.subject.kind == Subject::Kind::Message
             ? isDimmed(frame, id)
             : frame.dims() && !frame.lit(id);
-        frame.label(caption.at, caption.text, caption.ink, layout.size, caption.face,
+        frame.label(caption.at, caption.text, caption.color, layout.size, caption.face,
                     caption.subject, dimmed);
     }
 }

@@ -69,7 +69,7 @@ AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
 {
     const auto& event = frame.trace[id];
     AxisCaption caption{{},
-                        Ink::Muted,
+                        ColorRole::Muted,
                         Typeface::Ui,
                         {Subject::Kind::Event, id, event.node, event.peer},
                         event.node};
@@ -77,11 +77,11 @@ AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
     if (now != nullptr && now->life == trace::Life::Up && now->role != 0
         && (before == nullptr || before->role != now->role || before->epoch != now->epoch)) {
         caption.text = roleWords(frame.trace.about(), *now, frame.options.words);
-        caption.ink = roleInk(frame.about(), *now, frame.options.words);
+        caption.color = roleColor(frame.about(), *now, frame.options.words);
         caption.face = Typeface::UiBold;
     } else {
         caption.text = wordsOfLogLine(frame, id);
-        caption.ink = isClient(event.node) ? Ink::Text : Ink::Muted;
+        caption.color = isClient(event.node) ? ColorRole::Text : ColorRole::Muted;
     }
     caption.text = fitted(frame.measure, caption.text, caption.face, size,
                           std::min(widestWords * size / 11.5, frame.scale.plotWidth() * 0.7));
@@ -109,9 +109,9 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
         m_crowd.has(id) && !lit && (!refuses || std::ranges::any_of(m_said, [&](const Said& said) {
             return said.text == label.text && event.at - said.at < std::chrono::milliseconds(50);
         }));
-    look = routine ? ArrowLook{Ink::Faint, 1, 0.5}
-        : crowd    ? ArrowLook{label.ink, 1, refuses ? 0.5 : 0.22}
-                   : ArrowLook{label.ink, 1.5, 0.9};
+    look = routine ? ArrowLook{ColorRole::Faint, 1, 0.5}
+        : crowd    ? ArrowLook{label.color, 1, refuses ? 0.5 : 0.22}
+                   : ArrowLook{label.color, 1.5, 0.9};
     const bool answers = event.cause && m_frame.trace[event.cause].kind == Kind::Deliver
         && m_frame.trace[event.cause].peer == event.peer;
     if (crowd || (routine && answers && !lit) || event.kind == Kind::Duplicate) {
@@ -139,7 +139,7 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
     }
     AxisCaption caption{within(label, event.payload ? event.payload->name() : "",
                                refuses ? widestReason : widestWords),
-                        routine ? Ink::Muted : label.ink,
+                        routine ? ColorRole::Muted : label.color,
                         routine ? Typeface::Ui : Typeface::UiBold,
                         {Subject::Kind::Message, id, event.node, event.peer, 0, m_frame.endOf(id)},
                         event.node};
@@ -193,7 +193,7 @@ AxisCaption AxisCaptions::ofRole(EventId id) const
     const bool isBrief =
         now->tone != describe::Tone::Strong && before != nullptr && before->epoch == now->epoch;
     return {within({isBrief ? shortForm(text) : text}, {}, widestWords),
-            roleInk(m_frame.about(), *now, m_frame.options.words),
+            roleColor(m_frame.about(), *now, m_frame.options.words),
             Typeface::UiBold,
             {Subject::Kind::Event, id, now->node},
             now->node,
@@ -223,7 +223,7 @@ AxisCaption AxisCaptions::ofReason(EventId id)
     (before != m_reasons.end() ? *before : m_reasons.emplace_back()) = {id, event.node, text,
                                                                         event.at};
     return {within({repeats ? shortForm(text) : text}, {}, widestReason),
-            reason->kind == node::Reason::Kind::Refuses ? Ink::Bad : Ink::Muted,
+            reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad : ColorRole::Muted,
             Typeface::Ui,
             {Subject::Kind::Event, id, event.node, event.peer},
             event.node};
@@ -238,7 +238,7 @@ AxisCaption AxisCaptions::ofLandmark(EventId id) const
     }
     const auto text = landmarkWords(m_frame.about(), event, count, m_frame.options.words);
     return {within({text}, {}, widestReason),
-            signLookOf(event).ink,
+            signLookOf(event).color,
             Typeface::UiBold,
             {Subject::Kind::Fault, id, event.node, event.peer},
             isOfOneNode(event) ? event.node : NodeId{}};
@@ -266,7 +266,7 @@ AxisCaption AxisCaptions::ofNote(EventId id) const
         }
     }
     return {within({m_frame.options.words.said(trace::textOf(event))}, {}, widestWords),
-            Ink::Muted,
+            ColorRole::Muted,
             Typeface::Ui,
             {Subject::Kind::Event, id, event.node, event.peer},
             event.node};
@@ -310,7 +310,7 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowLook& look)
     } else if (event.kind == Kind::Reply && !m_crowd.has(id)
                && static_cast<node::Answer>(event.detail) == node::Answer::Unknown) {
         const auto* words = gotNoAnswer(m_frame.trace, id) ? "timed out" : "outcome unknown";
-        captions.push_back({m_frame.options.words.said(words), Ink::Strong, Typeface::UiBold,
+        captions.push_back({m_frame.options.words.said(words), ColorRole::Strong, Typeface::UiBold,
                             Subject{Subject::Kind::Event, id, event.node, event.peer}, event.node});
     }
     std::erase_if(captions, [](const AxisCaption& each) { return each.text.empty(); });

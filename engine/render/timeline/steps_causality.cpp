@@ -101,7 +101,7 @@ void drawHalfCone(Frame& frame, const Cone& cone, bool past)
 {
     const double left = frame.scale.gutter;
     const double edge = past ? left : frame.scale.width;
-    const auto ink = past ? Ink::Calm : Ink::Good;
+    const auto color = past ? ColorRole::Calm : ColorRole::Good;
     std::vector<Point> points;
     for (const auto lane : frame.options.lanes) {
         const double x = borderOfCone(frame, cone, past, lane);
@@ -111,11 +111,11 @@ void drawHalfCone(Frame& frame, const Cone& cone, bool past)
     const Point top{points.front().x, points.front().y - margin};
     const Point bottom{points.back().x, points.back().y + margin};
     points.insert(points.end(), {bottom, {edge, bottom.y}, {edge, top.y}, top});
-    frame.drawing.add(PathItem{std::move(points), {ink, 0}, true, {ink, 0.13}, true});
+    frame.drawing.add(PathItem{std::move(points), {color, 0}, true, {color, 0.13}, true});
     const auto text = frame.options.words.said(past ? "past" : "future");
     const double width = frame.measure.width(text, Typeface::UiBold, 12.5);
     frame.drawing.add(TextItem{
-        {past ? left + 6 : edge - width - 6, top.y - 5}, text, ink, 12.5, Typeface::UiBold});
+        {past ? left + 6 : edge - width - 6, top.y - 5}, text, color, 12.5, Typeface::UiBold});
 }
 
 } // namespace
@@ -180,11 +180,11 @@ void drawStamps(Frame& frame, const std::vector<AxisStamp>& stamps)
         const Subject subject{Subject::Kind::Event, stamp.event, event.node, event.peer};
         const bool dimmed = frame.dims() && !frame.lit(stamp.event);
         frame.labels.block(box);
-        frame.drawing.add(EllipseItem{at, 3, 3, {Ink::Text}}, subject, dimmed);
-        frame.drawing.add(RectItem{box, 4, {Ink::Raised}, true, {Ink::Muted, 0.8}, true}, subject,
+        frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}}, subject, dimmed);
+        frame.drawing.add(RectItem{box, 4, {ColorRole::Raised}, true, {ColorRole::Muted, 0.8}, true}, subject,
                           dimmed);
         frame.drawing.add(
-            TextItem{{box.x + 4.5, at.y + 3.7}, stamp.text, Ink::Text, stampSize, Typeface::Data},
+            TextItem{{box.x + 4.5, at.y + 3.7}, stamp.text, ColorRole::Text, stampSize, Typeface::Data},
             subject, dimmed);
     }
 }
@@ -200,7 +200,7 @@ void drawLightCone(Frame& frame)
     drawHalfCone(frame, cone, false);
     const Point at{frame.xOf(apex), frame.laneAt(frame.trace[apex].node)};
     if (at.x >= frame.scale.gutter) {
-        frame.drawing.add(EllipseItem{at, 6, 6, {Ink::Cursor, 0.3}, true, {Ink::Cursor, 2}, true});
+        frame.drawing.add(EllipseItem{at, 6, 6, {ColorRole::Cursor, 0.3}, true, {ColorRole::Cursor, 2}, true});
     }
 }
 

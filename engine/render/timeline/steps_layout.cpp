@@ -55,7 +55,7 @@ public:
         const bool arrives = event.kind == Kind::Deliver || event.kind == Kind::Drop;
         const bool idles = !knots.empty() && isIdleUntil(id, event.at, arrives);
         double x = knots.empty() ? 0 : idles ? endOfIdle() : earliest(id, arrives);
-        ArrowLook look{Ink::Faint, 1, 0.5};
+        ArrowLook look{ColorRole::Faint, 1, 0.5};
         auto captions = m_captions.of(id, look);
         auto stamp = m_stamps.next(id);
         if (const auto taken = m_stampX.find(event.node); stamp.event && taken != m_stampX.end()) {

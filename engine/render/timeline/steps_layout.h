@@ -13,7 +13,7 @@ namespace lightcone::render {
 struct AxisCaption
 {
     std::string text;
-    Ink ink = Ink::Muted;
+    ColorRole color = ColorRole::Muted;
     Typeface face = Typeface::UiBold;
     Subject subject{};
     NodeId node{}; ///< none: in the row above all lanes

@@ -375,7 +375,7 @@ bool Frame::lit(EventId id) const
     return (!options.lightCone || options.cone.contains(trace, id)) && among(id);
 }
 
-bool Frame::label(Point at, const std::string& text, Ink ink, double size, Typeface face,
+bool Frame::label(Point at, const std::string& text, ColorRole color, double size, Typeface face,
                   Subject subject, bool dimmed)
 {
     const double width = measure.width(text, face, size);
@@ -385,8 +385,8 @@ bool Frame::label(Point at, const std::string& text, Ink ink, double size, Typef
         return false;
     }
     // A background keeps lines behind the text from crossing it out.
-    drawing.add(RectItem{rect, 3, {Ink::Ground, 0.78}});
-    drawing.add(TextItem{at, text, ink, size, face}, subject, dimmed);
+    drawing.add(RectItem{rect, 3, {ColorRole::Ground, 0.78}});
+    drawing.add(TextItem{at, text, color, size, face}, subject, dimmed);
     return true;
 }
 
@@ -472,7 +472,7 @@ void drawGrid(Drawing& drawing, const Scale& scale)
 {
     forEachTick(scale, niceStep(scale.nanosecondsPerPixel, 96), [&](double x, Duration) {
         const double top = rulerHeight - 10;
-        drawing.add(LineItem{{x, top}, {x, scale.height}, {Ink::Line, 1, Dash::Solid, 0.5}, false});
+        drawing.add(LineItem{{x, top}, {x, scale.height}, {ColorRole::Line, 1, Dash::Solid, 0.5}, false});
     });
 }
 
@@ -502,7 +502,7 @@ void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, 
         }
         const double half = measure.width(text, Typeface::Data, 10.5) / 2;
         if (x - half >= scale.gutter - 30 && x + half <= scale.width) {
-            drawing.add(TextItem{{x, 14}, text, Ink::Faint, 10.5, Typeface::Data, Align::Centre});
+            drawing.add(TextItem{{x, 14}, text, ColorRole::Faint, 10.5, Typeface::Data, Align::Centre});
         }
     });
 }
@@ -518,8 +518,8 @@ Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Sc
         return drawing;
     }
     const Subject cursor{Subject::Kind::Cursor, options.selected};
-    drawing.add(LineItem{{x, 18}, {x, scale.height}, {Ink::Cursor, 1.4}, false}, cursor);
-    drawing.add(MarkItem{Mark::Pointer, {x, 21}, 12, Ink::Cursor}, cursor);
+    drawing.add(LineItem{{x, 18}, {x, scale.height}, {ColorRole::Cursor, 1.4}, false}, cursor);
+    drawing.add(MarkItem{Mark::Pointer, {x, 21}, 12, ColorRole::Cursor}, cursor);
     const auto selected = options.selected;
     if (!selected || selected.value > events) {
         return drawing;
@@ -537,7 +537,7 @@ Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Sc
     const double y =
         places.y(static_cast<std::size_t>(lane - options.lanes.begin()), options.scroll);
     if (y >= rulerHeight - 4) {
-        drawing.add(EllipseItem{{at, y}, 8, 8, {Ink::Cursor, 0.15}, true, {Ink::Cursor, 2}, true},
+        drawing.add(EllipseItem{{at, y}, 8, 8, {ColorRole::Cursor, 0.15}, true, {ColorRole::Cursor, 2}, true},
                     {Subject::Kind::Event, selected, event.node, event.peer});
     }
     return drawing;
@@ -562,7 +562,7 @@ bool isDown(const Frame& frame, NodeId node)
 void drawGutter(Frame& frame)
 {
     const auto& scale = frame.scale;
-    frame.drawing.add(RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {Ink::Ground}});
+    frame.drawing.add(RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {ColorRole::Ground}});
     const double size = std::clamp(frame.places.spacing * 0.62, 9.5, 12.5);
     for (const auto node : frame.options.lanes) {
         const double y = frame.laneY.at(node);
@@ -578,15 +578,15 @@ void drawGutter(Frame& frame)
         frame.drawing.add(
             RectItem{{0, y - half, scale.gutter - 8, 2 * half},
                      3,
-                     lit ? Fill{Ink::Cursor, 0.2} : Fill{chosen ? Ink::Selected : Ink::Ground},
+                     lit ? Fill{ColorRole::Cursor, 0.2} : Fill{chosen ? ColorRole::Selected : ColorRole::Ground},
                      true},
             subject);
-        const auto ink = isDown(frame, node) && !frame.groupLanes.contains(node) ? Ink::Faint
-            : ofClients                                                          ? Ink::Muted
-                                                                                 : Ink::Text;
+        const auto color = isDown(frame, node) && !frame.groupLanes.contains(node) ? ColorRole::Faint
+            : ofClients                                                          ? ColorRole::Muted
+                                                                                 : ColorRole::Text;
         frame.drawing.add(TextItem{{4, y + size * 0.36},
                                    laneName(frame.index, frame.options, node),
-                                   ink,
+                                   color,
                                    size,
                                    ofClients ? Typeface::Ui : Typeface::UiBold},
                           subject);
@@ -615,7 +615,7 @@ Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineO
     }
     drawGutter(frame);
     if (options.scroll > 0) {
-        frame.drawing.add(RectItem{{0, 0, scale.width, 20}, 0, {Ink::Ground}});
+        frame.drawing.add(RectItem{{0, 0, scale.width, 20}, 0, {ColorRole::Ground}});
     }
     drawRuler(frame.drawing, scale, index.about(), options.words, measure);
     if (options.showCursor) {

@@ -68,13 +68,13 @@ void drawAnnotationCard(Frame& frame, Point at, const std::string& text, const S
     frame.labels.block(card);
     const Point edge{std::clamp(at.x, card.x, card.x + card.width),
                      std::clamp(at.y, card.y, card.y + card.height)};
-    frame.drawing.add(LineItem{at, edge, {Ink::Text, 1}, false});
-    frame.drawing.add(EllipseItem{at, 3, 3, {Ink::Text}});
-    frame.drawing.add(RectItem{card, 4, {Ink::Raised}, true, {Ink::Text, 1}, true}, subject);
+    frame.drawing.add(LineItem{at, edge, {ColorRole::Text, 1}, false});
+    frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}});
+    frame.drawing.add(RectItem{card, 4, {ColorRole::Raised}, true, {ColorRole::Text, 1}, true}, subject);
     double y = card.y;
     for (const auto& line : lines) {
         y += annotationLine;
-        frame.drawing.add(TextItem{{card.x + 6, y}, line, Ink::Text, annotationSize}, subject);
+        frame.drawing.add(TextItem{{card.x + 6, y}, line, ColorRole::Text, annotationSize}, subject);
     }
 }
 
@@ -103,7 +103,7 @@ void drawAnnotations(Frame& frame)
         const auto tail = visible(from);
         const auto head = visible(to);
         if (each.to) {
-            frame.drawing.add(LineItem{tail, head, {Ink::Text, 2, Dash::Dashed}, head.x == to.x},
+            frame.drawing.add(LineItem{tail, head, {ColorRole::Text, 2, Dash::Dashed}, head.x == to.x},
                               subject);
         }
         drawAnnotationCard(frame, {(tail.x + head.x) / 2, (tail.y + head.y) / 2}, each.text,

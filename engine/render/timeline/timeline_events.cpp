@@ -52,7 +52,7 @@ void drawDensity(Frame& frame, NodeId node, double y, double column,
             const double x = frame.scale.gutter + static_cast<double>(i) * column;
             const double width = static_cast<double>(end - i) * column;
             frame.drawing.add(
-                RectItem{{x, std::round(y - height / 2), width, height}, 0, {Ink::Text, 0.3}},
+                RectItem{{x, std::round(y - height / 2), width, height}, 0, {ColorRole::Text, 0.3}},
                 subject, frame.dims());
         }
         i = end;
@@ -74,7 +74,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
     case Kind::Send:
     case Kind::Duplicate:
         if (x >= free && !frame.index.hides(event) && !trace::isCauseGuessed(frame.trace, id)) {
-            frame.drawing.add(EllipseItem{{x, y}, 2.2, 2.2, {Ink::Muted}}, subject, dimmed);
+            frame.drawing.add(EllipseItem{{x, y}, 2.2, 2.2, {ColorRole::Muted}}, subject, dimmed);
             free = x + 1;
         }
         break;
@@ -82,11 +82,11 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
     case Kind::Timer:
         if (!trace::capabilitiesOf(frame.trace.about())
                  .seesRequests) { // polls must not hide the lane's role
-            frame.drawing.add(EllipseItem{{x, y}, 1.2, 1.2, {Ink::Muted}}, subject, dimmed);
+            frame.drawing.add(EllipseItem{{x, y}, 1.2, 1.2, {ColorRole::Muted}}, subject, dimmed);
             break;
         }
         frame.drawing.add(
-            EllipseItem{{x, y}, 3.4, 3.4, {Ink::Ground}, true, {Ink::Muted, 1.4}, true}, subject,
+            EllipseItem{{x, y}, 3.4, 3.4, {ColorRole::Ground}, true, {ColorRole::Muted, 1.4}, true}, subject,
             dimmed);
         break;
     case Kind::Write:
@@ -94,7 +94,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
         const double height = event.kind == Kind::Sync ? 6 : 4;
         frame.drawing.add(RectItem{{x - 0.75, y + 5, 1.5, height},
                                    0,
-                                   {event.kind == Kind::Sync ? Ink::Good : Ink::Muted, 0.8}},
+                                   {event.kind == Kind::Sync ? ColorRole::Good : ColorRole::Muted, 0.8}},
                           subject, dimmed);
         break;
     }
@@ -161,7 +161,7 @@ void drawMatches(Frame& frame)
             const auto beyond = frame.index.firstAtOrAfter(frame.scale.at(x + column));
             const auto [from, to] =
                 TimelineIndex::between(matches, id, std::max(id, EventId(beyond.value - 1)));
-            frame.drawing.add(RectItem{{x - 1, 23, column - 1, 5}, 0, {Ink::Cursor, 0.9}},
+            frame.drawing.add(RectItem{{x - 1, 23, column - 1, 5}, 0, {ColorRole::Cursor, 0.9}},
                               {Subject::Kind::Bundle,
                                id,
                                {},
@@ -172,7 +172,7 @@ void drawMatches(Frame& frame)
         }
         const auto y = frame.yOf(event.node);
         if (few && y && *y >= rulerHeight - 4) {
-            frame.drawing.add(RectItem{{x - 1, *y - 7, 2, 14}, 0, {Ink::Cursor}},
+            frame.drawing.add(RectItem{{x - 1, *y - 7, 2, 14}, 0, {ColorRole::Cursor}},
                               {Subject::Kind::Event, id, event.node, event.peer});
         }
     }

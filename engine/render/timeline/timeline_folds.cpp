@@ -50,14 +50,14 @@ void drawFolds(Frame& frame)
         const Subject subject{Subject::Kind::Fold, {}, {}, {}, i};
         frame.drawing.add(RectItem{{left, 20, right - left, scale.height - 38},
                                    3,
-                                   {Ink::Raised, 0.85},
+                                   {ColorRole::Raised, 0.85},
                                    true,
-                                   {Ink::Faint, 1, Dash::Dashed},
+                                   {ColorRole::Faint, 1, Dash::Dashed},
                                    true},
                           subject);
         const auto text = trace::durationText(fold.to - fold.from);
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
-        frame.label({(left + right - width) / 2, scale.height - 5}, text, Ink::Muted, 10.5,
+        frame.label({(left + right - width) / 2, scale.height - 5}, text, ColorRole::Muted, 10.5,
                     Typeface::Data, subject);
     }
 }

@@ -112,7 +112,7 @@ struct Frame
     [[nodiscard]] bool among(EventId) const;
 
     /// Draws a text if it fits into the plot without overlapping another one.
-    bool label(Point at, const std::string& text, Ink, double size, Typeface, Subject = {},
+    bool label(Point at, const std::string& text, ColorRole, double size, Typeface, Subject = {},
                bool dimmed = false);
 
     /// Draws a line, clipped to the plot. Returns whether any of it is visible.
@@ -148,7 +148,7 @@ void drawDot(Frame&, EventId, double y, double& free); ///< `free`: where the la
 
 struct ArrowLook
 {
-    Ink ink = Ink::Calm;
+    ColorRole color = ColorRole::Calm;
     double width = 1.3;
     double opacity = 0.7;
 };
@@ -161,7 +161,7 @@ bool isDimmed(const Frame&, EventId message);
 struct SignLook
 {
     Mark mark = Mark::Star;
-    Ink ink = Ink::Muted;
+    ColorRole color = ColorRole::Muted;
     int weight = 0; ///< the mark with the largest weight is visible
 };
 SignLook signLookOf(const trace::Event&);
@@ -177,7 +177,7 @@ std::optional<node::Reason> reasonAt(const TimelineIndex&, EventId step, EventId
 /// Whether a role is worth a band and a label: those of followers are not.
 bool standsOut(const trace::LaneChange&);
 bool showsRole(const trace::About&, const trace::LaneChange&, const Words&);
-Ink roleInk(const trace::About&, const trace::LaneChange&, const Words&);
+ColorRole roleColor(const trace::About&, const trace::LaneChange&, const Words&);
 
 /// The name of a LaneChange's role in the protocol's source; empty if there is none.
 std::string roleEnumerator(const trace::About&, std::uint16_t role);
@@ -190,7 +190,7 @@ std::string wordsWithin(const TextMeasure&, const Label&, std::string_view type,
                         double width);
 
 /// The colour of the type of a message, request or reply.
-Ink messageInk(const trace::Event&);
+ColorRole messageColor(const trace::Event&);
 
 /// The left edges of columns with that width, from `first` to before `end`.
 std::vector<double> columnEdges(double first, double end, double column);

@@ -89,7 +89,7 @@ void drawStretch(Frame& frame, NodeId node, double y, const Stretch& stretch,
     case Life::NotStarted:
         return;
     case Life::Crashed:
-        lines.push_back({LineItem{from, to, {Ink::Bad, 1.2, Dash::Dashed, 0.4}, false}, subject});
+        lines.push_back({LineItem{from, to, {ColorRole::Bad, 1.2, Dash::Dashed, 0.4}, false}, subject});
         return;
     case Life::Paused:
     case Life::Up:
@@ -101,16 +101,16 @@ void drawStretch(Frame& frame, NodeId node, double y, const Stretch& stretch,
         const double thick = leads ? half : half / 2;
         drawing.add(RectItem{{stretch.from, y - thick, width, 2 * thick},
                              width > 12 ? thick : 0.0,
-                             {roleInk(frame.about(), stretch.look, frame.options.words),
+                             {roleColor(frame.about(), stretch.look, frame.options.words),
                               paused ? 0.2 : 0.45}},
                     subject);
     } else if (!frame.scale.steps && stretch.look.epoch > 0) {
         drawing.add(RectItem{{stretch.from, y - half / 2, width, half},
                              0,
-                             {termInk(stretch.look.epoch), paused ? 0.06 : 0.14}},
+                             {termColor(stretch.look.epoch), paused ? 0.06 : 0.14}},
                     subject);
     }
-    Stroke stroke{Ink::Faint, 1.2, Dash::Solid, paused ? 0.9 : 0.45};
+    Stroke stroke{ColorRole::Faint, 1.2, Dash::Solid, paused ? 0.9 : 0.45};
     if (paused) {
         stroke.dash = Dash::Dotted;
     }
@@ -131,19 +131,19 @@ void drawLanes(Frame& frame)
         if (isClient(node) || node == clientsLane) {
             frame.drawing.add(LineItem{{scale.gutter, y},
                                        {scale.steps ? scale.width : frame.right, y},
-                                       {Ink::Faint, 1, Dash::Dotted, 0.6},
+                                       {ColorRole::Faint, 1, Dash::Dotted, 0.6},
                                        false},
                               {Subject::Kind::Lane, {}, node});
             continue;
         }
         if (frame.groupLanes.contains(node)) {
             const double left = std::clamp(scale.x(EventId(1), {}), scale.gutter, frame.right);
-            frame.drawing.add(RectItem{{left, y - 5, frame.right - left, 10}, 5, {Ink::Line}},
+            frame.drawing.add(RectItem{{left, y - 5, frame.right - left, 10}, 5, {ColorRole::Line}},
                               {Subject::Kind::Lane, {}, node});
             continue;
         }
         if (scale.steps && frame.right < scale.width) {
-            lines.push_back({LineItem{{frame.right, y}, {scale.width, y}, {Ink::Line}, false},
+            lines.push_back({LineItem{{frame.right, y}, {scale.width, y}, {ColorRole::Line}, false},
                              {Subject::Kind::Lane, {}, node}});
         }
         const auto lane = frame.index.lanes().find(node);
@@ -181,7 +181,7 @@ void labelRole(Frame& frame, const RoleStretch& role)
         for (int step = 0; !form.empty() && step < 30 && (step == 0 || from + 24 * step < to - 40);
              ++step) {
             if (frame.label({from + 3 + 24 * step, role.y - lift}, form,
-                            roleInk(frame.about(), look, frame.options.words), size,
+                            roleColor(frame.about(), look, frame.options.words), size,
                             Typeface::UiBold, subject)) {
                 return;
             }
@@ -343,23 +343,23 @@ std::vector<Bar> barsOfCrowd(const Frame& frame)
 }
 
 /// Red is reserved for impossible operations, not for missing answers.
-Ink barInk(const Frame& frame, const Bar& bar, bool impossible)
+ColorRole barColor(const Frame& frame, const Bar& bar, bool impossible)
 {
     if (impossible) {
-        return Ink::Bad;
+        return ColorRole::Bad;
     }
     if (!bar.reply || bar.count > 1) {
-        return Ink::Busy;
+        return ColorRole::Busy;
     }
     switch (frame.index.requestAt(bar.request)->outcome) {
     case analysis::requests::Outcome::Failed:
-        return Ink::Cursor;
+        return ColorRole::Cursor;
     case analysis::requests::Outcome::Refused:
-        return Ink::Muted;
+        return ColorRole::Muted;
     case analysis::requests::Outcome::Unknown:
-        return Ink::Strong;
+        return ColorRole::Strong;
     default:
-        return Ink::Busy;
+        return ColorRole::Busy;
     }
 }
 
@@ -398,13 +398,13 @@ void drawPin(Frame& frame, double x, const Rect& rect, bool throughWords, const 
     const double top = rect.y - 1;
     const double half = std::min(4.5, rect.height / 3);
     if (!throughWords) {
-        frame.drawing.add(LineItem{{x, top}, {x, rect.y + rect.height}, {Ink::Text, 1.6}, false},
+        frame.drawing.add(LineItem{{x, top}, {x, rect.y + rect.height}, {ColorRole::Text, 1.6}, false},
                           subject, dimmed);
     }
     frame.drawing.add(PathItem{{{x, top - half}, {x + half, top}, {x, top + half}, {x - half, top}},
-                               {Ink::Ground, 1},
+                               {ColorRole::Ground, 1},
                                true,
-                               {Ink::Text},
+                               {ColorRole::Text},
                                true},
                       subject, dimmed);
 }
@@ -433,7 +433,7 @@ bool labelBar(Frame& frame, const Bar& bar, const Rect& rect, std::optional<doub
         x = *pin + clear + 1;
     }
     const double y = rect.y + rect.height / 2 + 3.7;
-    frame.drawing.add(TextItem{{x, y}, text, Ink::Text, 10.5, Typeface::Data}, subject, dimmed);
+    frame.drawing.add(TextItem{{x, y}, text, ColorRole::Text, 10.5, Typeface::Data}, subject, dimmed);
     frame.labels.block(rect);
     return meets();
 }
@@ -448,7 +448,7 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
         && (frame.staging.shows("violations") || frame.staging.shows("order"));
     const bool impossible =
         judged && known && known->impossibleIn(bar.request, bar.lastRequest) != nullptr;
-    const auto ink = barInk(frame, bar, impossible);
+    const auto color = barColor(frame, bar, impossible);
     const double from = std::max(bar.from, scale.gutter);
     const double to = std::min(std::max(bar.to, from + 3), scale.width);
     Subject subject{Subject::Kind::Operation, bar.request, request.node, request.peer};
@@ -462,14 +462,14 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
         frame.dims() && !(frame.lit(bar.request) || (bar.reply && frame.lit(bar.reply)));
     const Rect rect{from, y - height / 2, to - from, height};
     if (frame.showsHistory()) { // the lane must not cross the words out
-        frame.drawing.add(RectItem{rect, 4, {Ink::Ground}}, subject);
+        frame.drawing.add(RectItem{rect, 4, {ColorRole::Ground}}, subject);
     }
     frame.drawing.add(
         RectItem{rect,
                  std::min(4.0, height / 2),
-                 {ink, impossible ? 0.5 : 0.28},
+                 {color, impossible ? 0.5 : 0.28},
                  true,
-                 {ink, impossible ? 2.0 : 1.0, open ? Dash::Dashed : Dash::Solid, 0.9},
+                 {color, impossible ? 2.0 : 1.0, open ? Dash::Dashed : Dash::Solid, 0.9},
                  rect.width > 6 && (impossible || !scale.steps || frame.showsHistory())},
         subject, dimmed);
     const auto pin = pinOf(frame, bar, rect);
@@ -479,7 +479,7 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
     }
     if (impossible && bar.count == 1 && bar.to <= scale.width) {
         const double size = std::min(13.0, frame.places.spacing);
-        frame.drawing.add(MarkItem{Mark::Violation, {to + size, y}, size, Ink::Bad}, subject);
+        frame.drawing.add(MarkItem{Mark::Violation, {to + size, y}, size, ColorRole::Bad}, subject);
         frame.labels.block({to, y - size / 2, size * 1.6, size});
     }
 }

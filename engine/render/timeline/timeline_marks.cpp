@@ -158,18 +158,18 @@ void drawSign(Frame& frame, const MarkSign& sign)
     if ((event.kind == Kind::Cut || event.kind == Kind::Heal) && from && to) {
         frame.drawing.add(
             LineItem{
-                {sign.x, *from}, {sign.x, *to}, {sign.look.ink, 1.2, Dash::Dashed, 0.7}, false},
+                {sign.x, *from}, {sign.x, *to}, {sign.look.color, 1.2, Dash::Dashed, 0.7}, false},
             subject);
     }
     if (event.kind == Kind::Violation) {
         frame.drawing.add(LineItem{{sign.x, flagRow},
                                    {sign.x, frame.scale.height},
-                                   {Ink::Bad, 1.2, Dash::Dotted, 0.8},
+                                   {ColorRole::Bad, 1.2, Dash::Dotted, 0.8},
                                    false},
                           subject);
     }
     const double size = std::min(event.kind == Kind::Crash ? 17.0 : 14.0, frame.places.spacing);
-    frame.drawing.add(MarkItem{sign.look.mark, {sign.x, sign.y}, size, sign.look.ink}, subject);
+    frame.drawing.add(MarkItem{sign.look.mark, {sign.x, sign.y}, size, sign.look.color}, subject);
     frame.labels.block({sign.x - size / 2, sign.y - size / 2, size, size});
 }
 
@@ -227,20 +227,20 @@ void labelSign(Frame& frame, const MarkSign& sign, std::set<EventId>& labelled)
     }
     const bool strong = sign.look.weight >= 5;
     const auto face = strong && sign.count == 1 ? Typeface::UiBold : Typeface::Ui;
-    const auto ink = sign.y == flagRow && !strong ? Ink::Muted : sign.look.ink;
+    const auto color = sign.y == flagRow && !strong ? ColorRole::Muted : sign.look.color;
     const double width = frame.measure.width(text, face, 10.5);
     const bool flag = sign.y == flagRow;
     for (const auto at : {Point{sign.x + 11, sign.y + (flag ? 4 : -9)},
                           Point{sign.x + 11, sign.y + (flag ? 4 : 17)},
                           Point{sign.x - 11 - width, sign.y + (flag ? 4 : -9)}}) {
-        if (frame.label(at, text, ink, 10.5, face, subject)) {
+        if (frame.label(at, text, color, 10.5, face, subject)) {
             labelled.insert(links.first);
             return;
         }
     }
 }
 
-bool labelNote(Frame& frame, EventId id, double y, Ink ink, Typeface face, double size)
+bool labelNote(Frame& frame, EventId id, double y, ColorRole color, Typeface face, double size)
 {
     const auto& event = frame.trace[id];
     const auto note = trace::textOf(event);
@@ -256,9 +256,9 @@ bool labelNote(Frame& frame, EventId id, double y, Ink ink, Typeface face, doubl
     // Never left of its event, so that labels stand in the order of their events. Only the selected
     // note must be read at the right edge too.
     const double left =
-        ink == Ink::Cursor ? std::min(x + 10, frame.scale.width - width - 3) : x + 10;
+        color == ColorRole::Cursor ? std::min(x + 10, frame.scale.width - width - 3) : x + 10;
     for (const auto at : {Point{left, y + 20}, Point{left, y - 10}}) {
-        if (frame.label(at, text, ink, size, face, subject, dimmed)) {
+        if (frame.label(at, text, color, size, face, subject, dimmed)) {
             return true;
         }
     }
@@ -277,7 +277,7 @@ EventId labelSelected(Frame& frame)
     for (const auto id : candidates) {
         const auto y = frame.yOf(frame.trace[id].node);
         if (frame.trace[id].kind == Kind::Note && y
-            && labelNote(frame, id, *y, Ink::Cursor, Typeface::UiBold, 11.5)) {
+            && labelNote(frame, id, *y, ColorRole::Cursor, Typeface::UiBold, 11.5)) {
             return id;
         }
     }
@@ -324,11 +324,11 @@ void drawNotes(Frame& frame, EventId labelled)
         }
         const bool dimmed = frame.dims() && !frame.lit(id);
         const double half = std::min(8.0, frame.places.spacing / 2);
-        frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {Ink::Strong, 0.9}}, subject,
+        frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {ColorRole::Strong, 0.9}}, subject,
                           dimmed);
         if (id != labelled && frame.places.spacing >= 30 && ++tries <= 120
             && !trace::isPollNote(frame.about(), event)) {
-            labelNote(frame, id, *y, Ink::Muted, Typeface::Ui, 10.5);
+            labelNote(frame, id, *y, ColorRole::Muted, Typeface::Ui, 10.5);
         }
     }
 }
@@ -349,10 +349,10 @@ void labelReasons(Frame& frame)
                 continue;
             }
             const auto text = textOf(*reason, frame.options.words);
-            const auto ink = reason->kind == node::Reason::Kind::Refuses ? Ink::Bad : Ink::Muted;
+            const auto color = reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad : ColorRole::Muted;
             const Subject subject{Subject::Kind::Event, id, frame.trace[id].node};
             const auto put = [&](const std::string& form, double down) {
-                return frame.label({frame.xOf(id) + 10, *y + down}, form, ink, size, Typeface::Ui,
+                return frame.label({frame.xOf(id) + 10, *y + down}, form, color, size, Typeface::Ui,
                                    subject, frame.dims() && !frame.lit(id));
             };
             if (!put(text, -7) && !put(text, 15) && !put(shortForm(text), -7)) {

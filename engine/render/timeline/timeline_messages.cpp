@@ -15,7 +15,7 @@ namespace lightcone::render {
 
 using trace::Kind;
 
-Ink messageInk(const trace::Event& event)
+ColorRole messageColor(const trace::Event& event)
 {
     auto tone = describe::Tone::Neutral;
     if (event.payload) {
@@ -27,10 +27,10 @@ Ink messageInk(const trace::Event& event)
         }
     }
     if (tone == describe::Tone::Neutral) {
-        return static_cast<trace::Channel>(event.detail) == trace::Channel::Message ? Ink::Calm
-                                                                                    : Ink::Busy;
+        return static_cast<trace::Channel>(event.detail) == trace::Channel::Message ? ColorRole::Calm
+                                                                                    : ColorRole::Busy;
     }
-    return inkOf(tone);
+    return colorOf(tone);
 }
 
 namespace {
@@ -143,15 +143,15 @@ ArrowLook voicedLook(const Frame& frame, EventId message, double width, double o
 {
     switch (voiceOf(frame.trace, message)) {
     case node::Voice::Refusal:
-        return {Ink::Bad, width, 0.9};
+        return {ColorRole::Bad, width, 0.9};
     case node::Voice::Routine:
-        return {Ink::Faint, 1, 0.4};
+        return {ColorRole::Faint, 1, 0.4};
     case node::Voice::Consent:
-        return {Ink::Good, width, opacity};
+        return {ColorRole::Good, width, opacity};
     case node::Voice::Plain:
         break;
     }
-    return {messageInk(frame.trace[message]), width, opacity};
+    return {messageColor(frame.trace[message]), width, opacity};
 }
 
 /// Whether a text is about the message, or it is the newest on a link that a text is about.
@@ -183,13 +183,13 @@ bool isGuessedInCone(const Frame& frame, const Arrow& arrow)
 
 void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
 {
-    const auto ink = style.ink;
+    const auto color = style.color;
     const bool dimmed = frame.dims() && !arrow.lit;
     const auto selected = frame.options.selected;
     const bool chosen = selected && !hasWholeStage(frame.options)
         && (selected == arrow.begin || selected == arrow.end);
     const bool hasEnded = arrow.arrives || arrow.dead;
-    Stroke stroke{ink, style.width, hasEnded ? Dash::Solid : Dash::Dashed,
+    Stroke stroke{color, style.width, hasEnded ? Dash::Solid : Dash::Dashed,
                   hasEnded ? style.opacity : style.opacity * 0.75};
     if (trace::isInferred(frame.trace, arrow.begin) || isGuessedInCone(frame, arrow)) {
         stroke.dash = Dash::Dotted;
@@ -202,16 +202,16 @@ void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
     const Point tail{arrow.x1, frame.laneAt(arrow.from)};
     const Point head = headOf(frame, arrow);
     if (isSpokenOf(frame, arrow)) {
-        frame.line(tail, head, {Ink::Cursor, 7, Dash::Solid, 0.25}, false, subject, dimmed);
-        stroke = {ink == Ink::Faint ? Ink::Muted : ink, std::max(stroke.width, 1.8), stroke.dash};
+        frame.line(tail, head, {ColorRole::Cursor, 7, Dash::Solid, 0.25}, false, subject, dimmed);
+        stroke = {color == ColorRole::Faint ? ColorRole::Muted : color, std::max(stroke.width, 1.8), stroke.dash};
     }
     const bool points = arrow.end ? arrow.arrives : frame.scale.steps != nullptr;
     const bool seen = frame.line(tail, head, stroke, points, subject, dimmed);
     if (seen && arrow.dead && head.x >= frame.scale.gutter && head.x <= frame.scale.width) {
-        frame.drawing.add(MarkItem{Mark::Death, head, 9, Ink::Bad}, subject, dimmed);
+        frame.drawing.add(MarkItem{Mark::Death, head, 9, ColorRole::Bad}, subject, dimmed);
     }
     if (seen && tail.x >= frame.scale.gutter && trace::isCauseGuessed(frame.trace, arrow.begin)) {
-        frame.drawing.add(guessedCauseMark(tail, stroke.ink), subject, dimmed);
+        frame.drawing.add(guessedCauseMark(tail, stroke.color), subject, dimmed);
     }
 }
 
@@ -257,7 +257,7 @@ void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
         const Point at{tail.x + (head.x - tail.x) * share + 7, tail.y + down * drop + 4};
         const Subject subject{
             Subject::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
-        if (frame.label(at, text, label.ink, size, Typeface::Ui, subject)) {
+        if (frame.label(at, text, label.color, size, Typeface::Ui, subject)) {
             labelled[type] = arrow.x1;
         }
     }
@@ -321,17 +321,17 @@ void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
         // Thin lines are painted several times faster than thick ones, so the count changes the
         // opacity.
         const double opacity = std::min(0.4 + 0.12 * std::log2(count), 1.0);
-        const auto ink = voicedLook(frame, bundle.first.begin, 1, 1).ink;
+        const auto color = voicedLook(frame, bundle.first.begin, 1, 1).color;
         const auto dash = trace::isInferred(frame.trace, middle.begin) ? Dash::Dotted : Dash::Solid;
-        if (!frame.line(tail, head, {ink, 1, dash, opacity}, !middle.dead, subject, dimmed)) {
+        if (!frame.line(tail, head, {color, 1, dash, opacity}, !middle.dead, subject, dimmed)) {
             continue;
         }
         if (middle.dead) {
-            frame.drawing.add(MarkItem{Mark::Death, head, 9, Ink::Bad}, subject, dimmed);
+            frame.drawing.add(MarkItem{Mark::Death, head, 9, ColorRole::Bad}, subject, dimmed);
         }
         if (bundle.count >= 3 && frame.places.spacing >= 24 && !dimmed) {
             const Point at{(tail.x + head.x) / 2 + 4, (tail.y + head.y) / 2 + 4};
-            frame.label(at, fill(frame.options.words.times, {grouped(bundle.count)}), ink, 10.5,
+            frame.label(at, fill(frame.options.words.times, {grouped(bundle.count)}), color, 10.5,
                         Typeface::Data, subject);
         }
     }
@@ -393,7 +393,7 @@ struct Band
 {
     Rect rect{};
     Subject subject{};
-    Ink ink = Ink::Calm;
+    ColorRole color = ColorRole::Calm;
     double mostOfAll = 0;
 };
 
@@ -454,7 +454,7 @@ void drawBands(Frame& frame)
             const double width = std::min(std::max(1.0, part - 1), 4.0);
             bands.push_back({{left, std::min(y1, y2), width, std::abs(y2 - y1)},
                              subject,
-                             messageInk(frame.trace[subject.event])});
+                             messageColor(frame.trace[subject.event])});
             most = std::max(most, subject.count);
         }
     }
@@ -465,7 +465,7 @@ void drawBands(Frame& frame)
         const double opacity = 0.12 + 0.6 * std::ceil(share * 8) / 8;
         const bool dimmed =
             frame.dims() && !(frame.lit(band.subject.event) || frame.lit(band.subject.last));
-        frame.drawing.add(RectItem{band.rect, 0, {band.ink, opacity}}, band.subject, dimmed);
+        frame.drawing.add(RectItem{band.rect, 0, {band.color, opacity}}, band.subject, dimmed);
     }
     std::ranges::stable_sort(bands, std::ranges::greater{},
                              [](const Band& band) { return band.subject.count; });
@@ -476,7 +476,7 @@ void drawBands(Frame& frame)
             ? frame.places.spacing / 2
             : -frame.places.spacing / 2;
         frame.label({band.rect.x + 4, frame.laneAt(band.subject.node) + gap + 4},
-                    fill(frame.options.words.times, {grouped(band.subject.count)}), Ink::Muted,
+                    fill(frame.options.words.times, {grouped(band.subject.count)}), ColorRole::Muted,
                     10.5, Typeface::Data, band.subject);
     }
 }

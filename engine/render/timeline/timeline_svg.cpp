@@ -34,7 +34,7 @@ Drawing withKeyOfGuesses(Drawing drawing, const trace::About& about, const Words
 {
     if (const auto key = keyOfGuesses(drawing, about, words); !key.empty()) {
         drawing.height += 20;
-        drawing.add(TextItem{{4, drawing.height - 6}, key, Ink::Muted, 11.5});
+        drawing.add(TextItem{{4, drawing.height - 6}, key, ColorRole::Muted, 11.5});
     }
     return drawing;
 }

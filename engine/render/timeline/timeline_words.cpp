@@ -17,42 +17,42 @@ SignLook signLookOf(const trace::Event& event)
 {
     switch (event.kind) {
     case Kind::Violation:
-        return {Mark::Violation, Ink::Bad, 9};
+        return {Mark::Violation, ColorRole::Bad, 9};
     case Kind::Crash:
-        return {Mark::Crash, Ink::Bad, 8};
+        return {Mark::Crash, ColorRole::Bad, 8};
     case Kind::Expect:
         if (event.detail == trace::notJudged) {
-            return {Mark::Ask, Ink::Muted, 3};
+            return {Mark::Ask, ColorRole::Muted, 3};
         }
-        return event.detail != 0 ? SignLook{Mark::Held, Ink::Good, 3}
-                                 : SignLook{Mark::Failed, Ink::Bad, 8};
+        return event.detail != 0 ? SignLook{Mark::Held, ColorRole::Good, 3}
+                                 : SignLook{Mark::Failed, ColorRole::Bad, 8};
     case Kind::Cut:
-        return {Mark::Cut, Ink::Bad, 7};
+        return {Mark::Cut, ColorRole::Bad, 7};
     case Kind::Gap:
-        return {Mark::Gap, Ink::Bad, 7};
+        return {Mark::Gap, ColorRole::Bad, 7};
     case Kind::Restart:
-        return {Mark::Restart, Ink::Good, 6};
+        return {Mark::Restart, ColorRole::Good, 6};
     case Kind::Heal:
-        return {Mark::Heal, Ink::Good, 6};
+        return {Mark::Heal, ColorRole::Good, 6};
     case Kind::Pause:
-        return {Mark::Pause, Ink::Strong, 5};
+        return {Mark::Pause, ColorRole::Strong, 5};
     case Kind::Resume:
-        return {Mark::Resume, Ink::Good, 5};
+        return {Mark::Resume, ColorRole::Good, 5};
     case Kind::Ask:
-        return {Mark::Ask, Ink::Strong, 5};
+        return {Mark::Ask, ColorRole::Strong, 5};
     case Kind::Rule:
-        return {Mark::Rule, Ink::Strong, 4};
+        return {Mark::Rule, ColorRole::Strong, 4};
     case Kind::Link:
-        return {Mark::Link, Ink::Strong, 4};
+        return {Mark::Link, ColorRole::Strong, 4};
     case Kind::Cpu:
     case Kind::Clock:
-        return {Mark::Clock, Ink::Strong, 4};
+        return {Mark::Clock, ColorRole::Strong, 4};
     case Kind::Disk:
-        return {Mark::Disk, Ink::Strong, 4};
+        return {Mark::Disk, ColorRole::Strong, 4};
     case Kind::Say:
-        return {Mark::Say, Ink::Calm, 2};
+        return {Mark::Say, ColorRole::Calm, 2};
     default:
-        return {Mark::Act, Ink::Muted, 1};
+        return {Mark::Act, ColorRole::Muted, 1};
     }
 }
 
@@ -162,17 +162,17 @@ bool standsOut(const trace::LaneChange& look)
         && look.tone != describe::Tone::Neutral && look.tone != describe::Tone::Calm;
 }
 
-Ink roleInk(const trace::About& about, const trace::LaneChange& look, const Words& words)
+ColorRole roleColor(const trace::About& about, const trace::LaneChange& look, const Words& words)
 {
     if (!standsOut(look)) {
-        return Ink::Muted;
+        return ColorRole::Muted;
     }
     if (look.tone == describe::Tone::Bad
         && isPassingRole(about, roleEnumerator(about, look.role))) {
-        return warningInk(words);
+        return warningColor(words);
     }
-    return look.epoch > 0 && look.tone != describe::Tone::Bad ? termInk(look.epoch)
-                                                              : inkOf(look.tone);
+    return look.epoch > 0 && look.tone != describe::Tone::Bad ? termColor(look.epoch)
+                                                              : colorOf(look.tone);
 }
 
 namespace {

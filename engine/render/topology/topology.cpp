@@ -17,14 +17,14 @@ void drawHeader(Drawing& drawing, const CardContext& context)
     if (!options.title.empty()) {
         drawing.add(TextItem{{18, 29},
                              fitted(context.measure, options.title, Typeface::UiBold, 12.5, room),
-                             Ink::Text,
+                             ColorRole::Text,
                              12.5,
                              Typeface::UiBold});
     }
     if (!options.subtitle.empty()) {
         drawing.add(TextItem{{18, 46},
                              fitted(context.measure, options.subtitle, Typeface::Ui, 11.5, room),
-                             Ink::Muted,
+                             ColorRole::Muted,
                              11.5,
                              Typeface::Ui});
     }
@@ -49,21 +49,21 @@ void drawMarks(Wiring& wiring)
         const bool isCrashed = known != nullptr && known->life == trace::Life::Crashed;
         if (!isCrashed) {
             wiring.drawing.add(
-                RectItem{card, isClient(node) ? 12.0 : 8.0, {}, false, {mark.ink, 2.4}, true},
+                RectItem{card, isClient(node) ? 12.0 : 8.0, {}, false, {mark.color, 2.4}, true},
                 subject);
         }
         if (mark.text.empty()) {
             continue;
         }
         auto text =
-            fit(context.measure, {{}, mark.text, Ink::Panel, 10.5, Typeface::UiBold, Align::Centre},
+            fit(context.measure, {{}, mark.text, ColorRole::Panel, 10.5, Typeface::UiBold, Align::Centre},
                 card.width + 24, 8);
         const double width = boxOf(context.measure, text).width + 14;
         const double x = std::max(card.centre().x - width / 2, isCrashed ? card.x + 8 : 6.0);
         const Rect tag{std::max(6.0, std::min(x, context.options.width - width - 6)), card.y - 11,
                        width, 15};
         text.at = {tag.centre().x, tag.centre().y + 0.35 * text.size};
-        wiring.drawing.add(RectItem{tag, 7.5, {mark.ink}}, subject);
+        wiring.drawing.add(RectItem{tag, 7.5, {mark.color}}, subject);
         wiring.drawing.add(std::move(text), subject);
         wiring.obstacles.push_back(tag);
     }
@@ -97,18 +97,18 @@ Drawing drawRegions(Wiring& wiring, std::vector<Rect>& frames)
         const Subject subject{Subject::Kind::Region, {}, {}, {}, i};
         const bool isHovered = context.options.hovered == subject;
         wiring.drawing.add(RectItem{
-            frame, 10, {Ink::Calm, 0.05}, true, {isHovered ? Ink::Calm : Ink::Line, 1}, true});
+            frame, 10, {ColorRole::Calm, 0.05}, true, {isHovered ? ColorRole::Calm : ColorRole::Line, 1}, true});
         auto name = fit(context.measure,
                         {{frame.x + frame.width - 9, frame.y + 14},
                          region.name + " ▾",
-                         Ink::Calm,
+                         ColorRole::Calm,
                          11,
                          Typeface::UiBold,
                          Align::Right},
                         frame.width - 14);
         const auto plate = boxOf(context.measure, name).grown(3);
         wiring.obstacles.push_back(plate);
-        names.add(RectItem{plate, 4, {isHovered ? Ink::Selected : Ink::Panel}}, subject);
+        names.add(RectItem{plate, 4, {isHovered ? ColorRole::Selected : ColorRole::Panel}}, subject);
         names.add(std::move(name), subject);
     }
     return names;
@@ -120,9 +120,9 @@ Drawing nodesPanel(double width, double height)
 {
     Drawing panel{width, height, {}};
     const auto rect = Rect{0, 0, width, height}.grown(-8.5);
-    panel.add(RectItem{rect.grown(-4), 0, {Ink::Panel}});
-    panel.add(RectItem{rect.grown(-2.5), 7.5, {}, false, {Ink::Panel, 5}, true});
-    panel.add(RectItem{rect, 10, {}, false, {Ink::Line, 1}, true});
+    panel.add(RectItem{rect.grown(-4), 0, {ColorRole::Panel}});
+    panel.add(RectItem{rect.grown(-2.5), 7.5, {}, false, {ColorRole::Panel, 5}, true});
+    panel.add(RectItem{rect, 10, {}, false, {ColorRole::Line, 1}, true});
     return panel;
 }
 

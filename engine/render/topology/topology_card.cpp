@@ -151,7 +151,7 @@ public:
         border();
         double base = m_rect.y + (m_size == CardSize::Small ? 16.5 : 17.5);
         const double nameEnd = line(m_context.about.nameOf(m_node.id), base, m_right, 13,
-                                    m_down ? Ink::Muted : Ink::Text, Typeface::UiBold);
+                                    m_down ? ColorRole::Muted : ColorRole::Text, Typeface::UiBold);
         if (m_size != CardSize::Small) {
             const bool hasEpoch = epoch(base, nameEnd, m_right);
             base += cardLine + 0.5;
@@ -225,10 +225,10 @@ private:
     }
 
     /// Draws a text from the left edge. Returns where it ends.
-    double line(std::string text, double base, double right, double size, Ink ink,
+    double line(std::string text, double base, double right, double size, ColorRole color,
                 Typeface face = Typeface::Ui)
     {
-        auto item = fit(m_context.measure, {{m_left, base}, std::move(text), ink, size, face},
+        auto item = fit(m_context.measure, {{m_left, base}, std::move(text), color, size, face},
                         right - m_left);
         const double width = boxOf(m_context.measure, item).width;
         if (!item.text.empty()) {
@@ -242,9 +242,9 @@ private:
         for (const double away : {5.0, 2.5}) {
             add(RectItem{{m_rect.x + away, m_rect.y - away, m_rect.width, m_rect.height},
                          cardRadius,
-                         {Ink::Panel},
+                         {ColorRole::Panel},
                          true,
-                         {Ink::Faint, 1, Dash::Solid, 0.6},
+                         {ColorRole::Faint, 1, Dash::Solid, 0.6},
                          true});
         }
     }
@@ -252,22 +252,22 @@ private:
     /// Authority has a thick border, so that it is visible without colours.
     void border()
     {
-        Stroke stroke{inkOf(m_role.tone), m_role.tone == Tone::Strong ? 2.6 : 1.6};
+        Stroke stroke{colorOf(m_role.tone), m_role.tone == Tone::Strong ? 2.6 : 1.6};
         if (m_node.life == Life::Crashed) {
-            stroke = {Ink::Bad, 1.4, Dash::Dashed};
+            stroke = {ColorRole::Bad, 1.4, Dash::Dashed};
         } else if (m_node.life == Life::NotStarted || m_isOld) {
-            stroke = {Ink::Faint, 1, Dash::Dashed, 0.6};
+            stroke = {ColorRole::Faint, 1, Dash::Dashed, 0.6};
         } else if (m_node.life == Life::Paused) {
-            stroke = {Ink::Muted, 1.6, Dash::Dotted};
+            stroke = {ColorRole::Muted, 1.6, Dash::Dotted};
         } else if (plain()) {
-            stroke = {Ink::Faint, 1.1, Dash::Solid, 0.7};
+            stroke = {ColorRole::Faint, 1.1, Dash::Solid, 0.7};
         }
-        add(RectItem{m_rect, cardRadius, {m_down ? Ink::Panel : Ink::Raised}, true, stroke, true});
+        add(RectItem{m_rect, cardRadius, {m_down ? ColorRole::Panel : ColorRole::Raised}, true, stroke, true});
         if (m_node.life == Life::Crashed || (m_node.life == Life::Paused && !m_isOld)) {
             add(MarkItem{m_down ? Mark::Crash : Mark::Pause,
                          {m_rect.x, m_rect.y},
                          14,
-                         m_down ? Ink::Bad : Ink::Strong});
+                         m_down ? ColorRole::Bad : ColorRole::Strong});
         }
     }
 
@@ -294,7 +294,7 @@ private:
                 (named && !m_staging.fieldNames.contains(path) ? m_words.said(card->words)
                                                                : m_words.named(path))
                     + " " + (covered ? "?" : std::to_string(*number)),
-                covered || m_down ? Ink::Faint : Ink::Muted,
+                covered || m_down ? ColorRole::Faint : ColorRole::Muted,
                 10.5,
                 Typeface::Ui,
                 Align::Right};
@@ -326,20 +326,20 @@ private:
             return line(absenceWords(m_context.about, m_context.trace, m_node.id,
                                      m_context.state.event, m_words)
                             .state,
-                        base, right, cardType, Ink::Bad);
+                        base, right, cardType, ColorRole::Bad);
         case Life::Paused:
-            return line(m_words.isPaused, base, right, cardType, Ink::Strong);
+            return line(m_words.isPaused, base, right, cardType, ColorRole::Strong);
         case Life::NotStarted:
             return line(unstartedWords(m_context.about, m_context.trace, m_node.id,
                                        m_context.state.event, m_words),
-                        base, right, cardType, Ink::Faint);
+                        base, right, cardType, ColorRole::Faint);
         case Life::Up:
             break;
         }
         if (m_isOld) {
             const bool isLog = trace::capabilitiesOf(m_context.about).readsLines;
             return line(m_words.said(isLog ? "log ends here" : "no response"), base, right,
-                        cardType, Ink::Muted);
+                        cardType, ColorRole::Muted);
         }
         if (m_isCovered && !m_role.name.empty()) {
             // The width is fixed, so that it does not reveal the role.
@@ -350,7 +350,7 @@ private:
         if (m_role.name == m_context.about.nameOf(m_node.id)) {
             return m_left;
         }
-        return line(m_role.name, base, right, cardType, plain() ? Ink::Muted : inkOf(m_role.tone),
+        return line(m_role.name, base, right, cardType, plain() ? ColorRole::Muted : colorOf(m_role.tone),
                     m_role.tone == Tone::Strong ? Typeface::UiBold : Typeface::Ui);
     }
 
@@ -377,8 +377,8 @@ private:
         const double gone = static_cast<double>((m_context.options.now - next->armed).count());
         const double left = whole > 0 ? std::clamp(1 - gone / whole, 0.0, 1.0) : 0;
         const Point centre{m_right - 5, base - 4};
-        add(ArcItem{centre, 5, 0, 360, {Ink::Faint, 2.2, Dash::Solid, 0.25}});
-        add(ArcItem{centre, 5, 0, 360 * left, {Ink::Cursor, 2.2}});
+        add(ArcItem{centre, 5, 0, 360, {ColorRole::Faint, 2.2, Dash::Solid, 0.25}});
+        add(ArcItem{centre, 5, 0, 360 * left, {ColorRole::Cursor, 2.2}});
         m_drawing.name(m_drawing.items.size() - 1, "timer of " + std::to_string(m_node.id.value));
         return m_right - 14;
     }
@@ -419,7 +419,7 @@ private:
             for (auto rest = i + 1; last && rest < std::min(lines.size(), i + 3); ++rest) {
                 text += " " + lines[rest];
             }
-            line(std::move(text), base, right, factType, Ink::Text);
+            line(std::move(text), base, right, factType, ColorRole::Text);
             if (last) {
                 break;
             }
@@ -434,7 +434,7 @@ private:
         if (m_isOld) {
             if (!plain()) {
                 line(m_words.said(fill("was {}", {m_role.name})), base, right, factType,
-                     Ink::Muted);
+                     ColorRole::Muted);
             }
             return;
         }
@@ -447,11 +447,11 @@ private:
                 continue;
             }
             auto text = m_scope.say(card.words, m_words);
-            const auto alarm = m_role.tone == Tone::Busy ? warningInk(m_words) : Ink::Bad;
-            const auto ink = card.voice == node::Voice::Refusal ? alarm
-                : card.voice == node::Voice::Consent            ? Ink::Good
-                                                                : Ink::Text;
-            const auto named = inkNamedBy(text).value_or(ink);
+            const auto alarm = m_role.tone == Tone::Busy ? warningColor(m_words) : ColorRole::Bad;
+            const auto color = card.voice == node::Voice::Refusal ? alarm
+                : card.voice == node::Voice::Consent            ? ColorRole::Good
+                                                                : ColorRole::Text;
+            const auto named = colorNamedBy(text).value_or(color);
             line(std::move(text), base, right, factType, named);
             return;
         }
@@ -466,10 +466,10 @@ private:
             const double wide = m_context.measure.width(text, Typeface::Ui, leastCardType) + 23;
             const bool fits = x + wide + kept <= m_rect.x + m_rect.width;
             const Rect rect{x, m_rect.y + m_rect.height - 3, fits ? wide : bare, 15};
-            add(RectItem{rect, 7.5, {Ink::Panel}, true, {Ink::Bad, 1}, true});
-            add(MarkItem{mark, {x + 8.5, rect.y + 7.5}, 11, Ink::Bad});
+            add(RectItem{rect, 7.5, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true});
+            add(MarkItem{mark, {x + 8.5, rect.y + 7.5}, 11, ColorRole::Bad});
             if (fits) {
-                add(TextItem{{x + 17, rect.y + 11}, text, Ink::Bad, leastCardType});
+                add(TextItem{{x + 17, rect.y + 11}, text, ColorRole::Bad, leastCardType});
             }
             x += rect.width + 3;
         };
@@ -516,10 +516,10 @@ bool CardContext::covers(const Value& value, Facet facet) const
 
 void drawCover(Drawing& drawing, const Rect& rect, double size, const Subject& subject)
 {
-    drawing.add(RectItem{rect, 3, {Ink::Line, 0.7}}, subject);
+    drawing.add(RectItem{rect, 3, {ColorRole::Line, 0.7}}, subject);
     drawing.add(TextItem{{rect.x + rect.width / 2, rect.y + rect.height / 2 + size * 0.36},
                          "?",
-                         Ink::Muted,
+                         ColorRole::Muted,
                          size,
                          Typeface::UiBold,
                          Align::Centre},
@@ -531,7 +531,7 @@ void drawCardHalo(Drawing& drawing, const CardContext& context, NodeId node, con
 {
     const bool lit = context.light.node(node);
     if (lit || context.options.selected == node) {
-        const Stroke halo{lit ? Ink::Cursor : Ink::Calm, lit ? 2.5 : 1.6};
+        const Stroke halo{lit ? ColorRole::Cursor : ColorRole::Calm, lit ? 2.5 : 1.6};
         drawing.add(RectItem{rect.grown(3), cardRadius + 3, {}, false, halo, true}, subject);
     }
 }

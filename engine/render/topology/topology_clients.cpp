@@ -21,15 +21,15 @@ Label toldIn(const Exchange& exchange, const trace::Trace& trace, const Words& w
         const auto name = renamed != staging.nodeNames.end() ? renamed->second
                                                              : trace.about().nameOf(exchange.asked);
         const bool named = exchange.asked && staging.shows(exchange.asked);
-        return {named ? fill(words.waitsFor, {name}) : "", Ink::Muted};
+        return {named ? fill(words.waitsFor, {name}) : "", ColorRole::Muted};
     }
     if (gotNoAnswer(trace, exchange.reply)) {
-        return {words.said("timed out"), Ink::Bad};
+        return {words.said("timed out"), ColorRole::Bad};
     }
     auto label = labelOf(trace, exchange.reply, words);
     // An answer may be bad news, such as "aborted": only the card can call it good.
-    const bool plain = label.voice == node::Voice::Plain && label.ink != Ink::Bad;
-    label.ink = plain ? inkNamedBy(label.text).value_or(Ink::Text) : label.ink;
+    const bool plain = label.voice == node::Voice::Plain && label.color != ColorRole::Bad;
+    label.color = plain ? colorNamedBy(label.text).value_or(ColorRole::Text) : label.color;
     return label;
 }
 
@@ -46,11 +46,11 @@ void drawClientCard(Drawing& drawing, const CardContext& context, const Rect& re
         }
         return item.at.x + boxOf(context.measure, item).width;
     };
-    drawing.add(RectItem{rect, 12, {Ink::Panel}, true, {Ink::Faint, 1.1, Dash::Solid, 0.7}, true},
+    drawing.add(RectItem{rect, 12, {ColorRole::Panel}, true, {ColorRole::Faint, 1.1, Dash::Solid, 0.7}, true},
                 subject);
-    const double end = write({{left, rect.y + 17}, name, Ink::Text, 12, Typeface::UiBold});
-    write({{end + 6, rect.y + 17}, asked.text, asked.ink, 11});
-    write({{left, rect.y + 32}, told.text, told.ink, 11});
+    const double end = write({{left, rect.y + 17}, name, ColorRole::Text, 12, Typeface::UiBold});
+    write({{end + 6, rect.y + 17}, asked.text, asked.color, 11});
+    write({{left, rect.y + 32}, told.text, told.color, 11});
 }
 
 void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& card,
@@ -66,7 +66,7 @@ void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& c
     const auto& words = context.options.words;
     TextItem text{{card.centre().x, card.y + card.height + 8},
                   fill(words.said("reaches only {}"), {names}),
-                  Ink::Bad,
+                  ColorRole::Bad,
                   9.5,
                   Typeface::Ui,
                   Align::Centre};
@@ -78,7 +78,7 @@ void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& c
     }
     const double width = boxOf(context.measure, text).width + 12;
     const Rect plate{text.at.x - width / 2, card.y + card.height - 3, width, 15};
-    drawing.add(RectItem{plate, 7.5, {Ink::Panel}, true, {Ink::Bad, 1}, true}, subject);
+    drawing.add(RectItem{plate, 7.5, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true}, subject);
     drawing.add(std::move(text), subject);
 }
 
@@ -130,17 +130,17 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
     for (const auto& [client, rect] : layout.clients) {
         Label asked;
         const auto& staging = stagingOf(words);
-        Label told{staging.nodeNames.contains(client) ? "" : words.said("client"), Ink::Faint};
+        Label told{staging.nodeNames.contains(client) ? "" : words.said("client"), ColorRole::Faint};
         if (layout.crowdCount > 0
             && RequestStatuses(context.about, trace, context.state.event, context.state.now)
                    .isUnderLoad()) {
-            told = {words.said("sending requests"), Ink::Muted};
+            told = {words.said("sending requests"), ColorRole::Muted};
         } else if (const auto found = exchanges.find(client); found != exchanges.end()
                    && (!found->second.request
                        || staging.showsMessage(*trace, found->second.request))) {
             const auto& exchange = found->second;
             asked = exchange.request ? labelOf(*trace, exchange.request, words) : Label{};
-            asked.ink = inkNamedBy(asked.text).value_or(Ink::Text);
+            asked.color = colorNamedBy(asked.text).value_or(ColorRole::Text);
             told = toldIn(exchange, *trace, words);
         } else if (layout.crowdCount > 0) {
             told = {};

@@ -86,15 +86,15 @@ public:
             at = {at.x + side.x * away, at.y + side.y * away};
             const Subject subject{Subject::Kind::Flight, message, from, to};
             if (status.kind == RequestStatus::Kind::Refused) {
-                addFlightPart(wiring.drawing, MarkItem{Mark::Death, at, 9, Ink::Bad}, subject,
+                addFlightPart(wiring.drawing, MarkItem{Mark::Death, at, 9, ColorRole::Bad}, subject,
                               FlightPart::Dot);
                 continue;
             }
-            const double usual = status.ink == Ink::Bad ? 4.5
-                : status.ink == Ink::Cursor             ? 3.8
+            const double usual = status.color == ColorRole::Bad ? 4.5
+                : status.color == ColorRole::Cursor             ? 3.8
                                                         : 3.2;
             const double radius = m_messages <= mostNamedOnLink ? usual * 1.4 : usual;
-            addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.ink}}, subject,
+            addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.color}}, subject,
                           FlightPart::Dot);
         }
     }
@@ -112,8 +112,8 @@ private:
     static int weight(const RequestStatus& status)
     {
         return status.kind == RequestStatus::Kind::Refused ? 3
-            : status.ink == Ink::Bad                       ? 2
-            : status.ink == Ink::Cursor                    ? 1
+            : status.color == ColorRole::Bad                       ? 2
+            : status.color == ColorRole::Cursor                    ? 1
                                                            : 0;
     }
 
@@ -238,7 +238,7 @@ private:
             flight.held = lost; // it looks the same: dashed, and without a tail
             auto label = labelOf(*trace, id, m_options.words);
             sights.push_back({&flight, std::move(*wire),
-                              lost ? Label{"× " + label.text, Ink::Bad} : label, lost ? 0.5 : 1.0});
+                              lost ? Label{"× " + label.text, ColorRole::Bad} : label, lost ? 0.5 : 1.0});
             sights.back().hasEnded = true;
         }
     }
@@ -313,7 +313,7 @@ private:
     {
         const auto* trace = m_wiring.trace;
         if (!flight.payload) {
-            return {"?", Ink::Muted};
+            return {"?", ColorRole::Muted};
         }
         const bool recorded = trace != nullptr && flight.message
             && flight.message.value <= trace->size()
@@ -331,11 +331,11 @@ private:
             return read(flight);
         }
         const auto [known, isNew] =
-            m_inks.try_emplace({flight.payload->shape().get(), flight.payload->tag()});
+            m_colors.try_emplace({flight.payload->shape().get(), flight.payload->tag()});
         if (isNew) {
             // One refusal must not make all messages of its type red.
             const auto label = read(flight);
-            known->second = label.voice == node::Voice::Plain ? label.ink : Ink::Muted;
+            known->second = label.voice == node::Voice::Plain ? label.color : ColorRole::Muted;
         }
         return {{}, known->second};
     }
@@ -354,7 +354,7 @@ private:
         const auto status = m_requestStatuses.of(flight);
         known->second.add(flight, shareOf(flight, m_moment.now),
                           status ? *status
-                                 : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).ink});
+                                 : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).color});
     }
 
     [[nodiscard]] static Subject subjectOf(const Sight& sight)
@@ -379,7 +379,7 @@ private:
         add(sight,
             LineItem{sight.wire.at(sight.share - behind),
                      sight.at,
-                     {sight.label.ink, 3, Dash::Solid, quiet ? 0.3 : 0.55}},
+                     {sight.label.color, 3, Dash::Solid, quiet ? 0.3 : 0.55}},
             FlightPart::Tail);
     }
 
@@ -410,16 +410,16 @@ private:
     void drawDot(const Sight& sight)
     {
         const bool held = sight.flight->held;
-        const auto ink = sight.label.ink;
+        const auto color = sight.label.color;
         const double radius = sight.isRoutine() ? 3 : 5;
         const bool faint = sight.isRoutine() || (m_light.isOn() && !isEmphasised(*sight.flight));
         add(sight,
             EllipseItem{sight.at,
                         radius,
                         radius,
-                        {held ? Ink::Panel : ink, faint ? 0.55 : 1.0},
+                        {held ? ColorRole::Panel : color, faint ? 0.55 : 1.0},
                         true,
-                        {ink, 1.6},
+                        {color, 1.6},
                         held},
             FlightPart::Dot);
     }
@@ -428,10 +428,10 @@ private:
     {
         const auto& flight = *sight.flight;
         const bool emphasised = isEmphasised(flight);
-        const auto ink = sight.label.ink;
+        const auto color = sight.label.color;
         const double radius = pillHeight / 2;
         if (emphasised) {
-            const Stroke glow{Ink::Cursor, m_light.message(flight.message) ? 3 : 1.6, Dash::Solid,
+            const Stroke glow{ColorRole::Cursor, m_light.message(flight.message) ? 3 : 1.6, Dash::Solid,
                               0.6};
             add(sight, RectItem{rect.grown(1.5), radius + 1.5, {}, false, glow, true},
                 FlightPart::Glow);
@@ -441,14 +441,14 @@ private:
         add(sight,
             RectItem{rect,
                      radius,
-                     {outlined ? Ink::Panel : ink},
+                     {outlined ? ColorRole::Panel : color},
                      true,
-                     {ink, 1.2, flight.held ? Dash::Dashed : Dash::Solid},
+                     {color, 1.2, flight.held ? Dash::Dashed : Dash::Solid},
                      outlined},
             FlightPart::Pill);
         auto words = sight.words;
         words.at = {rect.centre().x, rect.centre().y + 0.35 * words.size};
-        words.ink = outlined ? ink : Ink::Panel;
+        words.color = outlined ? color : ColorRole::Panel;
         add(sight, std::move(words), FlightPart::Text);
     }
 
@@ -458,7 +458,7 @@ private:
     Replay m_moment;
     RequestStatuses m_requestStatuses;
     std::list<trace::Flight> m_ended{};
-    std::map<std::pair<const describe::Shape*, std::uint16_t>, Ink> m_inks{};
+    std::map<std::pair<const describe::Shape*, std::uint16_t>, ColorRole> m_colors{};
     std::map<std::pair<NodeId, NodeId>, Stream> m_streams{};
 };
 

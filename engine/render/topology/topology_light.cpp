@@ -25,7 +25,7 @@ struct Dim
     static void fill(Fill& fill)
     {
         const bool ground =
-            fill.ink == Ink::Ground || fill.ink == Ink::Panel || fill.ink == Ink::Raised;
+            fill.color == ColorRole::Ground || fill.color == ColorRole::Panel || fill.color == ColorRole::Raised;
         fill.opacity *= ground ? 1 : 0.5;
     }
     static void stroke(Stroke& stroke) { stroke.opacity *= 0.55; }
@@ -38,7 +38,7 @@ struct Dim
     }
     void operator()(RectItem& rect) const
     {
-        if (rect.filled && rect.fill.ink == Ink::Cursor) {
+        if (rect.filled && rect.fill.color == ColorRole::Cursor) {
             return; // a lit log entry on a card that is not lit
         }
         stroke(rect.stroke);
@@ -50,7 +50,7 @@ struct Dim
         fill(ellipse.fill);
     }
     void operator()(ArcItem& arc) const { stroke(arc.stroke); }
-    void operator()(TextItem& text) const { text.opacity *= text.ink == Ink::Text ? 0.8 : 1; }
+    void operator()(TextItem& text) const { text.opacity *= text.color == ColorRole::Text ? 0.8 : 1; }
     void operator()(MarkItem&) const { }
 };
 

@@ -8,7 +8,7 @@ namespace lightcone::render {
 namespace {
 
 /// Above or below the node's card. A bar at its lower edge shows `share`.
-void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string text, Ink ink,
+void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string text, ColorRole color,
                    double share)
 {
     constexpr double type = 10;
@@ -29,10 +29,10 @@ void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string tex
         return;
     }
     const Subject subject{Subject::Kind::Node, {}, node};
-    badges.add(RectItem{*rect, 4, {Ink::Panel}, true, {ink, 1}, true}, subject);
-    badges.add(RectItem{{rect->x + 2, rect->y + height - 2, (width - 4) * share, 2}, 0, {ink}},
+    badges.add(RectItem{*rect, 4, {ColorRole::Panel}, true, {color, 1}, true}, subject);
+    badges.add(RectItem{{rect->x + 2, rect->y + height - 2, (width - 4) * share, 2}, 0, {color}},
                subject);
-    badges.add(TextItem{{rect->x + 6, rect->y + 11}, std::move(text), ink, type, Typeface::UiBold},
+    badges.add(TextItem{{rect->x + 6, rect->y + 11}, std::move(text), color, type, Typeface::UiBold},
                subject);
 }
 
@@ -57,17 +57,17 @@ Drawing drawLimits(Wiring& wiring)
         const auto wire = busy.peer ? wiring.wire(busy.node, busy.peer) : std::nullopt;
         for (std::size_t i = 1; wire && i < wire->points.size(); ++i) {
             wiring.drawing.add(LineItem{
-                wire->points[i - 1], wire->points[i], {Ink::Cursor, 7 * share, Dash::Solid, 0.35}});
+                wire->points[i - 1], wire->points[i], {ColorRole::Cursor, 7 * share, Dash::Solid, 0.35}});
         }
         if (!isClient(busy.node) && labelled.insert(wiring.standIn(busy.node)).second) {
             const bool isSlowed =
                 busy.resource == trace::Resource::Cpu && slowed.erase(busy.node) > 0;
             addLimitBadge(badges, wiring, busy.node, utilisationText(context.about, busy, words),
-                          isSlowed ? Ink::Bad : Ink::Cursor, share);
+                          isSlowed ? ColorRole::Bad : ColorRole::Cursor, share);
         }
     }
     for (const auto node : slowed) {
-        addLimitBadge(badges, wiring, node, words.said("slow CPU"), Ink::Bad, 0);
+        addLimitBadge(badges, wiring, node, words.said("slow CPU"), ColorRole::Bad, 0);
     }
     return badges;
 }

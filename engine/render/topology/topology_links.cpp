@@ -231,10 +231,10 @@ public:
         const auto& hovered = m_wiring.context.options.hovered;
         const bool lit = m_wiring.context.light.link(m_subject.node, m_subject.peer);
         if (lit || hovered == m_subject) {
-            line(m_wire, {Ink::Cursor, 5, Dash::Solid, 0.3});
+            line(m_wire, {ColorRole::Cursor, 5, Dash::Solid, 0.3});
         }
-        const Stroke cut{Ink::Bad, 1.5, Dash::Dashed, m_isDead ? 0.5 : 1.0};
-        const Stroke way{Ink::Faint, amongMany ? 1.1 : 1.4, Dash::Solid, amongMany ? 0.55 : 0.7};
+        const Stroke cut{ColorRole::Bad, 1.5, Dash::Dashed, m_isDead ? 0.5 : 1.0};
+        const Stroke way{ColorRole::Faint, amongMany ? 1.1 : 1.4, Dash::Solid, amongMany ? 0.55 : 0.7};
         if (m_facts.isCut(0) && m_facts.isCut(1)) {
             line(m_wire, cut);
             scissors();
@@ -243,14 +243,14 @@ public:
             line(shifted(-3.5), m_facts.isCut(1) ? cut : way, {false, true});
             scissors();
         } else if (m_isDead) {
-            line(m_wire, {Ink::Faint, 1, Dash::Dashed, 0.3});
+            line(m_wire, {ColorRole::Faint, 1, Dash::Dashed, 0.3});
         } else if (m_facts.isChanged()) {
-            line(m_wire, {Ink::Strong, 1.1, Dash::Dotted, amongMany ? 0.5 : 1.0},
+            line(m_wire, {ColorRole::Strong, 1.1, Dash::Dotted, amongMany ? 0.5 : 1.0},
                  amongMany ? std::array<bool, 2>{} : m_facts.carries);
         } else if (m_facts.carries[0] || m_facts.carries[1]) {
             line(m_wire, way, m_facts.carries);
         } else {
-            line(m_wire, {Ink::Faint, 1, Dash::Solid, amongMany ? 0.16 : 0.25});
+            line(m_wire, {ColorRole::Faint, 1, Dash::Solid, amongMany ? 0.16 : 0.25});
         }
     }
 
@@ -276,15 +276,15 @@ public:
         const double width = m_wiring.context.measure.width(text, Typeface::Ui, 10);
         if (m_facts.isCut(0) && m_facts.isCut(1)) { // the scissors are its mark
             if (const auto plate = takePlace(width + 14, 16)) {
-                add(RectItem{*plate, 8, {Ink::Panel}, true, {Ink::Bad, 1}, true});
-                add(TextItem{{plate->x + 7, plate->y + 11.5}, text, Ink::Bad, 10});
+                add(RectItem{*plate, 8, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true});
+                add(TextItem{{plate->x + 7, plate->y + 11.5}, text, ColorRole::Bad, 10});
             }
         } else if (const auto plate = takePlace(width + 27, 16)) {
-            add(RectItem{*plate, 8, {Ink::Panel}, true, {Ink::Strong, 1}, true});
-            add(MarkItem{Mark::Link, {plate->x + 10, plate->y + 8}, 12, Ink::Strong});
-            add(TextItem{{plate->x + 20, plate->y + 11.5}, text, Ink::Strong, 10});
+            add(RectItem{*plate, 8, {ColorRole::Panel}, true, {ColorRole::Strong, 1}, true});
+            add(MarkItem{Mark::Link, {plate->x + 10, plate->y + 8}, 12, ColorRole::Strong});
+            add(TextItem{{plate->x + 20, plate->y + 11.5}, text, ColorRole::Strong, 10});
         } else if (const auto spot = takePlace(14, 14)) {
-            add(MarkItem{Mark::Link, spot->centre(), 13, Ink::Strong});
+            add(MarkItem{Mark::Link, spot->centre(), 13, ColorRole::Strong});
         }
     }
 
@@ -346,7 +346,7 @@ private:
     void scissors()
     {
         const auto place = takePlace(18, 18);
-        add(MarkItem{Mark::Cut, place ? place->centre() : m_wire.at(0.5), 18, Ink::Bad});
+        add(MarkItem{Mark::Cut, place ? place->centre() : m_wire.at(0.5), 18, ColorRole::Bad});
     }
 
     Wiring& m_wiring;

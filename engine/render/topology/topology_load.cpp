@@ -34,9 +34,9 @@ Duration patienceOf(const trace::About& about)
     return known ? timeout->held().asDuration() : Duration(250ms);
 }
 
-Ink waitInk(Duration waited, Duration patience)
+ColorRole waitColor(Duration waited, Duration patience)
 {
-    return waited * 4 < patience ? Ink::Calm : waited * 3 < patience * 2 ? Ink::Cursor : Ink::Bad;
+    return waited * 4 < patience ? ColorRole::Calm : waited * 3 < patience * 2 ? ColorRole::Cursor : ColorRole::Bad;
 }
 
 RequestStatuses::RequestStatuses(const trace::About& about, const trace::Trace* trace,
@@ -76,8 +76,8 @@ const RequestStatuses::Fields& RequestStatuses::fieldsOf(const node::Payload& pa
 
 std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
 {
-    const RequestStatus served{RequestStatus::Kind::Served, Ink::Good};
-    const RequestStatus refused{RequestStatus::Kind::Refused, Ink::Bad};
+    const RequestStatus served{RequestStatus::Kind::Served, ColorRole::Good};
+    const RequestStatus refused{RequestStatus::Kind::Refused, ColorRole::Bad};
     if (flight.channel == trace::Channel::Reply && flight.payload) {
         const bool isRefusal = flight.payload->name() == describe::shapeOf<node::Refusal>()->name;
         const bool hasFailed =
@@ -100,8 +100,8 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
     const auto begun = m_begun.find(request);
     // A request that began before the searched events has waited for long.
     return RequestStatus{RequestStatus::Kind::Waits,
-                         begun == m_begun.end() ? Ink::Bad
-                                                : waitInk(m_now - begun->second, m_patience)};
+                         begun == m_begun.end() ? ColorRole::Bad
+                                                : waitColor(m_now - begun->second, m_patience)};
 }
 
 bool RequestStatuses::isUnderLoad() const

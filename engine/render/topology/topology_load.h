@@ -18,14 +18,14 @@ namespace lightcone::render {
 Duration patienceOf(const trace::About&);
 
 /// The colour of a request that has waited that long: the longer, the warmer.
-Ink waitInk(Duration waited, Duration patience);
+ColorRole waitColor(Duration waited, Duration patience);
 
 /// The status of the request that a message belongs to.
 struct RequestStatus
 {
     enum class Kind : std::uint8_t { Waits, Served, Refused };
     Kind kind = Kind::Waits;
-    Ink ink = Ink::Calm; ///< while it waits: the longer, the warmer
+    ColorRole color = ColorRole::Calm; ///< while it waits: the longer, the warmer
 };
 
 /// Finds the status of the request of each message in flight.

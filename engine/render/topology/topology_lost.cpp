@@ -64,13 +64,13 @@ private:
         addFlightPart(m_wiring.drawing,
                       RectItem{rect,
                                pillHeight / 2,
-                               {Ink::Panel, opacity},
+                               {ColorRole::Panel, opacity},
                                true,
-                               {Ink::Bad, 1.3, Dash::Dashed, opacity},
+                               {ColorRole::Bad, 1.3, Dash::Dashed, opacity},
                                true},
                       subject, FlightPart::Pill);
         words.at = {rect.centre().x + 7, rect.centre().y + 0.35 * words.size};
-        words.ink = Ink::Bad;
+        words.color = ColorRole::Bad;
         words.opacity = opacity;
         addFlightPart(m_wiring.drawing, std::move(words), subject, FlightPart::Text);
         cross({rect.x + 12, rect.centre().y}, 3.5, opacity, subject);
@@ -82,7 +82,7 @@ private:
             addFlightPart(m_wiring.drawing,
                           LineItem{{at.x - reach, at.y - reach * turn},
                                    {at.x + reach, at.y + reach * turn},
-                                   {Ink::Bad, 1.7, Dash::Solid, opacity}},
+                                   {ColorRole::Bad, 1.7, Dash::Solid, opacity}},
                           subject, turn > 0 ? FlightPart::Cross : FlightPart::OtherCross);
         }
     }

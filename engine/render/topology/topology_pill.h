@@ -22,7 +22,7 @@ inline void addFlightPart(Drawing& drawing, Shape shape, const Subject& subject,
 inline TextItem pillText(const TextMeasure& measure, const Label& label, bool whole)
 {
     TextItem item{
-        {},           whole ? label.text : shortForm(label.text), label.ink, 11, Typeface::UiBold,
+        {},           whole ? label.text : shortForm(label.text), label.color, 11, Typeface::UiBold,
         Align::Centre};
     return fit(measure, std::move(item), whole ? 230 : 150);
 }

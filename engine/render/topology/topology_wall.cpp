@@ -303,7 +303,7 @@ SideOutline outlineAround(const Rect& frame)
 
 void tintSide(Drawing& drawing, const SideOutline& outline, std::size_t side)
 {
-    PathItem area{{}, {Ink::Line, 0}, true, tintOfSide(side), true};
+    PathItem area{{}, {ColorRole::Line, 0}, true, tintOfSide(side), true};
     double turn = 0;
     for (std::size_t i = 0; i < outline.size(); ++i) {
         const auto& a = outline[i].at;
@@ -333,10 +333,10 @@ void labelWall(Wiring& wiring, const std::vector<Point>& wall, bool hovered)
         const Rect plate{at.x - width / 2, at.y - 9, width, 18};
         if (plate.x >= 10 && plate.y >= 10 && plate.x + width <= wiring.context.options.width - 10
             && !plate.overlaps(windowButtons) && wiring.take(plate)) {
-            wiring.drawing.add(RectItem{plate, 3, {Ink::Bad}}, subject);
+            wiring.drawing.add(RectItem{plate, 3, {ColorRole::Bad}}, subject);
             wiring.drawing.add(TextItem{{at.x, at.y + 3.7},
                                         hovered ? offer : name,
-                                        Ink::Panel,
+                                        ColorRole::Panel,
                                         10.5,
                                         Typeface::UiBold,
                                         Align::Centre},
@@ -397,8 +397,8 @@ Sides sidesOf(const trace::ClusterState& state, const TopologyLayout& layout)
 
 Fill tintOfSide(std::size_t side)
 {
-    constexpr std::array inks{Ink::Owner7, Ink::Owner1, Ink::Owner0, Ink::Owner2, Ink::Owner3};
-    return {inks[side % inks.size()], 0.11};
+    constexpr std::array colors{ColorRole::Owner7, ColorRole::Owner1, ColorRole::Owner0, ColorRole::Owner2, ColorRole::Owner3};
+    return {colors[side % colors.size()], 0.11};
 }
 
 void drawWall(Wiring& wiring, const std::vector<Rect>& regions)
@@ -428,7 +428,7 @@ void drawWall(Wiring& wiring, const std::vector<Rect>& regions)
     }
     const bool hovered = wiring.context.options.hovered.kind == Subject::Kind::Wall;
     for (const auto& wall : walls) {
-        wiring.drawing.add(PathItem{wall, {Ink::Bad, hovered ? wallWidth + 2 : wallWidth}},
+        wiring.drawing.add(PathItem{wall, {ColorRole::Bad, hovered ? wallWidth + 2 : wallWidth}},
                            {Subject::Kind::Wall});
     }
     if (!walls.empty()) {

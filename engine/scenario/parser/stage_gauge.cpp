@@ -14,7 +14,7 @@ namespace lightcone::scenario::parser {
 using analysis::query::Datum;
 using render::Gauge;
 using render::GaugeKind;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -281,10 +281,10 @@ std::optional<Gauge> BoundGauge::readOne(const GaugeMoment& moment,
     gauge.text = withValues(m_translation, values);
     const bool reached =
         gauge.kind == GaugeKind::Tally && gauge.needs && gauge.value >= *gauge.needs;
-    gauge.ink = get(m_bad).truth       ? Ink::Bad
-        : get(m_good).truth || reached ? Ink::Good
-        : isMark()                     ? Ink::Bad
-                   : render::inkNamedBy(withValues(m_text.pattern, values)).value_or(Ink::Calm);
+    gauge.color = get(m_bad).truth       ? ColorRole::Bad
+        : get(m_good).truth || reached ? ColorRole::Good
+        : isMark()                     ? ColorRole::Bad
+                   : render::colorNamedBy(withValues(m_text.pattern, values)).value_or(ColorRole::Calm);
     return gauge;
 }
 

@@ -9,7 +9,7 @@ namespace lightcone::search::experiment {
 namespace {
 
 using render::Align;
-using render::Ink;
+using render::ColorRole;
 using render::Point;
 using render::Typeface;
 
@@ -17,11 +17,11 @@ constexpr double labelSize = 11.5;
 constexpr double labelRow = 18;
 
 /// Red is kept for broken checks.
-Ink seriesInk(std::size_t place)
+ColorRole seriesColor(std::size_t place)
 {
-    constexpr std::array inks{Ink::Calm,   Ink::Cursor, Ink::Good,   Ink::Owner3,
-                              Ink::Owner4, Ink::Muted,  Ink::Owner5, Ink::Text};
-    return inks.at(place % inks.size());
+    constexpr std::array colors{ColorRole::Calm,   ColorRole::Cursor, ColorRole::Good,   ColorRole::Owner3,
+                              ColorRole::Owner4, ColorRole::Muted,  ColorRole::Owner5, ColorRole::Text};
+    return colors.at(place % colors.size());
 }
 
 double shareOf(std::size_t part, std::size_t whole)
@@ -145,7 +145,7 @@ void addCurves(Chart& chart, const Study& study, const FigureAxis& axis, const L
             chart.series.push_back({varied.size() > 1 && i % columns == 0
                                         ? settingText(experiment, 1, varied[1].values[curve], say)
                                         : "",
-                                    seriesInk(curve)});
+                                    seriesColor(curve)});
         }
         const auto x = shareOf(2 * (i % columns) + 1, 2 * columns)
             + slot * (static_cast<double>(curve) - shareOf(curves - 1, 2));
@@ -170,7 +170,7 @@ void addCurves(Chart& chart, const Study& study, const FigureAxis& axis, const L
             const auto run = own.ranked[rank];
             const auto aside = shareOf(run / experiment.cases.size() * 61 % 101, 100) - 0.5;
             chart.dots.push_back(
-                {{x + aside * slot * 0.6, axis.at(study.samples[run].figure)}, series.ink, run});
+                {{x + aside * slot * 0.6, axis.at(study.samples[run].figure)}, series.color, run});
         }
     }
 }
@@ -183,13 +183,13 @@ void addDistributions(Chart& chart, const Study& study, const FigureAxis& axis, 
     for (std::size_t i = 0; i < study.outcome.cases.size(); ++i) {
         const auto& own = study.outcome.cases[i];
         Chart::Series series{caseText(study.experiment, study.experiment.cases[i], say),
-                             seriesInk(i)};
+                             seriesColor(i)};
         for (const auto rank : drawnRanks(study, own)) {
             const Point at{axis.at(study.samples[own.ranked[rank]].figure),
                            shareOf(rank + 1, own.ranked.size())};
             series.line.push_back({at.x, series.line.empty() ? 0 : series.line.back().y});
             series.line.push_back(at);
-            chart.dots.push_back({at, series.ink, own.ranked[rank]});
+            chart.dots.push_back({at, series.color, own.ranked[rank]});
         }
         chart.series.push_back(std::move(series));
     }
@@ -202,17 +202,17 @@ std::vector<render::TextItem> legendOf(const Chart& chart, double width,
     constexpr double left = 12;
     std::vector<render::TextItem> items;
     Point next{left, labelRow};
-    const auto add = [&](const std::string& whole, Ink ink) {
+    const auto add = [&](const std::string& whole, ColorRole color) {
         const auto text = render::fitted(measure, whole, Typeface::UiBold, labelSize, width - left);
         const auto needed = measure.width(text, Typeface::UiBold, labelSize);
         next = next.x + needed > width ? Point{left, next.y + labelRow} : next;
-        items.push_back({next, text, ink, labelSize, Typeface::UiBold});
+        items.push_back({next, text, color, labelSize, Typeface::UiBold});
         next.x += needed + labelRow;
     };
-    add(chart.title, Ink::Text);
+    add(chart.title, ColorRole::Text);
     for (const auto& series : chart.series) {
         if (!series.name.empty()) {
-            add("● " + series.name, series.ink);
+            add("● " + series.name, series.color);
         }
     }
     return items;
@@ -245,7 +245,7 @@ Chart chartOf(const Study& study, ChartKind kind, const Language& say)
         addDistributions(chart, study, axis, say);
     }
     for (auto& dot : chart.dots) {
-        dot.ink = study.samples[dot.run].isBroken() ? Ink::Bad : dot.ink;
+        dot.color = study.samples[dot.run].isBroken() ? ColorRole::Bad : dot.color;
     }
     return chart;
 }
@@ -269,7 +269,7 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
     for (const auto& tick : chart.up) {
         drawing.add(render::TextItem{{plot.x - 10, placeIn(plot, {0, tick.at}).y + 4},
                                      tick.text,
-                                     Ink::Muted,
+                                     ColorRole::Muted,
                                      labelSize,
                                      Typeface::Ui,
                                      Align::Right});
@@ -281,25 +281,25 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
         const auto text = render::fitted(measure, tick.text, Typeface::Ui, labelSize,
                                          plot.width * shareOf(stride, chart.across.size()) - 4);
         drawing.add(render::TextItem{
-            {at.x, at.y + labelRow + 2}, text, Ink::Muted, labelSize, Typeface::Ui, Align::Centre});
+            {at.x, at.y + labelRow + 2}, text, ColorRole::Muted, labelSize, Typeface::Ui, Align::Centre});
         drawing.add(render::TextItem{{at.x, at.y + 2 * labelRow},
                                      tick.below,
-                                     Ink::Text,
+                                     ColorRole::Text,
                                      labelSize,
                                      Typeface::UiBold,
                                      Align::Centre});
     }
     for (const auto& dot : chart.dots) {
-        const bool isBroken = dot.ink == Ink::Bad;
+        const bool isBroken = dot.color == ColorRole::Bad;
         const auto radius = isBroken ? 3.0 : 2.0;
         drawing.add(render::EllipseItem{
-            placeIn(plot, dot.at), radius, radius, {dot.ink, isBroken ? 1 : 0.4}});
+            placeIn(plot, dot.at), radius, radius, {dot.color, isBroken ? 1 : 0.4}});
     }
     for (const auto& [point, text] : chart.published) {
         const auto at = placeIn(plot, point);
         drawing.add(render::LineItem{
-            {at.x - 48, at.y}, {at.x + 48, at.y}, {Ink::Text, 1.5, render::Dash::Dashed}});
-        drawing.add(render::TextItem{{at.x + 52, at.y + 12}, text, Ink::Text, labelSize});
+            {at.x - 48, at.y}, {at.x + 48, at.y}, {ColorRole::Text, 1.5, render::Dash::Dashed}});
+        drawing.add(render::TextItem{{at.x + 52, at.y + 12}, text, ColorRole::Text, labelSize});
     }
     return drawing;
 }
@@ -323,10 +323,10 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
         band.insert(band.end(), series.high.rbegin(), series.high.rend());
         if (!band.empty()) {
             drawing.add(
-                render::PathItem{placed(band), {series.ink, 0}, true, {series.ink, 0.12}, true});
+                render::PathItem{placed(band), {series.color, 0}, true, {series.color, 0.12}, true});
         }
         if (!series.line.empty()) {
-            drawing.add(render::PathItem{placed(series.line), {series.ink, 2}});
+            drawing.add(render::PathItem{placed(series.line), {series.color, 2}});
         }
     }
     drawing.place(dotsAndLabels(chart, plot, measure), {});
@@ -334,7 +334,7 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
         for (const auto& line : render::wrapped(measure, i == 0 ? chart.key : captions[i - 1],
                                                 Typeface::Ui, labelSize, drawing.width - 24)) {
             drawing.height += labelRow;
-            drawing.add(render::TextItem{{12, drawing.height - 8}, line, Ink::Muted, labelSize});
+            drawing.add(render::TextItem{{12, drawing.height - 8}, line, ColorRole::Muted, labelSize});
         }
     }
     return drawing;

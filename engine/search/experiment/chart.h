@@ -19,7 +19,7 @@ struct Chart
     struct Series
     {
         std::string name;
-        render::Ink ink;
+        render::ColorRole color;
         std::vector<render::Point> line{};
         std::vector<render::Point> low{}; ///< the edges of its band, if it has one
         std::vector<render::Point> high{};
@@ -27,7 +27,7 @@ struct Chart
     struct Dot
     {
         render::Point at;
-        render::Ink ink;
+        render::ColorRole color;
         std::size_t run;
     };
 

@@ -162,7 +162,7 @@ render::Drawing LiveStage::painted(Picture which, const Choices& choices) const
     if (which == Picture::Nodes && choices.drag) {
         drawing.add(render::LineItem{within(which, choices.drag->front()),
                                      within(which, choices.drag->back()),
-                                     {render::Ink::Bad, 4, render::Dash::Dashed}});
+                                     {render::ColorRole::Bad, 4, render::Dash::Dashed}});
     }
     return drawing;
 }

@@ -33,9 +33,9 @@ void addPrimitive(std::string& json, const Primitive& each, double opacity)
     json += each.text ? jsonText(each.text->text) : "\"\"";
     const auto fill = each.fill.value_or(render::Fill{.opacity = 0});
     const auto stroke = each.stroke.value_or(render::Stroke{.opacity = 0});
-    addNumber(json, static_cast<int>(fill.ink));
+    addNumber(json, static_cast<int>(fill.color));
     addNumber(json, scaled(fill.opacity * opacity, 100));
-    addNumber(json, static_cast<int>(stroke.ink));
+    addNumber(json, static_cast<int>(stroke.color));
     addNumber(json, scaled(stroke.opacity * opacity, 100));
     addNumber(json, scaled(each.text ? each.text->size : stroke.width, 10));
     addNumber(json, each.text ? static_cast<int>(each.text->face) : static_cast<int>(stroke.dash));

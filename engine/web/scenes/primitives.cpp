@@ -34,7 +34,7 @@ struct PrimitiveList
                 {"polygon",
                  {line.to.x, line.to.y, end.x - along.y * half, end.y + along.x * half,
                   end.x + along.y * half, end.y - along.x * half},
-                 render::Fill{line.stroke.ink, std::min(1.0, line.stroke.opacity + 0.1)}});
+                 render::Fill{line.stroke.color, std::min(1.0, line.stroke.opacity + 0.1)}});
         }
         all.push_back({"line", {line.from.x, line.from.y, end.x, end.y}, {}, line.stroke});
     }
@@ -76,7 +76,7 @@ struct PrimitiveList
     void operator()(const render::TextItem& text)
     {
         all.push_back(
-            {"text", {text.at.x, text.at.y}, render::Fill{text.ink, text.opacity}, {}, text});
+            {"text", {text.at.x, text.at.y}, render::Fill{text.color, text.opacity}, {}, text});
     }
 
     void operator()(const render::MarkItem& mark)

@@ -21,7 +21,7 @@ std::vector<std::string> keyTextsAt(const Stops& stops, std::string_view words)
 }
 
 /// The colour of the arc under a point of the ring.
-std::optional<Ink> arcInkAt(const Drawing& drawing, Point point)
+std::optional<ColorRole> arcColorAt(const Drawing& drawing, Point point)
 {
     for (const auto& item : drawing.items) {
         const auto* arc = std::get_if<ArcItem>(&item.shape);
@@ -33,7 +33,7 @@ std::optional<Ink> arcInkAt(const Drawing& drawing, Point point)
             std::fmod(std::atan2(way.x, way.y) * 180 / std::numbers::pi + 360, 360);
         if (std::abs(std::hypot(way.x, way.y) - arc->radius) < 0.1 && angle >= arc->from
             && angle < arc->from + arc->sweep) {
-            return arc->stroke.ink;
+            return arc->stroke.color;
         }
     }
     return std::nullopt;
@@ -48,7 +48,7 @@ TEST(KeysBoard, PutsEachKeyOnAnArcOfTheNodeThatStoresIt)
     std::size_t points = 0;
     for (const auto& item : drawing.items) {
         if (const auto* point = std::get_if<EllipseItem>(&item.shape)) {
-            EXPECT_EQ(arcInkAt(drawing, point->centre), ownerInk(run.about, item.subject.node));
+            EXPECT_EQ(arcColorAt(drawing, point->centre), ownerColor(run.about, item.subject.node));
             ++points;
         }
     }
@@ -192,17 +192,17 @@ TEST(KeysBoard, LeadsFromTheNewestKeyToTheTokenOfItsOwner)
 {
     const Stops stops("partitioning/where_is_a_key");
     const auto arrowsAt = [&](const char* words) {
-        std::vector<Ink> inks;
+        std::vector<ColorRole> colors;
         for (const auto& item : stops.board(stops.saying(words)).drawing.items) {
             if (const auto* line = std::get_if<LineItem>(&item.shape);
                 line != nullptr && line->arrow) {
-                inks.push_back(line->stroke.ink);
+                colors.push_back(line->stroke.color);
             }
         }
-        return inks;
+        return colors;
     };
     EXPECT_THAT(arrowsAt("called tokens"), testing::IsEmpty());
-    EXPECT_THAT(arrowsAt("only this node: s1"), testing::ElementsAre(Ink::Owner0));
+    EXPECT_THAT(arrowsAt("only this node: s1"), testing::ElementsAre(ColorRole::Owner0));
 }
 
 } // namespace

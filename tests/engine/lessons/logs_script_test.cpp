@@ -133,7 +133,7 @@ std::vector<std::string> refusalsIn(const trace::Trace& trace)
     forEach(trace, EventId(1), EventId(trace.size()), [&](EventId id, const trace::Event& event) {
         if (event.kind == trace::Kind::Send && event.payload->name() == "Vote"
             && voiceOf(trace, id) == node::Voice::Refusal) {
-            EXPECT_EQ(labelOf(trace, id, {}).ink, Ink::Bad);
+            EXPECT_EQ(labelOf(trace, id, {}).color, ColorRole::Bad);
             texts.push_back(labelOf(trace, id, {}).text);
         }
     });

@@ -9,34 +9,34 @@ struct DrawnPoint
     const char* lesson;
     const char* saying;
     const char* drawn;
-    std::optional<Ink> gauge{}; ///< nothing: a board draws it
+    std::optional<ColorRole> gauge{}; ///< nothing: a board draws it
 };
 
 const std::vector<DrawnPoint> drawnPoints{
-    {"paxos/two_answers", "Ben orders", "two answers: green and blue", Ink::Bad},
-    {"paxos/one_proposer", "three were enough", "nodes that have accepted: 5", Ink::Good},
+    {"paxos/two_answers", "Ben orders", "two answers: green and blue", ColorRole::Bad},
+    {"paxos/one_proposer", "three were enough", "nodes that have accepted: 5", ColorRole::Good},
     {"paxos/a_value_outlives_its_proposer", "no node knows", "3 of 5: green is chosen"},
     {"paxos/a_promise_is_kept", "Had n3 accepted", "refused"},
     {"paxos/duelling_proposers", "All nodes have promised", "preempted"},
     {"paxos/backing_off", "Blue is chosen", "blue is chosen"},
-    {"paxos/a_minority_is_lost", "both try to lead", "2 of 5 nodes run", Ink::Bad},
+    {"paxos/a_minority_is_lost", "both try to lead", "2 of 5 nodes run", ColorRole::Bad},
     {"paxos/open_slots", "are under way", "hole"},
-    {"two_phase_commit/money_gets_lost", "A bank keeps", "in all: 100 + 100 = 200", Ink::Good},
-    {"two_phase_commit/money_gets_lost", "10 have left", "in all: 90 + 100 = 190", Ink::Bad},
-    {"two_phase_commit/a_commit", "Both vote yes", "in doubt, locked", Ink::Bad},
-    {"two_phase_commit/a_no_vote", "p1 has said yes", "said yes, locked", Ink::Bad},
+    {"two_phase_commit/money_gets_lost", "A bank keeps", "in all: 100 + 100 = 200", ColorRole::Good},
+    {"two_phase_commit/money_gets_lost", "10 have left", "in all: 90 + 100 = 190", ColorRole::Bad},
+    {"two_phase_commit/a_commit", "Both vote yes", "in doubt, locked", ColorRole::Bad},
+    {"two_phase_commit/a_no_vote", "p1 has said yes", "said yes, locked", ColorRole::Bad},
     {"two_phase_commit/a_yes_is_forced", "has asked for votes", "not on disk"},
     {"two_phase_commit/the_decision_is_logged", "ask tm1 again", "lost in the crash"},
-    {"two_phase_commit/in_doubt", "again and again", "in doubt, locked", Ink::Bad},
+    {"two_phase_commit/in_doubt", "again and again", "in doubt, locked", ColorRole::Bad},
     {"two_phase_commit/locks_until_the_end", "keeps its locks", "wants a"},
     {"two_phase_commit/a_deadlock", "has locked a", "T2"},
-    {"saga/half_a_trip", "This is half a trip", "1 seat taken for nobody", Ink::Bad},
+    {"saga/half_a_trip", "This is half a trip", "1 seat taken for nobody", ColorRole::Bad},
     {"saga/book_a_trip", "The trip is booked", "completed"},
     {"saga/the_card_is_declined", "The room is free", "compensating"},
     {"saga/past_the_pivot", "could not send", "cannot undo"},
-    {"saga/asked_twice", "paid once", "payments: 1", Ink::Calm},
-    {"saga/the_orchestrator_crashes", "found nobody", "the orchestrator has crashed", Ink::Bad},
-    {"saga/the_same_order_choreographed", "The room is taken", "4 free rooms", Ink::Calm},
+    {"saga/asked_twice", "paid once", "payments: 1", ColorRole::Calm},
+    {"saga/the_orchestrator_crashes", "found nobody", "the orchestrator has crashed", ColorRole::Bad},
+    {"saga/the_same_order_choreographed", "The room is taken", "4 free rooms", ColorRole::Calm},
     {"saga/a_dirty_read", "A moment later", "dirty read of 20"},
     {"saga/a_semantic_lock", "carries a mark", "balance is locked"},
     {"partitioning/too_much_for_one", "three keys now", "shard 3"},
@@ -45,7 +45,7 @@ const std::vector<DrawnPoint> drawnPoints{
     {"partitioning/a_scan_of_hashes", "The same scan", "the last request needed 3 of 3 nodes"},
     {"partitioning/a_fourth_node_modulo", "All moves are done", "19 of 26 keys moved"},
     {"partitioning/a_fourth_node_consistent", "has its share", "7 of 26 keys moved"},
-    {"partitioning/a_hot_range_splits", "has noticed", "s3: 0 requests a second", Ink::Calm},
+    {"partitioning/a_hot_range_splits", "has noticed", "s3: 0 requests a second", ColorRole::Calm},
     {"partitioning/columns", "put the row together", "the last request needed 3 of 3 nodes"},
     {"partitioning/a_handover", "Only a little", "transferred"},
     {"load_balancer/one_server_is_not_enough", "After one second", "arriving: 70/s"},
@@ -57,15 +57,15 @@ const std::vector<DrawnPoint> drawnPoints{
     {"load_balancer/reported_load", "Even such reports", "lb2 was told"},
     {"load_balancer/three_regions", "American backends serve", "40 ms"},
     {"load_balancer/healthy_but_useless", "have not noticed", "failing · ejected"},
-    {"etcd/a_stale_read", "have confirmed x=2", "out of date", Ink::Bad},
+    {"etcd/a_stale_read", "have confirmed x=2", "out of date", ColorRole::Bad},
     {"redis/a_lost_write", "have elected one", "leads the failover"},
     {"postgres/a_cancelled_commit", "success with a warning", "done, with a warning"},
-    {"haproxy/a_slow_backend", "Eight requests", "requests: 8", Ink::Bad},
+    {"haproxy/a_slow_backend", "Eight requests", "requests: 8", ColorRole::Bad},
 };
 
 TEST(CoreLessons, DrawTheirPointsInOnePicture)
 {
-    for (const auto& [name, saying, drawn, ink] : drawnPoints) {
+    for (const auto& [name, saying, drawn, color] : drawnPoints) {
         StagedLesson lesson(name, false);
         const auto text = std::ranges::find_if(lesson.texts, [part = saying](const auto& each) {
             return each.text.find(part) != std::string::npos;
@@ -75,11 +75,11 @@ TEST(CoreLessons, DrawTheirPointsInOnePicture)
         EXPECT_THAT(allTexts(lesson.picturesAt(text->at, laptop, &*text).front()),
                     testing::Contains(drawn))
             << name;
-        if (ink) {
+        if (color) {
             const auto state = lesson.recording.states->at(text->at);
             EXPECT_THAT(lesson.director.gaugesAt(state, state.now),
                         testing::Contains(testing::AllOf(testing::Field(&Gauge::text, drawn),
-                                                         testing::Field(&Gauge::ink, *ink))))
+                                                         testing::Field(&Gauge::color, *color))))
                 << name;
         }
     }

@@ -30,14 +30,14 @@ TEST(QueuesBoard, ColoursRequestsByAgeAndLeadsToTheirArrival)
     const DrawnRun run(threeWaiting);
     const auto board = run.board();
     const auto dots = requestDots(board.drawing);
-    std::vector<std::pair<Ink, bool>> looks;
+    std::vector<std::pair<ColorRole, bool>> looks;
     for (const auto& dot : dots) {
         const auto& shape = std::get<EllipseItem>(dot.shape);
-        looks.emplace_back(shape.fill.ink, shape.stroked);
+        looks.emplace_back(shape.fill.color, shape.stroked);
     }
     EXPECT_THAT(looks,
-                ElementsAre(std::pair(Ink::Bad, true), std::pair(Ink::Cursor, false),
-                            std::pair(Ink::Calm, false)));
+                ElementsAre(std::pair(ColorRole::Bad, true), std::pair(ColorRole::Cursor, false),
+                            std::pair(ColorRole::Calm, false)));
     EXPECT_TRUE(board.showsAges);
     const auto arrival =
         writerOf(board.cells.at(dots.at(1).subject.count), *run.recording.states, run.state.event);
@@ -73,18 +73,18 @@ TEST(QueuesBoard, ShowsWhatIsWrongAndWhatTheBalancerThinks)
 TEST(QueuesBoard, DrawsRegionsAndTheWayThatRequestsTake)
 {
     const Stops stops("load_balancer/three_regions");
-    const auto inkOfText = [&](const char* words, const char* text) {
+    const auto colorOfText = [&](const char* words, const char* text) {
         const auto drawing = stops.board(stops.saying(words)).drawing;
-        return std::get<TextItem>(itemSaying(drawing, text).shape).ink;
+        return std::get<TextItem>(itemSaying(drawing, text).shape).color;
     };
     const auto calm = stops.board(stops.saying("cross an ocean")).drawing;
     EXPECT_THAT(textsLevelWith(calm, "Europe"), ElementsAre("Europe", "America", "Asia"));
     EXPECT_THAT(textsLevelWith(calm, "a1"), ElementsAre("a1", "lb1", "a2", "lb2", "a3", "lb3"));
     EXPECT_THAT(allTexts(calm), IsSupersetOf({"40 ms", "60 ms", "90 ms"}));
-    EXPECT_EQ(inkOfText("cross an ocean", "40 ms"), Ink::Muted);
-    EXPECT_EQ(inkOfText("American backends", "40 ms"), Ink::Cursor);
-    EXPECT_EQ(inkOfText("American backends", "90 ms"), Ink::Muted);
-    EXPECT_EQ(inkOfText("American backends", "Europe"), Ink::Bad);
+    EXPECT_EQ(colorOfText("cross an ocean", "40 ms"), ColorRole::Muted);
+    EXPECT_EQ(colorOfText("American backends", "40 ms"), ColorRole::Cursor);
+    EXPECT_EQ(colorOfText("American backends", "90 ms"), ColorRole::Muted);
+    EXPECT_EQ(colorOfText("American backends", "Europe"), ColorRole::Bad);
 }
 
 TEST(QueuesBoard, StaysSmallAndReadableUnderHeavyLoad)

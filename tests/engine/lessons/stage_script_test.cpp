@@ -90,33 +90,33 @@ TEST(StagedLessons, DrawTheirPoints)
         const char* lesson;
         const char* saying;
         const char* drawn;
-        Ink ink;
+        ColorRole color;
     };
-    for (const auto& [name, saying, drawn, ink] : {
-             Point{"raft/one_server", "in three places", "x = 1", Ink::Calm},
-             {"raft/an_election", "This timer ran out", "1 of 5 votes", Ink::Calm},
-             {"raft/a_split_vote", "very same moment", "1 of 4 votes", Ink::Calm},
-             {"raft/log_replication", "are a majority", "x=1 is in 3 of 5 logs", Ink::Good},
-             {"raft/the_leader_crashes", "n2 and n3 refuse", "n5 has 2 of 5 votes", Ink::Bad},
-             {"raft/a_split_vote", "This is a split vote", "2 of 4 votes", Ink::Calm},
-             {"raft/a_follower_catches_up", "cable back", "n3 has 2 of 14 entries", Ink::Bad},
-             {"raft/a_minority_partition", "both have x=2", "x=2 is not committed", Ink::Bad},
-             {"raft/cap", "c1 still waits", "x = 3", Ink::Calm},
-             {"raft/pre_vote", "has run out", "1 of 5 would vote", Ink::Calm},
-             {"two_phase_commit/a_commit", "All votes are yes", "decision: commit", Ink::Good},
-             {"paxos/one_proposer", "Nobody told n1", "promises that n1 has: 3", Ink::Good},
-             {"replication/one_copy", "It says 9", "tea = 9", Ink::Bad},
+    for (const auto& [name, saying, drawn, colorRole] : {
+             Point{"raft/one_server", "in three places", "x = 1", ColorRole::Calm},
+             {"raft/an_election", "This timer ran out", "1 of 5 votes", ColorRole::Calm},
+             {"raft/a_split_vote", "very same moment", "1 of 4 votes", ColorRole::Calm},
+             {"raft/log_replication", "are a majority", "x=1 is in 3 of 5 logs", ColorRole::Good},
+             {"raft/the_leader_crashes", "n2 and n3 refuse", "n5 has 2 of 5 votes", ColorRole::Bad},
+             {"raft/a_split_vote", "This is a split vote", "2 of 4 votes", ColorRole::Calm},
+             {"raft/a_follower_catches_up", "cable back", "n3 has 2 of 14 entries", ColorRole::Bad},
+             {"raft/a_minority_partition", "both have x=2", "x=2 is not committed", ColorRole::Bad},
+             {"raft/cap", "c1 still waits", "x = 3", ColorRole::Calm},
+             {"raft/pre_vote", "has run out", "1 of 5 would vote", ColorRole::Calm},
+             {"two_phase_commit/a_commit", "All votes are yes", "decision: commit", ColorRole::Good},
+             {"paxos/one_proposer", "Nobody told n1", "promises that n1 has: 3", ColorRole::Good},
+             {"replication/one_copy", "It says 9", "tea = 9", ColorRole::Bad},
              {"replication/the_primary_dies_sync", "answers only when", "x=2 was never promised",
-              Ink::Good},
-             {"replication/the_primary_dies_async", "one lost write", "Lost writes: 1", Ink::Bad},
-             {"replication/who_takes_over", "has only one", "has 1 of 3 writes", Ink::Bad},
+              ColorRole::Good},
+             {"replication/the_primary_dies_async", "one lost write", "Lost writes: 1", ColorRole::Bad},
+             {"replication/who_takes_over", "has only one", "has 1 of 3 writes", ColorRole::Bad},
              {"replication/a_slow_backup", "still waiting", "The client has waited 89 ms",
-              Ink::Bad},
-             {"replication/split_brain", "It is fenced", "lease: 0 ms", Ink::Bad},
+              ColorRole::Bad},
+             {"replication/split_brain", "It is fenced", "lease: 0 ms", ColorRole::Bad},
              {"replication/a_dead_middle", "keeps each write", "keeps a write for the tail",
-              Ink::Good},
-             {"replication/quorums_that_meet", "stays silent", "x = 1", Ink::Bad},
-             {"replication/a_shopping_cart", "gets both versions", "2 versions", Ink::Bad},
+              ColorRole::Good},
+             {"replication/quorums_that_meet", "stays silent", "x = 1", ColorRole::Bad},
+             {"replication/a_shopping_cart", "gets both versions", "2 versions", ColorRole::Bad},
          }) {
         StagedLesson lesson(name, false);
         const auto text = std::ranges::find_if(lesson.texts, [part = saying](const auto& each) {
@@ -126,7 +126,7 @@ TEST(StagedLessons, DrawTheirPoints)
         const auto state = lesson.recording.states->at(text->at);
         EXPECT_THAT(lesson.director.gaugesAt(state, state.now),
                     testing::Contains(testing::AllOf(testing::Field(&Gauge::text, drawn),
-                                                     testing::Field(&Gauge::ink, ink))))
+                                                     testing::Field(&Gauge::color, colorRole))))
             << name;
         EXPECT_THAT(allTexts(lesson.picturesAt(text->at, laptop, &*text).front()),
                     testing::Contains(drawn))

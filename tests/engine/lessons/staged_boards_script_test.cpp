@@ -186,7 +186,7 @@ TEST(StagedNodes, AMarkLeavesTheSignsOfACrashVisible)
     TopologyOptions options{.width = 930, .height = 650, .now = run.state.now};
     options.gauges = {{.kind = GaugeKind::Mark}};
     options.gauges[0].text = "x=2 was never promised";
-    options.gauges[0].ink = Ink::Good;
+    options.gauges[0].color = ColorRole::Good;
     options.gauges[0].node = NodeId(1);
     std::optional<Point> cross;
     std::vector<RectItem> green;
@@ -195,7 +195,7 @@ TEST(StagedNodes, AMarkLeavesTheSignsOfACrashVisible)
         if (const auto* mark = std::get_if<MarkItem>(&item.shape)) {
             cross = mark->mark == Mark::Crash ? mark->centre : cross;
         } else if (rect != nullptr && item.subject.node == NodeId(1)
-                   && (rect->fill.ink == Ink::Good || rect->stroke.ink == Ink::Good)) {
+                   && (rect->fill.color == ColorRole::Good || rect->stroke.color == ColorRole::Good)) {
             green.push_back(*rect);
         }
     }
@@ -214,8 +214,8 @@ TEST(DuelView, HasTwoLinesThatOutbidEachOther)
     EXPECT_TRUE(std::ranges::is_sorted(bids, std::greater(), &Point::y));
     const auto dots = whole.dots();
     ASSERT_EQ(dots.size(), 4U);
-    EXPECT_EQ(dots[0].stroke.ink, dots[2].stroke.ink);
-    EXPECT_NE(dots[0].stroke.ink, dots[1].stroke.ink);
+    EXPECT_EQ(dots[0].stroke.color, dots[2].stroke.color);
+    EXPECT_NE(dots[0].stroke.color, dots[1].stroke.color);
     EXPECT_THAT(textsLevelWith(whole.drawing(), "n1"), ElementsAre("6", "n1", "preempted"));
     EXPECT_THAT(whole.texts(), Contains("nothing is chosen yet"));
 }
@@ -235,7 +235,7 @@ TEST(DuelView, NamesTheChosenValueUnlessAQuestionIsOpen)
 {
     WholeBoard whole(duelWith("20ms", "100ms"), "duel");
     const auto drawn = whole.drawing();
-    EXPECT_EQ(std::get<TextItem>(itemSaying(drawn, "blue is chosen").shape).ink, Ink::Calm);
+    EXPECT_EQ(std::get<TextItem>(itemSaying(drawn, "blue is chosen").shape).color, ColorRole::Calm);
     EXPECT_THAT(whole.texts(), Not(Contains("preempted")));
     whole.covered = {"chosenIndex"};
     EXPECT_THAT(whole.texts(), Not(Contains("blue is chosen")));
@@ -284,7 +284,7 @@ TEST(LargeRing, NamesItsNodesAndCountsTheKeysThatMove)
     EXPECT_THAT(whole.texts(), Contains(testing::StartsWith("k")).Times(26));
     EXPECT_THAT(whole.texts(), IsSupersetOf({"7 of 26 keys moved", "7 keys"}));
     EXPECT_EQ(std::ranges::count_if(
-                  whole.dots(), [](const EllipseItem& dot) { return dot.fill.ink == Ink::Cursor; }),
+                  whole.dots(), [](const EllipseItem& dot) { return dot.fill.color == ColorRole::Cursor; }),
               7);
 }
 

@@ -88,7 +88,7 @@ TEST_F(AnomalyPicture, IsACycleOnTheLanesBesideItsSentences)
     for (const auto& item : drawing.items) {
         const auto* line = std::get_if<LineItem>(&item.shape);
         for (const auto* label : {"T1", "T2"}) {
-            if (line != nullptr && line->stroke.ink == Ink::Bad
+            if (line != nullptr && line->stroke.color == ColorRole::Bad
                 && std::hypot(line->to.x - texts.at(label).x, line->to.y - texts.at(label).y)
                     < 22) {
                 heads.emplace_back(label);

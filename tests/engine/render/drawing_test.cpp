@@ -65,9 +65,9 @@ TEST(Hit, IgnoresDecoration)
 TEST(Inks, NeighbouringEpochsDiffer)
 {
     for (std::uint64_t epoch = 0; epoch < 9; ++epoch) {
-        EXPECT_NE(termInk(epoch), termInk(epoch + 1));
+        EXPECT_NE(termColor(epoch), termColor(epoch + 1));
     }
-    EXPECT_EQ(termInk(1), termInk(8));
+    EXPECT_EQ(termColor(1), termColor(8));
 }
 
 } // namespace

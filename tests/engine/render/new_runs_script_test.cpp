@@ -73,14 +73,14 @@ bool isRedItem(const Item& item)
     return std::visit(
         [](const auto& shape) {
             bool isRed = false;
-            if constexpr (requires { shape.ink; }) {
-                isRed = shape.ink == Ink::Bad;
+            if constexpr (requires { shape.color; }) {
+                isRed = shape.color == ColorRole::Bad;
             }
             if constexpr (requires { shape.stroke; }) {
-                isRed = shape.stroke.ink == Ink::Bad;
+                isRed = shape.stroke.color == ColorRole::Bad;
             }
             if constexpr (requires { shape.fill; }) {
-                isRed = isRed || shape.fill.ink == Ink::Bad;
+                isRed = isRed || shape.fill.color == ColorRole::Bad;
             }
             return isRed;
         },
@@ -257,7 +257,7 @@ TEST(NewRun, TheOverviewsWordsStandAtTheirTime)
     EXPECT_EQ(placesOf("^behind by").size(), 1U);
     EXPECT_TRUE(std::ranges::any_of(drawing.items, [&](const Item& item) {
         const auto* arrow = std::get_if<LineItem>(&item.shape);
-        return arrow != nullptr && arrow->stroke.ink == Ink::Cursor
+        return arrow != nullptr && arrow->stroke.color == ColorRole::Cursor
             && std::abs(arrow->to.x - start - 3.5 * second) < 10;
     })) << "the words point at the short catch-up";
     EXPECT_THAT(placesOf(" slow$"), Contains(testing::DoubleNear(start, 1.3 * second)));

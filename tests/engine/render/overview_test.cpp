@@ -124,7 +124,7 @@ TEST(Overview, ShowsTheGapsThatItIsGivenAndNoAnswerInThem)
     std::size_t columns = 0;
     for (const auto& item : drawing.items) {
         if (const auto* rect = std::get_if<RectItem>(&item.shape);
-            rect != nullptr && rect->fill.ink == Ink::Good) {
+            rect != nullptr && rect->fill.color == ColorRole::Good) {
             ++columns;
             EXPECT_FALSE(rect->rect.overlaps(gap));
         }
@@ -137,17 +137,17 @@ TEST(Overview, AnAbortIsNotGreenAndIsDrawnInItsGap)
 {
     const FreeRun run("cluster two_phase_commit seed=1\ncrash p2\n"
                       "request transact [write a 1, write b 2, write c 3]\nrun 3s\n");
-    const auto columnsOf = [](const Drawing& drawing, Ink ink) {
-        return std::ranges::count_if(drawing.items, [ink](const auto& item) {
+    const auto columnsOf = [](const Drawing& drawing, ColorRole color) {
+        return std::ranges::count_if(drawing.items, [color](const auto& item) {
             const auto* rect = std::get_if<RectItem>(&item.shape);
-            return rect != nullptr && rect->fill.ink == ink
+            return rect != nullptr && rect->fill.color == color
                 && (item.subject.kind == Subject::Kind::Operation
                     || item.subject.kind == Subject::Kind::None);
         });
     };
-    EXPECT_EQ(columnsOf(run.whole(), Ink::Good), 0);
+    EXPECT_EQ(columnsOf(run.whole(), ColorRole::Good), 0);
     const auto drawing = run.whole({.gaps = {{Instant{}, Instant(3s), "3.0 s"}}});
-    EXPECT_EQ(columnsOf(drawing, Ink::Cursor), 1);
+    EXPECT_EQ(columnsOf(drawing, ColorRole::Cursor), 1);
     EXPECT_THAT(allTexts(drawing), Contains("outage of 3.0 s"));
 }
 

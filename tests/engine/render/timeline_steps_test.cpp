@@ -131,7 +131,7 @@ TEST_F(TimelineOnSteps, TellsAnElectionAndACrashOnALaptop)
                 testing::IsSupersetOf({"n1", "n7", "c1", "refused: its log is longer", "yes",
                                        "ignored: term 3 is over", "chief, term 3", "crashes"}));
     EXPECT_EQ(std::ranges::count(texts, "asks for votes"), 1) << "one label for a broadcast";
-    EXPECT_EQ(strokeOf(picture.drawing, refusal).ink, Ink::Bad);
+    EXPECT_EQ(strokeOf(picture.drawing, refusal).color, ColorRole::Bad);
 }
 
 TEST_F(TimelineOnSteps, HeartbeatsFoldIntoABandWithItsLength)
@@ -143,7 +143,7 @@ TEST_F(TimelineOnSteps, HeartbeatsFoldIntoABandWithItsLength)
     EXPECT_TRUE(band.hides);
     EXPECT_FALSE(folded.scale.steps->idle.front().hides) << "nothing happens before the election";
     const auto open = steps({.anchor = beats[0], .x = 400, .unfolded = {{band.from.event, crash}}});
-    EXPECT_EQ(strokeOf(open.drawing, beats[0]).ink, Ink::Faint);
+    EXPECT_EQ(strokeOf(open.drawing, beats[0]).color, ColorRole::Faint);
 }
 
 TEST_F(TimelineOnSteps, AQuietRunShowsItsLastHeartbeatsAndStandsStill)
@@ -227,13 +227,13 @@ TEST_F(TimelineOnSteps, TimeHasRefusalsRolesAndFaultsToo)
     const auto near = inTime(149ms, 154ms);
     EXPECT_THAT(allTexts(near),
                 testing::IsSupersetOf({"refused: its log is longer", "ignored: term 3 is over"}));
-    EXPECT_EQ(strokeOf(near, refusal).ink, Ink::Bad);
+    EXPECT_EQ(strokeOf(near, refusal).color, ColorRole::Bad);
     const auto far = inTime(0ms, 1500ms);
     EXPECT_THAT(allTexts(far), testing::IsSupersetOf({"chief, term 3", "n1 crashed"}));
-    EXPECT_EQ(strokeOf(far, beats[2]).ink, Ink::Faint);
+    EXPECT_EQ(strokeOf(far, beats[2]).color, ColorRole::Faint);
     EXPECT_TRUE(std::ranges::any_of(far.items, [](const Item& item) {
         const auto* band = std::get_if<RectItem>(&item.shape);
-        return band != nullptr && band->fill.ink == termInk(3) && band->rect.width > 500;
+        return band != nullptr && band->fill.color == termColor(3) && band->rect.width > 500;
     }));
 }
 

@@ -207,9 +207,9 @@ TEST(Timeline, LanesAreTintedByEpochFromTheEventOn)
         const auto* rect = std::get_if<RectItem>(&item.shape);
         if (item.subject.kind == Subject::Kind::Lane && item.subject.node == NodeId(2)
             && rect != nullptr) {
-            begins = begins || (rect->fill.ink == termInk(2) && std::abs(rect->rect.x - x) < 0.01);
+            begins = begins || (rect->fill.color == termColor(2) && std::abs(rect->rect.x - x) < 0.01);
             ends = ends
-                || (rect->fill.ink == termInk(1)
+                || (rect->fill.color == termColor(1)
                     && std::abs(rect->rect.x + rect->rect.width - x) < 0.01);
         }
     }
@@ -269,7 +269,7 @@ TEST(Timeline, OperationsCarryTheMomentAtWhichTheyTookEffect)
     const auto drawing = timeline(run.index, scale, options, run.measure);
     const auto bars = barsOf(drawing, placed.begin);
     ASSERT_EQ(bars.size(), 1U);
-    EXPECT_NE(bars[0]->fill.ink, Ink::Bad);
+    EXPECT_NE(bars[0]->fill.color, ColorRole::Bad);
     int pins = 0;
     for (const auto& item : drawing.items) {
         const auto* line = std::get_if<LineItem>(&item.shape);
@@ -284,7 +284,7 @@ TEST(Timeline, OperationsCarryTheMomentAtWhichTheyTookEffect)
     EXPECT_EQ(pins, 1);
     const auto red = barsOf(drawing, impossible.begin);
     ASSERT_EQ(red.size(), 1U);
-    EXPECT_EQ(red[0]->fill.ink, Ink::Bad);
+    EXPECT_EQ(red[0]->fill.color, ColorRole::Bad);
 }
 
 TEST(Timeline, PinDoesNotCrossTheLabel)
@@ -342,7 +342,7 @@ TEST(Timeline, AnImpossibleOperationIsRedInABundleToo)
         int red = 0;
         for (const auto& item : drawing.items) {
             const auto* bar = std::get_if<RectItem>(&item.shape);
-            if (bar != nullptr && item.subject.node == clientId(1) && bar->fill.ink == Ink::Bad) {
+            if (bar != nullptr && item.subject.node == clientId(1) && bar->fill.color == ColorRole::Bad) {
                 ++red;
                 EXPECT_GE(bar->rect.x + bar->rect.width,
                           scale.x((*run.trace)[impossible.begin].at) - 1);
@@ -415,7 +415,7 @@ TEST(Timeline, DensityCountsEveryEventOfALane)
     for (const auto& item : drawing.items) {
         if (item.subject.kind == Subject::Kind::Bundle && item.subject.peer == item.subject.node
             && item.subject.node && std::holds_alternative<RectItem>(item.shape)
-            && std::get<RectItem>(item.shape).fill.ink == Ink::Text) {
+            && std::get<RectItem>(item.shape).fill.color == ColorRole::Text) {
             counted[item.subject.node] += item.subject.count;
         }
     }

@@ -55,7 +55,7 @@ bool glows(const Drawing& drawing, NodeId node)
     return std::ranges::any_of(drawing.items, [&](const Item& item) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
         return rect != nullptr && item.subject.kind == Subject::Kind::Node
-            && item.subject.node == node && rect->stroked && rect->stroke.ink == Ink::Cursor
+            && item.subject.node == node && rect->stroked && rect->stroke.color == ColorRole::Cursor
             && rect->stroke.width > 2;
     });
 }
@@ -92,7 +92,7 @@ TEST(TopologyLight, ALitNodeGlowsAndTheOthersStayReadable)
         const auto palette = Palette::read(tokens, shade);
         ASSERT_TRUE(palette.has_value());
         for (const auto& text : textsOf(drawing, NodeId(5))) {
-            EXPECT_GE(contrast(palette->of(text.ink), palette->of(Ink::Raised), text.opacity), 4.5)
+            EXPECT_GE(contrast(palette->of(text.color), palette->of(ColorRole::Raised), text.opacity), 4.5)
                 << text.text;
         }
     }
@@ -117,14 +117,14 @@ TEST(TopologyLight, ALitMessageIsBrightAndLightsItsLink)
         if (const auto* text = std::get_if<TextItem>(&item.shape);
             text != nullptr && item.subject.kind == Subject::Kind::Flight) {
             const bool lit = item.subject.event == EventId(3);
-            bright += lit && text->ink == Ink::Panel ? 1 : 0;
-            quiet += !lit && text->ink == Ink::Strong ? 1 : 0;
+            bright += lit && text->color == ColorRole::Panel ? 1 : 0;
+            quiet += !lit && text->color == ColorRole::Strong ? 1 : 0;
         }
         const auto* line = std::get_if<LineItem>(&item.shape);
         link = link
             || (line != nullptr && item.subject.kind == Subject::Kind::Link
                 && item.subject.node == NodeId(3) && item.subject.peer == NodeId(4)
-                && line->stroke.ink == Ink::Cursor);
+                && line->stroke.color == ColorRole::Cursor);
     }
     EXPECT_EQ(bright, 1U);
     EXPECT_EQ(quiet, 2U) << "the others are outlines";
@@ -164,7 +164,7 @@ TEST(TopologyLight, ALinkLightsInEitherDirection)
         const auto* line = std::get_if<LineItem>(&item.shape);
         return line != nullptr && item.subject.kind == Subject::Kind::Link
             && item.subject.node == NodeId(3) && item.subject.peer == NodeId(5)
-            && line->stroke.ink == Ink::Cursor;
+            && line->stroke.color == ColorRole::Cursor;
     });
     EXPECT_TRUE(lit);
 }
@@ -184,14 +184,14 @@ TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotTell)
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
         if (rect != nullptr && rect->stroked && item.subject.kind == Subject::Kind::Node) {
-            EXPECT_NE(rect->stroke.ink, Ink::Strong);
+            EXPECT_NE(rect->stroke.color, ColorRole::Strong);
         }
     }
     // The "?" has the same size on all cards.
     std::vector<double> widths;
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
-        if (rect != nullptr && rect->fill.ink == Ink::Line && rect->filled) {
+        if (rect != nullptr && rect->fill.color == ColorRole::Line && rect->filled) {
             widths.push_back(rect->rect.width);
         }
     }

@@ -60,9 +60,9 @@ TEST(Queue, ColourGetsWarmerWithTime)
 {
     EXPECT_EQ(patienceOf(about()), 100ms);
     EXPECT_EQ(patienceOf(sample::about(3)), 250ms);
-    EXPECT_EQ(waitInk(5ms, 100ms), Ink::Calm);
-    EXPECT_EQ(waitInk(40ms, 100ms), Ink::Cursor);
-    EXPECT_EQ(waitInk(90ms, 100ms), Ink::Bad);
+    EXPECT_EQ(waitColor(5ms, 100ms), ColorRole::Calm);
+    EXPECT_EQ(waitColor(40ms, 100ms), ColorRole::Cursor);
+    EXPECT_EQ(waitColor(90ms, 100ms), ColorRole::Bad);
 }
 
 /// A run in which a client's request goes to n1, which forwards it to n2.
@@ -113,9 +113,9 @@ TEST_F(Busy, AMessageWithoutARequestFaresAsTheOneBehindIt)
         return RequestStatuses(about(), trace.get(), EventId(trace->size()), now)
             .of(flight(on, payload));
     };
-    EXPECT_EQ(requestStatusesAt(Instant(320ms), forward)->ink, Ink::Calm);
-    EXPECT_EQ(requestStatusesAt(Instant(350ms), forward)->ink, Ink::Cursor);
-    EXPECT_EQ(requestStatusesAt(Instant(400ms), forward)->ink, Ink::Bad);
+    EXPECT_EQ(requestStatusesAt(Instant(320ms), forward)->color, ColorRole::Calm);
+    EXPECT_EQ(requestStatusesAt(Instant(350ms), forward)->color, ColorRole::Cursor);
+    EXPECT_EQ(requestStatusesAt(Instant(400ms), forward)->color, ColorRole::Bad);
     EXPECT_EQ(requestStatusesAt(Instant(400ms), forward)->kind, RequestStatus::Kind::Waits);
     const auto served = node::makePayload(Message(Answer{Outcome::Served}));
     const auto refused = node::makePayload(Message(Answer{Outcome::Refused}));
@@ -207,13 +207,13 @@ TEST_F(Busy, ClientsThatShareACardShareALink)
 TEST(Owners, OfOneKindDifferInColour)
 {
     const auto about = sample::about(8);
-    std::vector<Ink> inks;
+    std::vector<ColorRole> colors;
     for (const auto& member : about.members) {
-        inks.push_back(ownerInk(about, member.id));
+        colors.push_back(ownerColor(about, member.id));
     }
-    std::ranges::sort(inks);
-    EXPECT_EQ(std::ranges::adjacent_find(inks), inks.end());
-    EXPECT_EQ(ownerInk(about, NodeId(99)), Ink::Faint);
+    std::ranges::sort(colors);
+    EXPECT_EQ(std::ranges::adjacent_find(colors), colors.end());
+    EXPECT_EQ(ownerColor(about, NodeId(99)), ColorRole::Faint);
 }
 
 } // namespace

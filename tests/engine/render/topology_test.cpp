@@ -527,7 +527,7 @@ TEST(Topology, CutsAreDashedWithScissorsAndOneWayOnesHaveArrows)
         scissors += mark != nullptr && mark->mark == Mark::Cut ? 1 : 0;
         const auto* line = std::get_if<LineItem>(&item.shape);
         arrows += line != nullptr && line->arrow ? 1 : 0;
-        if (line != nullptr && line->stroke.ink == Ink::Bad) {
+        if (line != nullptr && line->stroke.color == ColorRole::Bad) {
             EXPECT_EQ(line->stroke.dash, Dash::Dashed);
         }
     }
@@ -588,18 +588,18 @@ TEST(Topology, MessagesHaveTheShortWordsAndTheInkOfTheirLabels)
     state.flights[2].payload = node::makePayload(sample::Message(sample::Copied{3}));
     auto options = sized(460, 340);
     const auto drawing = topology(about, state, nullptr, options, FixedMeasure());
-    std::vector<Ink> pills;
-    std::vector<Ink> dots;
+    std::vector<ColorRole> pills;
+    std::vector<ColorRole> dots;
     for (const auto& item : drawing.items) {
         const auto* pill = std::get_if<RectItem>(&item.shape);
         const auto* dot = std::get_if<EllipseItem>(&item.shape);
         if (item.subject.kind == Subject::Kind::Flight && (pill != nullptr || dot != nullptr)) {
             (pill != nullptr ? pills : dots)
-                .push_back((pill != nullptr ? pill->fill : dot->fill).ink);
+                .push_back((pill != nullptr ? pill->fill : dot->fill).color);
         }
     }
-    EXPECT_EQ(pills, (std::vector{Ink::Good, Ink::Bad}));
-    EXPECT_EQ(dots, std::vector{Ink::Faint});
+    EXPECT_EQ(pills, (std::vector{ColorRole::Good, ColorRole::Bad}));
+    EXPECT_EQ(dots, std::vector{ColorRole::Faint});
     EXPECT_TRUE(hasText(drawing, "accept green"));
     EXPECT_TRUE(hasText(drawing, "refused"));
     EXPECT_FALSE(hasText(drawing, "heartbeat"));
@@ -619,7 +619,7 @@ TEST(Topology, WhatMovesWithTheInstantKeepsItsKey)
                  .items) {
             const auto* arc = std::get_if<ArcItem>(&item.shape);
             const bool moves = item.subject.kind == Subject::Kind::Flight
-                || (arc != nullptr && arc->stroke.ink == Ink::Cursor);
+                || (arc != nullptr && arc->stroke.color == ColorRole::Cursor);
             EXPECT_EQ(item.key != 0, moves);
             EXPECT_TRUE(!moves || keys.emplace(item.key, item.subject).second) << "a key twice";
         }

@@ -52,10 +52,10 @@ protected:
     }
 
     /// The tint behind a card; Panel if it has none.
-    [[nodiscard]] Ink tintOf(NodeId node) const
+    [[nodiscard]] ColorRole tintOf(NodeId node) const
     {
         const auto at = layout.find(node)->centre();
-        auto tint = Ink::Panel;
+        auto tint = ColorRole::Panel;
         for (const auto& item : drawing.items) {
             const auto* area = std::get_if<PathItem>(&item.shape);
             bool inside = false;
@@ -66,7 +66,7 @@ protected:
                 inside ^= (a.y > at.y) != (b.y > at.y)
                     && at.x < a.x + (b.x - a.x) * (at.y - a.y) / (b.y - a.y);
             }
-            tint = inside ? area->fill.ink : tint;
+            tint = inside ? area->fill.color : tint;
         }
         return tint;
     }

@@ -69,7 +69,7 @@ double firstAnswersOf(pages::compare::CompareOverview& overview)
 {
     for (const auto& item : overview.drawing().items) {
         const auto* bar = std::get_if<render::RectItem>(&item.shape);
-        if (bar != nullptr && bar->fill.ink == render::Ink::Good) {
+        if (bar != nullptr && bar->fill.color == render::ColorRole::Good) {
             return bar->rect.height;
         }
     }

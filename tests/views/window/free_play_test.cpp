@@ -163,7 +163,7 @@ TEST_F(FreePlay, AHealthyLeadersDetailsHaveNoRedLine)
     common::theme::Theme theme;
     theme.setMode(common::theme::Mode::Light);
     window().actions()["lookLight"]->trigger();
-    const auto red = theme.colour(render::Ink::Bad).name();
+    const auto red = theme.colour(render::ColorRole::Bad).name();
     for (const auto* label : details->findChildren<QLabel*>()) {
         EXPECT_FALSE(label->isVisible() && label->text().contains(red))
             << label->text().toStdString();

@@ -106,8 +106,8 @@ void onPool(const std::function<void()>& work)
 
 Painter::Painter(const Theme& theme)
 {
-    for (std::size_t i = 0; i < render::inkCount; ++i) {
-        m_colours[i] = theme.colour(static_cast<Ink>(i));
+    for (std::size_t i = 0; i < render::colorRoleCount; ++i) {
+        m_colours[i] = theme.colour(static_cast<ColorRole>(i));
     }
     for (const auto face : {Typeface::Ui, Typeface::UiBold, Typeface::Data}) {
         m_faces[static_cast<std::size_t>(face)] = theme.font(face, Type::body);
@@ -115,16 +115,16 @@ Painter::Painter(const Theme& theme)
     m_pointsPerPixel = m_faces[0].pointSizeF() / Type::body;
 }
 
-QColor Painter::colour(Ink ink, double opacity) const
+QColor Painter::colour(ColorRole color, double opacity) const
 {
-    auto colour = m_colours[static_cast<std::size_t>(ink)];
+    auto colour = m_colours[static_cast<std::size_t>(color)];
     colour.setAlphaF(static_cast<float>(colour.alphaF() * opacity));
     return colour;
 }
 
 QPen Painter::pen(const Stroke& stroke, double opacity) const
 {
-    QPen pen(colour(stroke.ink, stroke.opacity * opacity), stroke.width, styleOf(stroke.dash),
+    QPen pen(colour(stroke.color, stroke.opacity * opacity), stroke.width, styleOf(stroke.dash),
              Qt::FlatCap);
     if (stroke.dash == Dash::Dashed) {
         pen.setDashPattern({4 / stroke.width, 4 / stroke.width});
@@ -150,7 +150,7 @@ QImage Painter::image(const Drawing& drawing, double pixelRatio)
                      std::max(1, static_cast<int>(std::ceil(drawing.height * pixelRatio))));
     QImage image(size, QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(pixelRatio);
-    image.fill(colour(Ink::Ground));
+    image.fill(colour(ColorRole::Ground));
     onPool([&] {
         QPainter painter(&image);
         paint(painter, drawing);
@@ -169,7 +169,7 @@ void Painter::repaint(QImage& frame, const Drawing& before, const Drawing& drawi
         onPool([&] {
             QPainter painter(&frame);
             painter.setClipRegion(damage);
-            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1), colour(Ink::Ground));
+            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1), colour(ColorRole::Ground));
             paint(painter, drawing, damage);
         });
     }
@@ -223,16 +223,16 @@ void Painter::paintLines(QPainter& painter, const Drawing& drawing, std::size_t 
         }
         const auto& line = std::get<LineItem>(drawing.items[i].shape);
         const double opacity = line.stroke.opacity * (drawing.items[i].dimmed ? dim : 1);
-        auto& batch = batches[{line.stroke.ink, line.stroke.width, line.stroke.dash, opacity}];
+        auto& batch = batches[{line.stroke.color, line.stroke.width, line.stroke.dash, opacity}];
         const auto end = line.arrow ? addHead(batch.heads, line) : toQt(line.to);
         batch.lines.append(QLineF(toQt(line.from), end));
     }
     for (const auto& [look, batch] : batches) {
-        const auto& [ink, width, dash, opacity] = look;
-        painter.setPen(pen({ink, width, dash, opacity}, 1));
+        const auto& [color, width, dash, opacity] = look;
+        painter.setPen(pen({color, width, dash, opacity}, 1));
         painter.drawLines(batch.lines);
         painter.setPen(Qt::NoPen);
-        painter.setBrush(colour(ink, std::min(1.0, opacity + 0.1)));
+        painter.setBrush(colour(color, std::min(1.0, opacity + 0.1)));
         for (qsizetype i = 0; i + 2 < batch.heads.size(); i += 3) {
             painter.drawConvexPolygon(batch.heads.constData() + i, 3);
         }
@@ -246,7 +246,7 @@ void Painter::paint(QPainter& painter, const PathItem& path, double opacity)
         points.append(toQt(point));
     }
     painter.setPen(path.stroke.width > 0 ? pen(path.stroke, opacity) : QPen(Qt::NoPen));
-    painter.setBrush(path.filled ? QBrush(colour(path.fill.ink, path.fill.opacity * opacity))
+    painter.setBrush(path.filled ? QBrush(colour(path.fill.color, path.fill.opacity * opacity))
                                  : QBrush(Qt::NoBrush));
     if (path.closed) {
         painter.drawPolygon(points);
@@ -259,7 +259,7 @@ void Painter::paint(QPainter& painter, const RectItem& rect, double opacity)
 {
     if (rect.filled && !rect.stroked && rect.radius == 0) {
         painter.setRenderHint(QPainter::Antialiasing, false);
-        painter.fillRect(toQt(rect.rect), colour(rect.fill.ink, rect.fill.opacity * opacity));
+        painter.fillRect(toQt(rect.rect), colour(rect.fill.color, rect.fill.opacity * opacity));
         painter.setRenderHint(QPainter::Antialiasing, true);
     } else if (!paintInSlices(painter, rect, opacity)) {
         paintOutline(painter, rect, opacity);
@@ -287,11 +287,11 @@ bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opac
     if (!suits) {
         return false;
     }
-    const auto fill = colour(rect.fill.ink, rect.filled ? rect.fill.opacity * opacity : 0);
+    const auto fill = colour(rect.fill.color, rect.filled ? rect.fill.opacity * opacity : 0);
     if (m_boxes.size() > mostBoxes) {
         m_boxes.clear(); // boxes that fade have many looks
     }
-    auto& box = m_boxes[{fill.rgba(), colour(rect.stroke.ink, rect.stroke.opacity * opacity).rgba(),
+    auto& box = m_boxes[{fill.rgba(), colour(rect.stroke.color, rect.stroke.opacity * opacity).rgba(),
                          width, rect.radius, ratio}];
     if (box.isNull()) {
         const double side = 2 * corner + 1;
@@ -329,7 +329,7 @@ bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opac
 void Painter::paintOutline(QPainter& painter, const RectItem& rect, double opacity) const
 {
     painter.setPen(rect.stroked ? pen(rect.stroke, opacity) : QPen(Qt::NoPen));
-    painter.setBrush(rect.filled ? QBrush(colour(rect.fill.ink, rect.fill.opacity * opacity))
+    painter.setBrush(rect.filled ? QBrush(colour(rect.fill.color, rect.fill.opacity * opacity))
                                  : QBrush(Qt::NoBrush));
     painter.drawRoundedRect(toQt(rect.rect), rect.radius, rect.radius);
 }
@@ -339,7 +339,7 @@ void Painter::paint(QPainter& painter, const EllipseItem& ellipse, double opacit
     const auto draw = [&](QPainter& on, QPointF centre) {
         on.setPen(ellipse.stroked ? pen(ellipse.stroke, opacity) : QPen(Qt::NoPen));
         on.setBrush(ellipse.filled
-                        ? QBrush(colour(ellipse.fill.ink, ellipse.fill.opacity * opacity))
+                        ? QBrush(colour(ellipse.fill.color, ellipse.fill.opacity * opacity))
                         : QBrush(Qt::NoBrush));
         on.drawEllipse(centre, ellipse.rx, ellipse.ry);
     };
@@ -350,9 +350,9 @@ void Painter::paint(QPainter& painter, const EllipseItem& ellipse, double opacit
     // There can be thousands of small discs, so each distinct one is drawn once and cached.
     const double ratio = painter.device()->devicePixelRatioF();
     const double extent = std::ceil(ellipse.rx + ellipse.stroke.width + 1);
-    auto& disc = m_discs[{ellipse.filled ? static_cast<int>(ellipse.fill.ink) : -1,
+    auto& disc = m_discs[{ellipse.filled ? static_cast<int>(ellipse.fill.color) : -1,
                           ellipse.fill.opacity * opacity, ellipse.rx,
-                          ellipse.stroked ? static_cast<int>(ellipse.stroke.ink) : -1,
+                          ellipse.stroked ? static_cast<int>(ellipse.stroke.color) : -1,
                           ellipse.stroke.width * 16 + ellipse.stroke.opacity * opacity, ratio}];
     if (disc.isNull()) {
         const int side = static_cast<int>(std::ceil(2 * extent * ratio));
@@ -385,7 +385,7 @@ void Painter::paint(QPainter& painter, const ArcItem& arc, double opacity)
 void Painter::paint(QPainter& painter, const TextItem& text, double opacity)
 {
     auto& used = font(text.face, text.size);
-    painter.setPen(colour(text.ink, text.opacity * opacity));
+    painter.setPen(colour(text.color, text.opacity * opacity));
     painter.setFont(used);
     const auto string = QString::fromStdString(text.text);
     QPointF at = toQt(text.at);
@@ -419,7 +419,7 @@ void Painter::paint(QPainter& painter, const MarkItem& mark, double opacity)
     }
     const double ratio = painter.device()->devicePixelRatioF();
     const double extent = std::ceil(mark.size / 2 + 2);
-    auto& image = m_marks[{mark.mark, mark.ink, mark.size, opacity, ratio}];
+    auto& image = m_marks[{mark.mark, mark.color, mark.size, opacity, ratio}];
     if (image.isNull()) {
         const int side = static_cast<int>(std::ceil(2 * extent * ratio));
         image = QImage(side, side, QImage::Format_ARGB32_Premultiplied);
@@ -443,7 +443,7 @@ void paintFocusFrame(QPainter& painter, const QWidget& widget, const Theme& them
         return;
     }
     const bool usesTab = widget.window()->testAttribute(Qt::WA_KeyboardFocusChange);
-    painter.setPen(QPen(theme.colour(usesTab ? Ink::Calm : Ink::Selected), 1));
+    painter.setPen(QPen(theme.colour(usesTab ? ColorRole::Calm : ColorRole::Selected), 1));
     painter.setBrush(Qt::NoBrush);
     painter.drawRect(QRectF(widget.rect()).adjusted(0.5, 0.5, -0.5, -0.5));
 }

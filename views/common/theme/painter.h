@@ -38,11 +38,11 @@ public:
     void repaint(QImage& frame, const render::Drawing& before, const render::Drawing& drawing,
                  double pixelRatio);
 
-    [[nodiscard]] QColor colour(render::Ink ink, double opacity = 1) const;
+    [[nodiscard]] QColor colour(render::ColorRole color, double opacity = 1) const;
 
 private:
     /// Lines with the same appearance are drawn at once.
-    using LineLook = std::tuple<render::Ink, double, render::Dash, double>;
+    using LineLook = std::tuple<render::ColorRole, double, render::Dash, double>;
     /// The key of a cached disc: fill, opacity, radius, stroke, stroke width, scale.
     using DiscLook = std::tuple<int, double, double, int, double, double>;
 
@@ -61,12 +61,12 @@ private:
     [[nodiscard]] QPen pen(const render::Stroke& stroke, double opacity) const;
     [[nodiscard]] const QFont& font(render::Typeface face, double size);
 
-    std::array<QColor, render::inkCount> m_colours;
+    std::array<QColor, render::colorRoleCount> m_colours;
     std::array<QFont, 3> m_faces;
     double m_pointsPerPixel = 0.75;
     std::map<std::pair<render::Typeface, double>, QFont> m_fonts;
     /// The key of a cached symbol: mark, ink, size, opacity, scale.
-    using MarkLook = std::tuple<render::Mark, render::Ink, double, double, double>;
+    using MarkLook = std::tuple<render::Mark, render::ColorRole, double, double, double>;
     /// The key of a cached rounded box: the colours of fill and stroke, width, radius, scale.
     using BoxLook = std::tuple<QRgb, QRgb, double, double, double>;
     std::map<BoxLook, QImage> m_boxes;

@@ -10,7 +10,7 @@
 namespace lightcone::common::theme {
 namespace {
 
-using render::Ink;
+using render::ColorRole;
 
 double luminance(const QColor& colour)
 {
@@ -23,12 +23,12 @@ double luminance(const QColor& colour)
 
 } // namespace
 
-QString Palette::tokenOf(Ink ink)
+QString Palette::tokenOf(ColorRole color)
 {
     static constexpr std::array names{"ground", "panel", "raised",   "line",   "text",
                                       "muted",  "faint", "selected", "cursor", "calm",
                                       "good",   "bad",   "strong",   "busy"};
-    const auto index = static_cast<std::size_t>(ink);
+    const auto index = static_cast<std::size_t>(color);
     return index < names.size() ? QString::fromLatin1(names[index]) : QString();
 }
 
@@ -43,8 +43,8 @@ Result<Palette> Palette::read(const QByteArray& json, Shade shade)
     const QString name = shade == Shade::Dark ? QStringLiteral("dark") : QStringLiteral("light");
     const auto colours = document.object().value(name).toObject();
     Palette palette;
-    for (std::size_t i = 0; i <= static_cast<std::size_t>(Ink::Busy); ++i) {
-        const auto token = tokenOf(static_cast<Ink>(i));
+    for (std::size_t i = 0; i <= static_cast<std::size_t>(ColorRole::Busy); ++i) {
+        const auto token = tokenOf(static_cast<ColorRole>(i));
         const QColor colour(colours.value(token).toString());
         if (!colour.isValid()) {
             return fail("The theme's token " + (name + "." + token).toStdString()
@@ -53,20 +53,20 @@ Result<Palette> Palette::read(const QByteArray& json, Shade shade)
         palette.m_colours[i] = colour;
     }
     const auto owners = colours.value(QStringLiteral("owners")).toArray();
-    for (std::size_t i = 0; i < render::ownerInks; ++i) {
+    for (std::size_t i = 0; i < render::ownerColorCount; ++i) {
         const QColor colour(owners.at(static_cast<qsizetype>(i)).toString());
         if (!colour.isValid()) {
             return fail("The theme's token " + name.toStdString() + ".owners[" + std::to_string(i)
                         + "] is not a colour such as \"#5AA9FF\".");
         }
-        palette.m_colours[static_cast<std::size_t>(Ink::Owner0) + i] = colour;
+        palette.m_colours[static_cast<std::size_t>(ColorRole::Owner0) + i] = colour;
     }
     return palette;
 }
 
-QColor Palette::colour(Ink ink) const
+QColor Palette::colour(ColorRole color) const
 {
-    return m_colours[static_cast<std::size_t>(ink)];
+    return m_colours[static_cast<std::size_t>(color)];
 }
 
 QColor mix(const QColor& under, const QColor& over, double share)

@@ -20,14 +20,14 @@ public:
     /// The error names a token that is missing or invalid.
     static Result<Palette> read(const QByteArray& json, Shade shade);
 
-    [[nodiscard]] QColor colour(render::Ink ink) const;
+    [[nodiscard]] QColor colour(render::ColorRole color) const;
 
     /// The token of an ink: "ground", "muted". Empty for owners,
     /// which are a list.
-    [[nodiscard]] static QString tokenOf(render::Ink ink);
+    [[nodiscard]] static QString tokenOf(render::ColorRole color);
 
 private:
-    std::array<QColor, render::inkCount> m_colours{};
+    std::array<QColor, render::colorRoleCount> m_colours{};
 };
 
 /// Mixes two colours: `share` of `over` on `under`.

@@ -19,7 +19,7 @@
 namespace lightcone::common::theme {
 namespace {
 
-using render::Ink;
+using render::ColorRole;
 
 /// Qt guesses whether a label's text is HTML, also in its own dialogs. People's text stays text, so
 /// a label shows HTML only if it asks for that. Tooltips have plainTip().
@@ -148,14 +148,14 @@ void Theme::settle()
     }
 }
 
-QColor Theme::colour(Ink ink) const
+QColor Theme::colour(ColorRole color) const
 {
-    return m_palettes[static_cast<std::size_t>(m_shade)].colour(ink);
+    return m_palettes[static_cast<std::size_t>(m_shade)].colour(color);
 }
 
-QColor Theme::colour(Ink ink, double opacity) const
+QColor Theme::colour(ColorRole color, double opacity) const
 {
-    auto result = colour(ink);
+    auto result = colour(color);
     result.setAlphaF(static_cast<float>(opacity));
     return result;
 }
@@ -175,40 +175,40 @@ QFont Theme::font(Typeface face, double pixels) const
     return font;
 }
 
-QIcon Theme::icon(const QString& name, Ink ink) const
+QIcon Theme::icon(const QString& name, ColorRole color) const
 {
-    return tintedIcon(QStringLiteral(":/icons/") + name + QStringLiteral(".svg"), colour(ink),
-                      colour(Ink::Faint));
+    return tintedIcon(QStringLiteral(":/icons/") + name + QStringLiteral(".svg"), colour(color),
+                      colour(ColorRole::Faint));
 }
 
 QPalette Theme::qtPalette() const
 {
     QPalette palette;
-    const auto set = [&](QPalette::ColorRole role, Ink ink) {
-        palette.setColor(role, colour(ink));
+    const auto set = [&](QPalette::ColorRole role, ColorRole color) {
+        palette.setColor(role, colour(color));
     };
-    set(QPalette::Window, Ink::Panel);
-    set(QPalette::WindowText, Ink::Text);
-    set(QPalette::Base, Ink::Panel);
-    set(QPalette::AlternateBase, Ink::Raised);
-    set(QPalette::ToolTipBase, Ink::Raised);
-    set(QPalette::ToolTipText, Ink::Text);
-    set(QPalette::PlaceholderText, Ink::Muted);
-    set(QPalette::Text, Ink::Text);
-    set(QPalette::Button, Ink::Raised);
-    set(QPalette::ButtonText, Ink::Text);
-    set(QPalette::BrightText, Ink::Bad);
-    set(QPalette::Highlight, Ink::Selected);
-    set(QPalette::HighlightedText, Ink::Text);
-    set(QPalette::Link, Ink::Calm);
-    set(QPalette::LinkVisited, Ink::Strong);
-    set(QPalette::Light, Ink::Line);
-    set(QPalette::Midlight, Ink::Line);
-    set(QPalette::Mid, Ink::Line);
-    set(QPalette::Dark, Ink::Line);
-    set(QPalette::Shadow, Ink::Ground);
+    set(QPalette::Window, ColorRole::Panel);
+    set(QPalette::WindowText, ColorRole::Text);
+    set(QPalette::Base, ColorRole::Panel);
+    set(QPalette::AlternateBase, ColorRole::Raised);
+    set(QPalette::ToolTipBase, ColorRole::Raised);
+    set(QPalette::ToolTipText, ColorRole::Text);
+    set(QPalette::PlaceholderText, ColorRole::Muted);
+    set(QPalette::Text, ColorRole::Text);
+    set(QPalette::Button, ColorRole::Raised);
+    set(QPalette::ButtonText, ColorRole::Text);
+    set(QPalette::BrightText, ColorRole::Bad);
+    set(QPalette::Highlight, ColorRole::Selected);
+    set(QPalette::HighlightedText, ColorRole::Text);
+    set(QPalette::Link, ColorRole::Calm);
+    set(QPalette::LinkVisited, ColorRole::Strong);
+    set(QPalette::Light, ColorRole::Line);
+    set(QPalette::Midlight, ColorRole::Line);
+    set(QPalette::Mid, ColorRole::Line);
+    set(QPalette::Dark, ColorRole::Line);
+    set(QPalette::Shadow, ColorRole::Ground);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
-        palette.setColor(QPalette::Disabled, role, colour(Ink::Faint));
+        palette.setColor(QPalette::Disabled, role, colour(ColorRole::Faint));
     }
     return palette;
 }
@@ -235,11 +235,11 @@ QString Theme::styleSheet() const
             continue;
         }
         bool known = false;
-        for (int ink = 0; ink <= static_cast<int>(Ink::Busy) && !known; ++ink) {
-            if (Palette::tokenOf(static_cast<Ink>(ink)) == match.captured(1)) {
-                auto shown = colour(static_cast<Ink>(ink));
+        for (int color = 0; color <= static_cast<int>(ColorRole::Busy) && !known; ++color) {
+            if (Palette::tokenOf(static_cast<ColorRole>(color)) == match.captured(1)) {
+                auto shown = colour(static_cast<ColorRole>(color));
                 if (match.hasCaptured(2)) {
-                    shown = mix(colour(Ink::Panel), shown, match.captured(2).toDouble() / 100);
+                    shown = mix(colour(ColorRole::Panel), shown, match.captured(2).toDouble() / 100);
                 }
                 result += shown.name();
                 known = true;

@@ -64,8 +64,8 @@ public:
     [[nodiscard]] bool reducedMotion() const { return m_reducedMotion; }
     void setReducedMotion(bool reduced);
 
-    [[nodiscard]] QColor colour(render::Ink ink) const;
-    [[nodiscard]] QColor colour(render::Ink ink, double opacity) const;
+    [[nodiscard]] QColor colour(render::ColorRole color) const;
+    [[nodiscard]] QColor colour(render::ColorRole color, double opacity) const;
 
     /// A font with that size in pixels and a Chinese font as fallback. Code and small text are
     /// drawn without ligatures.
@@ -73,7 +73,7 @@ public:
 
     /// resources/icons/NAME.svg in that colour, sharp at any scale, grey if disabled. An empty icon
     /// if there is no such file.
-    [[nodiscard]] QIcon icon(const QString& name, render::Ink ink = render::Ink::Text) const;
+    [[nodiscard]] QIcon icon(const QString& name, render::ColorRole color = render::ColorRole::Text) const;
 
     [[nodiscard]] QPalette qtPalette() const;
     [[nodiscard]] QString styleSheet() const;

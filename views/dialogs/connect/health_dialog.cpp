@@ -97,7 +97,7 @@ void HealthDialog::refresh()
     }
     m_verdict->setText(verdict);
     const auto style = QStringLiteral("color: %1; font-size: %2px")
-                           .arg(m_theme.colour(good ? render::Ink::Good : render::Ink::Bad).name())
+                           .arg(m_theme.colour(good ? render::ColorRole::Good : render::ColorRole::Bad).name())
                            .arg(common::theme::Type::title);
     if (m_verdict->styleSheet() != style) {
         m_verdict->setStyleSheet(style);
@@ -151,7 +151,7 @@ void HealthDialog::showMembers(const real::cluster::ClusterHealth& health)
         const bool bad = (down && member.votes) || !status.alarms.empty();
         for (int column = 0; column < cells.size(); ++column) {
             item->setText(column, cells[column].isEmpty() ? QStringLiteral("-") : cells[column]);
-            item->setForeground(column, m_theme.colour(bad ? render::Ink::Bad : render::Ink::Text));
+            item->setForeground(column, m_theme.colour(bad ? render::ColorRole::Bad : render::ColorRole::Text));
         }
     }
     while (m_members->topLevelItemCount() > row) {

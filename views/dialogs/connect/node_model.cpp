@@ -6,25 +6,25 @@
 
 namespace lightcone::dialogs::connect {
 
-using render::Ink;
+using render::ColorRole;
 using session::LiveNode;
 
 namespace {
 
-Ink inkOf(LiveNode::State state)
+ColorRole colorRoleOf(LiveNode::State state)
 {
     switch (state) {
     case LiveNode::State::Connected:
-        return Ink::Good;
+        return ColorRole::Good;
     case LiveNode::State::Connecting:
     case LiveNode::State::Silent:
-        return Ink::Cursor;
+        return ColorRole::Cursor;
     case LiveNode::State::Unreachable:
     case LiveNode::State::Ended:
     case LiveNode::State::Refused:
-        return Ink::Bad;
+        return ColorRole::Bad;
     }
-    return Ink::Text;
+    return ColorRole::Text;
 }
 
 } // namespace
@@ -110,7 +110,7 @@ QVariant NodeModel::data(const QModelIndex& index, int role) const
         return plainTip(tip(node));
     }
     if (role == Qt::ForegroundRole && index.column() == State) {
-        return m_theme.colour(inkOf(node.state));
+        return m_theme.colour(colorRoleOf(node.state));
     }
     if (role != Qt::DisplayRole) {
         return {};

@@ -157,7 +157,7 @@ void ExportDialog::offer(std::vector<Offer> offers)
             auto* heading = new QListWidgetItem(headings[static_cast<int>(purpose)], m_what);
             heading->setFlags(Qt::NoItemFlags);
             heading->setFont(m_theme.font(render::Typeface::UiBold, 10.5));
-            heading->setForeground(m_theme.colour(render::Ink::Muted));
+            heading->setForeground(m_theme.colour(render::ColorRole::Muted));
             heading->setData(Qt::TextAlignmentRole, (Qt::AlignLeft | Qt::AlignBottom).toInt());
             heading->setSizeHint({0, i == 0 ? 24 : 38});
         }

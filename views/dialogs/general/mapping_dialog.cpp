@@ -27,7 +27,7 @@ namespace lightcone::dialogs::general {
 
 using common::run::Wording;
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -354,7 +354,7 @@ void MappingDialog::showSamples()
             return marks.back().format;
         };
         if (!sample.understood) {
-            part(0, sample.text.size()).setForeground(m_theme.colour(Ink::Faint));
+            part(0, sample.text.size()).setForeground(m_theme.colour(ColorRole::Faint));
         }
         for (const auto& word : sample.words) {
             if (word.meaning == "text") {
@@ -366,7 +366,7 @@ void MappingDialog::showSamples()
                 meanings.push_back(word.meaning);
             }
             const auto colour = m_theme.colour(
-                static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0) + place % render::ownerInks),
+                static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + place % render::ownerColorCount),
                 0.35);
             part(word.begin, word.end).setBackground(colour);
             const auto entry = QStringLiteral("<span style=\"background:%1\">&nbsp;%2&nbsp;</span>")

@@ -7,7 +7,7 @@
 namespace lightcone::pages::compare {
 
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 CompareCard::CompareCard(const common::theme::Theme& theme, const QString& title,
                          const QString& subtitle, QWidget* parent)
@@ -43,8 +43,8 @@ void CompareCard::paintEvent(QPaintEvent* /*event*/)
     constexpr double radius = 10;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(m_theme.colour(Ink::Line));
-    painter.setBrush(m_theme.colour(Ink::Panel));
+    painter.setPen(m_theme.colour(ColorRole::Line));
+    painter.setBrush(m_theme.colour(ColorRole::Panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
 }
 

@@ -357,7 +357,7 @@ QWidget* CompareColumn::addEntry(describe::Tone tone, const QString& title, cons
     auto* dot = new QLabel(QStringLiteral("●"), entry);
     dot->setFixedWidth(dotRoom);
     const auto colour = [this, dot, tone] {
-        dot->setStyleSheet("color: " + m_theme.colour(render::inkOf(tone)).name());
+        dot->setStyleSheet("color: " + m_theme.colour(render::colorOf(tone)).name());
     };
     colour();
     connect(&m_theme, &common::theme::Theme::changed, dot, colour);

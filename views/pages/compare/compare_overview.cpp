@@ -82,7 +82,7 @@ void CompareOverview::paintEvent(QPaintEvent* /*event*/)
     if (m_image.isNull() || m_image.devicePixelRatio() != devicePixelRatioF()) {
         m_image = QImage(size() * devicePixelRatioF(), QImage::Format_RGB32);
         m_image.setDevicePixelRatio(devicePixelRatioF());
-        m_image.fill(m_theme.colour(render::Ink::Panel));
+        m_image.fill(m_theme.colour(render::ColorRole::Panel));
         QPainter onImage(&m_image);
         common::theme::Painter(m_theme).paint(onImage, drawing());
     }
@@ -91,7 +91,7 @@ void CompareOverview::paintEvent(QPaintEvent* /*event*/)
     const auto shown = scale();
     if (const double x = shown.x(m_moment); m_moment != m_options.fork && x >= shown.gutter) {
         constexpr double belowRuler = 22;
-        painter.setPen(m_theme.colour(render::Ink::Muted));
+        painter.setPen(m_theme.colour(render::ColorRole::Muted));
         painter.drawLine(QPointF(x, belowRuler), QPointF(x, height()));
     }
 }

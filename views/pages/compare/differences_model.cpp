@@ -10,7 +10,7 @@ namespace lightcone::pages::compare {
 
 using common::theme::Type;
 using panels::charts::MeasureWords;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 DifferencesModel::DifferencesModel(const common::theme::Theme& theme, QObject* parent)
@@ -73,10 +73,10 @@ QVariant DifferencesModel::data(const QModelIndex& index, int role) const
     case Qt::FontRole:
         return m_theme.font(index.column() == 0 ? Typeface::Ui : Typeface::Data, Type::small);
     case Qt::ForegroundRole:
-        return m_theme.colour(index.column() == 0                     ? Ink::Muted
-                                  : index.column() < 3 || !row.better ? Ink::Text
-                                  : row.better > 0                    ? Ink::Good
-                                                                      : Ink::Bad);
+        return m_theme.colour(index.column() == 0                     ? ColorRole::Muted
+                                  : index.column() < 3 || !row.better ? ColorRole::Text
+                                  : row.better > 0                    ? ColorRole::Good
+                                                                      : ColorRole::Bad);
     default:
         return {};
     }

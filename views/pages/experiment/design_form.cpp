@@ -311,7 +311,7 @@ QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>
         return QStringLiteral("<a href='%1 %2' style='text-decoration:none;color:%3'>%4&nbsp;▾</a>")
             .arg(at)
             .arg(target)
-            .arg(m_context.theme.colour(render::Ink::Calm).name(),
+            .arg(m_context.theme.colour(render::ColorRole::Calm).name(),
                  targetText(faults::actions::toText(who)).toHtmlEscaped());
     };
     QStringList parts;

@@ -9,7 +9,7 @@
 
 namespace lightcone::pages::experiment {
 
-using render::Ink;
+using render::ColorRole;
 
 StudyChart::StudyChart(const Context& context)
     : QChartView(new QChart)
@@ -50,7 +50,7 @@ void StudyChart::setSelected(std::optional<std::size_t> run)
 void StudyChart::rebuild()
 {
     const auto& look = m_context.theme;
-    setBackgroundBrush(look.colour(Ink::Panel));
+    setBackgroundBrush(look.colour(ColorRole::Panel));
     m_plot = m_context.engine.plotOf(m_chart, width(), height(), m_measure);
     chart()->removeAllSeries();
     chart()->setPlotArea({m_plot.x - m_plot.width / 100, m_plot.y - m_plot.height / 100,
@@ -70,7 +70,7 @@ void StudyChart::rebuild()
         }
     };
     for (const auto& tick : m_chart.up) {
-        add(lineOf({{0, tick.at}, {1, tick.at}}), QPen(look.colour(Ink::Line)));
+        add(lineOf({{0, tick.at}, {1, tick.at}}), QPen(look.colour(ColorRole::Line)));
     }
     for (const auto& series : m_chart.series) {
         if (!series.low.empty()) {
@@ -78,9 +78,9 @@ void StudyChart::rebuild()
             band->setUpperSeries(lineOf(series.high, band));
             band->setLowerSeries(lineOf(series.low, band));
             add(band, QPen(Qt::NoPen));
-            band->setBrush(look.colour(series.ink, 0.12));
+            band->setBrush(look.colour(series.color, 0.12));
         }
-        add(lineOf(series.line), QPen(look.colour(series.ink), 2));
+        add(lineOf(series.line), QPen(look.colour(series.color), 2));
     }
     viewport()->update();
 }
@@ -100,8 +100,8 @@ void StudyChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
     for (const auto& dot : m_chart.dots) {
         if (dot.run == m_selected) {
             const auto at = search::experiment::placeIn(m_plot, dot.at);
-            drawing.add(render::EllipseItem{at, 7, 7, {Ink::Panel}, true, {Ink::Text, 2}, true});
-            drawing.add(render::EllipseItem{at, 3, 3, {dot.ink}});
+            drawing.add(render::EllipseItem{at, 7, 7, {ColorRole::Panel}, true, {ColorRole::Text, 2}, true});
+            drawing.add(render::EllipseItem{at, 3, 3, {dot.color}});
         }
     }
     common::theme::Painter(m_context.theme).paint(*painter, drawing);

@@ -8,7 +8,7 @@
 namespace lightcone::pages::lesson {
 
 using lessons::ComparedFigure;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -25,20 +25,20 @@ public:
 
     [[nodiscard]] QString html() const
     {
-        return (m_compared.isLessonsOwn ? bars() : table()) + notes(m_compared.notes, Ink::Muted)
-            + notes(m_compared.failures, Ink::Bad);
+        return (m_compared.isLessonsOwn ? bars() : table()) + notes(m_compared.notes, ColorRole::Muted)
+            + notes(m_compared.failures, ColorRole::Bad);
     }
 
 private:
-    [[nodiscard]] QString colour(Ink ink) const { return m_theme.colour(ink).name(); }
+    [[nodiscard]] QString colour(ColorRole color) const { return m_theme.colour(color).name(); }
 
     static QString escaped(const std::string& text) { return q(text).toHtmlEscaped(); }
 
-    [[nodiscard]] QString notes(const std::vector<std::string>& texts, Ink ink) const
+    [[nodiscard]] QString notes(const std::vector<std::string>& texts, ColorRole color) const
     {
         QString html;
         for (const auto& text : texts) {
-            html += QStringLiteral(R"(<p style="color:%1">%2</p>)").arg(colour(ink), escaped(text));
+            html += QStringLiteral(R"(<p style="color:%1">%2</p>)").arg(colour(color), escaped(text));
         }
         return html;
     }
@@ -56,14 +56,14 @@ private:
             for (std::size_t side = 0; side < 2; ++side) {
                 html += QStringLiteral(
                             R"(<td align="right" style="white-space:nowrap;color:%1">%2</td>)")
-                            .arg(colour(figure.better == side ? Ink::Good : Ink::Text),
+                            .arg(colour(figure.better == side ? ColorRole::Good : ColorRole::Text),
                                  q(figure.texts.at(side)));
             }
         }
         return html + QStringLiteral("</tr></table>");
     }
 
-    [[nodiscard]] QString bar(const ComparedFigure& figure, std::size_t side, Ink ink) const
+    [[nodiscard]] QString bar(const ComparedFigure& figure, std::size_t side, ColorRole color) const
     {
         const auto [number, isTime, whole] = figure.readings.at(side);
         const auto value = std::max(number.value_or(0), 0.0);
@@ -74,10 +74,10 @@ private:
             };
             return QStringLiteral(R"(<span style="font-size:%1px"><span style="color:%2">%3</span>)"
                                   R"(<span style="color:%4">%5</span></span>)")
-                .arg(QString::number(*whole > mostDots / 2 ? 9 : 15), colour(ink), dots(value),
-                     colour(Ink::Line), dots(*whole - value));
+                .arg(QString::number(*whole > mostDots / 2 ? 9 : 15), colour(color), dots(value),
+                     colour(ColorRole::Line), dots(*whole - value));
         }
-        return barOf(value > 0 ? value / figure.most : 0, ink, m_theme);
+        return barOf(value > 0 ? value / figure.most : 0, color, m_theme);
     }
 
     [[nodiscard]] QString bars() const
@@ -88,15 +88,15 @@ private:
                 QStringLiteral(R"(<p style="margin-bottom:2px"><b>%1</b></p><table width="100%">)")
                     .arg(escaped(figure.title));
             for (std::size_t side = 0; side < 2; ++side) {
-                const auto ink = figure.better == side ? Ink::Good
-                    : figure.better                    ? Ink::Bad
-                                                       : Ink::Calm;
+                const auto color = figure.better == side ? ColorRole::Good
+                    : figure.better                    ? ColorRole::Bad
+                                                       : ColorRole::Calm;
                 html +=
                     QStringLiteral(
                         R"(<tr><td>%1</td><td align="right" style="color:%2"><b>%3</b></td></tr>)"
                         R"(<tr><td colspan="2" style="padding-bottom:4px">%4</td></tr>)")
-                        .arg(escaped(m_compared.names.at(side)), colour(ink),
-                             q(figure.texts.at(side)), bar(figure, side, ink));
+                        .arg(escaped(m_compared.names.at(side)), colour(color),
+                             q(figure.texts.at(side)), bar(figure, side, color));
             }
             html += QStringLiteral("</table>");
         }
@@ -115,17 +115,17 @@ QString comparisonOf(const std::optional<lessons::ComparedChoices>& compared,
     return compared ? Comparison(*compared, theme).html() : QString();
 }
 
-QString barOf(double share, Ink ink, const common::theme::Theme& theme)
+QString barOf(double share, ColorRole color, const common::theme::Theme& theme)
 {
     const auto filled = share > 0 ? std::max(std::llround(100 * share), 1LL) : 0;
-    const auto cell = [&](long long percent, Ink fill) {
+    const auto cell = [&](long long percent, ColorRole fill) {
         return percent <= 0
             ? QString()
             : QStringLiteral(R"(<td width="%1%" bgcolor="%2" style="font-size:6px">&nbsp;</td>)")
                   .arg(QString::number(percent), theme.colour(fill).name());
     };
     return QStringLiteral(R"(<table width="100%" cellspacing="0"><tr>%1%2</tr></table>)")
-        .arg(cell(filled, ink), cell(100 - filled, Ink::Line));
+        .arg(cell(filled, color), cell(100 - filled, ColorRole::Line));
 }
 
 } // namespace lightcone::pages::lesson

@@ -9,6 +9,6 @@ namespace lightcone::pages::lesson {
 QString comparisonOf(const std::optional<lessons::ComparedChoices>&, const common::theme::Theme&);
 
 /// A bar as HTML, filled from 0 to 1.
-QString barOf(double share, render::Ink, const common::theme::Theme&);
+QString barOf(double share, render::ColorRole, const common::theme::Theme&);
 
 } // namespace lightcone::pages::lesson

@@ -13,7 +13,7 @@
 namespace lightcone::pages::lesson {
 
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -104,9 +104,9 @@ void Dots::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     for (int i = 0; i < m_count; ++i) {
-        const auto ink = i == m_now ? Ink::Cursor : i < m_told ? Ink::Good : Ink::Line;
+        const auto color = i == m_now ? ColorRole::Cursor : i < m_told ? ColorRole::Good : ColorRole::Line;
         const auto dot = dotAt(i);
-        painter.setBrush(m_theme.colour(ink));
+        painter.setBrush(m_theme.colour(color));
         painter.drawRoundedRect(dot, dot.height() / 2, dot.height() / 2);
     }
 }

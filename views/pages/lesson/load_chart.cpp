@@ -13,7 +13,7 @@ namespace lightcone::pages::lesson {
 
 using common::run::Wording;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -92,7 +92,7 @@ void LoadChart::refresh()
     if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {
         m_curves.push_back(
             {tr("p99 latency: %1").arg(Wording::time(rounded(answers.quantile(0.99)))),
-             slowest->values, Ink::Cursor});
+             slowest->values, ColorRole::Cursor});
     }
     const auto throughput =
         analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Throughput, cut);
@@ -102,7 +102,7 @@ void LoadChart::refresh()
         m_curves.push_back(
             {tr("Responses per second: %1")
                  .arg(Wording::count(static_cast<std::uint64_t>(std::llround(rate)))),
-             done->values, Ink::Calm});
+             done->values, ColorRole::Calm});
     }
     QStringList words;
     for (const auto& curve : m_curves) {
@@ -119,7 +119,7 @@ void LoadChart::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));
-    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.setPen(m_theme.colour(ColorRole::Muted));
     painter.drawText(rect(), Qt::AlignLeft | Qt::AlignBottom, m_span);
     const double part = (height() - painter.fontMetrics().height())
         / static_cast<double>(std::max<std::size_t>(m_curves.size(), 1));
@@ -132,7 +132,7 @@ void LoadChart::paintEvent(QPaintEvent*)
 void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place) const
 {
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));
-    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.setPen(m_theme.colour(ColorRole::Muted));
     const double words = painter.fontMetrics().height();
     painter.drawText(place, Qt::AlignLeft | Qt::AlignTop, curve.words);
     const auto room = place.adjusted(1, words + 3, -1, -1);
@@ -155,10 +155,10 @@ void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place)
         begun ? path.lineTo(point) : path.moveTo(point);
         begun = true;
     }
-    painter.setPen(QPen(m_theme.colour(Ink::Line), 1));
+    painter.setPen(QPen(m_theme.colour(ColorRole::Line), 1));
     painter.drawLine(room.bottomLeft(), room.bottomRight());
     painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(m_theme.colour(curve.ink), 1.6));
+    painter.setPen(QPen(m_theme.colour(curve.color), 1.6));
     painter.drawPath(path);
 }
 

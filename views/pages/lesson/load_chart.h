@@ -34,7 +34,7 @@ private:
     {
         QString words;
         std::vector<double> values{};
-        render::Ink ink = render::Ink::Calm;
+        render::ColorRole color = render::ColorRole::Calm;
     };
 
     void refresh();

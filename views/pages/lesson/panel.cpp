@@ -18,7 +18,7 @@
 namespace lightcone::pages::lesson {
 
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -410,7 +410,7 @@ QString Panel::emphasised(const QString& text) const
     if (!m_run.trace()) {
         return shown;
     }
-    const auto colour = m_theme.colour(Ink::Cursor).name();
+    const auto colour = m_theme.colour(ColorRole::Cursor).name();
     for (const auto node : m_player.focus().nodes) {
         const auto name =
             q(lessons::shownName(m_run.trace()->about(), node, m_player.pictureWords()))

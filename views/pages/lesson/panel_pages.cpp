@@ -29,7 +29,7 @@ QString Panel::warnings() const
     QString all;
     for (std::size_t i = 0; i < std::min(m_typos.size(), most); ++i) {
         all += QStringLiteral("<p style=\"color:%1\"><small>%2</small></p>")
-                   .arg(m_theme.colour(render::Ink::Bad).name(),
+                   .arg(m_theme.colour(render::ColorRole::Bad).name(),
                         tr("Line %1 of this lesson: %2")
                             .arg(m_typos[i].line)
                             .arg(q(m_typos[i].text))
@@ -58,11 +58,11 @@ QString Panel::howToAct() const
 void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Page& page) const
 {
     using Kind = lessons::Entry::Kind;
-    using render::Ink;
+    using render::ColorRole;
     const auto text = q(entry.text);
-    const auto add = [&](const char* form, Ink ink = Ink::Text) {
+    const auto add = [&](const char* form, ColorRole color = ColorRole::Text) {
         page.more += QString::fromUtf8(form)
-                         .replace(QStringLiteral("INK"), m_theme.colour(ink).name())
+                         .replace(QStringLiteral("INK"), m_theme.colour(color).name())
                          .arg(text.toHtmlEscaped());
     };
     switch (entry.kind) {
@@ -96,11 +96,11 @@ void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Pag
     case Kind::Note:
         return add("<p>%1</p>");
     case Kind::Alarm:
-        return add(R"(<p style="color:INK">%1</p>)", Ink::Bad);
+        return add(R"(<p style="color:INK">%1</p>)", ColorRole::Bad);
     case Kind::Paper:
-        return add(R"(<p style="color:INK"><small>%1</small></p>)", Ink::Muted);
+        return add(R"(<p style="color:INK"><small>%1</small></p>)", ColorRole::Muted);
     case Kind::Bar:
-        page.more += barOf(m_player.machine().held().value_or(0), Ink::Calm, m_theme);
+        page.more += barOf(m_player.machine().held().value_or(0), ColorRole::Calm, m_theme);
         break;
     case Kind::Figures:
         page.more += comparisonOf(column.compared, m_theme);

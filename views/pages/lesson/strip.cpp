@@ -22,7 +22,7 @@ QToolButton* quietTool(const common::theme::Theme& theme, const QString& icon, c
     button->setToolTip(hint);
     button->setAccessibleName(hint);
     const auto paint = [&theme, button, icon] {
-        button->setIcon(theme.icon(icon, render::Ink::Muted));
+        button->setIcon(theme.icon(icon, render::ColorRole::Muted));
     };
     QObject::connect(&theme, &common::theme::Theme::changed, button, paint);
     paint();

@@ -75,7 +75,7 @@ bool StoryView::eventFilter(QObject* watched, QEvent* event)
 void StoryView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
+    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
     common::theme::Painter(m_theme).paint(painter, m_drawing);
 }
 
@@ -305,9 +305,9 @@ void FollowPanel::listSteps()
         item->setData(stepRole, static_cast<qulonglong>(place));
         const bool bad = step.stop && step.is == real::programs::StoryStep::Is::Bad;
         const bool behind = step.way == real::programs::StoryStep::Way::Never && !step.stop;
-        item->setForeground(m_theme.colour(bad          ? render::Ink::Bad
-                                               : behind ? render::Ink::Muted
-                                                        : render::Ink::Text));
+        item->setForeground(m_theme.colour(bad          ? render::ColorRole::Bad
+                                               : behind ? render::ColorRole::Muted
+                                                        : render::ColorRole::Text));
     }
 }
 

@@ -64,10 +64,10 @@ void ResultStrip::setContent(Content content)
 QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
 {
     using Is = real::programs::TargetOutcome::Is;
-    using render::Ink;
-    const auto ink = target.is == Is::Met ? Ink::Good
-        : target.is == Is::Missed         ? Ink::Bad
-                                          : Ink::Muted;
+    using render::ColorRole;
+    const auto color = target.is == Is::Met ? ColorRole::Good
+        : target.is == Is::Missed         ? ColorRole::Bad
+                                          : ColorRole::Muted;
     const auto mark = target.is == Is::Met ? QStringLiteral("✓ ")
         : target.is == Is::Missed          ? QStringLiteral("✗ ")
         : target.is == Is::Measured        ? QString()
@@ -92,7 +92,7 @@ QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
         QStringLiteral("QPushButton { color: %1; border: 1px solid %1; border-radius: 9px; "
                        "background: transparent; padding: 1px 9px; min-height: 16px; } "
                        "QPushButton:focus { border-color: %2; }")
-            .arg(m_theme.colour(ink).name(), m_theme.colour(Ink::Cursor).name()));
+            .arg(m_theme.colour(color).name(), m_theme.colour(ColorRole::Cursor).name()));
     connect(chip, &QPushButton::clicked, this, [this, event = target.event] {
         if (event) {
             emit eventWanted(event);

@@ -14,7 +14,7 @@ namespace lightcone::pages::start {
 
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -100,40 +100,40 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const bool marked = isChecked() || hasFocus();
-    painter.setPen(QPen(m_theme.colour(marked ? Ink::Calm : Ink::Line), hasFocus() ? 2 : 1));
-    painter.setBrush(m_theme.colour(isChecked() || underMouse() ? Ink::Raised : Ink::Panel));
+    painter.setPen(QPen(m_theme.colour(marked ? ColorRole::Calm : ColorRole::Line), hasFocus() ? 2 : 1));
+    painter.setBrush(m_theme.colour(isChecked() || underMouse() ? ColorRole::Raised : ColorRole::Panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
 
     const auto room = rect().adjusted(Space::medium, Space::medium, -Space::medium, -Space::medium);
-    const auto line = [&](int fromBottom, int height, Typeface face, double size, Ink ink,
+    const auto line = [&](int fromBottom, int height, Typeface face, double size, ColorRole color,
                           int align, const QString& text) {
         const QRect place(room.left(), room.bottom() - fromBottom, room.width(), height);
         painter.setFont(m_theme.font(face, size));
-        painter.setPen(m_theme.colour(ink));
+        painter.setPen(m_theme.colour(color));
         painter.drawText(place, align | Qt::AlignVCenter,
                          painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width()));
     };
     paintCluster(painter, clusterRoom());
-    line(84, 22, Typeface::UiBold, titleSize().value_or(Type::small), Ink::Text, Qt::AlignLeft,
+    line(84, 22, Typeface::UiBold, titleSize().value_or(Type::small), ColorRole::Text, Qt::AlignLeft,
          m_path.title);
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));
-    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.setPen(m_theme.colour(ColorRole::Muted));
     const int summaryHeight = m_path.ofExperiments ? 46 : 34; // experiments have no progress bar
     painter.drawText(QRect(room.left(), room.bottom() - 61, room.width(), summaryHeight),
                      Qt::TextWordWrap, m_path.summary);
 
     const auto count = static_cast<int>(m_path.core().size());
     if (m_path.ofExperiments) {
-        line(16, 18, Typeface::Ui, Type::small, Ink::Muted, Qt::AlignLeft,
+        line(16, 18, Typeface::Ui, Type::small, ColorRole::Muted, Qt::AlignLeft,
              tr("%n experiments", nullptr, count));
         return;
     }
     const QRectF bar(room.left(), room.bottom() - 24, room.width(), 4);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(m_theme.colour(Ink::Line));
+    painter.setBrush(m_theme.colour(ColorRole::Line));
     painter.drawRoundedRect(bar, 2, 2);
     if (m_path.finished() > 0) {
-        painter.setBrush(m_theme.colour(Ink::Good));
+        painter.setBrush(m_theme.colour(ColorRole::Good));
         painter.drawRoundedRect(
             QRectF(bar.topLeft(), QSizeF(bar.width() * m_path.finished() / count, bar.height())), 2,
             2);
@@ -141,11 +141,11 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
     const auto progress = (m_path.ofChallenges ? tr("%1 of %n challenges", nullptr, count)
                                                : tr("%1 of %n lessons", nullptr, count))
                               .arg(m_path.finished());
-    line(16, 18, Typeface::Ui, Type::small, Ink::Muted, Qt::AlignLeft, progress);
+    line(16, 18, Typeface::Ui, Type::small, ColorRole::Muted, Qt::AlignLeft, progress);
     const auto minutes = tr("%1 min").arg(m_path.minutes());
     if (m_path.minutes() > 0
         && painter.fontMetrics().horizontalAdvance(progress + u' ' + minutes) <= room.width()) {
-        line(16, 18, Typeface::Ui, Type::small, Ink::Muted, Qt::AlignRight, minutes);
+        line(16, 18, Typeface::Ui, Type::small, ColorRole::Muted, Qt::AlignRight, minutes);
     }
 }
 
@@ -172,7 +172,7 @@ void PathCard::paintCluster(QPainter& painter, const QRectF& room) const
             nodes.push_back({at, static_cast<int>(column)});
         }
     }
-    painter.setPen(QPen(m_theme.colour(Ink::Line), 1));
+    painter.setPen(QPen(m_theme.colour(ColorRole::Line), 1));
     for (const auto& one : nodes) {
         for (const auto& other : nodes) {
             if (ring || other.column == one.column + 1) {
@@ -184,18 +184,18 @@ void PathCard::paintCluster(QPainter& painter, const QRectF& room) const
         const bool back = m_frame / framesOfMessage % 2 == 1;
         const double way = static_cast<double>(m_frame % framesOfMessage) / framesOfMessage;
         painter.setPen(Qt::NoPen);
-        painter.setBrush(m_theme.colour(back ? Ink::Good : Ink::Calm));
+        painter.setBrush(m_theme.colour(back ? ColorRole::Good : ColorRole::Calm));
         for (const auto& node : nodes) {
             if (const auto first = nodes.front().at; ring || node.column == 1) {
                 painter.drawEllipse(first + (node.at - first) * (back ? 1 - way : way), 2.5, 2.5);
             }
         }
     }
-    painter.setPen(QPen(m_theme.colour(Ink::Calm), 1.5));
+    painter.setPen(QPen(m_theme.colour(ColorRole::Calm), 1.5));
     const double height = ring ? 10 : 7;
     bool first = true;
     for (const auto& node : nodes) {
-        painter.setBrush(m_theme.colour(first ? Ink::Calm : Ink::Panel));
+        painter.setBrush(m_theme.colour(first ? ColorRole::Calm : ColorRole::Panel));
         painter.drawRoundedRect(QRectF(node.at - QPointF(9, height / 2), QSizeF(18, height)), 3, 3);
         first = false;
     }

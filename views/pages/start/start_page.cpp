@@ -23,7 +23,7 @@ namespace lightcone::pages::start {
 
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -383,12 +383,12 @@ QTreeWidgetItem* StartPage::addLesson(const Lesson& lesson, const QString& mark,
         {lesson.finished ? QStringLiteral("✓") : mark, lesson.title, lesson.question, aside});
     item->setData(0, fileRole, lesson.file);
     item->setData(0, Qt::AccessibleTextRole, lesson.finished ? tr("finished") : mark);
-    item->setForeground(0, m_theme.colour(lesson.finished ? Ink::Good : Ink::Muted));
+    item->setForeground(0, m_theme.colour(lesson.finished ? ColorRole::Good : ColorRole::Muted));
     auto font = m_theme.font(Typeface::Ui, Type::body);
     font.setWeight(QFont::DemiBold);
     item->setFont(1, font);
-    item->setForeground(2, m_theme.colour(Ink::Muted));
-    item->setForeground(3, m_theme.colour(Ink::Muted));
+    item->setForeground(2, m_theme.colour(ColorRole::Muted));
+    item->setForeground(3, m_theme.colour(ColorRole::Muted));
     item->setToolTip(2, plainTip(lesson.question));
     item->setSizeHint(0, {0, 30});
     return item;
@@ -410,8 +410,8 @@ void StartPage::showPath(const Path& path)
             deeper->setFlags(Qt::NoItemFlags);
             deeper->setSizeHint(0, {0, 30});
             for (int column = 0; column < m_lessons->columnCount(); ++column) {
-                deeper->setBackground(column, m_theme.colour(Ink::Raised));
-                deeper->setForeground(column, m_theme.colour(Ink::Muted));
+                deeper->setBackground(column, m_theme.colour(ColorRole::Raised));
+                deeper->setForeground(column, m_theme.colour(ColorRole::Muted));
             }
         }
         const bool isNext = number == path.next();
@@ -424,7 +424,7 @@ void StartPage::showPath(const Path& path)
         item->setData(0, pathRole, path.id);
         if (isNext) {
             item->setData(0, Qt::AccessibleTextRole, tr("next"));
-            item->setForeground(0, m_theme.colour(Ink::Cursor));
+            item->setForeground(0, m_theme.colour(ColorRole::Cursor));
         }
         if (isNext || number == 0) {
             m_lessons->setCurrentItem(item);
@@ -524,9 +524,9 @@ void StartPage::openLesson(const QTreeWidgetItem* item)
 void StartPage::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(Ink::Ground));
-    painter.fillRect(QRect(0, 0, sideWidth, height()), m_theme.colour(Ink::Panel));
-    painter.fillRect(QRect(sideWidth - 1, 0, 1, height()), m_theme.colour(Ink::Line));
+    painter.fillRect(rect(), m_theme.colour(ColorRole::Ground));
+    painter.fillRect(QRect(0, 0, sideWidth, height()), m_theme.colour(ColorRole::Panel));
+    painter.fillRect(QRect(sideWidth - 1, 0, 1, height()), m_theme.colour(ColorRole::Line));
 }
 
 void StartPage::resizeEvent(QResizeEvent* event)

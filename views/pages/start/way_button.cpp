@@ -8,7 +8,7 @@ namespace lightcone::pages::start {
 
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 WayButton::WayButton(const common::theme::Theme& theme, Way way, QWidget* parent)
@@ -32,24 +32,24 @@ void WayButton::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     if (underMouse() || hasFocus()) {
-        painter.setPen(hasFocus() ? QPen(m_theme.colour(Ink::Calm)) : QPen(Qt::NoPen));
-        painter.setBrush(m_theme.colour(Ink::Raised));
+        painter.setPen(hasFocus() ? QPen(m_theme.colour(ColorRole::Calm)) : QPen(Qt::NoPen));
+        painter.setBrush(m_theme.colour(ColorRole::Raised));
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -1.5), 6, 6);
     } else {
-        painter.fillRect(QRect(0, height() - 1, width(), 1), m_theme.colour(Ink::Line));
+        painter.fillRect(QRect(0, height() - 1, width(), 1), m_theme.colour(ColorRole::Line));
     }
     const auto room = rect().adjusted(Space::tight, Space::tight, -Space::tight, -Space::tight);
     const QRect top(room.left(), room.top(), room.width(), room.height() / 2);
     const QRect below(room.left(), room.center().y() + 1, room.width(), room.height() / 2);
     const auto keys = m_way.action->shortcut().toString(QKeySequence::NativeText);
     painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
-    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.setPen(m_theme.colour(ColorRole::Muted));
     painter.drawText(top, Qt::AlignRight | Qt::AlignVCenter, keys);
     painter.setFont(m_theme.font(Typeface::UiBold, Type::body));
-    painter.setPen(m_theme.colour(Ink::Text));
+    painter.setPen(m_theme.colour(ColorRole::Text));
     painter.drawText(top, Qt::AlignLeft | Qt::AlignVCenter, m_way.title);
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));
-    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.setPen(m_theme.colour(ColorRole::Muted));
     painter.drawText(below, Qt::AlignLeft | Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(m_way.hint, Qt::ElideRight, below.width()));
 }

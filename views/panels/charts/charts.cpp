@@ -19,7 +19,7 @@
 namespace lightcone::panels::charts {
 
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -435,7 +435,7 @@ Result<void> Charts::write(const QString& path)
         };
         showMenus(false);
         auto done = common::theme::writePicture(path, m_canvas->size(), [this](QPainter& painter) {
-            painter.fillRect(m_canvas->rect(), m_theme.colour(Ink::Panel));
+            painter.fillRect(m_canvas->rect(), m_theme.colour(ColorRole::Panel));
             m_canvas->render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
         });
         showMenus(true);

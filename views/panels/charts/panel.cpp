@@ -17,7 +17,7 @@ namespace lightcone::panels::charts {
 
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 Panel::Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent)

@@ -16,7 +16,7 @@
 namespace lightcone::panels::charts {
 
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 /// 0, 90, 99, …: as many as fit, always including the last.
@@ -26,7 +26,7 @@ void PlotView::paintPercents(QPainter& painter, const QRectF& area) const
         QLatin1String("0 %"),    QLatin1String("90 %"),    QLatin1String("99 %"),
         QLatin1String("99.9 %"), QLatin1String("99.99 %"), QLatin1String("99.999 %")};
     painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
-    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.setPen(m_theme.colour(ColorRole::Muted));
     constexpr double gap = 6;
     const auto widthOf = [&](QLatin1String text) {
         return QFontMetricsF(painter.font()).horizontalAdvance(text);
@@ -52,7 +52,7 @@ void PlotView::paintPercents(QPainter& painter, const QRectF& area) const
 void PlotView::paintTimes(QPainter& painter, const QRectF& area) const
 {
     painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
-    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.setPen(m_theme.colour(ColorRole::Muted));
     const auto step = m_timeStep.count();
     const auto first = std::llround(std::ceil(m_x->min() / static_cast<double>(step))) * step;
     std::string before;
@@ -104,7 +104,7 @@ void PlotView::drawForeground(QPainter* painter, const QRectF& rect)
 void PlotView::paintNothing(QPainter& painter, const QRectF& area) const
 {
     painter.setFont(m_theme.font(Typeface::Ui, Type::tiny));
-    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.setPen(m_theme.colour(ColorRole::Muted));
     painter.drawText(area.adjusted(8, 16, -8, -8), Qt::AlignCenter | Qt::TextWordWrap,
                      whyNothing());
 }
@@ -118,13 +118,13 @@ void PlotView::paintStretches(QPainter& painter, const QRectF& area) const
         const bool whole = from <= area.left() + 1 && to >= area.right() - 1;
         if (!whole && to - from >= 0) {
             painter.fillRect(QRectF(from, area.top(), std::max(to - from, 2.0), area.height()),
-                             m_theme.colour(Ink::Cursor, 0.12));
+                             m_theme.colour(ColorRole::Cursor, 0.12));
         }
     }
     if (m_pressed && m_hover) {
         painter.fillRect(QRectF(std::min(*m_pressed, *m_hover), area.top(),
                                 std::abs(*m_hover - *m_pressed), area.height()),
-                         m_theme.colour(Ink::Calm, 0.2));
+                         m_theme.colour(ColorRole::Calm, 0.2));
     }
 }
 
@@ -175,17 +175,17 @@ void PlotView::paintMarks(QPainter& painter, const QRectF& area) const
     const double top = area.top() - marksRoom;
     for (std::size_t i = 0; i < marks.size(); ++i) {
         const auto& mark = marks[i];
-        painter.setPen(QPen(m_theme.colour(Ink::Bad, mark.left ? 0.8 : 0.4), 1, Qt::DashLine));
+        painter.setPen(QPen(m_theme.colour(ColorRole::Bad, mark.left ? 0.8 : 0.4), 1, Qt::DashLine));
         painter.drawLine(QPointF(mark.x, places[i] ? top : area.top()),
                          QPointF(mark.x, area.bottom()));
         if (const auto left = places[i]) {
-            painter.setPen(m_theme.colour(Ink::Bad));
+            painter.setPen(m_theme.colour(ColorRole::Bad));
             painter.drawText(QRectF(*left, top, labels[i].width, marksRoom),
                              Qt::AlignLeft | Qt::AlignVCenter, mark.text);
         }
     }
     if (m_moment && xOf(*m_moment) >= area.left() - 0.5 && xOf(*m_moment) <= area.right() + 0.5) {
-        painter.setPen(QPen(m_theme.colour(Ink::Cursor), 1.5));
+        painter.setPen(QPen(m_theme.colour(ColorRole::Cursor), 1.5));
         const auto x = xOf(*m_moment);
         painter.drawLine(QPointF(x, area.top()), QPointF(x, area.bottom()));
     }
@@ -197,7 +197,7 @@ void PlotView::paintReadout(QPainter& painter, const QRectF& area) const
     if (lines.isEmpty()) {
         return;
     }
-    painter.setPen(QPen(m_theme.colour(Ink::Muted), 1));
+    painter.setPen(QPen(m_theme.colour(ColorRole::Muted), 1));
     painter.drawLine(QPointF(*m_hover, area.top()), QPointF(*m_hover, area.bottom()));
     painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
     // Uses several columns if there are too many lines for the height.
@@ -218,10 +218,10 @@ void PlotView::paintReadout(QPainter& painter, const QRectF& area) const
     }
     box.moveLeft(std::max(box.left(), 0.0));
     box.moveTop(std::clamp(height - 1 - box.height(), 0.0, box.top()));
-    painter.setPen(m_theme.colour(Ink::Line));
-    painter.setBrush(m_theme.colour(Ink::Raised, 0.95));
+    painter.setPen(m_theme.colour(ColorRole::Line));
+    painter.setBrush(m_theme.colour(ColorRole::Raised, 0.95));
     painter.drawRoundedRect(box, 4, 4);
-    painter.setPen(m_theme.colour(Ink::Text));
+    painter.setPen(m_theme.colour(ColorRole::Text));
     QPointF at = box.topLeft() + QPointF(6, 4);
     for (const auto& [words, width] : columns) {
         painter.drawText(QRectF(at, box.size()), Qt::AlignLeft | Qt::AlignTop, words);

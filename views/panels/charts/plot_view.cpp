@@ -16,7 +16,7 @@
 namespace lightcone::panels::charts {
 
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -93,13 +93,13 @@ PlotView::PlotView(const common::theme::Theme& theme, Topic topic, QWidget* pare
 
 void PlotView::dress()
 {
-    setBackgroundBrush(m_theme.colour(Ink::Panel));
+    setBackgroundBrush(m_theme.colour(ColorRole::Panel));
     chart()->setBackgroundVisible(false);
     for (auto* axis : std::initializer_list<QAbstractAxis*>{m_x, m_y, m_logY}) {
         axis->setLabelsFont(m_theme.font(Typeface::Data, Type::tiny));
-        axis->setLabelsColor(m_theme.colour(Ink::Muted));
-        axis->setLinePen(QPen(m_theme.colour(Ink::Line)));
-        axis->setGridLinePen(QPen(m_theme.colour(Ink::Line, 0.7)));
+        axis->setLabelsColor(m_theme.colour(ColorRole::Muted));
+        axis->setLinePen(QPen(m_theme.colour(ColorRole::Line)));
+        axis->setGridLinePen(QPen(m_theme.colour(ColorRole::Line, 0.7)));
         axis->setTitleVisible(false);
     }
     m_x->setGridLineVisible(false);
@@ -130,21 +130,21 @@ void PlotView::setBand(std::optional<analysis::metrics::Window> band)
     viewport()->update();
 }
 
-render::Ink PlotView::inkOf(const std::string& line)
+render::ColorRole PlotView::colorRoleOf(const std::string& line)
 {
     if (m_topic.kind == Topic::Kind::Plot) {
-        static const std::map<std::string, Ink> known{
-            {"p50", Ink::Busy},
-            {"p90", Ink::Strong},
-            {"p99", Ink::Calm},
-            {"p99.9", Ink::Bad},
-            {"most", Ink::Faint},
-            {"done", Ink::Good},
-            {analysis::metrics::succeededRequests, Ink::Good},
-            {"refused", Ink::Strong},
-            {"unknown", Ink::Bad},
-            {analysis::metrics::runningOperations, Ink::Calm},
-            {analysis::metrics::queuedOperations, Ink::Bad}};
+        static const std::map<std::string, ColorRole> known{
+            {"p50", ColorRole::Busy},
+            {"p90", ColorRole::Strong},
+            {"p99", ColorRole::Calm},
+            {"p99.9", ColorRole::Bad},
+            {"most", ColorRole::Faint},
+            {"done", ColorRole::Good},
+            {analysis::metrics::succeededRequests, ColorRole::Good},
+            {"refused", ColorRole::Strong},
+            {"unknown", ColorRole::Bad},
+            {analysis::metrics::runningOperations, ColorRole::Calm},
+            {analysis::metrics::queuedOperations, ColorRole::Bad}};
         const auto found = known.find(line);
         const bool own = m_topic.chart == analysis::metrics::Chart::Latency
             || m_topic.chart == analysis::metrics::Chart::Throughput
@@ -154,17 +154,17 @@ render::Ink PlotView::inkOf(const std::string& line)
         }
     }
     if (line == analysis::metrics::otherKinds) {
-        return Ink::Faint;
+        return ColorRole::Faint;
     }
     // A line keeps its colour when its rank changes. Red is reserved for faults.
-    static constexpr std::array inks{Ink::Calm,  Ink::Strong, Ink::Good, Ink::Owner3, Ink::Owner4,
-                                     Ink::Muted, Ink::Owner5, Ink::Busy, Ink::Owner6, Ink::Text};
+    static constexpr std::array colors{ColorRole::Calm,  ColorRole::Strong, ColorRole::Good, ColorRole::Owner3, ColorRole::Owner4,
+                                     ColorRole::Muted, ColorRole::Owner5, ColorRole::Busy, ColorRole::Owner6, ColorRole::Text};
     const auto place = m_places.emplace(line, m_places.size()).first->second;
     if (m_topic.kind == Topic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput) {
-        return place % 2 == 0 ? Ink::Cursor : Ink::Calm; // a failure, as in the timeline
+        return place % 2 == 0 ? ColorRole::Cursor : ColorRole::Calm; // a failure, as in the timeline
     }
-    return inks.at(place % inks.size());
+    return colors.at(place % colors.size());
 }
 
 void PlotView::collect(const Measurements& survey, const Figure& figure, bool dashed)
@@ -181,7 +181,7 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
             > 0;
     for (std::size_t place = hasParts ? 1 : 0; place < figure.lines.size(); ++place) {
         const auto& line = figure.lines[place];
-        Stroke stroke{TopicWords::line(m_topic, line.name, survey.protocol), inkOf(line.name),
+        Stroke stroke{TopicWords::line(m_topic, line.name, survey.protocol), colorRoleOf(line.name),
                       dashed};
         QList<QPointF> part;
         const auto isDrawn = [&](std::size_t i) {
@@ -218,7 +218,7 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
 
 void PlotView::collectDistribution(const Figure& figure, bool dashed)
 {
-    Stroke stroke{tr("latency"), Ink::Calm, dashed};
+    Stroke stroke{tr("latency"), ColorRole::Calm, dashed};
     QList<QPointF> part;
     std::uint64_t seen = 0;
     const auto all = static_cast<double>(figure.latency.count());
@@ -312,7 +312,7 @@ void PlotView::drawStrokes()
     std::ranges::stable_sort(order, {}, &Stroke::dashed);
     for (const auto* each : order) {
         const auto& stroke = *each;
-        QPen pen(m_theme.colour(stroke.ink), 1.6);
+        QPen pen(m_theme.colour(stroke.color), 1.6);
         if (stroke.dashed) {
             pen.setDashPattern({4, 3});
         }
@@ -361,10 +361,10 @@ QString PlotView::legend() const
                 && m_topic.chart == analysis::metrics::Chart::Latency
                 && name.contains(percentile)) {
                 name = QStringLiteral(R"(<a href="%1" style="color:%2">p%1</a>)")
-                           .arg(name.mid(1), m_theme.colour(Ink::Text).name());
+                           .arg(name.mid(1), m_theme.colour(ColorRole::Text).name());
             }
             words << QStringLiteral("<span style=\"color:%1\">●</span>&nbsp;%2")
-                         .arg(m_theme.colour(stroke.ink).name(), name);
+                         .arg(m_theme.colour(stroke.color).name(), name);
         }
     }
     return words.join(QStringLiteral("&nbsp;&nbsp; "));

@@ -85,7 +85,7 @@ private:
     struct Stroke
     {
         QString name;
-        render::Ink ink = render::Ink::Calm;
+        render::ColorRole color = render::ColorRole::Calm;
         bool dashed = false;
         std::vector<QList<QPointF>> parts{};
     };
@@ -114,7 +114,7 @@ private:
     void paintTimes(QPainter& painter, const QRectF& area) const;
     void paintPercents(QPainter& painter, const QRectF& area) const;
     void paintReadout(QPainter& painter, const QRectF& area) const;
-    [[nodiscard]] render::Ink inkOf(const std::string& line);
+    [[nodiscard]] render::ColorRole colorRoleOf(const std::string& line);
     [[nodiscard]] bool overTime() const { return m_topic.kind != Topic::Kind::Distribution; }
     [[nodiscard]] QStringList valuesAt(const Measurements& survey, std::size_t bucket,
                                        const QString& side) const;

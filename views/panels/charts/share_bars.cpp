@@ -7,7 +7,7 @@
 namespace lightcone::panels::charts {
 
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -107,13 +107,13 @@ void ShareBars::paintEvent(QPaintEvent*)
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         const auto& row = m_rows[i];
         const double top = static_cast<double>(i) * height + 2;
-        painter.setPen(m_theme.colour(Ink::Muted));
+        painter.setPen(m_theme.colour(ColorRole::Muted));
         painter.drawText(QRectF(4, top, names, height), Qt::AlignVCenter,
                          metrics.elidedText(row.name, Qt::ElideRight, names));
         painter.setPen(Qt::NoPen);
         const double x = names + 12.0;
         const auto bar = [&](double share, double y, double opacity) {
-            painter.setBrush(m_theme.colour(Ink::Calm, opacity));
+            painter.setBrush(m_theme.colour(ColorRole::Calm, opacity));
             painter.drawRoundedRect(QRectF(x, y, std::max(room * share / most, 1.0), barHeight), 2,
                                     2);
         };
@@ -126,7 +126,7 @@ void ShareBars::paintEvent(QPaintEvent*)
         }
         const double end =
             x + room * std::max(row.left.value_or(0), row.right.value_or(0)) / most + 8;
-        painter.setPen(m_theme.colour(Ink::Text));
+        painter.setPen(m_theme.colour(ColorRole::Text));
         painter.drawText(QRectF(end, top, words + 4.0, height), Qt::AlignVCenter, textOf(row));
     }
 }

@@ -11,7 +11,7 @@
 
 namespace lightcone::panels::editor {
 
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -29,14 +29,14 @@ protected:
     void highlightBlock(const QString& text) override
     {
         // By Token::Kind.
-        constexpr std::array inks{Ink::Text, Ink::Strong, Ink::Bad,
-                                  Ink::Calm, Ink::Good,   Ink::Muted};
+        constexpr std::array colors{ColorRole::Text, ColorRole::Strong, ColorRole::Bad,
+                                  ColorRole::Calm, ColorRole::Good,   ColorRole::Muted};
         const auto line = text.toLatin1().toStdString(); // one byte for each of Qt's positions
         bool inText = previousBlockState() == 1;
         for (const auto& token : scenario::parser::tokensOf(line, inText)) {
             setFormat(static_cast<int>(token.text.data() - line.data()),
                       static_cast<int>(token.text.size()),
-                      m_theme.colour(inks.at(static_cast<std::size_t>(token.kind))));
+                      m_theme.colour(colors.at(static_cast<std::size_t>(token.kind))));
         }
         setCurrentBlockState(inText ? 1 : 0);
     }
@@ -84,22 +84,22 @@ void ScenarioEdit::mark(std::vector<Error> errors, int tinted)
 {
     m_errors = std::move(errors);
     QList<QTextEdit::ExtraSelection> marks;
-    const auto tint = [&](std::size_t line, Ink ink) {
+    const auto tint = [&](std::size_t line, ColorRole color) {
         QTextEdit::ExtraSelection row{cursorAt(line, 1), {}};
-        row.format.setBackground(m_theme.colour(ink, 0.14));
+        row.format.setBackground(m_theme.colour(color, 0.14));
         row.format.setProperty(QTextFormat::FullWidthSelection, true);
         marks << row;
     };
     if (tinted > 0) {
-        tint(static_cast<std::size_t>(tinted), Ink::Busy);
+        tint(static_cast<std::size_t>(tinted), ColorRole::Busy);
     }
     for (const auto& error : m_errors) {
         if (error.line != 0) {
-            tint(error.line, Ink::Bad);
+            tint(error.line, ColorRole::Bad);
             QTextEdit::ExtraSelection word{cursorAt(error.line, error.column), {}};
             word.cursor.movePosition(QTextCursor::EndOfWord, QTextCursor::KeepAnchor);
             word.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
-            word.format.setUnderlineColor(m_theme.colour(Ink::Bad));
+            word.format.setUnderlineColor(m_theme.colour(ColorRole::Bad));
             marks << word;
         }
     }
@@ -136,7 +136,7 @@ void ScenarioEdit::paintNumbers()
         }
         const auto number = static_cast<std::size_t>(block.blockNumber()) + 1;
         const bool isWrong = std::ranges::count(m_errors, number, &Error::line) > 0;
-        painter.setPen(m_theme.colour(isWrong ? Ink::Bad : Ink::Muted));
+        painter.setPen(m_theme.colour(isWrong ? ColorRole::Bad : ColorRole::Muted));
         painter.drawText(QRectF(0, top, m_numbers->width() - common::theme::Space::tight,
                                 fontMetrics().height()),
                          Qt::AlignRight, QString::number(number));
@@ -209,7 +209,7 @@ void ScenarioEdit::complete(bool isAsked)
     m_words->setStringList(words);
     m_completer->setCompletionPrefix(q(found.prefix));
     m_completer->popup()->setStyleSheet(QStringLiteral("QListView { border: 1px solid %1 }")
-                                            .arg(m_theme.colour(Ink::Faint).name()));
+                                            .arg(m_theme.colour(ColorRole::Faint).name()));
     auto box = cursorRect().translated(viewport()->pos());
     box.setWidth(m_completer->popup()->sizeHintForColumn(0) + 2 * common::theme::Space::section);
     m_completer->complete(box);

@@ -15,26 +15,26 @@
 namespace lightcone::panels::episodes {
 
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
 constexpr int roomForTheDot = 28;
 
-Ink inkOfDot(describe::Tone tone)
+ColorRole dotColorRole(describe::Tone tone)
 {
     using describe::Tone;
     switch (tone) {
     case Tone::Bad:
-        return Ink::Bad;
+        return ColorRole::Bad;
     case Tone::Good:
-        return Ink::Good;
+        return ColorRole::Good;
     case Tone::Strong:
-        return Ink::Strong;
+        return ColorRole::Strong;
     case Tone::Busy:
-        return Ink::Cursor;
+        return ColorRole::Cursor;
     default:
-        return Ink::Faint;
+        return ColorRole::Faint;
     }
 }
 
@@ -142,10 +142,10 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     connect(m_whatIf, &QToolButton::clicked, this, &EpisodeRow::whatIfWanted);
 }
 
-QString EpisodeRow::linkTo(const QString& target, const QString& html, Ink ink) const
+QString EpisodeRow::linkTo(const QString& target, const QString& html, ColorRole color) const
 {
     return QStringLiteral("<a href='%1' style='text-decoration:none;color:%2'>%3</a>")
-        .arg(target, m_theme.colour(ink).name(), html);
+        .arg(target, m_theme.colour(color).name(), html);
 }
 
 void EpisodeRow::follow(const QString& link)
@@ -188,34 +188,34 @@ void EpisodeRow::present(const explain::incidents::IncidentText& text, const QSt
 
 void EpisodeRow::showSteps()
 {
-    const auto inked = [this](const QString& html, Ink ink) {
+    const auto inked = [this](const QString& html, ColorRole color) {
         return QStringLiteral("<span style='color:%1'>%2</span>")
-            .arg(m_theme.colour(ink).name(), html);
+            .arg(m_theme.colour(color).name(), html);
     };
     QString rows;
     const auto add = [&](const QString& time, const QString& dot, const QString& html) {
         rows += QStringLiteral("<tr>%1%2%3</tr>")
-                    .arg(cellOf(inked(time, Ink::Muted), "align='right' style='white-space:pre'"),
+                    .arg(cellOf(inked(time, ColorRole::Muted), "align='right' style='white-space:pre'"),
                          cellOf(dot, "style='padding:1px 3px'"), cellOf(html, "width='100%'"));
     };
     for (std::size_t i = 0; i < m_text.lines.size(); ++i) {
         const auto& line = m_text.lines[i];
         if (m_unfolded || !line.isFolded) {
-            auto html = linkTo(QStringLiteral("l%1").arg(i), htmlOf(line.text), Ink::Text);
+            auto html = linkTo(QStringLiteral("l%1").arg(i), htmlOf(line.text), ColorRole::Text);
             for (const auto& detail : line.details) {
-                html += QStringLiteral("<br>") + inked(htmlOf(detail), Ink::Muted);
+                html += QStringLiteral("<br>") + inked(htmlOf(detail), ColorRole::Muted);
             }
-            add(htmlOf(line.time), inked(QStringLiteral("•"), inkOfDot(line.tone)), html);
+            add(htmlOf(line.time), inked(QStringLiteral("•"), dotColorRole(line.tone)), html);
         }
     }
     if (!m_text.more.empty()) {
         add({}, {},
             linkTo(QStringLiteral("fold"), m_unfolded ? tr("Show fewer") : htmlOf(m_text.more),
-                   Ink::Calm));
+                   ColorRole::Calm));
     }
     m_steps->setText(tableOf(rows));
     m_steps->setVisible(!rows.isEmpty());
-    m_typical->setText(linkTo(QStringLiteral("request"), htmlOf(m_text.typical), Ink::Calm));
+    m_typical->setText(linkTo(QStringLiteral("request"), htmlOf(m_text.typical), ColorRole::Calm));
     m_typical->setVisible(m_current && !m_text.typical.empty());
     for (auto* label : {m_steps, m_costs, m_typical}) {
         label->setTextInteractionFlags(
@@ -242,13 +242,13 @@ void EpisodeRow::presentTable(const std::optional<explain::incidents::TableText>
     auto rows = rowOf({}, table->columns);
     for (const auto& row : table->rows) {
         const auto label = htmlOf(row.label);
-        rows += rowOf(row.act ? linkTo(QStringLiteral("a%1").arg(row.act.value), label, Ink::Calm)
+        rows += rowOf(row.act ? linkTo(QStringLiteral("a%1").arg(row.act.value), label, ColorRole::Calm)
                               : label,
                       row.cells);
     }
     m_costs->setText(QStringLiteral("<b>%1</b>%2<span style='color:%3'>%4</span>")
                          .arg(htmlOf(table->conclusion), tableOf(rows),
-                              m_theme.colour(Ink::Muted).name(), htmlOf(table->seeds)));
+                              m_theme.colour(ColorRole::Muted).name(), htmlOf(table->seeds)));
 }
 
 void EpisodeRow::offerRemedies(bool offered)
@@ -301,15 +301,15 @@ void EpisodeRow::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     if (m_current) {
-        painter.setBrush(m_theme.colour(Ink::Calm, 0.1));
+        painter.setBrush(m_theme.colour(ColorRole::Calm, 0.1));
         if (const auto* list = QApplication::focusWidget();
             list != nullptr && list->isAncestorOf(this)) {
-            painter.setPen(m_theme.colour(Ink::Calm));
+            painter.setPen(m_theme.colour(ColorRole::Calm));
         }
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);
         painter.setPen(Qt::NoPen);
     }
-    painter.setBrush(m_theme.colour(inkOfDot(m_text.tone)));
+    painter.setBrush(m_theme.colour(dotColorRole(m_text.tone)));
     painter.drawEllipse(
         QPointF(roomForTheDot / 2.0, m_title->y() + m_title->fontMetrics().height() / 2.0), 4.5,
         4.5);

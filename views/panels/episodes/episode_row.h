@@ -57,7 +57,7 @@ protected:
 private:
     void showSteps();
     void follow(const QString& link);
-    [[nodiscard]] QString linkTo(const QString& target, const QString& html, render::Ink) const;
+    [[nodiscard]] QString linkTo(const QString& target, const QString& html, render::ColorRole) const;
 
     const common::theme::Theme& m_theme;
     explain::incidents::IncidentText m_text;

@@ -15,7 +15,7 @@
 
 namespace lightcone::panels::events {
 
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -163,14 +163,14 @@ QString EventList::rowText(int row) const
 void EventList::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(viewport());
-    painter.fillRect(viewport()->rect(), m_theme.colour(Ink::Panel));
+    painter.fillRect(viewport()->rect(), m_theme.colour(ColorRole::Panel));
     const int first = verticalScrollBar()->value();
     const int last = std::min(m_model.rowCount() - 1, first + page() + 1);
     for (int row = first; row <= last; ++row) {
         paintRow(painter, row, (row - first) * rowHeight);
     }
     if (m_model.rowCount() == 0) {
-        painter.setPen(m_theme.colour(Ink::Muted));
+        painter.setPen(m_theme.colour(ColorRole::Muted));
         painter.drawText(viewport()->rect(), Qt::AlignCenter,
                          m_model.filter().isEmpty() ? tr("Nothing has happened yet.")
                              : m_model.progress()   ? tr("Searching…")
@@ -182,9 +182,9 @@ void EventList::paintRow(QPainter& painter, int row, int y)
 {
     const QRect line(0, y, viewport()->width(), rowHeight);
     if (row == m_current) {
-        painter.fillRect(line, m_theme.colour(Ink::Selected));
+        painter.fillRect(line, m_theme.colour(ColorRole::Selected));
         painter.fillRect(QRect(0, y, barWidth, rowHeight),
-                         m_theme.colour(hasFocus() ? Ink::Cursor : Ink::Faint));
+                         m_theme.colour(hasFocus() ? ColorRole::Cursor : ColorRole::Faint));
     }
     for (int column = 0; column < EventModel::ColumnCount; ++column) {
         if (m_header->isSectionHidden(column)) {

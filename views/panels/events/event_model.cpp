@@ -16,7 +16,7 @@
 namespace lightcone::panels::events {
 
 using common::run::Wording;
-using render::Ink;
+using render::ColorRole;
 using trace::Kind;
 
 namespace {
@@ -30,34 +30,34 @@ bool travels(Kind kind)
         || kind == Kind::Duplicate;
 }
 
-Ink inkOf(const trace::Trace& trace, EventId id)
+ColorRole colorRoleOf(const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
     const auto voice = travels(event.kind) ? render::voiceOf(trace, id) : node::Voice::Plain;
     if (voice == node::Voice::Refusal || trace.reasons().of(id)) {
-        return Ink::Bad;
+        return ColorRole::Bad;
     }
     if ((voice == node::Voice::Routine && event.kind != Kind::Drop)
         || trace::hasUnknownFate(event)) {
-        return Ink::Muted;
+        return ColorRole::Muted;
     }
     switch (event.kind) {
     case Kind::Crash:
     case Kind::Drop:
     case Kind::Violation:
     case Kind::Cut:
-        return Ink::Bad;
+        return ColorRole::Bad;
     case Kind::Restart:
     case Kind::Heal:
     case Kind::Reply:
-        return Ink::Good;
+        return ColorRole::Good;
     case Kind::Note:
     case Kind::Say:
     case Kind::Act:
-        return Ink::Cursor;
+        return ColorRole::Cursor;
     default: {
-        const auto ink = render::inkOf(Wording::toneOf(event.payload));
-        return ink == Ink::Muted ? Ink::Text : ink;
+        const auto color = render::colorOf(Wording::toneOf(event.payload));
+        return color == ColorRole::Muted ? ColorRole::Text : color;
     }
     }
 }
@@ -305,12 +305,12 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
         case Number:
         case Time:
         case Cause:
-            return m_theme.colour(Ink::Muted);
+            return m_theme.colour(ColorRole::Muted);
         case Kind:
         case Content:
-            return m_theme.colour(inkOf(*m_run.trace(), id));
+            return m_theme.colour(colorRoleOf(*m_run.trace(), id));
         default:
-            return m_theme.colour(Ink::Text);
+            return m_theme.colour(ColorRole::Text);
         }
     case Qt::FontRole:
         return m_theme.font(index.column() == Kind ? render::Typeface::Ui : render::Typeface::Data,

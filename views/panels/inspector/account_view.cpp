@@ -139,7 +139,7 @@ QString AccountView::htmlOf(std::size_t index) const
     };
     const auto muted = [this](const QString& html) {
         return QStringLiteral("<span style=\"color:%1\">%2</span>")
-            .arg(m_theme.colour(render::Ink::Muted).name(), html);
+            .arg(m_theme.colour(render::ColorRole::Muted).name(), html);
     };
     auto head = escaped(line.head);
     const auto text = escaped(line.text);
@@ -151,7 +151,7 @@ QString AccountView::htmlOf(std::size_t index) const
     }
     if (line.link != Account::Link::None) {
         head = QStringLiteral("<a href=\"%1\" style=\"text-decoration:none;color:%2\">%3</a>")
-                   .arg(QString::number(index), m_theme.colour(render::Ink::Calm).name(), head);
+                   .arg(QString::number(index), m_theme.colour(render::ColorRole::Calm).name(), head);
     }
     if (line.link == Account::Link::Event) {
         head += u' '
@@ -180,7 +180,7 @@ void AccountView::write()
             part = m_account->lines[i].part;
             html +=
                 QStringLiteral("<div style=\"margin-top:12px;color:%1;font-size:%2pt\">%3</div>")
-                    .arg(m_theme.colour(render::Ink::Muted).name(),
+                    .arg(m_theme.colour(render::ColorRole::Muted).name(),
                          points(common::theme::Type::tiny),
                          !isRawPart(part)
                              ? headingOf(part)

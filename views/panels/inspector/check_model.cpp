@@ -12,7 +12,7 @@
 namespace lightcone::panels::inspector {
 
 using common::run::Wording;
-using render::Ink;
+using render::ColorRole;
 
 CheckModel::CheckModel(const common::theme::Theme& theme, common::run::RunView& run,
                        QObject* parent)
@@ -186,18 +186,18 @@ QIcon CheckModel::icon(const common::theme::Theme& theme, State state)
 {
     switch (state) {
     case State::Holds:
-        return theme.icon(QStringLiteral("held"), Ink::Good);
+        return theme.icon(QStringLiteral("held"), ColorRole::Good);
     case State::Broken:
-        return theme.icon(QStringLiteral("broken"), Ink::Bad);
+        return theme.icon(QStringLiteral("broken"), ColorRole::Bad);
     case State::NotJudged:
-        return theme.icon(QStringLiteral("not-judged"), Ink::Muted);
+        return theme.icon(QStringLiteral("not-judged"), ColorRole::Muted);
     case State::Suspect:
     case State::Remark:
-        return theme.icon(QStringLiteral("not-judged"), Ink::Cursor);
+        return theme.icon(QStringLiteral("not-judged"), ColorRole::Cursor);
     case State::Finding:
-        return theme.icon(QStringLiteral("step"), Ink::Muted);
+        return theme.icon(QStringLiteral("step"), ColorRole::Muted);
     default:
-        return theme.icon(QStringLiteral("ahead"), Ink::Muted);
+        return theme.icon(QStringLiteral("ahead"), ColorRole::Muted);
     }
 }
 
@@ -261,10 +261,10 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
         return row.how.isEmpty() ? row.text : row.how + QStringLiteral("\n\n") + row.text;
     case Qt::ForegroundRole:
         if (row.state == State::Broken) {
-            return m_theme.colour(Ink::Bad);
+            return m_theme.colour(ColorRole::Bad);
         }
         return index.column() == Outcome || row.state == State::NotJudged
-            ? QVariant(m_theme.colour(Ink::Muted))
+            ? QVariant(m_theme.colour(ColorRole::Muted))
             : QVariant();
     case Qt::DecorationRole:
         return index.column() == What ? QVariant(icon(m_theme, row.state)) : QVariant();

@@ -25,15 +25,15 @@ public:
 protected:
     void highlightBlock(const QString& line) override
     {
-        using render::Ink;
+        using render::ColorRole;
         static const QRegularExpression parts(
             QStringLiteral("(//.*)|(\"(?:[^\"\\\\]|\\\\.)*\")|"
                            "\\b(if|else|for|while|switch|case|break|continue|return)\\b"));
-        constexpr std::array inks{Ink::Text, Ink::Muted, Ink::Good, Ink::Strong};
+        constexpr std::array colors{ColorRole::Text, ColorRole::Muted, ColorRole::Good, ColorRole::Strong};
         for (const auto& match : parts.globalMatch(line)) {
             setFormat(static_cast<int>(match.capturedStart()),
                       static_cast<int>(match.capturedLength()),
-                      m_theme.colour(inks.at(static_cast<std::size_t>(match.lastCapturedIndex()))));
+                      m_theme.colour(colors.at(static_cast<std::size_t>(match.lastCapturedIndex()))));
         }
     }
 
@@ -98,7 +98,7 @@ void CodeDialog::showPlace(int index)
     QTextEdit::ExtraSelection lit;
     lit.cursor =
         QTextCursor(m_code->document()->findBlockByNumber(static_cast<int>(place.line) - 1));
-    lit.format.setBackground(m_theme.colour(render::Ink::Calm, 0.2));
+    lit.format.setBackground(m_theme.colour(render::ColorRole::Calm, 0.2));
     lit.format.setProperty(QTextFormat::FullWidthSelection, true);
     m_code->setExtraSelections({lit});
     m_code->setTextCursor(lit.cursor);

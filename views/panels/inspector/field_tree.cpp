@@ -16,7 +16,7 @@ namespace lightcone::panels::inspector {
 
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -38,26 +38,26 @@ public:
     {
         const bool changed = index.data(FieldModel::ChangedRole).toBool();
         auto font = m_theme.font(Typeface::Data, Type::small);
-        auto ink = Ink::Text;
+        auto color = ColorRole::Text;
         auto alignment = Qt::AlignVCenter | Qt::AlignLeft;
         switch (index.column()) {
         case FieldModel::Name:
-            ink = Ink::Muted;
+            color = ColorRole::Muted;
             break;
         case FieldModel::Now:
-            ink = index.data(FieldModel::HiddenRole).toULongLong() > 0 ? Ink::Calm
-                : changed                                              ? Ink::Cursor
-                                                                       : Ink::Text;
+            color = index.data(FieldModel::HiddenRole).toULongLong() > 0 ? ColorRole::Calm
+                : changed                                              ? ColorRole::Cursor
+                                                                       : ColorRole::Text;
             break;
         default:
-            ink = Ink::Muted;
+            color = ColorRole::Muted;
             alignment = Qt::AlignVCenter | Qt::AlignRight;
             font.setStrikeOut(index.data().toString() != QStringLiteral("—"));
             break;
         }
         painter->save();
         painter->setFont(font);
-        painter->setPen(m_theme.colour(ink));
+        painter->setPen(m_theme.colour(color));
         // Without an old value the new one can use its room.
         auto room = option.rect.adjusted(2, 0, -4, 0);
         if (index.column() == FieldModel::Now && !changed && option.widget != nullptr) {
@@ -244,12 +244,12 @@ void FieldTree::drawRow(QPainter* painter, const QStyleOptionViewItem& option,
 {
     const QRect whole(0, option.rect.y(), viewport()->width(), option.rect.height());
     if (index.data(FieldModel::ChangedRole).toBool()) {
-        painter->fillRect(whole, m_theme.colour(Ink::Cursor, 0.13));
+        painter->fillRect(whole, m_theme.colour(ColorRole::Cursor, 0.13));
         painter->fillRect(QRect(0, whole.y(), barWidth, whole.height()),
-                          m_theme.colour(Ink::Cursor));
+                          m_theme.colour(ColorRole::Cursor));
     } else if (index.row() == currentIndex().row() && index.parent() == currentIndex().parent()
                && hasFocus()) {
-        painter->fillRect(whole, m_theme.colour(Ink::Selected));
+        painter->fillRect(whole, m_theme.colour(ColorRole::Selected));
     }
     QTreeView::drawRow(painter, option, index);
 }
@@ -262,7 +262,7 @@ void FieldTree::drawBranches(QPainter* painter, const QRect& rect, const QModelI
     const QRect room(rect.right() - 12, rect.y() + (rect.height() - 10) / 2, 10, 10);
     m_theme
         .icon(isExpanded(index) ? QStringLiteral("chevron-down") : QStringLiteral("chevron-right"),
-              Ink::Muted)
+              ColorRole::Muted)
         .paint(painter, room);
 }
 

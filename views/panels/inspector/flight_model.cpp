@@ -9,7 +9,7 @@
 namespace lightcone::panels::inspector {
 
 using common::run::Wording;
-using render::Ink;
+using render::ColorRole;
 
 FlightModel::FlightModel(const common::theme::Theme& theme, common::run::RunView& run,
                          QObject* parent)
@@ -169,11 +169,11 @@ QVariant FlightModel::data(const QModelIndex& index, int role) const
                             : QString();
     case Qt::ForegroundRole:
         if (index.column() == When) {
-            return m_theme.colour(next.cut ? Ink::Bad : next.held ? Ink::Cursor : Ink::Muted);
+            return m_theme.colour(next.cut ? ColorRole::Bad : next.held ? ColorRole::Cursor : ColorRole::Muted);
         }
         if (index.column() == What) {
-            return m_theme.colour(next.timer.empty() ? render::inkOf(Wording::toneOf(next.payload))
-                                                     : Ink::Cursor);
+            return m_theme.colour(next.timer.empty() ? render::colorOf(Wording::toneOf(next.payload))
+                                                     : ColorRole::Cursor);
         }
         return {};
     default:

@@ -26,7 +26,7 @@ namespace lightcone::panels::inspector {
 using common::run::Wording;
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -360,8 +360,8 @@ void Inspector::refreshHeader()
         role = Wording::life(*m_run.trace(), node, m_run.state()->event);
     }
     m_role->setText(role);
-    const auto ink = node.life == trace::Life::Crashed ? Ink::Bad : Ink::Strong;
-    m_role->setStyleSheet(QStringLiteral("color: %1;").arg(m_theme.colour(ink).name()));
+    const auto color = node.life == trace::Life::Crashed ? ColorRole::Bad : ColorRole::Strong;
+    m_role->setStyleSheet(QStringLiteral("color: %1;").arg(m_theme.colour(color).name()));
     m_when->setFont(m_theme.font(Typeface::Data, Type::small));
     m_when->setText(common::run::timeIn(*m_run.trace(), m_run.state()->now));
     if (!last) {
@@ -387,7 +387,7 @@ void Inspector::refreshHeader()
     m_because->setVisible(!because.isEmpty());
     m_because->setText(QStringLiteral("<span style=\"color:%1\">%2</span> "
                                       "<span style=\"font-family:'%3';font-size:%4pt\">%5</span>")
-                           .arg(m_theme.colour(Ink::Muted).name(),
+                           .arg(m_theme.colour(ColorRole::Muted).name(),
                                 (guessed ? tr("after") : tr("because")).toHtmlEscaped(),
                                 data.families().first(), QString::number(data.pointSizeF()),
                                 shortened(because).toHtmlEscaped()));
@@ -471,7 +471,7 @@ void Inspector::refreshNext()
             return [this, line = std::move(line)] { m_run.act(line, m_cursor.event()); };
         };
         const auto hint = atEnd ? QString() : tr("Starts a new branch at the cursor.");
-        m_next[used]->show(cut ? Ink::Bad : render::inkOf(Wording::toneOf(flight.payload)), what,
+        m_next[used]->show(cut ? ColorRole::Bad : render::colorOf(Wording::toneOf(flight.payload)), what,
                            when,
                            {{tr("Deliver"), hint, deed("deliver #" + number)},
                             {tr("Drop"), hint, deed("drop #" + number)}});
@@ -506,7 +506,7 @@ void Inspector::refreshTimers()
         const auto when = timer.due >= state.now
             ? tr("in %1").arg(Wording::time(timer.due - state.now))
             : tr("due");
-        m_timers[used]->show(Ink::Cursor, Wording::said(m_run.trace()->about(), timer.name), when,
+        m_timers[used]->show(ColorRole::Cursor, Wording::said(m_run.trace()->about(), timer.name), when,
                              {{tr("Fire now"), tr("Fires the timer at once."),
                                [this, line] { m_run.act(line, m_cursor.event()); }}});
         ++used;

@@ -34,7 +34,7 @@ Reasons::Reasons(const common::theme::Theme& theme, common::run::RunView& run, Q
     });
 }
 
-QString Reasons::line(EventId id, render::Ink ink) const
+QString Reasons::line(EventId id, render::ColorRole color) const
 {
     const auto& trace = *m_run.trace();
     const auto& event = trace[id];
@@ -47,9 +47,9 @@ QString Reasons::line(EventId id, render::Ink ink) const
     }
     return QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a> %4 "
                           "<span style=\"color:%5\">%6</span>")
-        .arg(QString::number(id.value), m_theme.colour(render::Ink::Muted).name(),
+        .arg(QString::number(id.value), m_theme.colour(render::ColorRole::Muted).name(),
              common::run::timeIn(trace, event.at), ends.join(QStringLiteral(" → ")),
-             m_theme.colour(ink).name(), common::run::Wording::words(trace, id).toHtmlEscaped());
+             m_theme.colour(color).name(), common::run::Wording::words(trace, id).toHtmlEscaped());
 }
 
 void Reasons::showEarlier(NodeId node)
@@ -62,7 +62,7 @@ void Reasons::showEarlier(NodeId node)
         const auto& event = trace[EventId(id)];
         if (trace::isStep(event) && (event.node == node || event.peer == node)
             && render::reasonOf(trace, EventId(id))) {
-            lines.prepend(line(EventId(id), render::Ink::Text));
+            lines.prepend(line(EventId(id), render::ColorRole::Text));
         }
     }
     showLines(lines);
@@ -80,12 +80,12 @@ void Reasons::showCurrent(NodeId node)
         const auto reason = render::reasonOf(trace, here);
         const bool refuses = render::voiceOf(trace, here) == node::Voice::Refusal
             || (reason && reason->kind == node::Reason::Kind::Refuses);
-        lines << line(here, refuses ? render::Ink::Bad : render::Ink::Text);
+        lines << line(here, refuses ? render::ColorRole::Bad : render::ColorRole::Text);
     }
     if (here && !m_run.snapshot().running && trace[here].node == node) {
         for (const auto& known : common::run::Evidence::linesOf(trace, here)) {
             lines << QStringLiteral("<i style=\"color:%1\">%2</i>")
-                         .arg(m_theme.colour(render::Ink::Muted).name(), known.toHtmlEscaped());
+                         .arg(m_theme.colour(render::ColorRole::Muted).name(), known.toHtmlEscaped());
         }
     }
     showLines(lines);

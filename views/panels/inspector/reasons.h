@@ -24,7 +24,7 @@ public:
 
 private:
     void showLines(const QStringList& lines);
-    [[nodiscard]] QString line(EventId event, render::Ink ink) const;
+    [[nodiscard]] QString line(EventId event, render::ColorRole color) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

@@ -9,7 +9,7 @@ namespace lightcone::panels::inspector {
 
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -53,13 +53,13 @@ UpcomingEvent::UpcomingEvent(const common::theme::Theme& theme, QWidget* parent)
     m_when->setProperty("kind", "small");
 }
 
-void UpcomingEvent::show(Ink ink, const QString& what, const QString& when,
+void UpcomingEvent::show(ColorRole color, const QString& what, const QString& when,
                          const std::vector<Intervention>& interventions)
 {
-    if (m_ink != ink || m_dot->styleSheet().isEmpty()) {
-        m_ink = ink;
+    if (m_color != color || m_dot->styleSheet().isEmpty()) {
+        m_color = color;
         m_dot->setStyleSheet(QStringLiteral("background: %1; border-radius: %2px;")
-                                 .arg(m_theme.colour(ink).name())
+                                 .arg(m_theme.colour(color).name())
                                  .arg(dotSize / 2));
     }
     if (m_text != what) {

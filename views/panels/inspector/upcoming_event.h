@@ -27,7 +27,7 @@ public:
 
     explicit UpcomingEvent(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
-    void show(render::Ink ink, const QString& what, const QString& when,
+    void show(render::ColorRole color, const QString& what, const QString& when,
               const std::vector<Intervention>& interventions);
 
 protected:
@@ -42,7 +42,7 @@ private:
     QLabel* m_when;
     std::vector<QToolButton*> m_buttons;
     QString m_text;
-    render::Ink m_ink = render::Ink::Muted;
+    render::ColorRole m_color = render::ColorRole::Muted;
 };
 
 /// One invariant: whether it holds, or where it was broken.

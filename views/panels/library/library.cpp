@@ -19,7 +19,7 @@ namespace lightcone::panels::library {
 
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -76,15 +76,15 @@ public:
         painter->setRenderHint(QPainter::Antialiasing);
         if (selected || hovered) {
             painter->setPen(Qt::NoPen);
-            painter->setBrush(m_theme.colour(selected ? Ink::Selected : Ink::Raised));
+            painter->setBrush(m_theme.colour(selected ? ColorRole::Selected : ColorRole::Raised));
             painter->drawRoundedRect(row.adjusted(3, 1, -2, -1), 3, 3);
             if (selected) {
                 painter->fillRect(QRect(0, row.y() + 1, 3, row.height() - 2),
-                                  m_theme.colour(Ink::Cursor));
+                                  m_theme.colour(ColorRole::Cursor));
             }
         }
         painter->setFont(fontOf(level));
-        painter->setPen(m_theme.colour(level == Level::Family ? Ink::Muted : Ink::Text));
+        painter->setPen(m_theme.colour(level == Level::Family ? ColorRole::Muted : ColorRole::Text));
         painter->drawText(roomOf(row, level), how, index.data().toString());
         painter->restore();
     }

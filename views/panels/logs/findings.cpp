@@ -15,7 +15,7 @@ namespace lightcone::panels::logs {
 
 using analysis::checkers::Standing;
 using common::run::Wording;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -23,12 +23,12 @@ constexpr std::size_t mostTopicsOffered = 60;
 
 constexpr std::size_t mostClocksListed = 30;
 
-Ink inkOfStanding(Standing standing)
+ColorRole colorRoleOfStatus(Standing standing)
 {
-    return standing == Standing::Broken ? Ink::Bad
-        : standing == Standing::Suspect ? Ink::Cursor
-        : standing == Standing::Holds   ? Ink::Good
-                                        : Ink::Muted;
+    return standing == Standing::Broken ? ColorRole::Bad
+        : standing == Standing::Suspect ? ColorRole::Cursor
+        : standing == Standing::Holds   ? ColorRole::Good
+                                        : ColorRole::Muted;
 }
 
 QString findingsParagraph(const QString& html, int above = 3, int indent = 0)
@@ -133,7 +133,7 @@ void Findings::refresh()
 QString Findings::link(const QString& target, const QString& text) const
 {
     return QStringLiteral("<a href=\"%1\" style=\"color:%2;text-decoration:none\">%3</a>")
-        .arg(target, m_theme.colour(Ink::Calm).name(), text.toHtmlEscaped());
+        .arg(target, m_theme.colour(ColorRole::Calm).name(), text.toHtmlEscaped());
 }
 
 QString Findings::linkTo(EventId event) const
@@ -144,15 +144,15 @@ QString Findings::linkTo(EventId event) const
                 place.isEmpty() ? tr("event %1").arg(Wording::count(event.value)) : place);
 }
 
-QString Findings::inked(Ink ink, const QString& text) const
+QString Findings::inked(ColorRole color, const QString& text) const
 {
     return QStringLiteral("<span style=\"color:%1\">%2</span>")
-        .arg(m_theme.colour(ink).name(), text.toHtmlEscaped());
+        .arg(m_theme.colour(color).name(), text.toHtmlEscaped());
 }
 
 QString Findings::section(const QString& title) const
 {
-    return findingsParagraph(QStringLiteral("<small>%1</small>").arg(inked(Ink::Muted, title)), 12);
+    return findingsParagraph(QStringLiteral("<small>%1</small>").arg(inked(ColorRole::Muted, title)), 12);
 }
 
 QString Findings::said(const std::string& text) const
@@ -179,7 +179,7 @@ QString Findings::source() const
                    .arg(read, Wording::count(*report.withFacts),
                         Wording::count(*report.withTimeAndNode));
     }
-    QStringList parts{inked(Ink::Muted, read)};
+    QStringList parts{inked(ColorRole::Muted, read)};
     if (report.notUnderstood > 0) {
         parts << link(QStringLiteral("unread:"),
                       tr("%1 not parsed").arg(Wording::count(report.notUnderstood)));
@@ -198,12 +198,12 @@ QString Findings::rule(const analysis::checkers::Check& check) const
     const auto standing = check.verdict.standing();
     return findingsParagraph(
                QStringLiteral("<b>%1</b> · %2")
-                   .arg(inked(inkOfStanding(standing),
+                   .arg(inked(colorRoleOfStatus(standing),
                               tr("%1: %2").arg(said(check.card.name), nameOf(standing))),
                         linkTo(subjectOfFinding(*m_run.trace(), check.recorded))),
                6)
-        + findingsParagraph(inked(Ink::Text, said(check.verdict.text)), 2, 12)
-        + findingsParagraph(inked(Ink::Muted, said(check.card.text) + u' ' + q(check.card.source)),
+        + findingsParagraph(inked(ColorRole::Text, said(check.verdict.text)), 2, 12)
+        + findingsParagraph(inked(ColorRole::Muted, said(check.card.text) + u' ' + q(check.card.source)),
                             2, 12);
 }
 
@@ -214,7 +214,7 @@ QString Findings::verdict() const
     auto html = section(tr("CHECKS"));
     if (analysis::checkers::worstOf(checks) == Standing::NotJudged) {
         html += findingsParagraph(
-            inked(Ink::Text,
+            inked(ColorRole::Text,
                   m_offersMapping ? tr("No invariants were checked. If this is a Raft log, mark "
                                        "its terms, roles and votes in the mapping.")
                                   : tr("No invariants were checked in these files.")));
@@ -237,8 +237,8 @@ QString Findings::verdict() const
         if (!names.isEmpty()) {
             html += findingsParagraph(
                 QStringLiteral("<b>%1</b> %2")
-                    .arg(inked(inkOfStanding(standing), tr("%1:").arg(nameOf(standing))),
-                         inked(Ink::Muted, names.join(QStringLiteral(" · ")))));
+                    .arg(inked(colorRoleOfStatus(standing), tr("%1:").arg(nameOf(standing))),
+                         inked(ColorRole::Muted, names.join(QStringLiteral(" · ")))));
         }
     }
     return html;
@@ -249,7 +249,7 @@ QString Findings::summaries() const
 {
     return m_digester.digest()->summaries.empty() ? QString()
                                                   : section(tr("ELECTIONS AND SHUTDOWNS"))
-            + findingsParagraph(inked(Ink::Text, tr("See “What happened”.")) + u' '
+            + findingsParagraph(inked(ColorRole::Text, tr("See “What happened”.")) + u' '
                                 + link(QStringLiteral("episodes:"), tr("List them as events")));
 }
 
@@ -259,12 +259,12 @@ QString Findings::topics() const
     for (std::size_t i = 0; i < m_topics.size(); ++i) {
         const auto& topic = m_topics[i];
         const auto entry = link(QStringLiteral("topic:%1").arg(i), q(topic))
-            + inked(Ink::Muted,
+            + inked(ColorRole::Muted,
                     QChar::Nbsp + Wording::count(m_digester.digest()->topics.at(topic)));
         links << (std::ranges::count(m_chosen, topic) == 0
                       ? entry
                       : QStringLiteral("<b style=\"background:%1\">✓&nbsp;%2</b>")
-                            .arg(m_theme.colour(Ink::Selected).name(), entry));
+                            .arg(m_theme.colour(ColorRole::Selected).name(), entry));
     }
     return links.isEmpty() ? QString()
                            : section(tr("TOPICS (CLICK TO FILTER)"))
@@ -298,11 +298,11 @@ QString Findings::corrections() const
     }
     auto html = lines.isEmpty() ? QString() : section(tr("CLOCKS"));
     for (const auto& line : lines) {
-        html += findingsParagraph(inked(Ink::Text, line));
+        html += findingsParagraph(inked(ColorRole::Text, line));
     }
     html += report.remarks.empty() ? QString() : section(tr("REMARKS"));
     for (const auto& remark : report.remarks) {
-        html += findingsParagraph(inked(Ink::Text, said(remark)));
+        html += findingsParagraph(inked(ColorRole::Text, said(remark)));
     }
     return html;
 }

@@ -54,7 +54,7 @@ private:
     [[nodiscard]] QString corrections() const;
     [[nodiscard]] QString link(const QString& target, const QString& text) const;
     [[nodiscard]] QString linkTo(EventId event) const;
-    [[nodiscard]] QString inked(render::Ink ink, const QString& text) const;
+    [[nodiscard]] QString inked(render::ColorRole color, const QString& text) const;
     [[nodiscard]] QString section(const QString& title) const;
     [[nodiscard]] QString said(const std::string& text) const;
 

@@ -17,7 +17,7 @@ namespace lightcone::panels::logs {
 
 using common::run::Wording;
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -248,7 +248,7 @@ void LogLines::showLine(const std::string& file, std::uint64_t line)
     }
     at.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
     QTextEdit::ExtraSelection mark{at, {}};
-    mark.format.setBackground(m_theme.colour(Ink::Cursor, 0.25));
+    mark.format.setBackground(m_theme.colour(ColorRole::Cursor, 0.25));
     m_text->setExtraSelections({mark});
 }
 
@@ -258,9 +258,9 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
     m_rows.clear();
     m_text->clear();
     QTextCursor end(m_text->document());
-    const auto write = [&](const QString& text, Ink ink) {
+    const auto write = [&](const QString& text, ColorRole color) {
         QTextCharFormat format;
-        format.setForeground(m_theme.colour(ink));
+        format.setForeground(m_theme.colour(color));
         end.insertText(text, format);
     };
     end.beginEditBlock();
@@ -273,11 +273,11 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
         const auto culprit = file.culprits.find(number);
         if (culprit != file.culprits.end()) {
             write(QString::number(number) + QStringLiteral("! ") + text,
-                  culprit->second == analysis::checkers::Standing::Broken ? Ink::Bad : Ink::Cursor);
+                  culprit->second == analysis::checkers::Standing::Broken ? ColorRole::Bad : ColorRole::Cursor);
             continue;
         }
-        write(QString::number(number) + QLatin1String(unread ? "? " : "  "), Ink::Calm);
-        write(text, unread ? Ink::Muted : Ink::Text);
+        write(QString::number(number) + QLatin1String(unread ? "? " : "  "), ColorRole::Calm);
+        write(text, unread ? ColorRole::Muted : ColorRole::Text);
     }
     end.endEditBlock();
 }

@@ -203,12 +203,12 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
         return alignmentOf(column);
     }
     if (role == Qt::ForegroundRole && column == Outcome && row.wentWrong()) {
-        return m_theme.colour(render::Ink::Bad);
+        return m_theme.colour(render::ColorRole::Bad);
     }
     // A part that took most of the time stands out.
     if (role == Qt::ForegroundRole && column >= FirstSpent) {
-        return m_theme.colour(spentIn(row, column) > row.latency / 2 ? render::Ink::Cursor
-                                                                     : render::Ink::Muted);
+        return m_theme.colour(spentIn(row, column) > row.latency / 2 ? render::ColorRole::Cursor
+                                                                     : render::ColorRole::Muted);
     }
     return {};
 }

@@ -14,7 +14,7 @@
 namespace lightcone::panels::operations {
 
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -45,7 +45,7 @@ protected:
         double x = 0;
         for (const auto& passage : story->passages) {
             const double part = least + room * passage.length() / story->latency;
-            painter.setBrush(m_theme.colour(explain::episodes::inkOf(passage), 0.6));
+            painter.setBrush(m_theme.colour(explain::episodes::colorOf(passage), 0.6));
             painter.drawRoundedRect(QRectF(x, 0, part - 1, height()), 2, 2);
             x += part;
         }
@@ -126,10 +126,10 @@ QWidget* RequestDetails::makePage()
     return page;
 }
 
-QString RequestDetails::link(const QString& target, const QString& text, Ink ink) const
+QString RequestDetails::link(const QString& target, const QString& text, ColorRole color) const
 {
     return QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a>")
-        .arg(target, m_theme.colour(ink).name(), text.toHtmlEscaped());
+        .arg(target, m_theme.colour(color).name(), text.toHtmlEscaped());
 }
 
 QString RequestDetails::htmlOf(const explain::episodes::RequestWording::Part& part) const
@@ -153,9 +153,9 @@ QString RequestDetails::passagesHtml() const
         const double shade = now >= passage.from && now < passage.to ? 0.12 : 0;
         rows += QStringLiteral("<tr bgcolor=\"%1\"><td align=right style=\"white-space:nowrap\">%2"
                                "</td><td width=\"100%\">%3</td></tr>")
-                    .arg(m_theme.colour(Ink::Calm, shade).name(QColor::HexArgb),
+                    .arg(m_theme.colour(ColorRole::Calm, shade).name(QColor::HexArgb),
                          link(QStringLiteral("passage:%1").arg(i), q(part.time),
-                              explain::episodes::inkOf(passage)),
+                              explain::episodes::colorOf(passage)),
                          htmlOf(part));
     }
     return QStringLiteral("<table cellspacing=0 cellpadding=4>%1</table>").arg(rows);
@@ -191,9 +191,9 @@ void RequestDetails::read()
         m_head->setText(QStringLiteral("<div style=\"color:%1\"><big><b>%2</b></big></div>"
                                        "<div style=\"margin:3px 0\">%3</div>"
                                        "<div style=\"color:%4\">%5</div>")
-                            .arg(m_theme.colour(m_wording.ink).name(),
+                            .arg(m_theme.colour(m_wording.color).name(),
                                  q(m_wording.outcome).toHtmlEscaped(), htmlOf(m_wording.failure),
-                                 m_theme.colour(Ink::Muted).name(),
+                                 m_theme.colour(ColorRole::Muted).name(),
                                  q(m_wording.remarks).toHtmlEscaped()));
         m_offers->setText(offersHtml());
     }

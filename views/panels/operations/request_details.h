@@ -38,7 +38,7 @@ private:
     void present();
     void follow(const QString& link);
     [[nodiscard]] QString link(const QString& target, const QString& text,
-                               render::Ink ink = render::Ink::Calm) const;
+                               render::ColorRole color = render::ColorRole::Calm) const;
     [[nodiscard]] QString htmlOf(const explain::episodes::RequestWording::Part& part) const;
     [[nodiscard]] QString passagesHtml() const;
     [[nodiscard]] QString offersHtml() const;

@@ -12,7 +12,7 @@
 
 namespace lightcone::panels::strip {
 
-using render::Ink;
+using render::ColorRole;
 using render::Rect;
 using render::RectItem;
 using render::RunStrip;
@@ -27,11 +27,11 @@ RectItem outlineOf(const Rect& rect, const render::Stroke& stroke)
     return {rect, std::min(4.0, rect.width / 2), {}, false, stroke, true};
 }
 
-render::TextItem labelIn(const Rect& rect, const std::string& text, Ink ink,
+render::TextItem labelIn(const Rect& rect, const std::string& text, ColorRole color,
                          const render::TextMeasure& measure)
 {
     return fit(measure,
-               {{rect.x + 7, rect.centre().y + 4}, text, ink, labelSize, render::Typeface::UiBold},
+               {{rect.x + 7, rect.centre().y + 4}, text, color, labelSize, render::Typeface::UiBold},
                rect.width - 12);
 }
 
@@ -39,7 +39,7 @@ void drawGrips(render::Drawing& drawing, const Rect& bar)
 {
     if (bar.width > 12) {
         for (const double x : {bar.x + 2, bar.x + bar.width - 3.5}) {
-            drawing.add(RectItem{{x, bar.y + 5, 1.5, bar.height - 10}, 0, {Ink::Bad, 0.6}});
+            drawing.add(RectItem{{x, bar.y + 5, 1.5, bar.height - 10}, 0, {ColorRole::Bad, 0.6}});
         }
     }
 }
@@ -187,16 +187,16 @@ render::Drawing FaultStrip::drawing() const
     if (m_viewed) {
         const double left = scale.x(std::clamp(m_viewed->from, Instant{}, m_run.now()));
         const double right = scale.x(std::clamp(m_viewed->to, Instant{}, m_run.now()));
-        drawing.add(RectItem{{left - 2, top - 2, right - left + 4, 3}, 1.5, {Ink::Cursor, 0.6}});
+        drawing.add(RectItem{{left - 2, top - 2, right - left + 4, 3}, 1.5, {ColorRole::Cursor, 0.6}});
     }
     if (const auto range = m_run.selection().innerRange(); range && range->to >= Instant{}) {
         const double left = std::max(scale.x(range->from), scale.gutter);
         const Rect frame{left, top, std::max(scale.x(range->to) - left, 2.0), length};
-        drawing.add(RectItem{frame, 0, {Ink::Calm, 0.07}});
-        drawing.add(outlineOf(frame, {Ink::Calm, 1.5}));
+        drawing.add(RectItem{frame, 0, {ColorRole::Calm, 0.07}});
+        drawing.add(outlineOf(frame, {ColorRole::Calm, 1.5}));
     }
     drawing.add(
-        RectItem{{scale.x(m_run.cursor().instant()) - 0.75, top, 1.5, length}, 0, {Ink::Cursor}});
+        RectItem{{scale.x(m_run.cursor().instant()) - 0.75, top, 1.5, length}, 0, {ColorRole::Cursor}});
     if (m_editor->state() != FaultEditor::State::Idle) {
         drawEdit(drawing);
     }
@@ -217,7 +217,7 @@ void FaultStrip::drawBars(render::Drawing& drawing) const
         drawing.add(fit(m_measure,
                         {{scale.gutter + 7, RunStrip::faultsTop + barHeight / 2 + 4},
                          hint,
-                         Ink::Muted,
+                         ColorRole::Muted,
                          labelSize},
                         scale.plotWidth()));
     }
@@ -229,14 +229,14 @@ void FaultStrip::drawBars(render::Drawing& drawing) const
             std::erase_if(drawing.items, [&](const auto& item) {
                 return !isShared && item.subject == bar.subject;
             });
-            drawing.add(outlineOf(bar.rect, {Ink::Muted, 1.2, render::Dash::Dashed}));
+            drawing.add(outlineOf(bar.rect, {ColorRole::Muted, 1.2, render::Dash::Dashed}));
             continue;
         }
         if (canEdit) {
             drawGrips(drawing, bar.rect);
         }
         if (bar.act == m_shown->focused && hasFocus() && !m_editor->isActive()) {
-            drawing.add(outlineOf(bar.rect, {Ink::Bad, 1.5}));
+            drawing.add(outlineOf(bar.rect, {ColorRole::Bad, 1.5}));
         }
     }
 }
@@ -277,16 +277,16 @@ void FaultStrip::drawEdit(render::Drawing& drawing) const
             ++span;
         }
         drawing.add(outlineOf({left, top, scale.x(span->to) - left, drawing.height - top - 2},
-                              {Ink::Bad, 1.2, render::Dash::Dashed}));
+                              {ColorRole::Bad, 1.2, render::Dash::Dashed}));
     }
     const auto rect = editedRect();
     if (m_editor->isActive() && !m_editor->draft().isDeleted) {
         const double radius = std::min(4.0, rect.width / 2);
-        drawing.add(RectItem{rect, radius, {Ink::Panel}});
-        drawing.add(RectItem{rect, radius, {Ink::Bad, 0.2}, true, {Ink::Bad, 1.5}, true});
+        drawing.add(RectItem{rect, radius, {ColorRole::Panel}});
+        drawing.add(RectItem{rect, radius, {ColorRole::Bad, 0.2}, true, {ColorRole::Bad, 1.5}, true});
         drawGrips(drawing, rect);
         if (rect.width > 30) {
-            drawing.add(labelIn(rect, m_shown->previewLabel, Ink::Bad, m_measure));
+            drawing.add(labelIn(rect, m_shown->previewLabel, ColorRole::Bad, m_measure));
         }
     }
     drawEditLabel(drawing, rect);
@@ -309,8 +309,8 @@ void FaultStrip::drawEditLabel(render::Drawing& drawing, const Rect& bar) const
         }
     }
     const auto& result = m_editor->result();
-    drawing.add(RectItem{box, 5, {result && !result->error.empty() ? Ink::Bad : Ink::Text}});
-    drawing.add(labelIn(box, text, Ink::Panel, m_measure));
+    drawing.add(RectItem{box, 5, {result && !result->error.empty() ? ColorRole::Bad : ColorRole::Text}});
+    drawing.add(labelIn(box, text, ColorRole::Panel, m_measure));
 }
 
 QString FaultStrip::editLabel() const
@@ -349,7 +349,7 @@ void FaultStrip::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     m_painter.paint(painter, m_painted);
     if (hasFocus()) {
-        painter.fillRect(QRect(0, 20, 2, height() - 24), m_theme.colour(Ink::Calm));
+        painter.fillRect(QRect(0, 20, 2, height() - 24), m_theme.colour(ColorRole::Calm));
     }
 }
 

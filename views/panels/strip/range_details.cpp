@@ -156,12 +156,12 @@ QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
             links += QStringLiteral(
                          "<a href=\"%1\" style='color:%2; text-decoration:none'>%3</a>&nbsp; ")
                          .arg(QString::number(request.begin.value),
-                              m_theme.colour(render::Ink::Calm).name(),
+                              m_theme.colour(render::ColorRole::Calm).name(),
                               q(analysis::requests::nameOf(request.id, about)).toHtmlEscaped());
         }
     }
     return QStringLiteral("<p>%1<br><span style='color:%2'>%3</span><br>%4</p>")
-        .arg(heading, m_theme.colour(render::Ink::Muted).name(),
+        .arg(heading, m_theme.colour(render::ColorRole::Muted).name(),
              details.join(QStringLiteral(" · ")), links);
 }
 

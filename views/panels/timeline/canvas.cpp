@@ -326,10 +326,10 @@ void Canvas::paintEvent(QPaintEvent*)
         && (showsSteps() || prepared()->scale == scale()) && prepared()->drawing.width >= width()
         && prepared()->drawing.height >= height();
     if (!isCovered) {
-        painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
+        painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
     }
     if (!prepared() || !m_run.trace()) {
-        painter.setPen(m_theme.colour(render::Ink::Faint));
+        painter.setPen(m_theme.colour(render::ColorRole::Faint));
         painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::Type::body));
         painter.drawText(rect(), Qt::AlignCenter,
                          m_run.isOpen() ? tr("Nothing has happened yet")

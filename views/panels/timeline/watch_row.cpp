@@ -118,7 +118,7 @@ void WatchRow::paintBars(QPainter& painter) const
 {
     const auto& scale = m_canvas.scale();
     painter.fillRect(QRectF(scale.gutter, watchTextHeight + 3, scale.plotWidth(), 1),
-                     m_theme.colour(render::Ink::Line));
+                     m_theme.colour(render::ColorRole::Line));
     double painted = scale.gutter;
     for (auto period = m_found->periods.begin(); painted < scale.width; ++period) {
         period = std::partition_point(
@@ -130,19 +130,19 @@ void WatchRow::paintBars(QPainter& painter) const
         const double from = std::max(xOf(period->begin), scale.gutter);
         painted = std::max(std::min(xOf(period->end), scale.width), from + 2);
         painter.fillRect(QRectF(from, watchTextHeight, painted - from, 7),
-                         m_theme.colour(render::Ink::Good));
+                         m_theme.colour(render::ColorRole::Good));
     }
 }
 
 void WatchRow::paintEvent(QPaintEvent*)
 {
-    using render::Ink;
+    using render::ColorRole;
     QPainter painter(this);
     const auto& scale = m_canvas.scale();
     paintBars(painter);
     if (const double x = scale.x(m_cursor.event(), m_cursor.instant());
         x >= scale.gutter && x <= scale.width) {
-        painter.fillRect(QRectF(x - 0.7, 0, 1.4, height()), m_theme.colour(Ink::Cursor));
+        painter.fillRect(QRectF(x - 0.7, 0, 1.4, height()), m_theme.colour(ColorRole::Cursor));
     }
     const auto remark = !m_found->problem.empty()
         ? common::run::errorMessage(fail(m_found->problem))
@@ -150,9 +150,9 @@ void WatchRow::paintEvent(QPaintEvent*)
         : settled() || m_run.snapshot().running ? tr("no match yet")
                                                 : tr("searching…");
     painter.setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
-    painter.setPen(m_theme.colour(!m_found->problem.empty() ? Ink::Bad
-                                      : hasFocus()          ? Ink::Cursor
-                                                            : Ink::Muted));
+    painter.setPen(m_theme.colour(!m_found->problem.empty() ? ColorRole::Bad
+                                      : hasFocus()          ? ColorRole::Cursor
+                                                            : ColorRole::Muted));
     const auto label = remark.isEmpty() ? q(text()) : q(text()) + QStringLiteral(" · ") + remark;
     painter.drawText(QRectF(scale.gutter, 0, scale.plotWidth(), watchTextHeight), Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(label, Qt::ElideMiddle,

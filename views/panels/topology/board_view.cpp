@@ -112,7 +112,7 @@ void BoardView::layOut(bool animated)
     if (m_algorithm.showsFocus) {
         const render::Rect all{0, 0, m_options.width, m_options.height};
         board.drawing.add(
-            render::RectItem{all.grown(-1), 10, {}, false, {render::Ink::Calm, 1.5}, true});
+            render::RectItem{all.grown(-1), 10, {}, false, {render::ColorRole::Calm, 1.5}, true});
     }
     const bool wasMoving = isMoving();
     if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
@@ -144,7 +144,7 @@ void BoardView::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     if (isMoving() || m_board->drawing.items.empty()
         || painter.paintEngine()->type() != QPaintEngine::Raster) {
-        painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
+        painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
         m_painter->paint(painter, isMoving() ? shown() : m_board->drawing);
         return;
     }

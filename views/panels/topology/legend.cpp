@@ -80,9 +80,9 @@ void Legend::resizeEvent(QResizeEvent*)
 void Legend::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::Ink::Panel));
+    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Panel));
     if (isWindow()) {
-        painter.setPen(m_theme.colour(render::Ink::Line));
+        painter.setPen(m_theme.colour(render::ColorRole::Line));
         painter.drawRect(rect().adjusted(0, 0, -1, -1));
     }
     painter.translate(Space::wide, Space::wide);

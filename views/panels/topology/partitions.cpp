@@ -50,7 +50,7 @@ void Topology::paintPartitionHint(QPainter& painter) const
     const auto words = fit(*m_measure,
                            {{middle.x, middle.y + 4.5},
                             tr("Drag a line between the nodes").toStdString(),
-                            Ink::Panel,
+                            ColorRole::Panel,
                             common::theme::Type::body,
                             Typeface::UiBold,
                             Align::Centre},
@@ -58,9 +58,9 @@ void Topology::paintPartitionHint(QPainter& painter) const
     Drawing hint{m_area.width, m_area.height, {}};
     hint.add(LineItem{{0.22 * m_area.width, 0.08 * m_area.height},
                       {0.62 * m_area.width, 0.9 * m_area.height},
-                      {Ink::Bad, 3, Dash::Dashed, 0.6},
+                      {ColorRole::Bad, 3, Dash::Dashed, 0.6},
                       true});
-    hint.add(RectItem{boxOf(*m_measure, words).grown(8), 6, {Ink::Text}});
+    hint.add(RectItem{boxOf(*m_measure, words).grown(8), 6, {ColorRole::Text}});
     hint.add(words);
     m_painter->paint(painter, hint);
 }

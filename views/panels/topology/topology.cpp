@@ -130,7 +130,7 @@ void Topology::dress()
     scissors.fill(Qt::transparent);
     QPainter painter(&scissors);
     m_painter->paint(
-        painter, {18, 18, {{render::MarkItem{render::Mark::Cut, {9, 9}, 16, render::Ink::Muted}}}});
+        painter, {18, 18, {{render::MarkItem{render::Mark::Cut, {9, 9}, 16, render::ColorRole::Muted}}}});
     painter.end();
     m_partitionButton->setIcon(QPixmap::fromImage(scissors));
     m_shownState->reset();
@@ -257,9 +257,9 @@ void Topology::refresh()
 void Topology::paintEvent(QPaintEvent* event)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
+    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
     if (m_drawing->items.empty()) {
-        painter.setPen(m_theme.colour(render::Ink::Faint));
+        painter.setPen(m_theme.colour(render::ColorRole::Faint));
         painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::Type::body));
         painter.drawText(rect(), Qt::AlignCenter,
                          !m_run.isOpen()           ? tr("Open a run from the library")
@@ -270,7 +270,7 @@ void Topology::paintEvent(QPaintEvent* event)
     m_painter->paint(painter, *m_drawing, event->region());
     if (m_drag == Drag::Line) {
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(QPen(m_theme.colour(render::Ink::Bad), 4, Qt::DashLine, Qt::RoundCap));
+        painter.setPen(QPen(m_theme.colour(render::ColorRole::Bad), 4, Qt::DashLine, Qt::RoundCap));
         painter.drawLine(m_pressed, m_lineEnd);
     } else if (m_partitionButton->isChecked()) {
         paintPartitionHint(painter);

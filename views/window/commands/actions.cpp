@@ -29,7 +29,7 @@ void Actions::begin(const QString& title)
 }
 
 QAction* Actions::add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
-                      std::function<void()> command, const QString& icon, render::Ink ink)
+                      std::function<void()> command, const QString& icon, render::ColorRole color)
 {
     auto* action = new QAction(text, this);
     action->setObjectName(id);
@@ -48,9 +48,9 @@ QAction* Actions::add(const QString& id, const QString& text, const QList<QKeySe
     m_byId.insert(id, action);
     m_groups[m_group].actions.push_back(action);
     if (!icon.isEmpty()) {
-        action->setIcon(m_theme.icon(icon, ink));
+        action->setIcon(m_theme.icon(icon, color));
         action->setIconVisibleInMenu(false);
-        m_icons.push_back({action, icon, ink});
+        m_icons.push_back({action, icon, color});
     }
     return action;
 }
@@ -115,7 +115,7 @@ QString Actions::plainText(const QAction& action)
 void Actions::paintIcons()
 {
     for (const auto& icon : m_icons) {
-        icon.action->setIcon(m_theme.icon(icon.name, icon.ink));
+        icon.action->setIcon(m_theme.icon(icon.name, icon.color));
     }
 }
 

@@ -33,7 +33,7 @@ public:
 
     QAction* add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
                  std::function<void()> command, const QString& icon = {},
-                 render::Ink ink = render::Ink::Text);
+                 render::ColorRole color = render::ColorRole::Text);
 
     /// These commands run only when the module is there. Until then they say so.
     void need(const char* module, std::initializer_list<const char*> ids);
@@ -60,7 +60,7 @@ private:
     {
         QAction* action;
         QString name;
-        render::Ink ink;
+        render::ColorRole color;
     };
 
     const common::theme::Theme& m_theme;

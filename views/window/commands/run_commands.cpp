@@ -39,7 +39,7 @@ void RunCommands::addPlayback()
     auto& transport = m_shared.transport;
     auto* play = m_actions.add(
         "play", tr("Play"), {Qt::Key_Space, Qt::Key_F5}, [this] { m_panels.lesson().space(); },
-        QStringLiteral("play"), render::Ink::Cursor);
+        QStringLiteral("play"), render::ColorRole::Cursor);
     play->setAutoRepeat(false);
     m_actions.add(
         "step", tr("Step"), {Qt::Key_F8, Qt::CTRL | Qt::Key_Period},

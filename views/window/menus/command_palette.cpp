@@ -17,7 +17,7 @@ namespace lightcone::window {
 
 using common::theme::Space;
 using common::theme::Type;
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 namespace {
@@ -42,13 +42,13 @@ public:
         if ((option.state & QStyle::State_Selected) != 0) {
             painter->setRenderHint(QPainter::Antialiasing);
             painter->setPen(Qt::NoPen);
-            painter->setBrush(m_theme.colour(Ink::Selected));
+            painter->setBrush(m_theme.colour(ColorRole::Selected));
             painter->drawRoundedRect(option.rect.adjusted(0, 1, 0, -1), 3, 3);
         }
         auto room = option.rect.adjusted(Space::small, 0, -Space::small, 0);
         const auto keys = index.data(CommandModel::KeysRole).toString();
         painter->setFont(m_theme.font(Typeface::Data, Type::tiny));
-        painter->setPen(m_theme.colour(Ink::Muted));
+        painter->setPen(m_theme.colour(ColorRole::Muted));
         painter->drawText(room, Qt::AlignVCenter | Qt::AlignRight, keys);
         room.setRight(room.right() - painter->fontMetrics().horizontalAdvance(keys)
                       - Space::medium);
@@ -56,7 +56,7 @@ public:
         const auto group = index.data(CommandModel::GroupRole).toString() + QStringLiteral("  ");
         painter->drawText(room, Qt::AlignVCenter | Qt::AlignLeft, group);
         room.setLeft(room.left() + painter->fontMetrics().horizontalAdvance(group));
-        painter->setPen(m_theme.colour(Ink::Text));
+        painter->setPen(m_theme.colour(ColorRole::Text));
         painter->drawText(room, Qt::AlignVCenter | Qt::AlignLeft,
                           painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideRight,
                                                             room.width()));

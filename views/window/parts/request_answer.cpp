@@ -44,7 +44,7 @@ void RequestAnswer::startOver()
 
 void RequestAnswer::read()
 {
-    using render::Ink;
+    using render::ColorRole;
     using trace::Kind;
     if (m_asked.isEmpty() || !m_run.trace()) {
         return;
@@ -70,19 +70,19 @@ void RequestAnswer::read()
         const bool done =
             !ended.empty() && ended.front().outcome == analysis::requests::Outcome::Succeeded;
         say(tr("Response: %1").arg(common::run::Wording::words(trace, m_seen->reply)),
-            done ? Ink::Good : Ink::Bad);
+            done ? ColorRole::Good : ColorRole::Bad);
     } else if (m_seen->act) {
         say(m_run.snapshot().running ? tr("Waiting for the response…")
                                      : tr("Play to get the response"),
-            Ink::Muted);
+            ColorRole::Muted);
     } else {
-        say({}, Ink::Muted);
+        say({}, ColorRole::Muted);
     }
 }
 
-void RequestAnswer::say(const QString& text, render::Ink ink)
+void RequestAnswer::say(const QString& text, render::ColorRole color)
 {
-    const auto sheet = QStringLiteral("color: %1;").arg(m_theme.colour(ink).name());
+    const auto sheet = QStringLiteral("color: %1;").arg(m_theme.colour(color).name());
     if (styleSheet() != sheet) {
         setStyleSheet(sheet);
     }

@@ -30,7 +30,7 @@ private:
 
     void startOver();
     void read();
-    void say(const QString& text, render::Ink ink);
+    void say(const QString& text, render::ColorRole color);
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

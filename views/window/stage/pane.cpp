@@ -10,7 +10,7 @@
 namespace lightcone::window {
 
 using common::theme::Space;
-using render::Ink;
+using render::ColorRole;
 
 namespace {
 
@@ -39,7 +39,7 @@ QToolButton* makeFillButton(const common::theme::Theme& theme, QWidget* parent)
     const auto dress = [&theme, button] {
         const bool fills = button->isChecked();
         button->setIcon(theme.icon(fills ? QStringLiteral("reduce") : QStringLiteral("enlarge"),
-                                   fills ? Ink::Calm : Ink::Muted));
+                                   fills ? ColorRole::Calm : ColorRole::Muted));
         button->setToolTip(fills ? Pane::tr("Show everything again (Esc)")
                                  : Pane::tr("Fill the window"));
         button->setAccessibleName(button->toolTip());
@@ -171,9 +171,9 @@ void Pane::paintEvent(QPaintEvent* /*event*/)
     const bool lends = m_front != nullptr && m_front->autoFillBackground();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(m_theme.colour(Ink::Line));
+    painter.setPen(m_theme.colour(ColorRole::Line));
     painter.setBrush(lends ? m_front->palette().color(QPalette::Window)
-                           : m_theme.colour(Ink::Panel));
+                           : m_theme.colour(ColorRole::Panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), cardRadius, cardRadius);
 }
 

@@ -91,7 +91,7 @@ void SelectionPath::refresh()
     auto label = !m_run.trace() ? QString() : levels.empty() ? tr("Whole run") : tr("Run");
     for (std::size_t depth = 0; depth < levels.size(); ++depth) {
         html += QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a> › ")
-                    .arg(QString::number(depth), m_theme.colour(render::Ink::Calm).name(), label);
+                    .arg(QString::number(depth), m_theme.colour(render::ColorRole::Calm).name(), label);
         label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
     }
     m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));

@@ -36,7 +36,7 @@ void addFaultsOfProtocol(render::Strand& strand, const RequestStory& request,
         if (span.to > request.request.wanted
             && std::ranges::count(strand.lanes, node, &render::Strand::Lane::node) > 0
             && std::ranges::count(strand.bars, node, &render::Strand::Bar::node) == 0) {
-            strand.bars.push_back({node, text, render::Ink::Bad, span.event,
+            strand.bars.push_back({node, text, render::ColorRole::Bad, span.event,
                                    span.isOpen() ? EventId{} : trace::eventAt(trace, span.to)});
         }
     }
@@ -75,19 +75,19 @@ Figure figureOf(const RequestStory& story, const trace::Trace& trace, const rend
 {
     const auto wording = wordingOf(story, trace, words);
     Figure figure{wording.title,
-                  {{wording.outcome, {}, wording.ink}, {wording.remarks}},
+                  {{wording.outcome, {}, wording.color}, {wording.remarks}},
                   render::strandOf(trace, story.strand, words)};
     std::set<EventId> linked;
-    const auto add = [&](RequestWording::Part part, render::Ink ink) {
+    const auto add = [&](RequestWording::Part part, render::ColorRole color) {
         for (const auto& link : part.links) {
             part.text += linked.insert(link.event).second ? " (" + link.text + ")" : "";
         }
-        figure.lines.push_back({part.text, part.time, ink});
+        figure.lines.push_back({part.text, part.time, color});
     };
     addFaultsOfProtocol(figure.strand, story, trace, words);
-    add(wording.failure, render::Ink::Text);
+    add(wording.failure, render::ColorRole::Text);
     for (std::size_t i = 0; i < wording.passages.size(); ++i) {
-        add(wording.passages[i], inkOf(story.passages.at(i)));
+        add(wording.passages[i], colorOf(story.passages.at(i)));
     }
     figure.lines.push_back({wording.alike});
     return withKeyOfGuesses(std::move(figure), words);

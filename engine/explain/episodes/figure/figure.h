@@ -15,7 +15,7 @@ struct Figure
     {
         std::string text{};
         std::string time{}; ///< that this part of a request took
-        render::Ink ink = render::Ink::Text; ///< of the time, or else of the text
+        render::ColorRole color = render::ColorRole::Text; ///< of the time, or else of the text
     };
 
     std::string title{};

@@ -71,46 +71,46 @@ std::vector<render::Drawing> bandsOf(const render::Strand& strand, double width,
 render::Drawing drawFigures(std::span<const Figure> figures, const Imprint& imprint,
                             const render::TextMeasure& measure)
 {
-    using render::Ink;
+    using render::ColorRole;
     using render::Typeface;
     constexpr double margin = 18;
     constexpr double room = figureWidth - 2 * margin;
     render::Drawing all{figureWidth, 0, {}};
-    const auto write = [&](const std::string& text, double size, Ink ink, Typeface face,
+    const auto write = [&](const std::string& text, double size, ColorRole color, Typeface face,
                            double indent = 0) {
         // Other people's fonts may be wider.
         for (auto& line : render::wrapped(measure, text, face, size, 0.94 * room - indent)) {
             all.height += std::round(1.45 * size);
             all.add(
-                render::TextItem{{margin + indent, all.height}, std::move(line), ink, size, face});
+                render::TextItem{{margin + indent, all.height}, std::move(line), color, size, face});
         }
     };
     for (const auto& figure : figures) {
         all.height += all.items.empty() ? 6 : margin;
-        write(figure.title, 18, Ink::Text, Typeface::UiBold);
+        write(figure.title, 18, ColorRole::Text, Typeface::UiBold);
         all.height += 4;
         for (const auto& line : figure.lines) {
             if (line.time.empty()) {
-                write(line.text, 13.5, line.ink,
-                      line.ink == Ink::Text ? Typeface::Ui : Typeface::UiBold);
+                write(line.text, 13.5, line.color,
+                      line.color == ColorRole::Text ? Typeface::Ui : Typeface::UiBold);
                 continue;
             }
             all.add(render::TextItem{{margin + 60, all.height + 20},
                                      line.time,
-                                     line.ink,
+                                     line.color,
                                      12.5,
                                      Typeface::UiBold,
                                      render::Align::Right});
-            write(line.text, 13.5, Ink::Text, Typeface::Ui, 72);
+            write(line.text, 13.5, ColorRole::Text, Typeface::Ui, 72);
         }
         for (auto& band : bandsOf(figure.strand, room, measure)) {
             const double top = all.height + margin;
             all.height = top + band.height;
             all.place(std::move(band), {margin, top});
         }
-        write(figure.key, 11.5, Ink::Muted, Typeface::Ui);
+        write(figure.key, 11.5, ColorRole::Muted, Typeface::Ui);
     }
-    write(imprint.line, 11.5, Ink::Muted, Typeface::Ui);
+    write(imprint.line, 11.5, ColorRole::Muted, Typeface::Ui);
     all.height += margin;
     return all;
 }

@@ -73,7 +73,7 @@ public:
         for (auto row = rows.begin(); row != rows.end(); ++row) {
             const auto wait = std::ranges::find(row, rows.end(), Row::Kind::Wait, &Row::kind);
             if (!isShaded && wait != rows.end() && (wait == row || row->event > wait->event)) {
-                m_out += wait->ink == render::Ink::Bad ? "    rect rgba(220, 60, 60, 0.1)\n"
+                m_out += wait->color == render::ColorRole::Bad ? "    rect rgba(220, 60, 60, 0.1)\n"
                                                        : "    rect rgba(128, 128, 128, 0.1)\n";
                 isShaded = true;
             }

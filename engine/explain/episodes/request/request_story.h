@@ -63,7 +63,7 @@ struct RequestStory
 Result<RequestStory> requestStoryOf(const trace::TracePtr&, std::string_view name, EventId last,
                                     Instant now);
 
-render::Ink inkOf(const Passage&);
+render::ColorRole colorOf(const Passage&);
 
 struct RequestWording
 {
@@ -81,7 +81,7 @@ struct RequestWording
 
     std::string title{}; ///< "c2#4: start trip"
     std::string outcome{}; ///< "Undone after 2.3 s"
-    render::Ink ink = render::Ink::Good;
+    render::ColorRole color = render::ColorRole::Good;
     std::string remarks{}; ///< its answer and tries, and the usual latency
     Part failure{}; ///< why it went wrong; without a text if it did not
     std::vector<Part> passages{};

@@ -264,7 +264,7 @@ render::StrandEvents strandOfRequest(const RequestStory& story,
     for (const auto& passage : story.passages) {
         const auto& cause = passage.main.cause;
         if (passage.kind != Passage::Kind::Routine) {
-            strand.waits.push_back({passage.from, passage.to, inkOf(passage)});
+            strand.waits.push_back({passage.from, passage.to, colorOf(passage)});
         }
         if (passage.kind == Passage::Kind::Hindered) {
             for (const auto& obstacle : cause->obstacles) {

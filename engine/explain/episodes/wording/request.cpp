@@ -33,14 +33,14 @@ public:
 
     [[nodiscard]] RequestWording told() const
     {
-        using render::Ink;
+        using render::ColorRole;
         RequestWording wording{analysis::requests::nameOf(m_request.id, m_about) + ": "
                                    + render::labelOf(m_trace, m_request.begin, m_words).text,
                                outcome(),
-                               m_story.wentWrong()      ? Ink::Bad
-                                   : m_story.isSlow     ? Ink::Cursor
-                                   : m_request.isOpen() ? Ink::Muted
-                                                        : Ink::Good,
+                               m_story.wentWrong()      ? ColorRole::Bad
+                                   : m_story.isSlow     ? ColorRole::Cursor
+                                   : m_request.isOpen() ? ColorRole::Muted
+                                                        : ColorRole::Good,
                                remarks()};
         if (m_story.wentWrong()) {
             const auto why = clause(m_story.failure);
@@ -417,11 +417,11 @@ private:
 
 } // namespace
 
-render::Ink inkOf(const Passage& passage)
+render::ColorRole colorOf(const Passage& passage)
 {
-    using render::Ink;
-    constexpr std::array inks{Ink::Good, Ink::Muted, Ink::Bad, Ink::Cursor};
-    return inks.at(static_cast<std::size_t>(passage.kind));
+    using render::ColorRole;
+    constexpr std::array colors{ColorRole::Good, ColorRole::Muted, ColorRole::Bad, ColorRole::Cursor};
+    return colors.at(static_cast<std::size_t>(passage.kind));
 }
 
 std::vector<std::string> RequestWording::lines() const

@@ -55,7 +55,7 @@ public:
     }
 
 private:
-    using Ink = render::Ink;
+    using ColorRole = render::ColorRole;
     using Point = render::Point;
     using Is = StoryStep::Is;
     using Way = StoryStep::Way;
@@ -132,21 +132,21 @@ private:
         return {render::Subject::Kind::Event, step.event, step.node, {}, place};
     }
 
-    static Ink inkOf(Is is)
+    static ColorRole colorOf(Is is)
     {
-        return is == Is::Good ? Ink::Good
-            : is == Is::Bad   ? Ink::Bad
-            : is == Is::Late  ? Ink::Cursor
-                              : Ink::Muted;
+        return is == Is::Good ? ColorRole::Good
+            : is == Is::Bad   ? ColorRole::Bad
+            : is == Is::Late  ? ColorRole::Cursor
+                              : ColorRole::Muted;
     }
 
     static render::Stroke strokeOf(Way way, bool guess)
     {
         using render::Dash;
         const auto dash = guess ? Dash::Dashed : Dash::Solid;
-        return way == Way::Never ? render::Stroke{Ink::Muted, 1.2, Dash::Dotted}
-            : way == Way::Lost   ? render::Stroke{Ink::Bad, 1.6, dash}
-                                 : render::Stroke{Ink::Calm, 1.6, dash};
+        return way == Way::Never ? render::Stroke{ColorRole::Muted, 1.2, Dash::Dotted}
+            : way == Way::Lost   ? render::Stroke{ColorRole::Bad, 1.6, dash}
+                                 : render::Stroke{ColorRole::Calm, 1.6, dash};
     }
 
     /// A line with right angles; what happened on it stands on its last part.
@@ -168,13 +168,13 @@ private:
         m_drawing.add(render::LineItem{turn, to, stroke, step.way == Way::Came}, subjectOf(place));
         const Point middle{(turn.x + to.x) / 2, (turn.y + to.y) / 2};
         if (step.way == Way::Lost) {
-            m_drawing.add(render::MarkItem{render::Mark::Death, middle, 12 * m_scale, Ink::Bad},
+            m_drawing.add(render::MarkItem{render::Mark::Death, middle, 12 * m_scale, ColorRole::Bad},
                           subjectOf(place));
         }
         if (step.guess) {
             m_drawing.add(render::TextItem{{middle.x + 4, middle.y + (m_downwards ? 4 : -4)},
                                            "?",
-                                           Ink::Cursor,
+                                           ColorRole::Cursor,
                                            type,
                                            render::Typeface::UiBold});
         }
@@ -184,22 +184,22 @@ private:
     {
         const auto& step = m_story->steps[place];
         const auto box = boxOf(place);
-        const auto ink = inkOf(step.is);
+        const auto color = colorOf(step.is);
         const bool behind = step.way == Way::Never && !step.stop;
         if (m_look->chosen == place) {
-            m_drawing.add(render::RectItem{box.grown(3), 8, {}, false, {Ink::Cursor, 2}, true});
+            m_drawing.add(render::RectItem{box.grown(3), 8, {}, false, {ColorRole::Cursor, 2}, true});
         }
         m_drawing.add(render::RectItem{box,
                                        5,
-                                       {ink, behind ? 0.05 : 0.2},
+                                       {color, behind ? 0.05 : 0.2},
                                        true,
-                                       {ink, 1.3, render::Dash::Solid, behind ? 0.5 : 1},
+                                       {color, 1.3, render::Dash::Solid, behind ? 0.5 : 1},
                                        true},
                       subjectOf(place));
         const auto size = type * m_scale;
         m_drawing.add(render::TextItem{{box.centre().x, box.centre().y + size * 0.36},
                                        m_look->translate(step.label),
-                                       behind ? Ink::Muted : Ink::Text,
+                                       behind ? ColorRole::Muted : ColorRole::Text,
                                        size,
                                        render::Typeface::UiBold,
                                        render::Align::Centre},
@@ -208,7 +208,7 @@ private:
         if (!m_downwards && m_cell.y >= box.height + 18 && m_cell.x >= asideWidth + 8) {
             m_drawing.add(render::TextItem{{box.centre().x, box.y + box.height + 14},
                                            step.aside,
-                                           Ink::Muted,
+                                           ColorRole::Muted,
                                            type,
                                            render::Typeface::Ui,
                                            render::Align::Centre});
@@ -225,7 +225,7 @@ private:
             }
             sample();
             const auto words = m_look->translate(text);
-            m_drawing.add(render::TextItem{{at.x + 26, at.y + 4}, words, Ink::Muted, type});
+            m_drawing.add(render::TextItem{{at.x + 26, at.y + 4}, words, ColorRole::Muted, type});
             at.x += 42 + m_measure->width(words, render::Typeface::Ui, type);
         };
         const auto box = [&](Is is, const std::string& text) {
@@ -233,9 +233,9 @@ private:
                   [&] {
                       m_drawing.add(render::RectItem{{at.x + 4, at.y - 5, 16, 10},
                                                      3,
-                                                     {inkOf(is), 0.2},
+                                                     {colorOf(is), 0.2},
                                                      true,
-                                                     {inkOf(is)},
+                                                     {colorOf(is)},
                                                      true});
                   });
         };

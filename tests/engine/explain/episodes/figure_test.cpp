@@ -202,7 +202,7 @@ TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
         "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
     const auto rows = figuresOfRun(run).named("", "1s").value().front().strand.rows;
     EXPECT_TRUE(std::ranges::any_of(rows, [](const render::Strand::Row& row) {
-        return row.kind == render::Strand::Row::Kind::Wait && row.ink == render::Ink::Bad
+        return row.kind == render::Strand::Row::Kind::Wait && row.color == render::ColorRole::Bad
             && row.followsGap;
     }));
 }
@@ -245,7 +245,7 @@ TEST(FigureOfEpisode, AnElectionHasTheVotesOfAMajority)
     const auto figure = figuresOfRun(run).of(run.story.episodes.at(1));
     std::set<NodeId> voters;
     for (const auto& row : figure.strand.rows) {
-        if (row.peer == run.story.present.leaders.at(0) && row.ink == render::Ink::Good) {
+        if (row.peer == run.story.present.leaders.at(0) && row.color == render::ColorRole::Good) {
             voters.insert(row.node);
         }
     }

@@ -15,7 +15,7 @@ namespace lightcone::scenario::parser {
 namespace {
 
 using render::Gauge;
-using render::Ink;
+using render::ColorRole;
 using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
@@ -234,9 +234,9 @@ draw value "x = {store.x}" on all as data
 draw value "led by {leader}" on follower as data
 draw value "sum {sum(store.x)}" bad (sum(store.x) != 3))"));
     EXPECT_THAT(gaugeTexts(story.gaugesAt(0)), ElementsAre("led by n1", "led by n1", "sum 0"));
-    EXPECT_EQ(story.gaugesAt(0).back().ink, Ink::Bad);
+    EXPECT_EQ(story.gaugesAt(0).back().color, ColorRole::Bad);
     EXPECT_THAT(gaugeTexts(story.gaugesAt(2)), ElementsAre("x = 1", "x = 1", "x = 1", "sum 3"));
-    EXPECT_EQ(story.gaugesAt(2).back().ink, Ink::Calm);
+    EXPECT_EQ(story.gaugesAt(2).back().color, ColorRole::Calm);
     EXPECT_THAT(story.drawnAt(2), testing::IsSupersetOf({"x = 1", "x = 1", "x = 1", "sum 3"}));
     EXPECT_EQ(story.director.stagingAt({})->gaugesOnCards, 1U);
 }
@@ -250,11 +250,11 @@ draw bar "{value} left" value (100ms - now) of 100ms)",
 draw value "{value} ago" since (kind == request))"));
     const auto before = story.gaugesAt(0);
     EXPECT_EQ(before[0].text, "0 of 3");
-    EXPECT_EQ(before[0].ink, Ink::Calm);
+    EXPECT_EQ(before[0].color, ColorRole::Calm);
     EXPECT_DOUBLE_EQ(story.gaugesAt(0, std::chrono::milliseconds(10))[1].value,
                      before[1].value - 1e7);
     EXPECT_EQ(story.gaugesAt(0, std::chrono::seconds(1))[1].text, "0 ms left");
-    EXPECT_EQ(story.gaugesAt(2)[0].ink, Ink::Good);
+    EXPECT_EQ(story.gaugesAt(2)[0].color, ColorRole::Good);
     EXPECT_EQ(story.gaugesAt(1)[2].text, "1 asked");
     EXPECT_EQ(story.gaugesAt(1)[3].text, "2 ms ago");
 }

@@ -21,7 +21,7 @@
 namespace lightcone::common::theme {
 namespace {
 
-using render::Ink;
+using render::ColorRole;
 using render::Typeface;
 
 TEST(Palette, NamesTheTokenThatIsMissing)
@@ -57,17 +57,17 @@ constexpr double readable = 4.5;
 
 TEST_P(Themed, TextHasEnoughContrast)
 {
-    for (const auto ink : {Ink::Text, Ink::Muted, Ink::Faint, Ink::Cursor, Ink::Calm, Ink::Good,
-                           Ink::Bad, Ink::Strong, Ink::Busy}) {
-        for (const auto surface : {Ink::Ground, Ink::Panel, Ink::Raised, Ink::Selected}) {
-            EXPECT_GE(contrast(theme.colour(ink), theme.colour(surface)), readable)
-                << Palette::tokenOf(ink).toStdString() << " on "
+    for (const auto color : {ColorRole::Text, ColorRole::Muted, ColorRole::Faint, ColorRole::Cursor, ColorRole::Calm, ColorRole::Good,
+                           ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
+        for (const auto surface : {ColorRole::Ground, ColorRole::Panel, ColorRole::Raised, ColorRole::Selected}) {
+            EXPECT_GE(contrast(theme.colour(color), theme.colour(surface)), readable)
+                << Palette::tokenOf(color).toStdString() << " on "
                 << Palette::tokenOf(surface).toStdString();
         }
     }
     // Text on these fill colours, as in messages and the main button, uses the background colour.
-    for (const auto fill : {Ink::Cursor, Ink::Calm, Ink::Good, Ink::Bad, Ink::Strong, Ink::Busy}) {
-        EXPECT_GE(contrast(theme.colour(Ink::Ground), theme.colour(fill)), readable)
+    for (const auto fill : {ColorRole::Cursor, ColorRole::Calm, ColorRole::Good, ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
+        EXPECT_GE(contrast(theme.colour(ColorRole::Ground), theme.colour(fill)), readable)
             << Palette::tokenOf(fill).toStdString();
     }
 }
@@ -75,17 +75,17 @@ TEST_P(Themed, TextHasEnoughContrast)
 // Badges, changed fields and messages of the window have a tint of a colour as their background.
 TEST_P(Themed, TextOnTintsHasEnoughContrast)
 {
-    const auto tinted = [&](Ink under, Ink over, double share) {
+    const auto tinted = [&](ColorRole under, ColorRole over, double share) {
         return mix(theme.colour(under), theme.colour(over), share);
     };
-    EXPECT_GE(contrast(theme.colour(Ink::Calm), tinted(Ink::Raised, Ink::Calm, 0.16)), readable);
-    EXPECT_GE(contrast(theme.colour(Ink::Faint), tinted(Ink::Raised, Ink::Faint, 0.16)), readable);
-    for (const auto ink : {Ink::Cursor, Ink::Muted}) {
-        EXPECT_GE(contrast(theme.colour(ink), tinted(Ink::Panel, Ink::Cursor, 0.13)), readable);
+    EXPECT_GE(contrast(theme.colour(ColorRole::Calm), tinted(ColorRole::Raised, ColorRole::Calm, 0.16)), readable);
+    EXPECT_GE(contrast(theme.colour(ColorRole::Faint), tinted(ColorRole::Raised, ColorRole::Faint, 0.16)), readable);
+    for (const auto color : {ColorRole::Cursor, ColorRole::Muted}) {
+        EXPECT_GE(contrast(theme.colour(color), tinted(ColorRole::Panel, ColorRole::Cursor, 0.13)), readable);
     }
-    for (const auto tint : {Ink::Calm, Ink::Good, Ink::Bad}) {
-        EXPECT_GE(contrast(theme.colour(Ink::Text), tinted(Ink::Panel, tint, 0.2)), readable);
-        EXPECT_GE(contrast(theme.colour(Ink::Muted), tinted(Ink::Panel, tint, 0.15)), readable);
+    for (const auto tint : {ColorRole::Calm, ColorRole::Good, ColorRole::Bad}) {
+        EXPECT_GE(contrast(theme.colour(ColorRole::Text), tinted(ColorRole::Panel, tint, 0.2)), readable);
+        EXPECT_GE(contrast(theme.colour(ColorRole::Muted), tinted(ColorRole::Panel, tint, 0.15)), readable);
     }
 }
 
@@ -93,12 +93,12 @@ TEST_P(Themed, TextOnTintsHasEnoughContrast)
 TEST_P(Themed, StyleSheetHasEnoughContrast)
 {
     static const QRegularExpression rule(QStringLiteral("([^{}]+)\\{([^{}]*)\\}"));
-    static const QRegularExpression ink(QStringLiteral("(?<![-\\w])color: (#\\w{6})"));
+    static const QRegularExpression color(QStringLiteral("(?<![-\\w])color: (#\\w{6})"));
     static const QRegularExpression ground(QStringLiteral("(?<![-\\w])background: (#\\w{6})"));
     int pairs = 0;
     for (auto each = rule.globalMatch(theme.styleSheet()); each.hasNext();) {
         const auto found = each.next();
-        const auto text = ink.match(found.captured(2));
+        const auto text = color.match(found.captured(2));
         const auto under = ground.match(found.captured(2));
         if (text.hasMatch() && under.hasMatch()) {
             EXPECT_GE(contrast(QColor(text.captured(1)), QColor(under.captured(1))), readable)
@@ -112,11 +112,11 @@ TEST_P(Themed, StyleSheetHasEnoughContrast)
 // WCAG 2.1 AA: graphical objects need a contrast ratio of 3.
 TEST_P(Themed, OwnersStandOutAndDiffer)
 {
-    for (std::size_t i = 0; i < render::ownerInks; ++i) {
-        const auto here = static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0) + i);
-        EXPECT_GE(contrast(theme.colour(here), theme.colour(Ink::Ground)), 3.0) << i;
+    for (std::size_t i = 0; i < render::ownerColorCount; ++i) {
+        const auto here = static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + i);
+        EXPECT_GE(contrast(theme.colour(here), theme.colour(ColorRole::Ground)), 3.0) << i;
         for (std::size_t j = 0; j < i; ++j) {
-            const auto other = static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0) + j);
+            const auto other = static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + j);
             EXPECT_NE(theme.colour(here), theme.colour(other));
         }
     }
@@ -127,7 +127,7 @@ TEST_P(Themed, StyleSheetHasNoTokenLeft)
     const auto sheet = theme.styleSheet();
     EXPECT_FALSE(sheet.contains('@'));
     EXPECT_FALSE(sheet.contains('$'));
-    EXPECT_TRUE(sheet.contains(theme.colour(Ink::Panel).name()));
+    EXPECT_TRUE(sheet.contains(theme.colour(ColorRole::Panel).name()));
 }
 
 INSTANTIATE_TEST_SUITE_P(Shades, Themed, testing::Values(Mode::Dark, Mode::Light));
@@ -137,10 +137,10 @@ TEST(Theme, SaysWhenItChanges)
     Theme theme;
     theme.setMode(Mode::Dark);
     const QSignalSpy spy(&theme, &Theme::changed);
-    const auto before = theme.colour(Ink::Ground);
+    const auto before = theme.colour(ColorRole::Ground);
     theme.setMode(Mode::Light);
     EXPECT_EQ(spy.count(), 1);
-    EXPECT_NE(theme.colour(Ink::Ground), before);
+    EXPECT_NE(theme.colour(ColorRole::Ground), before);
     theme.setMode(Mode::Light);
     EXPECT_EQ(spy.count(), 1);
 }
@@ -231,15 +231,15 @@ TEST(Theme, PaintsARoundedBoxAsQtDoes)
     render::Drawing drawing;
     drawing.width = 200;
     drawing.height = 90;
-    drawing.add(render::RectItem{{10, 12, 170, 60}, 9, {Ink::Calm}, true, {Ink::Bad, 2}, true});
+    drawing.add(render::RectItem{{10, 12, 170, 60}, 9, {ColorRole::Calm}, true, {ColorRole::Bad, 2}, true});
     for (const double ratio : {1.0, 1.5, 2.0}) {
         const auto painted = painter.image(drawing, ratio);
         auto plain = painted;
-        plain.fill(theme.colour(Ink::Ground));
+        plain.fill(theme.colour(ColorRole::Ground));
         QPainter on(&plain);
         on.setRenderHint(QPainter::Antialiasing);
-        on.setPen(QPen(theme.colour(Ink::Bad), 2));
-        on.setBrush(theme.colour(Ink::Calm));
+        on.setPen(QPen(theme.colour(ColorRole::Bad), 2));
+        on.setBrush(theme.colour(ColorRole::Calm));
         on.drawRoundedRect(QRectF(10, 12, 170, 60), 9, 9);
         on.end();
         int most = 0;
@@ -257,13 +257,13 @@ TEST(Theme, TintsIcons)
 {
     Theme theme;
     theme.setMode(Mode::Dark);
-    const auto icon = theme.icon(QStringLiteral("play"), Ink::Cursor);
+    const auto icon = theme.icon(QStringLiteral("play"), ColorRole::Cursor);
     ASSERT_FALSE(icon.isNull());
     const auto image = icon.pixmap(32, 32).toImage();
     bool tinted = false;
     for (int y = 0; y < image.height() && !tinted; ++y) {
         for (int x = 0; x < image.width() && !tinted; ++x) {
-            tinted = image.pixelColor(x, y) == theme.colour(Ink::Cursor);
+            tinted = image.pixelColor(x, y) == theme.colour(ColorRole::Cursor);
         }
     }
     EXPECT_TRUE(tinted);

@@ -43,7 +43,7 @@ protected:
                       render::Drawing drawing;
                       drawing.width = 40;
                       drawing.height = 30;
-                      drawing.add(render::RectItem{{0, 0, 40, 30}, 0, {render::Ink::Bad}});
+                      drawing.add(render::RectItem{{0, 0, 40, 30}, 0, {render::ColorRole::Bad}});
                       return drawing;
                   }};
         dialog = std::make_unique<ExportDialog>(
@@ -196,7 +196,7 @@ TEST_F(ExportTest, WritesAPictureOfAView)
     ASSERT_FALSE(image.isNull());
     EXPECT_EQ(image.width() * 30, image.height() * 40);
     EXPECT_EQ(image.pixelColor(image.width() / 2, image.height() / 2),
-              theme.colour(render::Ink::Bad));
+              theme.colour(render::ColorRole::Bad));
 }
 
 TEST_F(ExportTest, ATimelineHasTheChosenRangeWithItsNotes)
@@ -277,7 +277,7 @@ TEST_F(ExportTest, GroupsItsOffersAndTheKeysSkipTheHeadings)
 TEST_F(ExportTest, ThePreviewFollowsTheChoice)
 {
     EXPECT_EQ(previewed<QLabel>().pixmap().toImage().pixelColor(20, 20),
-              theme.colour(render::Ink::Bad));
+              theme.colour(render::ColorRole::Bad));
     chooseOffer("Events", "csv");
     filter("(kind");
     EXPECT_TRUE(previewed<QLabel>().text().contains("column 6"));

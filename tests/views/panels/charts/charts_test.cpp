@@ -428,7 +428,7 @@ TEST_F(ChartsTest, LooksRightInBothThemes)
         int ofTheme = 0;
         for (int x = 0; x < image.width(); ++x) {
             ofTheme +=
-                image.pixel(x, image.height() / 2) == itsTheme.colour(render::Ink::Panel).rgb() ? 1
+                image.pixel(x, image.height() / 2) == itsTheme.colour(render::ColorRole::Panel).rgb() ? 1
                                                                                                 : 0;
         }
         EXPECT_GT(ofTheme, image.width() / 2);

@@ -174,7 +174,7 @@ TEST_F(Watched, ChecksLeadToTheBreakingEvent)
     const auto broken = checks.model().index(0, 0);
     EXPECT_TRUE(broken.data(Qt::ToolTipRole).toString().contains("n1 and n2 both lead"));
     EXPECT_EQ(broken.data(CheckModel::EventRole).toULongLong(), 12U);
-    EXPECT_EQ(broken.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::Ink::Bad));
+    EXPECT_EQ(broken.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::ColorRole::Bad));
 }
 
 TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
@@ -195,7 +195,7 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     EXPECT_EQ(line.siblingAtColumn(CheckModel::Outcome).data().toString(),
               "not checked from event 9");
     EXPECT_TRUE(line.data(Qt::ToolTipRole).toString().startsWith("n2 was killed\n"));
-    EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::Ink::Muted));
+    EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::ColorRole::Muted));
     const auto pictureOf = [](const QVariant& icon) {
         return icon.value<QIcon>().pixmap(14, 14).toImage();
     };

@@ -414,7 +414,7 @@ bool LogCommands::askRun(Logs& logs)
                  ? tr("no findings")
                  : panels::logs::Findings::nameOf(verdict)});
         if (verdict == analysis::checkers::Standing::Broken) {
-            row->setForeground(3, m_shared.theme.colour(render::Ink::Bad));
+            row->setForeground(3, m_shared.theme.colour(render::ColorRole::Bad));
         }
         if (number == 1 || verdict > worst) {
             list->setCurrentItem(row);

@@ -45,13 +45,13 @@ GuardedWork guarded;
 /// The limit at which allocations fail; 0 if there is none.
 std::uint64_t allocationLimit()
 {
-    rlim_t least = RLIM_INFINITY;
+    rlim_t minimum = RLIM_INFINITY;
     for (const auto kind : {RLIMIT_AS, RLIMIT_DATA}) {
         if (rlimit limit{}; ::getrlimit(kind, &limit) == 0) {
-            least = std::min(least, limit.rlim_cur);
+            minimum = std::min(minimum, limit.rlim_cur);
         }
     }
-    return least == RLIM_INFINITY ? 0 : least;
+    return minimum == RLIM_INFINITY ? 0 : minimum;
 }
 
 /// No stack is unwound: that needs memory, and other threads are in the middle of their work.

@@ -266,8 +266,8 @@ public:
 
     void wait()
     {
-        constexpr int most = 50;
-        if (m_daemon.connections() == 0 || ++m_waits > most) {
+        constexpr int maximum = 50;
+        if (m_daemon.connections() == 0 || ++m_waits > maximum) {
             m_io.stop();
             return;
         }
@@ -302,11 +302,11 @@ Result<std::unique_ptr<real::cluster::Daemon>> openPatiently(boost::asio::io_con
                                                              const real::cluster::DaemonPlan& plan,
                                                              const real::cluster::Log& log)
 {
-    constexpr int mostAttempts = 30;
+    constexpr int maxAttempts = 30;
     std::string said;
     for (int attempt = 1;; ++attempt) {
         auto daemon = real::cluster::Daemon::open(io.get_executor(), plan, log);
-        if (daemon || !mayPass(daemon.error()) || attempt == mostAttempts) {
+        if (daemon || !mayPass(daemon.error()) || attempt == maxAttempts) {
             return daemon;
         }
         if (auto why = daemon.error().text(); why != said) {
@@ -334,7 +334,7 @@ void keepDescriptorsForTheDisk(real::cluster::TransportSettings& settings)
     }
     // The peer port and the control port share the rest.
     const auto each = (std::max(limit.rlim_cur, 2 * kept) - kept) / 2;
-    settings.mostConnections = std::min<std::size_t>(settings.mostConnections, each);
+    settings.maxConnections = std::min<std::size_t>(settings.maxConnections, each);
 }
 
 /// For any thread. Nothing is unwound: a step that is half done must not reach the disk, and the

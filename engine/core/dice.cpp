@@ -26,8 +26,8 @@ std::uint64_t splitMix(std::uint64_t& state)
 Duration scaled(Duration base, double factor)
 {
     const double count = static_cast<double>(base.count()) * factor;
-    constexpr double most = 9.0e18;
-    return Duration(static_cast<std::int64_t>(count < most ? count : most));
+    constexpr double maximum = 9.0e18;
+    return Duration(static_cast<std::int64_t>(count < maximum ? count : maximum));
 }
 
 } // namespace
@@ -72,8 +72,8 @@ std::uint64_t Dice::below(std::uint64_t bound)
     // product and rejects the few words that would cause a bias. It rarely divides.
     auto product = static_cast<Wide>(next()) * bound;
     if (static_cast<std::uint64_t>(product) < bound) {
-        const auto least = (0 - bound) % bound;
-        while (static_cast<std::uint64_t>(product) < least) {
+        const auto minimum = (0 - bound) % bound;
+        while (static_cast<std::uint64_t>(product) < minimum) {
             product = static_cast<Wide>(next()) * bound;
         }
     }

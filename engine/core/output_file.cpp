@@ -170,8 +170,8 @@ int openDescriptor(const fs::path& path)
 /// Returns nothing if the links form a cycle.
 std::optional<fs::path> endOfLinks(fs::path path)
 {
-    constexpr int mostLinks = 40; // as Linux
-    for (int i = 0; i < mostLinks; ++i) {
+    constexpr int maxLinks = 40; // as Linux
+    for (int i = 0; i < maxLinks; ++i) {
         std::error_code error;
         const auto next = fs::read_symlink(path, error);
         if (error || namesDescriptor(path)) {

@@ -137,7 +137,7 @@ Result<Duration> parseDuration(std::string_view text)
     const std::string shown(text.substr(0, 40));
     const bool negative = text.starts_with('-');
     text.remove_prefix(negative || text.starts_with('+') ? 1 : 0);
-    const auto most = static_cast<std::uint64_t>(INT64_MAX) + (negative ? 1 : 0);
+    const auto maximum = static_cast<std::uint64_t>(INT64_MAX) + (negative ? 1 : 0);
     std::uint64_t total = 0;
     auto larger = UINT64_MAX; // in 1m30s, each unit is smaller than the one before
     do {
@@ -151,7 +151,7 @@ Result<Duration> parseDuration(std::string_view text)
             return fail("expected a duration such as 20ms, 1.5s or 300us, found '" + shown + "'");
         }
         const auto count = nanosecondsIn(whole, fraction, size);
-        if (!count || *count > most - total) {
+        if (!count || *count > maximum - total) {
             return fail("the duration '" + shown + "' is too long: the maximum is about 292 years");
         }
         total += *count;

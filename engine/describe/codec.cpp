@@ -107,9 +107,9 @@ private:
     ByteReader& m_reader;
 };
 
-std::uint64_t upTo(std::uint64_t most, std::uint64_t number, ByteReader& reader)
+std::uint64_t upTo(std::uint64_t maximum, std::uint64_t number, ByteReader& reader)
 {
-    if (number > most) {
+    if (number > maximum) {
         reader.fail();
     }
     return number;
@@ -118,8 +118,8 @@ std::uint64_t upTo(std::uint64_t most, std::uint64_t number, ByteReader& reader)
 void decodeSigned(const Layout& layout, void* object, ByteReader& reader)
 {
     const auto value = reader.zigzag();
-    const auto most = mostSigned(layout);
-    if (value > most || value < -most - 1) {
+    const auto maximum = mostSigned(layout);
+    if (value > maximum || value < -maximum - 1) {
         reader.fail();
     }
     store(layout, static_cast<std::uint64_t>(value), object);

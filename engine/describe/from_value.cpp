@@ -77,13 +77,13 @@ MisfitPtr assignUnsigned(const Value& value, const Layout& layout, void* out)
 
 MisfitPtr assignSigned(const Value& value, const Layout& layout, void* out)
 {
-    const auto most = mostSigned(layout);
+    const auto maximum = mostSigned(layout);
     const bool fits = value.kind() == ShapeKind::Int
-        ? value.asInt() <= most && value.asInt() >= -most - 1
-        : value.asUInt() <= static_cast<std::uint64_t>(most);
+        ? value.asInt() <= maximum && value.asInt() >= -maximum - 1
+        : value.asUInt() <= static_cast<std::uint64_t>(maximum);
     if (!isWhole(value) || !fits) {
-        return misfit("a whole number from " + std::to_string(-most - 1) + " to "
-                      + std::to_string(most));
+        return misfit("a whole number from " + std::to_string(-maximum - 1) + " to "
+                      + std::to_string(maximum));
     }
     store(layout, value.asUInt(), out);
     return nullptr;

@@ -8,9 +8,9 @@ namespace lightcone::describe {
 
 namespace {
 
-constexpr std::size_t mostShapes = 20'000;
+constexpr std::size_t maxShapes = 20'000;
 constexpr unsigned deepestShape = 64;
-constexpr std::uint64_t mostParts = 10'000;
+constexpr std::uint64_t maxParts = 10'000;
 constexpr auto lastKind = static_cast<std::uint8_t>(ShapeKind::Variant);
 constexpr auto lastFacet = static_cast<std::uint8_t>(Facet::Order);
 constexpr auto lastTone = static_cast<std::uint8_t>(Tone::Bad);
@@ -238,7 +238,7 @@ Result<ShapeTable> ShapeTable::decode(BytesView bytes)
     std::vector<Extent> extents;
     std::vector<std::uint64_t> fingerprints;
     const auto count = reader.count(5);
-    if (count > mostShapes) {
+    if (count > maxShapes) {
         return fail("the type table names more than 20,000 types");
     }
     for (std::size_t i = 0; i < count && reader.ok(); ++i) {
@@ -254,7 +254,7 @@ Result<ShapeTable> ShapeTable::decode(BytesView bytes)
         }
         const auto extent = extentOf(
             *shape, [&](const ShapePtr& part) { return extents[table.m_numbers.at(part.get())]; });
-        if (extent.depth > deepestShape || extent.parts > mostParts) {
+        if (extent.depth > deepestShape || extent.parts > maxParts) {
             return fail("the type table has a type that is nested more than 64 deep or has more "
                         "than 10,000 parts");
         }

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t longestBrief = 60;
 constexpr std::size_t longestBriefText = 24;
-constexpr std::size_t mostBriefElements = 4;
+constexpr std::size_t maxBriefElements = 4;
 
 std::optional<std::uint32_t> numberAfter(std::string_view text, char letter)
 {
@@ -243,7 +243,7 @@ private:
     {
         const auto& children = value.children();
         const auto count = children.size() / step;
-        if (count > mostBriefElements) {
+        if (count > maxBriefElements) {
             // A bare count would look like a list of one number.
             const auto kind = children.front().kind();
             const bool ofNumbers = step == 1 && (kind == ShapeKind::Int || kind == ShapeKind::UInt);

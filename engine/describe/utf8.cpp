@@ -10,7 +10,7 @@ struct Lead
 {
     std::size_t length;
     std::uint32_t bits;
-    std::uint32_t least; ///< the smallest code point of this length; smaller ones would be overlong
+    std::uint32_t minCodePoint; ///< the smallest code point of this length; smaller ones would be overlong
 };
 
 Lead leadOf(unsigned char byte)
@@ -54,7 +54,7 @@ std::size_t utf8Length(std::string_view text)
         point = point << 6 | (static_cast<unsigned char>(text[i]) & 0x3FU);
     }
     const bool surrogate = point >= 0xD800 && point <= 0xDFFF;
-    return point < lead.least || point > 0x10FFFF || surrogate ? 0 : lead.length;
+    return point < lead.minCodePoint || point > 0x10FFFF || surrogate ? 0 : lead.length;
 }
 
 std::string asUtf8(std::string_view text)

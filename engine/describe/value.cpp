@@ -410,9 +410,9 @@ public:
     }
 
 private:
-    std::uint64_t upTo(std::uint64_t number, std::uint64_t most)
+    std::uint64_t upTo(std::uint64_t number, std::uint64_t maximum)
     {
-        if (number > most) {
+        if (number > maximum) {
             m_reader.fail();
             return 0;
         }

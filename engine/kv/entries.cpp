@@ -6,7 +6,7 @@ namespace lightcone::kv {
 
 namespace {
 
-constexpr std::size_t mostInLeaf = 64;
+constexpr std::size_t maxInLeaf = 64;
 
 /// Shorter keys are filled with zeros, so different keys can have the same prefix.
 std::uint64_t prefixOf(std::string_view key)
@@ -119,7 +119,7 @@ void Entries::insert_or_assign(const std::string& key, const std::string& value)
         shared.leaves.emplace_back(new Leaf);
         shared.prefixes.emplace_back();
     }
-    if (shared.leaves[place.leaf]->entries.size() == mostInLeaf) {
+    if (shared.leaves[place.leaf]->entries.size() == maxInLeaf) {
         place = split(place);
     }
     auto& leaf = own(place.leaf);
@@ -135,8 +135,8 @@ Entries::Position Entries::split(Position place)
     auto& leaf = own(place.leaf);
     auto& shared = *m_shared;
     // Keys that arrive in order fill one leaf after the other.
-    const bool last = place.at == mostInLeaf && place.leaf + 1 == shared.leaves.size();
-    const auto half = last ? mostInLeaf : mostInLeaf / 2;
+    const bool last = place.at == maxInLeaf && place.leaf + 1 == shared.leaves.size();
+    const auto half = last ? maxInLeaf : maxInLeaf / 2;
     boost::intrusive_ptr<Leaf> rest(new Leaf);
     rest->entries.assign(std::move_iterator(iteratorAt(leaf.entries, half)),
                          std::move_iterator(leaf.entries.end()));

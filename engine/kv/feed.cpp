@@ -11,8 +11,8 @@ namespace {
 void considerShrinking(Feed& feed, const FeedLimits& limits, const Unanswered& answered,
                        Instant now)
 {
-    constexpr std::uint32_t mostRounds = 6;
-    constexpr int mostHeartbeats = 40;
+    constexpr std::uint32_t maxRounds = 6;
+    constexpr int maxHeartbeats = 40;
     auto& late = feed.late ? *feed.late : feed.late.emplace(Lateness{1, answered.sentAt, now, 0});
     if (answered.sentAt >= late.counted) {
         ++late.rounds;
@@ -22,7 +22,7 @@ void considerShrinking(Feed& feed, const FeedLimits& limits, const Unanswered& a
         / static_cast<double>((now - answered.sentAt).count());
     late.fits =
         std::max(late.fits, static_cast<std::uint64_t>(share * static_cast<double>(answered.load)));
-    if (late.rounds >= mostRounds || now - late.since > mostHeartbeats * limits.heartbeat) {
+    if (late.rounds >= maxRounds || now - late.since > maxHeartbeats * limits.heartbeat) {
         feed.window = std::max(Feed::leastWindow, std::min(feed.window, late.fits));
         feed.late.reset();
     }
@@ -34,8 +34,8 @@ void adaptWindow(Feed& feed, const FeedLimits& limits, const Unanswered& answere
     const auto took = now - answered.sentAt;
     feed.quickest = std::min(took, feed.quickest.value_or(took));
     const auto waited = took - *feed.quickest;
-    const bool isLeast = feed.window == Feed::leastWindow && answered.load == answered.bytes;
-    if (waited > limits.heartbeat && !isLeast) {
+    const bool isMin = feed.window == Feed::leastWindow && answered.load == answered.bytes;
+    if (waited > limits.heartbeat && !isMin) {
         considerShrinking(feed, limits, answered, now);
         return;
     }
@@ -100,15 +100,15 @@ bool Feed::admitQuestion(Instant now, const FeedLimits& limits)
     if (unanswered.empty()) {
         return true;
     }
-    constexpr std::uint32_t mostDoublings = 3;
-    const auto least = isBusy() ? limits.timeout : limits.heartbeat / 2;
+    constexpr std::uint32_t maxDoublings = 3;
+    const auto minimum = isBusy() ? limits.timeout : limits.heartbeat / 2;
     const auto patience =
-        std::max(least, 2 * quickest.value_or(Duration::zero())) * (std::int64_t{1} << repeats);
+        std::max(minimum, 2 * quickest.value_or(Duration::zero())) * (std::int64_t{1} << repeats);
     const auto waited = now - unanswered.front().sentAt;
     if (waited >= Duration::zero() && waited < patience) {
         return false;
     }
-    repeats = std::min(repeats + 1, mostDoublings);
+    repeats = std::min(repeats + 1, maxDoublings);
     repeatsNext = true;
     unanswered.clear();
     return true;
@@ -126,14 +126,14 @@ std::uint64_t Feed::load() const
 /// A node can be silent for seconds while it installs a snapshot, or starts again.
 bool Feed::isAlive(Instant now, const FeedLimits& limits) const
 {
-    constexpr int mostHeartbeats = 100;
-    return heardAt && now - *heardAt <= mostHeartbeats * limits.heartbeat;
+    constexpr int maxHeartbeats = 100;
+    return heardAt && now - *heardAt <= maxHeartbeats * limits.heartbeat;
 }
 
 std::uint64_t Feed::room(const FeedLimits& limits) const
 {
-    const auto most = std::min(window, limits.window);
-    return most - std::min(most, load());
+    const auto maximum = std::min(window, limits.window);
+    return maximum - std::min(maximum, load());
 }
 
 std::size_t pieceLength(const Feed* feed, const FeedLimits& limits, std::size_t most)

@@ -14,11 +14,11 @@ namespace lightcone::lessons {
 namespace {
 
 /// Nodes start within the first events.
-constexpr std::uint64_t mostBeforeStart = 1000;
+constexpr std::uint64_t maxBeforeStart = 1000;
 
 constexpr Duration betweenRepeats = std::chrono::seconds(4);
 /// A step with more events is a crowd of messages, which nobody follows a second time.
-constexpr std::uint64_t mostRepeated = 5000;
+constexpr std::uint64_t maxRepeated = 5000;
 
 } // namespace
 
@@ -283,7 +283,7 @@ void LessonMachine::prepareRepeat()
         return;
     }
     const auto from = shownAt(m_story.stops()[m_place - 1].at);
-    if (from >= here() || here().value - from.value > mostRepeated) {
+    if (from >= here() || here().value - from.value > maxRepeated) {
         return;
     }
     const auto& trace = *branch().trace;
@@ -411,7 +411,7 @@ void LessonMachine::stand(std::size_t place)
 void LessonMachine::startNodes()
 {
     const bool atStart = isTelling() && !m_way && m_phase != Phase::Over && last()
-        && last().value < mostBeforeStart && timeOf(last()) == Instant{};
+        && last().value < maxBeforeStart && timeOf(last()) == Instant{};
     if (!atStart || m_stepped == last() || m_snapshot.running || m_snapshot.question
         || !branch().can.grow) {
         return;

@@ -9,10 +9,10 @@ namespace lightcone::lessons {
 namespace {
 
 /// The last event up to `most` that two runs have in common.
-EventId lastInCommon(const trace::Trace& one, const trace::Trace& other, std::uint64_t most)
+EventId lastInCommon(const trace::Trace& one, const trace::Trace& other, std::uint64_t maximum)
 {
     std::uint64_t same = 0;
-    for (; same < most; ++same) {
+    for (; same < maximum; ++same) {
         const auto& a = one[EventId(same + 1)];
         const auto& b = other[EventId(same + 1)];
         if (a.at != b.at || a.kind != b.kind || a.node != b.node) {

@@ -89,8 +89,8 @@ ComparedFigure comparedFigure(const TrialWording& wording, const Measure& measur
             reading = all->at(side).readings[index];
         }
         figure.texts.at(side) = all ? readingInWords(wording.words, reading) : "…";
-        figure.most =
-            std::max({figure.most, reading.number.value_or(0), reading.whole.value_or(0)});
+        figure.maxValue =
+            std::max({figure.maxValue, reading.number.value_or(0), reading.whole.value_or(0)});
     }
     // A difference that rounding hides does not count, nor one from a choice that has failed.
     for (std::size_t side = 0; all && figure.texts[0] != figure.texts[1] && side < 2; ++side) {
@@ -191,7 +191,7 @@ std::optional<ComparedChoices> TrialWording::comparison() const
     const auto measures = measuresOf(control);
     for (std::size_t i = 0; measures && i < measures->size(); ++i) {
         auto figure = comparedFigure(*this, (*measures)[i], i, figures);
-        if ((*measures)[i].kind != Measure::Kind::Broken || figure.most > 0
+        if ((*measures)[i].kind != Measure::Kind::Broken || figure.maxValue > 0
             || compared.isLessonsOwn) {
             compared.figures.push_back(std::move(figure));
         }

@@ -20,7 +20,7 @@ struct ComparedFigure
     std::array<Reading, 2> readings{};
     std::array<std::string, 2> texts{};
     std::optional<std::size_t> better{}; ///< the side that wins
-    double most = 0; ///< the value that fills a bar
+    double maxValue = 0; ///< the value that fills a bar
 };
 
 struct ComparedChoices

@@ -175,8 +175,8 @@ void Client::renew(Instant now, NodeId from, Effects& effects)
     // log.
     const auto* card = cardOfRequest(m_protocol->card(), *current.operation.body);
     const bool isSafe = current.copies <= 1 || (card != nullptr && card->readOnly);
-    constexpr std::uint32_t mostRenewals = 3; // a new id fails only if it was used before
-    if (!isSafe || ++current.renewals > mostRenewals) {
+    constexpr std::uint32_t maxRenewals = 3; // a new id fails only if it was used before
+    if (!isSafe || ++current.renewals > maxRenewals) {
         finish(now, Answer::Unknown, from, {}, effects);
         return;
     }

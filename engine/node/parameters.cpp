@@ -69,7 +69,7 @@ describe::Value valueOf(const RangeEnd& end, const describe::ShapePtr& shape,
 }
 
 /// Compares two numbers of the same kind. Returns false if either is NaN.
-bool isAtMost(const describe::Value& low, const describe::Value& high)
+bool isLessOrEqual(const describe::Value& low, const describe::Value& high)
 {
     switch (low.kind()) {
     case describe::ShapeKind::UInt:
@@ -134,8 +134,8 @@ Result<void> checkRanges(const Card& card, const describe::Value& parameters)
                     "{}: the bounds of the range must have the parameter's type", parameter.name));
             }
         }
-        const bool inside = (!hasEnd(range.from) || isAtMost(endOf(range.from), *value))
-            && (!hasEnd(range.to) || isAtMost(*value, endOf(range.to)));
+        const bool inside = (!hasEnd(range.from) || isLessOrEqual(endOf(range.from), *value))
+            && (!hasEnd(range.to) || isLessOrEqual(*value, endOf(range.to)));
         if (inside) {
             continue;
         }

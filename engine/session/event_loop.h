@@ -16,11 +16,11 @@ public:
     EventLoop& operator=(const EventLoop&) = delete;
     virtual ~EventLoop() = default;
 
-    virtual void sleep(Duration most)
+    virtual void sleep(Duration maximum)
     {
         std::unique_lock lock(m_mutex);
-        if (most > Duration{}) {
-            m_signal.wait_for(lock, most, [this] { return m_woken; });
+        if (maximum > Duration{}) {
+            m_signal.wait_for(lock, maximum, [this] { return m_woken; });
         }
         m_woken = false;
     }

@@ -17,13 +17,13 @@ struct WatchSettings
 {
     /// A run of this many events is replaced by its newest quarter. While the user looks at its
     /// past, it may grow to four times as many.
-    std::uint64_t mostEvents = 2'000'000;
+    std::uint64_t maxEvents = 2'000'000;
 
     std::filesystem::path folder{}; ///< of all flight recordings; empty: nothing is recorded
     std::uint64_t partEvents = 500'000;
 
     // The oldest parts in the folder are removed beyond these limits.
-    std::uint64_t mostBytes = std::uint64_t{1} << 30;
+    std::uint64_t maxBytes = std::uint64_t{1} << 30;
     Duration oldest = std::chrono::days(7);
 };
 

@@ -20,7 +20,7 @@ namespace lightcone::session {
 class ProgramOutput
 {
 public:
-    static constexpr std::size_t mostLines = 5'000; ///< for each node
+    static constexpr std::size_t maxLines = 5'000; ///< for each node
     static constexpr std::size_t longestLine = 2'000; ///< bytes; the rest is left out
 
     struct Line
@@ -36,7 +36,7 @@ public:
         auto& lines = m_lines[node];
         const auto number = lines.empty() ? 1 : lines.back().number + 1;
         lines.push_back({number, at, std::string(text.substr(0, longestLine))});
-        if (lines.size() > mostLines) {
+        if (lines.size() > maxLines) {
             lines.pop_front();
         }
     }

@@ -138,7 +138,7 @@ struct Following
     Kind kind = Kind::Steps;
     Duration behind{}; ///< from the newest repeated step to the present; 0 if it keeps up
     std::uint64_t bytes = 0; ///< of the states, if they are too large to be drawn whole
-    std::uint64_t mostBytes = 0; ///< beyond which it only polls
+    std::uint64_t maxBytes = 0; ///< beyond which it only polls
     friend bool operator==(const Following&, const Following&) = default;
 };
 

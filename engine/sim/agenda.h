@@ -119,16 +119,16 @@ private:
             if (first >= size) {
                 break;
             }
-            auto least = first;
+            auto minimum = first;
             const auto end = first + fan < size ? first + fan : size;
             for (auto child = first + 1; child < end; ++child) {
-                least = before(m_heap[child], m_heap[least]) ? child : least;
+                minimum = before(m_heap[child], m_heap[minimum]) ? child : minimum;
             }
-            if (!before(m_heap[least], due)) {
+            if (!before(m_heap[minimum], due)) {
                 break;
             }
-            m_heap[place] = m_heap[least];
-            place = least;
+            m_heap[place] = m_heap[minimum];
+            place = minimum;
         }
         m_heap[place] = due;
     }

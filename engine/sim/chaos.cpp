@@ -145,7 +145,7 @@ void Chaos::offerDelays(const World& world, std::vector<Choice>& choices)
     if (!m_settings.delays) {
         return;
     }
-    constexpr std::uint64_t mostMessages = 5;
+    constexpr std::uint64_t maxMessages = 5;
     const auto& types = world.protocol().card().message->fields;
     Rule rule;
     rule.action = RuleAction::Delay;
@@ -160,7 +160,7 @@ void Chaos::offerDelays(const World& world, std::vector<Choice>& choices)
     }
     rule.chance = m_dice.chance(0.5) ? 1 : 0.2;
     rule.delay = m_dice.between(Duration::zero(), m_settings.mostDelay);
-    rule.limit = static_cast<std::uint32_t>(1 + m_dice.below(mostMessages));
+    rule.limit = static_cast<std::uint32_t>(1 + m_dice.below(maxMessages));
     choices.push_back({6, AddRule{rule}});
     choices.push_back({1, ClearRules{}});
 }

@@ -39,17 +39,17 @@ struct Row
 };
 
 template <class T>
-Row wholeNumber(std::string_view name, std::string_view text, T Settings::*member, T least, T most)
+Row wholeNumber(std::string_view name, std::string_view text, T Settings::*member, T minimum, T maximum)
 {
     return {name, text,
             [=](Settings& settings, std::string_view words) -> Result<void> {
                 T number{};
                 const auto* end = words.data() + words.size();
                 const auto read = std::from_chars(words.data(), end, number);
-                if (words.empty() || read.ec != std::errc{} || read.ptr != end || number < least
-                    || number > most) {
+                if (words.empty() || read.ec != std::errc{} || read.ptr != end || number < minimum
+                    || number > maximum) {
                     return fail(fmt::format("expected a whole number from {} to {}, found '{}'",
-                                            least, most, words));
+                                            minimum, maximum, words));
                 }
                 settings.*member = number;
                 return {};

@@ -284,11 +284,11 @@ Reason World::Checking::operator()(const RemoveRule& act) const
 
 Reason World::Checking::operator()(const SetClock& act) const
 {
-    constexpr auto most = std::chrono::hours(24);
+    constexpr auto maximum = std::chrono::hours(24);
     if (auto reason = member(act.node)) {
         return reason;
     }
-    if (act.offset && (*act.offset > most || *act.offset < -most)) {
+    if (act.offset && (*act.offset > maximum || *act.offset < -maximum)) {
         return "expected a clock skew of at most 24 hours in either direction";
     }
     if (act.rate && !(*act.rate >= 0.01 && *act.rate <= 100)) {

@@ -32,7 +32,7 @@ bool Annotations::put(Annotation annotation)
         *place = std::move(annotation);
         return true;
     }
-    if (m_all.size() == most) {
+    if (m_all.size() == maxCount) {
         return false;
     }
     m_all.insert(place, std::move(annotation));

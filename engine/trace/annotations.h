@@ -23,7 +23,7 @@ struct Annotation
 class Annotations
 {
 public:
-    static constexpr std::size_t most = 10'000;
+    static constexpr std::size_t maxCount = 10'000;
     static constexpr std::size_t longestText = 4'000; ///< bytes
 
     /// Those that name no later event than `last`, ordered by event.

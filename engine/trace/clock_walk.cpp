@@ -41,13 +41,13 @@ std::uint32_t Processes::add(NodeId node)
     if (known != none) {
         return known;
     }
-    constexpr std::uint32_t mostNear = 1024;
+    constexpr std::uint32_t maxNear = 1024;
     const auto slot = static_cast<std::uint32_t>(m_nodes.size());
     m_nodes.push_back(node);
     auto& near = isClient(node) ? m_clients : m_members;
     const auto place = isClient(node) ? node.value - firstClient : node.value;
-    if (place < mostNear) {
-        near.resize(std::max<std::size_t>(near.size(), mostNear), none);
+    if (place < maxNear) {
+        near.resize(std::max<std::size_t>(near.size(), maxNear), none);
         near[place] = slot;
     } else {
         m_others[node] = slot;

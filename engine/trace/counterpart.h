@@ -38,8 +38,8 @@ inline EventId counterpartOf(const Trace& before, EventId id, const Trace& after
     }
     auto found = std::max(eventAt(after, at), EventId(1));
     auto nearest = Duration::max();
-    forEach(after, EventId(eventAt(after, at - leastClockError).value + 1),
-            eventAt(after, at + leastClockError), [&](EventId each, const Event& other) {
+    forEach(after, EventId(eventAt(after, at - minClockError).value + 1),
+            eventAt(after, at + minClockError), [&](EventId each, const Event& other) {
                 const auto distance = std::chrono::abs(other.at - at);
                 if (distance <= nearest && isEqual(other) && (distance < nearest || twins-- > 0)) {
                     nearest = distance;

@@ -11,11 +11,11 @@ namespace lightcone::trace {
 
 /// Simulated clients are numbered from 1. Clients of real nodes choose random numbers above this
 /// limit.
-constexpr std::uint32_t mostPlannedClients = 4096;
+constexpr std::uint32_t maxPlannedClients = 4096;
 
 constexpr bool isDrawn(NodeId client)
 {
-    return client.value > firstClient + mostPlannedClients;
+    return client.value > firstClient + maxPlannedClients;
 }
 
 /// The clients of real nodes in the order of their first event; users see them as c1, c2, … Thread-

@@ -7,7 +7,7 @@
 namespace lightcone::trace {
 
 LaneTrack::LaneTrack()
-    : m_chunks(mostChunks)
+    : m_chunks(maxChunks)
 {
 }
 
@@ -30,7 +30,7 @@ void LaneTrack::append(const LaneChange& change)
 {
     const auto index = m_size.load(std::memory_order_relaxed);
     check(index == 0 || (*this)[index - 1].event <= change.event, "lane changes in order");
-    if (index == mostChanges) {
+    if (index == maxChanges) {
         return;
     }
     const auto slot = index / chunkSize;

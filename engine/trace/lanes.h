@@ -63,8 +63,8 @@ public:
     void copy(const LaneTrack& from, EventId last);
 
     static constexpr std::uint64_t chunkSize = 1024;
-    static constexpr std::uint64_t mostChunks = 1 << 14;
-    static constexpr std::uint64_t mostChanges = chunkSize * mostChunks;
+    static constexpr std::uint64_t maxChunks = 1 << 14;
+    static constexpr std::uint64_t maxChanges = chunkSize * maxChunks;
 
 private:
     struct Chunk

@@ -76,7 +76,7 @@ struct ImportReport
     std::optional<std::uint64_t> withFacts{}; ///< lines that gave a role, term, vote or message
     bool summarised = false; ///< Say events hold its elections
 
-    static constexpr std::size_t mostUnread = 10'000;
+    static constexpr std::size_t maxUnread = 10'000;
 };
 BOOST_DESCRIBE_STRUCT(ImportReport, (),
                       (format, name, files, lines, notUnderstood, unread, corrections, remarks,

@@ -38,10 +38,10 @@ Bytes Losses::encode(EventId last) const
 
 bool Losses::decode(BytesView bytes)
 {
-    constexpr std::size_t most = 1 << 16;
+    constexpr std::size_t maximum = 1 << 16;
     ByteReader reader(bytes);
     std::vector<Loss> losses;
-    while (reader.ok() && !reader.atEnd() && losses.size() < most) {
+    while (reader.ok() && !reader.atEnd() && losses.size() < maximum) {
         Loss loss{EventId(reader.varint()), std::string(reader.text())};
         loss.writes.resize(reader.count(2));
         for (auto& write : loss.writes) {

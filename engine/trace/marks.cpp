@@ -25,7 +25,7 @@ std::uint8_t Marks::numberOf(std::string_view word)
     auto known = m_wordNumbers.find(word);
     if (known == m_wordNumbers.end()) {
         const auto number = m_words.size();
-        if (number == mostWords) {
+        if (number == maxNames) {
             return 0;
         }
         m_words.push(std::string(word));
@@ -51,7 +51,7 @@ std::uint32_t Marks::numberOf(std::span<const NodeId> peers)
     std::vector group(peers.begin(), peers.end());
     auto known = m_groupNumbers.find(group);
     if (known == m_groupNumbers.end()) {
-        if (m_groups.size() == mostGroups) {
+        if (m_groups.size() == maxGroups) {
             return 0;
         }
         known = m_groupNumbers.emplace(group, static_cast<std::uint32_t>(m_groups.size())).first;
@@ -64,7 +64,7 @@ std::uint32_t Marks::numberOf(std::span<const NodeId> peers)
 void Marks::push(const Entry& entry)
 {
     const auto count = size();
-    if (count < most && entry.step > 0 && (count == 0 || m_entries[count - 1].step <= entry.step)) {
+    if (count < maxCount && entry.step > 0 && (count == 0 || m_entries[count - 1].step <= entry.step)) {
         m_entries.push(entry);
     }
 }
@@ -141,9 +141,9 @@ void Marks::encode(EventId last, const std::function<void(BytesView)>& block) co
 
 bool Marks::decode(BytesView bytes)
 {
-    constexpr std::size_t mostPeers = 1024;
+    constexpr std::size_t maxPeers = 1024;
     ByteReader reader(bytes);
-    std::array<std::uint8_t, mostWords> words{};
+    std::array<std::uint8_t, maxNames> words{};
     const std::size_t count = reader.byte();
     for (std::size_t i = 1; i <= count; ++i) {
         words[i] = numberOf(reader.text());
@@ -159,11 +159,11 @@ bool Marks::decode(BytesView bytes)
         entry.otherName = words[reader.byte()];
         entry.other = reader.varint();
         entry.needed = static_cast<std::uint16_t>(reader.varint());
-        peers.resize(std::min(reader.count(), mostPeers + 1));
+        peers.resize(std::min(reader.count(), maxPeers + 1));
         for (auto& peer : peers) {
             peer = NodeId(static_cast<std::uint32_t>(reader.varint()));
         }
-        if (!reader.ok() || peers.size() > mostPeers
+        if (!reader.ok() || peers.size() > maxPeers
             || after > std::numeric_limits<std::uint32_t>::max() - entry.step) {
             return false;
         }

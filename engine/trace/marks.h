@@ -69,9 +69,9 @@ public:
     bool decode(BytesView);
 
     // Further marks are dropped, and further words and groups of peers are empty.
-    static constexpr std::uint64_t most = 33'000'000;
-    static constexpr std::uint64_t mostWords = 256;
-    static constexpr std::uint64_t mostGroups = 1 << 15;
+    static constexpr std::uint64_t maxCount = 33'000'000;
+    static constexpr std::uint64_t maxNames = 256;
+    static constexpr std::uint64_t maxGroups = 1 << 15;
 
 private:
     void push(const Entry&);

@@ -7,13 +7,13 @@ namespace lightcone::trace {
 void Reasons::add(EventId step, const node::Reason& reason)
 {
     const auto count = m_entries.size();
-    if (count == most || (count > 0 && m_entries[count - 1].step >= step)) {
+    if (count == maxCount || (count > 0 && m_entries[count - 1].step >= step)) {
         return;
     }
     auto known = m_numbers.find(reason.text);
     if (known == m_numbers.end()) {
         const auto number = m_texts.size();
-        if (number == mostTexts) {
+        if (number == maxTexts) {
             return;
         }
         m_texts.push(reason.text);

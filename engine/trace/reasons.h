@@ -32,8 +32,8 @@ public:
     /// Adds what encode() wrote. False if the bytes are damaged.
     bool decode(BytesView);
 
-    static constexpr std::uint64_t most = 1 << 23;
-    static constexpr std::uint64_t mostTexts = 1 << 18; ///< that differ
+    static constexpr std::uint64_t maxCount = 1 << 23;
+    static constexpr std::uint64_t maxTexts = 1 << 18; ///< that differ
 
 private:
     struct Entry

@@ -6,7 +6,7 @@
 namespace lightcone::trace {
 namespace {
 
-constexpr unsigned mostRuleValues = 3;
+constexpr unsigned maxRuleValues = 3;
 
 /// The first index below `end` that is not within; those within come first.
 template <class IsWithin>
@@ -28,7 +28,7 @@ void readRuleValues(ByteReader& reader, std::vector<node::RuleValue>& values)
 {
     values.clear();
     const unsigned form = reader.byte();
-    for (unsigned i = 0; i < (form & mostRuleValues); ++i) {
+    for (unsigned i = 0; i < (form & maxRuleValues); ++i) {
         values.emplace_back(reader.zigzag()).isNode = (form & (4U << i)) != 0;
     }
 }
@@ -39,7 +39,7 @@ std::uint8_t RuleMarks::numberOf(std::string_view rule)
 {
     constexpr std::size_t longestName = 200;
     if (rule.empty() || rule.size() > longestName) {
-        return mostRules;
+        return maxRules;
     }
     const auto hash = rule.size() * 29 + static_cast<std::size_t>(rule.front()) * 7
         + static_cast<std::size_t>(rule.back());
@@ -50,7 +50,7 @@ std::uint8_t RuleMarks::numberOf(std::string_view rule)
     auto known = m_numbers.find(rule);
     if (known == m_numbers.end()) {
         const auto number = static_cast<std::uint8_t>(m_rules.size());
-        if (number == mostRules) {
+        if (number == maxRules) {
             return number;
         }
         m_rules.next().name = rule;
@@ -64,13 +64,13 @@ std::uint8_t RuleMarks::numberOf(std::string_view rule)
 void RuleMarks::add(EventId step, std::string_view rule, std::span<const node::RuleValue> values)
 {
     push(static_cast<std::uint32_t>(step.value), numberOf(rule),
-         values.first(std::min<std::size_t>(values.size(), mostRuleValues)));
+         values.first(std::min<std::size_t>(values.size(), maxRuleValues)));
 }
 
 void RuleMarks::push(std::uint32_t step, std::uint8_t rule, std::span<const node::RuleValue> values)
 {
     const auto marks = size();
-    if (rule == mostRules || marks == most || step < (marks > 0 ? m_entries[marks - 1].step : 1U)) {
+    if (rule == maxRules || marks == maxCount || step < (marks > 0 ? m_entries[marks - 1].step : 1U)) {
         return;
     }
     auto form = values.size();

@@ -51,8 +51,8 @@ public:
     bool decode(BytesView);
 
     // Further marks, and those of further rules, are dropped.
-    static constexpr std::uint64_t most = 33'000'000;
-    static constexpr std::size_t mostRules = 255;
+    static constexpr std::uint64_t maxCount = 33'000'000;
+    static constexpr std::size_t maxRules = 255;
 
 private:
     struct Entry

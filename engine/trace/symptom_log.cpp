@@ -81,7 +81,7 @@ void SymptomNote::applyTo(std::vector<Symptom>& lasting) const
         *same = symptom;
     } else if (same != lasting.end()) {
         lasting.erase(same);
-    } else if (says == Says::Lasts && lasting.size() < 2 * mostSymptoms) {
+    } else if (says == Says::Lasts && lasting.size() < 2 * maxSymptoms) {
         lasting.push_back(symptom);
     }
 }
@@ -118,7 +118,7 @@ std::vector<std::string> SymptomLog::update(std::vector<Symptom> found, bool any
                                             Instant now)
 {
     std::ranges::stable_sort(found, {}, &Symptom::level);
-    found.resize(std::min(found.size(), mostSymptoms));
+    found.resize(std::min(found.size(), maxSymptoms));
     std::ranges::for_each(found, fitIntoNote);
     const auto has = [](const std::vector<Symptom>& all, const Symptom& symptom) {
         return sameSymptomIn(all, symptom) != all.end();

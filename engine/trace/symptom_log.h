@@ -23,7 +23,7 @@ constexpr const char* injectedSymptom = "injected";
 constexpr Duration disconnectedAfter = std::chrono::seconds(12);
 
 /// More are not told at one time.
-constexpr std::size_t mostSymptoms = 256;
+constexpr std::size_t maxSymptoms = 256;
 
 /// "alarm", "warning", "unwatched"
 std::string_view toText(Symptom::Level);

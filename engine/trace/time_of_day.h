@@ -26,6 +26,6 @@ std::optional<TimeOfDay> beginningOf(const Trace&);
 std::optional<TimeOfDay> timeOfDay(std::optional<TimeOfDay> beginning, Instant);
 
 /// A smaller difference between two machines' clocks cannot be told from the network's delay.
-constexpr Duration leastClockError = std::chrono::milliseconds(500);
+constexpr Duration minClockError = std::chrono::milliseconds(500);
 
 } // namespace lightcone::trace

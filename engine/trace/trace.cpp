@@ -83,7 +83,7 @@ describe::NodeNames About::names() const
 Trace::Trace(About about, std::shared_ptr<Vault> vault)
     : m_about(std::move(about))
     , m_vault(std::move(vault))
-    , m_chunks(mostChunks)
+    , m_chunks(maxChunks)
     , m_marks(std::make_unique<Marks>())
     , m_losses(std::make_unique<Losses>())
 {
@@ -110,7 +110,7 @@ void Trace::record(EventId id, Event event)
 {
     const auto index = m_size.load(std::memory_order_relaxed);
     check(id.value == index + 1, "events recorded in the order of their numbers");
-    check(index < mostEvents, "a trace of at most 268 million events");
+    check(index < maxEvents, "a trace of at most 268 million events");
     check(event.cause < id, "a cause that comes before its effect");
     if (isDrawn(event.node)) {
         m_about.drawn->add(event.node);

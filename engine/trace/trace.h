@@ -117,8 +117,8 @@ public:
     void setVault(std::shared_ptr<Vault> vault) { m_vault = std::move(vault); }
 
     static constexpr std::uint64_t chunkSize = 4096;
-    static constexpr std::uint64_t mostChunks = 1 << 16;
-    static constexpr std::uint64_t mostEvents = chunkSize * mostChunks;
+    static constexpr std::uint64_t maxChunks = 1 << 16;
+    static constexpr std::uint64_t maxEvents = chunkSize * maxChunks;
 
 private:
     struct Chunk

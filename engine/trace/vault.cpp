@@ -131,10 +131,10 @@ std::byte* Vault::room(std::size_t bytes)
     return place;
 }
 
-void Vault::begin(std::size_t least)
+void Vault::begin(std::size_t minimum)
 {
     Segment segment;
-    segment.size = std::max(m_segmentBytes, least);
+    segment.size = std::max(m_segmentBytes, minimum);
     segment.begin = m_inMemory == 0 ? map(segment.size) : nullptr;
     segment.mapped = segment.begin != nullptr;
     if (!segment.mapped) {

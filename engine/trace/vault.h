@@ -60,7 +60,7 @@ private:
     };
 
     Vault(std::filesystem::path folder, std::size_t segmentBytes);
-    void begin(std::size_t least);
+    void begin(std::size_t minimum);
     [[nodiscard]] std::byte* map(std::size_t bytes) const;
     const describe::ShapePtr& shared(const describe::ShapePtr&);
 

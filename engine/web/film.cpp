@@ -21,9 +21,9 @@ using std::chrono::milliseconds;
 
 /// The time between two key drawings of the nodes. Boards and timelines have every second one.
 constexpr Duration usualBeat = milliseconds(100);
-constexpr std::int64_t mostBeats = 2400; ///< a longer story has its key drawings further apart
+constexpr std::int64_t maxKeyframes = 2400; ///< a longer story has its key drawings further apart
 constexpr Duration fallingTime = milliseconds(700);
-constexpr std::size_t mostBoards = 4;
+constexpr std::size_t maxBoards = 4;
 
 /// One picture on one screen.
 struct Track
@@ -41,7 +41,7 @@ struct Track
 
 std::vector<Track> tracksOf(const Story& story)
 {
-    const auto boards = std::min(render::boardsOf(story.trace().about()).size(), mostBoards);
+    const auto boards = std::min(render::boardsOf(story.trace().about()).size(), maxBoards);
     std::vector<Track> tracks;
     for (const bool narrow : {false, true}) {
         if (story.recording.states) {
@@ -110,7 +110,7 @@ Script scriptOf(const Story& story, bool onlyStills)
             ways.emplace_back(lessons::stagedPacing(story.recording.trace, from, step.at)).length();
         from = step.at;
     }
-    const auto beat = std::max(usualBeat, whole / mostBeats);
+    const auto beat = std::max(usualBeat, whole / maxKeyframes);
     Script script;
     for (std::size_t i = 0; i < ways.size(); ++i) {
         const auto& way = ways[i];

@@ -28,7 +28,7 @@ namespace {
 using explain::episodes::Episode;
 
 constexpr double reportWidth = 960;
-constexpr std::size_t mostPictured = 12; ///< episodes; a ticket takes no large files
+constexpr std::size_t maxPicturedEpisodes = 12; ///< episodes; a ticket takes no large files
 
 /// Indexed by analysis::checkers::Standing.
 constexpr std::array verdictLabels{"not checked", "holds", "suspect", "violated"};
@@ -201,7 +201,7 @@ private:
             return std::tuple(episode.kind == explain::episodes::Kind::BrokenCheck,
                               episode.cost.unserved, episode.consequences.size());
         });
-        shown.resize(std::min(shown.size(), mostPictured));
+        shown.resize(std::min(shown.size(), maxPicturedEpisodes));
         std::ranges::sort(shown);
         std::vector<Moment> moments;
         moments.reserve(shown.size());

@@ -222,7 +222,7 @@ private:
     /// Messages that do not fit below the nodes get slides of their own.
     [[nodiscard]] Topic topicOf(const explain::episodes::Figure& figure, const Scene& scene) const
     {
-        constexpr double leastStage = 280;
+        constexpr double minStage = 280;
         Topic topic{{{figure.title, 24, ColorRole::Text, Typeface::UiBold}}};
         for (const auto& line : figure.lines) {
             topic.texts.push_back({line.text, 19});
@@ -234,7 +234,7 @@ private:
         }
         auto bands = explain::episodes::bandsOf(figure.strand, room.width, m_measure);
         const double above = room.height - bands.front().height - slideMargin;
-        if (m_run.recording.states && above >= leastStage) {
+        if (m_run.recording.states && above >= minStage) {
             auto both = scene.stage({0, 0, room.width, above});
             both.place(std::move(bands.front()), {0, above + slideMargin});
             both.height = room.height;

@@ -19,9 +19,9 @@ namespace {
 
 using trace::Kind;
 
-constexpr std::size_t mostSteps = 200;
-constexpr std::size_t mostFaultSteps = 24;
-constexpr std::uint64_t mostEvenSteps = 12;
+constexpr std::size_t maxSteps = 200;
+constexpr std::size_t maxFaultSteps = 24;
+constexpr std::uint64_t maxEvenSteps = 12;
 constexpr std::uint64_t eventsOfAStep = 60;
 constexpr std::uint64_t lookedBack = 2000; ///< events, for the notes of a step
 
@@ -76,7 +76,7 @@ std::string notesBetween(const Story& story, EventId after, EventId last)
 /// stay, and every n-th of the others.
 std::vector<Step> landmarkSteps(const Story& story, EventId last)
 {
-    constexpr int mostLines = 3;
+    constexpr int maxLines = 3;
     std::vector<Step> told;
     std::vector<Step> faults;
     int lines = 0;
@@ -95,12 +95,12 @@ std::vector<Step> landmarkSteps(const Story& story, EventId last)
                        } else {
                            faults.back().at = id;
                            ++lines;
-                           faults.back().text += lines <= mostLines ? "\n" + text
-                               : lines == mostLines + 1             ? "\n…"
+                           faults.back().text += lines <= maxLines ? "\n" + text
+                               : lines == maxLines + 1             ? "\n…"
                                                                     : "";
                        }
                    });
-    const auto every = faults.size() / mostFaultSteps + 1;
+    const auto every = faults.size() / maxFaultSteps + 1;
     for (std::size_t i = 0; i < faults.size(); i += every) {
         told.push_back(std::move(faults[i]));
     }
@@ -110,7 +110,7 @@ std::vector<Step> landmarkSteps(const Story& story, EventId last)
 
 std::vector<Step> stepsOfRun(const Story& story, EventId last)
 {
-    const auto room = std::max(eventsOfAStep, (last.value - story.from.value) / mostEvenSteps);
+    const auto room = std::max(eventsOfAStep, (last.value - story.from.value) / maxEvenSteps);
     std::vector<Step> steps;
     const auto pass = [&](EventId to) {
         const auto after = steps.empty() ? to : steps.back().at;
@@ -320,9 +320,9 @@ Result<Story> storyOf(const Source& source, const Progress& progress)
     if (story->steps.empty()) {
         story->steps = stepsOfRun(*story, last);
     }
-    if (story->steps.size() > mostSteps) {
+    if (story->steps.size() > maxSteps) {
         return fail(fmt::format("expected at most {} steps, found {}: export a shorter time range",
-                                mostSteps, story->steps.size()));
+                                maxSteps, story->steps.size()));
     }
     for (auto& step : story->steps) {
         step.stands = std::max(step.stands, scenario::pacing::readingTime(step.text));

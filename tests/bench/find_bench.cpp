@@ -11,7 +11,7 @@
 namespace lightcone::search::find {
 namespace {
 
-void measure(const std::string& protocol, const std::string& mistake, Duration most)
+void measure(const std::string& protocol, const std::string& mistake, Duration maximum)
 {
     const auto parsed =
         scenario::parser::parseScenario(fmt::format("cluster {} mistake={}\n", protocol, mistake));
@@ -21,7 +21,7 @@ void measure(const std::string& protocol, const std::string& mistake, Duration m
         return;
     }
     Search goal;
-    goal.time = most;
+    goal.time = maximum;
     const auto findings = search(*plan, goal);
     if (!findings) {
         std::cout << mistake << ": " << findings.error().text() << '\n';
@@ -29,7 +29,7 @@ void measure(const std::string& protocol, const std::string& mistake, Duration m
     }
     std::cout << fmt::format("| {} | {} | ", protocol, mistake);
     if (findings->list.empty()) {
-        std::cout << fmt::format("not within {} | {} | |\n", toText(most), findings->steps);
+        std::cout << fmt::format("not within {} | {} | |\n", toText(maximum), findings->steps);
     } else {
         const auto& first = findings->list.front();
         const auto lines = std::count(first.scenario.begin(), first.scenario.end(), '\n');

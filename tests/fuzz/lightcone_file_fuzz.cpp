@@ -20,7 +20,7 @@ using namespace lightcone;
 using namespace lightcone::trace;
 using namespace lightcone::trace::formats;
 
-constexpr std::uint64_t mostLookedAt = 300;
+constexpr std::uint64_t maxLookedAt = 300;
 
 void stamp(Bytes& file, std::size_t at, std::uint64_t number, std::size_t size)
 {
@@ -56,7 +56,7 @@ Bytes reseal(Bytes file)
 void lookAt(const Opened& opened)
 {
     const auto& trace = *opened.trace;
-    const auto last = std::min(trace.size(), mostLookedAt);
+    const auto last = std::min(trace.size(), maxLookedAt);
     for (std::uint64_t id = 1; id <= last; ++id) {
         const auto& event = trace[EventId(id)];
         check(event.cause.value < id, "a cause before its event");
@@ -116,7 +116,7 @@ void open(Bytes bytes)
         return;
     }
     lookAt(*opened);
-    if (opened->trace->size() <= mostLookedAt) {
+    if (opened->trace->size() <= maxLookedAt) {
         saveAndOpenAgain(*opened);
     }
 }

@@ -55,7 +55,7 @@ void drain(Link& link, FrameReader& reader, Instant now)
 void run(BytesView bytes, Link link)
 {
     LinkSettings settings;
-    FrameReader reader(settings.mostFrame);
+    FrameReader reader(settings.maxFrameBytes);
     Instant now{};
     while (!bytes.empty()) {
         const auto size = std::max<std::size_t>(1, static_cast<unsigned char>(bytes.front()));

@@ -16,7 +16,7 @@ using namespace lightcone;
 using namespace lightcone::real::logs;
 
 constexpr std::size_t longestText = 4096;
-constexpr std::uint64_t mostUnpacked = 1 << 16;
+constexpr std::uint64_t maxUnpacked = 1 << 16;
 
 /// Ends a mapping that stands before the log.
 constexpr std::string_view mappingEnd = "\n%%\n";
@@ -79,7 +79,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         options.mapping = *mapping;
         text.remove_prefix(end + mappingEnd.size());
     }
-    const auto input = inputOf("a.log", std::string(text), mostUnpacked);
+    const auto input = inputOf("a.log", std::string(text), maxUnpacked);
     if (!input) {
         return 0;
     }

@@ -6,12 +6,12 @@
 
 namespace lightcone::test {
 
-Keyframes::Keyframes(World begin, std::uint64_t every, std::size_t most)
+Keyframes::Keyframes(World begin, std::uint64_t every, std::size_t maximum)
     : m_every(every)
-    , m_most(most)
+    , m_maximum(maximum)
     , m_next(begin.last().value + every)
 {
-    check(every > 0 && most > 1, "keyframes at some distance");
+    check(every > 0 && maximum > 1, "keyframes at some distance");
     m_frames.push_back({std::make_shared<const World>(std::move(begin)), 0});
 }
 
@@ -73,7 +73,7 @@ Keyframes Keyframes::upTo(EventId last) const
 void Keyframes::keep(const World& world)
 {
     m_frames.push_back({std::make_shared<const World>(world), m_interventions.size()});
-    if (m_frames.size() > m_most) {
+    if (m_frames.size() > m_maximum) {
         thin();
     }
     m_next = EventId(world.last().value + m_every);

@@ -36,7 +36,7 @@ class Keyframes
 public:
     /// Begins with a world without interventions since its newest event. Keeps at most `most`
     /// worlds. Above that, it removes every second one and doubles the distance.
-    explicit Keyframes(World begin, std::uint64_t every = 16384, std::size_t most = 256);
+    explicit Keyframes(World begin, std::uint64_t every = 16384, std::size_t maximum = 256);
 
     /// Applies an intervention to the run's world and records it.
     Result<void> apply(World&, const Action&, std::string_view text, trace::Sink*);
@@ -73,7 +73,7 @@ private:
     void thin();
 
     std::uint64_t m_every;
-    std::size_t m_most;
+    std::size_t m_maximum;
     EventId m_next;
     std::vector<Frame> m_frames;
     std::vector<Intervention> m_interventions;

@@ -205,7 +205,7 @@ private:
             }
             m_world.step(&m_sink);
             observe();
-            if (++m_steps > mostSteps) {
+            if (++m_steps > maxSteps) {
                 fail("the run does not come to its end: messages breed messages");
             }
         }
@@ -253,7 +253,7 @@ private:
                                 toText(m_world.instant()), problem);
     }
 
-    static constexpr std::uint64_t mostSteps = 20'000'000;
+    static constexpr std::uint64_t maxSteps = 20'000'000;
 
     SeedPlan m_plan;
     Dice m_dice;

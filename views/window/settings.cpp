@@ -11,8 +11,8 @@
 namespace lightcone::window {
 namespace {
 
-constexpr int mostFiles = 10;
-constexpr int mostQuestions = 20;
+constexpr int maxRecentFiles = 10;
+constexpr int maxRecentQueries = 20;
 
 /// "lesson/finished/raft/an_election": the same wherever the program is installed.
 QString finishedKey(const QString& lesson)
@@ -123,12 +123,12 @@ void Settings::setPlacement(const QString& protocol, const QString& placement)
     m_settings.setValue(QStringLiteral("placement/") + protocol, placement);
 }
 
-void Settings::push(const QString& key, const QString& entry, int most)
+void Settings::push(const QString& key, const QString& entry, int maximum)
 {
     auto list = m_settings.value(key).toStringList();
     list.removeAll(entry);
     list.prepend(entry);
-    m_settings.setValue(key, QStringList(list.mid(0, most)));
+    m_settings.setValue(key, QStringList(list.mid(0, maximum)));
 }
 
 QStringList Settings::recent() const
@@ -145,7 +145,7 @@ QStringList Settings::recent() const
 
 void Settings::opened(const QString& path)
 {
-    push(QStringLiteral("files/recent"), QFileInfo(path).absoluteFilePath(), mostFiles);
+    push(QStringLiteral("files/recent"), QFileInfo(path).absoluteFilePath(), maxRecentFiles);
 }
 
 void Settings::forgetRecent()
@@ -197,7 +197,7 @@ QStringList Settings::questions() const
 
 void Settings::asked(const QString& question)
 {
-    push(QStringLiteral("run/until"), question, mostQuestions);
+    push(QStringLiteral("run/until"), question, maxRecentQueries);
 }
 
 dialogs::connect::Remembered Settings::connection() const

@@ -123,7 +123,7 @@ public:
     std::optional<real::programs::Repeated> repeated;
 
 private:
-    void push(const QString& key, const QString& entry, int most);
+    void push(const QString& key, const QString& entry, int maximum);
 
     mutable QSettings m_settings;
 };

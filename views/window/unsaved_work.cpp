@@ -27,7 +27,7 @@ bool hasNotes(const common::run::RunView& run)
 
 std::vector<trace::Annotation> UnsavedWork::notesOf(const session::Branch& branch)
 {
-    return branch.trace->annotations().upTo(EventId(trace::Trace::mostEvents));
+    return branch.trace->annotations().upTo(EventId(trace::Trace::maxEvents));
 }
 
 void UnsavedWork::begin(const common::run::RunView& run)

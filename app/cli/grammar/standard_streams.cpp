@@ -37,7 +37,7 @@ std::string_view extensionOfContent(std::string_view head)
 }
 
 /// The copy and what is read from it must both fit into the memory.
-std::uint64_t mostInputBytes()
+std::uint64_t maxInputBytes()
 {
     rlimit limit{RLIM_INFINITY, RLIM_INFINITY};
     ::getrlimit(RLIMIT_AS, &limit);
@@ -60,7 +60,7 @@ std::string claimStandardInput()
     if (static bool isClaimed = false; std::exchange(isClaimed, true)) {
         refuse("expected - for only one input");
     }
-    const auto most = mostInputBytes();
+    const auto maximum = maxInputBytes();
     const int copy = ::memfd_create("standard input", 0);
     requireOfInput(copy >= 0);
     std::string piece(1 << 20, '\0');
@@ -70,10 +70,10 @@ std::string claimStandardInput()
             extensionOfInput = extensionOfContent({piece.data(), count});
         }
         size += count;
-        if (size > most) {
+        if (size > maximum) {
             refuse(fmt::format("expected at most {} MiB on the standard input, half of the memory "
                                "that this process may use",
-                               most >> 20));
+                               maximum >> 20));
         }
         requireOfInput(::write(copy, piece.data(), count) == static_cast<ssize_t>(count));
     }

@@ -20,8 +20,8 @@ using analysis::history::Ending;
 using analysis::history::History;
 using analysis::history::Operation;
 
-constexpr std::size_t mostShown = 40; ///< the most operations of an order that are printed
-constexpr std::size_t mostNamed = 5; ///< keys in a list
+constexpr std::size_t maxPrintedOperations = 40; ///< the most operations of an order that are printed
+constexpr std::size_t maxListedKeys = 5; ///< keys in a list
 
 struct Counts
 {
@@ -57,7 +57,7 @@ void printOrder(const CheckReport& report, const KeyJudgement& key)
     std::cout << fmt::format("  longest linearizable prefix for {}: {} of {}\n",
                              nameOf(report, key), key.order.size(),
                              language::counted(key.operations, "operation"));
-    const auto skipped = key.order.size() - std::min(key.order.size(), mostShown);
+    const auto skipped = key.order.size() - std::min(key.order.size(), maxPrintedOperations);
     if (skipped > 0) {
         std::cout << fmt::format("    … {} earlier\n", skipped);
     }
@@ -86,8 +86,8 @@ void printAssumption(const CheckReport& report)
     if (assumed.empty()) {
         return;
     }
-    const bool more = assumed.size() > mostNamed;
-    assumed.resize(std::min(assumed.size(), mostNamed));
+    const bool more = assumed.size() > maxListedKeys;
+    assumed.resize(std::min(assumed.size(), maxListedKeys));
     std::cout << fmt::format("  assumed initial state: {}{}\n", fmt::join(assumed, ", "),
                              more ? ", and so on" : "");
     if (!report.initials.empty()) {
@@ -132,10 +132,10 @@ void printEvidence(const CheckReport& report)
     }
     if (!unanswered.empty()) {
         const auto all = unanswered.size();
-        unanswered.resize(std::min(all, mostNamed));
+        unanswered.resize(std::min(all, maxListedKeys));
         std::cout << fmt::format("  no operation completed on {}: {}{}\n",
                                  language::counted(all, "key"), fmt::join(unanswered, ", "),
-                                 all > mostNamed ? ", …" : "");
+                                 all > maxListedKeys ? ", …" : "");
     }
 }
 

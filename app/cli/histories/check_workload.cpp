@@ -11,7 +11,7 @@ namespace lightcone::cli {
 
 namespace {
 
-constexpr std::size_t mostPrintedOfARule = 3;
+constexpr std::size_t maxPrintedPerRule = 3;
 
 std::uint64_t lineOrEvent(std::uint64_t event, const EventLines& lines)
 {
@@ -46,7 +46,7 @@ void printWorkload(const analysis::checkers::JudgedHistory& judged, int status)
     std::map<std::string_view, std::size_t> counts;
     std::size_t hidden = 0;
     for (const auto& breach : verdict.breaches) {
-        if (++counts[breach.rule] > mostPrintedOfARule) {
+        if (++counts[breach.rule] > maxPrintedPerRule) {
             ++hidden;
         } else if (breach.explanation.steps.empty()) {
             std::cout << fmt::format("  {}: {}{}\n", breach.rule, breach.text,

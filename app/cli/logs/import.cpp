@@ -26,9 +26,9 @@ namespace {
 
 using analysis::checkers::Standing;
 
-constexpr std::size_t mostSummariesPrinted = 10;
-constexpr std::size_t mostRunsSummarised = 3;
-constexpr std::size_t mostNodesPrinted = 12;
+constexpr std::size_t maxSummariesPrinted = 10;
+constexpr std::size_t maxRunsSummarised = 3;
+constexpr std::size_t maxNodesPrinted = 12;
 
 /// What became of a rule or an expectation.
 struct LogFinding
@@ -182,7 +182,7 @@ void printSummaries(const JudgedLog& log, const Options& given)
 {
     const auto runs = given.has("run") ? 1 : log.numbered.of;
     const auto shown =
-        std::min(log.summaries.size(), runs > mostRunsSummarised ? 0 : mostSummariesPrinted / runs);
+        std::min(log.summaries.size(), runs > maxRunsSummarised ? 0 : maxSummariesPrinted / runs);
     if (shown < log.summaries.size()) {
         printLogLine("  ",
                      fmt::format("{} omitted; --json lists all episodes",
@@ -234,10 +234,10 @@ void printJudgedLog(const JudgedLog& log, const Options& given)
                     report.notUnderstood));
     std::vector<std::string> nodes;
     for (const auto& member : about.members) {
-        nodes.push_back(nodes.size() < mostNodesPrinted
+        nodes.push_back(nodes.size() < maxNodesPrinted
                             ? member.name
-                            : fmt::format("and {} more", about.members.size() - mostNodesPrinted));
-        if (nodes.size() > mostNodesPrinted) {
+                            : fmt::format("and {} more", about.members.size() - maxNodesPrinted));
+        if (nodes.size() > maxNodesPrinted) {
             break;
         }
     }

@@ -110,7 +110,7 @@ std::string limitsOfWatch(const session::Following& following)
         return (following.bytes == 0
                     ? "the steps of a node cannot be replayed"
                     : fmt::format("the nodes hold {}, more than {}", size(following.bytes),
-                                  size(following.mostBytes)))
+                                  size(following.maxBytes)))
             + ", so only the nodes' status is polled: messages and checks are not available";
     }
     if (following.kind == Kind::PollsFirst) {

@@ -30,7 +30,7 @@ std::string branchesTo(const std::vector<StoryStep>& steps, std::size_t place)
 
 void printStory(const real::programs::Story& story)
 {
-    constexpr std::size_t mostListed = 10;
+    constexpr std::size_t maxListed = 10;
     std::cout << story.headline << '\n';
     for (std::size_t i = 0; i < story.steps.size(); ++i) {
         const auto& step = story.steps[i];
@@ -47,11 +47,11 @@ void printStory(const real::programs::Story& story)
                                  story.subject, story.lost.size());
     } else if (!story.ofCounter && story.lost != std::vector{story.subject}
                && !story.lost.empty()) {
-        const std::span listed(story.lost.data(), std::min(story.lost.size(), mostListed));
+        const std::span listed(story.lost.data(), std::min(story.lost.size(), maxListed));
         std::cout << fmt::format("Values missing on some nodes: {}{}; --value selects one.\n",
                                  fmt::join(listed, ", "),
-                                 story.lost.size() > mostListed
-                                     ? fmt::format(" and {} more", story.lost.size() - mostListed)
+                                 story.lost.size() > maxListed
+                                     ? fmt::format(" and {} more", story.lost.size() - maxListed)
                                      : "");
     }
 }

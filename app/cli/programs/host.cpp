@@ -24,7 +24,7 @@ namespace lightcone::cli {
 
 namespace {
 
-constexpr std::size_t mostBreachesShown = 10;
+constexpr std::size_t maxViolationsShown = 10;
 
 /// A number, with or without its unit.
 std::optional<double> numberWith(std::string_view text, std::string_view unit)
@@ -191,8 +191,8 @@ void printFigures(const real::programs::Finished& run)
                              language::counted(figures.operations, "operation"));
     if (const auto& stable = figures.stable) {
         std::cout << fmt::format(
-            "  stable latencies in ms: min {}, median {}, p95 {}, p99 {}, max {}\n", stable->least,
-            stable->median, stable->p95, stable->p99, stable->most);
+            "  stable latencies in ms: min {}, median {}, p95 {}, p99 {}, max {}\n", stable->min,
+            stable->median, stable->p95, stable->p99, stable->max);
     }
 }
 
@@ -207,11 +207,11 @@ boost::json::object jsonOfFigures(const real::programs::Figures& figures)
                             {"reachedRate", figures.reachedRate},
                             {"stableLatenciesMs", nullptr}};
     if (const auto& stable = figures.stable) {
-        all["stableLatenciesMs"] = boost::json::object{{"least", stable->least},
+        all["stableLatenciesMs"] = boost::json::object{{"least", stable->min},
                                                        {"median", stable->median},
                                                        {"p95", stable->p95},
                                                        {"p99", stable->p99},
-                                                       {"longest", stable->most}};
+                                                       {"longest", stable->max}};
     }
     return all;
 }
@@ -232,15 +232,15 @@ void print(const real::programs::Settings& settings, const Reported& reported,
     if (!run.problem.empty()) {
         std::cout << "  " << run.problem << '\n';
     }
-    for (std::size_t i = 0; i < std::min(breaches.size(), mostBreachesShown); ++i) {
+    for (std::size_t i = 0; i < std::min(breaches.size(), maxViolationsShown); ++i) {
         const auto& breach = breaches[i];
         const bool named = !breach.explanation.anomaly.empty(); // in its text
         std::cout << fmt::format("  {}{}{}\n{}", named ? "" : breach.rule + ": ", breach.text,
                                  placeText(*run.trace, breach.event),
                                  explanationText(breach.explanation));
     }
-    if (breaches.size() > mostBreachesShown) {
-        std::cout << fmt::format("  … and {} more\n", breaches.size() - mostBreachesShown);
+    if (breaches.size() > maxViolationsShown) {
+        std::cout << fmt::format("  … and {} more\n", breaches.size() - maxViolationsShown);
     }
     printRemarks(settings.scenario.file, *run.trace, run.remarks);
     printFailures(settings.scenario.file, failuresOf(run.lines));

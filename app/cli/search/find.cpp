@@ -190,8 +190,8 @@ Search searchOf(const Options& given)
         }
     }
     search.threads = given.get<unsigned>("threads");
-    constexpr unsigned mostThreads = 1024;
-    if (search.threads > mostThreads) {
+    constexpr unsigned maxThreads = 1024;
+    if (search.threads > maxThreads) {
         refuse("--threads: expected a number from 0 to 1024");
     }
     return search;
@@ -261,7 +261,7 @@ void warnOfGaps(const Findings& findings)
         std::cerr << fmt::format("lightcone-cli find: stopped {} of {} after {} steps, without "
                                  "checking the final state\n",
                                  findings.unfinished, language::counted(findings.runs, "run"),
-                                 search::find::mostStepsOfRun);
+                                 search::find::maxStepsPerRun);
     }
 }
 

@@ -201,7 +201,7 @@ void writeFigure(std::ostream& out, const session::Recording& recording, const O
         return;
     }
     const auto text = explain::episodes::mermaidOf(figures, imprint);
-    if (text.size() > trace::formats::mostMermaidCharacters) {
+    if (text.size() > trace::formats::maxMermaidCharacters) {
         warnOf({"Mermaid may refuse a diagram of this length: write one episode at a time"});
     }
     out << text;
@@ -310,11 +310,11 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
         writePage(out, sourceOf(recording, excerpt, given), name == "report");
         return {};
     }
-    excerpt.tooLong = [&name](std::size_t written, std::size_t most) {
+    excerpt.tooLong = [&name](std::size_t written, std::size_t maximum) {
         std::cerr << fmt::format(
             "lightcone-cli export: the result has {} characters, and {} draws at most {} by "
             "default: write less with --from, --until or --where, or fold it with --episode all\n",
-            written, name, most);
+            written, name, maximum);
     };
     const ShownWork shown("exporting");
     excerpt.progress = shown.work();

@@ -117,10 +117,10 @@ void printLevels(const Totals& totals, const trace::About& about)
     }
     std::cout << fmt::format("\n  {:<28}{:>10}{:>12}\n", "node state", "max", "node");
     for (const auto& level : levels) {
-        const auto most = level.time
-            ? trace::durationText(Duration(static_cast<std::int64_t>(level.most)))
-            : fmt::format("{:.6g}", level.most);
-        std::cout << fmt::format("  {:<28}{:>10}{:>12}\n", level.path, most,
+        const auto maximum = level.time
+            ? trace::durationText(Duration(static_cast<std::int64_t>(level.peak)))
+            : fmt::format("{:.6g}", level.peak);
+        std::cout << fmt::format("  {:<28}{:>10}{:>12}\n", level.path, maximum,
                                  level.node ? about.nameOf(level.node) : "");
     }
 }
@@ -224,7 +224,7 @@ boost::json::object toJson(const std::string& file, const session::Recording& re
     for (const auto& level : totals.ofStates.levels) {
         levels.push_back(boost::json::object{{"level", level.path},
                                              {"unit", level.time ? "nanoseconds" : "count"},
-                                             {"most", level.most},
+                                             {"most", level.peak},
                                              {"node", about.nameOf(level.node)}});
     }
     return {{"file", file},

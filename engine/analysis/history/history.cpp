@@ -118,7 +118,7 @@ std::string plain(std::string_view datum)
 
 std::string shown(const Datum& datum)
 {
-    constexpr std::size_t most = 100;
+    constexpr std::size_t maximum = 100;
     constexpr std::size_t part = 40;
     if (!datum) {
         return "nothing";
@@ -127,7 +127,7 @@ std::string shown(const Datum& datum)
     if (datum->view().starts_with('"') && needsQuotes(text)) {
         text = datum->str();
     }
-    if (text.size() <= most) {
+    if (text.size() <= maximum) {
         return text;
     }
     auto end = std::string_view(text).substr(text.size() - part);

@@ -78,7 +78,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t mostInside = 15;
+    static constexpr std::size_t maxInlineSize = 15;
     static constexpr char outside = 16; ///< the last byte in this case; otherwise it is the size
 
     [[nodiscard]] bool isOutside() const { return m_bytes.back() == outside; }
@@ -93,7 +93,7 @@ private:
 
     void store(std::string_view text)
     {
-        if (text.size() <= mostInside) {
+        if (text.size() <= maxInlineSize) {
             text.copy(m_bytes.data(), text.size());
             m_bytes.back() = static_cast<char>(text.size());
             return;
@@ -106,7 +106,7 @@ private:
         m_bytes.back() = outside;
     }
 
-    alignas(char*) std::array<char, mostInside + 1> m_bytes{};
+    alignas(char*) std::array<char, maxInlineSize + 1> m_bytes{};
 };
 
 } // namespace lightcone::analysis::history

@@ -17,7 +17,7 @@ using describe::Value;
 namespace {
 
 constexpr double unknown = std::numeric_limits<double>::quiet_NaN();
-constexpr std::size_t mostRows = 20'000;
+constexpr std::size_t maxSampleRows = 20'000;
 
 const Shape& held(const Shape& shape)
 {
@@ -136,7 +136,7 @@ void Readings::keep(EventId event, const trace::ClusterState& state)
             row[i] = farthest - row[i];
         }
     }
-    if (m_rows.size() >= mostRows) {
+    if (m_rows.size() >= maxSampleRows) {
         m_rows.clear();
     }
     m_rows[event] = std::move(row);

@@ -169,8 +169,8 @@ std::vector<Reading> readingsOf(const Totals& totals)
             }
         } else if (row.measure == Measure::Highest) {
             for (const auto& level : totals.ofStates.levels) {
-                add(level.path, level.most);
-                const bool isWhole = level.most == std::floor(level.most);
+                add(level.path, level.peak);
+                const bool isWhole = level.peak == std::floor(level.peak);
                 rows.back().unit = level.time ? Unit::Time : isWhole ? Unit::Count : Unit::Ratio;
             }
         } else {

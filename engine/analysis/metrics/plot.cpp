@@ -14,7 +14,7 @@ namespace {
 constexpr double nothing = std::numeric_limits<double>::quiet_NaN();
 
 /// How many message types have their own line.
-constexpr std::size_t mostKinds = 8;
+constexpr std::size_t maxPlottedKinds = 8;
 
 std::int64_t countOf(Instant at)
 {
@@ -227,7 +227,7 @@ std::vector<Line> byKind(const Meter& meter, const Cut& cut, Counts MessageKind:
     std::vector<Line> result;
     Line others{otherKinds, std::vector<double>(cut.count, 0)};
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (i < mostKinds) {
+        if (i < maxPlottedKinds) {
             result.push_back(std::move(lines[i].second));
             continue;
         }
@@ -235,7 +235,7 @@ std::vector<Line> byKind(const Meter& meter, const Cut& cut, Counts MessageKind:
             others.values[bucket] += lines[i].second.values[bucket];
         }
     }
-    if (lines.size() > mostKinds) {
+    if (lines.size() > maxPlottedKinds) {
         result.push_back(std::move(others));
     }
     for (auto& line : result) {
@@ -270,13 +270,13 @@ std::vector<Line> byNode(const Meter& meter, const Cut& cut, Counts NodeWork::*w
 
 } // namespace
 
-Cut Cut::of(const Window& window, std::size_t most)
+Cut Cut::of(const Window& window, std::size_t maximum)
 {
     const auto from = countOf(window.from);
     const auto to = std::max(countOf(window.to), from + 1);
     Cut cut;
     const auto buckets = [&] { return ((to - 1) >> cut.k) - (from >> cut.k) + 1; };
-    while (buckets() > static_cast<std::int64_t>(std::max<std::size_t>(most, 1)) && cut.k < 62) {
+    while (buckets() > static_cast<std::int64_t>(std::max<std::size_t>(maximum, 1)) && cut.k < 62) {
         ++cut.k;
     }
     cut.first = from >> cut.k;

@@ -20,7 +20,7 @@ struct Cut
     std::size_t count = 0;
 
     /// The widest buckets that give at most `most` of them, at least one.
-    static Cut of(const Window&, std::size_t most);
+    static Cut of(const Window&, std::size_t maximum);
 
     [[nodiscard]] Instant begin(std::size_t bucket) const;
     [[nodiscard]] Instant middle(std::size_t bucket) const;

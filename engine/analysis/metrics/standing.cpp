@@ -14,7 +14,7 @@ namespace {
 
 using describe::Facet;
 
-constexpr std::uint64_t mostMoments = 4096;
+constexpr std::uint64_t maxMoments = 4096;
 
 std::vector<Gauge> listsOf(const describe::ShapePtr& state)
 {
@@ -30,7 +30,7 @@ std::vector<Gauge> listsOf(const describe::ShapePtr& state)
 std::vector<EventId> momentsBetween(EventId first, EventId last)
 {
     const auto events = last.value - first.value;
-    const auto count = std::min(events, mostMoments);
+    const auto count = std::min(events, maxMoments);
     std::vector<EventId> moments(first ? 1 : 0, first);
     for (std::uint64_t i = 1; i <= count; ++i) {
         moments.emplace_back(first.value + events * i / count);
@@ -94,8 +94,8 @@ public:
             for (std::size_t i = 0; i < m_levels.size(); ++i) {
                 auto& highest = all.levels[i];
                 if (const auto value = valueOf(m_levels[i], member, members);
-                    value > highest.most) {
-                    highest.most = value;
+                    value > highest.peak) {
+                    highest.peak = value;
                     highest.node = member;
                 }
             }

@@ -24,7 +24,7 @@ struct Highest
 {
     std::string path; ///< "lagTime"
     bool time = false; ///< in nanoseconds
-    double most = 0;
+    double peak = 0;
     NodeId node{}; ///< none: it was always zero
     friend bool operator==(const Highest&, const Highest&) = default;
 };

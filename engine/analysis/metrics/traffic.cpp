@@ -36,7 +36,7 @@ Traffic::Traffic(Instant origin, unsigned k)
 bool Traffic::place(Instant at)
 {
     auto bucket = (at.time_since_epoch().count() >> m_width) - m_first;
-    while (bucket >= static_cast<std::int64_t>(most)) {
+    while (bucket >= static_cast<std::int64_t>(maxBuckets)) {
         widen();
         bucket = (at.time_since_epoch().count() >> m_width) - m_first;
     }

@@ -46,7 +46,7 @@ struct NodeWork
 class Traffic
 {
 public:
-    static constexpr std::size_t most = 4096;
+    static constexpr std::size_t maxBuckets = 4096;
     static constexpr unsigned finest = 10; ///< 2^10 ns, about a microsecond
 
     /// Bucket 0 begins at the origin, rounded down to a multiple of the width.

@@ -9,8 +9,8 @@
 namespace lightcone::analysis::query {
 namespace {
 
-constexpr std::size_t mostPartsShown = 4;
-constexpr std::size_t mostValuesShown = 12;
+constexpr std::size_t maxPartsShown = 4;
+constexpr std::size_t maxValuesShown = 12;
 
 using Parts = std::vector<const Expression*>;
 
@@ -21,10 +21,10 @@ std::string_view sourceOf(const Expression& expression, std::string_view query)
 }
 
 /// The first texts, and a sign that there are more.
-std::string listed(std::vector<std::string> texts, std::size_t most, std::string_view between)
+std::string listed(std::vector<std::string> texts, std::size_t maximum, std::string_view between)
 {
-    if (texts.size() > most) {
-        texts.resize(most);
+    if (texts.size() > maximum) {
+        texts.resize(maximum);
         texts.emplace_back("…");
     }
     return fmt::format("{}", fmt::join(texts, between));
@@ -77,12 +77,12 @@ public:
         read(part, place);
     }
 
-    [[nodiscard]] std::string text() const { return listed(m_values, mostValuesShown, ", "); }
+    [[nodiscard]] std::string text() const { return listed(m_values, maxValuesShown, ", "); }
 
 private:
     void read(const Expression& expression, const EvaluationTarget& place)
     {
-        if (m_values.size() > mostValuesShown) {
+        if (m_values.size() > maxValuesShown) {
             return;
         }
         switch (expression.operation) {
@@ -189,7 +189,7 @@ std::string explained(const Expression& condition, std::string_view query, Evalu
     Parts parts;
     addDecisive(condition, place, parts);
     std::vector<std::string> texts;
-    for (const auto* part : std::span(parts).first(std::min(parts.size(), mostPartsShown + 1))) {
+    for (const auto* part : std::span(parts).first(std::min(parts.size(), maxPartsShown + 1))) {
         const auto source = sourceOf(*part, query);
         const auto values = ValuesRead(query, *part, place).text();
         texts.push_back(source == query && !values.empty()
@@ -197,7 +197,7 @@ std::string explained(const Expression& condition, std::string_view query, Evalu
                             : fmt::format("'{}' is {}{}", source, isTrue(*part, place),
                                           values.empty() ? "" : " (" + values + ")"));
     }
-    return listed(std::move(texts), mostPartsShown, "; ");
+    return listed(std::move(texts), maxPartsShown, "; ");
 }
 
 /// The parts of an "and" that ask only about events.
@@ -225,7 +225,7 @@ std::string falseStatesOf(const Expression& root, std::string_view query,
             texts.push_back(explained(part, query, place));
         }
     }
-    return listed(std::move(texts), mostPartsShown, "; ");
+    return listed(std::move(texts), maxPartsShown, "; ");
 }
 
 } // namespace
@@ -248,7 +248,7 @@ std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, E
     }
     // The nearest event is the newest of those that fulfil the most parts, from the left.
     const auto parts = eventPartsOf(*m_root);
-    std::size_t most = 0;
+    std::size_t maximum = 0;
     EventId nearest;
     std::vector<bool> itsPast;
     EventFilter filter(*this, trace);
@@ -258,8 +258,8 @@ std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, E
         const auto fulfilled = static_cast<std::size_t>(
             std::ranges::find_if(parts, [&](const auto* part) { return !isTrue(*part, place); })
             - parts.begin());
-        if (fulfilled > 0 && fulfilled >= most) {
-            most = fulfilled;
+        if (fulfilled > 0 && fulfilled >= maximum) {
+            maximum = fulfilled;
             nearest = id;
             itsPast = filter.m_before;
         }
@@ -268,10 +268,10 @@ std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, E
         return fmt::format("no event from #{} to #{} fits '{}'", after.value + 1, last.value,
                            sourceOf(*parts.front(), m_text));
     }
-    if (most < parts.size()) {
+    if (maximum < parts.size()) {
         filter.m_before = itsPast;
         return fmt::format("event #{} comes nearest, where {}", nearest.value,
-                           explained(*parts[most], m_text, filter.targetAt(nearest, nullptr)));
+                           explained(*parts[maximum], m_text, filter.targetAt(nearest, nullptr)));
     }
     const auto states = falseStatesOf(*m_root, m_text, filter.targetAt(last, &cluster));
     return states.empty() ? "no event fits together with the states of its moment"

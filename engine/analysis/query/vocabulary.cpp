@@ -207,21 +207,21 @@ Types messageTypes(const node::Card& card, std::string_view path)
 
 std::string oneOf(const std::vector<std::string>& words, std::string_view found)
 {
-    constexpr std::size_t most = 8;
+    constexpr std::size_t maximum = 8;
     auto nearest = words;
-    if (nearest.size() > most) {
+    if (nearest.size() > maximum) {
         std::stable_sort(nearest.begin(), nearest.end(),
                          [&](const std::string& a, const std::string& b) {
                              return distance(a, found) < distance(b, found);
                          });
-        nearest.resize(most);
+        nearest.resize(maximum);
     }
     std::string text;
     for (std::size_t i = 0; i < nearest.size(); ++i) {
         const bool last = i + 1 == nearest.size();
-        text += (i == 0 ? "" : last && words.size() <= most ? " or " : ", ") + nearest[i];
+        text += (i == 0 ? "" : last && words.size() <= maximum ? " or " : ", ") + nearest[i];
     }
-    return words.size() > most ? text + ", …" : text;
+    return words.size() > maximum ? text + ", …" : text;
 }
 
 std::vector<std::string> vocabulary(const Context& context)

@@ -16,13 +16,13 @@ Duration sumOf(const std::vector<Share>& shares)
 
 void addOwnShares(std::vector<Share>& shares, const Path& path)
 {
-    constexpr std::size_t most = 8;
+    constexpr std::size_t maximum = 8;
     for (const auto& leg : path.legs) {
         if (leg.kind != Leg::Kind::Line && hasObstacles(leg.cause)) {
             addShare(shares, leg.share());
         }
     }
-    shares.resize(std::min(shares.size(), most));
+    shares.resize(std::min(shares.size(), maximum));
 }
 
 } // namespace
@@ -71,7 +71,7 @@ void Analysis::begin(const Request& request)
         m_backlog.isOn = !m_requests.inLine().empty();
         return;
     }
-    if (request.begun - m_backlog.readAt > std::max(wait, Availability::leastPatience) / 4) {
+    if (request.begun - m_backlog.readAt > std::max(wait, Availability::minOutageThreshold) / 4) {
         m_backlog.running = sharesOfRunning(request.begun);
         m_backlog.readAt = request.begun;
     }
@@ -135,7 +135,7 @@ Duration Analysis::slowAfter() const
         return Duration::max();
     }
     // A client and the node that it needs may both be far away, with nothing wrong.
-    auto margin = Availability::leastPatience;
+    auto margin = Availability::minOutageThreshold;
     for (const auto& region : m_trace->about().regions) {
         for (const auto latency : region.latencies) {
             margin =
@@ -159,17 +159,17 @@ Walk Analysis::walk() const
 /// Of many requests, the oldest few stand for all that are slow.
 std::vector<Share> Analysis::sharesOfRunning(Instant now) const
 {
-    constexpr std::int64_t most = 16;
+    constexpr std::int64_t maximum = 16;
     std::vector<Share> shares;
     std::int64_t slow = 0;
     for (const auto number : m_requests.running()) {
         const auto& request = m_requests.all()[number];
-        if (now - request.begun > slowAfter() / 2 && slow++ < most) {
+        if (now - request.begun > slowAfter() / 2 && slow++ < maximum) {
             addOwnShares(shares, walk().pathOf(request, now));
         }
     }
     for (auto& share : shares) {
-        share.time = share.time / most * std::max(slow, most);
+        share.time = share.time / maximum * std::max(slow, maximum);
     }
     return shares;
 }
@@ -284,7 +284,7 @@ CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Insta
 CausePtr Analysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const
 {
     // A write that nothing stops reaches its replicas soon. Later faults are not why it is missing.
-    const auto to = std::min(until, write.ended + 2 * Availability::leastPatience);
+    const auto to = std::min(until, write.ended + 2 * Availability::minOutageThreshold);
     if (node == write.by) {
         return nullptr;
     }

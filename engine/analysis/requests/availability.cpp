@@ -11,7 +11,7 @@ Availability::Availability(const trace::Capabilities& source, std::optional<Dura
 Duration Availability::patience() const
 {
     constexpr Duration longest = std::chrono::hours(1);
-    return m_patience.value_or(std::max({leastPatience, 4 * std::min(m_firstTries.value(), longest),
+    return m_patience.value_or(std::max({minOutageThreshold, 4 * std::min(m_firstTries.value(), longest),
                                          2 * std::min(m_lastTries.shortest(), longest)}));
 }
 
@@ -135,12 +135,12 @@ void Availability::abandon()
 bool Availability::isOutage(const Stretch& stretch) const
 {
     const auto& outage = stretch.outage;
-    const auto least = patience();
+    const auto minimum = patience();
     // Before the first successes, nobody knows how long one usually takes.
     const bool mayBeUsual =
-        !m_patience && !m_servedAt && (!m_faultAt || outage.to - *m_faultAt <= least);
-    return m_source.seesTimes && outage.to - outage.from > (mayBeUsual ? 10 : 1) * least
-        && (stretch.longest > least || stretch.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
+        !m_patience && !m_servedAt && (!m_faultAt || outage.to - *m_faultAt <= minimum);
+    return m_source.seesTimes && outage.to - outage.from > (mayBeUsual ? 10 : 1) * minimum
+        && (stretch.longest > minimum || stretch.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
 }
 
 void Availability::close()

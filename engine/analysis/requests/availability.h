@@ -85,7 +85,7 @@ public:
     /// Call this before end(). `oldest`: as above.
     void seeWaiting(Instant now, Instant oldest);
 
-    static constexpr Duration leastPatience = std::chrono::milliseconds(100);
+    static constexpr Duration minOutageThreshold = std::chrono::milliseconds(100);
     /// An outage ends with its last failure if nobody asks for longer than this.
     static constexpr Duration longestBreak = std::chrono::seconds(1);
     /// Clients of real nodes can vanish without a Reply.

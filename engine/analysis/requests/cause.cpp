@@ -76,10 +76,10 @@ CausePtr causeOf(const Obstacle& obstacle)
 
 CausePtr within(const Wait& wait, const CausePtr& inner)
 {
-    constexpr std::size_t mostWaits = 4;
+    constexpr std::size_t maxWaits = 4;
     auto cause = inner ? std::make_shared<Cause>(*inner) : std::make_shared<Cause>();
     auto& waits = cause->waits;
-    if (waits.size() == mostWaits) {
+    if (waits.size() == maxWaits) {
         waits.erase(waits.begin() + 1);
     }
     waits.insert(waits.begin(), wait);

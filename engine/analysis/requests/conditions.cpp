@@ -18,7 +18,7 @@ namespace {
 using Wrong = Condition::Kind;
 
 /// Older rules are no longer searched.
-constexpr std::size_t mostRules = 256;
+constexpr std::size_t maxRules = 256;
 
 template <class T>
 std::optional<T> settingOf(const trace::Event& event)
@@ -320,7 +320,7 @@ void Conditions::seeSymptom(EventId id, const trace::Event& event)
             end(event.at, Wrong::Cut, from, to);
         }
         m_symptoms.erase(known);
-    } else if (lasts && m_symptoms.size() < 2 * trace::mostSymptoms) {
+    } else if (lasts && m_symptoms.size() < 2 * trace::maxSymptoms) {
         m_symptoms.emplace(id, symptom);
         if (symptom.name == trace::disconnectedSymptom && from && to && cut == nullptr) {
             begin(Wrong::Cut, id, from, to);
@@ -366,7 +366,7 @@ const Condition* Conditions::ruleFor(
     const trace::Event& send,
     const std::function<bool(const faults::network::Rule&, const Condition&)>& takes) const
 {
-    for (auto i = m_rules.size() - std::min(m_rules.size(), mostRules); i < m_rules.size(); ++i) {
+    for (auto i = m_rules.size() - std::min(m_rules.size(), maxRules); i < m_rules.size(); ++i) {
         const auto& rule = m_rules[i];
         if (rule.from.value_or(send.node) != send.node || rule.to.value_or(send.peer) != send.peer
             || (!rule.message.empty() && (!send.payload || send.payload->name() != rule.message))) {

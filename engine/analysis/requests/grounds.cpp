@@ -41,12 +41,12 @@ CausePtr Walk::why(const Topic& topic, EventId event, Instant now)
 /// The newest wait or ground that has an obstacle. A new campaign is too young to have met one.
 CausePtr Walk::why(const Topic& topic, Entries entries, Instant now)
 {
-    constexpr int mostWaits = 4;
-    constexpr int mostMarks = 8;
+    constexpr int maxWaits = 4;
+    constexpr int maxMarks = 8;
     CausePtr plain;
-    for (int read = 0; read < mostMarks && !entries.empty() && mayGoOn(); ++read) {
+    for (int read = 0; read < maxMarks && !entries.empty() && mayGoOn(); ++read) {
         const auto& newest = entries.back();
-        const bool isWait = newest.wait > newest.ground && read < mostWaits;
+        const bool isWait = newest.wait > newest.ground && read < maxWaits;
         const auto place = isWait ? newest.wait : newest.ground;
         if (place == 0) {
             break;
@@ -241,7 +241,7 @@ CausePtr Walk::whyTriggered(const Topic& theirs, EventId step)
 /// it best. Nothing if no node has marked one.
 std::optional<CausePtr> Walk::whyFailed(Topic topic, EventId step)
 {
-    constexpr std::size_t mostTopics = 256;
+    constexpr std::size_t maxTopics = 256;
     const EventId after(step.value + 1);
     std::vector<Topic> topics{topic};
     std::optional<std::pair<Topic, Entries>> newest;
@@ -253,7 +253,7 @@ std::optional<CausePtr> Walk::whyFailed(Topic topic, EventId step)
             if (isGround(mark.kind)
                 && (!newest || newest->second.back().mark < entries.back().mark)) {
                 newest = {each, entries};
-            } else if (mark.kind == MarkKind::ContinuesAs && topics.size() < mostTopics
+            } else if (mark.kind == MarkKind::ContinuesAs && topics.size() < maxTopics
                        && std::ranges::count(topics, other) == 0) {
                 topics.push_back(other);
             }

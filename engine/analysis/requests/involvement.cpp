@@ -117,7 +117,7 @@ Involvement involvementOf(const Analysis& analysis, const Request& request, cons
 {
     using trace::Kind;
     constexpr std::uint64_t farthest = 100'000; // events that are read at each end
-    constexpr std::ptrdiff_t most = 1000; // that are kept at each end
+    constexpr std::ptrdiff_t maximum = 1000; // that are kept at each end
     const auto& trace = analysis.trace();
     const auto last = request.isOpen() ? analysis.size() : request.end;
     Involvement found;
@@ -150,8 +150,8 @@ Involvement involvementOf(const Analysis& analysis, const Request& request, cons
             events.push_back(id);
         }
     }
-    if (std::ssize(events) > 2 * most) {
-        events.erase(events.begin() + most, events.end() - most);
+    if (std::ssize(events) > 2 * maximum) {
+        events.erase(events.begin() + maximum, events.end() - maximum);
         found.isWhole = false;
     }
     return found;

@@ -102,7 +102,7 @@ std::span<const MarkIndex::Entry> MarkIndex::before(const Topic& topic, EventId 
 
 std::span<const MarkIndex::Entry> MarkIndex::before(const Topic& topic, Instant at) const
 {
-    const auto all = before(topic, EventId(trace::Trace::mostEvents + 1));
+    const auto all = before(topic, EventId(trace::Trace::maxEvents + 1));
     return {all.begin(), std::ranges::partition_point(all, [&](const Entry& each) {
                 return (*m_trace)[EventId(each.step)].at < at;
             })};

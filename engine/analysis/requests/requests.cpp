@@ -120,7 +120,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         seeContact(event);
     }
     if (!m_source.seesStart
-        && (event.at - m_sweptAt > Availability::leastPatience || beginsLateRecord(event))) {
+        && (event.at - m_sweptAt > Availability::minOutageThreshold || beginsLateRecord(event))) {
         abandonSilent(event.at);
     }
     if ((mayHarm(event.kind) || mayMend(event.kind) || !m_source.seesStart) && tellChange(event)) {
@@ -276,7 +276,7 @@ void Requests::seeContact(const trace::Event& event)
         return;
     }
     const auto sender = m_unheard.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
-    if (sender != m_unheard.end() && event.at - sender->second > Availability::leastPatience) {
+    if (sender != m_unheard.end() && event.at - sender->second > Availability::minOutageThreshold) {
         m_availability.seeUnrecordedNode(event.at); // it still runs
     } else if (!contact || !m_unheard.emplace(event.node, event.at).second) {
         return;

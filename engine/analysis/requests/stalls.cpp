@@ -244,7 +244,7 @@ Leg Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, Instant 
 
 void Walk::explain(Way& way, const Stall& stall)
 {
-    constexpr std::size_t mostSlices = 24;
+    constexpr std::size_t maxSlices = 24;
     if (way.isDone() || stall.wait.peers.empty() || !mayGoOn()) {
         way.add(way.floor,
                 {Leg::Kind::Silence, stall.wait.node, {}, stall.wait.step, within(stall.wait, {})});
@@ -266,8 +266,8 @@ void Walk::explain(Way& way, const Stall& stall)
             }
         }
     }
-    const auto shortest = edges.size() > mostSlices
-        ? (way.reached - way.floor) / static_cast<int>(mostSlices)
+    const auto shortest = edges.size() > maxSlices
+        ? (way.reached - way.floor) / static_cast<int>(maxSlices)
         : Duration();
     Way slices = way.backTo(way.floor);
     for (auto edge = edges.rbegin(); edge != edges.rend(); ++edge) {

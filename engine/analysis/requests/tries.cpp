@@ -114,7 +114,7 @@ Path Walk::pathOf(const Request& request, Instant now)
         auto& each = tries[i];
         const bool isLast = i + 1 == tries.size();
         const bool isFinal = isLast && request.isAnswered();
-        each.next = isLast ? EventId(trace::Trace::mostEvents) : tries[i + 1].sent;
+        each.next = isLast ? EventId(trace::Trace::maxEvents) : tries[i + 1].sent;
         const auto endsIt = [&](EventId id, const trace::Event& event) {
             return id < each.next && isClient(event.node) && event.peer == each.asked();
         };
@@ -126,7 +126,7 @@ Path Walk::pathOf(const Request& request, Instant now)
         const auto over = isFinal ? EventId{} : std::max(timeOut, each.answer);
         Way way{i == 0 ? request.begun : trace[each.sent].at, over ? trace[over].at : until};
         const auto paused = way.reached;
-        m_work = mostWork;
+        m_work = maxSteps;
         followTry(way, each, path);
         if (!isFinal && holder && holder != each.asked()) {
             followHolder(way, each, holder);
@@ -161,7 +161,7 @@ Path Walk::pathOf(const Request& request, Instant now)
             path.legs.push_back(std::move(*leg));
         }
     }
-    m_work = mostWork;
+    m_work = maxSteps;
     if (request.outcome == Outcome::Unknown) {
         path.failure = whyUnanswered(path.legs);
     }

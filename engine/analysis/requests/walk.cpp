@@ -41,9 +41,9 @@ Stall Walk::stallOf(const Topic& topic, Entries entries) const
     const auto& mark = markOf(entries[entries.back().wait - 1]);
     Stall stall{waitOf(topic, mark), timeOf(mark), m_in.marks.meaningOf(mark).messages,
                 m_in.marks.otherOf(topic, mark)};
-    constexpr std::size_t most = 1024;
+    constexpr std::size_t maximum = 1024;
     const auto later = entries.subspan(entries.back().wait);
-    for (const auto& entry : later.first(std::min(later.size(), most))) {
+    for (const auto& entry : later.first(std::min(later.size(), maximum))) {
         const auto& heard = m_in.trace.marks().peersOf(markOf(entry));
         if (markOf(entry).kind == MarkKind::Hears && !heard.empty()
             && std::erase(stall.wait.peers, heard.front()) > 0 && stall.wait.needed > 1) {

@@ -139,13 +139,13 @@ private:
     bool mayGoOn() { return m_depth < deepest && --m_work > 0; }
 
     static constexpr int deepest = 32;
-    static constexpr int mostWork = 4000; ///< for each try
+    static constexpr int maxSteps = 4000; ///< for each try
 
     Evidence m_in;
     const Grounds& m_known;
     std::vector<Topic> m_visiting;
     int m_depth = 0;
-    int m_work = mostWork;
+    int m_work = maxSteps;
 };
 
 /// Keeps a walk from going in circles while it explains a topic.

@@ -14,7 +14,7 @@ namespace {
 constexpr Duration startTolerance = std::chrono::seconds(1);
 
 /// A load that runs on beside an hour of another run must not take minutes.
-constexpr std::uint64_t mostAddedEvents = 10'000'000;
+constexpr std::uint64_t maxAddedEvents = 10'000'000;
 
 /// As far towards the end of the other run as it can come, which may be no further.
 session::RunSoFar simulatedOn(const session::RunSoFar& run, const session::RunSoFar& other,
@@ -26,8 +26,8 @@ session::RunSoFar simulatedOn(const session::RunSoFar& run, const session::RunSo
     }
     const auto simulation = source->forkAt(std::min(run.last(), EventId(source->view.events)));
     simulation->setInterventions(*source->view.interventions);
-    const auto most = run.last().value + std::max(mostAddedEvents, other.last().value);
-    if (session::runThrough(*simulation, other.end, progress, most)) {
+    const auto maximum = run.last().value + std::max(maxAddedEvents, other.last().value);
+    if (session::runThrough(*simulation, other.end, progress, maximum)) {
         simulation->waitUntil(std::max(other.end, simulation->run().now()));
     }
     auto longer = source->resultOf(*simulation);

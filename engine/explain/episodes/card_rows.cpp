@@ -12,7 +12,7 @@ namespace {
 using describe::Value;
 using render::Scope;
 
-constexpr std::size_t mostRows = 64;
+constexpr std::size_t maxRows = 64;
 
 std::vector<std::string> splitAt(std::string_view text, std::string_view separator)
 {
@@ -171,7 +171,7 @@ RowTracker::RowTracker(const Cluster& cluster, Findings& findings,
     , m_changed(std::move(changed))
 {
     for (const auto& card : cluster.about().card.pictures.episodes) {
-        if (m_rows.size() < mostRows && !meaningOf(card, "title").empty()
+        if (m_rows.size() < maxRows && !meaningOf(card, "title").empty()
             && Scope(cluster.about(), &cluster.about().parameters).holds(card.when)) {
             addRow(card);
         }

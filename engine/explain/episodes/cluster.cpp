@@ -9,7 +9,7 @@ namespace lightcone::explain::episodes {
 namespace {
 
 /// Pairs of members are kept only for clusters up to this size.
-constexpr std::size_t mostPairedMembers = 256;
+constexpr std::size_t maxPairedMembers = 256;
 
 /// A strong role need not lead: a coordinator that collects votes has one, and so has a balancer.
 Rank rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
@@ -27,9 +27,9 @@ Rank rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
 EventId firstUnderWay(const trace::Trace& trace, NodeId sender, NodeId receiver, Instant since,
                       EventId last)
 {
-    constexpr std::uint64_t most = 20'000; // events
+    constexpr std::uint64_t maximum = 20'000; // events
     const auto first =
-        std::max(trace::eventAt(trace, since).value, last.value - std::min(last.value, most));
+        std::max(trace::eventAt(trace, since).value, last.value - std::min(last.value, maximum));
     std::set<EventId> sent;
     trace::forEach(trace, EventId(first + 1), last, [&](EventId id, const trace::Event& event) {
         if (event.kind == trace::Kind::Send && event.node == sender && event.peer == receiver) {
@@ -77,7 +77,7 @@ Cluster::Cluster(const analysis::requests::Analysis& facts)
     if (!hasLeaders()) {
         m_ranks.clear();
     }
-    if (m_source.seesRequests && !m_source.readsLines && m_members.size() <= mostPairedMembers) {
+    if (m_source.seesRequests && !m_source.readsLines && m_members.size() <= maxPairedMembers) {
         m_heard.resize(m_members.size() * m_members.size());
     }
 }
@@ -199,7 +199,7 @@ std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
         }
     }
     if (!m_facts->conditions().hasHad(analysis::requests::Condition::Kind::Cut)
-        || left.size() > mostPairedMembers) {
+        || left.size() > maxPairedMembers) {
         return {left};
     }
     std::vector<std::vector<NodeId>> groups;

@@ -12,7 +12,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::size_t mostEpisodes = 40;
+constexpr std::size_t maxEpisodes = 40;
 constexpr std::size_t changesSearched = 64;
 
 bool isEarlier(const Episode& one, const Episode& other)
@@ -388,10 +388,10 @@ private:
             1s, m_cluster.about().regions.empty() ? 0s : 4 * m_cluster.facts().usualLatency());
         std::erase_if(list, [&](const Episode& each) {
             const auto longest = each.is(Type::Hanging) ? each.to - each.from : each.cost.latency;
-            std::uint64_t least = each.is(Type::Slow, Type::Hanging) && longest < striking ? 10 : 1;
+            std::uint64_t minimum = each.is(Type::Slow, Type::Hanging) && longest < striking ? 10 : 1;
             const auto times = meaning(each, "times");
-            std::from_chars(times.data(), times.data() + times.size(), least);
-            return each.count < least && each.consequences.empty() && each.faults.empty()
+            std::from_chars(times.data(), times.data() + times.size(), minimum);
+            return each.count < minimum && each.consequences.empty() && each.faults.empty()
                 && !(m_hasFailures && each.cost.failed > 0);
         });
     }
@@ -421,7 +421,7 @@ std::vector<Episode> composed(std::vector<Episode> findings, const Cluster& clus
 
 void shorten(std::vector<Episode>& list)
 {
-    if (list.size() <= mostEpisodes) {
+    if (list.size() <= maxEpisodes) {
         return;
     }
     // The start, broken checks, lost writes and the faults that still last stay in sight.
@@ -431,12 +431,12 @@ void shorten(std::vector<Episode>& list)
             && (each.kind == Kind::Start || each.kind == Kind::BrokenCheck || each.open
                 || isLoss(each) || std::ranges::any_of(each.consequences, isLoss));
     };
-    constexpr std::size_t mostKept = 10;
-    const auto old = list.size() - (mostEpisodes - mostKept - 1);
+    constexpr std::size_t maxKept = 10;
+    const auto old = list.size() - (maxEpisodes - maxKept - 1);
     std::vector<Episode> result;
     Episode digest;
     for (std::size_t i = 0; i < list.size(); ++i) {
-        if (i >= old || (result.size() < mostKept && stays(list[i]))) {
+        if (i >= old || (result.size() < maxKept && stays(list[i]))) {
             result.push_back(std::move(list[i]));
         } else {
             addToDigest(digest, list[i]);

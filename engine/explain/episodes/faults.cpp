@@ -16,7 +16,7 @@ namespace lightcone::explain::episodes {
 namespace {
 
 /// Rules that are never removed would otherwise pile up.
-constexpr std::size_t mostOpenFaults = 256;
+constexpr std::size_t maxOpenFaults = 256;
 
 using Wrong = analysis::requests::Condition::Kind;
 
@@ -373,7 +373,7 @@ void FaultTracker::seeAddress(EventId id, const trace::Event& event)
 void FaultTracker::seeUnseen(Type type, EventId id, const std::string& what, bool lasts)
 {
     const auto& event = m_cluster->trace()[id];
-    if (lasts && m_unseen.size() < mostOpenFaults) {
+    if (lasts && m_unseen.size() < maxOpenFaults) {
         Episode episode{Kind::OfProtocol, type, event.at, event.at, true};
         episode.event = id;
         episode.evidence = {id};
@@ -475,7 +475,7 @@ void FaultTracker::mend(Episode& change)
 {
     std::vector<Episode> left;
     for (auto& fault : m_open) {
-        if (!lasts(fault) || (&fault == m_open.data() && m_open.size() > mostOpenFaults)) {
+        if (!lasts(fault) || (&fault == m_open.data() && m_open.size() > maxOpenFaults)) {
             fault.open = false;
             fault.to = change.from;
             analysis::requests::addFaults(change.faults,

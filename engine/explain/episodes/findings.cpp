@@ -7,7 +7,7 @@ namespace {
 
 void addReason(Episode& episode, const analysis::requests::Cause& cause, Duration weight)
 {
-    constexpr std::size_t most = 6;
+    constexpr std::size_t maximum = 6;
     const auto rowOf = [](const analysis::requests::Cause& each) {
         return each.waits.empty() ? 0 : each.waits.back().row;
     };
@@ -21,7 +21,7 @@ void addReason(Episode& episode, const analysis::requests::Cause& cause, Duratio
     for (; same != all.begin() && std::prev(same)->weight < same->weight; --same) {
         std::iter_swap(same, std::prev(same));
     }
-    all.resize(std::min(all.size(), most));
+    all.resize(std::min(all.size(), maximum));
 }
 
 Cost ownCostOf(const Episode& episode)
@@ -79,7 +79,7 @@ void addCost(Cost& into, const Cost& cost)
 
 void addRequestsOf(Episode& into, const Episode& other)
 {
-    constexpr std::size_t mostKeys = 100;
+    constexpr std::size_t maxKeys = 100;
     addCost(into.cost, other.cost);
     for (const auto client : other.clients) {
         addNode(into.clients, client);
@@ -90,13 +90,13 @@ void addRequestsOf(Episode& into, const Episode& other)
             into.keys.insert(place, key);
         }
     }
-    into.isBound = into.isBound || into.keys.size() > mostKeys;
-    into.keys.resize(std::min(into.keys.size(), mostKeys));
+    into.isBound = into.isBound || into.keys.size() > maxKeys;
+    into.keys.resize(std::min(into.keys.size(), maxKeys));
 }
 
 void fold(Episode& into, const Episode& repeat)
 {
-    constexpr std::size_t mostEvidence = 8;
+    constexpr std::size_t maxEvidence = 8;
     into.isBound = into.isBound
         || (into.is(Type::Unwon)
             && std::chrono::abs(into.to - repeat.to) > std::chrono::milliseconds(300));
@@ -137,7 +137,7 @@ void fold(Episode& into, const Episode& repeat)
         }
     }
     for (const auto event : repeat.evidence) {
-        if (into.evidence.size() < mostEvidence && std::ranges::count(into.evidence, event) == 0) {
+        if (into.evidence.size() < maxEvidence && std::ranges::count(into.evidence, event) == 0) {
             into.evidence.insert(std::ranges::upper_bound(into.evidence, event), event);
         }
     }
@@ -184,9 +184,9 @@ void addToDigest(Episode& digest, const Episode& episode)
 
 void Findings::addSpell(const Episode& episode)
 {
-    constexpr std::size_t mostSpells = 256;
+    constexpr std::size_t maxSpells = 256;
     m_spells.emplace_back(episode).reasons.clear();
-    if (m_spells.size() > mostSpells) {
+    if (m_spells.size() > maxSpells) {
         m_spells.pop_front();
     }
 }
@@ -194,12 +194,12 @@ void Findings::addSpell(const Episode& episode)
 void Findings::add(Episode episode)
 {
     m_all.push_back(std::move(episode));
-    if (m_all.size() < most) {
+    if (m_all.size() < maxEpisodes) {
         return;
     }
     std::vector<Episode> kept(1);
     for (std::size_t i = 0; i < m_all.size(); ++i) {
-        if (i < most / 2) {
+        if (i < maxEpisodes / 2) {
             addToDigest(kept.front(), m_all[i]);
         } else {
             kept.push_back(std::move(m_all[i]));

@@ -70,7 +70,7 @@ public:
     static constexpr Duration repeatGap = std::chrono::seconds(2);
 
 private:
-    static constexpr std::size_t most = 8192;
+    static constexpr std::size_t maxEpisodes = 8192;
 
     std::vector<Episode> m_all;
     std::deque<Episode> m_spells;

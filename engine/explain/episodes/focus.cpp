@@ -58,10 +58,10 @@ Focus focusOf(const Episode& episode, const trace::Trace& trace)
 
     // Over a longer time, single messages cannot be told apart.
     constexpr Duration longest = std::chrono::milliseconds(600);
-    constexpr Duration leastMargin = std::chrono::milliseconds(25);
+    constexpr Duration minMargin = std::chrono::milliseconds(25);
     const auto end = trace[last].at;
     const auto begin = std::max(trace[episode.event].at, end - longest);
-    const auto margin = std::max((end - begin) / 8, leastMargin);
+    const auto margin = std::max((end - begin) / 8, minMargin);
     return {last, std::max(begin - margin, Instant{}), end + margin};
 }
 

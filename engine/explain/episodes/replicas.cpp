@@ -292,14 +292,14 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
 /// Nodes can disagree about it; the least one never claims too much.
 void ReplicaTracker::readQuorum(Instant at, const trace::MemberFields& fields)
 {
-    std::uint64_t least = 0;
+    std::uint64_t minimum = 0;
     for (const auto& member : m_cluster->members()) {
         const auto quorum =
             m_quorum.empty() ? std::nullopt : numberOf(fields.field(member.id, m_quorum));
-        least = quorum > 0U && (least == 0 || *quorum < least) ? *quorum : least;
+        minimum = quorum > 0U && (minimum == 0 || *quorum < minimum) ? *quorum : minimum;
     }
-    if (least != 0 && least != m_cluster->quorum) {
-        m_cluster->quorum = least;
+    if (minimum != 0 && minimum != m_cluster->quorum) {
+        m_cluster->quorum = minimum;
         m_cluster->review(at);
     }
 }

@@ -8,7 +8,7 @@ bool Sampling::takes(const trace::Event& event)
 {
     using namespace std::chrono_literals;
     using trace::Kind;
-    m_credit = std::min(m_credit + 1, mostCredit);
+    m_credit = std::min(m_credit + 1, maxCredit);
     if (event.kind == Kind::Restart || event.kind == Kind::Resume || event.kind == Kind::Heal
         || event.kind == Kind::Rule || event.kind == Kind::Link) {
         m_recoveredAt = event.at;
@@ -19,7 +19,7 @@ bool Sampling::takes(const trace::Event& event)
     const bool isRoutine =
         event.kind != Kind::Act && (!m_recoveredAt || event.at - *m_recoveredAt > 1s);
     if ((event.at < m_due && event.kind != Kind::Act)
-        || m_credit < (isRoutine ? mostCredit / 2 : price)) {
+        || m_credit < (isRoutine ? maxCredit / 2 : price)) {
         return false;
     }
     m_credit -= price;

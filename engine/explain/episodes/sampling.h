@@ -14,9 +14,9 @@ public:
 private:
     /// A sample costs this much, and each event earns 1.
     static constexpr std::int64_t price = 500;
-    static constexpr std::int64_t mostCredit = 1000 * price;
+    static constexpr std::int64_t maxCredit = 1000 * price;
 
-    std::int64_t m_credit = mostCredit;
+    std::int64_t m_credit = maxCredit;
     Instant m_due{};
     std::optional<Instant> m_recoveredAt;
 };

@@ -92,7 +92,7 @@ void ServiceTracker::see(EventId id, const trace::Event& event, const Request* r
 /// The owner that has answered is the last one in the chain of the answer's causes.
 void ServiceTracker::noteOwner(const Request& request)
 {
-    const auto key = m_keys.size() <= mostKeys ? keyOf(request) : std::nullopt;
+    const auto key = m_keys.size() <= maxKeys ? keyOf(request) : std::nullopt;
     if (!key) {
         return;
     }
@@ -189,7 +189,7 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
         auto atArrival = cluster.shortage(request->begun, request->begun).cause;
         // The leader may also have gone while the request was on its way there.
         const auto soon =
-            std::min(to, request->begun + analysis::requests::Availability::leastPatience);
+            std::min(to, request->begun + analysis::requests::Availability::minOutageThreshold);
         atArrival = atArrival ? atArrival : cluster.shortage(soon, soon).cause;
         if (analysis::requests::hasObstacles(atArrival)) {
             found.cause = analysis::requests::within(
@@ -312,7 +312,7 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
 std::vector<analysis::requests::Leg> ServiceTracker::legsIn(const Outage& outage) const
 {
     constexpr int instants = 16;
-    constexpr std::size_t mostRunning = 3;
+    constexpr std::size_t maxRunning = 3;
     const auto& all = m_requests->all();
     const auto& ended = m_requests->ended();
     std::map<std::uint32_t, analysis::requests::Path> paths;
@@ -341,7 +341,7 @@ std::vector<analysis::requests::Leg> ServiceTracker::legsIn(const Outage& outage
         std::vector<std::uint32_t> witnesses(
             next, next + std::min<std::ptrdiff_t>(ended.end() - next, 2));
         std::copy_n(m_requests->running().begin(),
-                    std::min(mostRunning, m_requests->running().size()),
+                    std::min(maxRunning, m_requests->running().size()),
                     std::back_inserter(witnesses));
         // Old requests may hang for a fault that spares others. A young one shows what stops all.
         const auto young =
@@ -428,7 +428,7 @@ void ServiceTracker::describe(Instant now, Story& story) const
 {
     story.slow = m_slow;
     story.stale = m_stale;
-    if (m_keys.size() <= mostKeys) {
+    if (m_keys.size() <= maxKeys) {
         story.keysAsked = m_keys.size();
         for (const auto& [key, owners] : m_keys) {
             std::ranges::for_each(owners, [&](NodeId owner) { ++story.keysAnswered[owner]; });

@@ -47,7 +47,7 @@ private:
     [[nodiscard]] std::optional<Episode> episodeOfLine(Instant now) const;
     [[nodiscard]] Duration patience() const { return m_requests->availability().patience(); }
 
-    static constexpr std::size_t mostKeys = 1000;
+    static constexpr std::size_t maxKeys = 1000;
 
     const Cluster* m_cluster;
     const analysis::requests::Requests* m_requests;

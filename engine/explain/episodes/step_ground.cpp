@@ -9,10 +9,10 @@ namespace {
 
 std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId step, bool ofGrounds)
 {
-    constexpr std::size_t most = 16;
+    constexpr std::size_t maximum = 16;
     std::vector<node::Subject> subjects;
     for (auto i = trace::firstMarkOfEvent(marks, step);
-         i < marks.size() && marks[i].step == step.value && subjects.size() < most; ++i) {
+         i < marks.size() && marks[i].step == step.value && subjects.size() < maximum; ++i) {
         if (analysis::requests::isGround(marks[i].kind) == ofGrounds
             && !isQueueMark(marks, marks[i])) {
             subjects.emplace_back(marks.word(marks[i].subjectName), marks[i].subject);

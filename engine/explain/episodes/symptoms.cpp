@@ -286,7 +286,7 @@ Episode& SymptomTracker::add(Episode episode, const trace::Symptom& symptom)
             && std::ranges::count(each.symptoms, symptom) == 0;
     });
     if (same == m_recent.end()) {
-        if (m_recent.size() > 4 * trace::mostSymptoms) { // only a senseless file has so many
+        if (m_recent.size() > 4 * trace::maxSymptoms) { // only a senseless file has so many
             m_recent.erase(m_recent.begin());
         }
         same = m_recent.insert(m_recent.end(), std::move(episode));
@@ -404,12 +404,12 @@ void explainByLateFaults(std::vector<Episode>& findings, Instant now)
             || (each.kind == Kind::Election && each.trigger.kind >= Trigger::Kind::HandOver)) {
             continue;
         }
-        constexpr std::ptrdiff_t mostSearched = 64;
+        constexpr std::ptrdiff_t maxSearched = 64;
         const auto last = std::ranges::upper_bound(
             faults, each.from + trace::disconnectedAfter + 1s, {}, &Episode::from);
         // Of several faults at that time, one that it has met comes first.
         const Episode* fault = nullptr;
-        for (auto one = last - std::min(last - faults.begin(), mostSearched); one != last; ++one) {
+        for (auto one = last - std::min(last - faults.begin(), maxSearched); one != last; ++one) {
             if (isEffectOf(each, **one)
                 && (fault == nullptr || (involves(each, **one) && !involves(each, *fault)))) {
                 fault = *one;

@@ -107,7 +107,7 @@ std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
             continue;
         }
         const auto shows =
-            std::min(outage.to, outage.from + analysis::requests::Availability::leastPatience);
+            std::min(outage.to, outage.from + analysis::requests::Availability::minOutageThreshold);
         all.push_back({.from = shows,
                        .to = outage.to,
                        .event = outage.first,

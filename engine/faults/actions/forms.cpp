@@ -42,11 +42,11 @@ double parseChance(const WordReader& words, Setting setting)
     return value;
 }
 
-double parseReal(const WordReader& words, const Setting& setting, double least, double most,
+double parseReal(const WordReader& words, const Setting& setting, double minimum, double maximum,
                  std::string_view expected)
 {
     const auto value = parseNumber<double>(words, setting, expected);
-    if (!std::isfinite(value) || value < least || value > most) {
+    if (!std::isfinite(value) || value < minimum || value > maximum) {
         words.wrong("expected " + std::string(expected) + " for '" + setting.key + "', found '"
                         + setting.value.substr(0, 40) + "'",
                     setting.valuePlace);

@@ -13,7 +13,7 @@
 namespace lightcone::faults::actions {
 namespace {
 
-constexpr std::size_t mostRegions = 16;
+constexpr std::size_t maxRegions = 16;
 
 /// Errors are thrown, and caught in regionsOf().
 class RegionReader
@@ -98,8 +98,8 @@ private:
         if (findRegion(m_regions, m_word) != nullptr || std::ranges::any_of(m_ends, hasName)) {
             expect("a name that no node, role or other region has");
         }
-        if (m_regions.size() == mostRegions) {
-            wrong(fmt::format("expected at most {} regions", mostRegions));
+        if (m_regions.size() == maxRegions) {
+            wrong(fmt::format("expected at most {} regions", maxRegions));
         }
         m_regions.push_back({std::string(m_word)});
     }

@@ -13,7 +13,7 @@ using trace::Direction;
 
 namespace {
 
-constexpr std::size_t mostTabledEnds = 32;
+constexpr std::size_t maxTabledEnds = 32;
 
 node::PayloadPtr payloadOfLink(const LinkModel& model)
 {
@@ -175,7 +175,7 @@ Network::Network(std::vector<NodeId> ends, const LinkModel& plan, const Dice& di
     , m_dice(dice)
     , m_plan(plan)
     , m_usual(plan)
-    , m_tabledEnds(kind == Kind::Closed ? std::min(m_ends->size(), mostTabledEnds) : 0)
+    , m_tabledEnds(kind == Kind::Closed ? std::min(m_ends->size(), maxTabledEnds) : 0)
 {
     m_table.reserve(m_tabledEnds * m_tabledEnds);
     for (std::size_t from = 0; from < m_tabledEnds; ++from) {
@@ -438,7 +438,7 @@ std::vector<trace::LinkState> Network::links() const
     }
     for (const auto from : m_change.empty() ? std::vector<NodeId>() : *m_ends) {
         for (const auto to : *m_ends) {
-            if (isClient(from) && isClient(to) && m_ends->size() > mostTabledEnds) {
+            if (isClient(from) && isClient(to) && m_ends->size() > maxTabledEnds) {
                 break;
             }
             all.emplace_back(from, to);

@@ -365,11 +365,11 @@ bool Agent::takeToken()
 /// Exponential back-off with full jitter.
 Duration Agent::pauseBefore(std::uint32_t failures, Dice& dice) const
 {
-    auto most = parameters().backOff;
-    for (std::uint32_t i = 1; i < failures && most < parameters().mostBackOff; ++i) {
-        most = std::min(2 * most, parameters().mostBackOff);
+    auto maximum = parameters().backOff;
+    for (std::uint32_t i = 1; i < failures && maximum < parameters().mostBackOff; ++i) {
+        maximum = std::min(2 * maximum, parameters().mostBackOff);
     }
-    return dice.between(Duration::zero(), most);
+    return dice.between(Duration::zero(), maximum);
 }
 
 void Agent::finish(std::uint64_t serial, NodeId backend, Out& out)

@@ -68,8 +68,8 @@ void Backend::serve(const Moment& moment, const Job& job, Out& out)
     m_running[serial] = job;
     markService(moment.now, job, out);
     const auto usual = static_cast<double>(drawService(parameters(), moment.dice).count());
-    constexpr double most = 1e17; // three years
-    const auto whole = std::min(usual * m_slow * coldness(moment.now), most);
+    constexpr double maximum = 1e17; // three years
+    const auto whole = std::min(usual * m_slow * coldness(moment.now), maximum);
     out.arm(Timer::Service, Duration(static_cast<std::int64_t>(whole)), serial);
 }
 

@@ -195,10 +195,10 @@ void Balancer::markNoBackend(node::Subject attempt, Out& out) const
     if (!out.isMarking()) {
         return;
     }
-    constexpr std::size_t mostRead = 8; // of the oldest open requests
+    constexpr std::size_t maxRead = 8; // of the oldest open requests
     out.infers(attempt, "noBackend", subjects::shortage);
     NodeSet seen;
-    for (std::size_t i = 0; i < std::min(m_errands.size(), mostRead); ++i) {
+    for (std::size_t i = 0; i < std::min(m_errands.size(), maxRead); ++i) {
         const auto& errand = m_errands.nth(i)->second;
         if (m_node.admits(errand.backend) && seen.insert(errand.backend).second) {
             out.infers(attempt, "noBackend", subjects::attempt(errand));

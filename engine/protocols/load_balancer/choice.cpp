@@ -45,7 +45,7 @@ NodeId byWeight(CandidateView candidates, Dice& dice)
 }
 
 /// Ties are broken at random. Otherwise the first backend would get more than its share.
-NodeId leastLoaded(CandidateView candidates, Dice& dice)
+NodeId chooseCheapest(CandidateView candidates, Dice& dice)
 {
     std::uint64_t ties = 1;
     const auto* best = &candidates.front();
@@ -130,7 +130,7 @@ NodeId choose(Algorithm algorithm, std::span<const Candidate> candidates, std::s
     case Algorithm::SmoothWeighted:
         return applies("picksSmoothly", chooseSmoothly(candidates, turn));
     case Algorithm::LeastConnections:
-        return applies("picksLeastLoaded", leastLoaded(candidates, dice));
+        return applies("picksLeastLoaded", chooseCheapest(candidates, dice));
     case Algorithm::TwoChoices:
         return applies("picksBetterOfTwo", betterOfTwo(candidates, dice));
     case Algorithm::BoundedHash: {

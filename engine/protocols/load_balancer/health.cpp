@@ -8,7 +8,7 @@ namespace lightcone::protocols::load_balancer {
 namespace {
 
 /// Each ejection lasts longer, up to this many times the first.
-constexpr std::uint32_t mostEjections = 5;
+constexpr std::uint32_t maxEjections = 5;
 
 bool isFailure(Outcome outcome)
 {
@@ -155,7 +155,7 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
     const auto ejected = std::count_if(m_backends.begin(), m_backends.end(),
                                        [](const auto& each) { return each.second.ejected; });
     if (after == 0 || upstream.failuresInRow < after
-        || static_cast<std::size_t>(ejected) >= m_node.mostEjected()
+        || static_cast<std::size_t>(ejected) >= m_node.maxEjected()
         || makes(Mistake::ShallowHealthChecks)) {
         return;
     }
@@ -166,7 +166,7 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
     const bool isSwamped = moment.now - failed.sentAt >= parameters().upstreamTimeout
         && upstream.report.waiting >= after && upstream.probesFailed == 0;
     out.infers(subject, isSwamped ? "swamped" : "ejected", subjects::attempt(failed));
-    upstream.ejections = std::min(upstream.ejections + 1, mostEjections);
+    upstream.ejections = std::min(upstream.ejections + 1, maxEjections);
     out.applies("ejects", backend, upstream.failuresInRow, upstream.ejections);
     out.note("ejects {} after {} failures in a row", m_plan.nameOf(backend),
              upstream.failuresInRow);
@@ -310,9 +310,9 @@ void Health::markShortage(Out& out) const
     const auto algorithm = parameters().algorithm;
     const bool goesByWeight = algorithm != Algorithm::Random && algorithm != Algorithm::RoundRobin
         && algorithm != Algorithm::Maglev;
-    const auto [least, most] = std::ranges::minmax(m_configuration.weights);
+    const auto [minimum, maximum] = std::ranges::minmax(m_configuration.weights);
     if (m_configuration.weights != m_plan.weights
-        && (least == 0 || (goesByWeight && least < most))) {
+        && (minimum == 0 || (goesByWeight && minimum < maximum))) {
         out.infers(subjects::shortage, "", subjects::weights);
     }
 }

@@ -184,8 +184,8 @@ bool LoadBalancer::admits(NodeId backend) const
 
 std::uint32_t LoadBalancer::limitOf(const Upstream& upstream, Instant now) const
 {
-    const auto most = parameters().maxInFlight;
-    const auto part = static_cast<std::uint32_t>(rampOf(upstream, now) * most);
+    const auto maximum = parameters().maxInFlight;
+    const auto part = static_cast<std::uint32_t>(rampOf(upstream, now) * maximum);
     return std::max(1U, part);
 }
 
@@ -209,7 +209,7 @@ bool LoadBalancer::isOnlyBusy(NodeId backend) const
     return areAllBusy || 2 * own->second.servedAt(m_asOf, parameters()) * others >= served;
 }
 
-std::size_t LoadBalancer::mostEjected() const
+std::size_t LoadBalancer::maxEjected() const
 {
     return static_cast<std::size_t>(parameters().mostEjected
                                     * static_cast<double>(m_plan->backends.size()));

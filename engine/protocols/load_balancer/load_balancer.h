@@ -107,7 +107,7 @@ public:
     [[nodiscard]] bool isOnlyBusy(NodeId backend) const;
 
     /// The maximum number of ejected backends.
-    [[nodiscard]] std::size_t mostEjected() const;
+    [[nodiscard]] std::size_t maxEjected() const;
 
     // Of a backend.
     using Running = boost::container::flat_map<std::uint64_t, Job>;

@@ -5,7 +5,7 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-constexpr std::size_t mostOperators = 128; ///< clients whose newest change is remembered
+constexpr std::size_t maxOperators = 128; ///< clients whose newest change is remembered
 
 } // namespace
 
@@ -45,7 +45,7 @@ void Operators::confirm(RequestId id, Out& out)
     std::erase_if(m_operated,
                   [&](const Operated& each) { return each.request.client == id.client; });
     m_operated.push_back({id, m_configuration.version});
-    if (m_operated.size() > mostOperators) {
+    if (m_operated.size() > maxOperators) {
         m_operated.pop_front();
     }
     answerOperator(id, m_configuration.version, out);

@@ -8,7 +8,7 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-constexpr std::uint32_t mostWeight = 1000;
+constexpr std::uint32_t maxWeight = 1000;
 
 bool isPrime(std::uint32_t value)
 {
@@ -86,11 +86,11 @@ Result<void> validateWeights(const std::vector<std::uint32_t>& weights, std::siz
         return fail(fmt::format("expected a weight for each of the {} backends, found {}", backends,
                                 weights.size()));
     }
-    const auto most = *std::max_element(weights.begin(), weights.end());
-    if (most == 0 || most > mostWeight) {
+    const auto maximum = *std::max_element(weights.begin(), weights.end());
+    if (maximum == 0 || maximum > maxWeight) {
         return fail(fmt::format("expected weights from 0 to {}, one of them above 0, found {} as "
                                 "the highest",
-                                mostWeight, most));
+                                maxWeight, maximum));
     }
     return {};
 }

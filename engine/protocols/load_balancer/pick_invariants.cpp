@@ -76,8 +76,8 @@ struct Choices
         choices.steady = true;
         for (const auto& [backend, upstream] : machine.backends()) {
             const auto weight = machine.weightOf(backend);
-            const auto most = machine.parameters().maxInFlight;
-            if (weight > 0 && isUp(upstream.standing) && upstream.inFlight < most) {
+            const auto maximum = machine.parameters().maxInFlight;
+            if (weight > 0 && isUp(upstream.standing) && upstream.inFlight < maximum) {
                 choices.weights.emplace_back(backend, weight);
                 choices.steady = choices.steady && !upstream.startedSlowlyAt;
             }
@@ -224,7 +224,7 @@ public:
 
 private:
     static constexpr std::size_t window = 64;
-    static constexpr std::ptrdiff_t most = 48;
+    static constexpr std::ptrdiff_t maxPicks = 48;
     static constexpr std::uint64_t nothingBut = 16; ///< consecutive failures
 
     struct Balancer
@@ -250,7 +250,7 @@ private:
             return std::nullopt;
         }
         const auto got = std::count(seen.picked.begin(), seen.picked.end(), backend);
-        if (got <= most) {
+        if (got <= maxPicks) {
             return std::nullopt;
         }
         return fmt::format("{} has sent {} of the last {} requests to {}, which has failed {} in a "
@@ -322,17 +322,17 @@ private:
             return std::nullopt;
         }
         const auto ramp = rampOf(machine, *since);
-        const auto most = static_cast<std::uint32_t>(ramp * machine.parameters().maxInFlight);
+        const auto maximum = static_cast<std::uint32_t>(ramp * machine.parameters().maxInFlight);
         const auto open =
             std::count_if(machine.errands().begin(), machine.errands().end(),
                           [&](const auto& each) { return each.second.backend == backend; });
-        if (open <= std::max(1U, most)) {
+        if (open <= std::max(1U, maximum)) {
             return std::nullopt;
         }
         return fmt::format("{} has {} requests open at {}, which is back since {}; {} are right by "
                            "now",
                            step.name(), open, step.nameOf(backend), toText(machine.asOf() - *since),
-                           std::max(1U, most));
+                           std::max(1U, maximum));
     }
 
     PerNode<PerNode<Known>> m_balancers;
@@ -451,7 +451,7 @@ private:
         const auto& backends = machine.backends();
         const auto ejected = std::count_if(backends.begin(), backends.end(),
                                            [](const auto& each) { return each.second.ejected; });
-        const bool full = static_cast<std::size_t>(ejected) >= machine.mostEjected();
+        const bool full = static_cast<std::size_t>(ejected) >= machine.maxEjected();
         if (known.failures < after || full || backends.at(relay.backend).ejected) {
             return std::nullopt;
         }

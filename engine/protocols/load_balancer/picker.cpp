@@ -13,7 +13,7 @@ namespace {
 constexpr std::uint64_t sharesOf = 64;
 
 /// A backend in slow start takes part in at least this share of the choices.
-constexpr double leastPart = 0.1;
+constexpr double minSlowStartShare = 0.1;
 
 /// Round robin makes at least this many whole rounds between two that are cut short.
 constexpr std::uint64_t wholeRounds = 10;
@@ -173,7 +173,7 @@ void Picker::thinOutSlowStarters(const Moment& moment, Candidates& list) const
     keepIfAny(list, [&](const Candidate& each) {
         const auto& upstream = m_backends.at(each.backend);
         return !upstream.startedSlowlyAt
-            || moment.dice.chance(std::max(leastPart, m_node.rampOf(upstream, moment.now)));
+            || moment.dice.chance(std::max(minSlowStartShare, m_node.rampOf(upstream, moment.now)));
     });
 }
 
@@ -191,8 +191,8 @@ void Picker::leaveOutCostly(Candidates& list) const
     }
     const auto middle = costs.begin() + static_cast<std::ptrdiff_t>((costs.size() - 1) / 2);
     std::nth_element(costs.begin(), middle, costs.end());
-    const auto most = parameters().tolerance * *middle;
-    keepIfAny(list, [&](const Candidate& each) { return each.cost <= most; });
+    const auto maximum = parameters().tolerance * *middle;
+    keepIfAny(list, [&](const Candidate& each) { return each.cost <= maximum; });
 }
 
 double Picker::costOf(const Upstream& upstream, Instant now) const

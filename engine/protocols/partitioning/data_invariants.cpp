@@ -152,13 +152,13 @@ private:
         std::string key{};
     };
 
-    static constexpr std::uint32_t mostKept = 64; ///< of each client's operations
+    static constexpr std::uint32_t maxKept = 64; ///< of each client's operations
 
     void forgetOld(RequestId newest)
     {
-        if (newest.sequence > mostKept) {
+        if (newest.sequence > maxKept) {
             m_executed.erase(m_executed.lower_bound({newest.client, 0}),
-                             m_executed.lower_bound({newest.client, newest.sequence - mostKept}));
+                             m_executed.lower_bound({newest.client, newest.sequence - maxKept}));
         }
     }
 

@@ -8,7 +8,7 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-constexpr std::size_t mostVersions = 256; ///< versions remembered for each key
+constexpr std::size_t maxVersions = 256; ///< versions remembered for each key
 
 KeyHistory::Value valueAfter(const kv::Operation& operation)
 {
@@ -53,8 +53,8 @@ void KeyHistory::write(RequestId request, Value value, Tick begun)
         return;
     }
     m_versions.push_back({request, std::move(value), never, begun});
-    if (m_versions.size() > mostVersions) {
-        m_versions.erase(m_versions.begin(), m_versions.begin() + mostVersions / 2);
+    if (m_versions.size() > maxVersions) {
+        m_versions.erase(m_versions.begin(), m_versions.begin() + maxVersions / 2);
         m_forgets = true;
     }
 }

@@ -74,7 +74,7 @@ struct Gathered
 BOOST_DESCRIBE_STRUCT(Gathered, (), (request, covered, cells))
 
 /// The result of a scan must fit into one message of real nodes.
-constexpr std::size_t mostScanBytes = std::size_t{30} << 20;
+constexpr std::size_t maxScanBytes = std::size_t{30} << 20;
 
 /// The size of a cell in a scan: its key, its value, and 4 bytes for their encoded lengths.
 inline std::size_t scanBytesOf(const std::string& key, const std::string& value)

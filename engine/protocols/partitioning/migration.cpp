@@ -13,7 +13,7 @@ namespace {
 
 /// If writes arrive faster than they can be copied, the shard is handed over after this many
 /// rounds.
-constexpr std::uint32_t mostRounds = 4;
+constexpr std::uint32_t maxCatchUpRounds = 4;
 
 /// A target of an earlier release answers no probe. It gets the piece again after so many, and
 /// again whenever their number has doubled.
@@ -29,10 +29,10 @@ std::size_t pieceBytes(const Outgoing& going, const Shard& shard)
 
 /// Removes as many of the first keys as fit into one message, and returns them with their values.
 template <class Keys>
-Cells takeCells(Keys& keys, const kv::Entries& entries, std::size_t mostKeys)
+Cells takeCells(Keys& keys, const kv::Entries& entries, std::size_t maxKeys)
 {
     Cells cells;
-    kv::Batch batch(mostKeys);
+    kv::Batch batch(maxKeys);
     auto key = keys.begin();
     for (; key != keys.end(); ++key) {
         const auto* value = entries.find(*key);
@@ -112,7 +112,7 @@ void Migration::nextPiece(ShardId id, Out& out)
             going.phase = Phase::CatchingUp;
         }
     }
-    const bool closes = going.dirty.size() <= parameters().chunk || going.rounds >= mostRounds;
+    const bool closes = going.dirty.size() <= parameters().chunk || going.rounds >= maxCatchUpRounds;
     if (going.phase == Phase::CatchingUp && closes) {
         going.cells = takeCells(going.dirty, entries, going.dirty.size());
         if (!makes(Mistake::OldOwnerServes)

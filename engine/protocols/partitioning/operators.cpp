@@ -78,7 +78,7 @@ void Operators::resize(RequestId id, NodeId node, Store store, Out& out)
     for (const auto& wish : wishes) {
         news.share += planner().measureOf(*m_directory.place(wish.shard));
     }
-    news.least = planner().least(after, node);
+    news.least = planner().minShareToMove(after, node);
     news.monotone = parameters().strategy != Strategy::Modulo || makes(Mistake::ModuloSoldAsCheap);
     if (parameters().strategy != Strategy::Modulo) {
         out.applies(news.joins ? "fillsNode" : "emptiesNode", node, wishes.size(),

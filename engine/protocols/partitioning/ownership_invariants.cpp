@@ -264,9 +264,9 @@ public:
             return each.second.kind == ChangeKind::Move
                 && !Planner(step.machine()).isStalled(each.second);
         });
-        const auto most = step.machine().parameters().concurrentMoves;
-        if (begins && moves > static_cast<std::ptrdiff_t>(most)) {
-            return fmt::format("{} shards move at once, at most {} may", moves, most);
+        const auto maximum = step.machine().parameters().concurrentMoves;
+        if (begins && moves > static_cast<std::ptrdiff_t>(maximum)) {
+            return fmt::format("{} shards move at once, at most {} may", moves, maximum);
         }
         return std::nullopt;
     }

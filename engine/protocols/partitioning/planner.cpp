@@ -7,7 +7,7 @@ namespace {
 
 /// An automatic move leaves its target at least this share below the load that its source had.
 /// It is also the least gain of a whole plan.
-constexpr double leastGain = 0.1;
+constexpr double minGain = 0.1;
 
 /// Whether a difference is more than three standard deviations.
 bool exceedsNoise(double difference, double variance)
@@ -62,7 +62,7 @@ NodeId Planner::refugeOf(const Place& place) const
 {
     const auto stores = takers(m_directory.stores);
     return isHashed(parameters().strategy) ? m_placement.ownerOf(place, stores)
-                                           : leastLoaded(stores);
+                                           : emptiestStore(stores);
 }
 
 NodeId Planner::goesTo(const Place& place) const
@@ -96,7 +96,7 @@ std::vector<Wish> Planner::wishesFor(const Stores& after, NodeId changed) const
 }
 
 /// The share of the key space that must move so that every node has its weight's share.
-double Planner::least(const Stores& after, NodeId changed) const
+double Planner::minShareToMove(const Stores& after, NodeId changed) const
 {
     const auto member = after.find(changed);
     if (member->second.membership != Membership::Active) {
@@ -137,7 +137,7 @@ bool Planner::isHot(ShardId shard, std::uint64_t rate) const
 bool Planner::isSkewLasting() const
 {
     std::map<NodeId, double> loads;
-    double most = 0;
+    double maximum = 0;
     double all = 0;
     for (const auto& shard : weighed(Spread::Lasting)) {
         if (isSilent(shard.owner)) {
@@ -147,10 +147,10 @@ bool Planner::isSkewLasting() const
             return false;
         }
         loads[shard.owner] += shard.weight;
-        most = std::max(most, loads[shard.owner]);
+        maximum = std::max(maximum, loads[shard.owner]);
         all += shard.weight;
     }
-    return most * static_cast<double>(takers(m_directory.stores).size()) >= mostSkew * all;
+    return maximum * static_cast<double>(takers(m_directory.stores).size()) >= maxSkew * all;
 }
 
 /// A shard's share of the whole: of the ring, or of the keys if points have no measure.
@@ -255,7 +255,7 @@ std::vector<Wish> Planner::evenly(const Stores& stores, Spread spread, NodeId jo
             std::ranges::max_element(loads, {}, [](const auto& each) { return each.second; });
         const auto light = spread == Spread::ToOne ? loads.find(joins) : lightest();
         const auto gap = heavy->second - light->second;
-        const auto slack = spread == Spread::Lasting ? leastGain * heavy->second : 0;
+        const auto slack = spread == Spread::Lasting ? minGain * heavy->second : 0;
         auto* best = bestToMove(shards, heavy->first, light->first, gap - slack);
         if (best == nullptr) {
             break;
@@ -272,7 +272,7 @@ std::vector<Wish> Planner::evenly(const Stores& stores, Spread spread, NodeId jo
     return list;
 }
 
-NodeId Planner::leastLoaded(const Stores& stores) const
+NodeId Planner::emptiestStore(const Stores& stores) const
 {
     std::map<NodeId, std::uint64_t> shards;
     for (const auto& [node, store] : stores) {
@@ -285,9 +285,9 @@ NodeId Planner::leastLoaded(const Stores& stores) const
             ++found->second;
         }
     }
-    const auto least =
+    const auto minimum =
         std::ranges::min_element(shards, {}, [](const auto& each) { return each.second; });
-    return least == shards.end() ? NodeId{} : least->first;
+    return minimum == shards.end() ? NodeId{} : minimum->first;
 }
 
 /// By how much the moves lower the sum of the squares of the nodes' average loads. The unit is the
@@ -317,12 +317,12 @@ std::vector<Wish> Planner::lastingMoves() const
 {
     const auto lasting = evenly(m_directory.stores, Spread::Lasting);
     const auto gain = gainOf(lasting);
-    if (gain < leastGain) {
+    if (gain < minGain) {
         return {};
     }
     const auto newest = evenly(m_directory.stores, Spread::All);
     // More moves must gain more.
-    const auto needed = newest.size() > lasting.size() ? 1 + leastGain : 1 - leastGain;
+    const auto needed = newest.size() > lasting.size() ? 1 + minGain : 1 - minGain;
     return gainOf(newest) >= needed * gain ? newest : lasting;
 }
 

@@ -15,7 +15,7 @@ class Planner
 {
 public:
     /// A node is overloaded if it gets this many times the mean load.
-    static constexpr double mostSkew = 1.5;
+    static constexpr double maxSkew = 1.5;
 
     /// The weight of a shard, and its owner.
     struct Weighed
@@ -42,7 +42,7 @@ public:
     [[nodiscard]] bool isPostponed(ShardId) const;
     [[nodiscard]] NodeId refugeOf(const Place&) const;
     [[nodiscard]] std::vector<Wish> wishesFor(const Stores& after, NodeId changed) const;
-    [[nodiscard]] double least(const Stores& after, NodeId changed) const;
+    [[nodiscard]] double minShareToMove(const Stores& after, NodeId changed) const;
     [[nodiscard]] AverageLoad averageOf(ShardId) const;
     [[nodiscard]] bool isHot(ShardId, std::uint64_t rate) const;
     [[nodiscard]] bool isSkewLasting() const;
@@ -56,7 +56,7 @@ private:
     [[nodiscard]] double gainOf(const std::vector<Wish>&) const;
     static Weighed* bestToMove(std::vector<Weighed>&, NodeId from, NodeId to, double gap);
     [[nodiscard]] std::vector<Weighed> weighed(Spread) const;
-    [[nodiscard]] NodeId leastLoaded(const Stores& stores) const;
+    [[nodiscard]] NodeId emptiestStore(const Stores& stores) const;
 
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
 

@@ -34,19 +34,19 @@ void Rebalancer::sumLoads()
             load.rate += known->second.rate;
         }
     }
-    std::uint64_t most = 0;
+    std::uint64_t maximum = 0;
     std::uint64_t all = 0;
     std::size_t heard = 0;
     for (const auto& [node, load] : loads) {
         if (!planner().isSilent(node)) {
-            most = std::max(most, load.rate);
+            maximum = std::max(maximum, load.rate);
             all += load.rate;
             ++heard;
         }
     }
     m_skew = all == 0
         ? 0
-        : static_cast<double>(most) * static_cast<double>(heard) / static_cast<double>(all);
+        : static_cast<double>(maximum) * static_cast<double>(heard) / static_cast<double>(all);
     m_loads = std::move(loads);
 }
 
@@ -146,7 +146,7 @@ void Rebalancer::considerMerge(const Moment& moment, const Place& left, const Pl
 void Rebalancer::considerMoves(const Moment& moment, Out& out)
 {
     const bool early = moment.now < m_balancedAt + balanceReports * parameters().report;
-    if (m_skew < Planner::mostSkew || early) {
+    if (m_skew < Planner::maxSkew || early) {
         return;
     }
     const bool rests =

@@ -10,15 +10,15 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 /// After this many attempts the router gives up, and the client times out.
-constexpr std::uint32_t mostTries = 40;
+constexpr std::uint32_t maxTries = 40;
 
 /// A large scan can take longer than `retry`, and each attempt makes the stores read it again. So
 /// a scan gets fewer attempts than other operations, and the wait between them doubles.
-constexpr std::uint32_t mostScanTries = 8;
-constexpr std::uint32_t mostDoublings = 4;
+constexpr std::uint32_t maxScanTries = 8;
+constexpr std::uint32_t maxDoublings = 4;
 
 /// Other operations back off less, so that they soon find an owner that is back.
-constexpr std::uint32_t mostCrowdedDoublings = 2;
+constexpr std::uint32_t maxOverloadDoublings = 2;
 
 /// What a try costs at least besides its key and values: the answer, and a fetch of the map.
 constexpr std::uint64_t tryBytes = 64;
@@ -194,8 +194,8 @@ void Router::send(const Moment& moment, const Ask& ask, NodeId owner, Message&& 
 
 void Router::armRetry(const Ask& ask, Out& out) const
 {
-    const auto most = ask.query ? mostDoublings : isCrowded() ? mostCrowdedDoublings : 0;
-    out.arm(Timer::Again, kv::backedOff(parameters().retry, std::min(ask.tries, most)), ask.number);
+    const auto maximum = ask.query ? maxDoublings : isCrowded() ? maxOverloadDoublings : 0;
+    out.arm(Timer::Again, kv::backedOff(parameters().retry, std::min(ask.tries, maximum)), ask.number);
 }
 
 /// An owner that is only slow must not get all its work twice.
@@ -226,7 +226,7 @@ void Router::tryAgain(const Moment& moment, std::uint64_t number, Out& out)
         remove(found);
         return;
     }
-    if (++ask.tries >= (ask.query ? mostScanTries : mostTries)) {
+    if (++ask.tries >= (ask.query ? maxScanTries : maxTries)) {
         out.note("gives up: nobody has answered {} times", ask.tries);
         out.applies("givesUp", ask.tries, id.client, id.sequence);
         out.givesUp(id);
@@ -328,12 +328,12 @@ void Router::onMessage(const Moment& moment, NodeId from, const Gathered& part, 
                  nameOf(from), toText(moment.now - ask.begun));
     }
     out.disarm(Timer::Again, ask.number);
-    if (isTooLarge || bytes > mostScanBytes) {
+    if (isTooLarge || bytes > maxScanBytes) {
         out.infers(part.request, "");
         out.applies("refusesQuery");
         out.refuse(part.request,
                    fmt::format("the result exceeds {} MiB: expected fewer rows or columns",
-                               mostScanBytes >> 20));
+                               maxScanBytes >> 20));
     } else {
         out.applies("answersClient");
         out.reply(part.request, std::move(whole));

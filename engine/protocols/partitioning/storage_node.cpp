@@ -9,9 +9,9 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-constexpr std::size_t mostRecent = 32; ///< remembered points for each shard
+constexpr std::size_t maxRecentPoints = 32; ///< remembered points for each shard
 constexpr std::size_t fewestRecent = 8; ///< a split by load needs at least this many of them
-constexpr std::size_t mostHeld = 256; ///< operations that wait for shards
+constexpr std::size_t maxHeldRequests = 256; ///< operations that wait for shards
 
 /// Each boot uses higher round numbers than all earlier ones.
 constexpr unsigned roundBits = 32;
@@ -107,7 +107,7 @@ void StorageNode::onMessage(const Moment& moment, NodeId from, const Do& ask, Ou
     }
     const auto arriving = m_holdings.incoming.find(ask.shard);
     if (arriving != m_holdings.incoming.end() && arriving->second.number == ask.epoch
-        && m_held.size() < mostHeld) {
+        && m_held.size() < maxHeldRequests) {
         out.waits(ask.request, "handover", arriving->second.from, subjects::copy(ask.epoch));
         out.applies("holdsRequest", ask.shard, arriving->second.from);
         m_held.push_back(ask);
@@ -169,7 +169,7 @@ void StorageNode::collect(const Shard& shard, const Span& span, const Gather& wa
     const auto to = wanted.to ? *wanted.to : wanted.from + '\0';
     const auto bound = keyBoundOf(to);
     for (auto each = shard.entries.from(wanted.from);
-         each != shard.entries.end() && bytes <= mostScanBytes; ++each) {
+         each != shard.entries.end() && bytes <= maxScanBytes; ++each) {
         const auto& [key, value] = *each;
         if (!to.empty() && key >= bound) {
             break;
@@ -205,7 +205,7 @@ void StorageNode::onMessage(const Moment& moment, NodeId from, const Gather& ask
         collect(shard, span, ask, part.cells, bytes);
         countRequest(place.shard, span.begin);
     }
-    if (bytes > mostScanBytes) {
+    if (bytes > maxScanBytes) {
         out.refusesBecause("the result is too large");
         out.applies("refusesQuery");
         out.send(from, Gathered{ask.request, {}, {}});
@@ -301,7 +301,7 @@ void StorageNode::countRequest(ShardId id, const Point& point)
     if (parameters().splitLoad == 0) {
         return;
     }
-    if (asked.recent.size() == mostRecent) {
+    if (asked.recent.size() == maxRecentPoints) {
         asked.recent.erase(asked.recent.begin());
     }
     asked.recent.push_back(point);

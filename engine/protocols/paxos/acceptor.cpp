@@ -65,8 +65,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, 
 {
     // A node that is further behind learns before it votes, so a log never gets more gaps than
     // this.
-    constexpr Slot mostGaps = 100'000;
-    if (message.entries.empty() || message.first > lastSlot() + mostGaps) {
+    constexpr Slot maxGaps = 100'000;
+    if (message.entries.empty() || message.first > lastSlot() + maxGaps) {
         out.ignoresBecause("it is too far behind to vote");
         return;
     }

@@ -179,8 +179,8 @@ void Paxos::heartbeat(const Moment& moment, Out& out)
     if (m_role != Role::Leader) {
         return;
     }
-    constexpr std::size_t mostRounds = 32;
-    if (m_rounds.size() == mostRounds) {
+    constexpr std::size_t maxRounds = 32;
+    if (m_rounds.size() == maxRounds) {
         m_rounds.erase(m_rounds.begin());
     }
     m_rounds.push_back({++m_round, moment.now});

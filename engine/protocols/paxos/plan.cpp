@@ -36,12 +36,12 @@ Quorums::Quorums(const Parameters& parameters, const NodeSet& acceptors)
 
 bool Quorums::isPhase1(const NodeSet& nodes) const
 {
-    return (m_columns == 0 ? count(nodes) : mostInRow(nodes)) >= m_phase1;
+    return (m_columns == 0 ? count(nodes) : maxInRow(nodes)) >= m_phase1;
 }
 
 bool Quorums::isPhase2(const NodeSet& nodes) const
 {
-    return (m_columns == 0 ? count(nodes) : mostInColumn(nodes)) >= m_phase2;
+    return (m_columns == 0 ? count(nodes) : maxInColumn(nodes)) >= m_phase2;
 }
 
 std::size_t Quorums::fewestToBlock(std::uint32_t size) const
@@ -56,30 +56,30 @@ std::uint32_t Quorums::count(const NodeSet& nodes) const
                       [&](NodeId acceptor) { return nodes.contains(acceptor); }));
 }
 
-std::uint32_t Quorums::mostInRow(const NodeSet& nodes) const
+std::uint32_t Quorums::maxInRow(const NodeSet& nodes) const
 {
-    std::uint32_t most = 0;
+    std::uint32_t maximum = 0;
     for (std::size_t row = 0; row < m_acceptors.size(); row += m_columns) {
         std::uint32_t there = 0;
         for (std::size_t column = 0; column < m_columns; ++column) {
             there += nodes.contains(m_acceptors[row + column]) ? 1 : 0;
         }
-        most = std::max(most, there);
+        maximum = std::max(maximum, there);
     }
-    return most;
+    return maximum;
 }
 
-std::uint32_t Quorums::mostInColumn(const NodeSet& nodes) const
+std::uint32_t Quorums::maxInColumn(const NodeSet& nodes) const
 {
-    std::uint32_t most = 0;
+    std::uint32_t maximum = 0;
     for (std::size_t column = 0; column < m_columns; ++column) {
         std::uint32_t there = 0;
         for (std::size_t row = 0; row < m_acceptors.size(); row += m_columns) {
             there += nodes.contains(m_acceptors[row + column]) ? 1 : 0;
         }
-        most = std::max(most, there);
+        maximum = std::max(maximum, there);
     }
-    return most;
+    return maximum;
 }
 
 Plan::Plan(const Parameters& parameters)

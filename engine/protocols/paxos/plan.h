@@ -28,8 +28,8 @@ private:
     [[nodiscard]] std::uint32_t count(const NodeSet& nodes) const;
 
     /// The largest number of these nodes in one row (or column) of the grid.
-    [[nodiscard]] std::uint32_t mostInRow(const NodeSet& nodes) const;
-    [[nodiscard]] std::uint32_t mostInColumn(const NodeSet& nodes) const;
+    [[nodiscard]] std::uint32_t maxInRow(const NodeSet& nodes) const;
+    [[nodiscard]] std::uint32_t maxInColumn(const NodeSet& nodes) const;
 
     std::vector<NodeId> m_acceptors; ///< row by row if they form a grid
     std::uint32_t m_columns = 0; ///< 0: no grid

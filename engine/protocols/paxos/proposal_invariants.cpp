@@ -157,7 +157,7 @@ private:
         });
         if (found == asked.rend()) {
             asked.emplace_back(want.request.sequence, want.command);
-            if (asked.size() > mostKept) {
+            if (asked.size() > maxKept) {
                 asked.pop_front();
                 m_forgets = true;
             }
@@ -182,7 +182,7 @@ private:
                                      : found->second == entry.command;
     }
 
-    static constexpr std::size_t mostKept = 64;
+    static constexpr std::size_t maxKept = 64;
 
     std::map<NodeId, Requests> m_asked;
     bool m_forgets = false;

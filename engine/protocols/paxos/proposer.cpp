@@ -314,15 +314,15 @@ void Paxos::backOff(const Moment& moment, Out& out)
     if (m_wants.empty() || m_chosenIndex > 0) {
         return;
     }
-    auto most = parameters().backOff;
-    for (std::uint32_t i = 0; i < m_refusals && most < parameters().mostBackOff; ++i) {
-        most *= 2;
+    auto maximum = parameters().backOff;
+    for (std::uint32_t i = 0; i < m_refusals && maximum < parameters().mostBackOff; ++i) {
+        maximum *= 2;
     }
     ++m_refusals;
     out.backsOff(subjects::decree, "outbid");
-    most = std::min(most, parameters().mostBackOff);
+    maximum = std::min(maximum, parameters().mostBackOff);
     out.applies("backsOff", m_ballot);
-    out.arm(Timer::BackOff, moment.dice.between(Duration(0), most));
+    out.arm(Timer::BackOff, moment.dice.between(Duration(0), maximum));
 }
 
 void Paxos::tryAgain(const Moment& moment, Out& out)

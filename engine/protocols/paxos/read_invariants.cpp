@@ -84,7 +84,7 @@ private:
         SeenValue told{};
     };
 
-    static constexpr std::size_t mostKeys = 4096;
+    static constexpr std::size_t maxKeys = 4096;
 
     static bool isAnsweredAlone(const Paxos& machine, RequestId request, const kv::Result& result)
     {
@@ -154,11 +154,11 @@ private:
             });
         }
         // If there are too many keys, remove those that were read longest ago.
-        if (m_told.size() > mostKeys) {
+        if (m_told.size() > maxKeys) {
             const auto oldest = m_told.begin()->second.slot;
             const auto newest = step.machine().lastApplied();
             std::erase_if(m_told, [&](const auto& each) {
-                return each.second.slot <= oldest || each.second.slot + mostKeys / 2 < newest;
+                return each.second.slot <= oldest || each.second.slot + maxKeys / 2 < newest;
             });
         }
     }

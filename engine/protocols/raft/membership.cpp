@@ -9,7 +9,7 @@
 namespace lightcone::protocols::raft {
 namespace {
 
-constexpr std::uint32_t mostRounds = 10; // of catching up (§4.2.1)
+constexpr std::uint32_t maxCatchUpRounds = 10; // of catching up (§4.2.1)
 constexpr int silentTimeouts = 10; // election timeouts without an answer from a new server
 
 NodeSet without(NodeSet nodes, const NodeSet& gone)
@@ -276,10 +276,10 @@ void Raft::catchUp(const Moment& moment, NodeId node, Index match, Out& out)
         out.note("n{} has caught up after {} rounds", node.value, progress.round);
         markChange(out);
         continueChange(moment, out);
-    } else if (progress.round == mostRounds) {
+    } else if (progress.round == maxCatchUpRounds) {
         out.givesUp(m_change->request);
         abandonChange(
-            moment, fmt::format("n{} did not catch up in {} rounds", node.value, mostRounds), out);
+            moment, fmt::format("n{} did not catch up in {} rounds", node.value, maxCatchUpRounds), out);
     } else {
         progress = CatchUp{progress.round + 1, lastIndex(), moment.now, false};
     }

@@ -42,8 +42,8 @@ void Raft::read(const Moment& moment, RequestId id, const kv::Get& get, Out& out
 
 void Raft::beginRound(const Moment& moment)
 {
-    constexpr std::size_t mostRounds = 32;
-    if (m_rounds.size() == mostRounds) {
+    constexpr std::size_t maxRounds = 32;
+    if (m_rounds.size() == maxRounds) {
         m_rounds.erase(m_rounds.begin());
     }
     m_rounds.push_back({++m_round, moment.now});

@@ -52,9 +52,9 @@ void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& mes
 /// first and executes later. It executes a few commands at once, because that saves a step.
 bool Raft::mayExecuteLater(Index committed) const
 {
-    constexpr Index leastCommands = 4;
+    constexpr Index minCommands = 4;
     return parameters().grouped && m_lastApplied == m_commitIndex
-        && committed >= m_lastApplied + leastCommands;
+        && committed >= m_lastApplied + minCommands;
 }
 
 void Raft::followLeader(const Moment& moment, NodeId leader, Out& out)

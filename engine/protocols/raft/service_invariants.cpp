@@ -105,7 +105,7 @@ public:
             waiting.round = round;
             ++waiting.answered;
         }
-        if (waiting.answered <= mostRounds) {
+        if (waiting.answered <= maxRounds) {
             return std::nullopt;
         }
         return fmt::format("a majority has answered {} rounds of heartbeats of n{}, but its entry "
@@ -118,7 +118,7 @@ public:
 
 private:
     /// Lost messages can delay an entry, but not for this many answered heartbeat rounds.
-    static constexpr std::uint64_t mostRounds = 10;
+    static constexpr std::uint64_t maxRounds = 10;
 
     /// A leader has answered all of its own rounds.
     static constexpr auto everyRound = std::numeric_limits<std::uint64_t>::max();

@@ -29,8 +29,8 @@ void FailoverLosses::observe(const Step& step, EventId event,
         loseWrites(*primary, event);
     }
     // A failover loses the newest writes, so older ones would only add keys to its remark.
-    constexpr std::size_t mostKept = 1024;
-    while (m_kept.size() > mostKept) {
+    constexpr std::size_t maxKept = 1024;
+    while (m_kept.size() > maxKept) {
         m_kept.pop_front();
     }
 }

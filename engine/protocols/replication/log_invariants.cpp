@@ -26,7 +26,7 @@ public:
                 verdict = judge(step, write.first + i, write.entries[i]);
             }
         });
-        while (m_known.size() > mostKnown) {
+        while (m_known.size() > maxKnown) {
             m_known.erase(m_known.begin());
         }
         return verdict;
@@ -73,7 +73,7 @@ private:
                            textOf(known.entry));
     }
 
-    static constexpr std::size_t mostKnown = 8192;
+    static constexpr std::size_t maxKnown = 8192;
 
     std::map<std::pair<Index, Epoch>, Known> m_known;
 };

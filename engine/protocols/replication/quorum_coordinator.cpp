@@ -392,8 +392,8 @@ void QuorumCoordinator::hearOf(const Siblings& versions)
 /// Keeps the clients that have written most recently.
 void QuorumCoordinator::forgetCallers()
 {
-    constexpr std::size_t mostCallers = 1024;
-    while (m_callers.size() > mostCallers) {
+    constexpr std::size_t maxCallers = 1024;
+    while (m_callers.size() > maxCallers) {
         m_callers.erase(
             std::min_element(m_callers.begin(), m_callers.end(), [](const auto& a, const auto& b) {
                 return a.second.written.at < b.second.written.at;

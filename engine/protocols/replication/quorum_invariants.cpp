@@ -100,7 +100,7 @@ private:
             write.done = m_now;
             auto& writes = m_writes[key];
             writes.push_back(write);
-            if (writes.size() > mostWrites) {
+            if (writes.size() > maxWrites) {
                 writes.erase(writes.begin());
             }
             return true;
@@ -154,7 +154,7 @@ private:
         return clock;
     }
 
-    static constexpr std::size_t mostWrites = 64;
+    static constexpr std::size_t maxWrites = 64;
 
     std::uint64_t m_now = 0;
     PerPlace<Coordinator> m_coordinators;

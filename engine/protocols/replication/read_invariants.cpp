@@ -83,9 +83,9 @@ private:
         if (known != m_began.end() && known->second.sequence >= read.request.sequence) {
             return;
         }
-        if (known == m_began.end() && m_began.size() >= mostPending) {
+        if (known == m_began.end() && m_began.size() >= maxPending) {
             std::erase_if(m_began, [](const auto& each) { return each.second.answered; });
-            if (m_began.size() >= mostPending) {
+            if (m_began.size() >= maxPending) {
                 return;
             }
         }
@@ -113,7 +113,7 @@ private:
         return found == m_newest.end() ? Newest{} : found->second;
     }
 
-    static constexpr std::size_t mostPending = 4096;
+    static constexpr std::size_t maxPending = 4096;
 
     Acknowledgements m_acknowledgements;
     std::map<std::size_t, bool> m_looked; ///< at the node in that place
@@ -194,7 +194,7 @@ public:
             }
         }
         m_writes.insert(m_writes.end(), news.settled.begin(), news.settled.end());
-        while (m_writes.size() > mostWrites) {
+        while (m_writes.size() > maxWrites) {
             m_writes.pop_front();
         }
         return verdict;
@@ -206,7 +206,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t mostWrites = 1024;
+    static constexpr std::size_t maxWrites = 1024;
 
     Acknowledgements m_acknowledgements;
     std::deque<Acknowledgements::Write> m_writes;

@@ -113,8 +113,8 @@ void Reader::readAtBackup(const Moment& moment, RequestId id, const std::string&
         out.redirect(id, front());
         return;
     }
-    constexpr std::size_t mostPastReads = 64;
-    if (m_pastReads.size() >= mostPastReads) {
+    constexpr std::size_t maxPastReads = 64;
+    if (m_pastReads.size() >= maxPastReads) {
         m_pastReads.erase(m_pastReads.begin());
     }
     const bool asked = session != nullptr;

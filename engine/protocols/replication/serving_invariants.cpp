@@ -193,7 +193,7 @@ private:
 
 /// The monitor promotes the backup that lacks the fewest writes, among those that it has heard
 /// from.
-class LeastLagIsPromoted
+class FreshestBackupIsPromoted
 {
 public:
     Verdict observe(const node::Observation& observation)
@@ -242,7 +242,7 @@ void addServingInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
                             "it. With sync and in a chain, the next primary has it too, and no "
                             "member discards it. With async and semiSync, a failover can lose it.",
                             "Alsberg and Day 1976; van Renesse and Schneider 2004, section 3"}));
-    addInvariant<LeastLagIsPromoted>(
+    addInvariant<FreshestBackupIsPromoted>(
         list, "the least lag is promoted",
         "The most up-to-date backup that responded becomes the primary.",
         "MySQL and PostgreSQL manuals, on failover");

@@ -58,10 +58,10 @@ kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
     const auto after = follower.next - 1;
     const auto ahead = after > follower.match ? after - follower.match : 0;
     const auto room = parameters().window > ahead ? parameters().window - ahead : 0;
-    const auto most = std::min(Index{parameters().maxBatch}, room);
+    const auto maximum = std::min(Index{parameters().maxBatch}, room);
     auto* feed = m_feeds.find(to);
     if (feed == nullptr) {
-        return {kv::batchLength(m_log, after + 1 - m_logStart, most), 0};
+        return {kv::batchLength(m_log, after + 1 - m_logStart, maximum), 0};
     }
     if (feed->snapshot) {
         return {};
@@ -69,7 +69,7 @@ kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
     if (ahead == 0) {
         feed->turnTo(std::nullopt); // It may wait for entries that this log no longer has.
     }
-    return feed->portion(m_log, after + 1 - m_logStart, most, feedLimits());
+    return feed->portion(m_log, after + 1 - m_logStart, maximum, feedLimits());
 }
 
 /// Sends the next entries without waiting for acknowledgements, up to the window. Without entries

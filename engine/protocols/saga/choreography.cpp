@@ -13,7 +13,7 @@ namespace lightcone::protocols::saga {
 namespace {
 
 constexpr std::uint64_t stepsInTimer = 64;
-static_assert(mostSteps <= stepsInTimer);
+static_assert(maxSteps <= stepsInTimer);
 
 std::uint64_t timerOf(const Attempt& attempt)
 {

@@ -15,7 +15,7 @@ constexpr node::Subject locksOf(SagaId saga)
 /// Choreographed: what will release them. First the saga itself, then a Confirm for that service.
 constexpr node::Subject releaseOf(SagaId saga, NodeId service)
 {
-    return {"release", saga * mostServices + service.value};
+    return {"release", saga * maxServices + service.value};
 }
 
 /// Choreographed: these two wait for the acknowledgement of an event, wherever the saga is by now.

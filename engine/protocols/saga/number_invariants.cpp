@@ -38,7 +38,7 @@ public:
             fact.effect == Effect::Undo && planned.undo ? *planned.undo : planned.action;
         for (const auto& change : commit.changes) {
             if (replaces(plan, fact.step, deed, change.key, commit.entry.values)
-                || std::abs(change.value) > mostAmount / 1000) {
+                || std::abs(change.value) > maxAmount / 1000) {
                 m_ordered.insert(change.key);
             }
         }

@@ -53,8 +53,8 @@ Policy Plan::policyOf(const StepPlan& step) const
     own.timeout = step.timeout.value_or(own.timeout);
     own.retries = step.retries.value_or(own.retries);
     own.backOff = step.backOff.value_or(own.backOff);
-    own.mostBackOff = step.mostBackOff.value_or(std::max(own.mostBackOff, own.backOff));
-    own.mostBackOff = std::max(own.mostBackOff, own.backOff);
+    own.maxBackOff = step.maxBackOff.value_or(std::max(own.maxBackOff, own.backOff));
+    own.maxBackOff = std::max(own.maxBackOff, own.backOff);
     return own;
 }
 

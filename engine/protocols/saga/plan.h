@@ -13,7 +13,7 @@ struct Policy
     Duration timeout{};
     std::uint32_t retries = 0;
     Duration backOff{};
-    Duration mostBackOff{};
+    Duration maxBackOff{};
 };
 
 /// Services, origins and owners, from the parameters.

@@ -9,7 +9,7 @@
 namespace lightcone::protocols::saga {
 namespace {
 
-constexpr std::size_t mostOperators = 128; ///< clients whose newest request is remembered
+constexpr std::size_t maxOperators = 128; ///< clients whose newest request is remembered
 
 /// A receipt is a value of a saga, with the number of a client's newest settle. No script can use
 /// its name.
@@ -84,7 +84,7 @@ std::optional<std::string> Saga::fill(const SagaPlan& plan, Values& values) cons
         const auto& value = values[parameter.name];
         if (parameter.use == ParameterPlan::Use::Number && !amountOf(value)) {
             return fmt::format("{}: expected a number within {}, found '{}'", parameter.name,
-                               mostAmount, value);
+                               maxAmount, value);
         }
         if (parameter.use == ParameterPlan::Use::Key && !isScriptName(value)) {
             return fmt::format("{}: expected the name of a number, found '{}'", parameter.name,
@@ -180,7 +180,7 @@ void Saga::accept(RequestId id, SagaId saga, Out& out)
 {
     std::erase_if(m_accepted, [&](const auto& each) { return each.request.client == id.client; });
     m_accepted.push_back({id, saga});
-    if (m_accepted.size() > mostOperators) {
+    if (m_accepted.size() > maxOperators) {
         m_accepted.pop_front();
     }
     out.reply(id, Accepted{saga});

@@ -109,10 +109,10 @@ SagaId Saga::ownBelow() const
 Duration Saga::pauseOf(const Policy& policy, std::uint32_t count, Dice& dice)
 {
     auto pause = policy.backOff;
-    for (std::uint32_t i = 1; i < count && pause < policy.mostBackOff; ++i) {
+    for (std::uint32_t i = 1; i < count && pause < policy.maxBackOff; ++i) {
         pause *= 2;
     }
-    pause = std::min(pause, policy.mostBackOff);
+    pause = std::min(pause, policy.maxBackOff);
     // random, so that two sagas that block each other can proceed
     return dice.between(pause / 2, pause);
 }

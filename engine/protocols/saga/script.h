@@ -18,15 +18,15 @@ namespace lightcone::protocols::saga {
 using Amount = std::int64_t;
 
 /// The absolute limit of numbers.
-constexpr Amount mostAmount = 1'000'000'000'000'000;
+constexpr Amount maxAmount = 1'000'000'000'000'000;
 
 constexpr std::size_t longestScript = 1 << 16;
-constexpr std::size_t mostServices = 32;
-constexpr std::size_t mostSagas = 32;
-constexpr std::size_t mostSteps = 32;
-constexpr std::size_t mostOperations = 16;
-constexpr std::size_t mostParameters = 8;
-constexpr std::uint32_t mostRetries = 100;
+constexpr std::size_t maxServices = 32;
+constexpr std::size_t maxSagas = 32;
+constexpr std::size_t maxSteps = 32;
+constexpr std::size_t maxOperations = 16;
+constexpr std::size_t maxParameters = 8;
+constexpr std::uint32_t maxRetries = 100;
 
 /// Richardson, Microservices Patterns, §4.1.3 and §4.3.2.
 enum class StepKind : std::uint8_t {
@@ -97,7 +97,7 @@ struct StepPlan
     std::optional<Duration> timeout{};
     std::optional<std::uint32_t> retries{};
     std::optional<Duration> backOff{};
-    std::optional<Duration> mostBackOff{};
+    std::optional<Duration> maxBackOff{};
 };
 
 struct ParameterPlan

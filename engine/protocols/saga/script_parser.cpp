@@ -99,10 +99,10 @@ private:
     }
 
     template <class List>
-    void keepRoom(const List& list, std::size_t most, const std::string& what) const
+    void keepRoom(const List& list, std::size_t maximum, const std::string& what) const
     {
-        if (list.size() >= most) {
-            stop(peek(), "expected at most " + std::to_string(most) + " " + what);
+        if (list.size() >= maximum) {
+            stop(peek(), "expected at most " + std::to_string(maximum) + " " + what);
         }
     }
 
@@ -111,7 +111,7 @@ private:
         const bool minus = acceptSymbol("-");
         const auto value = isAt(Token::Kind::Number) ? amountOf(peek().text) : std::nullopt;
         if (!value) {
-            expected(what + " up to " + std::to_string(mostAmount));
+            expected(what + " up to " + std::to_string(maxAmount));
         }
         take();
         return minus ? -*value : *value;
@@ -140,7 +140,7 @@ private:
 
     void service()
     {
-        keepRoom(m_script.services, mostServices, "services");
+        keepRoom(m_script.services, maxServices, "services");
         const auto token = name("a service's name");
         if (token.text == "orchestrator" || looksLikeNode(token.text)) {
             stop(token, "expected a service's name, found " + shown(token) + ", which is a node's");
@@ -166,7 +166,7 @@ private:
 
     void saga()
     {
-        keepRoom(m_script.sagas, mostSagas, "sagas");
+        keepRoom(m_script.sagas, maxSagas, "sagas");
         const auto token = name("a saga's name");
         if (m_script.find(token.text) != nullptr) {
             stop(token, "there are two sagas called " + shown(token));
@@ -197,7 +197,7 @@ private:
     {
         m_defaults.clear();
         while (!acceptSymbol(")")) {
-            keepRoom(m_plan.parameters, mostParameters, "parameters");
+            keepRoom(m_plan.parameters, maxParameters, "parameters");
             const auto token = name("a parameter's name");
             if (findParameter(token.text) != nullptr) {
                 stop(token, "there are two parameters called " + shown(token));
@@ -252,7 +252,7 @@ private:
 
     void step()
     {
-        keepRoom(m_plan.steps, mostSteps, "steps");
+        keepRoom(m_plan.steps, maxSteps, "steps");
         const auto token = name("a step's name");
         if (m_plan.indexOf(token.text)) {
             stop(token, "there are two steps called " + shown(token));
@@ -312,11 +312,11 @@ private:
             } else if (once("timeout")) {
                 plan.timeout = duration("a duration");
             } else if (once("retries")) {
-                plan.retries = count("a number of retries", 0, mostRetries);
+                plan.retries = count("a number of retries", 0, maxRetries);
             } else if (once("backoff")) {
                 plan.backOff = duration("a duration");
                 if (acceptWord("to")) {
-                    plan.mostBackOff = duration("a duration");
+                    plan.maxBackOff = duration("a duration");
                 }
             } else if (isWord("fails") || isWord("declines")) {
                 const auto word = take();
@@ -361,7 +361,7 @@ private:
             expected(what);
         }
         while (isAt(Token::Kind::Number)) {
-            keepRoom(plan.tries, mostRetries, "tries");
+            keepRoom(plan.tries, maxRetries, "tries");
             plan.tries.push_back(count("the number of a try", 1, 1'000'000));
         }
         return plan;
@@ -413,7 +413,7 @@ private:
             return plan;
         }
         do {
-            keepRoom(plan.operations, mostOperations, "operations");
+            keepRoom(plan.operations, maxOperations, "operations");
             plan.operations.push_back(operation());
         } while (acceptSymbol(","));
         return plan;
@@ -497,7 +497,7 @@ private:
         Sum plan;
         bool minus = acceptSymbol("-");
         while (true) {
-            keepRoom(plan, mostOperations, "parts of a sum");
+            keepRoom(plan, maxOperations, "parts of a sum");
             plan.push_back(term());
             plan.back().minus = minus;
             if (!isSymbol("+") && !isSymbol("-")) {
@@ -582,7 +582,7 @@ std::optional<Amount> amountOf(std::string_view word)
     Amount value = 0;
     const auto* end = word.data() + word.size();
     const auto [last, error] = std::from_chars(word.data(), end, value);
-    const bool fits = value >= -mostAmount && value <= mostAmount;
+    const bool fits = value >= -maxAmount && value <= maxAmount;
     return error == std::errc{} && last == end && fits ? std::optional(value) : std::nullopt;
 }
 

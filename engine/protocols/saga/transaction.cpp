@@ -42,7 +42,7 @@ SagaId otherThan(SagaId saga, const SagaSet& pending)
 
 Amount bounded(Amount value)
 {
-    return std::clamp(value, -mostAmount, mostAmount);
+    return std::clamp(value, -maxAmount, maxAmount);
 }
 
 SagaId holderOf(const LocalTransaction& deed, const Values& values, const Records& records,

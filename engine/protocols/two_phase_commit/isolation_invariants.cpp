@@ -153,7 +153,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t mostReaders = 64; ///< for each version; earlier readers are long
+    static constexpr std::size_t maxReaders = 64; ///< for each version; earlier readers are long
                                                    ///< over
 
     struct KeyAtNode
@@ -267,7 +267,7 @@ private:
     void install(const Step& step, TransactionId id, const KeyAtNode& place)
     {
         m_newest = std::max(m_newest, id);
-        constexpr std::size_t mostVersions = 16;
+        constexpr std::size_t maxVersions = 16;
         auto& versions = versionsOf(place);
         const auto& newest = versions.back();
         add(step, newest.writer, id, {place.node, place.key, true, true});
@@ -275,7 +275,7 @@ private:
             add(step, reader, id, {place.node, place.key, false, true});
         }
         versions.push_back({id, {}});
-        if (versions.size() > mostVersions) {
+        if (versions.size() > maxVersions) {
             versions.erase(versions.begin());
         }
     }
@@ -295,7 +295,7 @@ private:
                 continue; // Too long ago: no longer remembered.
             }
             add(step, writer, id, {place.node, place.key, true, false});
-            if (seen->readers.size() == mostReaders) {
+            if (seen->readers.size() == maxReaders) {
                 seen->readers.erase(seen->readers.begin());
             }
             seen->readers.push_back(id);
@@ -329,16 +329,16 @@ private:
             return;
         }
         std::erase_if(m_versions, [&](const auto& each) {
-            return each.first != but && each.second.back().writer + mostKeys < m_newest;
+            return each.first != but && each.second.back().writer + maxKeys < m_newest;
         });
-        m_trimAt = 2 * m_versions.size() + mostKeys;
+        m_trimAt = 2 * m_versions.size() + maxKeys;
     }
 
-    static constexpr std::size_t mostKeys = 1024;
+    static constexpr std::size_t maxKeys = 1024;
 
     std::map<KeyAtNode, std::vector<Version>> m_versions;
     TransactionId m_newest = 0;
-    std::size_t m_trimAt = mostKeys;
+    std::size_t m_trimAt = maxKeys;
     Recent<Known> m_all;
     SerializationGraph m_graph;
     Verdict m_verdict;

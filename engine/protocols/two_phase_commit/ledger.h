@@ -73,7 +73,7 @@ public:
         const auto [place, isNew] = m_each.try_emplace(id);
         if (isNew && !m_order.empty()) {
             m_order.push_back(id);
-        } else if (isNew && m_each.size() == most / 2) {
+        } else if (isNew && m_each.size() == maxSize / 2) {
             for (const auto& each : m_each) {
                 m_order.push_back(each.first);
             }
@@ -92,8 +92,8 @@ public:
     /// invariant would misjudge it from its later steps alone.
     void forgetOld(const Step& step)
     {
-        constexpr int mostAtOnce = 4;
-        for (int i = 0; i < mostAtOnce && m_each.size() > most; ++i) {
+        constexpr int maxAtOnce = 4;
+        for (int i = 0; i < maxAtOnce && m_each.size() > maxSize; ++i) {
             const auto id = m_order.front();
             m_order.erase(m_order.begin());
             const auto* coordinator = step.machineOf(step.machine().placement().coordinatorOf(id));
@@ -108,7 +108,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_each, m_order); }
 
 private:
-    static constexpr std::size_t most = 512;
+    static constexpr std::size_t maxSize = 512;
 
     PerTransaction<T> m_each;
     std::vector<TransactionId> m_order; ///< oldest first; empty while there are few

@@ -41,19 +41,19 @@ void TwoPhaseCommit::request(const Moment& moment, RequestId id,
 
 void TwoPhaseCommit::transact(const Moment& moment, RequestId id, Operations operations, Out& out)
 {
-    constexpr std::size_t mostOperations = 1000;
+    constexpr std::size_t maxOperations = 1000;
     const auto home = m_placement->homeOf(id.client);
     if (home != self()) {
         out.applies("redirects", home);
         out.redirect(id, home);
         return;
     }
-    if (operations.empty() || operations.size() > mostOperations) {
+    if (operations.empty() || operations.size() > maxOperations) {
         out.applies("refusesMalformed");
         out.refuse(id,
                    fmt::format("a transaction has from 1 to {} operations, as in "
                                "[read a, write b 5, add c 10, take d 3]; this one has {}",
-                               mostOperations, operations.size()));
+                               maxOperations, operations.size()));
         return;
     }
     if (std::any_of(operations.begin(), operations.end(),

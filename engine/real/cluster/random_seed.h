@@ -20,9 +20,9 @@ inline std::uint64_t randomSeed()
 /// A random client id, so that clients of different programs do not share one.
 inline NodeId randomClient(Dice& dice)
 {
-    constexpr auto least = firstClient + trace::mostPlannedClients + 1;
+    constexpr auto minimum = firstClient + trace::maxPlannedClients + 1;
     return NodeId(
-        static_cast<std::uint32_t>(dice.between(least, std::numeric_limits<std::uint32_t>::max())));
+        static_cast<std::uint32_t>(dice.between(minimum, std::numeric_limits<std::uint32_t>::max())));
 }
 
 } // namespace lightcone::real::cluster

@@ -29,8 +29,8 @@ bool followsNetwork(const node::ParameterCard& parameter)
 Duration valueAt(const node::ParameterCard& parameter, Duration roundTrip)
 {
     const auto value = stretched(parameter.byDefault.asDuration(), roundTrip);
-    const auto* most = std::get_if<Duration>(&parameter.range.to);
-    return most != nullptr ? std::min(value, *most) : value;
+    const auto* maximum = std::get_if<Duration>(&parameter.range.to);
+    return maximum != nullptr ? std::min(value, *maximum) : value;
 }
 
 /// The durations that wait for an answer and are not switched off. A shorter default is a pause or
@@ -48,8 +48,8 @@ std::vector<const node::ParameterCard*> waitsOf(const node::Card& card,
             longest = std::max(longest, parameter.byDefault.asDuration());
         }
     }
-    const auto least = std::min(longest, 2 * roundTripMargin * defaultsRoundTrip);
-    std::erase_if(waits, [&](const auto* each) { return each->byDefault.asDuration() < least; });
+    const auto minimum = std::min(longest, 2 * roundTripMargin * defaultsRoundTrip);
+    std::erase_if(waits, [&](const auto* each) { return each->byDefault.asDuration() < minimum; });
     return waits;
 }
 
@@ -78,8 +78,8 @@ Duration roundTripOf(const node::Card& card, const describe::Value& parameters)
         return defaultsRoundTrip;
     }
     std::ranges::sort(factors);
-    constexpr auto most = static_cast<double>(longestRoundTrip / defaultsRoundTrip);
-    const auto median = std::clamp(factors[(factors.size() - 1) / 2], 1.0, most);
+    constexpr auto maximum = static_cast<double>(longestRoundTrip / defaultsRoundTrip);
+    const auto median = std::clamp(factors[(factors.size() - 1) / 2], 1.0, maximum);
     return std::chrono::round<std::chrono::milliseconds>(median * defaultsRoundTrip);
 }
 
@@ -90,10 +90,10 @@ std::string longerTimeouts(const node::Card& card, const describe::Value& parame
         const auto value = parameters.find(parameter.name)->asDuration();
         return value > Duration::zero() && value < valueAt(parameter, than);
     };
-    const auto least = roundTrip / roundTripMargin;
-    if (least <= defaultsRoundTrip
+    const auto minimum = roundTrip / roundTripMargin;
+    if (minimum <= defaultsRoundTrip
         || std::ranges::none_of(waitsOf(card, parameters),
-                                [&](const auto* each) { return isShorter(*each, least); })) {
+                                [&](const auto* each) { return isShorter(*each, minimum); })) {
         return {};
     }
     // The nearest multiple gives round numbers.

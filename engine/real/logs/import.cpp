@@ -14,7 +14,7 @@ namespace lightcone::real::logs {
 namespace {
 
 constexpr std::string_view textFormat = "text";
-constexpr std::size_t mostFilesNamed = 5;
+constexpr std::size_t maxFilesNamed = 5;
 
 /// An importer, and how well each input fits it.
 struct Choice
@@ -117,7 +117,7 @@ Result<std::vector<Run>> readChoice(const Choice& choice, std::span<const Input>
             fitting.push_back(inputs[i]);
         }
     }
-    const auto more = leftOut.size() - std::min(leftOut.size(), mostFilesNamed);
+    const auto more = leftOut.size() - std::min(leftOut.size(), maxFilesNamed);
     leftOut.resize(leftOut.size() - more);
     fitting.front().remarks.push_back(
         fmt::format("Files of another kind are left out: {}{}.", fmt::join(leftOut, ", "),

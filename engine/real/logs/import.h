@@ -70,7 +70,7 @@ struct Sample
 };
 
 /// One line of each kind among the first few thousand, in their order.
-Result<std::vector<Sample>> samples(std::span<const Input>, const Mapping&, std::size_t most);
+Result<std::vector<Sample>> samples(std::span<const Input>, const Mapping&, std::size_t maximum);
 
 /// The mapping that also knows what this word of the line means, there and in lines like it.
 Result<Mapping> markWord(const Mapping&, std::string_view line, const Marked&);

@@ -10,7 +10,7 @@ namespace lightcone::real::programs {
 
 namespace {
 
-constexpr std::size_t mostUnread = std::size_t{256} << 20;
+constexpr std::size_t maxUnread = std::size_t{256} << 20;
 
 /// How much of a person's thinking the timeline shows between two events.
 constexpr Duration longestGap = std::chrono::milliseconds(100);
@@ -34,9 +34,9 @@ void Host::readClock()
 {
     const auto before = std::exchange(m_clock, std::chrono::steady_clock::now());
     const auto passed = std::chrono::duration_cast<Duration>(m_clock - before);
-    const auto upTo = [&](Duration most) {
+    const auto upTo = [&](Duration maximum) {
         return m_mode == Mode::Playing ? passed
-                                       : std::clamp(most - m_silence, Duration::zero(), passed);
+                                       : std::clamp(maximum - m_silence, Duration::zero(), passed);
     };
     m_played += upTo({});
     m_now += upTo(m_mode == Mode::Listening ? longestGap : Duration::zero());
@@ -93,7 +93,7 @@ Result<void> Host::repeat(const Input& input)
     return take(input);
 }
 
-void Host::wait(Duration most) const
+void Host::wait(Duration maximum) const
 {
     std::vector<support::process::Process*> processes;
     for (const auto node : m_world.cluster().nodes()) {
@@ -101,7 +101,7 @@ void Host::wait(Duration most) const
             processes.push_back(process);
         }
     }
-    support::process::Process::wait(processes, most);
+    support::process::Process::wait(processes, maximum);
 }
 
 /// The next thing that the node's program has done.
@@ -124,10 +124,10 @@ std::optional<Input> Host::nextOf(NodeId node) const
                                  m_world.cluster().nameOf(node),
                                  support::process::Process::longestLine >> 20)};
     }
-    if (process->unread() > mostUnread) {
+    if (process->unread() > maxUnread) {
         return Input{Is::Failure, node,
                      fmt::format("{} does not read its messages: more than {} MB wait for it",
-                                 m_world.cluster().nameOf(node), mostUnread >> 20)};
+                                 m_world.cluster().nameOf(node), maxUnread >> 20)};
     }
     if (const auto& ending = process->ended()) {
         return Input{Is::Exit, node, howItEnded(*ending, m_world.cluster().program())};
@@ -135,7 +135,7 @@ std::optional<Input> Host::nextOf(NodeId node) const
     return std::nullopt;
 }
 
-bool Host::turn(Duration most, const Enough& enough)
+bool Host::turn(Duration maximum, const Enough& enough)
 {
     const auto& cluster = m_world.cluster();
     const auto ends = [&](Input input) {
@@ -152,7 +152,7 @@ bool Host::turn(Duration most, const Enough& enough)
     };
     const bool plays = m_mode == Mode::Playing;
     readClock();
-    wait(plays ? std::min({most, cluster.due() - m_now, m_world.due() - m_played}) : most);
+    wait(plays ? std::min({maximum, cluster.due() - m_now, m_world.due() - m_played}) : maximum);
     for (const auto node : cluster.nodes()) {
         while (auto input = nextOf(node)) {
             if (ends(std::move(*input))) {

@@ -58,10 +58,10 @@ public:
 
     /// Waits at most that long for the programs, and does what is due. Returns whether it was
     /// enough.
-    bool turn(Duration most, const Enough& = {});
+    bool turn(Duration maximum, const Enough& = {});
 
     /// Only waits, and reads into the buffers of the processes.
-    void wait(Duration most) const;
+    void wait(Duration maximum) const;
 
     [[nodiscard]] World& world() { return m_world; }
     [[nodiscard]] const std::shared_ptr<Tape>& tape() const { return m_tape; }

@@ -8,9 +8,9 @@ namespace lightcone::real::programs {
 namespace {
 
 constexpr Duration extraTime = std::chrono::seconds(2); ///< before a line counts as left out
-constexpr std::size_t mostRemarks = 20;
-constexpr std::size_t mostKeptNotes = 20;
-constexpr std::size_t mostUnmatched = std::size_t{64} << 20; ///< bytes of one program
+constexpr std::size_t maxRemarks = 20;
+constexpr std::size_t maxKeptNotes = 20;
+constexpr std::size_t maxUnmatched = std::size_t{64} << 20; ///< bytes of one program
 
 Message messageOrEmpty(const std::string& line)
 {
@@ -59,7 +59,7 @@ Result<void> Repetition::collect()
         while (auto note = process->nextNote()) {
             ++output.newNotes;
             output.notes.push_back(std::move(*note));
-            if (output.notes.size() > mostKeptNotes) {
+            if (output.notes.size() > maxKeptNotes) {
                 output.notes.pop_front();
             }
         }
@@ -68,7 +68,7 @@ Result<void> Repetition::collect()
             output.bytes += line->size() + sizeof(Written);
             output.lines.push_back({*line, messageOrEmpty(*line)});
         }
-        if (output.bytes > mostUnmatched || process->writesTooLong()) {
+        if (output.bytes > maxUnmatched || process->writesTooLong()) {
             return fail(fmt::format("{} writes far more output than in the first run",
                                     cluster.nameOf(node)));
         }
@@ -78,7 +78,7 @@ Result<void> Repetition::collect()
 
 void Repetition::differ(NodeId node, EventId event, const std::string& how)
 {
-    if (++m_differences <= mostRemarks) {
+    if (++m_differences <= maxRemarks) {
         m_remarks.push_back({Input::Kind::Remark, node,
                              fmt::format("{} answered differently at #{}: {}",
                                          m_host->world().cluster().nameOf(node), event.value, how),

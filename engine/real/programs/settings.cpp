@@ -35,13 +35,13 @@ SettingReader readerOf(Value& into, Parse parse)
 }
 
 template <class Number>
-SettingReader numberReader(Number& into, std::uint64_t least, std::uint64_t most)
+SettingReader numberReader(Number& into, std::uint64_t minimum, std::uint64_t maximum)
 {
-    return readerOf(into, [least, most](const std::string& text) -> Result<Number> {
+    return readerOf(into, [minimum, maximum](const std::string& text) -> Result<Number> {
         const auto number = trace::parsedNumber<Number>(text);
-        if (!number || *number < least || *number > most) {
+        if (!number || *number < minimum || *number > maximum) {
             return fail(
-                fmt::format("expected a number from {} to {}, found '{}'", least, most, text));
+                fmt::format("expected a number from {} to {}, found '{}'", minimum, maximum, text));
         }
         return *number;
     });
@@ -132,15 +132,15 @@ Result<std::vector<std::string>> readConsistencyModels(const std::string& text)
 /// "10", or "2n" for two clients for each node.
 Result<void> readConcurrency(Settings& settings, const std::string& text)
 {
-    constexpr std::uint32_t most = 2000;
+    constexpr std::uint32_t maximum = 2000;
     const bool each = text.ends_with('n');
     std::uint32_t count = 0;
-    const auto read = numberReader(count, 1, most)(text.substr(0, text.size() - (each ? 1 : 0)));
+    const auto read = numberReader(count, 1, maximum)(text.substr(0, text.size() - (each ? 1 : 0)));
     count *= each ? settings.nodes : 1;
-    if (!read || count > most) {
+    if (!read || count > maximum) {
         return fail(fmt::format("expected from 1 to {} clients, such as 10, or 2n for two on each "
                                 "node, found '{}'",
-                                most, text));
+                                maximum, text));
     }
     settings.load.concurrency = count;
     return {};

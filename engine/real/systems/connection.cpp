@@ -38,15 +38,15 @@ Loop::Loop()
 
 Loop::~Loop() = default;
 
-void Loop::turn(Duration most)
+void Loop::turn(Duration maximum)
 {
     // Under load something is always ready, and the caller has work too.
-    constexpr int mostHandlers = 64;
+    constexpr int maxHandlers = 64;
     auto& context = m_inner->context;
-    if (most > Duration::zero() && context.run_one_for(most) == 0) {
+    if (maximum > Duration::zero() && context.run_one_for(maximum) == 0) {
         return;
     }
-    for (int i = 0; i < mostHandlers && context.poll_one() > 0; ++i) { }
+    for (int i = 0; i < maxHandlers && context.poll_one() > 0; ++i) { }
 }
 
 void Loop::post(std::function<void()> function)

@@ -28,7 +28,7 @@ public:
     ~Loop();
 
     /// Waits at most that long for something to do, and does all that is ready.
-    void turn(Duration most);
+    void turn(Duration maximum);
 
     /// Runs the function in a turn, and ends that turn's wait. Safe on any thread.
     void post(std::function<void()>);

@@ -266,11 +266,11 @@ private:
     [[nodiscard]] std::vector<Account::Line> stopsOf(Part part, NodeId id, EventId since,
                                                      EventId now) const
     {
-        constexpr std::size_t mostTold = 2;
+        constexpr std::size_t maxReported = 2;
         const auto& lanes = m_trace.lanes();
         std::vector<Account::Line> lines;
         auto end = now;
-        for (auto i = lanes.after(now); i > 0 && end > since && lines.size() < mostTold; --i) {
+        for (auto i = lanes.after(now); i > 0 && end > since && lines.size() < maxReported; --i) {
             const auto& change = lanes[i - 1];
             if (change.node != id || !change.event || change.event > now) {
                 continue;
@@ -380,7 +380,7 @@ private:
     /// losses that mattered, so the others are then left out.
     void addMishaps(EventId set, EventId fired, bool hasGround)
     {
-        constexpr std::size_t mostTold = 3;
+        constexpr std::size_t maxReported = 3;
         const auto own = m_trace[fired].node;
         std::set<NodeId> partners{m_trace[set].peer};
         std::set<NodeId> told;
@@ -392,7 +392,7 @@ private:
                 && (event.peer == own || m_trace[event.cause].cause == set);
             const auto other = event.node == own ? event.peer : event.node;
             if ((!isLost && event.kind != Is::Crash && event.kind != Is::Pause) || !other
-                || !partners.contains(other) || told.size() == mostTold
+                || !partners.contains(other) || told.size() == maxReported
                 || !told.insert(other).second) {
                 return;
             }
@@ -415,7 +415,7 @@ private:
         for (auto i = lanes.after(fired); !hasGround && i > 0 && !partners.empty(); --i) {
             const auto& change = lanes[i - 1];
             if (change.event <= fired && partners.erase(change.node) > 0
-                && change.life == trace::Life::Paused && told.size() < mostTold
+                && change.life == trace::Life::Paused && told.size() < maxReported
                 && told.insert(change.node).second) {
                 add({Part::Trigger,
                      say("Meanwhile {node} was paused", {{"node", name(change.node)}}),
@@ -429,7 +429,7 @@ private:
     /// Messages with the same words share a line.
     void addEffects(Part part, EventId step)
     {
-        constexpr std::size_t mostTold = 4;
+        constexpr std::size_t maxReported = 4;
         struct Alike
         {
             std::string words;
@@ -448,7 +448,7 @@ private:
             if (const auto same = std::ranges::find(sent, words, &Alike::words);
                 same != sent.end()) {
                 same->receivers += ", " + name(m_trace[id].peer);
-            } else if (sent.size() < mostTold) {
+            } else if (sent.size() < maxReported) {
                 sent.push_back({std::move(words), id, name(m_trace[id].peer)});
             } else {
                 ++untold;
@@ -604,14 +604,14 @@ private:
     /// usual if the healthy cluster followed it too, and the core goes before the housekeeping.
     [[nodiscard]] Steps unusualStepsOf(NodeId id, EventId now, const std::set<EventId>& told) const
     {
-        constexpr std::size_t mostSteps = 5;
-        constexpr std::uint64_t mostUsesRead = 5000;
+        constexpr std::size_t maxSteps = 5;
+        constexpr std::uint64_t maxUsesRead = 5000;
         const auto& marks = m_trace.marks().rules();
         const auto trouble = firstTrouble(now);
         std::multimap<std::uint64_t, Steps::value_type> ranked;
         for (const auto& row : algorithmOf(m_about)) {
             const auto count = row.rule != nullptr ? marks.count(row.rule->name, now) : 0;
-            for (auto i = count; i > 0 && count - i < mostUsesRead; --i) {
+            for (auto i = count; i > 0 && count - i < maxUsesRead; --i) {
                 const auto step = marks.use(row.rule->name, i - 1);
                 if (m_trace[step].node == id) {
                     const auto age = now.value - step.value + now.value / 2;
@@ -624,7 +624,7 @@ private:
         }
         Steps steps;
         for (const auto& [rank, use] : ranked) {
-            if (steps.size() < mostSteps && !told.contains(use.first)
+            if (steps.size() < maxSteps && !told.contains(use.first)
                 && m_trace[use.first].kind != Is::Start) {
                 steps.insert(use);
             }

@@ -7,7 +7,7 @@
 namespace lightcone::render {
 namespace {
 
-constexpr std::size_t mostChangesOfField = 3;
+constexpr std::size_t maxChangesOfField = 3;
 
 /// diff() numbers the nodes that are keys, and counts the elements of a list from 0, unlike a log.
 std::string readablePath(const describe::Value& field, std::string_view path,
@@ -81,7 +81,7 @@ std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
             telling.push_back(change);
         }
     }
-    return telling.empty() || all.size() <= mostChangesOfField ? all : telling;
+    return telling.empty() || all.size() <= maxChangesOfField ? all : telling;
 }
 
 } // namespace
@@ -90,7 +90,7 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
                                           const describe::Value& after, const trace::About& about,
                                           const Words& words)
 {
-    constexpr std::size_t mostLines = 6;
+    constexpr std::size_t maxLines = 6;
     if (!before.exists() || !after.exists() || after.kind() != describe::ShapeKind::Record) {
         return {};
     }
@@ -110,10 +110,10 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
         const auto sizes = std::pair(Scope(about, &before).word(field.name + ".size"),
                                      Scope(about, &after).word(field.name + ".size"));
         const auto lists = std::pair(wholeList(*old, about, words), wholeList(*now, about, words));
-        if (lines.size() < mostLines && !lists.first.empty() && !lists.second.empty()) {
+        if (lines.size() < maxLines && !lists.first.empty() && !lists.second.empty()) {
             lines.push_back(
                 {Account::Part::Changed, field.name, lists.first + " → " + lists.second});
-        } else if (lines.size() < mostLines && changes.size() <= mostChangesOfField) {
+        } else if (lines.size() < maxLines && changes.size() <= maxChangesOfField) {
             for (const auto& change : changes) {
                 const bool isReadable = field.facet == describe::Facet::Log
                     || field.facet == describe::Facet::Epoch
@@ -122,7 +122,7 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
                                  field.name + readablePath(*now, change.path, about),
                                  changeText(change, about, words)});
             }
-        } else if (lines.size() < mostLines && sizes.first != sizes.second) {
+        } else if (lines.size() < maxLines && sizes.first != sizes.second) {
             lines.push_back({Account::Part::Structures, "size(" + field.name + ")",
                              sizes.first.value_or("?") + " → " + sizes.second.value_or("?")});
         } else {

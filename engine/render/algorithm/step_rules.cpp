@@ -47,7 +47,7 @@ EventId shownStep(const trace::Trace& trace, const trace::ClusterState& state,
 
 std::vector<AlgorithmRow> algorithmOf(const trace::About& about)
 {
-    constexpr std::size_t mostRows = 2 * trace::RuleMarks::mostRules;
+    constexpr std::size_t maxRows = 2 * trace::RuleMarks::maxRules;
     const trace::CardScope parameters(about, &about.parameters);
     std::vector<AlgorithmRow> rows;
     for (const auto& group : about.card.pictures.algorithm) {
@@ -55,7 +55,7 @@ std::vector<AlgorithmRow> algorithmOf(const trace::About& about)
             continue;
         }
         for (const auto& rule : group.rules) {
-            if (rows.size() < mostRows && parameters.holds(rule.when)) {
+            if (rows.size() < maxRows && parameters.holds(rule.when)) {
                 if (rows.empty() || rows.back().group != &group) {
                     rows.push_back({&group});
                 }

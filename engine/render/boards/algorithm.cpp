@@ -261,9 +261,9 @@ private:
 
     [[nodiscard]] Lines linesOf(const std::string& text, double size, double room) const
     {
-        constexpr std::size_t mostLines = 10;
+        constexpr std::size_t maxLines = 10;
         auto lines = wrapped(m_sheet.measure, text, Typeface::Ui, size, room);
-        lines.resize(std::min(lines.size(), mostLines));
+        lines.resize(std::min(lines.size(), maxLines));
         return lines;
     }
 

@@ -15,7 +15,7 @@ using describe::Value;
 namespace {
 
 constexpr double ballotGap = 9;
-constexpr double leastBallotWidth = 80;
+constexpr double minBallotWidth = 80;
 constexpr double learnedWidth = 62;
 
 /// The acceptors, and which groups of them are enough.
@@ -141,7 +141,7 @@ private:
     void placeColumns()
     {
         const double width = m_rows.right - m_rows.left - learnedWidth - 4;
-        m_room = static_cast<std::size_t>(std::max(1.0, width / (leastBallotWidth + ballotGap)));
+        m_room = static_cast<std::size_t>(std::max(1.0, width / (minBallotWidth + ballotGap)));
         m_pitch = std::floor(width / static_cast<double>(m_room));
         const auto& rounds = m_history.rounds;
         std::set<std::uint64_t> shown;

@@ -9,7 +9,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t mostBids = 8;
+constexpr std::size_t maxBids = 8;
 constexpr double bidRadius = 14;
 constexpr double rivalWidth = 92;
 
@@ -37,8 +37,8 @@ public:
                 }
             }
         }
-        if (m_bids.size() > mostBids) {
-            m_bids.erase(m_bids.begin(), m_bids.end() - mostBids);
+        if (m_bids.size() > maxBids) {
+            m_bids.erase(m_bids.begin(), m_bids.end() - maxBids);
         }
         for (const auto* node : sheet.members("rows")) {
             m_chosen = m_chosen ? m_chosen : learnedBy(sheet, *node, history.slot);
@@ -68,7 +68,7 @@ private:
     [[nodiscard]] Point at(std::size_t place) const
     {
         const auto& body = m_sheet.body;
-        const double share = (static_cast<double>(place) + 0.6) / (mostBids + 0.2);
+        const double share = (static_cast<double>(place) + 0.6) / (maxBids + 0.2);
         return {body.x + 6 + (right() - body.x - 6) * share,
                 body.y + (body.height - 6) * (1 - share)};
     }

@@ -15,7 +15,7 @@ namespace {
 
 // A frame must stay cheap in a long run. The nodes' states fill in for what lies further back.
 constexpr std::uint64_t farthestBallotEvent = 6'000;
-constexpr std::size_t mostBallotPayloads = 240;
+constexpr std::size_t maxBallotPayloads = 240;
 
 /// Whether the name is one of "Pledge|Promise".
 bool isBallotWord(std::string_view name, std::string_view choices)
@@ -60,7 +60,7 @@ public:
             readPayload(id, event, disk != m_disks.end() ? &disk->second : nullptr);
         }
         m_history.complete = id.value == 1;
-        return m_payloads < mostBallotPayloads;
+        return m_payloads < maxBallotPayloads;
     }
 
 private:

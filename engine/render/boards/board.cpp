@@ -93,10 +93,10 @@ std::size_t stagedBoard(const std::vector<node::BoardCard>& cards, const Staging
 /// Everything is drawn with type at its normal size, and enlarged by this factor at the end.
 double enlargementOf(const BoardKind& kind, const TopologyOptions& options, bool isAlone)
 {
-    const double least = std::min(options.width / 340, options.height / 200);
+    const double minimum = std::min(options.width / 340, options.height / 200);
     const double width = isAlone ? kind.wholeWidth : kind.draw == drawAlgorithm ? 900 : 520;
     const double room = std::min(options.width / width, options.height / (width * 330 / 520));
-    return least < 1 ? least : std::clamp(std::floor(room * 10) / 10, 1.0, isAlone ? 2.6 : 2.0);
+    return minimum < 1 ? minimum : std::clamp(std::floor(room * 10) / 10, 1.0, isAlone ? 2.6 : 2.0);
 }
 
 /// The title, or a tab for each board. Returns its right edge.

@@ -12,8 +12,8 @@ namespace lightcone::render {
 namespace {
 
 constexpr double fieldsHead = 20;
-constexpr double leastFieldColumn = 44;
-constexpr double leastFieldRow = 17;
+constexpr double minFieldColumn = 44;
+constexpr double minFieldRow = 17;
 
 CellLook lookOfField(const Sheet& sheet, const trace::NodeState& node,
                      const describe::FieldShape& field)
@@ -68,7 +68,7 @@ void drawFields(Sheet& sheet)
     const auto fields = chosenFields(sheet.card, *shape);
     const auto& body = sheet.body;
     const double height = body.height - fieldsHead;
-    const auto rows = std::min(fields.size(), static_cast<std::size_t>(height / leastFieldRow));
+    const auto rows = std::min(fields.size(), static_cast<std::size_t>(height / minFieldRow));
     double gutter = 0;
     for (std::size_t row = 0; row < rows; ++row) {
         const auto name = sheet.words.said(fields[row].name);
@@ -76,8 +76,8 @@ void drawFields(Sheet& sheet)
     }
     gutter = std::min(gutter, body.width / 3);
     const auto all = nodes.size();
-    const auto most = static_cast<std::size_t>((body.width - gutter) / leastFieldColumn);
-    nodes = sheet.chosen(std::move(nodes), most, most);
+    const auto maximum = static_cast<std::size_t>((body.width - gutter) / minFieldColumn);
+    nodes = sheet.chosen(std::move(nodes), maximum, maximum);
     const double width = std::min(150.0, (body.width - gutter) / static_cast<double>(nodes.size()));
     const double pitch =
         std::floor(std::min(34.0, height / static_cast<double>(std::max<std::size_t>(rows, 1))));

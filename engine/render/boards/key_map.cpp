@@ -16,8 +16,8 @@ using describe::Value;
 
 namespace {
 
-constexpr std::size_t mostKeysRead = 96; ///< of one node
-constexpr std::size_t mostRequestsRead = 80;
+constexpr std::size_t maxKeysRead = 96; ///< of one node
+constexpr std::size_t maxRequestsRead = 80;
 constexpr std::size_t requestsOfALoad = 40;
 
 std::string plainKeyText(const Value& value)
@@ -156,12 +156,12 @@ void readHeldKeys(const Sheet& sheet, KeyMap& map)
         map.copies.push_back(copy);
         map.total += copy.isCurrent ? copy.keys : 0;
         const auto [keys, count] = keysAndCopies[copy.node];
-        const auto most = keys <= mostKeysRead ? keys : 1 + mostKeysRead / count;
+        const auto maximum = keys <= maxKeysRead ? keys : 1 + maxKeysRead / count;
         const auto& request = sheet.options.request;
-        for (std::size_t i = 0; i < (request ? copy.keys : std::min(copy.keys, most)); ++i) {
+        for (std::size_t i = 0; i < (request ? copy.keys : std::min(copy.keys, maximum)); ++i) {
             auto name = plainKeyText((*pairs)[2 * i]);
             const bool isAsked = request && name == request->key; // first, so that it has room
-            if (isAsked || i < most) {
+            if (isAsked || i < maximum) {
                 map.keys.insert(isAsked ? map.keys.begin() : map.keys.end(),
                                 {std::move(name), plainKeyText((*pairs)[2 * i + 1]), copy});
             }
@@ -181,7 +181,7 @@ void readFoundKeys(const Sheet& sheet, const trace::Event& reply, KeyMap& map)
     const auto value = reply.payload ? reply.payload->describe() : Value();
     for (const auto& cell : elementsOf(keyFieldAt(value, sheet.path("found")))) {
         const auto* key = cell.exists() ? cell.findFacet(Facet::Key) : nullptr;
-        if (key != nullptr && map.touched.size() < mostKeysRead) {
+        if (key != nullptr && map.touched.size() < maxKeysRead) {
             map.touched.insert(plainKeyText(*key));
         }
     }
@@ -211,7 +211,7 @@ void readKeyRequests(const Sheet& sheet, KeyMap& map)
         } else if (event.kind == trace::Kind::Request) {
             requests.push_back(&event);
         }
-        return requests.size() < mostRequestsRead
+        return requests.size() < maxRequestsRead
             && (requests.empty() || event.at + 300ms > requests.front()->at);
     });
     if (requests.size() >= requestsOfALoad && requests[1]->at + 20ms > requests[0]->at) {

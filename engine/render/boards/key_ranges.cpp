@@ -13,7 +13,7 @@ namespace {
 constexpr double rangeGutter = 74;
 constexpr double rangeHead = 32;
 constexpr double oldMapPitch = 21;
-constexpr std::size_t mostOldMaps = 2;
+constexpr std::size_t maxOldMaps = 2;
 
 class KeyRanges
 {
@@ -33,7 +33,7 @@ public:
         // The room for old maps is kept free, so that the rows stay where they are.
         const double rest = body.height - rangeHead;
         const double pitch =
-            std::floor(std::clamp((rest - oldMapPitch * mostOldMaps) / rows, 36.0, 84.0));
+            std::floor(std::clamp((rest - oldMapPitch * maxOldMaps) / rows, 36.0, 84.0));
         for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
             drawHead(column);
         }
@@ -191,7 +191,7 @@ private:
 void drawKeyRanges(Sheet& sheet, const KeyMap& map)
 {
     const auto rows = static_cast<double>(map.holders.size());
-    sheet.centreBody(rangeHead + 84 * rows + oldMapPitch * mostOldMaps);
+    sheet.centreBody(rangeHead + 84 * rows + oldMapPitch * maxOldMaps);
     KeyRanges(sheet, map).draw();
     sheet.explain({sheet.words.said("solid frame: the owner of the range")});
 }

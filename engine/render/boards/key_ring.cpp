@@ -13,14 +13,14 @@ namespace lightcone::render {
 namespace {
 
 constexpr double keyRingWidth = 13;
-constexpr std::size_t mostNamedTokens = 12;
-constexpr std::size_t mostKeysOnRing = 120;
-constexpr std::size_t mostNamesOnRing = 40;
+constexpr std::size_t maxNamedTokens = 12;
+constexpr std::size_t maxKeysOnRing = 120;
+constexpr std::size_t maxNamesOnRing = 40;
 constexpr double tokenDisc = 12; ///< the radius of a node on the large ring
 
 bool namesTokens(const KeyMap& map)
 {
-    return map.parts.size() <= mostNamedTokens + 1;
+    return map.parts.size() <= maxNamedTokens + 1;
 }
 
 /// The owner after all planned moves.
@@ -226,7 +226,7 @@ private:
     void drawTokens()
     {
         const auto& parts = m_map.parts;
-        if (parts.size() > 4 * mostNamedTokens) {
+        if (parts.size() > 4 * maxNamedTokens) {
             return;
         }
         const bool allOwn = areAllBordersTokens();
@@ -301,8 +301,8 @@ private:
         if (lit) {
             drawWayToToken(*place);
         }
-        const double size = lit || m_map.total <= 12 ? 4.5 : m_map.total <= mostNamesOnRing ? 3 : 2;
-        const bool isNamed = lit || m_map.total <= mostNamesOnRing;
+        const double size = lit || m_map.total <= 12 ? 4.5 : m_map.total <= maxNamesOnRing ? 3 : 2;
+        const bool isNamed = lit || m_map.total <= maxNamesOnRing;
         const auto first = m_sheet.drawing.items.size();
         m_sheet.drawing.add(EllipseItem{at(*place, m_radius),
                                         size,
@@ -338,7 +338,7 @@ private:
         if (!m_map.popular.empty()) {
             drawPoint(m_map.popular, true, {});
         }
-        const auto every = 1 + m_map.keys.size() / mostKeysOnRing;
+        const auto every = 1 + m_map.keys.size() / maxKeysOnRing;
         for (const int wanted : {0, 1, 2}) {
             for (std::size_t i = 0; i < m_map.keys.size(); i += wanted == 0 ? 1 : every) {
                 const auto& key = m_map.keys[i];
@@ -364,9 +364,9 @@ private:
 void drawKeyCounts(Sheet& sheet, const KeyMap& map, const Rect& room)
 {
     constexpr double pitch = 30;
-    constexpr std::size_t most = 5;
+    constexpr std::size_t maximum = 5;
     double y = room.centre().y - 110;
-    for (const auto* node : sheet.chosen(sheet.shown(map.holders), most, most)) {
+    for (const auto* node : sheet.chosen(sheet.shown(map.holders), maximum, maximum)) {
         std::size_t keys = 0;
         for (const auto& copy : map.copies) {
             keys += copy.isCurrent && copy.node == node->id ? copy.keys : 0;

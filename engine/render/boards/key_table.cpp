@@ -15,7 +15,7 @@ namespace {
 
 constexpr double tableHead = 62;
 constexpr double tablePitch = 38;
-constexpr double leastTableColumn = 46;
+constexpr double minTableColumn = 46;
 constexpr double tableGroupGap = 12;
 
 struct TableColumn
@@ -61,8 +61,8 @@ public:
         if (hasPlainKeys && !m_columns.empty()) {
             m_columns.insert(m_columns.begin(), {"", m_columns.front().group});
         }
-        const auto most = std::max(1.0, (sheet.body.height - tableHead - 6) / tablePitch);
-        while (static_cast<double>(m_rows.size()) > most) {
+        const auto maximum = std::max(1.0, (sheet.body.height - tableHead - 6) / tablePitch);
+        while (static_cast<double>(m_rows.size()) > maximum) {
             m_rows.erase(std::prev(m_rows.end()));
         }
     }
@@ -126,9 +126,9 @@ private:
                 m_gutter, measure.width(shownData(row, m_sheet.words), Typeface::Data, 12) + 12);
         }
         m_gutter = std::min(m_gutter, body.width / 4);
-        const double pitch = leastTableColumn + tableGroupGap;
-        const auto most = static_cast<std::size_t>((body.width - m_gutter) / pitch);
-        m_columns.resize(std::min(m_columns.size(), most));
+        const double pitch = minTableColumn + tableGroupGap;
+        const auto maximum = static_cast<std::size_t>((body.width - m_gutter) / pitch);
+        m_columns.resize(std::min(m_columns.size(), maximum));
         double room = body.width - m_gutter + 4;
         double wanted = 0;
         for (auto& column : m_columns) {
@@ -140,7 +140,7 @@ private:
                     width = std::max(width, measure.width(value, Typeface::Data, 12) + 8);
                 }
             }
-            column.width = std::max(2.0, width - leastTableColumn);
+            column.width = std::max(2.0, width - minTableColumn);
             wanted += column.width;
             room -= pitch;
         }
@@ -148,7 +148,7 @@ private:
         double x = body.x + m_gutter;
         for (auto& column : m_columns) {
             column.x = x;
-            column.width = leastTableColumn
+            column.width = minTableColumn
                 + (wanted > room ? column.width * room / wanted
                                  : column.width + (room - wanted) / count);
             x += column.width + tableGroupGap;

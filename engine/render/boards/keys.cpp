@@ -14,8 +14,8 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t mostKeysWithValues = 12;
-constexpr std::size_t mostRangeColumns = 5;
+constexpr std::size_t maxKeysWithValues = 12;
+constexpr std::size_t maxRangeColumns = 5;
 constexpr double keyChipGap = 3;
 constexpr double holderGutter = 52;
 
@@ -161,7 +161,7 @@ void concludeKeys(Sheet& sheet, const KeyMap& map, bool withMoves)
 KeyChip chipOf(const Sheet& sheet, const KeyMap& map, const HeldKey& key)
 {
     const bool isNarrow = sheet.path("shape") == "ranges" && map.parts.size() > 3;
-    const bool withValue = !isNarrow && map.total <= mostKeysWithValues && key.value.size() <= 6;
+    const bool withValue = !isNarrow && map.total <= maxKeysWithValues && key.value.size() <= 6;
     const bool settled = key.in.isCurrent || key.in.copyState == CopyState::Owned;
     CellLook look{settled ? CellLook::Style::Solid : CellLook::Style::Dashed,
                   withValue ? key.name + "=" + key.value : key.name,
@@ -245,9 +245,9 @@ void drawHolder(Sheet& sheet, const KeyMap& map, const trace::NodeState& node, c
 void drawKeyRows(Sheet& sheet, const KeyMap& map, const Rect& room)
 {
     const auto all = sheet.shown(map.holders).size();
-    const auto most = static_cast<std::size_t>(std::max(2.0, room.height / 20));
+    const auto maximum = static_cast<std::size_t>(std::max(2.0, room.height / 20));
     const auto holders =
-        sheet.chosen(sheet.shown(map.holders), most, most - 1, [&](const trace::NodeState& node) {
+        sheet.chosen(sheet.shown(map.holders), maximum, maximum - 1, [&](const trace::NodeState& node) {
             const bool holds = std::ranges::any_of(
                 map.keys, [&](const HeldKey& key) { return key.in.node == node.id; });
             return std::ranges::count(map.parts, node.id, &MapPart::movesTo) > 0 ? "gets keys"
@@ -330,7 +330,7 @@ void drawKeys(Sheet& sheet)
         drawKeyRing(sheet, map);
     } else if (shape == "table") {
         drawKeyTable(sheet, map);
-    } else if (shape == "ranges" && map.parts.size() <= mostRangeColumns
+    } else if (shape == "ranges" && map.parts.size() <= maxRangeColumns
                && 36.0 * static_cast<double>(map.holders.size()) + 30 <= body.height) {
         drawKeyRanges(sheet, map);
     } else {

@@ -58,8 +58,8 @@ bool namesShownRequest(const Sheet& sheet, const describe::Value& value)
 
 std::uint64_t indexOfRequest(const Sheet& sheet, const LogRow& log)
 {
-    const auto most = sheet.options.request ? std::min<std::size_t>(log.entries.size(), 500) : 0;
-    for (std::size_t back = 0; back < most; ++back) {
+    const auto maximum = sheet.options.request ? std::min<std::size_t>(log.entries.size(), 500) : 0;
+    for (std::size_t back = 0; back < maximum; ++back) {
         if (namesShownRequest(sheet, log.entries[log.entries.size() - 1 - back])) {
             return log.last() - back;
         }

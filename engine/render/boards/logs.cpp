@@ -478,12 +478,12 @@ private:
     [[nodiscard]] const Value* commonestAt(std::uint64_t index) const
     {
         const Value* commonest = nullptr;
-        std::size_t most = 0;
+        std::size_t maximum = 0;
         for (const auto& log : m_logs) {
             const auto* entry = log.at(index);
-            if (const auto copies = entry != nullptr ? copiesOf(*entry, index) : 0; copies > most) {
+            if (const auto copies = entry != nullptr ? copiesOf(*entry, index) : 0; copies > maximum) {
                 commonest = entry;
-                most = copies;
+                maximum = copies;
             }
         }
         return commonest;

@@ -15,9 +15,9 @@ using trace::Kind;
 namespace {
 
 // They limit the cost of a frame in a long run.
-constexpr std::uint64_t mostPastEvents = 2000;
-constexpr std::size_t mostPastPayloads = 120;
-constexpr std::uint64_t mostEventsOfRequest = 100'000; ///< of these, only its own are read
+constexpr std::uint64_t maxPastEvents = 2000;
+constexpr std::size_t maxPastPayloads = 120;
+constexpr std::uint64_t maxEventsOfRequest = 100'000; ///< of these, only its own are read
 
 struct PastPattern
 {
@@ -92,9 +92,9 @@ PastEvents pastEventsOf(const Sheet& sheet, std::initializer_list<std::string_vi
     PastEvents past;
     std::map<NodeId, PastDisk> disks;
     const auto& request = sheet.options.request;
-    sheet.lookBack(mostEventsOfRequest, [&](EventId id, const trace::Event& event) {
-        const bool isFar = sheet.state.event.value - id.value >= mostPastEvents
-            || past.events.size() >= mostPastPayloads;
+    sheet.lookBack(maxEventsOfRequest, [&](EventId id, const trace::Event& event) {
+        const bool isFar = sheet.state.event.value - id.value >= maxPastEvents
+            || past.events.size() >= maxPastPayloads;
         if (isFar && (!request || id < request->events.front())) {
             return false;
         }

@@ -16,7 +16,7 @@ constexpr Duration streamGlide = std::chrono::milliseconds(10);
 constexpr double streamFlightShare = 0.15;
 
 constexpr double flowDot = 5.5;
-constexpr std::size_t mostDotsAtWork = 4;
+constexpr std::size_t maxDotsAtWork = 4;
 
 Point alongLine(Point from, Point to, double share)
 {
@@ -43,9 +43,9 @@ public:
         , m_streams(sheet.staging.shows("stream"))
         , m_mouth(room.x + room.width * 0.44)
     {
-        const auto most = static_cast<std::size_t>(std::max(1.0, room.height / 48));
+        const auto maximum = static_cast<std::size_t>(std::max(1.0, room.height / 48));
         if (!sheet.path("choosers").empty()) {
-            m_choosers = sheet.chosen(sheet.shown(sheet.members("choosers")), most, most);
+            m_choosers = sheet.chosen(sheet.shown(sheet.members("choosers")), maximum, maximum);
         }
     }
 
@@ -220,7 +220,7 @@ private:
         const Rect track{m_mouth, middle - 11, card.x - 6 - m_mouth, 22};
         const auto gliding = takeGliding(lane, card.x - 20);
         const auto atWork =
-            std::min({lane.atWork, lane.length.value_or(0), std::uint64_t{mostDotsAtWork}});
+            std::min({lane.atWork, lane.length.value_or(0), std::uint64_t{maxDotsAtWork}});
         const bool isFine = lane.health.empty();
         drawCard(node, card, isFine ? ColorRole::Faint : lane.healthColor,
                  {{}, lane.health, lane.healthColor, 10.5, Typeface::UiBold}, lane.briefHealth);

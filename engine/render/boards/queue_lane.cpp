@@ -16,7 +16,7 @@ using describe::Value;
 
 namespace {
 
-constexpr std::size_t mostSendsRead = 80;
+constexpr std::size_t maxSendsRead = 80;
 
 /// The first instant of each record in a list or map. A map by node is about nodes, not requests.
 std::vector<Instant> arrivalsIn(const Value& field)
@@ -153,7 +153,7 @@ void readLastSends(const Sheet& sheet, EventId last, Queues& queues)
             queues.sends.push_back(&event);
             queues.sendIds.push_back(id);
         }
-        return queues.sends.size() < mostSendsRead;
+        return queues.sends.size() < maxSendsRead;
     });
 }
 
@@ -228,10 +228,10 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
     int lines = 1;
     if (static_cast<double>(length) * pitch > room()) {
         write(grouped(length), ColorRole::Text);
-        const double least = std::min(9.0, (track.height - 2) / 2);
-        step = std::max(room() / static_cast<double>(length), least / 2);
-        lines = step < least ? 2 : 1;
-        pitch = std::max(step, least);
+        const double minimum = std::min(9.0, (track.height - 2) / 2);
+        step = std::max(room() / static_cast<double>(length), minimum / 2);
+        lines = step < minimum ? 2 : 1;
+        pitch = std::max(step, minimum);
     }
     const auto fitting = static_cast<std::uint64_t>(room() / step + 0.01);
     const auto patience = patienceOf(sheet.about);

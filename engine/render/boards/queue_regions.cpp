@@ -12,7 +12,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr double leastRegionWidth = 96;
+constexpr double minRegionWidth = 96;
 constexpr double regionGap = 10;
 constexpr double regionHead = 54;
 constexpr double distancePitch = 21;
@@ -59,7 +59,7 @@ public:
         const auto count = static_cast<double>(m_names.size());
         m_width = (body.width + regionGap) / std::max(1.0, count) - regionGap;
         m_bottom = body.y + body.height - distancePitch * (count - 1) - 6;
-        if (m_names.size() < 2 || m_width < leastRegionWidth
+        if (m_names.size() < 2 || m_width < minRegionWidth
             || m_bottom < body.y + regionHead + 40) {
             return false;
         }
@@ -117,10 +117,10 @@ private:
                      inside.width);
         drawOthers(region, {inside.x, area.y + 27, inside.width, 19});
         const double room = area.height - regionHead;
-        const auto most = static_cast<std::size_t>(std::max(1.0, room / 34));
-        const auto shown = lanes.size() > most ? most - 1 : lanes.size();
+        const auto maximum = static_cast<std::size_t>(std::max(1.0, room / 34));
+        const auto shown = lanes.size() > maximum ? maximum - 1 : lanes.size();
         const double pitch = std::min(
-            72.0, room / static_cast<double>(std::clamp<std::size_t>(lanes.size(), 1, most)));
+            72.0, room / static_cast<double>(std::clamp<std::size_t>(lanes.size(), 1, maximum)));
         double y = area.y + regionHead;
         for (std::size_t i = 0; i < shown; ++i, y += pitch) {
             drawLane(*lanes[i], {inside.x, y, inside.width, pitch - 3});

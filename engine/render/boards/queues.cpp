@@ -24,8 +24,8 @@ namespace {
 
 constexpr double queueHead = 18;
 constexpr double choicesHeight = 28;
-constexpr double leastTrack = 110;
-constexpr double leastFlow = 380;
+constexpr double minTrack = 110;
+constexpr double minFlow = 380;
 constexpr double flowPitch = 92;
 
 /// A figure of each lane.
@@ -70,14 +70,14 @@ public:
         const bool hasChoices = !m_sheet.path("request").empty() && all > 1 && body.height > 170
             && m_sheet.staging.shows("choices");
         const double room = body.height - queueHead - (hasChoices ? choicesHeight : 0);
-        const auto most = static_cast<std::size_t>(std::max(2.0, room / (m_flows ? 38 : 19)));
-        chooseLanes(most);
+        const auto maximum = static_cast<std::size_t>(std::max(2.0, room / (m_flows ? 38 : 19)));
+        chooseLanes(maximum);
         m_pitch = std::floor(std::min(
             m_flows ? flowPitch : 52.0,
             room / static_cast<double>(std::max<std::size_t>(std::min(m_shown + 1, all), 1))));
         if (m_flows) {
             m_height = m_pitch;
-            const double right = drawColumns(body.x + leastFlow);
+            const double right = drawColumns(body.x + minFlow);
             drawQueueFlow(m_sheet, m_queues, m_lanes,
                           {body.x, y(0), right - body.x, y(m_shown) - y(0)}, m_pitch);
         } else {
@@ -105,7 +105,7 @@ private:
         return m_sheet.body.y + queueHead + m_pitch * static_cast<double>(row);
     }
 
-    void chooseLanes(std::size_t most)
+    void chooseLanes(std::size_t maximum)
     {
         std::vector<const trace::NodeState*> nodes;
         nodes.reserve(m_lanes.size());
@@ -113,7 +113,7 @@ private:
             nodes.push_back(lane.node);
         }
         nodes =
-            m_sheet.chosen(std::move(nodes), most, most - 1, [this](const trace::NodeState& node) {
+            m_sheet.chosen(std::move(nodes), maximum, maximum - 1, [this](const trace::NodeState& node) {
                 return std::ranges::find(m_lanes, &node, &QueueLane::node)->health;
             });
         std::erase_if(m_lanes, [&](const QueueLane& lane) {
@@ -131,7 +131,7 @@ private:
             names = std::max(names, m_sheet.measure.width(name, Typeface::UiBold, 13));
         }
         const double left = body.x + std::min(names, body.width / 4) + 8;
-        const double right = drawColumns(left + leastTrack);
+        const double right = drawColumns(left + minTrack);
         const auto path = m_sheet.path("queue", describe::Facet::Level);
         m_sheet.text({{left + 4, body.y + 11}, m_sheet.words.named(path), ColorRole::Muted, 10.5},
                      right - left);
@@ -231,12 +231,12 @@ private:
         }
         std::vector<std::string> keys;
         for (int taken = 0; taken < 2 && !counts.empty(); ++taken) {
-            const auto most = std::ranges::max_element(
+            const auto maximum = std::ranges::max_element(
                 counts, [](const auto& a, const auto& b) { return a.second < b.second; });
-            if (most->second > 1) {
-                keys.push_back(most->first);
+            if (maximum->second > 1) {
+                keys.push_back(maximum->first);
             }
-            counts.erase(most);
+            counts.erase(maximum);
         }
         return fmt::format("{}", fmt::join(keys, " "));
     }
@@ -271,12 +271,12 @@ private:
     }
 
     /// Draws the columns that fit right of `least`. Returns where the tracks end.
-    double drawColumns(double least)
+    double drawColumns(double minimum)
     {
         chooseColumns();
         double right = m_sheet.body.x + m_sheet.body.width;
         for (auto& column : m_columns) {
-            if (right - column.width < least) {
+            if (right - column.width < minimum) {
                 break;
             }
             m_sheet.text({{right, m_sheet.body.y + 11},
@@ -308,10 +308,10 @@ private:
         const auto& body = m_sheet.body;
         const TextItem title{{body.x, top + 14}, m_sheet.words.said("waited"), ColorRole::Muted, 10.5};
         const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
-        const auto most = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
+        const auto maximum = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
         std::vector<std::tuple<EventId, NodeId, Duration>> answers;
         m_sheet.lookBack(1000, [&](EventId id, const trace::Event& event) {
-            if (event.kind == trace::Kind::Reply && event.payload && answers.size() < most) {
+            if (event.kind == trace::Kind::Reply && event.payload && answers.size() < maximum) {
                 const auto reply = event.payload->describe();
                 const Scope scope(m_sheet.about, &reply);
                 const auto* node =
@@ -322,7 +322,7 @@ private:
                     answers.emplace(answers.begin(), id, node->asNode(), waited->asDuration());
                 }
             }
-            return answers.size() < most;
+            return answers.size() < maximum;
         });
         if (!answers.empty()) {
             m_sheet.text(title, body.width);

@@ -15,12 +15,12 @@ using trace::Life;
 
 namespace {
 
-constexpr double leastReplicaPitch = 56;
+constexpr double minReplicaPitch = 56;
 constexpr double readableReplicaPitch = 78;
 constexpr double replicaHead = 42;
 constexpr double replicaFoot = 34;
 constexpr double replicaRemark = 13;
-constexpr std::size_t mostSiblingsShown = 3;
+constexpr std::size_t maxSiblingsShown = 3;
 
 /// A no-op or a configuration has no key, and a read that goes through the log changes none.
 bool isWrite(const trace::About& about, const describe::Value& entry)
@@ -87,8 +87,8 @@ private:
     {
         // Only the usual five replicas get boxes that are too narrow for some words.
         const double width = m_sheet.body.width - 24;
-        const auto most = static_cast<std::size_t>(
-            std::max(std::min(5.0, width / leastReplicaPitch), width / readableReplicaPitch));
+        const auto maximum = static_cast<std::size_t>(
+            std::max(std::min(5.0, width / minReplicaPitch), width / readableReplicaPitch));
         std::vector<const trace::NodeState*> nodes;
         nodes.reserve(m_copies.replicas.size());
         for (const auto& log : m_copies.replicas) {
@@ -96,7 +96,7 @@ private:
         }
         nodes = m_sheet.shown(std::move(nodes));
         const auto all = nodes.size();
-        nodes = m_sheet.chosen(std::move(nodes), most, most);
+        nodes = m_sheet.chosen(std::move(nodes), maximum, maximum);
         m_count = nodes.size();
         m_foldedNodes = all - m_count;
         std::stable_partition(
@@ -122,7 +122,7 @@ private:
                 row.values.push_back(m_copies.valuesOf(m_copies.replicas[column], key));
                 row.lines = std::max(row.lines, row.values.back().size());
             }
-            row.lines = std::min({row.lines, mostSiblingsShown, room});
+            row.lines = std::min({row.lines, maxSiblingsShown, room});
             if (lines + row.lines > room) {
                 break;
             }
@@ -130,7 +130,7 @@ private:
             names = std::max(names, m_sheet.measure.width(key, Typeface::Data, 13));
             m_keys.push_back(std::move(row));
         }
-        m_folded = std::max(keys.size(), m_copies.mostKeys()) - m_keys.size();
+        m_folded = std::max(keys.size(), m_copies.maxKeyCount()) - m_keys.size();
         m_first = m_keys.empty() ? std::string() : m_keys.front().key;
         std::ranges::sort(m_keys, {}, &ReplicaKey::key);
         m_line = std::floor(std::min(
@@ -228,8 +228,8 @@ private:
     [[nodiscard]] std::optional<std::uint64_t> writesAfter(std::uint64_t index,
                                                            const LogRow& log) const
     {
-        constexpr std::uint64_t mostRead = 200;
-        if (log.last() - index > mostRead || index + 1 < log.start) {
+        constexpr std::uint64_t maxRead = 200;
+        if (log.last() - index > maxRead || index + 1 < log.start) {
             return std::nullopt;
         }
         std::uint64_t writes = 0;

@@ -151,13 +151,13 @@ bool Copies::isKnown(const LogRow& log) const
     return storeOf(log) != nullptr || log.node->life == trace::Life::NotStarted;
 }
 
-std::size_t Copies::mostKeys() const
+std::size_t Copies::maxKeyCount() const
 {
-    std::size_t most = 0;
+    std::size_t maximum = 0;
     for (const auto& log : replicas) {
-        most = std::max(most, elementsOf(storeOf(log)).size() / 2);
+        maximum = std::max(maximum, elementsOf(storeOf(log)).size() / 2);
     }
-    return most;
+    return maximum;
 }
 
 std::vector<std::string> Copies::keys() const

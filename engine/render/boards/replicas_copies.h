@@ -53,7 +53,7 @@ public:
 
     /// Some keys: first those that were written last or differ between the replicas.
     [[nodiscard]] std::vector<std::string> keys() const;
-    [[nodiscard]] std::size_t mostKeys() const; ///< of one replica
+    [[nodiscard]] std::size_t maxKeyCount() const; ///< of one replica
 
     [[nodiscard]] bool isKnown(const LogRow&) const;
     [[nodiscard]] bool hasVersions() const { return !m_sheet.path("version").empty(); }

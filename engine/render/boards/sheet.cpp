@@ -21,7 +21,7 @@ namespace {
 constexpr double sheetMargin = 14;
 constexpr double titleHeight = 34;
 constexpr double captionHeight = 26;
-constexpr double leastPitch = 17;
+constexpr double minPitch = 17;
 constexpr double roleRoom = 70;
 
 /// Under traffic all logs differ by a few entries.
@@ -125,10 +125,10 @@ void Sheet::centreBody(double height)
 }
 
 std::vector<const trace::NodeState*>
-Sheet::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t most,
+Sheet::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t maximum,
               const std::function<std::string(const trace::NodeState&)>& more) const
 {
-    constexpr std::size_t leastShown = 5;
+    constexpr std::size_t minShown = 5;
     if (nodes.size() <= room) {
         return nodes;
     }
@@ -157,7 +157,7 @@ Sheet::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std:
         ranked.emplace_back(rank, sizes[kind], ranked.size(), node->id);
     }
     std::ranges::sort(ranked);
-    ranked.resize(std::min(most, std::max(needed, leastShown)));
+    ranked.resize(std::min(maximum, std::max(needed, minShown)));
     std::erase_if(nodes, [&](const trace::NodeState* node) {
         return std::ranges::none_of(
             ranked, [&](const auto& each) { return std::get<NodeId>(each) == node->id; });
@@ -207,10 +207,10 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
 
 Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double bottom)
 {
-    const auto most = static_cast<std::size_t>(std::max(2.0, (bottom - top) / leastPitch));
+    const auto maximum = static_cast<std::size_t>(std::max(2.0, (bottom - top) / minPitch));
     nodes = shown(std::move(nodes));
     const auto all = nodes.size();
-    nodes = chosen(std::move(nodes), most, most - 1);
+    nodes = chosen(std::move(nodes), maximum, maximum - 1);
     const auto count = static_cast<double>(
         std::clamp<std::size_t>(nodes.size() + 1, 1, std::max<std::size_t>(all, 1)));
     const double pitch = std::floor(std::min(widestPitch, (bottom - top) / count));

@@ -103,7 +103,7 @@ public:
     /// selected one, the leader, those that differ, and a few of the equal ones. `more` tells what
     /// else this board shows of a node.
     [[nodiscard]] std::vector<const trace::NodeState*>
-    chosen(std::vector<const trace::NodeState*>, std::size_t room, std::size_t most,
+    chosen(std::vector<const trace::NodeState*>, std::size_t room, std::size_t maximum,
            const std::function<std::string(const trace::NodeState&)>& more = {}) const;
 
     /// Whether a question is open. The board then shows facts, but predicts and concludes nothing.
@@ -113,10 +113,10 @@ public:
     /// Calls visit(id, event) from the cursor backwards while it returns true, at most `most`
     /// times.
     template <class Visit>
-    void lookBack(std::uint64_t most, Visit visit) const
+    void lookBack(std::uint64_t maximum, Visit visit) const
     {
         auto id = trace != nullptr ? std::min(state.event.value, trace->size()) : 0;
-        for (; id > 0 && most > 0 && visit(EventId(id), (*trace)[EventId(id)]); --id, --most) { }
+        for (; id > 0 && maximum > 0 && visit(EventId(id), (*trace)[EventId(id)]); --id, --maximum) { }
     }
 
     /// Adds a text that fit() has made to fit.

@@ -13,8 +13,8 @@ namespace lightcone::render {
 namespace {
 
 constexpr double stepGap = 16;
-constexpr double leastStepPitch = 84;
-constexpr double leastChainHeight = 100;
+constexpr double minStepPitch = 84;
+constexpr double minChainHeight = 100;
 constexpr double stepNumbersHeight = 46;
 
 /// A few words below a cell.
@@ -37,10 +37,10 @@ struct StepColumns
         const auto& body = sheet.body;
         const double widest = sheet.staging.isAlone() ? body.width / 2 + stepGap / 2 : 190;
         constexpr double foldRoom = 28;
-        const bool fits = static_cast<double>(count) * leastStepPitch <= body.width + stepGap;
+        const bool fits = static_cast<double>(count) * minStepPitch <= body.width + stepGap;
         const double room = body.width + stepGap - (fits ? 0 : 2 * foldRoom);
         const auto shown = std::max<std::size_t>(
-            1, fits ? count : static_cast<std::size_t>(std::max(0.0, room / leastStepPitch)));
+            1, fits ? count : static_cast<std::size_t>(std::max(0.0, room / minStepPitch)));
         end = std::min(count, std::max(shown, wanted + 2 - (shown == 1 ? 1 : 0)));
         first = end - std::min(end, shown);
         left = body.x + (fits ? 0 : foldRoom);
@@ -448,10 +448,10 @@ void drawCaptionsOfSteps(Sheet& sheet, const StepFacts& facts, const std::string
 
 void drawSteps(Sheet& sheet)
 {
-    sheet.centreBody(stepNumbersHeight + 2.2 * leastChainHeight);
+    sheet.centreBody(stepNumbersHeight + 2.2 * minChainHeight);
     const double room = sheet.body.height - stepNumbersHeight;
-    const auto most = static_cast<std::size_t>(std::clamp(room / leastChainHeight, 1.0, 3.0));
-    const auto facts = stepFactsOf(sheet, most);
+    const auto maximum = static_cast<std::size_t>(std::clamp(room / minChainHeight, 1.0, 3.0));
+    const auto facts = stepFactsOf(sheet, maximum);
     if (facts.chains.empty()) {
         drawProgressOfNodes(sheet);
         return;

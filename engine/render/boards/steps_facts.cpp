@@ -52,7 +52,7 @@ public:
     {
     }
 
-    StepFacts read(std::size_t most)
+    StepFacts read(std::size_t maximum)
     {
         for (const auto& event : m_past.events) {
             replay(event);
@@ -67,15 +67,15 @@ public:
         }
         StepFacts facts;
         auto numbers = concurrentAmong(m_sheet, m_lifetimes);
-        facts.hidden = numbers.size() - std::min(numbers.size(), most);
+        facts.hidden = numbers.size() - std::min(numbers.size(), maximum);
         numbers.resize(numbers.size() - facts.hidden);
         for (const auto number : numbers) {
             facts.chains.push_back(m_chains[number]);
         }
         if (!m_sheet.options.request) {
-            addOtherTypes(facts.chains, most);
+            addOtherTypes(facts.chains, maximum);
         } else if (facts.chains.empty()) {
-            std::copy_n(m_plans.chains.begin(), std::min(most, m_plans.chains.size()),
+            std::copy_n(m_plans.chains.begin(), std::min(maximum, m_plans.chains.size()),
                         std::back_inserter(facts.chains));
         }
         std::ranges::stable_sort(facts.chains, {},
@@ -225,10 +225,10 @@ private:
     }
 
     /// While there is room, each other type shows its newest chain, or its plan.
-    void addOtherTypes(std::vector<StepChain>& chains, std::size_t most) const
+    void addOtherTypes(std::vector<StepChain>& chains, std::size_t maximum) const
     {
         for (const auto& plan : m_plans.chains) {
-            if (chains.size() >= most
+            if (chains.size() >= maximum
                 || std::ranges::find(chains, plan.type, &StepChain::type) != chains.end()) {
                 continue;
             }
@@ -392,10 +392,10 @@ private:
 
 } // namespace
 
-StepFacts stepFactsOf(const Sheet& sheet, std::size_t most)
+StepFacts stepFactsOf(const Sheet& sheet, std::size_t maximum)
 {
     auto plans = stepPlansOf(sheet);
-    return plans.chains.empty() ? StepFacts{} : StepReader(sheet, std::move(plans)).read(most);
+    return plans.chains.empty() ? StepFacts{} : StepReader(sheet, std::move(plans)).read(maximum);
 }
 
 } // namespace lightcone::render

@@ -56,7 +56,7 @@ struct StepFacts
 };
 
 /// At most so many chains; none if the card gives no plan.
-StepFacts stepFactsOf(const Sheet&, std::size_t most);
+StepFacts stepFactsOf(const Sheet&, std::size_t maximum);
 
 /// Draws the fields with Facet::Progress, for a card that gives no plan.
 void drawProgressOfNodes(Sheet&);

@@ -99,7 +99,7 @@ void drawProgressRow(Sheet& sheet, const Rows& rows, std::size_t row, std::size_
 
 void drawProgressOfNodes(Sheet& sheet)
 {
-    constexpr double leastPitch = 84;
+    constexpr double minPitch = 84;
     const auto rows =
         sheet.rows(sheet.members("rows"), sheet.body.y + 6, sheet.body.y + sheet.body.height);
     std::size_t longest = 1;
@@ -108,7 +108,7 @@ void drawProgressOfNodes(Sheet& sheet)
             longest, elementsOf(sheet.field(*node, "progress", describe::Facet::Progress)).size());
     }
     const auto fitting =
-        static_cast<std::size_t>(std::max(1.0, (rows.right - rows.left) / leastPitch));
+        static_cast<std::size_t>(std::max(1.0, (rows.right - rows.left) / minPitch));
     for (std::size_t row = 0; row < rows.nodes.size(); ++row) {
         drawProgressRow(sheet, rows, row, std::min(longest, fitting));
     }

@@ -48,8 +48,8 @@ private:
 
     static constexpr double gap = 6;
     static constexpr double arrowRoom = 8;
-    static constexpr double leastLane = 21;
-    static constexpr std::size_t mostLanes = 3;
+    static constexpr double minLane = 21;
+    static constexpr std::size_t maxLanes = 3;
 
     /// Rows keep their places, however many transactions share them.
     void placeRows()
@@ -58,8 +58,8 @@ private:
         const double bottom = m_sheet.body.y + m_sheet.body.height - 14;
         const auto count = static_cast<double>(std::max<std::size_t>(1, m_nodes.size()));
         const double pitch = std::floor(std::min(78.0, (bottom - top) / count));
-        const auto fitting = static_cast<std::size_t>(std::max(1.0, (pitch - 6) / leastLane));
-        m_shown.resize(std::clamp<std::size_t>(m_count, 1, std::min(fitting, mostLanes)));
+        const auto fitting = static_cast<std::size_t>(std::max(1.0, (pitch - 6) / minLane));
+        m_shown.resize(std::clamp<std::size_t>(m_count, 1, std::min(fitting, maxLanes)));
         std::ranges::sort(m_shown, {}, &TransactionFacts::number);
         if (pitch < 36) {
             placeManyRows(top, bottom);
@@ -384,11 +384,11 @@ private:
     /// What the transaction changes here. Without any change, the first lane has the node's data.
     void drawData(std::size_t row, std::size_t lane, const TransactionPart& part)
     {
-        constexpr std::size_t mostKeys = 6;
+        constexpr std::size_t maxKeys = 6;
         const auto& node = *m_nodes[row];
         std::vector<std::string> texts;
         if (changesData(part)) {
-            for (std::size_t i = 0; i < std::min(mostKeys, part.writes.size()); ++i) {
+            for (std::size_t i = 0; i < std::min(maxKeys, part.writes.size()); ++i) {
                 const auto& write = part.writes[i];
                 texts.push_back(fmt::format("{} {}→{}", write.key, write.before, write.after));
             }
@@ -401,7 +401,7 @@ private:
         const bool untouched = std::ranges::none_of(
             m_shown, [&](TransactionFacts& each) { return changesData(each.parts[node.id]); });
         const auto& store = elementsOf(m_sheet.field(node, "store", describe::Facet::Store));
-        for (std::size_t i = 0; i + 1 < store.size() && texts.size() < mostKeys; i += 2) {
+        for (std::size_t i = 0; i + 1 < store.size() && texts.size() < maxKeys; i += 2) {
             texts.push_back(CardValue(m_sheet, &store[i]).text() + " "
                             + CardValue(m_sheet, &store[i + 1]).text());
         }

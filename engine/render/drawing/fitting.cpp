@@ -82,24 +82,24 @@ std::string fitted(const TextMeasure& measure, const std::string& text, Typeface
     return tooWide == ends.begin() ? std::string() : cutAt(*std::prev(tooWide));
 }
 
-TextItem fit(const TextMeasure& measure, TextItem item, double room, double least)
+TextItem fit(const TextMeasure& measure, TextItem item, double room, double minimum)
 {
     const auto width = [&] { return measure.width(item.text, item.face, item.size); };
     if (width() <= room) {
         return item;
     }
     // A little smaller is better than shorter.
-    if (item.size - 1 >= least && measure.width(item.text, item.face, item.size - 1) <= room) {
+    if (item.size - 1 >= minimum && measure.width(item.text, item.face, item.size - 1) <= room) {
         item.size -= 1;
         return item;
     }
     item.text = shortForm(item.text);
-    for (auto kept = item.text; measure.width(item.text, item.face, least) > room
+    for (auto kept = item.text; measure.width(item.text, item.face, minimum) > room
          && kept.find(' ') != std::string::npos;) {
         kept.resize(kept.rfind(' '));
         item.text = kept + " …";
     }
-    while (item.size - 0.5 >= least && width() > room) {
+    while (item.size - 0.5 >= minimum && width() > room) {
         item.size -= 0.5;
     }
     item.text = fitted(measure, item.text, item.face, item.size, room);

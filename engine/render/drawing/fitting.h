@@ -17,7 +17,7 @@ std::string fitted(const TextMeasure&, const std::string& text, Typeface, double
 
 /// Makes the item's text fit: by its short form, else by type down to `least`, else by leaving out
 /// its last words, else by fitted().
-TextItem fit(const TextMeasure&, TextItem, double room, double least = 9.5);
+TextItem fit(const TextMeasure&, TextItem, double room, double minimum = 9.5);
 
 /// The lines of a text that is broken at spaces, and between Chinese characters, to fit the room.
 std::vector<std::string> wrapped(const TextMeasure&, const std::string& text, Typeface, double size,

@@ -9,7 +9,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr double mostTallyDots = 40; ///< a longer tally is a bar
+constexpr double maxTallyDots = 40; ///< a longer tally is a bar
 constexpr std::size_t gaugesInBandRow = 4;
 constexpr double bandScale = 1.7;
 constexpr double bandMargin = 8;
@@ -91,7 +91,7 @@ void drawGauge(Drawing& drawing, const Gauge& gauge, const Rect& row, const Subj
         fit(measure, {{row.x, row.y + 9.5}, gauge.text, color, 11, Typeface::UiBold}, row.width, 8),
         subject);
     const Rect track{row.x, row.y + 14, row.width, 9};
-    if (gauge.kind == GaugeKind::Tally && gauge.whole >= 1 && gauge.whole <= mostTallyDots) {
+    if (gauge.kind == GaugeKind::Tally && gauge.whole >= 1 && gauge.whole <= maxTallyDots) {
         drawTallyDots(drawing, gauge, track, subject);
     } else {
         drawGaugeBar(drawing, gauge, track, subject);

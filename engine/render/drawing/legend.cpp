@@ -23,7 +23,7 @@ namespace {
 constexpr double middle = legendSampleHeight / 2;
 constexpr double textSize = 12.5;
 constexpr double lineHeight = 17;
-constexpr double leastColumn = 300; ///< a column's width before it is enlarged
+constexpr double minColumn = 300; ///< a column's width before it is enlarged
 
 /// Makes the samples. Each has the sizes and inks of the real mark.
 class Samples
@@ -227,7 +227,7 @@ Drawing drawLegend(const std::vector<LegendEntry>& entries, double width, double
     const double inner = width / scale;
     const double gap = 14;
     const auto columns = static_cast<std::size_t>(
-        std::clamp(std::floor(inner / leastColumn), 1.0, static_cast<double>(entries.size())));
+        std::clamp(std::floor(inner / minColumn), 1.0, static_cast<double>(entries.size())));
     const double column = inner / static_cast<double>(columns);
     const double left = legendSampleWidth + gap;
     std::vector<std::vector<std::string>> texts;

@@ -152,7 +152,7 @@ std::optional<std::string> Scope::commandIn(const Value& entry, const Words& wor
 std::string Scope::shown(const Value& value, const Words& words) const
 {
     const auto& about = this->about();
-    constexpr std::size_t mostElements = 3;
+    constexpr std::size_t maxElements = 3;
     const auto& held = value.held();
     if (!held.exists() || value.isEmptyOptional()) {
         return words.said("none");
@@ -173,7 +173,7 @@ std::string Scope::shown(const Value& value, const Words& words) const
         return shownData(describe::brief(held, about.names()), words);
     }
     const auto& elements = held.children();
-    const auto count = elements.size() > mostElements ? mostElements - 1 : elements.size();
+    const auto count = elements.size() > maxElements ? maxElements - 1 : elements.size();
     std::string text;
     for (std::size_t i = 0; i < count; ++i) {
         text += (i > 0 ? " " : "") + shown(elements[i], words);

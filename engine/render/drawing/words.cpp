@@ -72,9 +72,9 @@ std::string wordsOf(const std::string& name, const Value& held, Facet facet,
 /// A few keys with their concurrent values: "x=2  y=5|6". Empty for any other value.
 std::string versionsInWords(const Value& map, const describe::NodeNames& names)
 {
-    constexpr std::size_t mostKeys = 3;
+    constexpr std::size_t maxKeys = 3;
     const auto& pairs = map.children();
-    if (map.kind() != describe::ShapeKind::Map || pairs.size() > 2 * mostKeys) {
+    if (map.kind() != describe::ShapeKind::Map || pairs.size() > 2 * maxKeys) {
         return {};
     }
     std::string text;

@@ -305,11 +305,11 @@ private:
         for (const auto& row : m_strand.rows) {
             instants.insert({m_trace[row.event].at, m_trace[std::max(row.event, row.end)].at});
         }
-        const auto least = std::max<Duration>((*instants.rbegin() - *instants.begin()) / 12,
+        const auto minimum = std::max<Duration>((*instants.rbegin() - *instants.begin()) / 12,
                                               std::chrono::milliseconds(20));
         std::vector<StrandEvents::Wait> found;
         for (auto at = instants.begin(); std::next(at) != instants.end(); ++at) {
-            if (*std::next(at) - *at >= least) {
+            if (*std::next(at) - *at >= minimum) {
                 found.push_back({*at + Duration(1), *std::next(at) - Duration(1)});
             }
         }
@@ -319,16 +319,16 @@ private:
     /// Returns whether the wait goes on for long after its last row.
     bool markGapsIn(const StrandEvents::Wait& wait, EventId end)
     {
-        const auto least = (wait.to - wait.from) / 4;
+        const auto minimum = (wait.to - wait.from) / 4;
         auto reached = wait.from;
         for (auto& row : m_strand.rows) {
             if (row.kind != Row::Kind::Wait && row.event <= end
                 && m_trace[row.event].at >= wait.from) {
-                row.followsGap = row.followsGap || m_trace[row.event].at - reached > least;
+                row.followsGap = row.followsGap || m_trace[row.event].at - reached > minimum;
                 reached = std::max(reached, m_trace[std::max(row.event, row.end)].at);
             }
         }
-        return wait.to - reached > least;
+        return wait.to - reached > minimum;
     }
 
     void addWaits()

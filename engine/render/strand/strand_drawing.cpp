@@ -147,8 +147,8 @@ private:
                 x += row.kind == Row::Kind::Note ? std::max(unit, 48.0) : 0.8 * unit;
             }
             if (row.kind == Row::Kind::Wait) {
-                const double least = m_measure.width(row.text, Typeface::UiBold, type) + 10;
-                x = knot.isEnd ? std::max({x + 2, reach + 8, place.from.x + std::max(least, unit)})
+                const double minimum = m_measure.width(row.text, Typeface::UiBold, type) + 10;
+                x = knot.isEnd ? std::max({x + 2, reach + 8, place.from.x + std::max(minimum, unit)})
                                : x + 2;
             } else if (knot.isEnd) {
                 x = std::max(x + 1, place.from.x + unit);

@@ -135,12 +135,12 @@ private:
         }
         Peers told;
         for (const auto all = left; !left.empty();) {
-            const auto most = left.extract(std::ranges::max_element(left, {}, [](const auto& each) {
+            const auto maximum = left.extract(std::ranges::max_element(left, {}, [](const auto& each) {
                 return std::tuple(each.second.size(), !isClient(each.first), each.first);
             }));
-            for (const auto peer : most.mapped()) {
-                left[peer].erase(most.key());
-                told.try_emplace(most.key(), all.at(most.key()));
+            for (const auto peer : maximum.mapped()) {
+                left[peer].erase(maximum.key());
+                told.try_emplace(maximum.key(), all.at(maximum.key()));
             }
         }
         return told;
@@ -148,7 +148,7 @@ private:
 
     [[nodiscard]] std::string textOfCuts(NodeId node, const std::set<NodeId>& peers) const
     {
-        constexpr std::size_t mostNamed = 5;
+        constexpr std::size_t maxNamed = 5;
         const auto& about = m_renamed ? *m_renamed : m_trace.about();
         std::map<std::string_view, std::pair<std::string, std::size_t>> ways;
         for (const auto peer : peers) {
@@ -159,7 +159,7 @@ private:
         }
         std::string text;
         for (const auto& [pattern, way] : ways) {
-            const auto whom = way.second <= mostNamed
+            const auto whom = way.second <= maxNamed
                 ? way.first
                 : fill(m_words.said("{} nodes"), {grouped(way.second)});
             text += (text.empty() ? "" : " · ") + fill(m_words.said(pattern), {whom});

@@ -76,7 +76,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
         bool found;
     };
     std::vector<Column> columns;
-    std::uint64_t most = 1;
+    std::uint64_t maximum = 1;
     auto before = EventId(1);
     for (double x = margin; x + minimapStep <= scale.width - margin; x += minimapStep) {
         const bool last = x + 2 * minimapStep > scale.width - margin;
@@ -89,7 +89,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
             found = low != high;
         }
         columns.push_back({x, next.value - before.value, found});
-        most = std::max(most, next.value - before.value);
+        maximum = std::max(maximum, next.value - before.value);
         before = next;
     }
     const double room = scale.height - 8;
@@ -98,7 +98,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
             continue;
         }
         const double share =
-            std::sqrt(static_cast<double>(column.count) / static_cast<double>(most));
+            std::sqrt(static_cast<double>(column.count) / static_cast<double>(maximum));
         const double height = std::max(2.0, std::round(room * share));
         const auto color = column.found ? ColorRole::Cursor : ColorRole::Calm;
         drawing.add(RectItem{{column.x, scale.height - 4 - height, minimapStep - 1, height},

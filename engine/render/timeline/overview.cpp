@@ -205,7 +205,7 @@ double overviewGutter(const trace::About& about, const Words& words, const TextM
             widest =
                 std::max(widest,
                          measure.width(member.name, Typeface::UiBold, 12)
-                             + measure.width(meterWords(*meter, OverviewMeters::mostKeys, words),
+                             + measure.width(meterWords(*meter, OverviewMeters::maxKeys, words),
                                              Typeface::Ui, OverviewFrame::type));
         }
     }

@@ -51,11 +51,11 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
                 words.said("partition")};
     }
     FaultTexts texts;
-    for (const std::size_t mostNamed : {std::size_t{6}, smallest->size(), std::size_t{0}}) {
+    for (const std::size_t maxNamed : {std::size_t{6}, smallest->size(), std::size_t{0}}) {
         auto& text = texts.emplace_back();
         for (const auto& side : cuts.sides) {
             text += text.empty() ? "" : " | ";
-            text += side.size() <= std::clamp<std::size_t>(mostNamed, 1, 6)
+            text += side.size() <= std::clamp<std::size_t>(maxNamed, 1, 6)
                 ? namesInRow(frame.about, side)
                 : fill(words.said("{} nodes"), {grouped(side.size())});
         }
@@ -247,7 +247,7 @@ std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
 }
 
 /// Each bar takes the first row that is free. If none is, it joins the last bar of the last row.
-std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t mostRows)
+std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t maxRows)
 {
     std::vector<FaultBar> placed;
     std::vector<std::size_t> lastOfRow;
@@ -255,7 +255,7 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t mostR
         const auto free = std::ranges::find_if(
             lastOfRow, [&](std::size_t last) { return placed[last].end <= bar.place.from; });
         bar.row = static_cast<std::size_t>(free - lastOfRow.begin());
-        if (bar.row == mostRows) {
+        if (bar.row == maxRows) {
             auto& crowd = placed[lastOfRow.back()];
             crowd.others += bar.place.count * bar.nodes.size();
             crowd.end = std::max(crowd.end, bar.end);
@@ -271,7 +271,7 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t mostR
 
 } // namespace
 
-double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
+double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
 {
     frame.title(top + faultHeight / 2, frame.words.said("faults"), ColorRole::Muted, Typeface::Ui);
     std::vector<std::tuple<Rect, FaultTexts, Subject>> unlabelled;
@@ -285,7 +285,7 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
     if (frame.stripIndex != nullptr) {
         addCutsOfActs(frame, told);
     }
-    for (const auto& bar : faultsInRows(faultsInView(frame, told), mostRows)) {
+    for (const auto& bar : faultsInRows(faultsInView(frame, told), maxRows)) {
         rows = std::max(rows, bar.row + 1);
         const double width = bar.end - bar.place.from;
         const Rect rect{bar.place.from, top + faultPitch * static_cast<double>(bar.row),
@@ -308,10 +308,10 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
             unlabelled.emplace_back(rect, std::move(texts), subject);
         }
     }
-    constexpr std::size_t mostLabelled = 60;
+    constexpr std::size_t maxLabelled = 60;
     std::ranges::stable_sort(unlabelled, std::ranges::greater{},
                              [](const auto& each) { return std::get<Rect>(each).width; });
-    unlabelled.resize(std::min(unlabelled.size(), mostLabelled));
+    unlabelled.resize(std::min(unlabelled.size(), maxLabelled));
     for (const auto& [rect, texts, subject] : unlabelled) {
         if (!frame.labelBeside(rect, {texts.front()}, ColorRole::Bad, subject)
             && !frame.labelInside(rect, texts, ColorRole::Bad, subject)) {

@@ -74,7 +74,7 @@ struct OverviewFrame
 };
 
 /// Draws the faults in at most that many rows. Returns where they end.
-double drawFaultRows(OverviewFrame&, double top, std::size_t mostRows);
+double drawFaultRows(OverviewFrame&, double top, std::size_t maxRows);
 
 void drawOverviewLanes(OverviewFrame&, double top, double bottom);
 

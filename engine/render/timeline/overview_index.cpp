@@ -328,10 +328,10 @@ const TimeSpans& OverviewIndex::faultsOf(Kind kind, NodeId node) const
 
 std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex& index, Instant since,
                                               Instant now, const std::vector<NodeId>& apart,
-                                              std::size_t most)
+                                              std::size_t maximum)
 {
     const auto members = index.members();
-    if (members.size() <= most) {
+    if (members.size() <= maximum) {
         return {};
     }
     const auto& partitions = index.faultsOf(Kind::Cut);
@@ -366,7 +366,7 @@ std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex& index, Instan
                 groups.push_back(std::move(group));
             }
         }
-        if (lanes <= most) {
+        if (lanes <= maximum) {
             break;
         }
     }

@@ -135,6 +135,6 @@ private:
 /// remain if that is possible. Members fold if they are in the same tier and on the same side of a
 /// partition, and have had no fault and no role of their own since `since`. `apart` never fold.
 std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex&, Instant since, Instant now,
-                                              const std::vector<NodeId>& apart, std::size_t most);
+                                              const std::vector<NodeId>& apart, std::size_t maximum);
 
 } // namespace lightcone::render

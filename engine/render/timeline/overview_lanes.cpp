@@ -17,7 +17,7 @@ using trace::Kind;
 namespace {
 
 constexpr double readablePitch = 19; ///< with less room, equal lanes fold
-constexpr double leastOverviewPitch = 15;
+constexpr double minOverviewPitch = 15;
 constexpr double widestOverviewPitch = 56;
 
 /// One member, or several whose lanes would look the same.
@@ -128,7 +128,7 @@ public:
         const auto members = m_frame.index.members();
         const bool folds = static_cast<double>(members.size()) * readablePitch > room
             && (members.size() > 7
-                || static_cast<double>(members.size()) * leastOverviewPitch > room);
+                || static_cast<double>(members.size()) * minOverviewPitch > room);
         std::vector<OverviewLane> lanes;
         std::map<std::vector<double>, std::size_t> places;
         for (const auto node : members) {
@@ -142,7 +142,7 @@ public:
             lanes[place].nodes.push_back(node);
         }
         return within(std::move(lanes),
-                      static_cast<std::size_t>(std::max(2.0, room / leastOverviewPitch)));
+                      static_cast<std::size_t>(std::max(2.0, room / minOverviewPitch)));
     }
 
 private:
@@ -207,9 +207,9 @@ private:
     }
 
     /// Leaves the lanes of the lowest ranks to a last one.
-    static std::vector<OverviewLane> within(std::vector<OverviewLane> lanes, std::size_t most)
+    static std::vector<OverviewLane> within(std::vector<OverviewLane> lanes, std::size_t maximum)
     {
-        if (lanes.size() <= most) {
+        if (lanes.size() <= maximum) {
             return lanes;
         }
         std::vector<OverviewLane*> ranked;
@@ -219,7 +219,7 @@ private:
         }
         std::ranges::stable_sort(ranked, std::ranges::greater{}, &OverviewLane::rank);
         OverviewLane rest{.isRest = true};
-        for (auto i = most - 1; i < ranked.size(); ++i) {
+        for (auto i = maximum - 1; i < ranked.size(); ++i) {
             std::ranges::copy(std::exchange(ranked[i]->nodes, {}), std::back_inserter(rest.nodes));
         }
         std::ranges::sort(rest.nodes);
@@ -303,13 +303,13 @@ public:
 private:
     void drawName()
     {
-        constexpr std::size_t mostNamed = 40;
+        constexpr std::size_t maxNamed = 40;
         auto name = m_frame.about.nameOf(m_node);
         if (m_lane.nodes.size() > 1) {
             name += " " + fill(m_frame.words.more, {grouped(m_lane.nodes.size() - 1)});
         }
         std::string names;
-        for (std::size_t i = 0; i < std::min(m_lane.nodes.size(), mostNamed); ++i) {
+        for (std::size_t i = 0; i < std::min(m_lane.nodes.size(), maxNamed); ++i) {
             names += (i > 0 ? ", " : "") + m_frame.index.trace().about().nameOf(m_lane.nodes[i]);
         }
         const auto subject = m_frame.subjectOf(Subject::Kind::Lane, {}, m_node, std::move(names));
@@ -640,7 +640,7 @@ void drawOverviewLanes(OverviewFrame& frame, double top, double bottom)
     const auto lanes = LaneChooser(frame).choose(bottom - top);
     const auto count = static_cast<double>(std::max<std::size_t>(lanes.size(), 1));
     const double pitch =
-        std::clamp(std::floor((bottom - top) / count), leastOverviewPitch, widestOverviewPitch);
+        std::clamp(std::floor((bottom - top) / count), minOverviewPitch, widestOverviewPitch);
     drawSides(frame, lanes, top, pitch);
     const auto readings = readMeters(frame, lanes);
     for (std::size_t i = 0; i < lanes.size(); ++i) {

@@ -68,7 +68,7 @@ std::uint64_t OverviewMeters::keysOf(NodeId node) const
 {
     const auto keys =
         std::ranges::count(m_keys, node, [](const auto& each) { return each.second; });
-    return m_keys.size() > mostKeys ? 0 : static_cast<std::uint64_t>(keys);
+    return m_keys.size() > maxKeys ? 0 : static_cast<std::uint64_t>(keys);
 }
 
 void OverviewMeters::take(EventId id, const trace::Event& event)
@@ -132,7 +132,7 @@ bool OverviewMeters::count(NodeId node, std::string_view kind, std::string_view 
 void OverviewMeters::takeMessage(const trace::Event& event)
 {
     if (event.payload && count(event.node, "received", event.payload->name(), event.at)
-        && m_keys.size() <= mostKeys) {
+        && m_keys.size() <= maxKeys) {
         const auto message = event.payload->describe();
         if (const auto* key = findDeep(message, describe::Facet::Key)) {
             m_keys[describe::toText(*key)] = event.node;

@@ -69,7 +69,7 @@ public:
 
     [[nodiscard]] const BusyTrack& busyOf(NodeId) const;
 
-    static constexpr std::size_t mostKeys = 999;
+    static constexpr std::size_t maxKeys = 999;
 
 private:
     /// The node that waits, and the name and number of its subject.

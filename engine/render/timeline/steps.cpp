@@ -20,7 +20,7 @@ namespace {
 /// Lays out more and more events around the anchor, until they fill the picture.
 AxisLayout fillAxis(const Frame& frame, const StepAxisView& view)
 {
-    constexpr std::size_t most = 8'192;
+    constexpr std::size_t maximum = 8'192;
     constexpr double reach = 300; // of words and arrows from outside into the picture
     const double left = frame.scale.gutter + 14;
     const double right = frame.scale.width - 8;
@@ -35,9 +35,9 @@ AxisLayout fillAxis(const Frame& frame, const StepAxisView& view)
             by = chosen.toEnd ? std::max(by, wanted) : wanted;
         }
         by = chosen.fromBegin ? std::min(by, left) : by;
-        const bool lacksLeft = !chosen.fromBegin && by > left - reach && before < most;
+        const bool lacksLeft = !chosen.fromBegin && by > left - reach && before < maximum;
         const bool lacksRight =
-            !chosen.toEnd && layout.axis.knots.back().x + by < right + reach && after < most;
+            !chosen.toEnd && layout.axis.knots.back().x + by < right + reach && after < maximum;
         if (!lacksLeft && !lacksRight) {
             layout.move(by);
             layout.axis.showsBegin = chosen.fromBegin && by >= left - 0.5;
@@ -113,11 +113,11 @@ void drawTimesOfSteps(Frame& frame)
 
 std::vector<EventId> messagesOfSteps(const Frame& frame)
 {
-    constexpr std::size_t mostFromOutside = 60;
+    constexpr std::size_t maxFromOutside = 60;
     auto messages = frame.index.underWayAt(frame.first);
     messages.erase(messages.begin(),
                    messages.end()
-                       - static_cast<std::ptrdiff_t>(std::min(messages.size(), mostFromOutside)));
+                       - static_cast<std::ptrdiff_t>(std::min(messages.size(), maxFromOutside)));
     for (const auto& range : frame.unfolded) {
         for (auto number = range.begin.value; number < range.end.value; ++number) {
             messages.emplace_back(number);
@@ -209,7 +209,7 @@ void drawEventsOfSteps(Frame& frame, const AxisLayout& layout)
     }
     const auto& landmarks = frame.index.landmarks();
     const auto [low, high] = TimelineIndex::between(landmarks, frame.first, frame.last);
-    for (auto i = low; i < std::min(high, low + mostTicks); ++i) {
+    for (auto i = low; i < std::min(high, low + maxTicks); ++i) {
         const EventId id(landmarks[i]);
         const auto& event = frame.trace[id];
         const bool told = isNarration(event) && (lesson || event.kind == Kind::Act);

@@ -92,8 +92,8 @@ AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
 
 std::string AxisCaptions::within(const Label& label, std::string_view type, double width) const
 {
-    const double most = std::min(width * m_size / 11.5, m_frame.scale.plotWidth() * 0.7);
-    return wordsWithin(m_frame.measure, label, type, m_size, most);
+    const double maximum = std::min(width * m_size / 11.5, m_frame.scale.plotWidth() * 0.7);
+    return wordsWithin(m_frame.measure, label, type, m_size, maximum);
 }
 
 AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)

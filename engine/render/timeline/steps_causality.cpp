@@ -13,7 +13,7 @@ using trace::Kind;
 
 namespace {
 
-constexpr std::size_t mostCounters = 12;
+constexpr std::size_t maxCounters = 12;
 constexpr double stampSize = 10.5;
 constexpr double stampInset = 7; ///< from the event to its box
 
@@ -72,17 +72,17 @@ double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane
     };
     const auto own = past ? cone.endOfPast(lane) : cone.beginOfFuture(lane);
     const double edge = past ? frame.scale.gutter : frame.scale.width;
-    const double least = out * (own && own <= frame.known ? frame.xOf(own) : edge);
-    double wanted = least;
-    double most = std::numeric_limits<double>::max();
-    const auto last = frame.eventsInView() <= mostEventsSingly ? frame.last : EventId{};
+    const double minimum = out * (own && own <= frame.known ? frame.xOf(own) : edge);
+    double wanted = minimum;
+    double maximum = std::numeric_limits<double>::max();
+    const auto last = frame.eventsInView() <= maxUnbundledEvents ? frame.last : EventId{};
     for (auto id = frame.first; id && id <= last; ++id.value) {
         const auto& event = frame.trace[id];
         if ((event.kind != Kind::Send && event.kind != Kind::Deliver) || frame.hides(id)) {
             continue;
         }
         if (event.node == lane && !isInside(id)) {
-            most = std::min(most, out * frame.xOf(id) - clearance);
+            maximum = std::min(maximum, out * frame.xOf(id) - clearance);
         }
         const auto from = frame.yOf(frame.trace[event.cause ? event.cause : id].node);
         const auto to = frame.yOf(event.node);
@@ -93,7 +93,7 @@ double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane
             wanted = share > 0 && share < 1 ? std::max(wanted, out * x + clearance) : wanted;
         }
     }
-    return out * std::max(least, std::min(wanted, most));
+    return out * std::max(minimum, std::min(wanted, maximum));
 }
 
 /// The area between an edge of the plot and one event on each lane.
@@ -132,8 +132,8 @@ AxisStamps::AxisStamps(const Frame& frame)
         return;
     }
     auto columns = m_kind == Clocks::Vector ? singleLanes(frame.options) : std::vector<NodeId>{};
-    m_lacksCounters = columns.size() > mostCounters;
-    columns.resize(std::min(columns.size(), mostCounters));
+    m_lacksCounters = columns.size() > maxCounters;
+    columns.resize(std::min(columns.size(), maxCounters));
     auto& clocks = frame.index.clocks();
     if (!clocks || !clocks->isFor(columns, frame.options.words.staging)) {
         clocks = std::make_shared<LogicalClocks>(std::move(columns), frame.options.words.staging);

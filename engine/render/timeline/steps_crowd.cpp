@@ -42,10 +42,10 @@ bool AxisCrowd::isCommon(EventId id) const
 bool AxisCrowd::isForToldRequest(EventId id) const
 {
     constexpr std::size_t oneIn = 8;
-    constexpr int mostAsked = 6;
+    constexpr int maxAsked = 6;
     const auto& requests = m_frame.index.requests();
     auto place = TimelineIndex::between(requests, {}, id).second / oneIn * oneIn;
-    for (int asked = 0; place > 0 && asked < mostAsked; place -= oneIn, ++asked) {
+    for (int asked = 0; place > 0 && asked < maxAsked; place -= oneIn, ++asked) {
         const EventId request(requests[place - 1]);
         const auto reply = m_frame.index.replyOf(request);
         if ((!reply || reply >= id)

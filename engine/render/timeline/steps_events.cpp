@@ -104,9 +104,9 @@ bool isOfMessage(Kind kind)
 EventId lastRoundAfter(const Frame& frame, EventId after)
 {
     constexpr std::uint64_t longest = 400; // events
-    const auto least =
+    const auto minimum =
         std::max(after.value, frame.known.value - std::min(frame.known.value, longest));
-    for (auto number = frame.known.value; number > least; --number) {
+    for (auto number = frame.known.value; number > minimum; --number) {
         const auto& event = frame.trace[EventId(number)];
         if (event.kind == Kind::Send && event.cause > after && !frame.hides(EventId(number))
             && frame.trace[event.cause].kind == Kind::Timer) {
@@ -184,7 +184,7 @@ bool isOfOneNode(const trace::Event& event)
 
 std::size_t countAtOnce(const Frame& frame, EventId id)
 {
-    constexpr std::size_t most = 10'000;
+    constexpr std::size_t maximum = 10'000;
     const auto& event = frame.trace[id];
     if (isOfOneNode(event) || event.kind == Kind::Violation) {
         return 1;
@@ -203,7 +203,7 @@ std::size_t countAtOnce(const Frame& frame, EventId id)
         return 0;
     }
     std::size_t count = 0;
-    for (auto place = low; place < std::min(high, low + most); ++place) {
+    for (auto place = low; place < std::min(high, low + maximum); ++place) {
         if (isAlike(place)) {
             ++count;
         } else if (frame.trace[EventId(landmarks[place])].kind != Kind::Act) {

@@ -15,7 +15,7 @@ namespace {
 
 constexpr Duration idleFrom = std::chrono::milliseconds(40);
 constexpr Duration idleInFlightFrom = std::chrono::milliseconds(250);
-constexpr std::uint64_t mostEventsBetweenKnots = 80;
+constexpr std::uint64_t maxEventsBetweenKnots = 80;
 constexpr double idleWidth = 44;
 constexpr double idleMargin = 14;
 constexpr double farLeft = -1e9;
@@ -140,16 +140,16 @@ private:
         }
         const bool isLog = trace::capabilitiesOf(m_frame.trace.about()).readsLines;
         if (isLog && at - last.at < std::chrono::seconds(1) && id <= m_frame.known
-            && id.value - last.event.value <= mostEventsBetweenKnots
+            && id.value - last.event.value <= maxEventsBetweenKnots
             && (isMoved(id) || isMoved(last.event))) {
             return false; // nothing says that this time has passed
         }
         const bool slow = inFlight || isLog || m_crowd.isUnderLoad(last.event);
         // Heartbeats fold sooner, because they would be squeezed.
-        const auto least = slow     ? idleInFlightFrom
+        const auto minimum = slow     ? idleInFlightFrom
             : routineBefore(id) > 1 ? idleFrom / 4
                                     : idleFrom;
-        return at - last.at >= least || id.value - last.event.value > mostEventsBetweenKnots;
+        return at - last.at >= minimum || id.value - last.event.value > maxEventsBetweenKnots;
     }
 
     /// How many messages were sent between the last knot and the event; a few are enough to know.
@@ -157,7 +157,7 @@ private:
     {
         const auto first = m_layout.axis.knots.back().event.value + 1;
         int count = 0;
-        for (auto number = first; number < std::min(id.value, first + mostEventsBetweenKnots);
+        for (auto number = first; number < std::min(id.value, first + maxEventsBetweenKnots);
              ++number) {
             const auto& event = m_frame.trace[EventId(number)];
             count += event.kind == Kind::Send && !m_frame.hides(EventId(number)) ? 1 : 0;

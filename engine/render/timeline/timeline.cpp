@@ -16,7 +16,7 @@ namespace {
 
 constexpr double footer = 8;
 constexpr double widestSpacing = 66;
-constexpr double leastSpacing = 15;
+constexpr double minSpacing = 15;
 
 /// With the whole stage, few lanes are further apart, and stand in the middle.
 LanePlaces placeLanesOf(const TimelineOptions& options, double height)
@@ -79,13 +79,13 @@ std::vector<NodeId> allLanes(const TimelineIndex& index, const TimelineOptions& 
                            });
     // Steps need the room between the lanes for words.
     constexpr std::size_t comfortable = 8;
-    constexpr std::size_t mostClientsOfHistory = 16;
+    constexpr std::size_t maxClientsOfHistory = 16;
     auto members = about.members.size();
     for (const auto& group : options.groups) {
         members -= std::min(members, group.size() - 1);
     }
     const auto leftOf = [members](std::size_t lanes) { return lanes - std::min(lanes, members); };
-    const auto clients = isHistory ? mostClientsOfHistory
+    const auto clients = isHistory ? maxClientsOfHistory
         : options.steps            ? std::clamp<std::size_t>(leftOf(comfortable), 1, 4)
                                    : std::clamp<std::size_t>(leftOf(options.readableLanes), 2, 12);
     auto lanes = allLanes(index, options.clients, clients);
@@ -98,7 +98,7 @@ std::vector<NodeId> allLanes(const TimelineIndex& index, const TimelineOptions& 
 }
 
 std::vector<NodeId> allLanes(const TimelineIndex& index, Clients clients,
-                             std::size_t mostClientLanes)
+                             std::size_t maxClientLanes)
 {
     const auto& about = index.trace().about();
     std::vector<NodeId> lanes;
@@ -114,7 +114,7 @@ std::vector<NodeId> allLanes(const TimelineIndex& index, Clients clients,
         }
     }
     std::ranges::sort(crowd, [&about](NodeId a, NodeId b) { return about.precedes(a, b); });
-    const bool many = crowd.size() > mostClientLanes;
+    const bool many = crowd.size() > maxClientLanes;
     if (many) {
         lanes.push_back(clientsLane);
     }
@@ -171,9 +171,9 @@ LanePlaces placeLanes(std::size_t count, double height)
     LanePlaces places;
     const auto lanes = static_cast<double>(std::max<std::size_t>(count, 1));
     const double room = std::max(0.0, height - rulerHeight - footer);
-    places.spacing = std::clamp(room / lanes, leastSpacing, widestSpacing);
+    places.spacing = std::clamp(room / lanes, minSpacing, widestSpacing);
     places.top = rulerHeight + places.spacing / 2;
-    places.mostScroll = std::max(0.0, places.spacing * lanes - room);
+    places.maxScroll = std::max(0.0, places.spacing * lanes - room);
     return places;
 }
 
@@ -420,10 +420,10 @@ namespace {
 /// 1, 2 or 5 times a power of ten nanoseconds, so that labels are at least `apart` pixels apart.
 std::int64_t niceStep(double nanosecondsPerPixel, double apart)
 {
-    const double least = std::max(1.0, nanosecondsPerPixel * apart);
-    const double power = std::pow(10.0, std::floor(std::log10(least)));
+    const double minimum = std::max(1.0, nanosecondsPerPixel * apart);
+    const double power = std::pow(10.0, std::floor(std::log10(minimum)));
     for (const double times : {1.0, 2.0, 5.0, 10.0}) {
-        if (power * times >= least * 0.999999) {
+        if (power * times >= minimum * 0.999999) {
             return std::llround(power * times);
         }
     }

@@ -145,7 +145,7 @@ struct TimelineOptions
 /// Members in the plan's order, then clients with events. If there are more clients than lanes for
 /// them, they share clientsLane or are listed below it.
 std::vector<NodeId> allLanes(const TimelineIndex&, Clients = Clients::Together,
-                             std::size_t mostClientLanes = 12);
+                             std::size_t maxClientLanes = 12);
 
 /// The same, with one lane for each group.
 std::vector<NodeId> allLanes(const TimelineIndex&, const TimelineOptions&);
@@ -158,7 +158,7 @@ struct LanePlaces
 {
     double spacing = 0;
     double top = 0; ///< of the first lane, before scrolling
-    double mostScroll = 0;
+    double maxScroll = 0;
     [[nodiscard]] double y(std::size_t lane, double scroll) const
     {
         return top + spacing * static_cast<double>(lane) - scroll;

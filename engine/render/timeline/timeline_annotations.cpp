@@ -15,9 +15,9 @@ constexpr double annotationLine = 15;
 std::vector<std::string> annotationLines(std::string_view text)
 {
     constexpr std::size_t longest = 44; // bytes
-    constexpr std::size_t most = 6;
+    constexpr std::size_t maximum = 6;
     std::vector<std::string> lines;
-    while (!text.empty() && lines.size() < most) {
+    while (!text.empty() && lines.size() < maximum) {
         auto line = describe::utf8Prefix(text, longest);
         if (const auto blank = line.rfind(' ');
             line.size() < text.size() && blank != std::string_view::npos) {

@@ -28,13 +28,13 @@ void drawDensity(Frame& frame, NodeId node, double y, double column,
 {
     const auto& index = frame.index.index();
     const auto positions = index.positionsOf(node, starts);
-    std::uint64_t most = 1;
+    std::uint64_t maximum = 1;
     for (std::size_t i = 0; i + 1 < positions.size(); ++i) {
-        most = std::max(most, positions[i + 1] - positions[i]);
+        maximum = std::max(maximum, positions[i + 1] - positions[i]);
     }
     const auto stepOf = [&](std::uint64_t count) {
         const double share =
-            std::log1p(static_cast<double>(count)) / std::log1p(static_cast<double>(most));
+            std::log1p(static_cast<double>(count)) / std::log1p(static_cast<double>(maximum));
         return count == 0 ? 0 : std::max(1, static_cast<int>(std::lround(share * 4)));
     };
     const double tallest = std::clamp(frame.places.spacing * 0.4, 4.0, 16.0);
@@ -109,7 +109,7 @@ void drawEvents(Frame& frame)
     const double plot = std::max(1.0, frame.scale.width - frame.scale.gutter);
     const auto lanes =
         static_cast<double>(std::max<std::size_t>(1, frame.laneY.size() + frame.groupLanes.size()));
-    const double column = std::ceil(std::max(3.0, plot * lanes / mostTicks));
+    const double column = std::ceil(std::max(3.0, plot * lanes / maxTicks));
     std::vector<EventId> starts;
     auto nodes = frame.options.lanes;
     for (const auto& group : frame.options.groups) {
@@ -125,7 +125,7 @@ void drawEvents(Frame& frame)
         for (const auto& range : frame.unfolded) {
             count += index.positionOf(node, range.end) - index.positionOf(node, range.begin);
         }
-        if (static_cast<double>(count) > std::min(plot / 2, 2 * mostTicks / lanes)) {
+        if (static_cast<double>(count) > std::min(plot / 2, 2 * maxTicks / lanes)) {
             if (starts.empty()) {
                 starts = columnStarts(frame, column);
             }

@@ -9,7 +9,7 @@ std::vector<Fold> quietStretches(const trace::Trace& trace, EventId last)
 {
     using trace::Kind;
     constexpr Duration margin = std::chrono::milliseconds(15); // shows what leads to an event
-    constexpr std::size_t most = 100;
+    constexpr std::size_t maximum = 100;
     std::vector<Fold> stretches;
     Instant since{};
     std::uint64_t change = 0;
@@ -32,7 +32,7 @@ std::vector<Fold> quietStretches(const trace::Trace& trace, EventId last)
     });
     std::ranges::stable_sort(stretches, std::ranges::greater{},
                              [](const Fold& each) { return each.to - each.from; });
-    stretches.resize(std::min(stretches.size(), most));
+    stretches.resize(std::min(stretches.size(), maximum));
     std::ranges::sort(stretches, {}, &Fold::from);
     return stretches;
 }

@@ -199,9 +199,9 @@ constexpr double rulerHeight = 34;
 constexpr double flagRow = 27; ///< the row for events without a lane
 
 /// If more events than this are visible, arrows are drawn as bundles.
-constexpr std::uint64_t mostEventsSingly = 20'000;
-constexpr std::size_t mostArrows = 500; ///< long antialiased lines take about 20 µs each
-constexpr std::size_t mostBundles = 1'800;
-constexpr std::size_t mostTicks = 3'000;
+constexpr std::uint64_t maxUnbundledEvents = 20'000;
+constexpr std::size_t maxArrows = 500; ///< long antialiased lines take about 20 µs each
+constexpr std::size_t maxBundles = 1'800;
+constexpr std::size_t maxTicks = 3'000;
 
 } // namespace lightcone::render

@@ -14,7 +14,7 @@ namespace lightcone::render {
 namespace {
 
 constexpr std::uint64_t blockSize = 512;
-constexpr std::size_t mostMessageTypes = 300;
+constexpr std::size_t maxMessageTypes = 300;
 
 using trace::Kind;
 
@@ -87,7 +87,7 @@ void TimelineIndex::takeIn(EventId id, const trace::Event& event)
     switch (event.kind) {
     case Kind::Send:
     case Kind::Duplicate:
-        if (event.payload && m_types.size() < mostMessageTypes
+        if (event.payload && m_types.size() < maxMessageTypes
             && !m_types.contains(event.payload->name())) {
             m_types.emplace(event.payload->name());
         }

@@ -193,7 +193,7 @@ void labelRole(Frame& frame, const RoleStretch& role)
 
 void labelRoles(Frame& frame)
 {
-    constexpr std::size_t most = 40;
+    constexpr std::size_t maximum = 40;
     std::vector<RoleStretch> roles;
     for (const auto& [node, changes] : frame.index.lanes()) {
         const auto y = frame.laneY.find(node);
@@ -206,14 +206,14 @@ void labelRoles(Frame& frame)
             // Steps have labelled the roles that begin in the picture.
             const bool labelled =
                 frame.scale.steps && frame.xOf(stretch.look.event) >= frame.scale.gutter;
-            const double least = stretches.size() > most || frame.scale.steps ? 24 : 0;
-            if (standsOut(stretch.look) && !labelled && stretch.to - stretch.from >= least) {
+            const double minimum = stretches.size() > maximum || frame.scale.steps ? 24 : 0;
+            if (standsOut(stretch.look) && !labelled && stretch.to - stretch.from >= minimum) {
                 roles.push_back({stretch, y->second});
             }
         }
     }
     std::ranges::stable_sort(roles, std::ranges::greater{}, &RoleStretch::rank);
-    roles.resize(std::min(roles.size(), most));
+    roles.resize(std::min(roles.size(), maximum));
     for (const auto& role : roles) {
         labelRole(frame, role);
     }
@@ -221,8 +221,8 @@ void labelRoles(Frame& frame)
 
 namespace {
 
-constexpr int mostRows = 4;
-constexpr int mostCrowdRows = 8;
+constexpr int maxRows = 4;
+constexpr int maxCrowdRows = 8;
 
 /// The visible properties of an operation's bar.
 struct Bar
@@ -261,10 +261,10 @@ std::vector<Bar> crowdOf(const Frame& frame, const std::vector<std::uint32_t>& r
 
 /// Stacks overlapping bars in rows. When the last row is full, its bars are combined with a count,
 /// if their clients may share a bar.
-std::vector<Bar> inRows(std::vector<Bar> bars, int most, bool share)
+std::vector<Bar> inRows(std::vector<Bar> bars, int maximum, bool share)
 {
     std::vector<Bar> placed;
-    std::vector<double> freeFrom(static_cast<std::size_t>(most), -1e300);
+    std::vector<double> freeFrom(static_cast<std::size_t>(maximum), -1e300);
     std::optional<std::size_t> inLast;
     for (auto& bar : bars) {
         const auto row = std::ranges::find_if(freeFrom, [&](double x) { return x <= bar.from; });
@@ -276,9 +276,9 @@ std::vector<Bar> inRows(std::vector<Bar> bars, int most, bool share)
             freeFrom.back() = std::max(freeFrom.back(), crowd.to);
             continue;
         }
-        bar.row = row != freeFrom.end() ? static_cast<int>(row - freeFrom.begin()) : most - 1;
+        bar.row = row != freeFrom.end() ? static_cast<int>(row - freeFrom.begin()) : maximum - 1;
         freeFrom[static_cast<std::size_t>(bar.row)] = std::max(bar.to, bar.from + 3);
-        if (bar.row == most - 1) {
+        if (bar.row == maximum - 1) {
             inLast = placed.size();
         }
         placed.push_back(bar);
@@ -312,21 +312,21 @@ std::vector<Bar> barsOf(const Frame& frame, std::span<const std::uint32_t> reque
 
 std::vector<Bar> barsOfClient(const Frame& frame, const std::vector<std::uint32_t>& requests)
 {
-    if (frame.eventsInView() > mostEventsSingly && !frame.scale.steps) {
+    if (frame.eventsInView() > maxUnbundledEvents && !frame.scale.steps) {
         return crowdOf(frame, requests);
     }
     // Operations of one client rarely overlap much: search back a little for those that reach into
     // the picture.
     const auto [low, high] = TimelineIndex::between(requests, frame.first, frame.last);
     const auto first = low - std::min<std::size_t>(64, low);
-    return inRows(barsOf(frame, std::span(requests).subspan(first, high - first)), mostRows, false);
+    return inRows(barsOf(frame, std::span(requests).subspan(first, high - first)), maxRows, false);
 }
 
 /// The bars of all clients without a lane of their own.
 std::vector<Bar> barsOfCrowd(const Frame& frame)
 {
     const auto& requests = frame.index.requests();
-    if (frame.eventsInView() > mostEventsSingly && !frame.scale.steps) {
+    if (frame.eventsInView() > maxUnbundledEvents && !frame.scale.steps) {
         return crowdOf(frame, requests);
     }
     std::vector<std::uint32_t> shown;
@@ -339,7 +339,7 @@ std::vector<Bar> barsOfCrowd(const Frame& frame)
     for (auto i = low; i < high; ++i) {
         shown.push_back(requests[i]);
     }
-    return inRows(barsOf(frame, shown), mostCrowdRows, true);
+    return inRows(barsOf(frame, shown), maxCrowdRows, true);
 }
 
 /// Red is reserved for impossible operations, not for missing answers.
@@ -367,10 +367,10 @@ ColorRole barColor(const Frame& frame, const Bar& bar, bool impossible)
 /// behind the pin before it.
 double pinInSteps(const Frame& frame, const Linearization::Point& point)
 {
-    constexpr int mostBefore = 8;
+    constexpr int maxBefore = 8;
     double x = 0;
     const auto* each = &point;
-    for (int i = 0; each != nullptr && i < mostBefore; ++i) {
+    for (int i = 0; each != nullptr && i < maxBefore; ++i) {
         x = std::max(x, frame.xOf(each->request) + 8 + 14 * i);
         each = frame.options.linearization->find(each->after);
     }

@@ -16,14 +16,14 @@ using trace::Kind;
 constexpr double cell = 15; ///< marks that are closer than this are combined with a count
 
 /// Cuts a text to this many letters. An ideograph has the room of two.
-std::string shortened(const std::string& text, std::size_t most)
+std::string shortened(const std::string& text, std::size_t maximum)
 {
     std::size_t room = 0;
     for (std::size_t at = 0; at < text.size(); ++at) {
         const auto byte = static_cast<unsigned char>(text[at]);
         const bool inside = (byte & 0xC0U) == 0x80U;
         room += inside ? 0 : byte >= 0xE3U ? 2 : 1;
-        if (room > most) {
+        if (room > maximum) {
             return text.substr(0, at) + "…";
         }
     }
@@ -182,7 +182,7 @@ struct LinksAtOnce
 
 LinksAtOnce linksAround(const Frame& frame, EventId id)
 {
-    constexpr std::uint64_t mostLinks = 1'000;
+    constexpr std::uint64_t maxLinks = 1'000;
     const auto& event = frame.trace[id];
     const auto isAlike = [&](std::uint64_t other) {
         return other >= 1 && other <= frame.index.size()
@@ -193,7 +193,7 @@ LinksAtOnce linksAround(const Frame& frame, EventId id)
     LinksAtOnce links{id};
     for (const int step : {-1, 1}) {
         for (auto other = id.value + static_cast<std::uint64_t>(step);
-             links.count < mostLinks && isAlike(other); other += static_cast<std::uint64_t>(step)) {
+             links.count < maxLinks && isAlike(other); other += static_cast<std::uint64_t>(step)) {
             if (frame.trace[EventId(other)].kind == event.kind) {
                 ++links.count;
                 links.first = std::min(links.first, EventId(other));

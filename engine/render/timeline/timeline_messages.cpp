@@ -300,7 +300,7 @@ Bundles bundlesOf(const Frame& frame, const std::vector<Arrow>& arrows, double c
 void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
 {
     auto bundles = bundlesOf(frame, arrows, 4);
-    for (double column = 8; bundles.size() > mostArrows && column <= 512; column *= 2) {
+    for (double column = 8; bundles.size() > maxArrows && column <= 512; column *= 2) {
         bundles = bundlesOf(frame, arrows, column);
     }
     for (const auto& [key, bundle] : bundles) {
@@ -363,7 +363,7 @@ std::vector<Direction> valuesOf(auto& directions)
     return values;
 }
 
-std::vector<Direction> directionsInView(const Frame& frame, std::size_t most)
+std::vector<Direction> directionsInView(const Frame& frame, std::size_t maximum)
 {
     std::map<Route, Direction> single;
     std::map<std::pair<NodeId, bool>, Direction> merged;
@@ -386,7 +386,7 @@ std::vector<Direction> directionsInView(const Frame& frame, std::size_t most)
         group.from = lanes.from;
         addRoute(group, messages, low);
     }
-    return single.size() <= most ? valuesOf(single) : valuesOf(merged);
+    return single.size() <= maximum ? valuesOf(single) : valuesOf(merged);
 }
 
 struct Band
@@ -394,7 +394,7 @@ struct Band
     Rect rect{};
     Subject subject{};
     ColorRole color = ColorRole::Calm;
-    double mostOfAll = 0;
+    double maxOfAll = 0;
 };
 
 /// Counts the direction's messages that begin before `beyond`, continuing from the last call.
@@ -437,10 +437,10 @@ void drawBands(Frame& frame)
     const auto lanes = static_cast<double>(directions.size());
     const double plot = std::max(1.0, scale.width - scale.gutter);
     const double column =
-        std::ceil(std::max({4.0, lanes, plot * lanes / static_cast<double>(mostBundles)}));
+        std::ceil(std::max({4.0, lanes, plot * lanes / static_cast<double>(maxBundles)}));
     const double part = std::max(1.0, std::floor(column / lanes));
     std::vector<Band> bands;
-    std::uint64_t most = 2;
+    std::uint64_t maximum = 2;
     for (const double x : columnEdges(scale.gutter, scale.width, column)) {
         const auto beyond = frame.index.firstAtOrAfter(scale.at(std::min(x + column, scale.width)));
         for (std::size_t i = 0; i < directions.size(); ++i) {
@@ -455,10 +455,10 @@ void drawBands(Frame& frame)
             bands.push_back({{left, std::min(y1, y2), width, std::abs(y2 - y1)},
                              subject,
                              messageColor(frame.trace[subject.event])});
-            most = std::max(most, subject.count);
+            maximum = std::max(maximum, subject.count);
         }
     }
-    const double loudest = std::log1p(static_cast<double>(most));
+    const double loudest = std::log1p(static_cast<double>(maximum));
     for (const auto& band : bands) {
         const double share = std::log1p(static_cast<double>(band.subject.count)) / loudest;
         // Only eight opacities, so that a painter can draw many bands at once.
@@ -498,14 +498,14 @@ void drawMessages(Frame& frame)
     if (!frame.last) {
         return;
     }
-    if (frame.eventsInView() > mostEventsSingly) {
+    if (frame.eventsInView() > maxUnbundledEvents) {
         drawBands(frame);
         drawEvents(frame);
         drawMatches(frame);
         return;
     }
     const auto arrows = arrowsInView(frame);
-    if (arrows.size() > mostArrows) {
+    if (arrows.size() > maxArrows) {
         drawBundles(frame, arrows);
     } else {
         const bool many = arrows.size() > 250;

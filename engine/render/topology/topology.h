@@ -28,7 +28,7 @@ enum class CardSize : std::uint8_t {
 /// The part of the picture that a user has zoomed to. The sizes are those of the picture.
 struct Zoom
 {
-    static constexpr double most = 8;
+    static constexpr double maxFactor = 8;
 
     double factor = 1; ///< from 1, the whole picture, to `most`
     Point centre{0.5, 0.5}; ///< shares of the picture's width and height

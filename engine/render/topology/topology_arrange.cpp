@@ -174,16 +174,16 @@ Centres inGrid(const CardArea& space)
 {
     const auto count = static_cast<double>(space.count);
     const auto inner = space.inner();
-    const double most =
+    const double maximum =
         std::max(1.0, std::floor((space.area.width + cardGap) / (space.card.width + cardGap)));
     const double shape = std::sqrt(count * space.area.width * space.card.height
                                    / std::max(1.0, space.area.height * space.card.width));
-    double columns = std::clamp(std::round(shape), 1.0, std::min(most, count));
+    double columns = std::clamp(std::round(shape), 1.0, std::min(maximum, count));
     const auto highEnough = [&] {
         const double rows = std::ceil(count / columns);
         return rows * (space.card.height + cardGap) - cardGap <= space.area.height;
     };
-    while (columns < std::min(most, count) && !highEnough()) {
+    while (columns < std::min(maximum, count) && !highEnough()) {
         ++columns;
     }
     const double rows = std::ceil(count / columns);
@@ -225,10 +225,10 @@ std::vector<RowPart> rowPartsOf(const std::vector<CardRow>& rows, double width)
 {
     std::vector<RowPart> parts;
     for (const auto& row : rows) {
-        auto most = static_cast<std::size_t>(
+        auto maximum = static_cast<std::size_t>(
             std::max(1.0, (width + cardGapInRow) / (row.narrowest + cardGapInRow)));
-        most = row.isChain ? std::min(most, std::max(longestChainRow, most / 2)) : most;
-        const auto number = (row.count + most - 1) / most;
+        maximum = row.isChain ? std::min(maximum, std::max(longestChainRow, maximum / 2)) : maximum;
+        const auto number = (row.count + maximum - 1) / maximum;
         for (std::size_t part = 0, left = row.count; part < number; ++part) {
             const auto count = (left + number - part - 1) / (number - part);
             parts.push_back({count, row.isChain, row.isChain && part % 2 == 1});
@@ -287,8 +287,8 @@ std::optional<CardPlaces> placeInRows(const Rect& area, Extent card,
     for (const auto& part : parts) {
         const auto count = static_cast<double>(part.count);
         const auto widthWith = [&](double apart) { return (area.width + apart) / count - apart; };
-        const double most = std::min(card.width, widthWith(cardGapInRow));
-        const double width = part.isChain ? std::clamp(widthWith(60), 0.75 * most, most) : most;
+        const double maximum = std::min(card.width, widthWith(cardGapInRow));
+        const double width = part.isChain ? std::clamp(widthWith(60), 0.75 * maximum, maximum) : maximum;
         const double pitch = std::min((area.width - width) / std::max(1.0, count - 1),
                                       width + (part.isChain ? 160 : 56));
         for (std::size_t i = 0; i < part.count; ++i) {

@@ -23,7 +23,7 @@ constexpr double cardRadius = 8;
 constexpr double cardLine = 14.5;
 constexpr double cardType = 11.5;
 constexpr double factType = 11;
-constexpr double leastCardType = 9.5;
+constexpr double minCardFontSize = 9.5;
 
 /// Whether a word of a condition, or of words with values, fits.
 template <class Fits>
@@ -67,14 +67,14 @@ struct StoredKeys
 /// The node's data: "a=90 b=110".
 StoredKeys storedIn(const Value& state, const describe::NodeNames& names)
 {
-    constexpr std::size_t most = 24; // more never fit
+    constexpr std::size_t maximum = 24; // more never fit
     const auto* store = state.findFacet(Facet::Store);
     if (store == nullptr || !store->held().exists() || store->held().kind() != ShapeKind::Map) {
         return {};
     }
     const auto& pairs = elementsOf(store);
     StoredKeys stored;
-    for (std::size_t i = 0; i + 1 < pairs.size() && i < 2 * most; i += 2) {
+    for (std::size_t i = 0; i + 1 < pairs.size() && i < 2 * maximum; i += 2) {
         const auto& key = stored.keys.emplace_back(describe::brief(pairs[i], names));
         stored.text += (i > 0 ? " " : "") + key + "=" + describe::brief(pairs[i + 1], names);
     }
@@ -84,7 +84,7 @@ StoredKeys storedIn(const Value& state, const describe::NodeNames& names)
 /// A state whose fields have no meaning for pictures, as a program gives it: "last read 0-4, 7".
 std::string fieldsInWords(const Value& state, const CardContext& context)
 {
-    constexpr std::size_t most = 6; // more never fit
+    constexpr std::size_t maximum = 6; // more never fit
     const auto& fields = state.shape()->fields;
     const auto isPlain = [](const describe::FieldShape& field) {
         return field.facet == Facet::None || field.facet == Facet::Content
@@ -94,7 +94,7 @@ std::string fieldsInWords(const Value& state, const CardContext& context)
         return {};
     }
     std::string text;
-    for (std::size_t i = 0; i < std::min({fields.size(), state.children().size(), most}); ++i) {
+    for (std::size_t i = 0; i < std::min({fields.size(), state.children().size(), maximum}); ++i) {
         const auto& value = state.children()[i].held();
         if (!value.exists() || fields[i].facet == Facet::Epoch || context.covers(fields[i].name)
             || !stagingOf(context.options.words).showsField(fields[i].name)) {
@@ -308,7 +308,7 @@ private:
             return true;
         }
         item.at = {right, base};
-        for (const double size : {item.size, leastCardType}) {
+        for (const double size : {item.size, minCardFontSize}) {
             item.size = size;
             if (boxOf(m_context.measure, item).width <= right - left - 5) {
                 add(std::move(item));
@@ -463,13 +463,13 @@ private:
         constexpr double bare = 17;
         double x = m_rect.x + 4;
         const auto pill = [&](Mark mark, const std::string& text, double kept) {
-            const double wide = m_context.measure.width(text, Typeface::Ui, leastCardType) + 23;
+            const double wide = m_context.measure.width(text, Typeface::Ui, minCardFontSize) + 23;
             const bool fits = x + wide + kept <= m_rect.x + m_rect.width;
             const Rect rect{x, m_rect.y + m_rect.height - 3, fits ? wide : bare, 15};
             add(RectItem{rect, 7.5, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true});
             add(MarkItem{mark, {x + 8.5, rect.y + 7.5}, 11, ColorRole::Bad});
             if (fits) {
-                add(TextItem{{x + 17, rect.y + 11}, text, ColorRole::Bad, leastCardType});
+                add(TextItem{{x + 17, rect.y + 11}, text, ColorRole::Bad, minCardFontSize});
             }
             x += rect.width + 3;
         };

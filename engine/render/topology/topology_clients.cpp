@@ -10,7 +10,7 @@ namespace lightcone::render {
 namespace {
 
 /// How many events are searched for operations: about a minute of an idle cluster.
-constexpr std::uint64_t mostSearchedForClients = 20'000;
+constexpr std::uint64_t maxSearchedForClients = 20'000;
 
 /// What the client was told, or whom it waits for.
 Label toldIn(const Exchange& exchange, const trace::Trace& trace, const Words& words)
@@ -90,7 +90,7 @@ Exchanges exchangesAt(const trace::Trace* trace, EventId at, const TopologyLayou
     Exchanges found;
     const auto last = trace != nullptr ? std::min(at.value, trace->size()) : 0;
     auto missing = layout.crowdCount > 0 ? std::size_t{1} : layout.clients.size();
-    for (auto id = last; id > 0 && last - id < mostSearchedForClients && missing > 0; --id) {
+    for (auto id = last; id > 0 && last - id < maxSearchedForClients && missing > 0; --id) {
         const auto& event = (*trace)[EventId(id)];
         if (!isClient(event.node) || !layout.clients.contains(event.node)
             || (event.kind != Kind::Request && event.kind != Kind::Reply
@@ -116,7 +116,7 @@ Exchanges exchangesAt(const trace::Trace* trace, EventId at, const TopologyLayou
         }
     }
     // A client that only sets the nodes up sends messages, but no request that could end.
-    if (last <= mostSearchedForClients) {
+    if (last <= maxSearchedForClients) {
         std::erase_if(found,
                       [](const auto& each) { return !each.second.request && !each.second.reply; });
     }

@@ -19,18 +19,18 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t mostNamed = 16; ///< with more messages than this, they are drawn as dots
-constexpr std::size_t mostNamedOnLink = 4; ///< the same for one link
+constexpr std::size_t maxNamed = 16; ///< with more messages than this, they are drawn as dots
+constexpr std::size_t maxNamedOnLink = 4; ///< the same for one link
 constexpr double farthest = 60; ///< from a label to its message
 constexpr double dotStep = 4; ///< dots that are nearer to each other than this become one
-constexpr std::size_t mostRead = 200; ///< with more messages, all of one type look alike
-constexpr std::size_t mostEnded = 6;
+constexpr std::size_t maxRead = 200; ///< with more messages, all of one type look alike
+constexpr std::size_t maxEnded = 6;
 
 /// Deliver or Drop; nothing if the next events up to `last` do not tell.
 std::optional<trace::Kind> endOfMessage(const trace::Trace& trace, EventId send, std::uint64_t last)
 {
-    constexpr std::uint64_t mostLater = 20'000;
-    for (auto id = send.value + 1; id <= std::min(last, send.value + mostLater); ++id) {
+    constexpr std::uint64_t maxLater = 20'000;
+    for (auto id = send.value + 1; id <= std::min(last, send.value + maxLater); ++id) {
         const auto& event = trace[EventId(id)];
         if (event.cause == send
             && (event.kind == trace::Kind::Deliver || trace::isLostMessage(event))) {
@@ -93,7 +93,7 @@ public:
             const double usual = status.color == ColorRole::Bad ? 4.5
                 : status.color == ColorRole::Cursor             ? 3.8
                                                         : 3.2;
-            const double radius = m_messages <= mostNamedOnLink ? usual * 1.4 : usual;
+            const double radius = m_messages <= maxNamedOnLink ? usual * 1.4 : usual;
             addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.color}}, subject,
                           FlightPart::Dot);
         }
@@ -202,7 +202,7 @@ private:
                 continue;
             }
             const bool busy = !flight.held && !isEmphasised(flight)
-                && (onLink[linkOf(flight)] > mostNamedOnLink
+                && (onLink[linkOf(flight)] > maxNamedOnLink
                     || (load && m_requestStatuses.of(flight).has_value()));
             if (busy) {
                 stream(flight);
@@ -222,7 +222,7 @@ private:
         const auto last = trace != nullptr ? std::min(state.event.value, trace->size()) : 0;
         for (const auto id : m_options.lit.messages) {
             if (!id || id.value > last || (*trace)[id].kind != trace::Kind::Send
-                || m_ended.size() >= mostEnded
+                || m_ended.size() >= maxEnded
                 || !stagingOf(m_options.words).showsMessage(*trace, id)
                 || std::ranges::count(state.flights, id, &trace::Flight::message) > 0) {
                 continue;
@@ -247,14 +247,14 @@ private:
     /// many links hold some that their names would hide the other messages.
     static std::set<Pair> stalledLinks(const std::vector<Sight>& sights)
     {
-        constexpr std::size_t mostStalled = 3;
+        constexpr std::size_t maxStalled = 3;
         std::set<Pair> links;
         for (const auto& sight : sights) {
             if (sight.isRoutine() && sight.flight->held) {
                 links.insert({sight.flight->from, sight.flight->to});
             }
         }
-        return links.size() <= mostStalled ? links : std::set<Pair>();
+        return links.size() <= maxStalled ? links : std::set<Pair>();
     }
 
     /// Gives words to the messages that get some, and puts them first: emphasised ones before
@@ -262,8 +262,8 @@ private:
     void name(std::vector<Sight>& sights) const
     {
         const auto telling = std::ranges::count(sights, false, &Sight::isRoutine);
-        const bool few = static_cast<std::size_t>(telling) <= mostNamed
-            && m_wiring.context.state.flights.size() <= mostRead
+        const bool few = static_cast<std::size_t>(telling) <= maxNamed
+            && m_wiring.context.state.flights.size() <= maxRead
             && m_wiring.layout.size != CardSize::Small;
         const auto& measure = m_wiring.context.measure;
         std::set<std::string> said;
@@ -326,7 +326,7 @@ private:
 
     Label labelFor(const trace::Flight& flight)
     {
-        if (m_wiring.context.state.flights.size() <= mostRead || !flight.payload
+        if (m_wiring.context.state.flights.size() <= maxRead || !flight.payload
             || isEmphasised(flight)) {
             return read(flight);
         }

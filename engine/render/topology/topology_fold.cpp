@@ -12,7 +12,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t mostUnfoldedCards = 12;
+constexpr std::size_t maxUnfoldedCards = 12;
 constexpr double roomOfCard = 17'000; ///< square pixels, with the distance to its neighbours
 
 /// Nothing if the card hides it now.
@@ -88,7 +88,7 @@ ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState&
         leaveOut(*options.words.staging, trace);
     }
     const auto count = this->about().members.size();
-    if (!options.foldsEqual || options.zoom.factor > 1 || count <= mostUnfoldedCards
+    if (!options.foldsEqual || options.zoom.factor > 1 || count <= maxUnfoldedCards
         || static_cast<double>(count) * roomOfCard <= options.width * options.height) {
         return;
     }

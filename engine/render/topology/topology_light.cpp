@@ -12,7 +12,7 @@ using describe::Value;
 
 namespace {
 
-constexpr std::size_t mostCarried = 64; ///< entries that light up at once
+constexpr std::size_t maxCarried = 64; ///< entries that light up at once
 
 bool isCommand(const Value& value)
 {
@@ -90,7 +90,7 @@ Light::Light(const Lit& lit, const trace::ClusterState& state, const trace::Trac
 void Light::carry(const Value& value, const describe::NodeNames& names, int depth)
 {
     const auto& held = value.held();
-    if (!held.exists() || depth == 0 || m_entries.size() >= mostCarried) {
+    if (!held.exists() || depth == 0 || m_entries.size() >= maxCarried) {
         return;
     }
     if (held.kind() == ShapeKind::Record && isCommand(held)) {

@@ -9,10 +9,10 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t mostMeshNodes = 9; ///< up to this number of nodes, all links are drawn
-constexpr std::size_t mostLinedNodes = 40; ///< and up to this number the ways of data
+constexpr std::size_t maxMeshNodes = 9; ///< up to this number of nodes, all links are drawn
+constexpr std::size_t maxLinedNodes = 40; ///< and up to this number the ways of data
 constexpr std::size_t manyLinks = 16; ///< more are drawn lighter
-constexpr std::size_t mostLabelledLinks = 5; ///< of more, only the one under the pointer has words
+constexpr std::size_t maxLabelledLinks = 5; ///< of more, only the one under the pointer has words
 
 /// What is known of the link between two nodes. Index 0 is the direction from the first of its
 /// Pair.
@@ -47,11 +47,11 @@ public:
     std::map<Pair, LinkFacts> find(const Exchanges& exchanges)
     {
         const bool showsLinks = stagingOf(m_context.options.words).shows("links");
-        if (showsLinks && m_members.size() <= mostLinedNodes && !byCard() && m_inTiers
+        if (showsLinks && m_members.size() <= maxLinedNodes && !byCard() && m_inTiers
             && !byOrder()) {
             byTiers();
         }
-        if (showsLinks && m_members.size() <= mostMeshNodes) {
+        if (showsLinks && m_members.size() <= maxMeshNodes) {
             quietLinks();
         }
         ofClients(exchanges);
@@ -189,7 +189,7 @@ private:
                 way(exchange.answered, client);
             }
         }
-        if (m_wiring.layout.crowdCount == 0 || m_members.size() > mostLinedNodes) {
+        if (m_wiring.layout.crowdCount == 0 || m_members.size() > maxLinedNodes) {
             return;
         }
         std::set<NodeId> asked;
@@ -378,7 +378,7 @@ void drawLinks(Wiring& wiring, const Exchanges& exchanges)
         link.draw(links.size() > manyLinks);
     }
     for (auto& link : links) {
-        link.label(changed > mostLabelledLinks);
+        link.label(changed > maxLabelledLinks);
     }
 }
 

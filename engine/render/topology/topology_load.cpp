@@ -18,10 +18,10 @@ namespace {
 using namespace std::chrono_literals;
 
 /// How many events are searched for the beginnings of requests; a few seconds of a busy run.
-constexpr std::uint64_t mostSearched = 20'000;
+constexpr std::uint64_t maxSearched = 20'000;
 constexpr Duration lately = 100ms;
 constexpr std::size_t manyRequests = 10; ///< this many recent requests count as load
-constexpr int mostHops = 3; ///< between a message and the one that named its request
+constexpr int maxHops = 3; ///< between a message and the one that named its request
 
 } // namespace
 
@@ -123,7 +123,7 @@ RequestId RequestStatuses::requestBehind(EventId message)
     const auto known = [this](EventId id) {
         return m_trace != nullptr && id && id.value <= m_trace->size();
     };
-    for (int hop = 0; hop < mostHops && known(message); ++hop) {
+    for (int hop = 0; hop < maxHops && known(message); ++hop) {
         const auto step = (*m_trace)[message].cause;
         if (!known(step) || (*m_trace)[step].kind != Kind::Deliver) {
             return {};
@@ -146,7 +146,7 @@ void RequestStatuses::findBeginnings()
         return;
     }
     const auto last = std::min(m_event.value, m_trace->size());
-    for (auto id = last; id > 0 && last - id < mostSearched; --id) {
+    for (auto id = last; id > 0 && last - id < maxSearched; --id) {
         const auto& event = (*m_trace)[EventId(id)];
         if (event.kind == Kind::Request && event.request) {
             m_begun.emplace(event.request, event.at);

@@ -15,7 +15,7 @@ namespace lightcone::render {
 namespace {
 
 constexpr Extent usualStage{460, 340}; ///< type has its normal size in this room
-constexpr double mostScale = 2.5;
+constexpr double maxScale = 2.5;
 constexpr double clientHeight = 40;
 constexpr double narrowestClient = 116;
 constexpr double widestClient = 190;
@@ -153,9 +153,9 @@ void placeClients(TopologyLayout& layout, const StageGround& ground,
                   const std::vector<NodeId>& clients)
 {
     const auto& strip = ground.clients;
-    const double most = ground.isWide ? (strip.height + clientGap) / (clientHeight + clientGap)
+    const double maximum = ground.isWide ? (strip.height + clientGap) / (clientHeight + clientGap)
                                       : (strip.width + clientGap) / (narrowestClient + clientGap);
-    const bool crowded = static_cast<double>(clients.size()) > std::clamp(most, 1.0, 6.0);
+    const bool crowded = static_cast<double>(clients.size()) > std::clamp(maximum, 1.0, 6.0);
     const double count = crowded ? 1 : static_cast<double>(clients.size());
     const double room = ((ground.isWide ? strip.height : strip.width) + clientGap) / count;
     const double width = ground.isWide ? strip.width : std::min(widestClient, room - clientGap);
@@ -296,9 +296,9 @@ std::vector<double> scalesFor(const TopologyOptions& options, std::size_t member
     // Cards with gauges are higher, and messages still need room between them.
     const double more = gaugeRoomOf(options, CardSize::Large) * (members > 3 ? 3 : 1);
     const double room = std::min({options.width / (usualStage.width + more),
-                                  options.height / (usualStage.height + more), mostScale});
-    const double most = std::floor(room * 10) / 10;
-    return most > 1 ? std::vector{most, (most + 1) / 2, 1.0} : std::vector{1.0};
+                                  options.height / (usualStage.height + more), maxScale});
+    const double maximum = std::floor(room * 10) / 10;
+    return maximum > 1 ? std::vector{maximum, (maximum + 1) / 2, 1.0} : std::vector{1.0};
 }
 
 void movePerson(TopologyLayout& layout, const TopologyOptions& options)
@@ -323,9 +323,9 @@ void movePerson(TopologyLayout& layout, const TopologyOptions& options)
 /// Clamps the zoom so that the visible area stays inside the picture.
 Zoom within(double factor, Point centre)
 {
-    const double kept = std::clamp(factor, 1.0, Zoom::most);
-    const double least = 0.5 / kept;
-    return {kept, {std::clamp(centre.x, least, 1 - least), std::clamp(centre.y, least, 1 - least)}};
+    const double kept = std::clamp(factor, 1.0, Zoom::maxFactor);
+    const double minimum = 0.5 / kept;
+    return {kept, {std::clamp(centre.x, minimum, 1 - minimum), std::clamp(centre.y, minimum, 1 - minimum)}};
 }
 
 } // namespace
@@ -359,7 +359,7 @@ Point Zoom::whole(Point seen, double width, double height) const
 
 Zoom Zoom::around(Point seen, double newFactor, double width, double height) const
 {
-    const double kept = std::clamp(newFactor, 1.0, most);
+    const double kept = std::clamp(newFactor, 1.0, maxFactor);
     const auto still = whole(seen, width, height);
     return within(kept,
                   {(still.x - (seen.x - width / 2) / kept) / std::max(1.0, width),

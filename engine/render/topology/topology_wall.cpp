@@ -14,7 +14,7 @@ namespace lightcone::render {
 namespace {
 
 constexpr double wallWidth = 4;
-constexpr std::size_t mostTiedCards = 6;
+constexpr std::size_t maxTiedCards = 6;
 
 /// The links that are cut in both directions.
 std::set<Pair> severedLinks(const trace::ClusterState& state)
@@ -56,11 +56,11 @@ struct SideShape
 
     [[nodiscard]] double distanceTo(Point point) const
     {
-        double least = std::numeric_limits<double>::max();
+        double minimum = std::numeric_limits<double>::max();
         for (const auto& card : cards) {
             const double x = std::max({card.x - point.x, 0.0, point.x - card.x - card.width});
             const double y = std::max({card.y - point.y, 0.0, point.y - card.y - card.height});
-            least = std::min(least, x * x + y * y);
+            minimum = std::min(minimum, x * x + y * y);
         }
         for (const auto& [from, to] : ties) {
             const Point way{to.x - from.x, to.y - from.y};
@@ -68,9 +68,9 @@ struct SideShape
                 / std::max(1.0, way.x * way.x + way.y * way.y);
             const auto foot = along(from, to, std::clamp(share, 0.0, 1.0));
             const Point away{point.x - foot.x, point.y - foot.y};
-            least = std::min(least, away.x * away.x + away.y * away.y);
+            minimum = std::min(minimum, away.x * away.x + away.y * away.y);
         }
-        return std::sqrt(least);
+        return std::sqrt(minimum);
     }
 };
 
@@ -85,13 +85,13 @@ std::optional<std::pair<Point, Point>> polesOfSides(const SideShape& one, const 
         const double angle = 2 * std::numbers::pi * step / directions;
         const Point way{std::cos(angle), std::sin(angle)};
         const auto reach = [way](const SideShape& side, double sign) {
-            double most = std::numeric_limits<double>::lowest();
+            double maximum = std::numeric_limits<double>::lowest();
             for (const auto& card : side.cards) {
                 const auto at = card.centre();
                 const double size = std::abs(way.x) * card.width + std::abs(way.y) * card.height;
-                most = std::max(most, sign * (at.x * way.x + at.y * way.y) + size / 2);
+                maximum = std::max(maximum, sign * (at.x * way.x + at.y * way.y) + size / 2);
             }
-            return sign * most;
+            return sign * maximum;
         };
         const double ends = reach(one, 1);
         const double begins = reach(other, -1);
@@ -119,7 +119,7 @@ std::vector<SideShape> shapesOfSides(const Sides& sides, const TopologyLayout& l
     }
     // Ties of two sides could cross, so only the second side has them.
     const auto& cards = shapes[1].cards;
-    for (std::size_t a = 0; a < cards.size() && cards.size() <= mostTiedCards; ++a) {
+    for (std::size_t a = 0; a < cards.size() && cards.size() <= maxTiedCards; ++a) {
         for (auto b = a + 1; b < cards.size(); ++b) {
             const auto from = cards[a].centre();
             const auto to = cards[b].centre();

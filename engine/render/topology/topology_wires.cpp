@@ -8,7 +8,7 @@ namespace lightcone::render {
 
 namespace {
 
-constexpr std::size_t mostCardsToAvoid = 16; ///< among more, all wires are straight
+constexpr std::size_t maxCardsToAvoid = 16; ///< among more, all wires are straight
 constexpr int wireSteps = 14;
 
 /// The share of the way from a point in the rectangle to another point at which it leaves.
@@ -153,7 +153,7 @@ std::optional<Wire> Wiring::wire(NodeId from, NodeId to) const
     const auto* a = layout.find(from);
     const auto* b = layout.find(to);
     auto straight = a != nullptr && b != nullptr ? wireBetween(*a, *b, 0) : std::nullopt;
-    if (!straight || layout.nodes.size() > mostCardsToAvoid) {
+    if (!straight || layout.nodes.size() > maxCardsToAvoid) {
         return straight;
     }
     const auto picture = Rect{0, 0, context.options.width, context.options.height}.grown(-10);

@@ -11,7 +11,7 @@ namespace {
 using ActiveRule = faults::network::Network::ActiveRule;
 
 /// Lines and acts can cause any number of remarks. Only the first ones are kept.
-constexpr std::size_t mostRemarks = 100;
+constexpr std::size_t maxWarnings = 100;
 
 /// In real time every line is a little late.
 constexpr Duration usualDelay = std::chrono::milliseconds(250);
@@ -26,7 +26,7 @@ std::string lateLineText(const parser::PlannedLine& line, Instant wanted, Instan
 
 void Script::remark(Remark added)
 {
-    if (m_remarks.size() < mostRemarks) {
+    if (m_remarks.size() < maxWarnings) {
         m_remarks.push_back(std::move(added));
     } else {
         ++m_moreRemarks;

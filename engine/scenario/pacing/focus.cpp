@@ -125,7 +125,7 @@ std::vector<EventId> namedMessages(const trace::Trace& trace, EventId after, Eve
     }
     std::vector<EventId> found;
     for (auto number = text.value - 1;
-         !types.empty() && number > after.value && found.size() < mostEvents; --number) {
+         !types.empty() && number > after.value && found.size() < maxFocusEvents; --number) {
         const auto& event = trace[EventId(number)];
         if (event.kind == Kind::Send && event.payload
             && std::ranges::find(types, event.payload->name()) != types.end()) {
@@ -215,7 +215,7 @@ std::vector<EventId> newest(const trace::Trace& trace, EventId after, EventId te
             weight = its;
             found.clear();
         }
-        if (found.size() < mostEvents) {
+        if (found.size() < maxFocusEvents) {
             found.emplace_back(number);
         }
     }

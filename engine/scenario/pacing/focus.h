@@ -25,7 +25,7 @@ struct Focus
 };
 
 /// How many events a text can be about.
-constexpr std::size_t mostEvents = 8;
+constexpr std::size_t maxFocusEvents = 8;
 
 /// What these events are about, right after the event `now`: a message on its way; the link of a
 /// message that has arrived or is lost; the link that was cut or healed; or else their node.

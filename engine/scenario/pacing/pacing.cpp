@@ -25,12 +25,12 @@ constexpr double quickFlight = 0.15 * second; ///< a message of a kind that was 
 constexpr double longestIdle = 0.8 * second;
 constexpr double shortestIdle = 0.1 * second; ///< the minimum for a long pause
 constexpr double shortestShown = 0.2 * second; ///< long enough to notice how much time is skipped
-constexpr double most = 12 * second; ///< for everything between two texts
-constexpr double mostForPauses = 3 * second; ///< of that, for pauses and some repeated messages
-constexpr double mostForStream = 8 * second; ///< of that, for a stream of messages
+constexpr double maxTotalTime = 12 * second; ///< for everything between two texts
+constexpr double maxPauseTime = 3 * second; ///< of that, for pauses and some repeated messages
+constexpr double maxStreamTime = 8 * second; ///< of that, for a stream of messages
 constexpr double wholeStream = 60 * second; ///< what a stream takes if each message can be seen
 constexpr std::uint32_t followedSteps = 6; ///< how many sending steps of each kind are followed
-constexpr std::size_t mostFollowed = 128; ///< messages
+constexpr std::size_t maxFollowed = 128; ///< messages
 /// A message counts as held if it takes this many times as long as others.
 constexpr double held = 50;
 
@@ -158,7 +158,7 @@ private:
         m_times.push_back(event.at - m_trace[event.cause].at);
         if (event.cause > m_from) {
             m_arrivals[event.cause.value - m_from.value - 1] = event.at;
-        } else if (m_carried.size() < mostFollowed) {
+        } else if (m_carried.size() < maxFollowed) {
             m_carried.emplace_back(event.cause, event.at);
         }
     }
@@ -236,7 +236,7 @@ private:
 
     void follow(const Flight& flight)
     {
-        if (flight.begin < flight.end && m_traffic.followed.size() < mostFollowed) {
+        if (flight.begin < flight.end && m_traffic.followed.size() < maxFollowed) {
             m_traffic.followed.push_back(flight);
         }
     }
@@ -349,9 +349,9 @@ void shorten(std::vector<Piece>& pieces)
         streaming += piece.what == Piece::What::Busy ? piece.length : 0;
     }
     const double stream = std::min(streaming / wholeStream, 1.0);
-    const double mostForRest = mostForPauses + (mostForStream - mostForPauses) * stream;
-    const double rest = std::min(forRest, mostForRest);
-    const double scaleNew = forNew > most - rest ? (most - rest) / forNew : 1;
+    const double maxForRest = maxPauseTime + (maxStreamTime - maxPauseTime) * stream;
+    const double rest = std::min(forRest, maxForRest);
+    const double scaleNew = forNew > maxTotalTime - rest ? (maxTotalTime - rest) / forNew : 1;
     const double scaleRest = forRest > rest ? rest / forRest : 1;
     for (auto& piece : pieces) {
         piece.length *= piece.what == Piece::What::Followed ? scaleNew : scaleRest;
@@ -403,22 +403,22 @@ double factorAt(const trace::Trace& trace, EventId last, Instant next)
     auto traffic = last ? TrafficReader(trace, from, last, next).read() : Traffic();
     const auto since = std::min(traffic.lastFollowed, begin);
     // A new kind of message is followed even within a stream.
-    const double least = traffic.hasNew ? 0 : streamFactor(trace, last, next);
+    const double minimum = traffic.hasNew ? 0 : streamFactor(trace, last, next);
     Segmenter segmenter(std::move(traffic));
     segmenter.cut(since, begin); // the pauses so far shorten this one
     double length = 0;
     for (const auto& piece : segmenter.cut(begin, next)) {
         length += piece.length;
     }
-    return std::max(count(next - begin) / std::clamp(length, 1.0, 1.5 * newFlight), least);
+    return std::max(count(next - begin) / std::clamp(length, 1.0, 1.5 * newFlight), minimum);
 }
 
 Instant replayedUntil(const std::vector<trace::TracePtr>& traces, Instant now, Instant end,
                       Duration wall)
 {
-    constexpr int mostGaps = 200; // of one frame
+    constexpr int maxGaps = 200; // of one frame
     double left = count(wall);
-    for (int gap = 0; gap < mostGaps && now < end; ++gap) {
+    for (int gap = 0; gap < maxGaps && now < end; ++gap) {
         auto until = end;
         double factor = std::numeric_limits<double>::max();
         for (const auto& trace : traces) {

@@ -26,12 +26,12 @@ struct LoadModel
 };
 
 template <class T>
-std::optional<T> numberOf(std::string_view text, T least, T most)
+std::optional<T> numberOf(std::string_view text, T minimum, T maximum)
 {
     T value{};
     const auto* end = text.data() + text.size();
     const auto [last, error] = std::from_chars(text.data(), end, value);
-    const bool good = error == std::errc{} && last == end && value >= least && value <= most;
+    const bool good = error == std::errc{} && last == end && value >= minimum && value <= maximum;
     return good ? std::optional(value) : std::nullopt;
 }
 
@@ -95,11 +95,11 @@ private:
     void read(const Setting& setting)
     {
         if (setting.key == "clients") {
-            constexpr std::uint32_t mostReal = 100'000;
-            const auto most = m_context.clients.value_or(mostReal);
+            constexpr std::uint32_t maxReal = 100'000;
+            const auto maximum = m_context.clients.value_or(maxReal);
             m_model.clients = number<std::uint32_t>(
-                setting, 1, most,
-                "a number of clients from 1 to " + std::to_string(most)
+                setting, 1, maximum,
+                "a number of clients from 1 to " + std::to_string(maximum)
                     + (m_context.clients ? " (the cluster line's clients=)" : ""));
         } else if (setting.key == "loop") {
             m_model.open = setting.value == "open";
@@ -132,9 +132,9 @@ private:
     }
 
     template <class T>
-    static T number(const Setting& setting, T least, T most, const std::string& expected)
+    static T number(const Setting& setting, T minimum, T maximum, const std::string& expected)
     {
-        const auto value = numberOf<T>(setting.value, least, most);
+        const auto value = numberOf<T>(setting.value, minimum, maximum);
         if (!value) {
             wrong(setting, expected);
         }

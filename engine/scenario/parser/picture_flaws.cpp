@@ -133,12 +133,12 @@ private:
 
     void unknown(std::string_view what, const std::string& word, std::vector<std::string> known)
     {
-        constexpr std::size_t mostListed = 16;
+        constexpr std::size_t maxListed = 16;
         std::ranges::sort(known);
         known.erase(std::unique(known.begin(), known.end()), known.end());
         const auto* nearest = nearestTo(word, known);
         const auto hint =
-            nearest != nullptr || known.size() <= mostListed ? suggestion(word, known) : "";
+            nearest != nullptr || known.size() <= maxListed ? suggestion(word, known) : "";
         auto flaw = fmt::format("the pictures of {} refer to an unknown {} '{}' in {}{}{}",
                                 m_card.id, what, word, m_where, hint.empty() ? "" : ": ", hint);
         if (std::ranges::find(m_flaws, flaw) == m_flaws.end()) {

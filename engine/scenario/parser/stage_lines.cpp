@@ -10,7 +10,7 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-constexpr std::size_t mostStageLines = 1000;
+constexpr std::size_t maxStageLines = 1000;
 
 struct DrawPart
 {
@@ -167,8 +167,8 @@ StageLine readStageLine(WordReader& words)
 
 StageLines placedAmong(std::vector<StageLine> lines, const std::vector<Line>& others)
 {
-    if (lines.size() > mostStageLines) {
-        throw failAt(lines[mostStageLines].place, "expected at most 1,000 stage lines");
+    if (lines.size() > maxStageLines) {
+        throw failAt(lines[maxStageLines].place, "expected at most 1,000 stage lines");
     }
     const auto takesTime = [](const Line& line) {
         const auto* expect = std::get_if<Expect>(&line.statement);

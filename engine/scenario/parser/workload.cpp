@@ -13,7 +13,7 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-constexpr double mostSkew = 10;
+constexpr double maxSkew = 10;
 
 std::optional<double> numberOf(std::string_view text)
 {
@@ -146,7 +146,7 @@ Result<node::KeyChoice> parseKeyChoice(std::string_view text)
     if (kind == "zipf" && words.size() <= 2) {
         choice.kind = node::KeyChoice::Kind::Zipf;
         const auto skew = words.size() == 2 ? numberOf(words[1]) : choice.skew;
-        if (skew && *skew >= 0 && *skew <= mostSkew) {
+        if (skew && *skew >= 0 && *skew <= maxSkew) {
             choice.skew = *skew;
             return choice;
         }

@@ -96,9 +96,9 @@ private:
 /// The ranks that get a dot: both ends, evenly spaced ones between them, and some broken runs.
 std::vector<std::size_t> drawnRanks(const Study& study, const CaseOutcome& own)
 {
-    constexpr std::size_t mostDots = 3000;
+    constexpr std::size_t maxDots = 3000;
     const auto count = own.ranked.size();
-    const auto stride = 1 + count * study.outcome.cases.size() / mostDots;
+    const auto stride = 1 + count * study.outcome.cases.size() / maxDots;
     std::vector<std::size_t> ranks;
     for (std::size_t rank = 0, broken = 0; rank < count; ++rank) {
         const auto run = own.ranked[rank];

@@ -67,7 +67,7 @@ void readVariation(WordReader& words, Design& design)
     if (std::set(values.begin(), values.end()).size() < values.size()) {
         words.wrong("expected each value once", rest.place());
     }
-    if (design.variations.size() == mostVariations
+    if (design.variations.size() == maxVariations
         || std::ranges::count(design.variations, variation.key, &Variation::key) > 0) {
         words.wrong("expected one or two different settings to vary", rest.place());
     }
@@ -80,8 +80,8 @@ void readSeeds(WordReader& words, Design& design)
     const auto word = words.peek();
     const auto read = std::from_chars(word.data(), word.data() + word.size(), design.seeds);
     if (read.ec != std::errc() || read.ptr != word.data() + word.size() || design.seeds == 0
-        || design.seeds > mostRuns) {
-        words.expect(fmt::format("a number of seeds from 1 to {}", mostRuns));
+        || design.seeds > maxRuns) {
+        words.expect(fmt::format("a number of seeds from 1 to {}", maxRuns));
     }
     words.take("a number");
 }

@@ -9,9 +9,9 @@ namespace lightcone::search::experiment {
 using faults::actions::Setting;
 using faults::actions::SourcePosition;
 
-constexpr std::size_t mostVariations = 2;
-constexpr std::size_t mostCases = 64;
-constexpr std::size_t mostRuns = 1'000'000;
+constexpr std::size_t maxVariations = 2;
+constexpr std::size_t maxCases = 64;
+constexpr std::size_t maxRuns = 1'000'000;
 
 /// The place of what does not come from a file.
 constexpr SourcePosition nowhere{0, 0};

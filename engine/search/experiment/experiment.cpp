@@ -45,16 +45,16 @@ void checkSize(const Design& design)
     std::size_t cases = 1;
     for (const auto& variation : design.variations) {
         cases *= variation.values.size();
-        if (cases == 0 || cases > mostCases) {
+        if (cases == 0 || cases > maxCases) {
             throw failAt(
                 variation.place,
-                fmt::format("expected 1 to {} combinations of values, found {}", mostCases, cases));
+                fmt::format("expected 1 to {} combinations of values, found {}", maxCases, cases));
         }
     }
-    if (cases * design.seeds > mostRuns) {
+    if (cases * design.seeds > maxRuns) {
         throw failAt(
             design.seedsPlace,
-            fmt::format("expected at most {} runs, found {}", mostRuns, cases * design.seeds));
+            fmt::format("expected at most {} runs, found {}", maxRuns, cases * design.seeds));
     }
     bool waits = false;
     for (const auto& each : design.lines) {

@@ -293,7 +293,7 @@ std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
                                                  : std::make_shared<const Sample::Trouble>(trouble);
 }
 
-bool mostWaitedForClients(const MeasuredRun& run)
+bool majorityWaitedForClients(const MeasuredRun& run)
 {
     const analysis::requests::Model model(*run.trace);
     const auto prompt = std::ranges::count_if(model.wanted(), [&](EventId first) {
@@ -313,7 +313,7 @@ remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& fau
              {},
              fmt::format("the run ends with '{}', so its effects are not measured", last->text)});
     }
-    if (card.needs == MeasureCard::Needs::OpenLoad && mostWaitedForClients(run)) {
+    if (card.needs == MeasureCard::Needs::OpenLoad && majorityWaitedForClients(run)) {
         all.push_back(
             {run.runner.plan().scenario.cluster.firstLine,
              {},

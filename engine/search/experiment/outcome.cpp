@@ -67,7 +67,7 @@ public:
     {
         auto& cases = m_outcome.cases;
         std::vector<std::tuple<bool, int, double, double>> ranks;
-        std::vector<std::bitset<mostCases>> beaten(cases.size());
+        std::vector<std::bitset<maxCases>> beaten(cases.size());
         ranks.reserve(cases.size());
         for (const auto& each : cases) {
             ranks.emplace_back(false, 0, costOf(m_experiment, each.centre),

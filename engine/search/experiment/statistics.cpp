@@ -86,16 +86,16 @@ Interval sequentialShare(std::size_t part, std::size_t whole, double chance)
 {
     const auto wins = static_cast<double>(part);
     const auto losses = static_cast<double>(whole - part);
-    auto leastLog = std::log(chance / (wins + losses + 1));
+    auto minLog = std::log(chance / (wins + losses + 1));
     for (std::size_t k = 0; k < part; ++k) {
-        leastLog -= std::log(static_cast<double>(whole - k) / static_cast<double>(k + 1));
+        minLog -= std::log(static_cast<double>(whole - k) / static_cast<double>(k + 1));
     }
     const auto endToward = [&](double outside) {
         auto inside = wins / (wins + losses);
         for (int step = 0; step < 30 && inside != outside; ++step) {
             const auto middle = (inside + outside) / 2;
             const auto logOfChance = wins * std::log(middle) + losses * std::log1p(-middle);
-            (logOfChance > leastLog ? inside : outside) = middle;
+            (logOfChance > minLog ? inside : outside) = middle;
         }
         return outside;
     };

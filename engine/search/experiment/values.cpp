@@ -19,9 +19,9 @@ Result<void> spellOutRanges(Variation& variation, const std::function<bool(std::
             all.push_back(value);
             continue;
         }
-        if (*first > *last || *last - *first >= mostCases) {
+        if (*first > *last || *last - *first >= maxCases) {
             return fail(fmt::format("expected an ascending range of at most {} numbers, found '{}'",
-                                    mostCases, value));
+                                    maxCases, value));
         }
         for (std::uint64_t number = *first; number <= *last; ++number) {
             all.push_back(std::to_string(number));

@@ -30,8 +30,8 @@ analysis::checkers::Verdict judgeAnomaly(Anomaly anomaly, const sim::World& worl
         return session::judgeErasedWrites(trace, world);
     }
     // One hard history must not take the time of many runs.
-    constexpr std::uint64_t mostSteps = 1'000'000;
-    return session::linearizabilityOf(trace, world.last(), mostSteps).verdict;
+    constexpr std::uint64_t maxSteps = 1'000'000;
+    return session::linearizabilityOf(trace, world.last(), maxSteps).verdict;
 }
 
 } // namespace lightcone::search::find

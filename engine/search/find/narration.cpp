@@ -153,7 +153,7 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
     const auto recorded = session::recordScenario(plan).value();
     LeaderNews leaders(recorded.trace);
     const auto& lines = run.lines();
-    while (!run.over() && run.last().value < mostEvents && run.advance(output)) {
+    while (!run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
         while (all.size() < lines.size()
                && lines[all.size()].is != scenario::interpreter::LineState::Is::Ahead) {
             const auto& statement = plan->lines[all.size()].line.statement;

@@ -147,7 +147,7 @@ Result<Past> pastOf(const scenario::parser::PlanPtr& plan, const PastOptions& op
         }
         const auto before = run.last();
         goesOn = !run.over() && run.now() <= options.until && run.advance(output);
-        if (run.last().value > mostEvents) {
+        if (run.last().value > maxAttemptEvents) {
             return fail(
                 "the scenario is too long to be searched: it has more than 3 million events");
         }

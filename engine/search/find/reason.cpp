@@ -7,7 +7,7 @@ namespace lightcone::search::find {
 namespace {
 
 /// A draft with more acts gets no control run for each of them.
-constexpr std::size_t mostSingleControls = 200;
+constexpr std::size_t maxSingleControls = 200;
 
 bool isActLine(const scenario::parser::Line& line)
 {
@@ -54,7 +54,7 @@ Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom breach)
     }
     for (std::size_t i = 0; i < draft.lines.size(); ++i) {
         const auto& line = draft.lines[i];
-        if (isActLine(line) && draft.lines.size() <= mostSingleControls) {
+        if (isActLine(line) && draft.lines.size() <= maxSingleControls) {
             tryControl({Control::Of::Line, line.place.line});
         }
         if (actOfKind<scenario::parser::Request>(line) != nullptr

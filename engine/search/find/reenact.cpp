@@ -23,9 +23,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::uint32_t mostClientsReenacted = 8;
-constexpr std::size_t mostRequestsReenacted = 200;
-constexpr std::size_t mostFaultsReenacted = 200;
+constexpr std::uint32_t maxReproducedClients = 8;
+constexpr std::size_t maxReproducedRequests = 200;
+constexpr std::size_t maxReproducedFaults = 200;
 constexpr Duration longestPause = 2s;
 
 /// Each seed gives other leaders and other delays.
@@ -82,9 +82,9 @@ public:
     {
         const auto& event = m_trace[id];
         if (event.kind == trace::Kind::Request) {
-            keep(m_requests, id, mostRequestsReenacted);
+            keep(m_requests, id, maxReproducedRequests);
         } else if (!faultOf(event).empty()) {
-            keep(m_faults, id, mostFaultsReenacted);
+            keep(m_faults, id, maxReproducedFaults);
         }
     }
 
@@ -109,14 +109,14 @@ public:
 
     [[nodiscard]] std::size_t clients() const
     {
-        return std::clamp<std::size_t>(m_clients.size(), 1, mostClientsReenacted);
+        return std::clamp<std::size_t>(m_clients.size(), 1, maxReproducedClients);
     }
 
 private:
-    static void keep(std::deque<EventId>& newest, EventId id, std::size_t most)
+    static void keep(std::deque<EventId>& newest, EventId id, std::size_t maximum)
     {
         newest.push_back(id);
-        if (newest.size() > most) {
+        if (newest.size() > maximum) {
             newest.pop_front();
         }
     }
@@ -174,7 +174,7 @@ private:
         const auto* asked = cause ? std::get_if<scenario::parser::Request>(&*cause) : nullptr;
         const auto& about = m_trace.about();
         auto line = sim::toLine(sim::Request{clientId(1), event.payload, {}}, about.names(), {});
-        line += fmt::format(" from c{}", number % mostClientsReenacted + 1);
+        line += fmt::format(" from c{}", number % maxReproducedClients + 1);
         return asked != nullptr && asked->to ? line + " to " + about.nameOf(event.peer) : line;
     }
 

@@ -75,13 +75,13 @@ std::vector<Value> requestsOf(const scenario::parser::Plan& plan)
 std::vector<Value> samplesOf(const node::RequestCard& request, const scenario::parser::Plan& plan,
                              const std::vector<Value>& own)
 {
-    constexpr std::size_t mostSamples = 16;
+    constexpr std::size_t maxSamples = 16;
     const auto plain = withoutSample(plan.protocol->card(), request);
     const auto sample =
         scenario::parser::requestOf(scenario::parser::SourceText{request.sample}, plan);
     std::vector<Value> samples{sample ? (*sample)->describe() : plain};
     const auto add = [&](const Value& value) {
-        if (value.alternativeIndex() == plain.alternativeIndex() && samples.size() < mostSamples
+        if (value.alternativeIndex() == plain.alternativeIndex() && samples.size() < maxSamples
             && std::ranges::find(samples, value) == samples.end()) {
             samples.push_back(value);
         }

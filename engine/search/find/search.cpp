@@ -28,7 +28,7 @@ constexpr std::size_t runsInRound = 64;
 constexpr std::uint64_t roundsOfSeed = 4;
 
 /// The maximum number of snapshots from which later runs can continue.
-constexpr std::size_t mostMoments = 256;
+constexpr std::size_t maxSnapshots = 256;
 
 /// One of so many runs holds messages across an election, if the protocol has elections. Another
 /// one replaces a disk during an election, if the budget allows that.
@@ -40,10 +40,10 @@ constexpr std::uint64_t randomFirst = 500'000;
 /// A systematic search stops when less memory is left. Its table doubles when it grows.
 bool lacksMemory(std::uint64_t states)
 {
-    constexpr std::uint64_t mostStates = 4'000'000'000;
+    constexpr std::uint64_t maxStates = 4'000'000'000;
     constexpr std::uint64_t reserve = std::uint64_t{256} << 20;
     const auto left = session::memoryLeft();
-    return states > mostStates || (left && *left < reserve + 24 * states);
+    return states > maxStates || (left && *left < reserve + 24 * states);
 }
 
 /// Whether the whole space may be small enough.
@@ -196,7 +196,7 @@ private:
                 break;
             }
             ++m_findings.runs;
-            m_findings.unfinished += result->steps >= mostStepsOfRun ? 1 : 0;
+            m_findings.unfinished += result->steps >= maxStepsPerRun ? 1 : 0;
             m_findings.unjudged += result->isUnjudged ? 1 : 0;
             m_findings.steps += result->steps;
             m_findings.events += result->events;
@@ -346,10 +346,10 @@ private:
         if (!isNew || !result.kept) {
             return;
         }
-        if (m_moments.size() < mostMoments) {
+        if (m_moments.size() < maxSnapshots) {
             m_moments.push_back(result.kept);
         } else {
-            m_moments[m_replaced++ % mostMoments] = result.kept;
+            m_moments[m_replaced++ % maxSnapshots] = result.kept;
         }
     }
 

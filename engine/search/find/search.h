@@ -23,7 +23,7 @@ enum class Strategy : std::uint8_t {
 };
 
 /// The step limit of a random run. It is needed because messages can keep causing new messages.
-constexpr std::uint64_t mostStepsOfRun = 500'000;
+constexpr std::uint64_t maxStepsPerRun = 500'000;
 
 /// The goal of a search and its limits.
 struct Search

@@ -16,7 +16,7 @@ namespace {
 using namespace std::chrono_literals;
 using scenario::parser::When;
 
-constexpr std::size_t mostTrials = 4000;
+constexpr std::size_t maxShrinkAttempts = 4000;
 
 std::optional<Duration> timeOf(const scenario::parser::Line& line)
 {
@@ -59,7 +59,7 @@ public:
     /// Lines that can no longer be executed and lines after the breach are removed.
     bool accept(Draft draft)
     {
-        if (m_trials >= m_most || m_work.cancelled()
+        if (m_trials >= m_maxAttempts || m_work.cancelled()
             || (m_reason && !m_reason->mayExplain(draft))) {
             return false;
         }
@@ -91,7 +91,7 @@ public:
                 break;
             }
         }
-        m_most = m_trials + mostTrials; // A new budget, so that the final pass always runs.
+        m_maxAttempts = m_trials + maxShrinkAttempts; // A new budget, so that the final pass always runs.
         if (!spreadDeliveries(1ms)) {
             spreadDeliveries(10us);
         }
@@ -308,7 +308,7 @@ private:
     Symptom m_wanted;
     const Progress& m_work;
     std::size_t m_trials = 0;
-    std::size_t m_most = mostTrials;
+    std::size_t m_maxAttempts = maxShrinkAttempts;
     Draft m_best;
     Symptom m_breach;
     std::optional<Reason> m_reason;

@@ -167,7 +167,7 @@ Trial tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
     Trial trial;
     LineWatch watch(wanted);
     bool ends = false;
-    while (!ends && !run.over() && run.last().value < mostEvents && run.advance(output)) {
+    while (!ends && !run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
         if (judgesInvariants && run.monitor().anyBroken()) {
             trial.breach = brokenInvariant(run, wanted);
         }

@@ -91,6 +91,6 @@ struct Attempt
 Attempt tryPossibleLines(Draft&, const Symptom& wanted);
 
 /// A trial ends after this many events.
-constexpr std::uint64_t mostEvents = 3'000'000;
+constexpr std::uint64_t maxAttemptEvents = 3'000'000;
 
 } // namespace lightcone::search::find

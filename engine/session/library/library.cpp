@@ -19,7 +19,7 @@ namespace lightcone::session {
 
 namespace {
 
-constexpr std::size_t mostOpeningLines = 200;
+constexpr std::size_t maxHeaderLines = 200;
 
 /// Adds the name behind each "mistake=" of the line.
 void addMistakes(std::string_view line, std::vector<std::string>& mistakes)
@@ -56,7 +56,7 @@ void readText(std::ifstream& in, LibraryEntry& entry)
         if (!cluster) {
             addMistakes(line, entry.mistakes);
         }
-        if (line.starts_with('#') && opening.size() == number && number < mostOpeningLines) {
+        if (line.starts_with('#') && opening.size() == number && number < maxHeaderLines) {
             opening.push_back(faults::actions::openingLine(std::string_view(line).substr(1)));
         }
     }

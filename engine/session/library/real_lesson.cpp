@@ -13,7 +13,7 @@ namespace {
 
 /// How many events are searched for what decides a question, because a recording may be of any
 /// length.
-constexpr std::uint64_t mostEventsOfAText = 50'000;
+constexpr std::uint64_t maxEventsPerText = 50'000;
 
 bool isFileThere(const std::filesystem::path& path)
 {
@@ -68,7 +68,7 @@ public:
         line.covered = query->stateFields();
         std::vector<EventId> events;
         for (auto id = line.at.value + 1;
-             id <= std::min(m_trace->size(), line.at.value + mostEventsOfAText)
+             id <= std::min(m_trace->size(), line.at.value + maxEventsPerText)
              && (!ask.within || (*m_trace)[EventId(id)].at - (*m_trace)[line.at].at <= *ask.within);
              ++id) {
             events.emplace_back(id);

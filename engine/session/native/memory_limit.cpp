@@ -11,13 +11,13 @@ namespace {
 
 using KnownBytes = std::optional<std::uint64_t>;
 
-KnownBytes leftWithin(KnownBytes least, KnownBytes most, KnownBytes used)
+KnownBytes leftWithin(KnownBytes minimum, KnownBytes maximum, KnownBytes used)
 {
-    if (!most) {
-        return least;
+    if (!maximum) {
+        return minimum;
     }
-    const auto left = *most - std::min(*most, used.value_or(0));
-    return std::min(least.value_or(left), left);
+    const auto left = *maximum - std::min(*maximum, used.value_or(0));
+    return std::min(minimum.value_or(left), left);
 }
 
 } // namespace
@@ -31,18 +31,18 @@ std::optional<std::uint64_t> memoryLeft(const std::filesystem::path& root)
 
 std::optional<std::uint64_t> residentMemoryLeft(const std::filesystem::path& root)
 {
-    auto least = numberAfter(root / "proc/meminfo", "MemAvailable:");
-    const auto limit = [&](KnownBytes most, KnownBytes used) {
-        least = leftWithin(least, most, used);
+    auto minimum = numberAfter(root / "proc/meminfo", "MemAvailable:");
+    const auto limit = [&](KnownBytes maximum, KnownBytes used) {
+        minimum = leftWithin(minimum, maximum, used);
     };
     limit(numberAfter(root / "proc/self/limits", "Max resident set"),
           numberAfter(root / "proc/self/status", "VmRSS:"));
     for (const auto& group : controlGroups("memory", root)) {
         // The system can drop cached files, so only anonymous memory counts.
         const auto figures = group / "memory.stat";
-        if (const auto most = numberAfter(group / "memory.limit_in_bytes")) {
+        if (const auto upperLimit = numberAfter(group / "memory.limit_in_bytes")) {
             const auto used = numberAfter(figures, "total_rss ");
-            limit(most, used);
+            limit(upperLimit, used);
             // Version 1 also tells the limits of the groups that a container does not see.
             limit(numberAfter(figures, "hierarchical_memory_limit "), used);
         } else {
@@ -51,7 +51,7 @@ std::optional<std::uint64_t> residentMemoryLeft(const std::filesystem::path& roo
             limit(numberAfter(group / "memory.high"), used); // above it, the process stalls
         }
     }
-    return least;
+    return minimum;
 }
 
 } // namespace lightcone::session

@@ -44,9 +44,9 @@ Instant Playback::limit() const
         return m_until.value_or(Instant::max());
     }
     const std::chrono::duration<double, std::nano> real = Clock::now() - m_since;
-    constexpr double most = 1e18; // thirty years: far below an overflow
+    constexpr double maximum = 1e18; // thirty years: far below an overflow
     const auto reached = m_begin
-        + Duration(static_cast<std::int64_t>(std::clamp(real.count() * factor(), 0.0, most)));
+        + Duration(static_cast<std::int64_t>(std::clamp(real.count() * factor(), 0.0, maximum)));
     return followsMessages() ? std::min(reached, std::max(m_next, m_begin)) : reached;
 }
 
@@ -56,8 +56,8 @@ void Playback::approach(const trace::TracePtr& trace, EventId last, Instant now,
         return;
     }
     // Sleeping ends late. Without carrying that over, each of many short gaps would take a frame.
-    const auto mostCarried = std::chrono::milliseconds(20) + m_minSleep;
-    carryOver(now, m_factor, mostCarried);
+    const auto maxCarried = std::chrono::milliseconds(20) + m_minSleep;
+    carryOver(now, m_factor, maxCarried);
     m_next = next;
     m_factor = scenario::pacing::factorAt(*trace, last, next);
 }
@@ -77,12 +77,12 @@ void Playback::fallBehind(Instant now)
 }
 
 /// Measures from `now` on. Real time that is still owed stays due, up to `most`.
-void Playback::carryOver(Instant now, double pastFactor, Duration most)
+void Playback::carryOver(Instant now, double pastFactor, Duration maximum)
 {
     const auto present = Clock::now();
     const auto taken = std::chrono::duration<double, std::nano>(now - m_begin) / pastFactor;
     const auto carried =
-        std::clamp<std::chrono::duration<double, std::nano>>(present - m_since - taken, {}, most);
+        std::clamp<std::chrono::duration<double, std::nano>>(present - m_since - taken, {}, maximum);
     m_since = present - std::chrono::duration_cast<Clock::duration>(carried);
     m_begin = now;
 }

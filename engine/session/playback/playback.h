@@ -89,7 +89,7 @@ public:
     void setMinSleep(Duration sleep) { m_minSleep = sleep; }
 
 private:
-    void carryOver(Instant now, double pastFactor, Duration most);
+    void carryOver(Instant now, double pastFactor, Duration maximum);
 
     Duration m_minSleep{};
     using Clock = std::chrono::steady_clock;

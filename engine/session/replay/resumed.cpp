@@ -56,7 +56,7 @@ RunSoFar Resumable::resultOf(const Simulation& simulation) const
 }
 
 Result<void> runThrough(Simulation& simulation, Instant end, const Progress& progress,
-                        std::uint64_t mostEvents)
+                        std::uint64_t maxEvents)
 {
     constexpr std::uint64_t stepsBetweenReports = 1024;
     const auto& run = simulation.run();
@@ -71,7 +71,7 @@ Result<void> runThrough(Simulation& simulation, Instant end, const Progress& pro
         const auto before = run.last();
         simulation.advance();
         simulation.answered();
-        if (run.last().value > mostEvents || fillsTheMemory(before, run.last())) {
+        if (run.last().value > maxEvents || fillsTheMemory(before, run.last())) {
             return fail(fmt::format("out of memory after {} events", run.last().value));
         }
     }

@@ -52,7 +52,7 @@ public:
     {
         std::vector<EventId> omitted{}; ///< Act events
         std::uint64_t seed = 0; ///< of all chance from the stretch's beginning; 0: as it was
-        std::uint64_t maxEvents = trace::Trace::mostEvents; ///< with those before the stretch
+        std::uint64_t maxEvents = trace::Trace::maxEvents; ///< with those before the stretch
     };
 
     /// The stretch begins just before the Act event `first`, and includes the instant `until`.

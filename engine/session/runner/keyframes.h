@@ -41,8 +41,8 @@ public:
         const std::lock_guard lock(m_mutex);
         m_frames.emplace(at, std::move(frame));
         m_frameSize = size;
-        while (m_frames.size() > leastFrames
-               && (m_frames.size() > mostFrames || m_frames.size() * size > mostBytes)) {
+        while (m_frames.size() > minFrames
+               && (m_frames.size() > maxFrames || m_frames.size() * size > maxBytes)) {
             thin();
         }
     }
@@ -82,9 +82,9 @@ public:
     }
 
 private:
-    static constexpr std::size_t leastFrames = 8;
-    static constexpr std::size_t mostFrames = 256;
-    static constexpr std::size_t mostBytes = std::size_t{256} << 20;
+    static constexpr std::size_t minFrames = 8;
+    static constexpr std::size_t maxFrames = 256;
+    static constexpr std::size_t maxBytes = std::size_t{256} << 20;
 
     /// Drops every second keyframe except the first, so the distance between two doubles.
     void thin()

@@ -92,7 +92,7 @@ LinearizabilityPtr initialOf(const trace::TracePtr& trace)
 } // namespace
 
 Linearizability linearizabilityOf(const trace::TracePtr& trace, EventId last,
-                                  std::uint64_t mostSteps)
+                                  std::uint64_t maxSteps)
 {
     if (const auto initial = initialOf(trace); !initial->applies) {
         return *initial;
@@ -100,7 +100,7 @@ Linearizability linearizabilityOf(const trace::TracePtr& trace, EventId last,
     analysis::history::TraceHistory gathered(trace);
     gathered.grow(last);
     analysis::checkers::SearchLimits limits;
-    limits.steps = mostSteps;
+    limits.steps = maxSteps;
     limits.memory = LinearizabilityLimits{}.memory;
     return judged(gathered.history(), limits, *trace, last);
 }

@@ -32,7 +32,7 @@ using LinearizabilityPtr = std::shared_ptr<const Linearizability>;
 
 /// Judges the operations up to an event at once. The result is the same on every machine.
 Linearizability linearizabilityOf(const trace::TracePtr&, EventId last,
-                                  std::uint64_t mostSteps = 100'000'000);
+                                  std::uint64_t maxSteps = 100'000'000);
 
 /// Limits for one judgement.
 struct LinearizabilityLimits

@@ -9,12 +9,12 @@ namespace {
 /// " x, y", or " a, b, c, d, e, … (12)".
 std::string someKeysOf(const std::vector<std::string>& keys)
 {
-    constexpr std::size_t most = 5;
+    constexpr std::size_t maximum = 5;
     std::string text;
-    for (std::size_t i = 0; i < std::min(keys.size(), most); ++i) {
+    for (std::size_t i = 0; i < std::min(keys.size(), maximum); ++i) {
         text += (i == 0 ? " " : ", ") + keys[i];
     }
-    return keys.size() > most ? fmt::format("{}, … ({})", text, keys.size()) : text;
+    return keys.size() > maximum ? fmt::format("{}, … ({})", text, keys.size()) : text;
 }
 
 } // namespace

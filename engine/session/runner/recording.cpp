@@ -77,10 +77,10 @@ Result<std::string> scenarioTextOf(const std::string& path)
         return Error{"the file cannot be read", path};
     }
     std::string text;
-    text.resize(mostScenarioBytes + 1);
+    text.resize(maxScenarioBytes + 1);
     in.read(text.data(), static_cast<std::streamsize>(text.size()));
     text.resize(static_cast<std::size_t>(in.gcount()));
-    if (text.size() > mostScenarioBytes) {
+    if (text.size() > maxScenarioBytes) {
         return Error{"the scenario is too large: at most 1 MiB", path};
     }
     return Result<std::string>(boost::system::in_place_value, std::move(text));

@@ -29,7 +29,7 @@ struct Recording
 /// was cancelled.
 Result<Recording> recordScenario(const scenario::parser::PlanPtr&, const Progress& = {});
 
-constexpr std::uint64_t mostScenarioBytes = 1 << 20;
+constexpr std::uint64_t maxScenarioBytes = 1 << 20;
 
 /// The text of a scenario file.
 Result<std::string> scenarioTextOf(const std::string& path);

@@ -129,13 +129,13 @@ bool Simulation::advance()
 void Simulation::addKeyframe()
 {
     constexpr std::uint64_t bytesForAnEvent = 64;
-    constexpr std::uint64_t leastParts = 8;
+    constexpr std::uint64_t minParts = 8;
     const auto states = encodedSize(m_run->world().sights()) + m_run->world().bytesBesideMembers();
     const auto bytes = states + m_run->lines().size() * sizeof(scenario::interpreter::LineState)
         + m_run->world().openRequests() * sizeof(node::Client::Operation);
     const auto last = m_run->last();
     m_keyframes->add(last, std::make_shared<const Runner>(*m_run), states);
-    m_paidFor = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / leastParts));
+    m_paidFor = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / minParts));
 }
 
 Result<void> Simulation::intervene(scenario::parser::PlannedLine line)

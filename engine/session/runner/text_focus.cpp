@@ -44,7 +44,7 @@ std::vector<EventId> newestMatches(const analysis::query::Query& query,
             found.emplace_back(filter.judged());
         }
     }
-    const auto old = found.size() - std::min(found.size(), scenario::pacing::mostEvents);
+    const auto old = found.size() - std::min(found.size(), scenario::pacing::maxFocusEvents);
     found.erase(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(old));
     return found;
 }

@@ -15,18 +15,18 @@ namespace {
 /// How far each clock is behind the fastest one. Empty if an operator has set a clock.
 std::map<NodeId, Duration> clockLags(const trace::Trace& trace, const trace::StateSource& states)
 {
-    constexpr Duration most = std::chrono::years(20);
+    constexpr Duration maximum = std::chrono::years(20);
     const EventId last(trace.size());
     bool usable = true;
     trace::forEach(trace, EventId(1), last, [&](EventId, const trace::Event& event) {
         usable = usable && event.kind != trace::Kind::Clock && event.at >= Instant{}
-            && event.at < Instant(most);
+            && event.at < Instant(maximum);
     });
     std::map<NodeId, Duration> lags;
-    auto fastest = -most;
+    auto fastest = -maximum;
     for (const auto& node : usable ? states.at(last).nodes : std::vector<trace::NodeState>()) {
         if (!isClient(node.id) && node.life != trace::Life::NotStarted) {
-            lags[node.id] = std::clamp(node.clockOffset, -most, most);
+            lags[node.id] = std::clamp(node.clockOffset, -maximum, maximum);
             fastest = std::max(fastest, lags[node.id]);
         }
     }
@@ -54,7 +54,7 @@ std::string correctLateClocks(Recording& file)
         if (event.kind == trace::Kind::Start || event.kind == trace::Kind::Restart) {
             booted.insert(event.node);
         }
-        if (!booted.contains(event.node) || lags[event.node] < trace::leastClockError
+        if (!booted.contains(event.node) || lags[event.node] < trace::minClockError
             || event.kind == trace::Kind::Deliver) {
             break;
         }

@@ -162,7 +162,7 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
     branch.ownStory = differsFromParent();
     // A fork has the notes of its parent, but people may have changed them since.
     auto& notes = branch.simulation->trace()->annotations();
-    for (const auto& each : notes.upTo(EventId(trace::Trace::mostEvents))) {
+    for (const auto& each : notes.upTo(EventId(trace::Trace::maxEvents))) {
         notes.remove(each.event, each.to);
     }
     notes.put(readMarks(branch.plan->scenario.text).annotations);
@@ -281,10 +281,10 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
 
 bool fillsTheMemory(EventId before, EventId now)
 {
-    constexpr std::uint64_t mostEvents = 40'000'000;
+    constexpr std::uint64_t maxEvents = 40'000'000;
     constexpr std::uint64_t between = 1 << 15;
     const auto kept = (std::uint64_t{256} << 20) + 32 * now.value; // indexes of the views grow too
-    return now.value >= mostEvents
+    return now.value >= maxEvents
         || (before.value / between != now.value / between && memoryLeft().value_or(kept) < kept);
 }
 

@@ -211,7 +211,7 @@ void FlightFolder::removeOldest() const
     for (const auto& entry : flightEntries(m_settings.folder)) {
         bytes += entry.kind == FlightEntry::Kind::Kept ? 0 : entry.bytes;
         if (entry.kind == FlightEntry::Kind::Part
-            && (bytes > m_settings.mostBytes || entry.written < now - m_settings.oldest)) {
+            && (bytes > m_settings.maxBytes || entry.written < now - m_settings.oldest)) {
             (void)removeFlightEntry(entry);
         }
     }

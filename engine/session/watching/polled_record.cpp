@@ -157,9 +157,9 @@ void PolledRecord::judgeWrite(const Result<void>& written, Instant ofWatch)
 
 bool PolledRecord::shorten(bool needed)
 {
-    const auto most = m_folder.settings().mostEvents;
+    const auto maximum = m_folder.settings().maxEvents;
     const auto weight = weightOf(m_run);
-    if (weight < (needed || m_stretches.waits() ? 4 * most : most)) {
+    if (weight < (needed || m_stretches.waits() ? 4 * maximum : maximum)) {
         return false;
     }
     m_stretches.write();
@@ -170,7 +170,7 @@ bool PolledRecord::shorten(bool needed)
             return savePolled(*states, last, file);
         });
     }
-    const auto kept = last.value * (most / 4) / weight;
+    const auto kept = last.value * (maximum / 4) / weight;
     m_run = PolledRun::partOf(*m_run.states(), EventId(last.value - kept), last);
     m_stretches.follow(m_run.trace());
     ++m_shortenings;

@@ -53,7 +53,7 @@ trace::TimeOfDay Stretches::timeOf(EventId event) const
 /// Remembers that the reason holds at the event. False if a rebuilt run only repeats that.
 bool Stretches::isNew(EventId event, const std::string& why)
 {
-    constexpr std::size_t mostJudged = 4096;
+    constexpr std::size_t maxChecked = 4096;
     const auto at = timeOf(event);
     const auto covers = [&](const Judged& each) {
         return each.why == why && each.from <= at && at <= each.until;
@@ -62,10 +62,10 @@ bool Stretches::isNew(EventId event, const std::string& why)
         return false;
     }
     if (m_judged.empty() || !covers(m_judged.back())) {
-        m_judged.push_back({why, at - trace::leastClockError, at});
+        m_judged.push_back({why, at - trace::minClockError, at});
     }
-    m_judged.back().until = at + trace::leastClockError;
-    if (m_judged.size() > mostJudged) {
+    m_judged.back().until = at + trace::minClockError;
+    if (m_judged.size() > maxChecked) {
         m_judged.pop_front();
     }
     return true;
@@ -116,11 +116,11 @@ void Stretches::fire(const Result<EventId>& event)
         m_status.problem = "The trigger is off: " + event.error().message;
     } else {
         cover(*event, m_query->text());
-        if (++m_triggered < mostTriggered) {
+        if (++m_triggered < maxCaptures) {
             return;
         }
         m_status.problem = fmt::format(
-            "The trigger is off after {} files: set it again to save more", mostTriggered);
+            "The trigger is off after {} files: set it again to save more", maxCaptures);
     }
     m_query.reset();
     arm();

@@ -72,7 +72,7 @@ public:
     [[nodiscard]] RecorderStatus status() const;
 
     /// So many stretches are kept until the trigger is set again.
-    static constexpr unsigned mostTriggered = 20;
+    static constexpr unsigned maxCaptures = 20;
 
 private:
     /// A time in which a reason has had its chance to trigger.

@@ -289,7 +289,7 @@ void writeRun(AboutWriter& out, const About& about)
 /// The limits are those of a scenario's regions line.
 bool hasSoundRegions(const About& about)
 {
-    constexpr std::size_t mostStoredRegions = 16;
+    constexpr std::size_t maxStoredRegions = 16;
     std::set<NodeId> unplaced;
     for (const auto& member : about.members) {
         unplaced.insert(member.id);
@@ -311,7 +311,7 @@ bool hasSoundRegions(const About& about)
             return false;
         }
     }
-    return about.regions.size() <= mostStoredRegions;
+    return about.regions.size() <= maxStoredRegions;
 }
 
 class AboutReader

@@ -12,7 +12,7 @@ namespace lightcone::trace::formats {
 namespace {
 
 constexpr int zstdLevel = 3;
-constexpr std::size_t leastWorthPacking = 512;
+constexpr std::size_t minSizeToCompress = 512;
 constexpr std::size_t skippableHeader = 8;
 
 /// A zstd frame that unpacks to nothing (RFC 8878 §3.1.2).
@@ -27,7 +27,7 @@ void appendPadding(Bytes& out, std::size_t size)
 
 std::optional<Bytes> pack(BytesView raw)
 {
-    if (raw.size() < leastWorthPacking) {
+    if (raw.size() < minSizeToCompress) {
         return std::nullopt;
     }
     const auto bound = ZSTD_compressBound(raw.size());
@@ -37,9 +37,9 @@ std::optional<Bytes> pack(BytesView raw)
         return std::nullopt;
     }
     Bytes packed(room.get(), size);
-    const auto least = raw.size() / mostExpansion + 1;
-    if (size < least) {
-        appendPadding(packed, least - size);
+    const auto minimum = raw.size() / maxExpansion + 1;
+    if (size < minimum) {
+        appendPadding(packed, minimum - size);
     }
     return packed;
 }
@@ -110,7 +110,7 @@ std::optional<Bytes> unpack(const Block& block)
     if (header.packing == Packing::Plain) {
         return header.raw == header.stored ? std::optional(Bytes(block.stored)) : std::nullopt;
     }
-    if (header.packing != Packing::Zstd || header.raw > mostExpansion * header.stored) {
+    if (header.packing != Packing::Zstd || header.raw > maxExpansion * header.stored) {
         return std::nullopt;
     }
     Bytes raw(header.raw, '\0');

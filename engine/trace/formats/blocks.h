@@ -70,7 +70,7 @@ struct Block
 
 /// The largest ratio of a block's unpacked to its stored size. Writers pad blocks to keep it. It
 /// limits the memory that a hostile file can cause.
-constexpr std::uint64_t mostExpansion = 64;
+constexpr std::uint64_t maxExpansion = 64;
 
 /// The first 16 bytes of a file.
 Bytes preamble();

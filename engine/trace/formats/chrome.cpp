@@ -221,14 +221,14 @@ private:
     /// comes sooner, so that it can be clicked and arrows can start there.
     [[nodiscard]] Duration length(EventId id, const Event& event) const
     {
-        constexpr Duration most{1000};
-        constexpr Duration least{1};
+        constexpr Duration maximum{1000};
+        constexpr Duration minimum{1};
         auto next = m_index.nextOf(event.node, id);
         for (int i = 0; i < 64 && next && (*m_excerpt->trace)[next].at <= event.at; ++i) {
             next = m_index.nextOf(event.node, next);
         }
-        const auto gap = next ? (*m_excerpt->trace)[next].at - event.at : most;
-        return std::clamp(gap, least, most);
+        const auto gap = next ? (*m_excerpt->trace)[next].at - event.at : maximum;
+        return std::clamp(gap, minimum, maximum);
     }
 
     void slice(EventId id, const Event& event, int thread, const char* category)

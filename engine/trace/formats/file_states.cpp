@@ -252,7 +252,7 @@ private:
         const auto written = known.apply(m_reader);
         // Writers end the first block long before this. In later ones they count on ropes.
         m_written += m_blocks == 1 || &known == &links || &known == &rules ? written : 0;
-        if (m_written > 4 * StateEncoder::mostWritten(m_raw.size())) {
+        if (m_written > 4 * StateEncoder::maxWrittenBytes(m_raw.size())) {
             m_reader.fail();
         }
     }

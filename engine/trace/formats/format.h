@@ -22,7 +22,7 @@ struct Excerpt
     std::function<bool(EventId, const Event&)> where{}; ///< empty: all events
     Progress progress{};
     /// Called if the result has more characters than the other program reads by default.
-    std::function<void(std::size_t written, std::size_t most)> tooLong{};
+    std::function<void(std::size_t written, std::size_t maximum)> tooLong{};
 };
 
 /// An export format for another program. All formats stream: their memory does not grow with the

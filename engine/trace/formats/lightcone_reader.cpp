@@ -325,7 +325,7 @@ private:
         }
         const auto size = m_opened.trace->size();
         if (header.first.value != size + 1 || header.count == 0
-            || header.count > Trace::mostEvents - size) {
+            || header.count > Trace::maxEvents - size) {
             m_eventsEnd = true;
             return true; // the earlier damage is reported
         }
@@ -345,15 +345,15 @@ private:
     /// Clients of real nodes have random numbers, so only their count is limited.
     bool knows(NodeId node)
     {
-        constexpr std::uint32_t most = 4096;
-        constexpr std::size_t mostClients = 65536;
+        constexpr std::uint32_t maximum = 4096;
+        constexpr std::size_t maxClients = 65536;
         if (!isClient(node)) {
-            return node.value <= most || m_members.contains(node);
+            return node.value <= maximum || m_members.contains(node);
         }
         if (!isDrawn(node) || m_clients.contains(node)) {
             return true;
         }
-        return m_clients.size() < mostClients && m_clients.insert(node).second;
+        return m_clients.size() < maxClients && m_clients.insert(node).second;
     }
 
     void takeStates(const Block& block)
@@ -361,7 +361,7 @@ private:
         const auto& header = block.header;
         const auto next =
             m_segments.empty() ? EventId(1) : EventId(m_segments.back().last.value + 1);
-        if (header.count == 0 || header.first < next || header.first.value > Trace::mostEvents) {
+        if (header.count == 0 || header.first < next || header.first.value > Trace::maxEvents) {
             return;
         }
         if (header.kind != BlockKind::MoreStates) {

@@ -17,7 +17,7 @@ namespace lightcone::trace::formats {
 namespace {
 
 constexpr std::uint32_t eventsPerBlock = 16384;
-constexpr std::size_t mostPayloadBytes = std::size_t{4} << 20;
+constexpr std::size_t maxPayloadBytes = std::size_t{4} << 20;
 
 } // namespace
 
@@ -45,7 +45,7 @@ public:
             m_hasher.add(event);
             m_taken = id;
             if (m_events.count() == eventsPerBlock
-                || m_events.payloads().size() >= mostPayloadBytes) {
+                || m_events.payloads().size() >= maxPayloadBytes) {
                 flush();
             }
         });

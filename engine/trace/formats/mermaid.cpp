@@ -53,8 +53,8 @@ public:
         }
         auto done = forEachAsked(*m_excerpt, *m_out,
                                  [this](EventId id, const Event& event) { line(id, event); });
-        if (done && m_characters > mostMermaidCharacters && m_excerpt->tooLong) {
-            m_excerpt->tooLong(m_characters, mostMermaidCharacters);
+        if (done && m_characters > maxMermaidCharacters && m_excerpt->tooLong) {
+            m_excerpt->tooLong(m_characters, maxMermaidCharacters);
         }
         return done;
     }

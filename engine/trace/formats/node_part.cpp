@@ -27,8 +27,8 @@ Instant add(Instant instant, std::int64_t nanoseconds)
 std::int64_t drifted(double rate, Instant now)
 {
     const auto nanoseconds = (rate - 1.0) * static_cast<double>(now.time_since_epoch().count());
-    constexpr double most = 9e18;
-    return std::abs(nanoseconds) < most ? std::llround(nanoseconds) : 0;
+    constexpr double maximum = 9e18;
+    return std::abs(nanoseconds) < maximum ? std::llround(nanoseconds) : 0;
 }
 
 } // namespace

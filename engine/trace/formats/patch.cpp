@@ -12,12 +12,12 @@ namespace {
 
 std::size_t commonPrefix(BytesView a, BytesView b)
 {
-    const auto most = std::min(a.size(), b.size());
+    const auto maximum = std::min(a.size(), b.size());
     std::size_t size = 0;
-    while (size + 8 <= most && std::memcmp(a.data() + size, b.data() + size, 8) == 0) {
+    while (size + 8 <= maximum && std::memcmp(a.data() + size, b.data() + size, 8) == 0) {
         size += 8;
     }
-    while (size < most && a[size] == b[size]) {
+    while (size < maximum && a[size] == b[size]) {
         ++size;
     }
     return size;
@@ -25,14 +25,14 @@ std::size_t commonPrefix(BytesView a, BytesView b)
 
 std::size_t commonSuffix(BytesView a, BytesView b)
 {
-    const auto most = std::min(a.size(), b.size());
+    const auto maximum = std::min(a.size(), b.size());
     const char* endA = a.data() + a.size();
     const char* endB = b.data() + b.size();
     std::size_t size = 0;
-    while (size + 8 <= most && std::memcmp(endA - size - 8, endB - size - 8, 8) == 0) {
+    while (size + 8 <= maximum && std::memcmp(endA - size - 8, endB - size - 8, 8) == 0) {
         size += 8;
     }
-    while (size < most && *(endA - size - 1) == *(endB - size - 1)) {
+    while (size < maximum && *(endA - size - 1) == *(endB - size - 1)) {
         ++size;
     }
     return size;
@@ -167,13 +167,13 @@ bool makePatch(const PatchedBytes& before, describe::Pieces after, Bytes& patch)
     return writer.finish();
 }
 
-BytesView PatchedBytes::read(Bytes& scratch, std::size_t from, std::size_t most) const
+BytesView PatchedBytes::read(Bytes& scratch, std::size_t from, std::size_t maximum) const
 {
     if (!m_rope) {
-        return inBuffer().substr(from, most);
+        return inBuffer().substr(from, maximum);
     }
     scratch.clear();
-    m_rope->appendTo(scratch, from, std::min(most, m_size - from));
+    m_rope->appendTo(scratch, from, std::min(maximum, m_size - from));
     return scratch;
 }
 
@@ -213,13 +213,13 @@ std::size_t PatchedBytes::readPieces(ByteReader& patch)
 
 std::size_t PatchedBytes::apply(ByteReader& patch)
 {
-    constexpr std::size_t mostMoved = std::size_t{128} << 10;
+    constexpr std::size_t maxMoved = std::size_t{128} << 10;
     const auto size = readPieces(patch);
     if (!patch.ok()) {
         return 0;
     }
     const auto& stays = *std::ranges::max_element(m_pieces, {}, &describe::Piece::size);
-    if (!m_rope && !m_isViewed && size - stays.size > mostMoved) {
+    if (!m_rope && !m_isViewed && size - stays.size > maxMoved) {
         m_rope.emplace(inBuffer());
         Bytes().swap(m_buffer);
         m_begin = 0;
@@ -270,12 +270,12 @@ void PatchedBytes::moveAround(const describe::Piece& stays)
 void tailOf(const PatchedBytes& bytes, std::size_t oldBegin, std::size_t newBegin, Bytes& fresh,
             std::vector<describe::Piece>& tail)
 {
-    auto most = oldBegin;
+    auto maximum = oldBegin;
     for (const auto& piece : bytes.pieces()) {
-        most += piece.fresh.size();
+        maximum += piece.fresh.size();
     }
     fresh.clear();
-    fresh.reserve(most); // so that the views stay valid
+    fresh.reserve(maximum); // so that the views stay valid
     tail.clear();
     Bytes scratch;
     std::size_t at = 0; // in the new version

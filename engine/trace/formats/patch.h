@@ -25,7 +25,7 @@ public:
 
     /// At most so many bytes from there on. They may lie in `scratch`.
     [[nodiscard]] BytesView read(Bytes& scratch, std::size_t from = 0,
-                                 std::size_t most = BytesView::npos) const;
+                                 std::size_t maximum = BytesView::npos) const;
 
     /// For a reader of all bytes after each patch. They stay in one piece from then on.
     BytesView view();

@@ -14,14 +14,14 @@ template <class Decode>
 std::optional<std::size_t> decodeFrom(const PatchedBytes& bytes, std::size_t from, Bytes& scratch,
                                       Decode decode)
 {
-    for (std::size_t most = 1024;; most *= 16) {
-        const auto some = bytes.read(scratch, from, most);
+    for (std::size_t maximum = 1024;; maximum *= 16) {
+        const auto some = bytes.read(scratch, from, maximum);
         ByteReader reader(some);
         decode(reader);
         if (reader.ok()) {
             return from + some.size() - reader.left();
         }
-        if (some.size() < most) {
+        if (some.size() < maximum) {
             return std::nullopt;
         }
     }

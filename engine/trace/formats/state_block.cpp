@@ -13,7 +13,7 @@ namespace lightcone::trace::formats {
 namespace {
 
 /// Of all states together. Beyond that, blocks continue each other.
-constexpr std::size_t mostRepeatedBytes = std::size_t{4} << 20;
+constexpr std::size_t maxRepeatedBytes = std::size_t{4} << 20;
 
 } // namespace
 
@@ -87,8 +87,8 @@ void StateEncoder::begin(EventId id)
     while (id.value >= m_first.value + m_length) {
         cut(EventId(m_first.value + m_length - 1));
     }
-    const bool isFull = (!m_continues && m_written > mostWritten(m_block.size()))
-        || (m_block.size() > mostRepeatedBytes && stateBytes() > mostRepeatedBytes);
+    const bool isFull = (!m_continues && m_written > maxWrittenBytes(m_block.size()))
+        || (m_block.size() > maxRepeatedBytes && stateBytes() > maxRepeatedBytes);
     if (isFull && id > m_newest && id > m_first) {
         cut(EventId(id.value - 1));
     }
@@ -96,9 +96,9 @@ void StateEncoder::begin(EventId id)
 
 void StateEncoder::cut(EventId last)
 {
-    constexpr auto mostPatched = std::uint64_t{128} << 20; // in a block of the kind States
+    constexpr auto maxPatched = std::uint64_t{128} << 20; // in a block of the kind States
     const auto kind = m_continues ? BlockKind::MoreStates
-        : m_patched > mostPatched ? BlockKind::LargeStates
+        : m_patched > maxPatched ? BlockKind::LargeStates
                                   : BlockKind::States;
     m_sinceKeyframe += m_block.size();
     m_ready.push_back({m_first, last, std::move(m_block), kind});
@@ -117,7 +117,7 @@ void StateEncoder::cut(EventId last)
     m_patched = 0;
     m_written = 0;
     m_length = usualEvents;
-    m_continues = stateBytes() > mostRepeatedBytes && m_sinceKeyframe < 4 * stateBytes();
+    m_continues = stateBytes() > maxRepeatedBytes && m_sinceKeyframe < 4 * stateBytes();
     if (!m_continues) {
         writeKeyframe();
     }
@@ -194,7 +194,7 @@ void StateEncoder::machine(EventId id, const NodeState& node, const describe::Sh
     }
     const auto before = m_block.size();
     write(id, part, node, shape, part.changes->next(state));
-    if (m_block.size() > before + mostRepeatedBytes) {
+    if (m_block.size() > before + maxRepeatedBytes) {
         part.changes->next(state); // nothing has changed, so it frees its last result
     }
 }
@@ -205,7 +205,7 @@ void StateEncoder::write(EventId id, Part& part, const NodeState& node,
     m_scratch.clear();
     const auto now = id ? (*m_trace)[id].at : Instant{};
     const bool isNew = part.bytes.size() == 0;
-    const bool isApart = !isNew && state.front().fresh.size() > mostRepeatedBytes; // saves a copy
+    const bool isApart = !isNew && state.front().fresh.size() > maxRepeatedBytes; // saves a copy
     const auto fresh = isApart ? BytesView() : state.front().fresh;
     encodeNode(node, now, *m_trace, shape ? m_shapes->add(shape) + 1 : 0, fresh, m_scratch);
     const auto oldBegin = std::exchange(part.stateBegin, m_scratch.size() - fresh.size());

@@ -68,7 +68,7 @@ public:
     static constexpr std::uint64_t usualEvents = 16384;
 
     /// How many bytes the patches of a block of that size may write.
-    static constexpr std::uint64_t mostWritten(std::uint64_t blockSize)
+    static constexpr std::uint64_t maxWrittenBytes(std::uint64_t blockSize)
     {
         return (std::uint64_t{32} << 20) + 256 * blockSize;
     }

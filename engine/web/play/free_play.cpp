@@ -17,7 +17,7 @@ namespace {
 
 using render::Subject;
 
-constexpr std::size_t mostListedEpisodes = 30;
+constexpr std::size_t maxListedEpisodes = 30;
 
 class FreePlay
 {
@@ -181,7 +181,7 @@ private:
         m_blocks.push_back({"heading", m_page.own("What happened")});
         const auto& all = m_page.outline.entries;
         for (auto each = all.rbegin();
-             each != all.rend() && std::cmp_less(each - all.rbegin(), mostListedEpisodes); ++each) {
+             each != all.rend() && std::cmp_less(each - all.rbegin(), maxListedEpisodes); ++each) {
             std::visit([this](const auto& entry) { add(entry); }, *each);
         }
     }
@@ -208,15 +208,15 @@ private:
         const auto& words = m_page.wording.pictures;
         const auto text = textOf(incident, m_about, words);
         addHeadline(incident.begins, text.headline, text.tone, incident.event, text.summary);
-        for (std::size_t i = 0; i < std::min(text.lines.size(), mostListedEpisodes); ++i) {
+        for (std::size_t i = 0; i < std::min(text.lines.size(), maxListedEpisodes); ++i) {
             m_blocks.push_back({"episode step", text.lines[i].time + "  " + text.lines[i].text,
                                 fmt::format("show {}", incident.lines[i].event.value)});
         }
-        if (text.lines.size() > mostListedEpisodes) {
+        if (text.lines.size() > maxListedEpisodes) {
             m_blocks.push_back(
                 {"note",
                  render::fill(words.more,
-                              {std::to_string(text.lines.size() - mostListedEpisodes)})});
+                              {std::to_string(text.lines.size() - maxListedEpisodes)})});
         }
         m_blocks.push_back({"note", text.typical});
         if (!m_page.costs || &incident != m_page.newestIncident()) {

@@ -31,7 +31,7 @@ void addFigures(Blocks& blocks, const lessons::ComparedChoices& compared)
                                        : figure.better   ? "bar bad"
                                                          : "bar",
                                    compared.names.at(side) + ": " + figure.texts.at(side),
-                                   value > 0 ? value / figure.most : 0));
+                                   value > 0 ? value / figure.maxValue : 0));
         }
     }
     for (const auto& note : compared.notes) {

@@ -15,7 +15,7 @@ namespace {
 using lessons::LessonCursor;
 using std::chrono::milliseconds;
 
-constexpr std::size_t mostPageBranches = 200;
+constexpr std::size_t maxPageBranches = 200;
 constexpr std::chrono::seconds longestWork(20);
 
 /// While a run plays, its task is judged this often.
@@ -57,25 +57,25 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
         }
     }
     // A run stops at the end of the slice in which it reaches the limit.
-    if (last.value > mostPageEvents + mostPageEvents / 10) {
+    if (last.value > maxPageEvents + maxPageEvents / 10) {
         return fail(fmt::format("expected a run of at most {} events, found {}",
-                                render::grouped(mostPageEvents), render::grouped(last.value)));
+                                render::grouped(maxPageEvents), render::grouped(last.value)));
     }
     return {};
 }
 
 Result<void> checkSessionOfPage(std::string_view text, std::string_view protocol)
 {
-    if (text.size() > session::mostScenarioBytes) {
+    if (text.size() > session::maxScenarioBytes) {
         return fail("expected a session of at most 1 MiB");
     }
     const auto saved = session::readBranches(text, {});
     if (!saved) {
         return saved.error();
     }
-    if (saved->size() > mostPageBranches) {
+    if (saved->size() > maxPageBranches) {
         return fail(
-            fmt::format("expected at most {} branches, found {}", mostPageBranches, saved->size()));
+            fmt::format("expected at most {} branches, found {}", maxPageBranches, saved->size()));
     }
     for (const auto& branch : *saved) {
         if (const auto fits = checkBranchOfPage(branch, protocol); !fits) {
@@ -181,7 +181,7 @@ void PageSession::finishCommand()
     const auto& trace = *branch().trace;
     const auto before = trace.size();
     const auto isTooLong = [&] {
-        return work.cancelled() || (trace.size() > before && trace.size() >= mostPageEvents);
+        return work.cancelled() || (trace.size() > before && trace.size() >= maxPageEvents);
     };
     if (m_core.runSlice(isTooLong) == Duration{} && isTooLong()) {
         m_core.cancelVariant();
@@ -284,12 +284,12 @@ void PageSession::replay(Duration time)
 
 bool PageSession::isFull()
 {
-    if (branch().trace->size() < mostPageEvents) {
+    if (branch().trace->size() < maxPageEvents) {
         return false;
     }
     m_problem = fmt::format("This run has reached {} events, which is the limit for a web page. "
                             "Save it, and continue in Lightcone.",
-                            render::grouped(mostPageEvents));
+                            render::grouped(maxPageEvents));
     return true;
 }
 

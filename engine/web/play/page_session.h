@@ -11,7 +11,7 @@
 namespace lightcone::web {
 
 /// A run in a page stops at this many events.
-constexpr std::uint64_t mostPageEvents = 500'000;
+constexpr std::uint64_t maxPageEvents = 500'000;
 
 /// Runs a scenario or a saved session up to where it was saved. The text may come from anybody. It
 /// must name that protocol, unless `protocol` is empty.

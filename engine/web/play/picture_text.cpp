@@ -17,8 +17,8 @@ namespace {
 
 using render::Subject;
 
-constexpr std::size_t mostDescribedParts = 40;
-constexpr std::size_t mostDescribedMessages = 8;
+constexpr std::size_t maxDescribedParts = 40;
+constexpr std::size_t maxDescribedMessages = 8;
 
 void addNumber(std::string& json, std::int64_t number)
 {
@@ -133,8 +133,8 @@ std::string descriptionOf(const render::Drawing& drawing, bool isTimeline,
                                           lessons::shownName(trace.about(), link.to, words)}));
         }
     }
-    parts.resize(std::min(parts.size(), mostDescribedParts));
-    while (messages.size() > mostDescribedMessages) {
+    parts.resize(std::min(parts.size(), maxDescribedParts));
+    while (messages.size() > maxDescribedMessages) {
         messages.erase(messages.begin());
     }
     for (const auto id : messages) {

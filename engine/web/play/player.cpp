@@ -391,7 +391,7 @@ void Player::Page::openRun(std::string_view text, bool isLink)
     const auto head = text.substr(0, text.starts_with(linkHead) ? text.find('\n') + 1 : 0);
     const Arguments shown{head.substr(std::min(linkHead.size(), head.size()))};
     text.remove_prefix(head.size());
-    const bool isWhole = !isLink || text.size() > session::mostScenarioBytes
+    const bool isWhole = !isLink || text.size() > session::maxScenarioBytes
         || !session::readMarks(text).fingerprints.empty();
     const auto begun =
         isWhole ? begin(std::string(text)) : fail(own("it is damaged or incomplete"));
@@ -450,7 +450,7 @@ void Player::Page::save()
 {
     session->pause();
     const auto text = session->view().asSession(session->cursor().event).value();
-    if (text.size() > session::mostScenarioBytes) {
+    if (text.size() > session::maxScenarioBytes) {
         notice = own("This session exceeds the file size limit of 1 MiB.");
         return;
     }

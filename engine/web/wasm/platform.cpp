@@ -18,7 +18,7 @@ namespace {
 
 using namespace lightcone;
 
-constexpr std::uint64_t mostMemory = 1U << 30U; ///< as in CMakeLists.txt
+constexpr std::uint64_t maxMemoryBytes = 1U << 30U; ///< as in CMakeLists.txt
 
 std::string argument;
 std::string result;

@@ -19,7 +19,7 @@ TEST(UnsavedCopies, AWindowOffersThemAndAPictureDoesNot)
 {
     const QTemporaryDir home;
     const auto folder = home.filePath("data/lightcone/unsaved");
-    for (std::size_t i = 0; i <= UnsavedCopy::mostKept; ++i) {
+    for (std::size_t i = 0; i <= UnsavedCopy::maxKept; ++i) {
         ASSERT_TRUE(UnsavedCopy::create(folder).value()->write({.session = "cluster raft\n"}));
     }
     const auto count = [&folder] {
@@ -37,17 +37,17 @@ TEST(UnsavedCopies, AWindowOffersThemAndAPictureDoesNot)
                   {"--size", "640x480", "--picture", home.filePath("a.png")});
     ASSERT_TRUE(program.waitForFinished(120'000));
     EXPECT_EQ(program.exitCode(), 0);
-    EXPECT_EQ(count(), UnsavedCopy::mostKept + 1);
+    EXPECT_EQ(count(), UnsavedCopy::maxKept + 1);
 
     program.start(LIGHTCONE_DESKTOP_PATH, QStringList());
     const QDeadlineTimer deadline(60'000);
-    while (count() > UnsavedCopy::mostKept && !deadline.hasExpired()) {
+    while (count() > UnsavedCopy::maxKept && !deadline.hasExpired()) {
         ASSERT_FALSE(program.waitForFinished(50));
     }
     program.terminate(); // while the offer is open
     ASSERT_TRUE(program.waitForFinished());
     EXPECT_EQ(program.exitStatus(), QProcess::NormalExit);
-    EXPECT_EQ(UnsavedCopy::takeAbandoned(folder).size(), UnsavedCopy::mostKept);
+    EXPECT_EQ(UnsavedCopy::takeAbandoned(folder).size(), UnsavedCopy::maxKept);
     EXPECT_FALSE(deadline.hasExpired()) << "nothing was offered";
 }
 

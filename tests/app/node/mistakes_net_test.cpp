@@ -439,7 +439,7 @@ TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsGivenUp)
         }
         untilStatus("a restore has not finished");
     };
-    const std::string tooLarge(real::cluster::LinkSettings{}.mostFrame - 2048, 'v');
+    const std::string tooLarge(real::cluster::LinkSettings{}.maxFrameBytes - 2048, 'v');
     EXPECT_THAT(restore({{"a", "1"}, {"z", tooLarge}}).output, HasSubstr("some keys are missing"));
     expectClosed();
     killAll();

@@ -36,7 +36,7 @@ public:
     /// called nodes.
     explicit RealCluster(std::uint32_t count, const std::string& options = "--no-tls",
                          const std::string& sizes = {})
-        : m_ports(real::cluster::PortRange::reserve(static_cast<int>(count) + mostOthers).value())
+        : m_ports(real::cluster::PortRange::reserve(static_cast<int>(count) + maxOthers).value())
     {
         const auto command =
             fmt::format("{} init {} --dir {} --base-port {} {} > {} 2>&1", LIGHTCONE_NODE_PATH,
@@ -100,9 +100,9 @@ public:
         std::string all;
         for (const auto& [number, process] : m_processes) {
             const auto text = process->output();
-            constexpr std::size_t most = 4000;
+            constexpr std::size_t maximum = 4000;
             all += fmt::format("--- {} said, at the end:\n{}\n", m_names.at(number - 1),
-                               text.substr(text.size() - std::min(text.size(), most)));
+                               text.substr(text.size() - std::min(text.size(), maximum)));
         }
         return all;
     }
@@ -115,7 +115,7 @@ public:
 
 private:
     /// The maximum number of members that parameters do not count, such as coordinators.
-    static constexpr int mostOthers = 30;
+    static constexpr int maxOthers = 30;
 
     real::cluster::PortRange m_ports;
     real::cluster::testing::TemporaryDirectory m_directory;

@@ -12,7 +12,7 @@ namespace lightcone::render {
 namespace {
 
 constexpr std::size_t firstLessons = 3;
-constexpr std::uint64_t mostFramesBetweenTexts = 40;
+constexpr std::uint64_t maxFramesBetweenTexts = 40;
 
 /// The beginning of an English word, and the word in Chinese pictures.
 using Terms = std::map<std::string, std::string>;
@@ -109,7 +109,7 @@ private:
     /// The first frame of each kind of event and message, and some more.
     void lookBetween(StagedLesson& lesson, EventId from, EventId to)
     {
-        const auto stride = 1 + (to.value - from.value) / mostFramesBetweenTexts;
+        const auto stride = 1 + (to.value - from.value) / maxFramesBetweenTexts;
         std::set<std::pair<trace::Kind, std::string>> seen;
         for (auto id = from.value + 1; id < to.value; ++id) {
             const auto& event = (*lesson.recording.trace)[EventId(id)];

@@ -454,9 +454,9 @@ TEST(Timeline, FiftyLanesFitOrScroll)
     EXPECT_EQ(run.options.lanes.size(), 51U);
     const auto places = placeLanes(51, 600);
     EXPECT_GE(places.spacing, 15);
-    EXPECT_GT(places.mostScroll, 0);
+    EXPECT_GT(places.maxScroll, 0);
     auto scrolled = run.options;
-    scrolled.scroll = places.mostScroll;
+    scrolled.scroll = places.maxScroll;
     const auto drawing =
         timeline(run.index, run.scale.fitted(Instant{}, run.end()), scrolled, run.measure);
     bool last = false;

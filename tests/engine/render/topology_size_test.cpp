@@ -110,7 +110,7 @@ TEST(TopologyZoom, NeverShowsMoreThanThePicture)
     const auto far = render::Zoom{}.around({0, 0}, 0.1, 1000, 400);
     EXPECT_EQ(far, render::Zoom{});
     const auto close = render::Zoom{}.around({0, 0}, 1000, 1000, 400);
-    EXPECT_EQ(close.factor, render::Zoom::most);
+    EXPECT_EQ(close.factor, render::Zoom::maxFactor);
     const auto pushed =
         render::Zoom{}.around({500, 200}, 2, 1000, 400).moved({9000, 9000}, 1000, 400);
     EXPECT_NEAR(pushed.whole({0, 0}, 1000, 400).x, 0, 1e-9);

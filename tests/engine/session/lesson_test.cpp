@@ -149,7 +149,7 @@ TEST(About, SelectsTheNewestEventsSinceTheLastText)
     EXPECT_TRUE(done.run->lines()[4].about->empty()) << "nothing happened since then";
     EXPECT_FALSE(done.run->lines()[1].about);
     const auto many = aboutOf("(kind == send)", "run 2s\n");
-    EXPECT_LE(many.messages.size() + many.links.size(), scenario::pacing::mostEvents);
+    EXPECT_LE(many.messages.size() + many.links.size(), scenario::pacing::maxFocusEvents);
     EXPECT_FALSE(many.empty());
 }
 

@@ -41,11 +41,11 @@ struct Performed
     std::unique_ptr<Runner> run;
 };
 
-inline Performed performed(const scenario::parser::PlanPtr& plan, std::uint64_t most = 1'000'000)
+inline Performed performed(const scenario::parser::PlanPtr& plan, std::uint64_t maximum = 1'000'000)
 {
     Performed result{std::make_shared<trace::Trace>(plan->about), std::make_unique<Runner>(plan)};
     const RunOutput pen{result.trace.get(), result.trace};
-    while (!result.run->over() && result.trace->size() < most && result.run->advance(pen)) { }
+    while (!result.run->over() && result.trace->size() < maximum && result.run->advance(pen)) { }
     return result;
 }
 

@@ -29,9 +29,9 @@ std::string worldImprint(const World& world)
 /// A run with load and random faults, and the fingerprint of its world after each step and act.
 struct Recorded
 {
-    explicit Recorded(Duration time, std::uint64_t every = 500, std::size_t most = 8)
+    explicit Recorded(Duration time, std::uint64_t every = 500, std::size_t maximum = 8)
         : world(test::ringProtocol(), test::ringSetup({5}), settings())
-        , frames(world, every, most)
+        , frames(world, every, maximum)
     {
         note();
         Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};

@@ -374,19 +374,19 @@ TEST(LightconeFile, CutAnywhereItOpensUpToThere)
 {
     const Recording recording({.seed = 10}, 40000, 1000);
     const auto whole = openBytes(recording.bytes);
-    std::uint64_t most = 0;
+    std::uint64_t maximum = 0;
     const auto step = recording.bytes.size() / 60;
     for (std::size_t size = 17; size < recording.bytes.size() - 16; size += step) {
         const auto cut = readLightcone(recording.bytes.substr(0, size), "cut.lightcone");
         if (!cut) {
             EXPECT_THAT(cut.error().text(), HasSubstr("nothing can be read")) << size;
-            EXPECT_EQ(most, 0U);
+            EXPECT_EQ(maximum, 0U);
             continue;
         }
         ASSERT_TRUE(cut->damage) << size;
         const auto events = cut->trace->size();
-        EXPECT_GE(events, most);
-        most = events;
+        EXPECT_GE(events, maximum);
+        maximum = events;
         expectSameEvents(*cut->trace, *recording.run.trace, events);
         if (cut->states) {
             for (const auto& [id, truth] : recording.truth) {
@@ -395,7 +395,7 @@ TEST(LightconeFile, CutAnywhereItOpensUpToThere)
             }
         }
     }
-    EXPECT_GT(most, 30000U);
+    EXPECT_GT(maximum, 30000U);
 }
 
 TEST(LightconeFile, NamesTheEventsLostByTruncation)

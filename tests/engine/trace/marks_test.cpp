@@ -74,8 +74,8 @@ TEST_F(MarkedTrace, AForkHasTheEarlierMarksAndGoesOnAlone)
 
 TEST_F(MarkedTrace, RulesKeepTheirValuesInForksAndFiles)
 {
-    constexpr auto least = std::numeric_limits<std::int64_t>::min();
-    at(m_trace, 2).applies("sends", least, NodeId(3), 300);
+    constexpr auto minimum = std::numeric_limits<std::int64_t>::min();
+    at(m_trace, 2).applies("sends", minimum, NodeId(3), 300);
     at(m_trace, 2).applies("sends");
     at(m_trace, 3).applies("sends");
     EXPECT_EQ(traceHash(m_trace), m_hash);
@@ -89,7 +89,7 @@ TEST_F(MarkedTrace, RulesKeepTheirValuesInForksAndFiles)
         EXPECT_EQ(rules.count("sends", EventId(3)), 1U);
         using testing::FieldsAre;
         EXPECT_THAT(rules.of(EventId(2)).at(0).values,
-                    testing::ElementsAre(FieldsAre(least, false), FieldsAre(3, true),
+                    testing::ElementsAre(FieldsAre(minimum, false), FieldsAre(3, true),
                                          FieldsAre(300, false)));
     }
 }

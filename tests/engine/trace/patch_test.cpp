@@ -95,10 +95,10 @@ TEST(Patch, ChangesManyBytesAtAnyPlace)
     PatchedBytes bytes(expected);
     Bytes scratch;
     for (int i = 0; i < 1000; ++i) {
-        const std::size_t most = i % 10 == 0 ? 200'000 : 3000;
+        const std::size_t maximum = i % 10 == 0 ? 200'000 : 3000;
         const auto from = i % 7 == 0 ? expected.size() : dice.below(expected.size() + 1);
-        const auto rest = std::min<std::size_t>(from + dice.below(most), expected.size());
-        const auto fresh = stock.substr(dice.below(400'000), dice.below(most));
+        const auto rest = std::min<std::size_t>(from + dice.below(maximum), expected.size());
+        const auto fresh = stock.substr(dice.below(400'000), dice.below(maximum));
         Bytes patch;
         makePatch(
             bytes,
@@ -108,7 +108,7 @@ TEST(Patch, ChangesManyBytesAtAnyPlace)
         bytes.apply(reader);
         expected.replace(from, rest - from, fresh);
         ASSERT_TRUE(bytes.read(scratch) == expected) << i;
-        ASSERT_TRUE(bytes.read(scratch, from, most) == expected.substr(from, most)) << i;
+        ASSERT_TRUE(bytes.read(scratch, from, maximum) == expected.substr(from, maximum)) << i;
     }
     EXPECT_TRUE(bytes.read(scratch).data() == scratch.data()) << "they have become a rope";
     EXPECT_TRUE(bytes.view() == expected);
@@ -207,7 +207,7 @@ TEST(Blocks, UnpackToTheOriginal)
             EXPECT_EQ(header->raw, size);
             EXPECT_EQ(header->first, EventId(7));
             EXPECT_EQ(header->last(), EventId(15));
-            EXPECT_LE(size, mostExpansion * (header->stored + 1));
+            EXPECT_LE(size, maxExpansion * (header->stored + 1));
             EXPECT_EQ(unpack({*header, 0, BytesView(bytes).substr(blockHeaderSize)}), raw);
         }
     }

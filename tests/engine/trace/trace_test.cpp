@@ -98,7 +98,7 @@ TEST(Trace, NamesNodesAsTheirPlanDoes)
 TEST(Trace, NumbersClientsOfRealNodes)
 {
     const NodeId first(0xFFFFFFFF);
-    const NodeId second(firstClient + mostPlannedClients + 1);
+    const NodeId second(firstClient + maxPlannedClients + 1);
     const NodeId absent(0x12345678);
     Trace trace(synthetic::aboutOf({}));
     const auto copy = trace.about();

@@ -142,7 +142,7 @@ TEST(Vault, MemoryDoesNotGrowWithTheRun)
     constexpr std::uint64_t events = 100 * Trace::chunkSize;
     const auto before = memoryInUse();
     Trace trace(synthetic::aboutOf({}), vaultOf(std::size_t{4} << 20));
-    std::size_t most = 0;
+    std::size_t maximum = 0;
     for (std::uint64_t number = 1; number <= events; ++number) {
         Event event;
         event.at = Instant(Duration(number));
@@ -150,12 +150,12 @@ TEST(Vault, MemoryDoesNotGrowWithTheRun)
         event.payload = textOf(fmt::format("{:>200}", number));
         trace.record(EventId(number), std::move(event));
         if (number % Trace::chunkSize == 0) {
-            most = std::max(most, memoryInUse());
+            maximum = std::max(maximum, memoryInUse());
         }
     }
     // 64 bytes for an event and over 200 for a payload make about 120 MB.
     if (!keepsWhatWasFreed) {
-        EXPECT_LT(most, before + (std::size_t{40} << 20));
+        EXPECT_LT(maximum, before + (std::size_t{40} << 20));
     }
     EXPECT_EQ(trace[EventId(1)].payload->describe().children().front().asText(),
               fmt::format("{:>200}", 1));

@@ -138,7 +138,7 @@ TEST_F(RealNodes, AClusterFileConnectsAndLeavingOffersToHeal)
 
 TEST_F(RealNodes, TheWindowSaysWhenItOnlyPollsOrIsBehind)
 {
-    connectWindow({.mostStateBytes = 1});
+    connectWindow({.maxStateBytes = 1});
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return run.story() && !run.story()->present.leaders.empty()
             && std::ranges::any_of(window.findChildren<QLabel*>(), [](const auto* label) {
@@ -193,7 +193,7 @@ TEST_F(RealNodes, TrafficIsOneSwitch)
 
 TEST_F(RealNodes, AnEpisodeOutlivesItsEvents)
 {
-    connectWindow({.watch = {.mostEvents = 400}});
+    connectWindow({.watch = {.maxEvents = 400}});
     ASSERT_TRUE(testing_support::waitUntil([&] {
         return run.story() && !run.story()->present.leaders.empty()
             && !run.whyNot("cut n1 n2", EventId(run.events()));
@@ -208,7 +208,7 @@ TEST_F(RealNodes, AnEpisodeOutlivesItsEvents)
 
 TEST_F(RealNodes, TheWindowFollowsARunThatIsShortened)
 {
-    connectWindow({.watch = {.mostEvents = 120}});
+    connectWindow({.watch = {.maxEvents = 120}});
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return dialogs::connect::watchOf(run)->recorder().shortenings >= 3 && run.state()
             && run.state()->event.value == run.events();

@@ -63,14 +63,14 @@ protected:
         m_done.clear();
         m_end = QDeadlineTimer(static_cast<qint64>(m_minutes * 60'000));
         m_longest = {};
-        m_mostEvents = 0;
+        m_maxEvents = 0;
         m_stepBegan = threadTime();
         QTimer::singleShot(0, &m_loop, [this] { step(); });
         m_loop.exec();
         RecordProperty("steps", m_done["step"]);
         if (m_minutes > 0) {
             fmt::print(stderr, "seed {}: up to {} events, longest step {}; {}\n", seed,
-                       m_mostEvents, isSanitized ? "not measured" : m_longestStep,
+                       m_maxEvents, isSanitized ? "not measured" : m_longestStep,
                        testing::PrintToString(m_done));
         } else {
             EXPECT_TRUE(hasDoneEnough()) << testing::PrintToString(m_done);
@@ -114,7 +114,7 @@ private:
         m_done["branch"] += run().snapshot().branches.size() > m_branches ? 1 : 0;
         m_events = run().events();
         m_branches = run().snapshot().branches.size();
-        m_mostEvents = std::max(m_mostEvents, m_events);
+        m_maxEvents = std::max(m_maxEvents, m_events);
         if (m_events > (m_minutes > 0 ? hugeRun : 5 * longRun) && run().snapshot().running) {
             run().session().pause(); // keeps the test quick
         }
@@ -165,12 +165,12 @@ private:
 
     void step()
     {
-        constexpr int mostSteps = 5000;
+        constexpr int maxSteps = 5000;
         const bool waits = QThread::currentThread()->loopLevel() > 1;
         measureStep();
         m_changing = false;
         const bool ends =
-            m_minutes > 0 ? m_end.hasExpired() : hasDoneEnough() || m_done["step"] > mostSteps;
+            m_minutes > 0 ? m_end.hasExpired() : hasDoneEnough() || m_done["step"] > maxSteps;
         if (!waits && (ends || HasFailure())) {
             m_loop.quit();
             return;
@@ -596,10 +596,10 @@ private:
 
     void answer(QDialog& dialog)
     {
-        constexpr int mostAnswers = 200;
+        constexpr int maxAnswers = 200;
         m_doing = QStringLiteral("dialog ") + dialog.windowTitle();
         const bool isProgress = dialog.inherits("QProgressDialog");
-        if (!isProgress && ++m_answers > mostAnswers) {
+        if (!isProgress && ++m_answers > maxAnswers) {
             ADD_FAILURE() << "the dialog takes no answer: " << dialog.windowTitle().toStdString();
             dialog.reject();
         } else if (auto* input = qobject_cast<QInputDialog*>(&dialog)) {
@@ -664,7 +664,7 @@ private:
     const double m_minutes = qEnvironmentVariable("LIGHTCONE_MINUTES").toDouble();
     QDeadlineTimer m_end;
     QDeadlineTimer m_waitsUntil{0};
-    std::uint64_t m_mostEvents = 0;
+    std::uint64_t m_maxEvents = 0;
     QString m_doing; ///< for the report of a long step
     QPointer<MainWindow> m_measured;
     Duration m_stepBegan{};

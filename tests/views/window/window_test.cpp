@@ -337,9 +337,9 @@ TEST_F(Opened, WindowFillsASmallScreen)
     const auto room = window.screen()->availableSize();
     const bool small = room.width() < 1400 || room.height() < 900;
     EXPECT_EQ(window.windowState().testFlag(Qt::WindowMaximized), small);
-    const auto least = window.minimumSizeHint();
-    EXPECT_LE(window.width(), std::max(room.width(), least.width()));
-    EXPECT_LE(window.height(), std::max(room.height(), least.height()));
+    const auto minimum = window.minimumSizeHint();
+    EXPECT_LE(window.width(), std::max(room.width(), minimum.width()));
+    EXPECT_LE(window.height(), std::max(room.height(), minimum.height()));
 }
 
 TEST_F(Opened, SuccessMessagesAreNotShownAsProblems)

@@ -77,7 +77,7 @@ QRect boundsOf(const render::Shape& shape)
 
 QRegion damageBetween(const render::Drawing& before, const render::Drawing& after)
 {
-    constexpr std::ptrdiff_t mostChanges = 128; // beyond it, clipping costs more than it saves
+    constexpr std::ptrdiff_t maxChanges = 128; // beyond it, clipping costs more than it saves
     const auto all = anyScreen.toRect();
     if (before.width != after.width || before.height != after.height) {
         return all;
@@ -91,7 +91,7 @@ QRegion damageBetween(const render::Drawing& before, const render::Drawing& afte
         }
     };
     for (const auto& item : after.items) {
-        const auto end = old + std::min(mostChanges, before.items.end() - old);
+        const auto end = old + std::min(maxChanges, before.items.end() - old);
         const auto match = std::find_if(old, end, [&](const render::Item& each) {
             return each.dimmed == item.dimmed && each.shape == item.shape;
         });
@@ -101,11 +101,11 @@ QRegion damageBetween(const render::Drawing& before, const render::Drawing& afte
             dropUpTo(match);
             ++old;
         }
-        if (std::ssize(changed) > mostChanges) {
+        if (std::ssize(changed) > maxChanges) {
             return all;
         }
     }
-    if (before.items.end() - old > mostChanges) {
+    if (before.items.end() - old > maxChanges) {
         return all;
     }
     dropUpTo(before.items.end());

@@ -270,7 +270,7 @@ void Painter::paint(QPainter& painter, const RectItem& rect, double opacity)
 /// and its middle row and column are stretched. Returns false for a box that this does not suit.
 bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opacity)
 {
-    constexpr std::size_t mostBoxes = 512;
+    constexpr std::size_t maxBoxes = 512;
     const double ratio = painter.device()->devicePixelRatioF();
     const double width = rect.stroked ? rect.stroke.width : 0;
     const double margin = std::ceil(width / 2) + 1;
@@ -288,7 +288,7 @@ bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opac
         return false;
     }
     const auto fill = colour(rect.fill.color, rect.filled ? rect.fill.opacity * opacity : 0);
-    if (m_boxes.size() > mostBoxes) {
+    if (m_boxes.size() > maxBoxes) {
         m_boxes.clear(); // boxes that fade have many looks
     }
     auto& box = m_boxes[{fill.rgba(), colour(rect.stroke.color, rect.stroke.opacity * opacity).rgba(),

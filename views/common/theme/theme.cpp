@@ -293,7 +293,7 @@ struct FontMeasure::Faces
         std::unordered_map<std::string, double> widths{}; ///< pictures use the same words
                                                           ///< repeatedly
     };
-    static constexpr std::size_t mostWidths = 4096;
+    static constexpr std::size_t maxCachedWidths = 4096;
     std::map<std::pair<Typeface, double>, Face> faces;
 };
 
@@ -319,7 +319,7 @@ double FontMeasure::width(const std::string& text, Typeface face, double size) c
     if (known != widths.end()) {
         return known->second;
     }
-    if (widths.size() >= Faces::mostWidths) {
+    if (widths.size() >= Faces::maxCachedWidths) {
         widths.clear();
     }
     return widths[text] = metrics.horizontalAdvance(QString::fromStdString(text));

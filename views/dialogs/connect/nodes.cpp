@@ -112,10 +112,10 @@ QStringList Nodes::notes() const
     if (!areLogs && trace::capabilitiesOf(about).seesRequests) {
         return {};
     }
-    constexpr qsizetype mostReasons = 3; // the others are in the rows' tips
+    constexpr qsizetype maxReasons = 3; // the others are in the rows' tips
     QStringList lines;
     for (const auto& node : m_run.snapshot().nodes) {
-        if (!node.why.empty() && lines.size() < mostReasons) {
+        if (!node.why.empty() && lines.size() < maxReasons) {
             lines << tr("%1: %2").arg(q(node.id ? node.name : node.address),
                                       common::run::Wording::said(about, node.why));
         }

@@ -44,7 +44,7 @@ ProgramLog::ProgramLog(const common::theme::Theme& theme, common::run::RunView& 
     m_text->setReadOnly(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_text->setMaximumBlockCount(static_cast<int>(session::ProgramOutput::mostLines));
+    m_text->setMaximumBlockCount(static_cast<int>(session::ProgramOutput::maxLines));
     m_text->setAccessibleName(tr("The program's own log"));
     m_text->setPlaceholderText(tr("No lines."));
     m_text->setMinimumSize(1, 1);
@@ -136,7 +136,7 @@ void ProgramLog::appendNewLines()
             m_times.push_back(line.at);
         }
     }
-    while (m_times.size() > session::ProgramOutput::mostLines) {
+    while (m_times.size() > session::ProgramOutput::maxLines) {
         m_times.pop_front();
     }
     if (!rows.empty()) {

@@ -16,28 +16,28 @@ Job painted(Job job, const common::theme::Theme& theme, double width)
 {
     return [job = std::move(job), painter = std::make_shared<common::theme::Painter>(theme),
             width](const Progress& progress) {
-        constexpr std::size_t mostPages = 6;
-        constexpr double mostHeight = 30'000; // Qt paints no larger image
+        constexpr std::size_t maxPages = 6;
+        constexpr double maxHeight = 30'000; // Qt paints no larger image
         auto product = job(progress);
         if (!product || product->pages.empty() || progress.cancelled()) {
             return product;
         }
         auto pages = std::exchange(product->pages, {});
-        pages.resize(std::min(pages.size(), mostPages));
+        pages.resize(std::min(pages.size(), maxPages));
         render::Drawing all{pages.front().width, 0, {}};
         for (auto& page : pages) {
             const double top = all.height > 0 ? all.height + 24 : 0;
             all.height = top + page.height;
             all.place(std::move(page), {0, top});
         }
-        if (all.height > mostHeight) {
-            all.enlarge(mostHeight / all.height, {});
-            all.width = std::max(all.width * mostHeight / all.height, 1.0);
-            all.height = mostHeight;
+        if (all.height > maxHeight) {
+            all.enlarge(maxHeight / all.height, {});
+            all.width = std::max(all.width * maxHeight / all.height, 1.0);
+            all.height = maxHeight;
         }
         // Qt takes no pixel ratio below 1.
         const double factor = std::min(
-            {2.0, width / std::max(all.width, 1.0), mostHeight / std::max(all.height, 1.0)});
+            {2.0, width / std::max(all.width, 1.0), maxHeight / std::max(all.height, 1.0)});
         product->image = painter->image(all, std::max(factor, 1.0));
         if (factor < 1) {
             product->image =

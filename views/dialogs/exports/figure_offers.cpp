@@ -59,7 +59,7 @@ Job figureJob(const common::theme::Theme& theme, const KeptRun& run, const Forma
             return Product{{explain::episodes::drawFigures(*figures, imprint, *measure)}};
         }
         Product product{.text = explain::episodes::mermaidOf(*figures, imprint)};
-        if (product.text.size() > trace::formats::mostMermaidCharacters) {
+        if (product.text.size() > trace::formats::maxMermaidCharacters) {
             product.warning = Offers::tr(
                 "Exported, but Mermaid may reject a diagram of this length. Try a shorter range.");
         }

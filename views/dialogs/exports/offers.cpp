@@ -84,11 +84,11 @@ Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSou
         return beginningOf(format, excerpt);
     }
     Product product;
-    excerpt.tooLong = [&](std::size_t written, std::size_t most) {
+    excerpt.tooLong = [&](std::size_t written, std::size_t maximum) {
         product.warning = Offers::tr("Exported, but the diagram has %1 characters, and %2 draws at "
                                      "most %3 by default. Try a shorter range or a filter.")
                               .arg(common::run::Wording::count(written), choice.format.title,
-                                   common::run::Wording::count(most));
+                                   common::run::Wording::count(maximum));
     };
     auto out = OutputFile::open(choice.path);
     const auto done = out ? out->finish(format.write(excerpt, out->stream())) : out.error();

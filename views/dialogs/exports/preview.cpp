@@ -86,11 +86,11 @@ void Preview::begin()
 
 void Preview::present(const Result<Product>& product)
 {
-    constexpr std::size_t mostShown = 20'000; // bytes
+    constexpr std::size_t maxShown = 20'000; // bytes
     if (!product) {
         m_picture->setText(common::run::errorText(product.error()));
     } else if (product->image.isNull()) {
-        m_text->setPlainText(q(product->text.substr(0, mostShown)));
+        m_text->setPlainText(q(product->text.substr(0, maxShown)));
         setCurrentWidget(m_text);
     } else {
         auto image = product->image.scaledToWidth(std::min(pixelsAcross(), product->image.width()),

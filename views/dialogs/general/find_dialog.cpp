@@ -168,7 +168,7 @@ QString FindDialog::coverageText() const
     if (m_findings->unfinished > 0) {
         text += u' '
             + tr("Runs stopped at the limit of %1 steps: %2.")
-                  .arg(Wording::count(search::find::mostStepsOfRun),
+                  .arg(Wording::count(search::find::maxStepsPerRun),
                        Wording::count(m_findings->unfinished));
     }
     if (m_findings->unjudged > 0) {

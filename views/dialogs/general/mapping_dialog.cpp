@@ -32,7 +32,7 @@ using render::ColorRole;
 namespace {
 
 constexpr std::size_t previewedLines = 2'000;
-constexpr std::size_t mostSampleLines = 200;
+constexpr std::size_t maxSampleLines = 200;
 constexpr std::size_t longestSampleLine = 1'000; ///< bytes
 constexpr int typingPause = 250; ///< milliseconds
 
@@ -320,7 +320,7 @@ void MappingDialog::apply()
     m_typing.stop();
     auto mapping = m_module.parseMapping(text().toStdString(), {});
     auto samples =
-        mapping ? m_module.samples(*m_inputs, *mapping, mostSampleLines) : mapping.error();
+        mapping ? m_module.samples(*m_inputs, *mapping, maxSampleLines) : mapping.error();
     m_open->setEnabled(false);
     if (!samples) {
         m_mapping.reset();

@@ -119,17 +119,17 @@ std::vector<Topic> CompareCharts::topics() const
 /// Arranges the charts in as many columns as fit. The table comes right below their first row.
 void CompareCharts::layPanels()
 {
-    constexpr int mostColumns = 4;
+    constexpr int maxColumns = 4;
     auto* grid = static_cast<QGridLayout*>(m_grid->layout());
     while (grid->count() > 0) {
         delete grid->takeAt(0);
     }
-    const auto columns = std::clamp(width() / panelWidth, 1, mostColumns);
+    const auto columns = std::clamp(width() / panelWidth, 1, maxColumns);
     for (int place = 0; auto* panel : m_panels) {
         const auto row = place / columns;
         grid->addWidget(panel, row == 0 ? 0 : row + 1, place++ % columns);
     }
-    for (int i = 0; i < mostColumns; ++i) {
+    for (int i = 0; i < maxColumns; ++i) {
         grid->setColumnStretch(i, i < columns ? 1 : 0);
     }
     grid->addWidget(m_table, 1, 0, 1, columns);

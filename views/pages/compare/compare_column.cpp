@@ -305,20 +305,20 @@ void CompareColumn::addEpisode(const explain::episodes::Episode& episode, std::s
 
 void CompareColumn::addSkipped()
 {
-    constexpr std::size_t mostListed = 20;
+    constexpr std::size_t maxListed = 20;
     if (!m_compared->whatIf || m_compared->whatIf->skipped.empty()) {
         return;
     }
     addSection(tr("NO LONGER APPLIES"));
     const auto& skipped = m_compared->whatIf->skipped;
-    for (const auto& act : std::span(skipped).first(std::min(skipped.size(), mostListed))) {
+    for (const auto& act : std::span(skipped).first(std::min(skipped.size(), maxListed))) {
         addEntry(describe::Tone::Neutral, q(act.line), instantText(act.at, 0),
                  Wording::said(m_compared->run(0).trace().about(), act.why), act.at)
             ->setObjectName("skipped");
     }
-    if (skipped.size() > mostListed) {
+    if (skipped.size() > maxListed) {
         m_list->addWidget(
-            columnLabel(tr("and %1 more").arg(Wording::count(skipped.size() - mostListed)), "muted",
+            columnLabel(tr("and %1 more").arg(Wording::count(skipped.size() - maxListed)), "muted",
                         m_results));
     }
 }

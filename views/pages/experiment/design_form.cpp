@@ -350,7 +350,7 @@ QString DesignForm::conditionalText(const QString& text, const faults::actions::
 
 void DesignForm::refresh()
 {
-    constexpr qsizetype mostShown = 40;
+    constexpr qsizetype maxShown = 40;
     for (const auto& row : m_rows) {
         row.setting->setHidden(hasFork(m_design));
         row.values->setHidden(hasFork(m_design) || row.setting->currentIndex() <= 0);
@@ -383,9 +383,9 @@ void DesignForm::refresh()
         } else if (search::experiment::formOf<faults::actions::Reseed>(each.line) != nullptr) {
             addRow(tr("fork: each run gets its own seed"));
         } else if (std::holds_alternative<faults::actions::Act>(each.line.statement)
-                   && (!each.isProposed || m_design.takesProposal) && rows.size() <= mostShown) {
+                   && (!each.isProposed || m_design.takesProposal) && rows.size() <= maxShown) {
             const auto text =
-                rows.size() == mostShown ? QStringLiteral("…") : actText(i, unused, newest);
+                rows.size() == maxShown ? QStringLiteral("…") : actText(i, unused, newest);
             addRow(each.only ? conditionalText(text, *each.only) : text);
         }
     }

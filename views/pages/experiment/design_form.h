@@ -54,7 +54,7 @@ private:
     search::experiment::Design m_design;
     scenario::parser::PlanPtr m_cluster;
     std::vector<search::experiment::Variable> m_variables;
-    std::array<Row, search::experiment::mostVariations> m_rows;
+    std::array<Row, search::experiment::maxVariations> m_rows;
     QComboBox* m_measure = new QComboBox;
     QLineEdit* m_query = new QLineEdit;
     QLabel* m_lines = plainLabel("");

@@ -256,7 +256,7 @@ void ExperimentPage::goOn()
     }
     if (const auto& made = m_study->experiment; m_study->outcome.done == m_study->outcome.wanted) {
         m_form->setSeeds(
-            std::min(2 * made.design.seeds, search::experiment::mostRuns / made.cases.size()));
+            std::min(2 * made.design.seeds, search::experiment::maxRuns / made.cases.size()));
     }
     start(m_study->samples);
 }

@@ -12,7 +12,7 @@ using render::ColorRole;
 
 namespace {
 
-constexpr double mostDots = 30;
+constexpr double maxDots = 30;
 
 class Comparison
 {
@@ -67,17 +67,17 @@ private:
     {
         const auto [number, isTime, whole] = figure.readings.at(side);
         const auto value = std::max(number.value_or(0), 0.0);
-        if (whole && !isTime && *whole <= mostDots && value <= *whole
+        if (whole && !isTime && *whole <= maxDots && value <= *whole
             && value == std::round(value)) {
             const auto dots = [](double count) {
                 return QString(std::llround(count), QChar(u'●'));
             };
             return QStringLiteral(R"(<span style="font-size:%1px"><span style="color:%2">%3</span>)"
                                   R"(<span style="color:%4">%5</span></span>)")
-                .arg(QString::number(*whole > mostDots / 2 ? 9 : 15), colour(color), dots(value),
+                .arg(QString::number(*whole > maxDots / 2 ? 9 : 15), colour(color), dots(value),
                      colour(ColorRole::Line), dots(*whole - value));
         }
-        return barOf(value > 0 ? value / figure.most : 0, color, m_theme);
+        return barOf(value > 0 ? value / figure.maxValue : 0, color, m_theme);
     }
 
     [[nodiscard]] QString bars() const

@@ -136,11 +136,11 @@ void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place)
     const double words = painter.fontMetrics().height();
     painter.drawText(place, Qt::AlignLeft | Qt::AlignTop, curve.words);
     const auto room = place.adjusted(1, words + 3, -1, -1);
-    double most = 0;
+    double maximum = 0;
     for (const double value : curve.values) {
-        most = std::isfinite(value) ? std::max(most, value) : most;
+        maximum = std::isfinite(value) ? std::max(maximum, value) : maximum;
     }
-    if (most <= 0 || curve.values.size() < 2) {
+    if (maximum <= 0 || curve.values.size() < 2) {
         return;
     }
     QPainterPath path;
@@ -151,7 +151,7 @@ void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place)
         }
         const double x = room.left()
             + room.width() * static_cast<double>(i) / static_cast<double>(curve.values.size() - 1);
-        const QPointF point(x, room.bottom() - room.height() * curve.values[i] / most);
+        const QPointF point(x, room.bottom() - room.height() * curve.values[i] / maximum);
         begun ? path.lineTo(point) : path.moveTo(point);
         begun = true;
     }

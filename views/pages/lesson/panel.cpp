@@ -144,8 +144,8 @@ void Panel::build()
     connect(m_offers, &OfferList::changed, this, &Panel::arrange);
     // The control in use stays under the pointer when tries and tasks appear above it.
     auto* bar = m_offerScroll->verticalScrollBar();
-    connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int most) {
-        bar->setValue(m_player.trial().comparison ? most : bar->value());
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
+        bar->setValue(m_player.trial().comparison ? maximum : bar->value());
     });
     m_heading->setContentsMargins(0, 0, scrollBarRoom, 0);
     column->addWidget(m_heading);

@@ -25,9 +25,9 @@ QString link(const QString& target, const QString& text)
 /// For the lesson's author.
 QString Panel::warnings() const
 {
-    constexpr std::size_t most = 3;
+    constexpr std::size_t maximum = 3;
     QString all;
-    for (std::size_t i = 0; i < std::min(m_typos.size(), most); ++i) {
+    for (std::size_t i = 0; i < std::min(m_typos.size(), maximum); ++i) {
         all += QStringLiteral("<p style=\"color:%1\"><small>%2</small></p>")
                    .arg(m_theme.colour(render::ColorRole::Bad).name(),
                         tr("Line %1 of this lesson: %2")

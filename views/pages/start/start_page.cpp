@@ -31,8 +31,8 @@ namespace {
 constexpr int fileRole = Qt::UserRole;
 constexpr int pathRole = Qt::UserRole + 1;
 constexpr int narrowest = 142; ///< of a card, in pixels
-constexpr int mostColumns = 6;
-constexpr int mostRecent = 5;
+constexpr int maxColumns = 6;
+constexpr int maxRecentFiles = 5;
 constexpr int minListHeight = 150;
 constexpr int sideWidth = 290;
 constexpr QSize topicSize(226, 28);
@@ -272,12 +272,12 @@ void StartPage::scrollToLessons()
 void StartPage::placeCards()
 {
     const int room = width() - sideWidth - 2 * Space::section;
-    const int columns = std::clamp(room / (narrowest + Space::medium), 1, mostColumns);
+    const int columns = std::clamp(room / (narrowest + Space::medium), 1, maxColumns);
     for (std::size_t i = 0; i < m_cards.size(); ++i) {
         const auto place = static_cast<int>(i);
         m_grid->addWidget(m_cards[i], place / columns, place % columns);
     }
-    for (int column = 0; column < mostColumns; ++column) {
+    for (int column = 0; column < maxColumns; ++column) {
         m_grid->setColumnStretch(column, column < columns ? 1 : 0);
     }
 }
@@ -292,7 +292,7 @@ void StartPage::setRecent(const QStringList& files)
         return;
     }
     m_recent->addWidget(label(tr("Recent"), "section", this));
-    for (const auto& file : files.mid(0, mostRecent)) {
+    for (const auto& file : files.mid(0, maxRecentFiles)) {
         auto* button = new QPushButton(common::run::nameOfFileSet(file), this);
         button->setProperty("link", true);
         button->setToolTip(plainTip(file));

@@ -108,11 +108,11 @@ void PlotModel::addShares(const Figure& figure, const trace::About& about, const
 
 int PlotModel::rowCount(const QModelIndex& parent) const
 {
-    std::size_t most = 0;
+    std::size_t maximum = 0;
     for (const auto& column : m_columns) {
-        most = std::max(most, column.cells.size());
+        maximum = std::max(maximum, column.cells.size());
     }
-    return parent.isValid() ? 0 : static_cast<int>(most);
+    return parent.isValid() ? 0 : static_cast<int>(maximum);
 }
 
 int PlotModel::columnCount(const QModelIndex& parent) const

@@ -66,8 +66,8 @@ void PlotView::paintTimes(QPainter& painter, const QRectF& area) const
         }
         const auto words = QString::fromStdString(text);
         const double width = QFontMetricsF(painter.font()).horizontalAdvance(words);
-        const double most = viewport()->width() - width;
-        const double left = std::min(xOf(Instant(Duration(at))) - width / 2, most);
+        const double maximum = viewport()->width() - width;
+        const double left = std::min(xOf(Instant(Duration(at))) - width / 2, maximum);
         if (left >= free) {
             const QPointF tick(xOf(Instant(Duration(at))), area.bottom());
             painter.drawLine(tick, tick + QPointF(0, 3));

@@ -23,7 +23,7 @@ namespace {
 
 constexpr double clickReach = 4; ///< the longest mouse movement, in pixels, that still counts as a
                                  ///< click
-constexpr std::size_t mostParts = 80;
+constexpr std::size_t maxLineParts = 80;
 
 double countOf(Instant at)
 {
@@ -37,12 +37,12 @@ double ninesOf(double share)
 }
 
 /// A round step (1, 2 or 5 times a power of ten), so that at most four cover the range.
-double stepFor(double most, bool whole = false)
+double stepFor(double maximum, bool whole = false)
 {
-    if (whole && most <= 4) {
+    if (whole && maximum <= 4) {
         return 1;
     }
-    const auto rough = most / 4;
+    const auto rough = maximum / 4;
     const auto power = std::pow(10.0, std::floor(std::log10(rough)));
     for (const auto factor : {1.0, 2.0, 2.5, 5.0}) {
         if (factor * power >= rough * 0.999) {
@@ -199,7 +199,7 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
         if (!part.isEmpty()) {
             stroke.parts.push_back(std::move(part));
         }
-        if (stroke.parts.size() > mostParts) {
+        if (stroke.parts.size() > maxLineParts) {
             // Many short pieces are noise, so join them.
             for (std::size_t i = 1; i < stroke.parts.size(); ++i) {
                 stroke.parts.front() += stroke.parts[i];
@@ -250,33 +250,33 @@ void PlotView::rebuild()
             collectDistribution(*figure, dashed);
         }
     }
-    double most = 0;
-    double least = std::numeric_limits<double>::infinity();
+    double maximum = 0;
+    double minimum = std::numeric_limits<double>::infinity();
     bool whole = TopicWords::scale(m_topic) == Scale::Count;
     for (const auto& stroke : m_strokes) {
         for (const auto& part : stroke.parts) {
             for (const auto& point : part) {
-                most = std::max(most, point.y());
-                least = point.y() > 0 ? std::min(least, point.y()) : least;
+                maximum = std::max(maximum, point.y());
+                minimum = point.y() > 0 ? std::min(minimum, point.y()) : minimum;
                 whole = whole && point.y() == std::floor(point.y());
             }
         }
     }
     m_drawn =
         std::ranges::any_of(m_strokes, [](const Stroke& stroke) { return !stroke.parts.empty(); });
-    layAxes(most, least, whole);
+    layAxes(maximum, minimum, whole);
     drawStrokes();
     viewport()->update();
 }
 
-void PlotView::layAxes(double most, double least, bool whole)
+void PlotView::layAxes(double maximum, double minimum, bool whole)
 {
-    m_unit = TopicWords::unit(TopicWords::scale(m_topic), most);
-    const auto top = most > 0 ? most / m_unit.size : 1;
+    m_unit = TopicWords::unit(TopicWords::scale(m_topic), maximum);
+    const auto top = maximum > 0 ? maximum / m_unit.size : 1;
     const auto step = stepFor(top, whole);
     m_y->setRange(0, step * std::ceil(top / step - 1e-9));
     m_y->setTickCount(static_cast<int>(std::ceil(top / step - 1e-9)) + 1);
-    const auto bottom = std::isfinite(least) ? least / m_unit.size : top / 10;
+    const auto bottom = std::isfinite(minimum) ? minimum / m_unit.size : top / 10;
     const auto low = std::pow(10.0, std::floor(std::log10(bottom)));
     m_logY->setRange(low, std::max(std::pow(10.0, std::ceil(std::log10(top) - 1e-9)), low * 10));
     m_y->setVisible(!m_log && m_drawn);
@@ -442,9 +442,9 @@ QStringList PlotView::readout(double x) const
     }
     const auto at = instantAt(x);
     QStringList lines{QString::fromStdString(toText(at))};
-    constexpr qsizetype mostLines = 5; // some faults have no room for their labels
+    constexpr qsizetype maxLines = 5; // some faults have no room for their labels
     for (const auto& mark : marksIn(chart()->plotArea())) {
-        if (std::abs(mark.x - x) <= 4 && lines.size() < mostLines) {
+        if (std::abs(mark.x - x) <= 4 && lines.size() < maxLines) {
             lines << mark.text.left(40);
         }
     }

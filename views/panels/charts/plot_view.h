@@ -102,7 +102,7 @@ private:
     void dress();
     void rebuild();
     /// whole: allow only whole numbers as labels.
-    void layAxes(double most, double least, bool whole);
+    void layAxes(double maximum, double minimum, bool whole);
     void layPercentiles();
     void collect(const Measurements& survey, const Figure& figure, bool dashed);
     void collectDistribution(const Figure& figure, bool dashed);

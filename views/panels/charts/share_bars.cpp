@@ -91,11 +91,11 @@ void ShareBars::paintEvent(QPaintEvent*)
     const auto font = m_theme.font(Typeface::Data, Type::small);
     painter.setFont(font);
     const auto metrics = painter.fontMetrics();
-    double most = 0.01;
+    double maximum = 0.01;
     int names = 0;
     int words = 0;
     for (const auto& row : m_rows) {
-        most = std::max({most, row.left.value_or(0), row.right.value_or(0)});
+        maximum = std::max({maximum, row.left.value_or(0), row.right.value_or(0)});
         names = std::max(names, metrics.horizontalAdvance(row.name) + 2);
         words = std::max(words, metrics.horizontalAdvance(textOf(row)));
     }
@@ -114,7 +114,7 @@ void ShareBars::paintEvent(QPaintEvent*)
         const double x = names + 12.0;
         const auto bar = [&](double share, double y, double opacity) {
             painter.setBrush(m_theme.colour(ColorRole::Calm, opacity));
-            painter.drawRoundedRect(QRectF(x, y, std::max(room * share / most, 1.0), barHeight), 2,
+            painter.drawRoundedRect(QRectF(x, y, std::max(room * share / maximum, 1.0), barHeight), 2,
                                     2);
         };
         const double middle = top + height / 2.0;
@@ -125,7 +125,7 @@ void ShareBars::paintEvent(QPaintEvent*)
             bar(*row.right, middle + 0.5, 0.45);
         }
         const double end =
-            x + room * std::max(row.left.value_or(0), row.right.value_or(0)) / most + 8;
+            x + room * std::max(row.left.value_or(0), row.right.value_or(0)) / maximum + 8;
         painter.setPen(m_theme.colour(ColorRole::Text));
         painter.drawText(QRectF(end, top, words + 4.0, height), Qt::AlignVCenter, textOf(row));
     }

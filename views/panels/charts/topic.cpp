@@ -203,19 +203,19 @@ Scale TopicWords::scale(const Topic& topic)
     }
 }
 
-TopicWords::Unit TopicWords::unit(Scale scale, double most)
+TopicWords::Unit TopicWords::unit(Scale scale, double maximum)
 {
     switch (scale) {
     case Scale::Time:
         // Without any duration, use the most common unit.
-        return most <= 0  ? Unit{QStringLiteral("ms"), 1e6}
-            : most < 1e3  ? Unit{QStringLiteral("ns"), 1}
-            : most < 1e6  ? Unit{QStringLiteral("µs"), 1e3}
-            : most < 1e10 ? Unit{QStringLiteral("ms"), 1e6}
+        return maximum <= 0  ? Unit{QStringLiteral("ms"), 1e6}
+            : maximum < 1e3  ? Unit{QStringLiteral("ns"), 1}
+            : maximum < 1e6  ? Unit{QStringLiteral("µs"), 1e3}
+            : maximum < 1e10 ? Unit{QStringLiteral("ms"), 1e6}
                           : Unit{QStringLiteral("s"), 1e9};
     case Scale::BytesPerSecond:
-        return most < 1e4 ? Unit{tr("bytes per second"), 1}
-            : most < 1e7  ? Unit{tr("kB per second"), 1e3}
+        return maximum < 1e4 ? Unit{tr("bytes per second"), 1}
+            : maximum < 1e7  ? Unit{tr("kB per second"), 1e3}
                           : Unit{tr("MB per second"), 1e6};
     case Scale::PerSecond:
         return {tr("per second"), 1};

@@ -61,7 +61,7 @@ public:
         QString name;
         double size = 1;
     };
-    static Unit unit(Scale scale, double most);
+    static Unit unit(Scale scale, double maximum);
 };
 
 /// All topics for a protocol with that state.

@@ -22,7 +22,7 @@ using trace::Kind;
 namespace {
 
 // Qt numbers rows with int.
-constexpr std::uint64_t mostRows = std::numeric_limits<int>::max();
+constexpr std::uint64_t maxRows = std::numeric_limits<int>::max();
 
 bool travels(Kind kind)
 {
@@ -70,7 +70,7 @@ EventModel::EventModel(const common::theme::Theme& theme, common::run::RunView& 
     , m_theme(theme)
     , m_run(run)
 {
-    m_rows->all = std::min(run.events(), mostRows);
+    m_rows->all = std::min(run.events(), maxRows);
     connect(&run, &common::run::RunView::branchChanged, this, &EventModel::restart);
     connect(&run, &common::run::RunView::grew, this, [this](quint64, quint64 to) { grew(to); });
     connect(&m_search, &Search::progressed, this, &EventModel::take);
@@ -100,7 +100,7 @@ void EventModel::restart()
 {
     beginResetModel();
     m_search.stop();
-    *m_rows = {.all = std::min(m_run.events(), mostRows)};
+    *m_rows = {.all = std::min(m_run.events(), maxRows)};
     if (!m_filter.isEmpty() && m_run.trace()) {
         const auto context =
             analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events);
@@ -125,7 +125,7 @@ void EventModel::grew(quint64 to)
         m_search.grow(to);
         return;
     }
-    const auto all = std::min<std::uint64_t>(to, mostRows);
+    const auto all = std::min<std::uint64_t>(to, maxRows);
     if (all > m_rows->all) {
         beginInsertRows({}, static_cast<int>(m_rows->all), static_cast<int>(all) - 1);
         m_rows->all = all;

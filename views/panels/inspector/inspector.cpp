@@ -31,7 +31,7 @@ using render::Typeface;
 
 namespace {
 
-constexpr std::size_t mostNext = 6;
+constexpr std::size_t maxNextEvents = 6;
 constexpr qsizetype longestCause = 240; ///< in characters; the tooltip has the complete text
 
 /// As the node's card names it.
@@ -449,7 +449,7 @@ void Inspector::refreshNext()
             continue;
         }
         ++all;
-        if (used == mostNext) {
+        if (used == maxNextEvents) {
             continue;
         }
         if (used == m_next.size()) {
@@ -492,7 +492,7 @@ void Inspector::refreshTimers()
     const auto& state = *m_run.state();
     std::size_t used = 0;
     for (const auto& timer : node.timers) {
-        if (used == mostNext) {
+        if (used == maxNextEvents) {
             break;
         }
         if (used == m_timers.size()) {

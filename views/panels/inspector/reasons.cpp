@@ -11,7 +11,7 @@
 namespace lightcone::panels::inspector {
 namespace {
 
-constexpr qsizetype mostReasons = 4;
+constexpr qsizetype maxReasons = 4;
 constexpr std::uint64_t eventsWithReasons = 5000; ///< before the cursor; older ones are not read
 
 } // namespace
@@ -57,7 +57,7 @@ void Reasons::showEarlier(NodeId node)
     const auto& trace = *m_run.trace();
     const auto now = std::min(m_run.cursor().event().value, m_run.events());
     QStringList lines;
-    for (auto id = now; id > 0 && now - id < eventsWithReasons && lines.size() < mostReasons;
+    for (auto id = now; id > 0 && now - id < eventsWithReasons && lines.size() < maxReasons;
          --id) {
         const auto& event = trace[EventId(id)];
         if (trace::isStep(event) && (event.node == node || event.peer == node)

@@ -51,7 +51,7 @@ QString familyText(const QString& family)
                                    : family;
 }
 
-constexpr int leastHeight = 25;
+constexpr int minRowHeight = 25;
 constexpr int step = 12;
 constexpr int padding = 4; ///< above and below a text, in pixels
 
@@ -99,7 +99,7 @@ public:
         const auto room = roomOf({0, 0, width, 1000}, level);
         const auto needed =
             QFontMetrics(fontOf(level)).boundingRect(room, how, index.data().toString());
-        return {100, std::max(leastHeight, needed.height() + 2 * padding)};
+        return {100, std::max(minRowHeight, needed.height() + 2 * padding)};
     }
 
 private:

@@ -19,9 +19,9 @@ using render::ColorRole;
 
 namespace {
 
-constexpr std::size_t mostTopicsOffered = 60;
+constexpr std::size_t maxTopicsOffered = 60;
 
-constexpr std::size_t mostClocksListed = 30;
+constexpr std::size_t maxClocksListed = 30;
 
 ColorRole colorRoleOfStatus(Standing standing)
 {
@@ -75,7 +75,7 @@ void Findings::renew()
         }
         std::ranges::stable_sort(m_topics, std::ranges::greater{},
                                  [&](const std::string& each) { return digest->topics.at(each); });
-        m_topics.resize(std::min(m_topics.size(), mostTopicsOffered));
+        m_topics.resize(std::min(m_topics.size(), maxTopicsOffered));
     }
     refresh();
 }
@@ -289,8 +289,8 @@ QString Findings::corrections() const
                          .arg(q(each.node), Wording::time(each.most));
         }
     }
-    if (const auto rest = lines.size() - static_cast<qsizetype>(mostClocksListed); rest > 0) {
-        lines.resize(mostClocksListed);
+    if (const auto rest = lines.size() - static_cast<qsizetype>(maxClocksListed); rest > 0) {
+        lines.resize(maxClocksListed);
         lines << tr("and %1 more").arg(rest);
     }
     if (!trace::capabilitiesOf(m_run.trace()->about()).seesTimes) {

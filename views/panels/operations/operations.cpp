@@ -168,15 +168,15 @@ void Operations::showRows()
 /// The cause ends within the view. The figures after it can be scrolled to.
 void Operations::fitColumns()
 {
-    constexpr int leastCause = 120;
+    constexpr int minCause = 120;
     const int room = m_table->width() - Space::wide;
-    const auto limit = [this](int column, int most) {
-        m_table->setColumnWidth(column, std::min(m_table->columnWidth(column), most));
+    const auto limit = [this](int column, int maximum) {
+        m_table->setColumnWidth(column, std::min(m_table->columnWidth(column), maximum));
     };
     m_table->resizeColumnsToContents();
     limit(OperationModel::Request, room / 6);
     const int left = m_table->horizontalHeader()->sectionPosition(OperationModel::Cause);
-    limit(OperationModel::Cause, std::max(room - left, leastCause));
+    limit(OperationModel::Cause, std::max(room - left, minCause));
 }
 
 void Operations::resizeEvent(QResizeEvent* /*event*/)

@@ -33,7 +33,7 @@ public:
 protected:
     void paintEvent(QPaintEvent*) override
     {
-        constexpr double least = 4;
+        constexpr double minimum = 4;
         const auto& story = m_run.selection().request();
         if (!story || story->latency <= Duration::zero()) {
             return;
@@ -41,10 +41,10 @@ protected:
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(Qt::NoPen);
-        const double room = width() - least * static_cast<double>(story->passages.size());
+        const double room = width() - minimum * static_cast<double>(story->passages.size());
         double x = 0;
         for (const auto& passage : story->passages) {
-            const double part = least + room * passage.length() / story->latency;
+            const double part = minimum + room * passage.length() / story->latency;
             painter.setBrush(m_theme.colour(explain::episodes::colorOf(passage), 0.6));
             painter.drawRoundedRect(QRectF(x, 0, part - 1, height()), 2, 2);
             x += part;

@@ -186,7 +186,7 @@ void Canvas::receivePicture(const RenderedTimelinePtr& rendered)
     if (showsSteps() && m_pictures.current() != previous) {
         m_navigator.adoptSteps(previous, *prepared(), m_pictures.isUpToDate());
     }
-    m_viewport.limitLaneScroll(rendered->mostScroll);
+    m_viewport.limitLaneScroll(rendered->maxScroll);
     update();
     emit shownChanged();
 }

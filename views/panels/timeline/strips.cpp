@@ -20,7 +20,7 @@ namespace lightcone::panels::timeline {
 namespace {
 
 constexpr int minimapHeight = 30;
-constexpr std::size_t mostRows = 5;
+constexpr std::size_t maxBranchRows = 5;
 
 } // namespace
 
@@ -123,7 +123,7 @@ void Branches::refresh()
     }
     const auto count = m_run.isOpen() ? m_run.snapshot().branches.size() : 0;
     setVisible(m_isWanted && count > 1);
-    setFixedHeight(static_cast<int>(render::branchesHeight(std::min(count, mostRows))));
+    setFixedHeight(static_cast<int>(render::branchesHeight(std::min(count, maxBranchRows))));
     update();
 }
 
@@ -147,7 +147,7 @@ render::Drawing Branches::drawing() const
         lines.push_back(std::move(line));
     }
     // If there are too many branches, shows the newest and always the current one.
-    while (lines.size() > mostRows) {
+    while (lines.size() > maxBranchRows) {
         lines.erase(lines.begin() + (lines[1].current ? 2 : 1));
     }
     return render::branches(lines, width(), 78, m_cursor.instant(), tr("Branches").toStdString(),

@@ -357,7 +357,7 @@ QWidget* Timeline::makeScrollBar()
     connect(m_canvas, &Canvas::shownChanged, bar, [this, bar] {
         const QSignalBlocker quiet(bar);
         const auto& shown = m_canvas->prepared();
-        bar->setRange(0, shown ? static_cast<int>(shown->mostScroll) : 0);
+        bar->setRange(0, shown ? static_cast<int>(shown->maxScroll) : 0);
         bar->setPageStep(m_canvas->height());
         bar->setValue(m_canvas->laneScroll());
         bar->setVisible(bar->maximum() > 0 && !m_lesson);
@@ -438,7 +438,7 @@ void Timeline::filterBy(const QString& question)
 
 Result<void> Timeline::watch(const std::string& condition)
 {
-    constexpr qsizetype most = 8;
+    constexpr qsizetype maximum = 8;
     auto query = analysis::query::Query::parse(
         condition,
         analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Both));
@@ -447,7 +447,7 @@ Result<void> Timeline::watch(const std::string& condition)
     }
     const auto rows = findChildren<WatchRow*>();
     if (std::ranges::count(rows, query->text(), &WatchRow::text) == 0) {
-        if (rows.size() == most) {
+        if (rows.size() == maximum) {
             delete rows.front();
         }
         m_watches->addWidget(new WatchRow(m_theme, m_cursor, m_run, *m_canvas, std::move(*query)));

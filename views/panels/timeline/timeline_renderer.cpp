@@ -92,8 +92,8 @@ private:
             return;
         }
         scale.gutter = render::gutterFor(*m_index, options, *order.measure);
-        made.mostScroll = render::placeLanes(options.lanes.size(), scale.height).mostScroll;
-        options.scroll = std::clamp(options.scroll, 0.0, made.mostScroll);
+        made.maxScroll = render::placeLanes(options.lanes.size(), scale.height).maxScroll;
+        options.scroll = std::clamp(options.scroll, 0.0, made.maxScroll);
     }
 
     void draw(RenderRequest& order, Instant end, RenderedTimeline& made) const

@@ -57,7 +57,7 @@ struct RenderedTimeline
     bool isOverview = false;
     std::vector<std::string> tips{}; ///< of an overview, by Subject::count
     render::MessageTypes types{};
-    double mostScroll = 0;
+    double maxScroll = 0;
     std::uint64_t events = 0;
     std::uint64_t judged = 0; ///< how many events the filter has checked
     std::uint64_t matches = 0;

@@ -41,8 +41,8 @@ void NodeBar::fill()
         button->show();
         return button;
     };
-    constexpr std::size_t most = 5;
-    for (const auto& entry : std::span(m_entries).first(std::min(m_entries.size(), most))) {
+    constexpr std::size_t maximum = 5;
+    for (const auto& entry : std::span(m_entries).first(std::min(m_entries.size(), maximum))) {
         connect(add(entry.text, entry.line), &QToolButton::clicked, this,
                 [this, line = entry.line] { emit chosen(line); });
     }

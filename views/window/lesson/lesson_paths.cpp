@@ -11,7 +11,7 @@
 namespace lightcone::window {
 namespace {
 
-constexpr int mostInColumn = 5;
+constexpr int maxNodesInColumn = 5;
 
 /// What a lesson asks: its summary up to the first full stop or question mark.
 QString firstSentence(const QString& text)
@@ -57,7 +57,7 @@ pages::start::Cluster LessonPaths::clusterOf(const QString& lesson)
         cluster.ring = about.card.layout == node::Layout::Ring;
         for (const auto& member : about.members) {
             auto& count = tiers[cluster.ring ? 0 : member.tier];
-            count = std::min(count + (member.spare ? 0 : 1), mostInColumn);
+            count = std::min(count + (member.spare ? 0 : 1), maxNodesInColumn);
         }
         cluster.columns.clear();
         for (const auto& [tier, count] : tiers) {

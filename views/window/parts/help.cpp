@@ -63,13 +63,13 @@ void addPair(const common::theme::Theme& theme, QGridLayout* grid, const QString
     grid->addWidget(right, row, 1);
 }
 
-QGridLayout* gridIn(QBoxLayout* column, int least = 0)
+QGridLayout* gridIn(QBoxLayout* column, int minimum = 0)
 {
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(Space::section);
     grid->setVerticalSpacing(Space::tight);
     grid->setColumnStretch(1, 1);
-    grid->setColumnMinimumWidth(0, least); // aligns the tables of one page
+    grid->setColumnMinimumWidth(0, minimum); // aligns the tables of one page
     column->addLayout(grid);
     return grid;
 }

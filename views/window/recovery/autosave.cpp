@@ -92,7 +92,7 @@ Autosave::Order Autosave::order() const
         order.revision = snapshot.revision;
         order.selection = m_run.selection().saved();
         order.running = snapshot.running;
-        order.shown = m_run.cursor().followsEnd() ? EventId(trace::Trace::mostEvents)
+        order.shown = m_run.cursor().followsEnd() ? EventId(trace::Trace::maxEvents)
                                                   : m_run.cursor().event();
     }
     for (const auto& branch : snapshot.branches) {

@@ -18,7 +18,7 @@ namespace {
 
 /// Begins the last line of a copy. It is a comment, so the file stays a scenario.
 constexpr const char* copyTrailer = "# unsaved ";
-constexpr qint64 mostCopyBytes = qint64{64} << 20;
+constexpr qint64 maxCopyBytes = qint64{64} << 20;
 constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
 
 } // namespace
@@ -103,7 +103,7 @@ std::vector<std::shared_ptr<UnsavedCopy>> UnsavedCopy::takeAbandoned(const QStri
         }
     }
     std::ranges::sort(copies, std::greater(), &UnsavedCopy::writtenAt);
-    for (; copies.size() > mostKept; copies.pop_back()) {
+    for (; copies.size() > maxKept; copies.pop_back()) {
         (void)copies.back()->remove();
     }
     return copies;
@@ -123,7 +123,7 @@ Result<void> UnsavedCopy::write(const Content& content)
                             {"simulated", content.simulated},
                             {"sha256", checksumOf(bytes)}};
     bytes += copyTrailer + QJsonDocument(about).toJson(QJsonDocument::Compact) + '\n';
-    if (bytes.size() > mostCopyBytes) {
+    if (bytes.size() > maxCopyBytes) {
         return fail("the session exceeds the 64 MiB limit for autosave");
     }
     auto written = writeFile(file().toStdString(), bytes.toStdString());
@@ -136,7 +136,7 @@ UnsavedCopy::Content UnsavedCopy::read() const
 {
     QFile in(file());
     const auto bytes =
-        in.open(QIODevice::ReadOnly) ? in.read(std::min(in.size(), mostCopyBytes)) : QByteArray();
+        in.open(QIODevice::ReadOnly) ? in.read(std::min(in.size(), maxCopyBytes)) : QByteArray();
     const auto start = '\n' + QByteArray(copyTrailer);
     const auto at = bytes.lastIndexOf(start);
     const auto session = at < 0 ? bytes : bytes.left(at + 1);

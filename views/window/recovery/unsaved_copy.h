@@ -20,7 +20,7 @@ class UnsavedCopy
 {
 public:
     /// How many copies without an owner are kept.
-    static constexpr std::size_t mostKept = 20;
+    static constexpr std::size_t maxKept = 20;
 
     struct Content
     {

@@ -102,13 +102,13 @@ bool InjectedFaults::mayLeave(common::run::RunView& run, QWidget& window)
     if (watch == nullptr || watch->ownsNodes() || faults.empty() || onlyWatches) {
         return true;
     }
-    constexpr qsizetype mostLines = 12;
+    constexpr qsizetype maxLines = 12;
     QStringList lines{tr("These faults stay on the real nodes unless you end them:"), QString()};
     std::ranges::transform(faults, std::back_inserter(lines), textOfInjected);
     QMessageBox box(QMessageBox::Question, tr("Injected faults"), {},
                     QMessageBox::Yes | QMessageBox::No | QMessageBox::Cancel, &window);
     box.setTextFormat(Qt::PlainText);
-    box.setText(lines.mid(0, mostLines).join(u'\n') + (lines.size() > mostLines ? "\n…" : ""));
+    box.setText(lines.mid(0, maxLines).join(u'\n') + (lines.size() > maxLines ? "\n…" : ""));
     box.button(QMessageBox::Yes)->setText(tr("End all"));
     box.button(QMessageBox::No)->setText(tr("Keep faults"));
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));

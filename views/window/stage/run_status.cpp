@@ -35,7 +35,7 @@ QString limitsOfFollowing(const session::Following& following)
                                                     "status only, without messages or checks")
                                     : RunStatus::tr("Node state is %1, over the %2 limit. Showing "
                                                     "status only, without messages or checks")
-                                          .arg(size(following.bytes), size(following.mostBytes));
+                                          .arg(size(following.bytes), size(following.maxBytes));
     }
     if (following.kind == Kind::PollsFirst) {
         return following.behind == Duration::zero()

@@ -449,9 +449,9 @@ QByteArray Stage::saved() const
 void Stage::restore(const QByteArray& saved)
 {
     const auto words = saved.split(' ');
-    const auto number = [&words](qsizetype index, int most) {
+    const auto number = [&words](qsizetype index, int maximum) {
         const int value = words.value(index).toInt();
-        return value > 0 && value <= most ? value : 0;
+        return value > 0 && value <= maximum ? value : 0;
     };
     m_sizes = {number(0, widestSaved), number(1, widestSaved), number(2, 99), number(3, 99)};
     m_split = number(4, 1) == 1;

@@ -12,7 +12,7 @@ class Meter
 {
 public:
     Meter(std::uint64_t steps, std::size_t memory, std::function<bool()> stop)
-        : m_mostSteps(steps)
+        : m_maxSteps(steps)
         , m_memory(memory)
         , m_stop(std::move(stop))
     {
@@ -23,7 +23,7 @@ public:
     {
         ++m_steps;
         m_exhausted =
-            m_exhausted || m_steps > m_mostSteps || (m_steps % betweenQuestions == 0 && m_stop());
+            m_exhausted || m_steps > m_maxSteps || (m_steps % betweenQuestions == 0 && m_stop());
         return !m_exhausted;
     }
 
@@ -43,7 +43,7 @@ public:
 private:
     static constexpr std::uint64_t betweenQuestions = 1024;
 
-    std::uint64_t m_mostSteps;
+    std::uint64_t m_maxSteps;
     std::size_t m_memory;
     std::function<bool()> m_stop;
     std::uint64_t m_steps = 0;

@@ -173,18 +173,18 @@ private:
     /// The most recently written values, each once, and absence.
     static std::vector<int> latest(std::vector<Move> moves)
     {
-        constexpr std::size_t most = 24;
+        constexpr std::size_t maximum = 24;
         std::ranges::sort(moves, std::ranges::greater{}, &Move::invoked);
         std::vector<int> values;
         for (const auto& move : moves) {
-            if (values.size() == most) {
+            if (values.size() == maximum) {
                 return values;
             }
             if (move.sets != Move::keeps && std::ranges::find(values, move.sets) == values.end()) {
                 values.push_back(move.sets);
             }
         }
-        if (values.size() < most && std::ranges::find(values, Move::nothing) == values.end()) {
+        if (values.size() < maximum && std::ranges::find(values, Move::nothing) == values.end()) {
             values.push_back(Move::nothing);
         }
         return values;

@@ -192,7 +192,7 @@ private:
 Result<std::vector<std::pair<std::string, Places>>> groupsOf(const History& history,
                                                              const Places& places)
 {
-    constexpr std::size_t mostNamed = 4;
+    constexpr std::size_t maxNamed = 4;
     Groups groups;
     std::map<std::string, std::size_t> registers;
     std::vector<std::optional<std::size_t>> numberOf;
@@ -214,9 +214,9 @@ Result<std::vector<std::pair<std::string, Places>>> groupsOf(const History& hist
     for (const auto& [name, number] : registers) {
         auto& text = found[groups.of(number)].first;
         const auto count = ++named[groups.of(number)];
-        text += count > mostNamed + 1 ? ""
+        text += count > maxNamed + 1 ? ""
                                       : (count == 1 ? "" : " ")
-                + (count > mostNamed ? std::string("…") : history::plain(name));
+                + (count > maxNamed ? std::string("…") : history::plain(name));
     }
     for (std::size_t i = 0; i < places.size(); ++i) {
         if (numberOf[i]) {

@@ -30,11 +30,11 @@ void Search::sort(std::vector<Move> moves)
 {
     std::ranges::sort(moves, {},
                       [](const Move& move) { return std::tuple(move.invoked, move.operation); });
-    int most = std::max(0, m_held);
+    int maximum = std::max(0, m_held);
     for (const auto& move : moves) {
-        most = std::max({most, move.needs, move.sets});
+        maximum = std::max({maximum, move.needs, move.sets});
     }
-    const auto values = static_cast<std::size_t>(most) + 1;
+    const auto values = static_cast<std::size_t>(maximum) + 1;
     m_readers.resize(values);
     m_setters.resize(values);
     m_neededByOpen.resize(values);

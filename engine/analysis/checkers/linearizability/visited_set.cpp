@@ -22,7 +22,7 @@ bool VisitedSet::grow(Part& part)
     Part larger;
     const auto size = part.slots.empty() ? fewest : 2 * part.slots.size();
     const auto bytes = size * sizeof(Fingerprint);
-    if (m_bytes + bytes > m_mostBytes) {
+    if (m_bytes + bytes > m_maxBytes) {
         return false;
     }
     larger.slots.resize(size);

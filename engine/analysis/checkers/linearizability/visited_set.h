@@ -13,8 +13,8 @@ namespace lightcone::analysis::checkers {
 class VisitedSet
 {
 public:
-    explicit VisitedSet(std::size_t mostBytes)
-        : m_mostBytes(mostBytes)
+    explicit VisitedSet(std::size_t maxBytes)
+        : m_maxBytes(maxBytes)
     {
     }
 
@@ -39,7 +39,7 @@ private:
     [[nodiscard]] static std::size_t placeOf(const Part&, const Fingerprint&);
     bool grow(Part&);
 
-    std::size_t m_mostBytes;
+    std::size_t m_maxBytes;
     std::size_t m_bytes = 0;
     std::array<Part, 16> m_parts;
 };

@@ -22,8 +22,8 @@ constexpr std::array<RuleCard, ruleCount> ruleCards{{
 }};
 
 /// Enough to find a contradiction; more would make hostile input quadratic.
-constexpr std::size_t mostClaims = 8;
-constexpr std::size_t mostLostTerms = 64;
+constexpr std::size_t maxElectionRecords = 8;
+constexpr std::size_t maxLostTerms = 64;
 
 constexpr std::string_view termIsGuessed = "the term is only inferred";
 
@@ -145,7 +145,7 @@ void Judge::addTerm(const Fact& fact, Member& member)
     } else if (member.term && *fact.term < member.term->value) {
         const auto doubt = restartBetween(member.term->life, member.life);
         fell(*member.term, doubt);
-        if (!doubt.empty() && member.lostTerms.size() < mostLostTerms) {
+        if (!doubt.empty() && member.lostTerms.size() < maxLostTerms) {
             member.lostTerms.emplace_back(*fact.term, member.term->value);
         } else if (!doubt.empty()) {
             auto& [above, upTo] = member.lostTerms.back();
@@ -182,7 +182,7 @@ void Judge::addRole(const Fact& fact, Member& member, std::optional<std::uint64_
     const bool known = std::ranges::any_of(claims, [&](const Claim& other) {
         return other.node == claim.node && (other.firm || !claim.firm || deposed);
     });
-    if (!known && claims.size() < mostClaims) {
+    if (!known && claims.size() < maxElectionRecords) {
         claims.push_back(claim);
     }
 }
@@ -221,7 +221,7 @@ bool Judge::addVote(std::uint64_t term, const Claim& claim)
         }
     }
     // Repeats leave room for another choice.
-    if (!known && claims.size() < (first ? 2 * mostClaims : mostClaims)) {
+    if (!known && claims.size() < (first ? 2 * maxElectionRecords : maxElectionRecords)) {
         claims.push_back(claim);
     }
     return first && !known;

@@ -92,7 +92,7 @@ bool Findings::count(std::string_view name)
     if (found == counts.end()) {
         found = counts.emplace(name, 0).first;
     }
-    return ++found->second <= mostOfAName;
+    return ++found->second <= maxPerName;
 }
 
 std::span<const AnomalyKind> transactionAnomalies()

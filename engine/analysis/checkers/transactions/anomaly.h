@@ -49,7 +49,7 @@ struct Anomaly
 /// What a history shows.
 struct Findings
 {
-    static constexpr std::size_t mostOfAName = 10;
+    static constexpr std::size_t maxPerName = 10;
 
     std::vector<Anomaly> anomalies{}; ///< at most mostOfAName of each name
     std::map<std::string, std::size_t, std::less<>> counts{}; ///< all of them, by name

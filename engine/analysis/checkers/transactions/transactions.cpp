@@ -93,10 +93,10 @@ std::string Transactions::textOf(std::span<const std::uint32_t> values) const
 
 std::string Transactions::describe(std::uint32_t transaction) const
 {
-    constexpr std::size_t most = 12;
+    constexpr std::size_t maximum = 12;
     std::vector<std::string> parts;
     for (const auto& access : accessesOf(transaction)) {
-        if (parts.size() == most) {
+        if (parts.size() == maximum) {
             parts.emplace_back("…");
             break;
         }

@@ -182,12 +182,12 @@ std::string identityOf(const json::value& value)
 
 std::string quoteLine(std::string_view line)
 {
-    constexpr std::size_t most = 300;
+    constexpr std::size_t maximum = 300;
     if (line.ends_with('\n')) {
         line.remove_suffix(1);
     }
-    const auto shown = describe::quoted(describe::utf8Prefix(line, most));
-    return line.size() > most ? shown + "…" : shown;
+    const auto shown = describe::quoted(describe::utf8Prefix(line, maximum));
+    return line.size() > maximum ? shown + "…" : shown;
 }
 
 } // namespace lightcone::analysis::checkers

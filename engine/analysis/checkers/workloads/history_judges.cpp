@@ -25,7 +25,7 @@ class HistoryJudge : public WorkloadJudge
 {
 public:
     HistoryJudge(const WorkloadSettings& given, std::span<const AnomalyKind> kinds)
-        : WorkloadJudge(given, Findings::mostOfAName)
+        : WorkloadJudge(given, Findings::maxPerName)
         , m_kinds(kinds)
     {
         const auto named = isolationOf(fmt::format("{}", fmt::join(given.consistencyModels, ",")));
@@ -80,9 +80,9 @@ protected:
             verdict.breaches.push_back(breachOf(anomaly));
         }
         for (const auto& [name, count] : findings.counts) {
-            if (count > Findings::mostOfAName) {
+            if (count > Findings::maxPerName) {
                 verdict.remarks.push_back({fmt::format("{} was found {} times, and {} are shown",
-                                                       name, count, Findings::mostOfAName)});
+                                                       name, count, Findings::maxPerName)});
             }
         }
         for (const auto& remark : findings.remarks) {

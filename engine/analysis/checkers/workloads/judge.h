@@ -26,11 +26,11 @@ namespace lightcone::analysis::checkers {
 /// milliseconds: Maelstrom's :stable-latencies.
 struct StableLatencies
 {
-    std::int64_t least = 0;
+    std::int64_t min = 0;
     std::int64_t median = 0;
     std::int64_t p95 = 0;
     std::int64_t p99 = 0;
-    std::int64_t most = 0;
+    std::int64_t max = 0;
 };
 
 /// Nothing if there are no latencies.
@@ -86,9 +86,9 @@ class WorkloadJudge
 {
 public:
     /// mostBreaches: of those that are certain at once, later ones are not kept.
-    explicit WorkloadJudge(WorkloadSettings terms, std::size_t mostBreaches = 1000)
+    explicit WorkloadJudge(WorkloadSettings terms, std::size_t maxViolations = 1000)
         : m_terms(std::move(terms))
-        , m_mostBreaches(mostBreaches)
+        , m_maxViolations(maxViolations)
     {
     }
     WorkloadJudge(const WorkloadJudge&) = delete;
@@ -130,7 +130,7 @@ protected:
 
 private:
     WorkloadSettings m_terms;
-    std::size_t m_mostBreaches;
+    std::size_t m_maxViolations;
     std::vector<Verdict> m_breaches;
 };
 

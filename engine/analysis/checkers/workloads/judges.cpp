@@ -327,8 +327,8 @@ public:
     {
         std::set<std::int64_t> sums{m_sum};
         for (const auto delta : m_unknown) {
-            constexpr std::size_t mostSums = 1'000'000;
-            if (sums.size() > mostSums) {
+            constexpr std::size_t maxSums = 1'000'000;
+            if (sums.size() > maxSums) {
                 return {breaches(), {}, {}, "too many additions have an unknown end"};
             }
             const auto before = sums;
@@ -507,7 +507,7 @@ InvariantCard WorkloadJudge::formCard()
 
 void WorkloadJudge::breach(std::string_view rule, EventId event, std::string text)
 {
-    if (m_breaches.size() < m_mostBreaches) {
+    if (m_breaches.size() < m_maxViolations) {
         m_breaches.push_back(Verdict::broken(std::move(text), event).on(rule));
     }
 }

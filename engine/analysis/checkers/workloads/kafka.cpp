@@ -134,7 +134,7 @@ private:
 
     [[nodiscard]] std::string describe(std::size_t place, std::string_view key) const
     {
-        constexpr std::size_t most = 8;
+        constexpr std::size_t maximum = 8;
         const auto& operation = m_history[place];
         if (operation.kind == LogKind::Send) {
             return fmt::format("send {} {}", briefly(key), briefly(operation.sent.message));
@@ -142,7 +142,7 @@ private:
         std::vector<std::string> offsets;
         for (const auto& entry :
              std::ranges::find(operation.polled, key, &PolledKey::key)->entries) {
-            if (offsets.size() == most) {
+            if (offsets.size() == maximum) {
                 offsets.emplace_back("…");
                 break;
             }

@@ -244,8 +244,8 @@ Result<std::optional<Value>> Reader::readNext()
 
 Result<Value> Reader::read(int depth)
 {
-    if (depth > mostDepth) {
-        return wrong(fmt::format("expected values nested at most {} levels deep", mostDepth));
+    if (depth > maxDepth) {
+        return wrong(fmt::format("expected values nested at most {} levels deep", maxDepth));
     }
     const auto more = skip(depth);
     if (!more) {

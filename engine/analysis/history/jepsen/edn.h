@@ -79,7 +79,7 @@ public:
     /// The next value; nothing at the end.
     Result<std::optional<Value>> next();
 
-    static constexpr int mostDepth = 64;
+    static constexpr int maxDepth = 64;
 
 private:
     using Read = Result<Value>;

@@ -108,7 +108,7 @@ Result<void> readEntries(describe::TextSource source,
 void salvageEntries(std::string_view text, bool maps,
                     const std::function<bool(JepsenEntry&, std::size_t)>& take)
 {
-    constexpr int mostMistakes = 100;
+    constexpr int maxMistakes = 100;
     std::size_t skipped = 0; // lines before `text`
     std::size_t lastGood = 0;
     const auto takeWhole = [&](JepsenEntry& entry) {
@@ -119,7 +119,7 @@ void salvageEntries(std::string_view text, bool maps,
         entry.map.line += skipped;
         return take(entry, lastGood);
     };
-    for (int mistakes = 0; mistakes < mostMistakes && !text.empty(); ++mistakes) {
+    for (int mistakes = 0; mistakes < maxMistakes && !text.empty(); ++mistakes) {
         JepsenLog log(describe::TextSource::of(text));
         const auto taken = maps ? takeMaps(text, takeWhole) : takeEach(log, takeWhole);
         if (taken) {

@@ -43,7 +43,7 @@ public:
         }
         strand.events.assign(m_events.begin(), m_events.end());
         strand.last = m_last;
-        if (m_episode.nodes.size() <= mostPeers) {
+        if (m_episode.nodes.size() <= maxPeers) {
             strand.nodes.insert(strand.nodes.end(), m_episode.nodes.begin(), m_episode.nodes.end());
         }
         if (m_witness != nullptr && !strand.waits.empty()) {
@@ -55,16 +55,16 @@ public:
 private:
     using Is = trace::Kind;
 
-    static constexpr std::size_t mostPeers = 8;
-    static constexpr int mostHops = 4;
-    static constexpr std::uint64_t mostRead = 20'000; ///< events, for each search
+    static constexpr std::size_t maxPeers = 8;
+    static constexpr int maxHops = 4;
+    static constexpr std::uint64_t maxRead = 20'000; ///< events, for each search
 
     template <class Fits>
     [[nodiscard]] std::vector<EventId> after(EventId first, Fits fits) const
     {
         std::vector<EventId> found;
         trace::forEach(m_trace, EventId(first.value + 1),
-                       std::min(EventId(first.value + mostRead), m_last),
+                       std::min(EventId(first.value + maxRead), m_last),
                        [&](EventId id, const trace::Event& event) {
                            if (fits(event)) {
                                found.push_back(id);
@@ -162,7 +162,7 @@ private:
         int taken = 0;
         for (const auto step : steps) {
             if (m_trace[step].peer == m_trace[steps.back()].peer
-                && (++taken <= mostHops || step == steps.back())) {
+                && (++taken <= maxHops || step == steps.back())) {
                 m_events.insert(step);
                 addRound(step, {});
             }
@@ -182,7 +182,7 @@ private:
         }
         auto decided = result;
         const auto goesOn = [&](int hop) {
-            return isOperatorsWrite(result) ? step >= m_episode.id() : hop < mostHops;
+            return isOperatorsWrite(result) ? step >= m_episode.id() : hop < maxHops;
         };
         for (int hop = 0; goesOn(hop) && step && m_trace[step].kind == Is::Deliver; ++hop) {
             const auto send = analysis::requests::sendOf(m_trace, step);
@@ -283,10 +283,10 @@ private:
                 instants.insert(m_trace[id].at);
             }
         }
-        const auto least = std::max<Duration>(witness.latency / 12, std::chrono::milliseconds(20));
+        const auto minimum = std::max<Duration>(witness.latency / 12, std::chrono::milliseconds(20));
         for (auto from = instants.begin(), to = std::next(from); to != instants.end();
              from = to++) {
-            if (*to - *from >= least && (*to <= begin || *from >= begin + witness.latency)) {
+            if (*to - *from >= minimum && (*to <= begin || *from >= begin + witness.latency)) {
                 strand.waits.push_back({*from + Duration(1), *to - Duration(1)});
             }
         }

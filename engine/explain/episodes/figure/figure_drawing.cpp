@@ -49,12 +49,12 @@ std::ptrdiff_t breakOfStrand(const render::Strand& strand)
 std::vector<render::Drawing> bandsOf(const render::Strand& strand, double width,
                                      const render::TextMeasure& measure)
 {
-    constexpr double mostShrunk = 0.9;
+    constexpr double maxShrunk = 0.9;
     if (strand.rows.empty() || strand.lanes.empty()) {
         return {};
     }
     auto whole = render::drawStrand(strand, {width}, measure);
-    if (const double factor = width / whole.width; factor >= mostShrunk || strand.rows.size() < 2) {
+    if (const double factor = width / whole.width; factor >= maxShrunk || strand.rows.size() < 2) {
         whole.enlarge(factor, {});
         whole.width = width;
         whole.height = std::ceil(whole.height * factor);

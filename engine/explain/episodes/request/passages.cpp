@@ -161,10 +161,10 @@ void joinEqualPassages(std::vector<Passage>& all)
 
 /// What is too short to matter goes into its neighbour. So does a client's pause while the same
 /// wait goes on. The routine at both ends stays.
-void dropShortPassages(std::vector<Passage>& all, Duration least)
+void dropShortPassages(std::vector<Passage>& all, Duration minimum)
 {
     for (auto& each : all) {
-        if (each.length() < least) {
+        if (each.length() < minimum) {
             each.kind = Passage::Kind::Routine;
             each.faults.clear();
         }
@@ -184,7 +184,7 @@ void dropShortPassages(std::vector<Passage>& all, Duration least)
         joinEqualPassages(all);
     };
     drop(
-        [&](const Passage&, const Passage& each, const Passage&) { return each.length() < least; });
+        [&](const Passage&, const Passage& each, const Passage&) { return each.length() < minimum; });
     drop([](const Passage& before, const Passage& each, const Passage& after) {
         return each.kind == Passage::Kind::Routine && isPauseOfClient(before.main)
             && each.length() < before.length() && topicOfPassage(before) == topicOfPassage(after);
@@ -337,7 +337,7 @@ std::vector<Passage> passagesOf(std::span<const Leg> legs,
     const auto longest = std::ranges::max_element(all, {}, &Passage::length)->length();
     dropShortPassages(all, std::min((all.back().to - all.front().from) / 40, longest / 8));
     reviseRoutines(all, legs, longestRoutine);
-    while (all.size() > mostPassages) {
+    while (all.size() > maxSegmentGroups) {
         joinClosestPassages(all);
     }
     for (auto& each : all) {

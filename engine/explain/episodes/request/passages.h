@@ -56,7 +56,7 @@ struct Passage
 /// The words of JSON: "hindered".
 std::string_view toText(Passage::Kind);
 
-constexpr std::size_t mostPassages = 7;
+constexpr std::size_t maxSegmentGroups = 7;
 
 /// They cover the same time as the legs, without gaps. A message or a write that takes more
 /// than `longestRoutine` is told by itself.

@@ -339,7 +339,7 @@ RequestStory tellRequest(const analysis::requests::Analysis& facts, const Servic
     if (trace::capabilitiesOf(trace.about()).seesTimes) {
         story.passages =
             passagesOf(path.legs, facts.conditions(),
-                       std::max(story.usual, analysis::requests::Availability::leastPatience));
+                       std::max(story.usual, analysis::requests::Availability::minOutageThreshold));
     }
     for (auto each = story.passages.begin(); each != story.passages.end(); ++each) {
         // A routine tells no time-out, so the wait before it does.

@@ -51,7 +51,7 @@ private:
     // symptoms.cpp
     [[nodiscard]] Wording ofSymptoms() const;
     [[nodiscard]] std::vector<std::string> textsOf(std::vector<trace::Symptom>,
-                                                   std::size_t most) const;
+                                                   std::size_t maximum) const;
 
     // causes.cpp
     [[nodiscard]] std::string clause(const analysis::requests::Wait&) const;

@@ -21,10 +21,10 @@ const char* patternOfLevel(Symptom::Level level)
 } // namespace
 
 /// All have one name. The lost connections of a node are one sentence, and each is told once.
-std::vector<std::string> Narrator::textsOf(std::vector<Symptom> all, std::size_t most) const
+std::vector<std::string> Narrator::textsOf(std::vector<Symptom> all, std::size_t maximum) const
 {
     std::vector<std::string> texts;
-    while (!all.empty() && texts.size() < most) {
+    while (!all.empty() && texts.size() < maximum) {
         if (all.front().name != trace::disconnectedSymptom) {
             texts.push_back(m_words.said(all.front().text));
             all.erase(all.begin());

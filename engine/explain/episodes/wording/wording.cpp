@@ -101,18 +101,18 @@ std::string Narrator::sentence(const std::string& title) const
 
 std::string Narrator::listed(const std::vector<std::string>& all) const
 {
-    constexpr std::size_t most = 4;
+    constexpr std::size_t maximum = 4;
     if (all.size() < 2) {
         return all.empty() ? "?" : all.front();
     }
     auto list = all.front();
-    for (std::size_t i = 1; i + 1 < std::min(all.size(), most); ++i) {
+    for (std::size_t i = 1; i + 1 < std::min(all.size(), maximum); ++i) {
         list = say("{list}, {next}", {{"list", list}, {"next", all[i]}});
     }
-    return all.size() <= most
+    return all.size() <= maximum
         ? say("{list} and {last}", {{"list", list}, {"last", all.back()}})
         : say("{list} and {number} more",
-              {{"list", list}, {"number", render::grouped(all.size() - most + 1)}});
+              {{"list", list}, {"number", render::grouped(all.size() - maximum + 1)}});
 }
 
 std::string Narrator::names(std::span<const NodeId> nodes) const

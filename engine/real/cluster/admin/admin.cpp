@@ -61,7 +61,7 @@ public:
             m_answer.terms = *terms;
             m_connection->send(FrameKind::Control, m_question);
         } else if (const auto* part = std::get_if<CheckpointPart>(&*message)) {
-            if (m_answer.body.size() + part->bytes.size() > mostCheckpointBytes) {
+            if (m_answer.body.size() + part->bytes.size() > maxCheckpointBytes) {
                 return fail("expected a state of at most 1 GiB");
             }
             m_answer.body += part->bytes;

@@ -127,7 +127,7 @@ struct Need
 std::vector<Need> needsOf(const ClusterHealth& health, const std::vector<std::string>& voters,
                           const boost::json::value& told)
 {
-    constexpr std::size_t mostNeeds = 16;
+    constexpr std::size_t maxNeeds = 16;
     std::vector<Need> needs;
     const auto add = [&](const auto& isAmong, std::int64_t count) {
         Need need;
@@ -147,7 +147,7 @@ std::vector<Need> needsOf(const ClusterHealth& health, const std::vector<std::st
         const auto* among = each.find_pointer("/among", ignored);
         const auto* count = each.find_pointer("/count", ignored);
         if (among != nullptr && among->is_array() && count != nullptr && count->is_int64()
-            && needs.size() < mostNeeds) {
+            && needs.size() < maxNeeds) {
             const auto isNamed = [&](const MemberHealth& member) {
                 return std::ranges::count(among->get_array(), boost::json::value(member.name)) > 0;
             };

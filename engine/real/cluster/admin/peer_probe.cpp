@@ -25,7 +25,7 @@ bool isOfTheMember(Rejection code)
 std::vector<RunningPeer> probePeers(Hello hello, const TlsPtr& tls,
                                     const std::vector<MemberAddress>& members)
 {
-    constexpr std::size_t mostAsked = 1024;
+    constexpr std::size_t maxAsked = 1024;
     // Without a directory and with a boot of its own, it is accepted and never heard.
     hello.purpose = Purpose::Peer;
     hello.belongs.boot = randomSeed();
@@ -43,7 +43,7 @@ std::vector<RunningPeer> probePeers(Hello hello, const TlsPtr& tls,
     };
     const std::function<void(const MemberAddress&)> ask = [&](const MemberAddress& member) {
         const auto address = parseAddress(member.peer);
-        if (!address || member.id == hello.from || asked.size() == mostAsked
+        if (!address || member.id == hello.from || asked.size() == maxAsked
             || !asked.emplace(member.id, member.peer).second) {
             return;
         }

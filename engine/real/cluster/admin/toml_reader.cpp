@@ -13,7 +13,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-constexpr std::size_t mostFileBytes = std::size_t{1} << 20;
+constexpr std::size_t maxFileBytes = std::size_t{1} << 20;
 
 std::string_view nameOf(const toml::node& node)
 {
@@ -77,10 +77,10 @@ Result<TomlFile> TomlFile::read(const std::string& path)
     if (!in) {
         return Error{"cannot read the file", path};
     }
-    std::string text(mostFileBytes + 1, '\0');
+    std::string text(maxFileBytes + 1, '\0');
     in.read(text.data(), static_cast<std::streamsize>(text.size()));
     text.resize(static_cast<std::size_t>(in.gcount()));
-    if (text.size() > mostFileBytes) {
+    if (text.size() > maxFileBytes) {
         return Error{"expected a file of at most 1 MiB", path};
     }
     return parse(text, path);

@@ -149,14 +149,14 @@ private:
             if (m_plan.lasts != Duration::zero() && m_next - m_measured > m_plan.lasts) {
                 return std::nullopt; // This thread is late, and the timer of the end comes next.
             }
-            ask(leastBusy(), m_next);
+            ask(idlestClient(), m_next);
             m_next += m_plan.loop == node::Loop::Poisson ? m_dice.exponential(m_plan.interval)
                                                          : m_plan.interval;
         }
         return m_next;
     }
 
-    std::uint32_t leastBusy()
+    std::uint32_t idlestClient()
     {
         // Round robin over the clients; a free one, if there is any.
         const auto clients = m_plan.clients;
@@ -258,8 +258,8 @@ private:
     void prepare()
     {
         m_preparing = false;
-        constexpr std::uint32_t most = 256;
-        const auto wanted = std::min(m_plan.clients, most);
+        constexpr std::uint32_t maximum = 256;
+        const auto wanted = std::min(m_plan.clients, maximum);
         while (m_prepared.size() < wanted && !m_stopping) {
             m_prepared.push_back(m_plan.workload->body(m_asked + m_prepared.size()));
         }

@@ -18,7 +18,7 @@ namespace lightcone::real::cluster {
 namespace {
 
 /// How many requested states may wait for one explorer; each is a copy of the whole state.
-constexpr std::size_t mostInspected = 2;
+constexpr std::size_t maxPendingInspections = 2;
 
 } // namespace
 
@@ -222,7 +222,7 @@ private:
 
     Result<void> handle(const Inspect& inspect)
     {
-        if (inspect.topic == Topic::State && m_checkpoints.size() >= mostInspected) {
+        if (inspect.topic == Topic::State && m_checkpoints.size() >= maxPendingInspections) {
             say(CommandRejected{inspect.id,
                                 "the states that were requested before are still being sent"});
         } else if (inspect.topic == Topic::State) {
@@ -348,10 +348,10 @@ private:
     void sayPieces()
     {
         while (open() && !m_checkpoints.empty() && m_checkpoints.front().state->isReady
-               && m_connection->queued() < std::min(m_limits.window, 4 * mostPieceBytes)) {
+               && m_connection->queued() < std::min(m_limits.window, 4 * maxControlFrameBytes)) {
             auto& [id, state, begin] = m_checkpoints.front();
             const auto& bytes = state->bytes;
-            const auto size = std::min(mostPieceBytes, bytes.size() - begin);
+            const auto size = std::min(maxControlFrameBytes, bytes.size() - begin);
             const bool last = begin + size == bytes.size();
             const CheckpointPart piece{id, last, bytes.substr(begin, size)};
             begin += size;

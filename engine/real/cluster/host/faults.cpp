@@ -86,7 +86,7 @@ Result<void> Faults::known(const std::vector<NodeId>& nodes, const char* twice) 
 /// A rule without a name gets its number as its name.
 Result<void> Faults::admit(faults::network::AddRule& add)
 {
-    constexpr std::size_t mostRules = 1000;
+    constexpr std::size_t maxRules = 1000;
     const auto& rules = m_network.rules();
     for (const auto& node : {add.rule.from, add.rule.to}) {
         if (auto there = known({node.value_or(m_self)}, sameEnds); !there) {
@@ -101,8 +101,8 @@ Result<void> Faults::admit(faults::network::AddRule& add)
         return fail("expected a message rule's name of at most " + std::to_string(longestName)
                     + " bytes of UTF-8");
     }
-    if (rules.size() >= mostRules) {
-        return fail("there are " + std::to_string(mostRules) + " rules already");
+    if (rules.size() >= maxRules) {
+        return fail("there are " + std::to_string(maxRules) + " rules already");
     }
     ++m_rulesAdded;
     add.name = add.name.empty() ? std::to_string(m_rulesAdded) : add.name;

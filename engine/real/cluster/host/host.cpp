@@ -14,11 +14,11 @@ namespace lightcone::real::cluster {
 namespace {
 
 constexpr std::uint64_t faultsPurpose = 1;
-constexpr std::size_t mostParked = 1024;
-constexpr std::size_t mostAnswered = 4096;
+constexpr std::size_t maxQueuedRequests = 1024;
+constexpr std::size_t maxResponseHandlers = 4096;
 
 // A protocol passes a request on to other nodes, and its message must fit into a frame.
-constexpr std::size_t mostRequestBytes = LinkSettings{}.mostFrame - 4096;
+constexpr std::size_t maxRequestBytes = LinkSettings{}.maxFrameBytes - 4096;
 
 // The last free bytes of the log are reserved for elections.
 constexpr std::uint64_t electionReserve = std::uint64_t{128} << 10;
@@ -84,9 +84,9 @@ void Host::setPeerReport(NodeId peer, const PeerReport& report)
 
 std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) const
 {
-    if (bytes > mostRequestBytes) {
+    if (bytes > maxRequestBytes) {
         return fmt::format("the request has {} bytes, expected at most {}", bytes,
-                           mostRequestBytes);
+                           maxRequestBytes);
     }
     if (m_alarm.empty() && m_fullPeers.empty()) {
         return {};
@@ -336,15 +336,15 @@ Result<void> Host::askAnytime(RequestId id, BytesView body,
         ++m_counters.refused;
         return fail(std::move(why));
     }
-    if (m_parked.size() >= mostParked) {
-        return fail("the node is paused, and " + std::to_string(mostParked)
+    if (m_parked.size() >= maxQueuedRequests) {
+        return fail("the node is paused, and " + std::to_string(maxQueuedRequests)
                     + " requests wait already");
     }
     // A protocol may never answer a request, so the oldest waiting requests are dropped.
     m_answered[id] = std::move(answered);
     m_asked.push_back(id);
     while (!m_asked.empty()
-           && (m_answered.size() > mostAnswered || m_answered.count(m_asked.front()) == 0)) {
+           && (m_answered.size() > maxResponseHandlers || m_answered.count(m_asked.front()) == 0)) {
         m_answered.erase(m_asked.front());
         m_asked.pop_front();
     }
@@ -400,8 +400,8 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Du
 /// Removes requesters that have disconnected, whenever their number has doubled.
 void Host::forgetAskers()
 {
-    constexpr std::size_t least = 4096;
-    if (m_askers.size() > std::max(least, 2 * m_askersChecked)) {
+    constexpr std::size_t minimum = 4096;
+    if (m_askers.size() > std::max(minimum, 2 * m_askersChecked)) {
         std::erase_if(m_askers, [](const auto& each) { return each.second.expired(); });
         m_askersChecked = m_askers.size();
     }

@@ -14,20 +14,20 @@ namespace lightcone::real::cluster {
 namespace {
 
 // Limits the memory for messages that faults hold or delay.
-constexpr std::size_t mostHeldMessages = 100'000;
+constexpr std::size_t maxHeldMessages = 100'000;
 
-constexpr std::size_t mostAnswerBytes = LinkSettings{}.mostFrame - 1024;
+constexpr std::size_t maxResponseBytes = LinkSettings{}.maxFrameBytes - 1024;
 
 } // namespace
 
 node::Answer encodeAnswer(node::Answer answer, const node::Payload& body, Bytes& out)
 {
     body.encode(out);
-    if (out.size() <= mostAnswerBytes) {
+    if (out.size() <= maxResponseBytes) {
         return answer;
     }
     const auto why =
-        fmt::format("expected at most {} bytes, found {}", mostAnswerBytes, out.size());
+        fmt::format("expected at most {} bytes, found {}", maxResponseBytes, out.size());
     out = describe::toBytes(node::Refusal{refusalText(RefusalCause::LargeAnswer, why)});
     return node::Answer::Refused;
 }
@@ -130,7 +130,7 @@ void Host::leave(const Outgoing& outgoing)
 
 void Host::detain(Outgoing outgoing, const faults::network::Fate& fate)
 {
-    if (m_held.size() + m_delayed.size() >= mostHeldMessages) {
+    if (m_held.size() + m_delayed.size() >= maxHeldMessages) {
         dropped(outgoing, trace::DropReason::Rule);
         return;
     }

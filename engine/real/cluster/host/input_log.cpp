@@ -144,12 +144,12 @@ KeptState InputLog::oldestState() const
 
 bool InputLog::isSmall(const KeptState& kept) const
 {
-    constexpr std::size_t most = std::size_t{128} << 10;
+    constexpr std::size_t maximum = std::size_t{128} << 10;
     const auto& node = kept.standing.node;
-    return storedBytes() + (node ? estimatedBytes(node->object()) : 0) <= most;
+    return storedBytes() + (node ? estimatedBytes(node->object()) : 0) <= maximum;
 }
 
-EncodedEntries InputLog::read(std::uint64_t from, std::size_t mostBytes) const
+EncodedEntries InputLog::read(std::uint64_t from, std::size_t maxBytes) const
 {
     check(from >= oldest(), "an entry that is not forgotten yet");
     EncodedEntries stretch{from, 0, {}};
@@ -160,7 +160,7 @@ EncodedEntries InputLog::read(std::uint64_t from, std::size_t mostBytes) const
     for (--block; block != m_blocks.end(); ++block) {
         const auto skip = std::max(from, block->first) - block->first;
         const auto begin = skip == 0 ? 0 : block->ends[skip - 1];
-        const auto room = mostBytes - std::min(mostBytes, stretch.entries.size());
+        const auto room = maxBytes - std::min(maxBytes, stretch.entries.size());
         // At least one entry, or a large one would block a reader forever.
         auto end = std::ranges::upper_bound(block->ends, begin + room) - block->ends.begin();
         if (std::cmp_less_equal(end, skip)) {

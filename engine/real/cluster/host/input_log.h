@@ -118,7 +118,7 @@ public:
 
     /// Entries starting with number `from`, as many as fit into `mostBytes`, but at least one if
     /// there is any. `from` must not be below oldest().
-    [[nodiscard]] EncodedEntries read(std::uint64_t from, std::size_t mostBytes) const;
+    [[nodiscard]] EncodedEntries read(std::uint64_t from, std::size_t maxBytes) const;
 
     /// Bytes of entries that are kept.
     [[nodiscard]] std::size_t size() const { return m_size; }

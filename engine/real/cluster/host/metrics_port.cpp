@@ -34,7 +34,7 @@ public:
                 self->m_pause.async_wait([self](const Code&) { self->accept(); });
                 return;
             }
-            if (self->m_open < mostOpen) {
+            if (self->m_open < maxConnections) {
                 self->serve(std::move(socket));
             }
             self->accept();
@@ -48,8 +48,8 @@ public:
     }
 
 private:
-    static constexpr std::size_t mostOpen = 16;
-    static constexpr std::size_t mostRequestBytes = 8192;
+    static constexpr std::size_t maxConnections = 16;
+    static constexpr std::size_t maxRequestBytes = 8192;
     static constexpr auto patience = std::chrono::seconds(5);
 
     struct Exchange
@@ -82,7 +82,7 @@ private:
                 [exchange](const Code&, std::size_t) { exchange->deadline.cancel(); });
         };
         boost::asio::async_read_until(exchange->socket,
-                                      boost::asio::dynamic_buffer(exchange->text, mostRequestBytes),
+                                      boost::asio::dynamic_buffer(exchange->text, maxRequestBytes),
                                       "\r\n\r\n", onRequest);
     }
 

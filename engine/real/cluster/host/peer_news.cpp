@@ -13,7 +13,7 @@ namespace lightcone::real::cluster {
 namespace {
 
 /// Far more than any cluster has members.
-constexpr std::size_t mostReplacedDisks = 4096;
+constexpr std::size_t maxReplacedDisks = 4096;
 
 std::uint64_t hashOfParameterText(const std::string& text)
 {
@@ -98,7 +98,7 @@ std::vector<NodeId> PeerNews::learn(const std::map<NodeId, std::int64_t>& replac
     std::vector<NodeId> members;
     for (const auto& [member, when] : replaced) {
         if (when > replacedIn(m_own.disks, member)
-            && m_own.disks.replaced.size() < mostReplacedDisks) {
+            && m_own.disks.replaced.size() < maxReplacedDisks) {
             m_own.disks.replaced[member] = when;
             m_own.isStored = false;
             members.push_back(member);

@@ -14,7 +14,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-constexpr std::size_t mostDigests = 16;
+constexpr std::size_t maxDigests = 16;
 
 // Under load a node takes a digest after this time, or after this many times the cost of one.
 constexpr Duration betweenDigests = std::chrono::seconds(1);
@@ -155,7 +155,7 @@ void ReplicaCheck::collectHash()
     m_cost = std::min(took, 2 * m_cost + betweenDigests / costsBetweenDigests);
     m_restsUntil = steadyNow() + costsOfRest * m_cost - betweenDigests / 4;
     auto& newest = m_digests.newest;
-    if (newest.size() == mostDigests) {
+    if (newest.size() == maxDigests) {
         newest.erase(newest.begin());
     }
     newest.push_back(digest);
@@ -197,7 +197,7 @@ Result<void> ReplicaCheck::hear(const node::Member& member, BytesView digests)
     peer.name = member.name;
     std::vector<Digest> differing;
     const std::span all(heard.newest);
-    for (const auto& theirs : all.last(std::min(all.size(), mostDigests))) {
+    for (const auto& theirs : all.last(std::min(all.size(), maxDigests))) {
         const auto* mine = own(theirs.index, theirs.history);
         if (mine != nullptr && mine->hash != theirs.hash) {
             differing.push_back(theirs);

@@ -41,7 +41,7 @@ void readField(const boost::json::value& json, std::vector<trace::Symptom>& into
             }
             return found;
         };
-        if (!text("name").empty() && into.size() < trace::mostSymptoms) {
+        if (!text("name").empty() && into.size() < trace::maxSymptoms) {
             into.push_back({text("name"), "", text("peer"), text("text"),
                             text("level") == toText(Level::Alarm) ? Level::Alarm : Level::Warning});
         }

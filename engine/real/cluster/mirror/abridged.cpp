@@ -62,9 +62,9 @@ Value elementsOf(const Layout& layout, const void* container, std::size_t first,
 /// A power of two, so that neighbouring states keep the same elements.
 std::size_t keptElements(const Layout& layout, const void* container)
 {
-    constexpr std::size_t mostBytes = std::size_t{256} << 10;
+    constexpr std::size_t maxBytes = std::size_t{256} << 10;
     const auto each = cluster::estimatedBytes({&layout, container}) / (layout.count(container) + 1);
-    return std::bit_floor(std::clamp<std::size_t>(mostBytes / (each + 1), 16, 512));
+    return std::bit_floor(std::clamp<std::size_t>(maxBytes / (each + 1), 16, 512));
 }
 
 Value abridgedRecord(const Layout& layout, const void* record)

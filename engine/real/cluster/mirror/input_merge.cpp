@@ -119,14 +119,14 @@ void InputMerge::watermark(NodeId node, const cluster::Watermark& mark, Duration
     }
     // A node that no message has reached knows nothing of faster clocks.
     const auto slowness = m_fastest - *log->hybridAhead;
-    const auto corrected = slowness < leastClockError ? time : time + believable(slowness.count());
+    const auto corrected = slowness < minClockError ? time : time + believable(slowness.count());
     resume(*log, mark.time, NodeClock::Reading({corrected, 0}), now);
     log->known = std::max(log->known, mark.time);
     endFilling(*log, now);
     if (now < log->lagsUntil) {
         return;
     }
-    if (slowness < leastClockError) {
+    if (slowness < minClockError) {
         m_clock.watermark(node, {time, 0}, now);
     } else {
         m_clock.forget(node);
@@ -182,7 +182,7 @@ bool InputMerge::hasCaughtUp() const
 
 Duration InputMerge::behind(Duration now) const
 {
-    Duration most{};
+    Duration maximum{};
     for (const auto& log : m_logs) {
         if (!log.items.empty()) {
             const auto& oldest = log.items.front();
@@ -190,10 +190,10 @@ Duration InputMerge::behind(Duration now) const
             const bool isEntry = oldest.past && std::holds_alternative<InputRecorded>(oldest.what);
             const Duration span(isEntry ? newest.reading.corrected() - oldest.reading.corrected()
                                         : 0);
-            most = std::max({most, now - oldest.came, now - newest.came + span});
+            maximum = std::max({maximum, now - oldest.came, now - newest.came + span});
         }
     }
-    return most;
+    return maximum;
 }
 
 Instant InputMerge::quietUntil(const World& world, Duration now) const
@@ -502,7 +502,7 @@ Input InputMerge::pop(NodeLog& log, const World& world)
     }
     if (time != 0 && !std::exchange(m_dated, true)) {
         m_began = believable(
-            time - (std::chrono::abs(m_fastest) < leastClockError ? 0 : m_fastest.count()));
+            time - (std::chrono::abs(m_fastest) < minClockError ? 0 : m_fastest.count()));
     }
     if (m_dated) {
         input.offset = item.offset ? item.offset : std::exchange(log.offset, std::nullopt);

@@ -316,7 +316,7 @@ bool InputMerge::placeEnd(NodeLog& log, const World& world, Duration now)
     end->placed = true;
     moveBehindSignsOfLife(log, *end, world);
     const auto earliest = instantOf(log, *end);
-    if (latest - earliest >= leastClockError || trace::crashIntervalIn(ended->why)) {
+    if (latest - earliest >= minClockError || trace::crashIntervalIn(ended->why)) {
         ended->why = trace::crashIntervalNote(std::max(latest - earliest, Duration{}));
     }
     const auto isAbsence = [](const Item& item) { return beginsAbsence(item.what); };
@@ -378,7 +378,7 @@ std::optional<Input> InputMerge::chooseAgain(const World& world)
         auto* sender = find(message->from);
         if (sender == nullptr || sender->items.empty() || world.needNotWait(*message)
             || sender->items.front().time >= best->items.front().time
-            || keyOf(*sender).first > at + leastClockError) {
+            || keyOf(*sender).first > at + minClockError) {
             break;
         }
         best = sender;

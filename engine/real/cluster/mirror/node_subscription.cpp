@@ -49,8 +49,8 @@ Result<bool> NodeSubscription::hear(cluster::NodeMessage& word, Duration now, st
 Result<bool> NodeSubscription::hear(const cluster::CheckpointPart& piece, Duration now)
 {
     m_merge->touch(m_node, now);
-    if (m_pieces.size() + piece.bytes.size() > cluster::mostCheckpointBytes) {
-        return fail(fmt::format("its state is larger than {} bytes", cluster::mostCheckpointBytes));
+    if (m_pieces.size() + piece.bytes.size() > cluster::maxCheckpointBytes) {
+        return fail(fmt::format("its state is larger than {} bytes", cluster::maxCheckpointBytes));
     }
     m_pieces += piece.bytes;
     if (!piece.last) {

@@ -13,8 +13,8 @@ using std::chrono::seconds;
 
 /// The largest plausible delay between an input's hybrid time and its arrival: nodes send in
 /// batches, and networks are slow at times.
-constexpr Duration mostBehind = milliseconds(500);
-constexpr Duration mostAhead = milliseconds(20);
+constexpr Duration maxBehind = milliseconds(500);
+constexpr Duration maxAhead = milliseconds(20);
 
 /// When the hybrid times of all nodes differ by this much for this long, somebody has set a clock.
 constexpr Duration clocksApart = seconds(1);
@@ -31,14 +31,14 @@ constexpr Duration betweenReadings = milliseconds(100);
 
 std::int64_t believable(std::int64_t nanoseconds)
 {
-    constexpr std::int64_t most = Duration(std::chrono::years(130)).count();
-    return std::clamp<std::int64_t>(nanoseconds, 0, most);
+    constexpr std::int64_t maximum = Duration(std::chrono::years(130)).count();
+    return std::clamp<std::int64_t>(nanoseconds, 0, maximum);
 }
 
 std::int64_t NodeClock::Reading::corrected(Duration behind) const
 {
     const Duration error(m_zero ? believable(*m_zero + m_monotonic) - m_hybrid : 0);
-    if (m_own && behind >= leastClockError && error < behind / 2) {
+    if (m_own && behind >= minClockError && error < behind / 2) {
         return believable(m_hybrid + believable(behind.count()));
     }
     return error > betweenReadings ? m_hybrid + error.count() : m_hybrid;
@@ -100,7 +100,7 @@ Instant RunClock::at(const cluster::HybridTime& time, Duration came, bool past, 
         return hybrid;
     }
     const auto ours = now(came);
-    return std::clamp(hybrid, ours - delay - mostBehind, ours + mostAhead);
+    return std::clamp(hybrid, ours - delay - maxBehind, ours + maxAhead);
 }
 
 void RunClock::watermark(NodeId node, const cluster::HybridTime& time, Duration came)
@@ -130,14 +130,14 @@ void RunClock::beginEarlier(Duration by)
 
 void RunClock::agree(Duration came)
 {
-    auto least = Duration::max();
-    auto most = Duration::min();
+    auto minimum = Duration::max();
+    auto maximum = Duration::min();
     for (const auto& [node, ahead] : m_ahead) {
-        least = std::min(least, ahead);
-        most = std::max(most, ahead);
+        minimum = std::min(minimum, ahead);
+        maximum = std::max(maximum, ahead);
     }
     // All clocks are ahead by at least `least`, or all are behind by at least -most.
-    const auto apart = least > Duration::zero() ? least : std::min(most, Duration::zero());
+    const auto apart = minimum > Duration::zero() ? minimum : std::min(maximum, Duration::zero());
     if (apart < clocksApart && apart > -clocksApart) {
         m_apartSince.reset();
         // A delay can only make them look behind. That may also be drift, so follow it slowly.

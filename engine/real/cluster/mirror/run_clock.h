@@ -13,7 +13,7 @@
 
 namespace lightcone::real::cluster::mirror {
 
-using trace::leastClockError;
+using trace::minClockError;
 
 /// A time of another machine, limited so that sums of a few such times cannot overflow.
 std::int64_t believable(std::int64_t nanoseconds);

@@ -51,7 +51,7 @@ NodeState World::conditionOf(NodeId id) const
     state.unsyncedWrites = member->writing.size();
     // A busy connection makes a clock look a little behind.
     const bool isOff =
-        member->offset > Duration::zero() || -member->offset >= trace::leastClockError;
+        member->offset > Duration::zero() || -member->offset >= trace::minClockError;
     state.clockOffset = (isOff ? member->offset : Duration::zero()) + member->clock.offset;
     state.clockRate = member->clock.rate;
     state.disk = sim::toText(member->diskCondition);

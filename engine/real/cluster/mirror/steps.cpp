@@ -25,11 +25,11 @@ constexpr Duration longestOvertaking = std::chrono::seconds(10);
 
 /// The most messages whose arrival is known before their sending. This happens only when their
 /// sender is unreachable.
-constexpr std::size_t mostEarly = 65536;
+constexpr std::size_t maxEarlyMessages = 65536;
 
 /// Beyond this number, operations without an answer are dropped.
-constexpr std::size_t mostOperations = 16384;
-constexpr std::size_t mostFinished = 1 << 20;
+constexpr std::size_t maxOperations = 16384;
+constexpr std::size_t maxFinishedClients = 1 << 20;
 
 } // namespace
 
@@ -84,7 +84,7 @@ EventId World::arrived(NodeId from, const cluster::MessageName& name, NodeId to,
         return each.rule.action == sim::RuleAction::Duplicate;
     });
     if (auto flight = m_flights.extract(name)) {
-        if (copies && m_copied.size() < mostEarly) {
+        if (copies && m_copied.size() < maxEarlyMessages) {
             m_copied.emplace(name, flight.mapped().send);
         }
         return flight.mapped().send;
@@ -104,7 +104,7 @@ EventId World::arrived(NodeId from, const cluster::MessageName& name, NodeId to,
     }
     if (sender != nullptr && sender->known
         && std::pair(name.incarnation, name.step) > std::pair(sender->incarnation, sender->entry)
-        && m_early.size() < mostEarly) {
+        && m_early.size() < maxEarlyMessages) {
         m_early.insert(name);
     }
     return record(sink, [&] {
@@ -216,7 +216,7 @@ EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body
     const auto finished = m_finished.find(id.client);
     const bool over = finished != m_finished.end() && id.sequence <= finished->second;
     if (!over) {
-        if (m_operations.size() >= mostOperations && !m_operations.contains(id)) {
+        if (m_operations.size() >= maxOperations && !m_operations.contains(id)) {
             m_operations.erase(m_operations.begin());
         }
         auto& operation = m_operations[id];
@@ -496,7 +496,7 @@ void World::answered(const Outgoing& outgoing, NodeId by, trace::Sink* sink)
         return event;
     });
     m_operations.erase(operation);
-    if (m_finished.size() >= mostFinished) {
+    if (m_finished.size() >= maxFinishedClients) {
         m_finished.clear();
     }
     auto& newest = m_finished[request.client];
@@ -512,10 +512,10 @@ void World::arm(Member& member, node::TimerId id, Duration after, EventId cause)
     const auto own = static_cast<double>(std::max(after, Duration::zero()).count());
     const auto rate = member.clock.rate;
     const auto real = rate > 0 && rate != 1 ? own / rate : own;
-    constexpr double most = 1e18;
+    constexpr double maximum = 1e18;
     found->cause = cause;
     found->armed = m_now;
-    found->due = m_now + Duration(static_cast<std::int64_t>(std::min(real, most)));
+    found->due = m_now + Duration(static_cast<std::int64_t>(std::min(real, maximum)));
 }
 
 void World::judge(Member& member, EventId event, bool boots, trace::Sink* sink)

@@ -127,13 +127,13 @@ void World::take(const Input& input, trace::Sink* sink)
 void World::tellClock(Member& member, trace::Sink* sink)
 {
     const auto offset = member.offset;
-    if (std::chrono::abs(offset - member.toldOffset) < leastClockError) {
+    if (std::chrono::abs(offset - member.toldOffset) < minClockError) {
         return;
     }
     member.toldOffset = offset;
     const auto size = std::chrono::abs(offset);
     note(member.id, {},
-         size < leastClockError
+         size < minClockError
              ? std::string("its clock agrees with the explorer's")
              : fmt::format("its clock is {} {} the explorer's, and its times are corrected",
                            toText(size), offset > Duration::zero() ? "ahead of" : "behind"),

@@ -36,7 +36,7 @@ namespace formats = trace::formats;
 constexpr std::string_view flightMark("\x89LCFLT\r\n", 8);
 
 /// Far more than a recorder writes into two parts.
-constexpr std::uint64_t mostFlightEvents = 16'000'000;
+constexpr std::uint64_t maxFlightEvents = 16'000'000;
 
 /// inputShape() of releases 0.2 to 0.5. They lack the last kinds of Input.
 constexpr std::uint64_t inputShapeWithoutDeadlines = 0x17315EB394E69FD4ULL;
@@ -179,17 +179,17 @@ private:
 
 /// Repeats at most so many inputs of a part, after those of the part before it, if that is given.
 session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader& part,
-                                const Progress& progress, std::optional<std::uint64_t> most = {})
+                                const Progress& progress, std::optional<std::uint64_t> maximum = {})
 {
     mirror::MirroredRun mirrored(plan.plan);
     mirror::Audit audit;
     const auto take = [&](mirror::Input& input) {
         // Up to release 0.5, late inputs stood where they arrived.
         input.at = std::max(input.at, mirrored.world().inputTime());
-        if (mirrored.inputs() == most || mirrored.world().last().value > mostFlightEvents) {
+        if (mirrored.inputs() == maximum || mirrored.world().last().value > maxFlightEvents) {
             return false;
         }
-        if (plan.exact || most) {
+        if (plan.exact || maximum) {
             mirrored.take(input);
         } else {
             audit.take(input, mirrored);
@@ -214,7 +214,7 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
     }
     session::Recording recording{mirrored.trace(),
                                  std::make_shared<mirror::MirroredStates>(mirrored.view())};
-    if (mirrored.inputs() == most) {
+    if (mirrored.inputs() == maximum) {
         recording.damage = fmt::format("this build diverges from the recorded nodes after event "
                                        "{}; use release 0.2 to open the rest",
                                        mirrored.trace()->size());

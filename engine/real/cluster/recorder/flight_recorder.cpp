@@ -6,8 +6,8 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-constexpr std::size_t mostUnflushed = std::size_t{1} << 20;
-constexpr std::uint64_t leastLargePart = std::uint64_t{1} << 20;
+constexpr std::size_t maxUnflushedBytes = std::size_t{1} << 20;
+constexpr std::uint64_t minLargePartBytes = std::uint64_t{1} << 20;
 
 } // namespace
 
@@ -41,7 +41,7 @@ void FlightRecorder::record(const mirror::Input& input, const mirror::World& wor
 {
     if (m_part) {
         m_part->append(input, world);
-        if (m_part->waitingBytes() > mostUnflushed || m_part->isFull()) {
+        if (m_part->waitingBytes() > maxUnflushedBytes || m_part->isFull()) {
             flush();
         }
     }
@@ -58,8 +58,8 @@ bool FlightRecorder::isPartDue(std::uint64_t events) const
     const auto headBytes = m_part->headBytes();
     return m_isRewound
         || events - m_partBegan >= settings.partEvents * (inputBytes < headBytes ? 4 : 1)
-        || inputBytes > settings.mostBytes / 8
-        || m_part->size() > std::max(settings.mostBytes / 2, leastLargePart) + 2 * headBytes;
+        || inputBytes > settings.maxBytes / 8
+        || m_part->size() > std::max(settings.maxBytes / 2, minLargePartBytes) + 2 * headBytes;
 }
 
 void FlightRecorder::writeInputs()

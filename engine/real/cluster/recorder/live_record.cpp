@@ -31,7 +31,7 @@ void LiveQueryView::update(const mirror::World& world)
 
 LiveRecord::LiveRecord(const scenario::parser::PlanPtr& plan,
                        const session::WatchSettings& settings, const std::string& cluster)
-    : m_mostEvents(settings.mostEvents)
+    : m_maxEvents(settings.maxEvents)
     , m_mirrored(std::make_unique<mirror::MirroredRun>(plan))
     , m_recorder(settings, cluster)
     , m_stretches(m_recorder.folder(), [this](const session::Stretch& stretch) {
@@ -107,9 +107,9 @@ void LiveRecord::finishRebuild()
 
 bool LiveRecord::shorten(bool needed)
 {
-    const auto quarter = m_mostEvents / 4;
-    const auto most = needed || m_stretches.waits() ? 4 * m_mostEvents : m_mostEvents;
-    if (m_mirrored->trace()->size() + quarter < most) {
+    const auto quarter = m_maxEvents / 4;
+    const auto maximum = needed || m_stretches.waits() ? 4 * m_maxEvents : m_maxEvents;
+    if (m_mirrored->trace()->size() + quarter < maximum) {
         if (m_next && m_next->trace()->size() > 2 * quarter) {
             m_next.reset();
         }

@@ -83,7 +83,7 @@ private:
     static Result<void> save(const mirror::MirroredView&, const session::Stretch&,
                              const std::filesystem::path&);
 
-    std::uint64_t m_mostEvents;
+    std::uint64_t m_maxEvents;
     std::unique_ptr<mirror::MirroredRun> m_mirrored;
     std::unique_ptr<mirror::MirroredRun> m_next; ///< grows beside m_mirrored before it replaces it
     std::unique_ptr<mirror::MirroredRun> m_rebuilt;

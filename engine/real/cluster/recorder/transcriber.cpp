@@ -11,7 +11,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-constexpr std::size_t mostAwaitedState = std::size_t{2} << 20;
+constexpr std::size_t maxAwaitedStateBytes = std::size_t{2} << 20;
 
 /// An input costs this much even if its node's state is all shared.
 constexpr std::uint64_t minCostPerInput = std::uint64_t{64} << 10;
@@ -42,7 +42,7 @@ Transcriber::Transcriber(const scenario::parser::PlanPtr& plan, std::uint64_t ma
 
 void Transcriber::add(const mirror::Input& input, const mirror::World& world)
 {
-    if (mirror::stateBytesIn(input) > mostAwaitedState) {
+    if (mirror::stateBytesIn(input) > maxAwaitedStateBytes) {
         if (const auto light = world.withoutStates(input)) {
             seal();
             append(*light, world);
@@ -94,11 +94,11 @@ Bytes Transcriber::advance()
     }
     auto blocks = written();
     if (!m_waiting.empty()) {
-        constexpr std::size_t leastForAThread = 4096;
+        constexpr std::size_t minForAThread = 4096;
         m_mayLag = hasLargeState() || std::ranges::any_of(m_waiting, [](const Batch& each) {
-                       return each.lender || each.inputs.size() > mostAwaitedState;
+                       return each.lender || each.inputs.size() > maxAwaitedStateBytes;
                    });
-        const bool isLittle = !m_mayLag && m_waiting.front().inputs.size() < leastForAThread;
+        const bool isLittle = !m_mayLag && m_waiting.front().inputs.size() < minForAThread;
         m_work = std::async(isLittle ? std::launch::deferred : std::launch::async,
                             &Transcriber::transcribe, this, std::exchange(m_waiting, {}));
     }
@@ -135,7 +135,7 @@ void Transcriber::transcribe(std::vector<Batch> batches)
 
 bool Transcriber::hasLargeState() const
 {
-    return m_transcript.world().largestState() > mostAwaitedState;
+    return m_transcript.world().largestState() > maxAwaitedStateBytes;
 }
 
 Bytes Transcriber::written()

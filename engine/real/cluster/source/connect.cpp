@@ -260,7 +260,7 @@ Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const
     }
     if (const auto left = session::memoryLeft()) {
         constexpr std::uint64_t memoryPerStateByte = 8; // with disks, keyframes and the recorder
-        cluster.wanted.mostStateBytes = std::min(plan.mostStateBytes, *left / memoryPerStateByte);
+        cluster.wanted.maxStateBytes = std::min(plan.maxStateBytes, *left / memoryPerStateByte);
     }
     return liveSession(std::move(cluster));
 }

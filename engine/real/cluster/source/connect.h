@@ -53,7 +53,7 @@ struct ConnectPlan
     std::vector<std::string> peers{}; ///< peer ports, if they are given too
 
     /// If the states of all nodes together are larger, only their status is read.
-    std::uint64_t mostStateBytes = 500'000'000;
+    std::uint64_t maxStateBytes = 500'000'000;
 };
 
 /// Reads a cluster.toml, as `lightcone-node init` writes it for observers and operators. The error

@@ -13,7 +13,7 @@ namespace lightcone::real::cluster {
 namespace {
 
 /// Inputs wait almost that long for a silent node.
-constexpr Duration leastBehind = std::chrono::milliseconds(2500);
+constexpr Duration minReportedLag = std::chrono::milliseconds(2500);
 
 bool wasCutBothWays(const trace::Trace& trace, NodeId a, NodeId b)
 {
@@ -32,7 +32,7 @@ void LiveSource::begin()
 {
     const auto& wanted = m_cluster.wanted;
     m_report = m_cluster.monitor->report();
-    m_following = followingFor(m_report.health.value(), wanted.mostStateBytes, wanted.fromOldest);
+    m_following = followingFor(m_report.health.value(), wanted.maxStateBytes, wanted.fromOldest);
     if (m_following.kind != session::Following::Kind::PollsOnly) {
         for (const auto& member : m_cluster.members) {
             m_connections.push_back(std::make_unique<NodeConnection>(*this, member));
@@ -95,7 +95,7 @@ void LiveSource::showPolls(bool shows)
 {
     const auto trigger = stretches().status().trigger;
     auto settings = m_cluster.wanted.watch;
-    settings.mostEvents /= 10; // each poll keeps a state
+    settings.maxEvents /= 10; // each poll keeps a state
     settings.partEvents /= 10;
     const auto now = realTime();
     m_polled = shows
@@ -145,8 +145,8 @@ void LiveSource::takeReport()
         report(std::move(injected));
     }
     // The limit for older releases is only about the moment of subscribing.
-    if (const auto now = followingFor(health, m_cluster.wanted.mostStateBytes, false);
-        m_following.kind != session::Following::Kind::PollsOnly && now.mostBytes != mostOfRelease) {
+    if (const auto now = followingFor(health, m_cluster.wanted.maxStateBytes, false);
+        m_following.kind != session::Following::Kind::PollsOnly && now.maxBytes != maxLegacyDirectoryBytes) {
         m_following.bytes = now.bytes;
         m_givesUp = now.kind == session::Following::Kind::PollsOnly ? now : m_givesUp;
     }
@@ -266,7 +266,7 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint
 /// The run heals a link when one end reports that. The other end may have missed the order.
 void LiveSource::repeatLastingCuts(const ClusterHealth& health)
 {
-    constexpr int leastPolls = 4; // the status and the steps do not arrive together
+    constexpr int minPolls = 4; // the status and the steps do not arrive together
     std::set<std::pair<NodeId, NodeId>> cuts;
     const auto add = [&](NodeId from, NodeId to) {
         if (world().follows(from) && world().follows(to) && !world().network().isCut(from, to)) {
@@ -290,7 +290,7 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
     const bool differs =
         !cuts.empty() && !m_full && m_merge.hasCaughtUp() && behind() == Duration::zero();
     m_pollsWithOtherCuts = differs ? m_pollsWithOtherCuts + 1 : 0;
-    while (m_pollsWithOtherCuts >= leastPolls && !cuts.empty()) {
+    while (m_pollsWithOtherCuts >= minPolls && !cuts.empty()) {
         const auto link = cuts.extract(cuts.begin()).value();
         const bool isOneWay = cuts.erase({link.second, link.first}) == 0;
         const faults::network::Cut cut{
@@ -306,11 +306,11 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
 /// Inputs wait here, and on a slow network also at the nodes.
 Duration LiveSource::behind()
 {
-    auto most = m_merge.behind(realTime());
+    auto maximum = m_merge.behind(realTime());
     for (const auto& connection : m_connections) {
-        most = std::max(most, connection->behind());
+        maximum = std::max(maximum, connection->behind());
     }
-    return most < leastBehind || m_full ? Duration::zero() : most;
+    return maximum < minReportedLag || m_full ? Duration::zero() : maximum;
 }
 
 std::string LiveSource::controlOf(const MemberAddress& member) const

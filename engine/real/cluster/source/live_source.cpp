@@ -29,9 +29,9 @@ constexpr Duration awayIdleSnapshots = std::chrono::seconds(15);
 constexpr Duration betweenRecorderFlushes = milliseconds(500);
 
 /// With more inputs waiting, the sockets are not read. The nodes then keep their entries.
-constexpr std::size_t mostWaitingInputs = 200'000;
+constexpr std::size_t maxWaitingInputs = 200'000;
 
-constexpr std::size_t mostMemory = std::size_t{2} << 30;
+constexpr std::size_t maxMemoryBytes = std::size_t{2} << 30;
 
 std::vector<NodeId> idsOf(const scenario::parser::Plan& plan, bool onlyServers)
 {
@@ -47,7 +47,7 @@ std::vector<NodeId> idsOf(const scenario::parser::Plan& plan, bool onlyServers)
 /// Why a run cannot record more events.
 std::optional<std::string> whyFull(const mirror::MirroredRun& mirrored)
 {
-    if (mirrored.vault().inMemory() + mirrored.logInMemory() >= mostMemory) {
+    if (mirrored.vault().inMemory() + mirrored.logInMemory() >= maxMemoryBytes) {
         return fmt::format("{} has no space left for older events",
                            mirrored.vault().folder().string());
     }
@@ -108,12 +108,12 @@ struct LiveView final : session::SourceView
 
 } // namespace
 
-void SocketLoop::sleep(Duration most)
+void SocketLoop::sleep(Duration maximum)
 {
     const auto busy = boost::asio::make_work_guard(io); // also when no socket is open
     io.restart();
-    if (most > Duration{}) {
-        io.run_for(most);
+    if (maximum > Duration{}) {
+        io.run_for(maximum);
         return;
     }
     const auto end = steadyNow() + session::sliceTime;
@@ -238,7 +238,7 @@ bool LiveSource::listen()
             invalidate();
         } else if (takesLong
                    || (count % 64 == 0 && time >= end
-                       && (m_merge.isRebuilding() || m_merge.waiting() < mostWaitingInputs))) {
+                       && (m_merge.isRebuilding() || m_merge.waiting() < maxWaitingInputs))) {
             return true;
         }
     }
@@ -251,7 +251,7 @@ void LiveSource::take(const mirror::Input& input, bool takesLong)
         // Inputs get their times as they arrive, so the sockets are read meanwhile.
         auto taken = std::async(std::launch::async, [&] { m_record.take(input); });
         while (taken.wait_for(milliseconds(1)) != std::future_status::ready
-               && m_merge.waiting() < mostWaitingInputs) {
+               && m_merge.waiting() < maxWaitingInputs) {
             m_loop->sleep({});
         }
         taken.get();

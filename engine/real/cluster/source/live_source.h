@@ -48,7 +48,7 @@ struct SocketLoop final : session::EventLoop
 {
     boost::asio::io_context io{1};
 
-    void sleep(Duration most) override;
+    void sleep(Duration maximum) override;
     void wake() override;
 };
 

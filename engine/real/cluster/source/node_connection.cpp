@@ -54,7 +54,7 @@ void LiveSource::NodeConnection::dial()
                                 source.m_cluster.wanted.token);
     plan.hello.to = member.id;
     plan.seed = member.id.value;
-    plan.redial.most = std::chrono::milliseconds(250); // the run waits for a restarted node
+    plan.redial.maxDelay = std::chrono::milliseconds(250); // the run waits for a restarted node
     m_explorer.emplace(source.m_loop->io.get_executor(), std::move(plan), *this);
     m_explorer->start();
 }

@@ -113,10 +113,10 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report& report)
     return nodes;
 }
 
-session::Following followingFor(const ClusterHealth& health, std::uint64_t mostBytes,
+session::Following followingFor(const ClusterHealth& health, std::uint64_t maxBytes,
                                 bool fromOldest)
 {
-    constexpr std::uint64_t mostCopied = 16'000'000; // within a heartbeat
+    constexpr std::uint64_t maxCopied = 16'000'000; // within a heartbeat
     // So much is repeated in well under a second.
     constexpr std::uint64_t quickBytes = 2'000'000;
     constexpr std::uint64_t quickInputs = 50'000;
@@ -128,25 +128,25 @@ session::Following followingFor(const ClusterHealth& health, std::uint64_t mostB
     bool isLarge = false;
     for (const auto& member : health.members) {
         const auto& status = member.status;
-        if (status.stateBytes < 0 && count(status.dataBytes) > mostOfRelease) {
+        if (status.stateBytes < 0 && count(status.dataBytes) > maxLegacyDirectoryBytes) {
             return {
-                session::Following::Kind::PollsOnly, {}, count(status.dataBytes), mostOfRelease};
+                session::Following::Kind::PollsOnly, {}, count(status.dataBytes), maxLegacyDirectoryBytes};
         }
-        if (count(status.copiedBytes) > mostCopied) {
-            return {session::Following::Kind::PollsOnly, {}, count(status.copiedBytes), mostCopied};
+        if (count(status.copiedBytes) > maxCopied) {
+            return {session::Following::Kind::PollsOnly, {}, count(status.copiedBytes), maxCopied};
         }
         bytes += count(status.stateBytes);
         inputs += count(status.messages) + count(status.requests);
         isLarge = isLarge || count(status.stateBytes) > largeStateBytes;
     }
-    if (bytes > mostBytes) {
-        return {session::Following::Kind::PollsOnly, {}, bytes, mostBytes};
+    if (bytes > maxBytes) {
+        return {session::Following::Kind::PollsOnly, {}, bytes, maxBytes};
     }
     const bool isQuick = bytes <= quickBytes && (!fromOldest || inputs <= quickInputs);
     return {isQuick ? session::Following::Kind::Steps : session::Following::Kind::PollsFirst,
             {},
             isLarge ? bytes : 0,
-            mostBytes};
+            maxBytes};
 }
 
 } // namespace lightcone::real::cluster

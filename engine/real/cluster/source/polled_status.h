@@ -18,9 +18,9 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report&);
 
 /// Releases up to 0.4 stand still while they encode their state, and tell only the size of their
 /// directory. Its log takes up to 50 MB without any data.
-constexpr std::uint64_t mostOfRelease = 64'000'000;
+constexpr std::uint64_t maxLegacyDirectoryBytes = 64'000'000;
 
 /// How a watch begins with nodes in this health. fromOldest: it wants their past too.
-session::Following followingFor(const ClusterHealth&, std::uint64_t mostBytes, bool fromOldest);
+session::Following followingFor(const ClusterHealth&, std::uint64_t maxBytes, bool fromOldest);
 
 } // namespace lightcone::real::cluster

@@ -17,9 +17,9 @@ Result<void> BlockWriter::writeAt(std::uint64_t position, BytesView bytes)
 {
     check(position == m_end, "a write that continues the last one");
     // Limits the memory for the aligned copy of a large write.
-    constexpr std::size_t mostBytes = std::size_t{1} << 20;
+    constexpr std::size_t maxBytes = std::size_t{1} << 20;
     while (!bytes.empty()) {
-        const auto piece = bytes.substr(0, mostBytes - m_end % blockBytes);
+        const auto piece = bytes.substr(0, maxBytes - m_end % blockBytes);
         if (const auto written = append(piece); !written) {
             return written.error();
         }

@@ -183,7 +183,7 @@ RecordGap whyGap(BytesView file, std::size_t position, std::uint64_t segment, st
 {
     // A damaged size cannot be trusted, so a later record is searched at every byte. Zeros and old
     // content have smaller numbers and cannot be mistaken for one.
-    const std::uint64_t mostAhead = file.size() / recordHeadBytes;
+    const std::uint64_t maxAhead = file.size() / recordHeadBytes;
     const auto rest = file.substr(std::min(position, file.size()));
     const bool stub =
         rest.size() < recordHeadBytes && rest.find_first_not_of('\0') != BytesView::npos;
@@ -199,7 +199,7 @@ RecordGap whyGap(BytesView file, std::size_t position, std::uint64_t segment, st
             break;
         }
         const auto found = fixedAt(file, at + numberAt, 8);
-        if (found < number || found - number > mostAhead) {
+        if (found < number || found - number > maxAhead) {
             continue;
         }
         if (at == position && found == number) {

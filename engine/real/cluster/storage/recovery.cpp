@@ -43,12 +43,12 @@ class Recovery
 {
 public:
     Recovery(Filesystem& files, std::string directory, const node::Protocol& protocol, Owner owner,
-             std::uint64_t leastSegment)
+             std::uint64_t minSegment)
         : m_files(&files)
         , m_directory(std::move(directory))
         , m_protocol(&protocol)
         , m_owner(std::move(owner))
-        , m_leastSegment(leastSegment)
+        , m_minSegmentBytes(minSegment)
     {
     }
 
@@ -171,7 +171,7 @@ private:
             return {};
         }
         const auto prepared =
-            m_witness && m_witness->segment == number ? m_witness->bytes : m_leastSegment;
+            m_witness && m_witness->segment == number ? m_witness->bytes : m_minSegmentBytes;
         if (bytes >= prepared) {
             return {};
         }
@@ -397,7 +397,7 @@ private:
     const node::Protocol* m_protocol;
     const node::Discarding* m_discarding = node::discardingOf(*m_protocol);
     Owner m_owner;
-    std::uint64_t m_leastSegment;
+    std::uint64_t m_minSegmentBytes;
     std::optional<Witness> m_witness;
     std::string m_whyNoWitness; ///< empty if there is one, or never was
     bool m_isClosed = false; ///< the last record that was read is a Close
@@ -416,9 +416,9 @@ private:
 
 Result<Recovered> recover(Filesystem& files, const std::string& directory,
                           const node::Protocol& protocol, const Owner& owner,
-                          std::uint64_t leastSegment)
+                          std::uint64_t minSegment)
 {
-    Recovery recovery(files, directory, protocol, owner, leastSegment);
+    Recovery recovery(files, directory, protocol, owner, minSegment);
     auto whole = recovery.run();
     if (const auto unproven = whole ? recovery.unprovenEnd() : std::nullopt) {
         return fail(unproven->message
@@ -429,9 +429,9 @@ Result<Recovered> recover(Filesystem& files, const std::string& directory,
 
 Result<Salvaged> salvage(Filesystem& files, const std::string& directory,
                          const node::Protocol& protocol, const Owner& owner,
-                         std::uint64_t leastSegment)
+                         std::uint64_t minSegment)
 {
-    Recovery recovery(files, directory, protocol, owner, leastSegment);
+    Recovery recovery(files, directory, protocol, owner, minSegment);
     auto whole = recovery.run();
     if (whole) {
         return Salvaged{std::move(*whole), {}, recovery.unprovenEnd()};

@@ -35,7 +35,7 @@ struct Recovered
 /// another node. `leastSegment`: the size in bytes that every segment has at least.
 Result<Recovered> recover(Filesystem& files, const std::string& directory,
                           const node::Protocol& protocol, const Owner& owner,
-                          std::uint64_t leastSegment);
+                          std::uint64_t minSegment);
 
 /// What can still be read of a directory: all of it, or its writes up to the first damage. Fails
 /// if not even its checkpoint can be read.
@@ -50,7 +50,7 @@ struct Salvaged
 };
 Result<Salvaged> salvage(Filesystem& files, const std::string& directory,
                          const node::Protocol& protocol, const Owner& owner,
-                         std::uint64_t leastSegment);
+                         std::uint64_t minSegment);
 
 /// Writes a new witness for the log as it is. The directory must be locked.
 Result<void> acceptEnd(Filesystem& files, const std::string& directory, const Recovered&);

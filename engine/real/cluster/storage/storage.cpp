@@ -16,7 +16,7 @@ namespace {
 
 // The number of segments that the log fills between two checkpoints, so that in the long run no new
 // files are needed.
-constexpr std::size_t mostSpares = 4;
+constexpr std::size_t maxSpares = 4;
 constexpr std::size_t portionBytes = std::size_t{256} << 10;
 
 /// Writes and syncs the file's first bytes in small portions, so that a parallel commit does not
@@ -473,7 +473,7 @@ Result<void> Storage::recycle(const std::vector<std::string>& names)
         std::string spare;
         {
             const std::lock_guard guard(m_shared);
-            room = !m_tight && m_spares.size() < mostSpares;
+            room = !m_tight && m_spares.size() < maxSpares;
             if (isSpare) {
                 m_spareNumber = std::max(m_spareNumber, *numberInName(name, "spare"));
                 spare = name;

@@ -123,14 +123,14 @@ private:
     /// This node's own connection to the peer usually opens a moment later.
     Result<void> keep(FrameKind kind, BytesView body)
     {
-        constexpr std::size_t mostBytes = std::size_t{1} << 20U;
-        constexpr std::size_t mostFrames = 1024;
+        constexpr std::size_t maxBytes = std::size_t{1} << 20U;
+        constexpr std::size_t maxFrames = 1024;
         if (steadyNow() - m_since > std::chrono::seconds(5)) {
             return fail("this process does not answer at " + m_peer.peer + ", the address of "
                         + m_peer.name
                         + ", so it is not heard: read a copy with 'lightcone-node inspect'");
         }
-        if (m_early.size() < mostFrames && m_earlyBytes + body.size() <= mostBytes) {
+        if (m_early.size() < maxFrames && m_earlyBytes + body.size() <= maxBytes) {
             m_early.emplace_back(kind, body);
             m_earlyBytes += body.size();
         } else if (kind == FrameKind::Report) { // Later messages may rely on its news.

@@ -217,7 +217,7 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
     // Header and message are encoded separately and sent as one frame.
     m_header.clear();
     const auto kind = append(header, m_header, found->second->wire);
-    if (frameHeadBytes + m_header.size() + m_body.size() > m_plan.transport.link.mostFrame) {
+    if (frameHeadBytes + m_header.size() + m_body.size() > m_plan.transport.link.maxFrameBytes) {
         logTooLarge(found->second->peer.name, *message);
         return false;
     }
@@ -245,7 +245,7 @@ void Peers::logTooLarge(const std::string& peer, const node::Payload& message)
               {{"peer", peer},
                {"type", std::string(message.name())},
                {"bytes", std::to_string(m_body.size())},
-               {"limit", std::to_string(m_plan.transport.link.mostFrame)}});
+               {"limit", std::to_string(m_plan.transport.link.maxFrameBytes)}});
     }
 }
 

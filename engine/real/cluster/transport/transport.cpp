@@ -185,12 +185,12 @@ private:
         }
         const auto host = remote.address().to_string();
         auto& count = m_open[host];
-        if (count >= m_plan.settings.mostFromOneAddress
-            || m_total >= m_plan.settings.mostConnections) {
-            const auto most = count >= m_plan.settings.mostFromOneAddress
+        if (count >= m_plan.settings.maxConnectionsPerAddress
+            || m_total >= m_plan.settings.maxConnections) {
+            const auto maximum = count >= m_plan.settings.maxConnectionsPerAddress
                 ? std::to_string(count) + " connections from this address"
                 : std::to_string(m_total) + " connections";
-            onUnborn({"there are " + most + " already", {}}, host);
+            onUnborn({"there are " + maximum + " already", {}}, host);
             return;
         }
         ++count;

@@ -24,8 +24,8 @@ struct TransportSettings
     LinkSettings link{};
     Duration connect = std::chrono::seconds(3); ///< time to connect
     Duration handshake = std::chrono::seconds(5); ///< time for the TLS handshake
-    std::size_t mostFromOneAddress = 1024; ///< open connections from one address
-    std::size_t mostConnections = 4096; ///< open connections of a port
+    std::size_t maxConnectionsPerAddress = 1024; ///< open connections from one address
+    std::size_t maxConnections = 4096; ///< open connections of a port
 };
 
 /// A listening port. Destroying it closes the port; accepted connections stay open.

@@ -69,8 +69,8 @@ void Turn::schedule()
 void Turn::finish()
 {
     // A request needs five rounds in a Raft leader. Tasks that never end must not starve sockets.
-    constexpr int mostRounds = 8;
-    for (int round = 0; round < mostRounds && !m_tasks.empty(); ++round) {
+    constexpr int maxRounds = 8;
+    for (int round = 0; round < maxRounds && !m_tasks.empty(); ++round) {
         runTasks();
     }
 }

@@ -166,9 +166,9 @@ Result<ExplorerMessage> readExplorerMessage(BytesView body);
 Result<NodeMessage> readNodeMessage(BytesView body);
 
 /// The largest body of a Control frame. Longer checkpoints are split into parts.
-constexpr std::size_t mostPieceBytes = std::size_t{256} << 10;
+constexpr std::size_t maxControlFrameBytes = std::size_t{256} << 10;
 
 /// The largest checkpoint, all parts together.
-constexpr std::size_t mostCheckpointBytes = std::size_t{1} << 30;
+constexpr std::size_t maxCheckpointBytes = std::size_t{1} << 30;
 
 } // namespace lightcone::real::cluster

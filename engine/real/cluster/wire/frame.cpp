@@ -65,15 +65,15 @@ std::span<char> FrameReader::space()
             m_buffer.shrink_to_fit();
         }
     }
-    const auto least = std::min(m_most + frameLengthBytes, readBytes);
-    if (m_buffer.size() - m_end < least && m_begin > 0) {
+    const auto minimum = std::min(m_maxFrameBytes + frameLengthBytes, readBytes);
+    if (m_buffer.size() - m_end < minimum && m_begin > 0) {
         std::memmove(m_buffer.data(), m_buffer.data() + m_begin, m_end - m_begin);
         m_end -= m_begin;
         m_begin = 0;
     }
-    if (m_buffer.size() - m_end < least) {
-        const auto first = std::max(std::min(m_most + frameLengthBytes, readBytes), firstBytes);
-        m_buffer.resize(std::max({first, m_end + least, m_buffer.size() * 3 / 2}));
+    if (m_buffer.size() - m_end < minimum) {
+        const auto first = std::max(std::min(m_maxFrameBytes + frameLengthBytes, readBytes), firstBytes);
+        m_buffer.resize(std::max({first, m_end + minimum, m_buffer.size() * 3 / 2}));
     }
     return {m_buffer.data() + m_end, m_buffer.size() - m_end};
 }
@@ -94,7 +94,7 @@ Result<std::optional<Frame>> FrameReader::next()
     if (length == 0) {
         return fail("expected a frame with a kind, found an empty one");
     }
-    if (length > m_most) {
+    if (length > m_maxFrameBytes) {
         return tooLong(length);
     }
     if (bytes.size() < frameHeadBytes) {
@@ -119,7 +119,7 @@ Error FrameReader::tooLong(std::uint32_t length) const
     if (bytes.starts_with("\x16\x03")) {
         return fail("it speaks TLS, and this port does not");
     }
-    std::string sentence = "expected a frame of at most " + std::to_string(m_most)
+    std::string sentence = "expected a frame of at most " + std::to_string(m_maxFrameBytes)
         + " bytes, found one of " + std::to_string(length);
     if (std::all_of(bytes.begin(), bytes.begin() + frameLengthBytes, isPrintable)) {
         sentence += " (it reads '" + std::string(bytes.substr(0, frameLengthBytes)) + "')";

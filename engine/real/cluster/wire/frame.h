@@ -35,12 +35,12 @@ class FrameReader
 {
 public:
     /// most: the largest frame, without its length field.
-    explicit FrameReader(std::size_t most)
-        : m_most(most)
+    explicit FrameReader(std::size_t maximum)
+        : m_maxFrameBytes(maximum)
     {
     }
 
-    void setMost(std::size_t most) { m_most = most; }
+    void setMaxFrameBytes(std::size_t maximum) { m_maxFrameBytes = maximum; }
 
     /// The buffer for the next received bytes; never empty. Invalidates the bodies of earlier
     /// frames.
@@ -59,7 +59,7 @@ public:
 private:
     [[nodiscard]] Error tooLong(std::uint32_t length) const;
 
-    std::size_t m_most;
+    std::size_t m_maxFrameBytes;
     std::vector<char> m_buffer;
     std::size_t m_begin = 0;
     std::size_t m_end = 0;

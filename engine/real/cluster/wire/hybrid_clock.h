@@ -32,14 +32,14 @@ public:
     /// is ignored, so that no sender can push the cluster's clocks to their end.
     HybridTime merge(std::int64_t wall, const HybridTime& heard)
     {
-        if (heard.physical <= wall || heard.physical - wall <= mostAhead) {
+        if (heard.physical <= wall || heard.physical - wall <= maxAhead) {
             m_last = std::max(m_last, heard);
         }
         return tick(wall);
     }
 
     /// Ten years in nanoseconds. This exceeds the error of a badly set clock.
-    static constexpr std::int64_t mostAhead = std::int64_t{10} * 365 * 24 * 3600 * 1'000'000'000;
+    static constexpr std::int64_t maxAhead = std::int64_t{10} * 365 * 24 * 3600 * 1'000'000'000;
 
 private:
     void count()

@@ -27,7 +27,7 @@ std::string shortened(std::string_view text)
 Link::Link(const LinkSettings& settings, Instant now, bool dialed)
     : m_settings(settings)
     , m_dialed(dialed)
-    , m_reader(dialed ? settings.mostWelcome : settings.mostGreeting)
+    , m_reader(dialed ? settings.maxWelcomeBytes : settings.maxGreetingBytes)
     , m_now(now)
     , m_phaseSince(now)
     , m_heard(now)
@@ -88,7 +88,7 @@ std::optional<LinkEvent> Link::onFrame(const Frame& frame)
     switch (frame.kind) {
     case FrameKind::Ping:
         // One Pong is enough for a sender that pings faster than it reads.
-        if (queued() <= m_settings.mostQueued) {
+        if (queued() <= m_settings.maxQueuedBytes) {
             push(FrameKind::Pong, {});
         }
         return std::nullopt;
@@ -226,8 +226,8 @@ bool Link::written(Instant now, std::size_t count)
 bool Link::send(FrameKind kind, BytesView head, BytesView rest)
 {
     const auto size = frameHeadBytes + head.size() + rest.size();
-    if (m_phase != Phase::Open || size > m_settings.mostFrame
-        || queued() + size > m_settings.mostQueued) {
+    if (m_phase != Phase::Open || size > m_settings.maxFrameBytes
+        || queued() + size > m_settings.maxQueuedBytes) {
         return false;
     }
     push(kind, head, rest);
@@ -331,7 +331,7 @@ void Link::open(Instant now)
     m_phase = Phase::Open;
     m_phaseSince = now;
     m_heard = now;
-    m_reader.setMost(m_settings.mostFrame);
+    m_reader.setMaxFrameBytes(m_settings.maxFrameBytes);
 }
 
 /// Sends the last frames, then ends.
@@ -352,11 +352,11 @@ void Link::end(std::string why, std::optional<Rejection> rejected)
 
 Duration Redial::failed(Dice& dice, bool wasRejected)
 {
-    constexpr std::uint32_t mostDoublings = 20;
+    constexpr std::uint32_t maxDoublings = 20;
     auto wait = m_settings.refused;
     if (!wasRejected) {
-        wait = std::min(m_settings.first * (std::int64_t{1} << m_failures), m_settings.most);
-        m_failures = std::min(m_failures + 1, mostDoublings);
+        wait = std::min(m_settings.first * (std::int64_t{1} << m_failures), m_settings.maxDelay);
+        m_failures = std::min(m_failures + 1, maxDoublings);
     }
     return dice.between(wait / 2, wait);
 }

@@ -22,10 +22,10 @@ namespace lightcone::real::cluster {
 
 struct LinkSettings
 {
-    std::size_t mostGreeting = 1024; ///< the largest frame before the greeting
-    std::size_t mostWelcome = std::size_t{64} << 10; ///< the largest answer to a Hello
-    std::size_t mostFrame = std::size_t{32} << 20; ///< the largest frame afterwards
-    std::size_t mostQueued = std::size_t{64} << 20; ///< the most bytes that may wait to be written
+    std::size_t maxGreetingBytes = 1024; ///< the largest frame before the greeting
+    std::size_t maxWelcomeBytes = std::size_t{64} << 10; ///< the largest answer to a Hello
+    std::size_t maxFrameBytes = std::size_t{32} << 20; ///< the largest frame afterwards
+    std::size_t maxQueuedBytes = std::size_t{64} << 20; ///< the most bytes that may wait to be written
     Duration greeting = std::chrono::seconds(5); ///< time for the greeting
     Duration quiet = std::chrono::seconds(2); ///< idle time before it sends a Ping
     Duration silence = std::chrono::seconds(8); ///< idle time before it gives up
@@ -163,7 +163,7 @@ public:
     struct Settings
     {
         Duration first = std::chrono::milliseconds(20);
-        Duration most = std::chrono::seconds(1);
+        Duration maxDelay = std::chrono::seconds(1);
         Duration refused = std::chrono::seconds(5); ///< after a rejection
     };
 

@@ -182,7 +182,7 @@ Bytes toBody(const Hello& hello)
         // Long names may leave no room. The first report has the ancestry too.
         const auto ancestry = describe::toBytes(hello.ancestry);
         if (!hello.ancestry.empty()
-            && frameHeadBytes + body.size() + ancestry.size() <= LinkSettings{}.mostGreeting) {
+            && frameHeadBytes + body.size() + ancestry.size() <= LinkSettings{}.maxGreetingBytes) {
             body += ancestry;
         }
     }

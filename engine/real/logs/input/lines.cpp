@@ -229,13 +229,13 @@ TextLine unwrapped(TextLine line, std::string& room)
 std::string_view pastBanner(std::string_view text)
 {
     constexpr std::size_t longestBanner = 60;
-    constexpr std::size_t leastStamped = 3;
+    constexpr std::size_t minStamped = 3;
     constexpr std::array<std::string_view, 6> ofLog{"eader", "EADER", "andidate",
                                                     "erm ",  "Test",  "{\""};
     Lines lines(text);
     std::size_t end = 0;
     std::size_t stamped = 0;
-    for (TextLine line; stamped < leastStamped && lines.next(line);) {
+    for (TextLine line; stamped < minStamped && lines.next(line);) {
         const auto has = [&](auto word) { return line.text.find(word) != noPlace; };
         if (line.stamp || line.text.starts_with('{') || stampOfAnyLine(line.text)) {
             ++stamped;
@@ -245,7 +245,7 @@ std::string_view pastBanner(std::string_view text)
             end = lines.offset();
         }
     }
-    return text.substr(stamped == leastStamped ? end : 0);
+    return text.substr(stamped == minStamped ? end : 0);
 }
 
 std::string_view sourceInPrefix(std::string_view prefix)
@@ -273,9 +273,9 @@ std::string_view sourceInPrefix(std::string_view prefix)
 bool anyLineWith(std::string_view text, std::string_view cue,
                  const std::function<bool(const TextLine&)>& visit)
 {
-    constexpr std::size_t mostLines = 3'000;
+    constexpr std::size_t maxLines = 3'000;
     std::string room;
-    for (std::size_t seen = 0; seen < mostLines && !text.empty(); ++seen) {
+    for (std::size_t seen = 0; seen < maxLines && !text.empty(); ++seen) {
         const auto* found =
             static_cast<const char*>(memmem(text.data(), text.size(), cue.data(), cue.size()));
         if (found == nullptr) {

@@ -12,10 +12,10 @@
 namespace lightcone::real::logs {
 namespace {
 
-constexpr std::uint32_t mostPatternSteps = 200'000;
-constexpr std::size_t mostPatternMemory = 512 << 10;
+constexpr std::uint32_t maxPatternSteps = 200'000;
+constexpr std::size_t maxPatternMemory = 512 << 10;
 constexpr std::size_t longestPattern = 8192;
-constexpr std::size_t mostKeptPatterns = 512;
+constexpr std::size_t maxKeptPatterns = 512;
 
 /// Patterns of ASCII search bytes, which is quicker.
 bool needsCharacters(std::string_view pattern)
@@ -89,7 +89,7 @@ Result<std::shared_ptr<const PatternCode>> codeOfPattern(const std::string& sour
     }
     made->isNative = pcre2_jit_compile(made->code.get(), PCRE2_JIT_COMPLETE) == 0;
     made->groups = namedGroupsOf(made->code.get());
-    if (kept.size() >= mostKeptPatterns) {
+    if (kept.size() >= maxKeptPatterns) {
         kept.clear();
     }
     return kept[{ends, source}] = std::move(made);
@@ -98,7 +98,7 @@ Result<std::shared_ptr<const PatternCode>> codeOfPattern(const std::string& sour
 pcre2_jit_stack* patternStackOfThread(void* /*unused*/)
 {
     thread_local const std::unique_ptr<pcre2_jit_stack, FreeWith<pcre2_jit_stack_free>> stack(
-        pcre2_jit_stack_create(32 << 10, mostPatternMemory, nullptr));
+        pcre2_jit_stack_create(32 << 10, maxPatternMemory, nullptr));
     return stack.get();
 }
 
@@ -146,8 +146,8 @@ Result<Pattern> Pattern::compile(std::string_view text, Ends ends)
     if (!made->match || !made->context) {
         return fail("not enough memory for the pattern");
     }
-    pcre2_set_match_limit(made->context.get(), mostPatternSteps);
-    pcre2_set_heap_limit(made->context.get(), mostPatternMemory >> 8);
+    pcre2_set_match_limit(made->context.get(), maxPatternSteps);
+    pcre2_set_heap_limit(made->context.get(), maxPatternMemory >> 8);
     pcre2_jit_stack_assign(made->context.get(), patternStackOfThread, nullptr);
     made->offsets = pcre2_get_ovector_pointer(made->match.get());
     return Pattern(std::move(made));

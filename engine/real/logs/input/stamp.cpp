@@ -43,10 +43,10 @@ public:
         return end - from;
     }
 
-    bool number(std::size_t least, std::size_t most, int& value)
+    bool number(std::size_t minimum, std::size_t maximum, int& value)
     {
-        const auto count = std::min(digits(), most);
-        if (count < least) {
+        const auto count = std::min(digits(), maximum);
+        if (count < minimum) {
             return false;
         }
         value = 0;

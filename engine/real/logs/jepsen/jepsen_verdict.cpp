@@ -15,9 +15,9 @@ namespace {
 
 using analysis::checkers::Standing;
 
-constexpr std::uint64_t mostStepsOfImport = 50'000'000;
-constexpr std::size_t mostMemoryOfImport = std::size_t{1} << 29U;
-constexpr std::size_t mostCulprits = 100;
+constexpr std::uint64_t maxStepsOfImport = 50'000'000;
+constexpr std::size_t maxMemoryOfImport = std::size_t{1} << 29U;
+constexpr std::size_t maxCulprits = 100;
 
 std::string withLineOf(const Error& error)
 {
@@ -58,8 +58,8 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
     if (const auto why = analysis::checkers::whyNothingToJudge(*history)) {
         return fail(*why);
     }
-    const analysis::checkers::SearchLimits limits{mostStepsOfImport, job.progress.cancelled,
-                                                  mostMemoryOfImport};
+    const analysis::checkers::SearchLimits limits{maxStepsOfImport, job.progress.cancelled,
+                                                  maxMemoryOfImport};
     const auto model = analysis::checkers::modelFor(*history);
     auto judgement = analysis::checkers::checkLinearizability(*history, model, limits);
     if (!judgement) {
@@ -75,7 +75,7 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
     analysis::checkers::findStarts(*history, model, limits, *judgement);
     std::size_t culprits = 0;
     for (const auto& key : judgement->keys) {
-        if (!key.culprit || ++culprits > mostCulprits) {
+        if (!key.culprit || ++culprits > maxCulprits) {
             continue;
         }
         const auto byLine = marks.events.find(history->operations()[*key.culprit].lineEnded);
@@ -129,7 +129,7 @@ void tellJudgedHistory(const analysis::checkers::JudgedHistory& judged, const Je
     std::size_t count = 0;
     for (const auto& breach : judged.verdict.breaches) {
         const bool isFirstOfRule = told.insert(breach.rule).second;
-        if (++count > mostCulprits && !isFirstOfRule) {
+        if (++count > maxCulprits && !isFirstOfRule) {
             continue;
         }
         auto how = breach.text;

@@ -176,11 +176,11 @@ bool JsonTree::readWord(Token& token)
 
 bool JsonTree::readValue(Token token, std::size_t depth)
 {
-    static_assert(limits::nesting == 64 && mostValues == 50'000'000);
+    static_assert(limits::nesting == 64 && maxValues == 50'000'000);
     if (!skipBlanks()) {
         return false;
     }
-    if (m_tokens.size() >= mostValues) {
+    if (m_tokens.size() >= maxValues) {
         return expect("at most 50 million values");
     }
     const char first = m_text[m_at];

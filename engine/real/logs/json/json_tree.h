@@ -66,7 +66,7 @@ private:
 class JsonTree
 {
 public:
-    static constexpr std::size_t mostValues = 50'000'000;
+    static constexpr std::size_t maxValues = 50'000'000;
 
     /// Reads the value at the start of the text, which must outlive it. Earlier values of this tree
     /// become invalid. `line` is the number of the text's first line.

@@ -51,7 +51,7 @@ public:
                           .repeat = false})
         , m_options(options.import)
         , m_recorder(options)
-        , m_inbox(std::move(lines), options.watch.mostEvents / 2, [loop] { loop->wake(); })
+        , m_inbox(std::move(lines), options.watch.maxEvents / 2, [loop] { loop->wake(); })
     {
     }
 

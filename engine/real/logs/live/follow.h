@@ -51,7 +51,7 @@ struct FollowOptions
     Options import{};
 
     /// `mostEvents` counts lines.
-    session::WatchSettings watch{.mostEvents = 50'000};
+    session::WatchSettings watch{.maxEvents = 50'000};
 };
 
 /// Returns at once, with an empty run. The session is also a LiveWatch. Its snapshot is `finished`

@@ -54,7 +54,7 @@ void LogRecorder::take(LogRevision revision)
 
 std::optional<KeptLines::Selection> LogRecorder::shorten(const FollowedRun& shown)
 {
-    const auto max = m_folder.settings().mostEvents;
+    const auto max = m_folder.settings().maxEvents;
     if (m_newest->lines.weight() < (m_stretches.waits() ? 4 * max : max)) {
         return std::nullopt;
     }

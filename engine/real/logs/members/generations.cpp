@@ -9,7 +9,7 @@ namespace lightcone::real::logs {
 namespace {
 
 /// More would make hostile input quadratic.
-constexpr std::size_t mostEmptyStarts = 200;
+constexpr std::size_t maxEmptyStarts = 200;
 
 /// A process logs its version and its settings before it reads its data.
 constexpr auto longestStartup = std::chrono::seconds(10);
@@ -127,7 +127,7 @@ TimedLines newClustersIn(const LinesOfMembers& members)
         starts.insert(starts.end(), history.starts.begin(), history.starts.end());
     }
     std::ranges::stable_sort(starts, {}, &TimedLine::time);
-    starts.resize(std::min(starts.size(), mostEmptyStarts));
+    starts.resize(std::min(starts.size(), maxEmptyStarts));
     TimedLines found;
     for (const auto& start : starts) {
         const auto since = found.empty() ? Duration::min() : found.back().time;

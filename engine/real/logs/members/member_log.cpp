@@ -241,8 +241,8 @@ void MemberLog::configure(std::span<const NodeId> members)
 NodeId MemberLog::resolved(NodeId member) const
 {
     // A member has few ids. The bound keeps a hostile chain of them cheap.
-    constexpr int mostIds = 16;
-    for (int i = 0; member && i < mostIds && m_members[member.value - 1].sameAs; ++i) {
+    constexpr int maxIds = 16;
+    for (int i = 0; member && i < maxIds && m_members[member.value - 1].sameAs; ++i) {
         member = m_members[member.value - 1].sameAs;
     }
     return member;

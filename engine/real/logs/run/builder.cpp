@@ -480,7 +480,7 @@ void Builder::notUnderstood(Place place, std::string_view text)
     auto& report = m_draft->report;
     ++report.lines;
     ++report.notUnderstood;
-    if (report.unread.size() < trace::ImportReport::mostUnread) {
+    if (report.unread.size() < trace::ImportReport::maxUnread) {
         report.unread.push_back({fileOf(place), place.line,
                                  std::string(describe::utf8Prefix(text, longestUnreadText))});
     }
@@ -549,12 +549,12 @@ Builder::Seen Builder::seen(Mark mark) const
 
 Mark Builder::lineBefore(NodeId id, std::uint32_t rank) const
 {
-    constexpr std::uint32_t mostSearched = 500;
+    constexpr std::uint32_t maxSearched = 500;
     auto& draft = *m_draft;
     if (const auto last = draft.lane(id).last; !last || draft.ranks[last.value] < rank) {
         return last;
     }
-    for (std::uint32_t back = 1; back <= std::min(rank, mostSearched); ++back) {
+    for (std::uint32_t back = 1; back <= std::min(rank, maxSearched); ++back) {
         if (const auto mark = draft.order[rank - back];
             draft[mark].lane == id && !draft[mark].text.empty()) {
             return mark;

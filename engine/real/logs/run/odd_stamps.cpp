@@ -12,7 +12,7 @@ namespace {
 /// Threads and buffers bring lines out of order by less than this.
 constexpr Duration usualDisorder = std::chrono::minutes(1);
 constexpr Duration slackOfZones = std::chrono::minutes(5);
-constexpr std::size_t mostOddInARow = 3;
+constexpr std::size_t maxOddInARow = 3;
 
 /// The events with a stamp that one file gives one lane.
 using StampedEntries = std::vector<Entry*>;
@@ -73,13 +73,13 @@ StampedEntries outliersIn(const StampedEntries& all)
             continue;
         }
         auto first = i - 1;
-        while (first > 0 && i - first <= mostOddInARow && falls(first - 1, i)) {
+        while (first > 0 && i - first <= maxOddInARow && falls(first - 1, i)) {
             --first;
         }
         const auto count = i - first;
         if (i + 1 < all.size() && !falls(i - 1, i + 1)) {
             odd.push_back(all[i]);
-        } else if (count <= mostOddInARow
+        } else if (count <= maxOddInARow
                    && (falls(i - 1, i + count) || (count == 1 && first > 0))) {
             std::ranges::copy(std::span(all).subspan(first, count), std::back_inserter(odd));
         }

@@ -13,7 +13,7 @@ using trace::Kind;
 
 constexpr Duration importedStep = std::chrono::milliseconds(1); ///< in a run without times
 constexpr Duration coarseGrain = std::chrono::milliseconds(100);
-constexpr std::size_t mostShiftRounds = 64;
+constexpr std::size_t maxShiftRounds = 64;
 constexpr Duration largestShift = latestStamp / 4;
 
 bool shareLine(const Entry& one, const Entry& other)
@@ -58,12 +58,12 @@ void shiftLanes(Draft& draft)
     for (std::size_t round = 0; changed; ++round) {
         changed = false;
         for (const auto& [lanes, need] : needs) {
-            const auto least = shifts[lanes.first] + need;
-            if (least > largestShift || round == mostShiftRounds) {
+            const auto minimum = shifts[lanes.first] + need;
+            if (minimum > largestShift || round == maxShiftRounds) {
                 return;
             }
-            changed |= least > shifts[lanes.second];
-            shifts[lanes.second] = std::max(shifts[lanes.second], least);
+            changed |= minimum > shifts[lanes.second];
+            shifts[lanes.second] = std::max(shifts[lanes.second], minimum);
         }
     }
     std::set<std::size_t> linked;

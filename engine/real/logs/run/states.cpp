@@ -13,7 +13,7 @@ using describe::ShapeKind;
 using trace::Kind;
 using trace::Life;
 
-constexpr std::size_t mostRoles = 64;
+constexpr std::size_t maxRoles = 64;
 
 describe::Tone toneOfRole(std::string_view role)
 {
@@ -34,7 +34,7 @@ describe::ShapePtr roleShapeOf(const Draft& draft, std::uint32_t field)
     names.add(raftRoleNames[0]);
     for (const auto& setting : draft.settings) {
         if (setting.field == field
-            && names.add(std::get<std::string_view>(setting.value)) >= mostRoles) {
+            && names.add(std::get<std::string_view>(setting.value)) >= maxRoles) {
             return nullptr;
         }
     }

@@ -14,7 +14,7 @@ namespace {
 using trace::Kind;
 
 /// A shape in a file may have 10,000 parts.
-constexpr std::size_t mostCardParts = 9'000;
+constexpr std::size_t maxCardParts = 9'000;
 
 /// Reads its entry only when somebody asks.
 class ImportedPayload final : public node::Payload
@@ -114,7 +114,7 @@ describe::ShapePtr variantOfKinds(const Archive& archive, const std::vector<bool
     std::size_t parts = 0;
     for (std::size_t kind = 0; kind < used.size(); ++kind) {
         const auto& shape = *archive.kinds[kind].bare;
-        if (!used[kind] || parts + partsOfShape(shape) > mostCardParts) {
+        if (!used[kind] || parts + partsOfShape(shape) > maxCardParts) {
             continue;
         }
         parts += partsOfShape(shape);

@@ -18,7 +18,7 @@ using SpanKind = TracedSpan::Kind;
 constexpr std::size_t noSpan = ~std::size_t{0};
 
 /// More traces at once than this are shown without an operation.
-constexpr std::size_t mostTraceLanes = 200;
+constexpr std::size_t maxTraceLanes = 200;
 
 auto identityOfSpan(const TracedSpan& span)
 {
@@ -198,7 +198,7 @@ private:
             const auto lane = static_cast<std::size_t>(
                 std::ranges::find_if(freeFrom, [&](Duration end) { return end <= link.start; })
                 - freeFrom.begin());
-            if (lane == mostTraceLanes || m_operations.contains(span.trace)) {
+            if (lane == maxTraceLanes || m_operations.contains(span.trace)) {
                 continue;
             }
             freeFrom.resize(std::max(freeFrom.size(), lane + 1));

@@ -197,11 +197,11 @@ analysis::requests::Wait SpanTree::failureOf(std::size_t root)
 
 std::uint32_t SpanTree::rowOf(const std::string& name, bool isCall)
 {
-    constexpr std::size_t mostNames = 1000;
+    constexpr std::size_t maxNames = 1000;
     constexpr std::size_t longest = 100;
     std::pair key(std::string(describe::utf8Prefix(name, longest)), isCall);
     key.first += key.first.size() < name.size() ? "…" : "";
-    if (m_rows->size() >= mostNames && !m_rowNumbers.contains(key)) {
+    if (m_rows->size() >= maxNames && !m_rowNumbers.contains(key)) {
         key.first = "…";
     }
     auto& row = m_rowNumbers[key];

@@ -19,9 +19,9 @@ constexpr Duration calmAfterFull = 1h;
 constexpr Duration gapOfClusters = 5min;
 
 // These bound the work for a hostile log.
-constexpr std::size_t mostPeers = 8;
+constexpr std::size_t maxPeers = 8;
 constexpr std::size_t leadershipsSearched = 4;
-constexpr std::size_t mostWaitingCampaigns = 1'000;
+constexpr std::size_t maxWaitingCampaigns = 1'000;
 
 /// Reads the facts in the order of the trace.
 class LeadershipFinder
@@ -206,13 +206,13 @@ private:
             return;
         } else if (known != all.end()) {
             *known = {line.at - known->last.at > longestStop ? line : known->first, line};
-        } else if (all.size() < mostPeers) {
+        } else if (all.size() < maxPeers) {
             all.push_back({line, line});
             // A candidate finds out when it asks for votes.
             if (member.campaign
                 && (member.role == RaftRole::Candidate || member.role == RaftRole::PreCandidate)) {
                 auto& own = m_found.campaigns[*member.campaign].unreached;
-                own.resize(std::min(own.size() + 1, mostPeers), all.back());
+                own.resize(std::min(own.size() + 1, maxPeers), all.back());
             }
         }
     }
@@ -411,13 +411,13 @@ private:
         auto& campaign = m_found.campaigns[place.value_or(0)];
         if (facts.refused || facts.action == Action::Refuse
             || facts.action == Action::HearRefusal) {
-            if (campaign.refusals.size() < mostPeers) {
+            if (campaign.refusals.size() < maxPeers) {
                 campaign.refusals.push_back({voter, candidate, facts.why});
             }
         } else if (!facts.preVote && (hears || answers)
                    && (!campaign.ballot || facts.ballot == campaign.ballot
                        || !campaign.isFirstHand())
-                   && campaign.voters.size() < mostPeers * mostPeers) {
+                   && campaign.voters.size() < maxPeers * maxPeers) {
             campaign.ballot = campaign.isFirstHand() ? campaign.ballot : facts.ballot;
             campaign.preVote = campaign.preVote && campaign.isFirstHand();
             campaign.voters.push_back(voter);
@@ -594,7 +594,7 @@ private:
             const auto& campaign = m_found.campaigns[place];
             const bool isLater = leadership.term
                 && (campaign.ballot ? campaign.ballot : campaign.term) > leadership.term;
-            ((isLater || isUnplaced(campaign, leadership)) && later.size() < mostWaitingCampaigns
+            ((isLater || isUnplaced(campaign, leadership)) && later.size() < maxWaitingCampaigns
                  ? later
                  : taken)
                 .push_back(place);

@@ -15,7 +15,7 @@ using explain::episodes::LoggedReason;
 /// How long before an election a line can be its reason, unless the leader's own order decides.
 constexpr Duration reachOfClues = 60s;
 /// A shorter delay does not outlast the usual election timeout of one second.
-constexpr Duration leastDelay = 500ms;
+constexpr Duration minDelay = 500ms;
 constexpr Duration slackOfDelays = 2s;
 constexpr std::size_t delaysSearched = 64;
 constexpr std::size_t lastLinesSearched = 3;
@@ -200,7 +200,7 @@ private:
         const auto later = all.subspan(static_cast<std::size_t>(first - all.begin()));
         for (const auto& line : later.first(std::min(later.size(), delaysSearched))) {
             const auto length = delayIn(m_builder.seen(line.mark).text);
-            const bool covers = length >= leastDelay && line.grain != Duration::zero()
+            const bool covers = length >= minDelay && line.grain != Duration::zero()
                 && line.at - length < begin + m_begin.grain && isOfFormer(line);
             best = covers && (!best || line.clue < best.clue) ? line : best;
         }
@@ -243,7 +243,7 @@ private:
     [[nodiscard]] bool isDeposedEarlier() const
     {
         return m_former != nullptr && m_former->deposedBy
-            && m_former->deposedBy.at + m_begin.grain + leastDelay < m_begin.at
+            && m_former->deposedBy.at + m_begin.grain + minDelay < m_begin.at
             && m_campaigns.size() > 1;
     }
 
@@ -301,7 +301,7 @@ private:
             return m_begin;
         }
         const auto before = m_builder.hasClues() ? Cited() : lineBefore(m_begin.node, m_begin);
-        return before && m_begin.at - before.at <= leastDelay + before.grain
+        return before && m_begin.at - before.at <= minDelay + before.grain
                 && saysTimerRanOut(textOf(before), false)
             ? before
             : Cited();
@@ -319,7 +319,7 @@ private:
         const auto term = own || m_winner == nullptr ? own : m_winner->term;
         m_result.namesFormer = m_former != nullptr && m_former->node != line.node
             && !m_builder.hasClues() && m_former->term && term == *m_former->term + 1
-            && line.at - m_former->begin.at > line.grain + leastDelay;
+            && line.at - m_former->begin.at > line.grain + minDelay;
         return true;
     }
 

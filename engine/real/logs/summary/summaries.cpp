@@ -14,7 +14,7 @@ using explain::episodes::LoggedEpisode;
 using explain::episodes::LoggedKind;
 
 constexpr std::size_t longestQuote = 110;
-constexpr std::size_t mostRefusals = 4;
+constexpr std::size_t maxRefusals = 4;
 
 void addOnce(std::vector<NodeId>& nodes, NodeId node, const Builder& builder)
 {
@@ -149,7 +149,7 @@ private:
         });
         if (known != episode.refusals.end()) {
             known->why = known->why.empty() ? refusal.why : known->why;
-        } else if (episode.refusals.size() < mostRefusals) {
+        } else if (episode.refusals.size() < maxRefusals) {
             episode.refusals.push_back(refusal);
         }
     }

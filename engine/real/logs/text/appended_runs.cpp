@@ -10,7 +10,7 @@ constexpr Duration silenceBetweenRuns = std::chrono::seconds(2);
 
 constexpr std::size_t linesAhead = 60;
 constexpr std::size_t eventsForALook = 30;
-constexpr std::size_t mostCredit = 5 * eventsForALook;
+constexpr std::size_t maxCredit = 5 * eventsForALook;
 
 /// A node that has written this many lines since the first leader has heard of its term.
 constexpr std::size_t linesToSettle = 5;
@@ -104,7 +104,7 @@ AppendedRuns::Boundary AppendedRuns::before(const Reading& reading, const Lines&
     m_last = stamp ? stamp : m_last;
     auto boundary = Boundary::None;
     m_hasCandidates = m_hasCandidates || hasRole(reading, 'c');
-    m_credit = std::min(m_credit + 1, mostCredit);
+    m_credit = std::min(m_credit + 1, maxCredit);
     // A column of roles says "candidate" in many lines, which must not each cost a look.
     if (m_hasLeader
         && (followsSilence

@@ -8,7 +8,7 @@ namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t reachOfVerb = 26;
-constexpr unsigned mostBetweenPeers = 16; ///< a number further away is of another kind, as a port
+constexpr unsigned maxBetweenPeers = 16; ///< a number further away is of another kind, as a port
 
 std::string_view beforeNumber(std::string_view name)
 {
@@ -85,7 +85,7 @@ std::string Hearsay::otherWinner(const Reading& reading, std::string_view writer
     }
     const auto self = isKnown ? known->second : *own;
     const auto distance = std::max(self, *number) - std::min(self, *number);
-    if (distance == 0 || distance > mostBetweenPeers || *own + *number < self) {
+    if (distance == 0 || distance > maxBetweenPeers || *own + *number < self) {
         return {};
     }
     const auto prefix = beforeNumber(writer);

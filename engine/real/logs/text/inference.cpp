@@ -20,8 +20,8 @@ namespace {
 constexpr std::size_t linesForInference = 3'000;
 constexpr std::size_t inputsForInference = 8;
 constexpr std::size_t bytesOfInferredLine = 400;
-constexpr std::size_t mostInferredNodes = 16;
-constexpr std::size_t leastLinesOfRun = 20;
+constexpr std::size_t maxInferredNodes = 16;
+constexpr std::size_t minLinesOfRun = 20;
 
 constexpr std::string_view roleWord = "(?i:follower|candidate|leader)";
 
@@ -47,14 +47,14 @@ bool isHearsay(const Reading& reading, std::string_view file, Hearsay& hearsay)
 
 /// The order in which files were named must not change what is inferred.
 std::vector<std::reference_wrapper<const Input>> firstByName(std::span<const Input> inputs,
-                                                             std::size_t most)
+                                                             std::size_t maximum)
 {
     std::multimap<std::string_view, const Input*> byName;
     for (const auto& input : inputs) {
         byName.emplace(input.name, &input);
     }
     std::vector<std::reference_wrapper<const Input>> first;
-    for (auto each = byName.begin(); each != byName.end() && first.size() < most; ++each) {
+    for (auto each = byName.begin(); each != byName.end() && first.size() < maximum; ++each) {
         first.emplace_back(*each->second);
     }
     return first;
@@ -246,8 +246,8 @@ private:
         if (distinct.size() == 1) {
             return mayBeOne && column.share >= 0.5;
         }
-        return column.share >= 0.3 && distinct.size() <= mostInferredNodes
-            && (changes > distinct.size() || found < mostInferredNodes);
+        return column.share >= 0.3 && distinct.size() <= maxInferredNodes
+            && (changes > distinct.size() || found < maxInferredNodes);
     }
 
     /// Nodes write side by side. The values of a count, such as a term, follow each other.
@@ -262,7 +262,7 @@ private:
             }
         }
         std::size_t spanned = 0;
-        std::size_t most = 0;
+        std::size_t maximum = 0;
         for (const auto& [run, spans] : runs) {
             auto [begin, end] = spans.begin()->second;
             for (const auto& [value, span] : spans) {
@@ -270,9 +270,9 @@ private:
                 begin = std::min(begin, span.first);
                 end = std::max(end, span.second);
             }
-            most += (end + 1 - begin) * spans.size();
+            maximum += (end + 1 - begin) * spans.size();
         }
-        return found < 2 * mostInferredNodes || spanned * 4 > most;
+        return found < 2 * maxInferredNodes || spanned * 4 > maximum;
     }
 
     [[nodiscard]] std::vector<Column> nodeColumns() const
@@ -318,11 +318,11 @@ private:
             return;
         }
         const auto columns = m_hasOrigins ? std::vector<Column>() : nodeColumns();
-        const auto most = std::ranges::max_element(columns, {}, &Column::share);
+        const auto maximum = std::ranges::max_element(columns, {}, &Column::share);
         const Column* best = nullptr;
         for (const auto& each : columns) {
             const bool isFirst = best == nullptr || each.offset < best->offset - 1;
-            best = each.share >= 0.75 * most->share && isFirst ? &each : best;
+            best = each.share >= 0.75 * maximum->share && isFirst ? &each : best;
         }
         if (best == nullptr) {
             if (sentence != m_mapping.rules.end() && known > 0 && known < 0.3) {
@@ -396,8 +396,8 @@ private:
     /// write.
     [[nodiscard]] std::size_t earlyLines() const
     {
-        constexpr std::size_t least = 80;
-        auto end = std::min(least, m_lines.size());
+        constexpr std::size_t minimum = 80;
+        auto end = std::min(minimum, m_lines.size());
         while (end < m_lines.size() && m_lines[end].run == m_lines[end - 1].run) {
             ++end;
         }
@@ -425,7 +425,7 @@ private:
                 wrong += last == 'l' && role == 'c' ? 1 : 0;
                 const auto led = ledLast.find({line.run, line.writer});
                 wrong += last == 'f' && role == 'l' && led != ledLast.end()
-                        && i < led->second + leastLinesOfRun
+                        && i < led->second + minLinesOfRun
                     ? 1
                     : 0;
                 last = role;
@@ -600,7 +600,7 @@ private:
         }
         const auto beginning = Pattern::escape(first) + "$";
         const auto runs = count(beginning);
-        if (runs < 2 || (runs * leastLinesOfRun > m_lines.size() && !contradictsItself())) {
+        if (runs < 2 || (runs * minLinesOfRun > m_lines.size() && !contradictsItself())) {
             return false;
         }
         const bool wasAbsurd = contradictsItself();

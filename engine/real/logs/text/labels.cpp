@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t numbersOfALine = 6;
 constexpr std::size_t longestLabelGap = 4;
 constexpr std::size_t longestLabelWord = 20;
-constexpr std::size_t mostLabels = 24;
+constexpr std::size_t maxLabels = 24;
 
 bool isLabelDigit(char letter)
 {
@@ -143,7 +143,7 @@ std::vector<NumberLabel> labelsIn(const std::vector<std::string_view>& texts)
     }
     std::ranges::stable_sort(sorted, std::greater{}, [](const auto& each) { return each.first; });
     std::vector<NumberLabel> labels;
-    for (std::size_t i = 0; i < std::min(sorted.size(), mostLabels); ++i) {
+    for (std::size_t i = 0; i < std::min(sorted.size(), maxLabels); ++i) {
         labels.push_back(std::move(sorted[i].second));
     }
     return labels;

@@ -8,7 +8,7 @@
 namespace lightcone::real::logs {
 namespace {
 
-constexpr std::size_t mostFurtherLines = 31;
+constexpr std::size_t maxFurtherLines = 31;
 
 /// Counts each "\n" that is outside square brackets.
 std::size_t lineEndsIn(std::string_view pattern)
@@ -21,7 +21,7 @@ std::size_t lineEndsIn(std::string_view pattern)
             count += pattern[at] == 'n' && !inClass ? 1 : 0;
         }
     }
-    return std::min(count, mostFurtherLines);
+    return std::min(count, maxFurtherLines);
 }
 
 const char* endOfView(std::string_view text)

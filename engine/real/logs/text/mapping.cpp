@@ -16,8 +16,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-constexpr std::size_t mostMappingBytes = 1 << 18;
-constexpr std::size_t mostMappingLines = 500;
+constexpr std::size_t maxMappingBytes = 1 << 18;
+constexpr std::size_t maxMappingLines = 500;
 
 constexpr std::array<Meaning, slotCount> knownMeanings{{
     {"time", "the time"},
@@ -224,7 +224,7 @@ bool isMeaningName(std::string_view name)
 
 Result<Mapping> parseMapping(std::string_view text, const std::string& file)
 {
-    if (text.size() > mostMappingBytes) {
+    if (text.size() > maxMappingBytes) {
         return Error{"expected a mapping of at most 256 KiB", file};
     }
     Mapping mapping;
@@ -238,7 +238,7 @@ Result<Mapping> parseMapping(std::string_view text, const std::string& file)
         }
         const auto word = line.substr(0, line.find_first_of(" \t"));
         const auto value = withoutBlanks(line.substr(word.size()));
-        const auto read = ++used > mostMappingLines
+        const auto read = ++used > maxMappingLines
             ? fail("expected a mapping of at most 500 lines")
             : MappingLine(mapping, word, value).read();
         if (!read) {
@@ -259,13 +259,13 @@ Result<Mapping> parseMapping(std::string_view text, const std::string& file)
 Result<Mapping> readMapping(const std::string& path)
 {
     std::ifstream in(path, std::ios::binary);
-    std::string bytes(mostMappingBytes + 1, '\0');
+    std::string bytes(maxMappingBytes + 1, '\0');
     in.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
     if (!in.is_open() || in.bad()) {
         return Error{"the file cannot be read", path};
     }
     bytes.resize(static_cast<std::size_t>(in.gcount()));
-    if (bytes.size() > mostMappingBytes) {
+    if (bytes.size() > maxMappingBytes) {
         return parseMapping(bytes, path);
     }
     const auto input = inputOf(path, std::move(bytes));

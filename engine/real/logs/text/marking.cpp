@@ -10,7 +10,7 @@ namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t linesForSamples = 4'000;
-constexpr std::size_t mostWordsOfColumn = 8;
+constexpr std::size_t maxWordsOfColumn = 8;
 
 bool isDigitOfWord(char letter)
 {
@@ -235,7 +235,7 @@ std::optional<std::string> contextOfMark(std::string_view line, const Marked& ma
 } // namespace
 
 Result<std::vector<Sample>> samples(std::span<const Input> inputs, const Mapping& mapping,
-                                    std::size_t most)
+                                    std::size_t maximum)
 {
     auto reader = LineReader::of(mapping);
     if (!reader) {
@@ -251,7 +251,7 @@ Result<std::vector<Sample>> samples(std::span<const Input> inputs, const Mapping
             const auto kind = kinds.emplace(kindOfLine(reading.searched), found.size());
             if (!kind.second && kind.first->second < found.size()) {
                 ++found[kind.first->second].alike;
-            } else if (found.size() < most) {
+            } else if (found.size() < maximum) {
                 const bool understood = reading.is != Reading::Is::NotUnderstood;
                 found.push_back({input.name, reading.line.number, std::string(reading.searched),
                                  understood, wordsOfReading(reading)});
@@ -294,7 +294,7 @@ Result<Mapping> markWord(const Mapping& before, std::string_view line, const Mar
     std::size_t words = 0;
     const auto place = placeOfMark(line, *mark, words);
     // What all lines have stands in a column; other things are known by the words around them.
-    const bool isColumn = mapping.fields.empty() && words <= mostWordsOfColumn
+    const bool isColumn = mapping.fields.empty() && words <= maxWordsOfColumn
         && (slot <= Slot::Text || mark->end <= sentence) && findsMark(place, line, *mark);
     const auto pattern =
         isColumn ? place : contextOfMark(line, *mark, std::min(sentence, mark->begin));

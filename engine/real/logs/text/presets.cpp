@@ -277,7 +277,7 @@ std::optional<Mapping> bestPreset(std::span<const Input> inputs, std::string_vie
         }
     }
     std::optional<Mapping> best;
-    std::size_t most = 0;
+    std::size_t maximum = 0;
     auto all = presets();
     all.resize(all.size() - systemMappings().size());
     for (auto& preset : all) {
@@ -291,8 +291,8 @@ std::optional<Mapping> bestPreset(std::span<const Input> inputs, std::string_vie
                 ? lines
                 : 0;
         }
-        if (read > most) {
-            most = read;
+        if (read > maximum) {
+            maximum = read;
             best = preset;
         }
     }

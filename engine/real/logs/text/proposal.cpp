@@ -15,8 +15,8 @@ namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t linesForProposal = 600;
-constexpr std::size_t mostColumns = 7;
-constexpr std::size_t mostWordsBeforeTime = 3;
+constexpr std::size_t maxColumns = 7;
+constexpr std::size_t maxWordsBeforeTime = 3;
 
 using LineTexts = std::vector<std::string_view>;
 
@@ -62,7 +62,7 @@ public:
     std::string form()
     {
         auto time = findTime();
-        for (std::size_t column = 0; column < mostColumns; ++column) {
+        for (std::size_t column = 0; column < maxColumns; ++column) {
             // A column of two words brings the time nearer.
             if (!time.second.empty() && column < time.first && !nodes.empty()
                 && linesThatFit(time.second).size() * 2 > m_lines.size()) {
@@ -134,7 +134,7 @@ private:
             R"((?!(?i)(?<=node |server |peer |replica |leader |follower |candidate |term )\d{1,3}[:,]?\s))";
         for (const auto& time : times) {
             std::string words;
-            for (std::size_t before = 0; before <= mostWordsBeforeTime;
+            for (std::size_t before = 0; before <= maxWordsBeforeTime;
                  ++before, words += "\\S+\\s+") {
                 for (const auto& each : columnsOf("(?<time>" + time + ")")) {
                     if (linesThatFit((words + noName).append(each)).size() * 2 > m_lines.size()

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t eventsOfSample = 300;
 constexpr std::size_t linesOfSample = 5'000;
-constexpr std::size_t mostSearchesGivenUp = 200;
+constexpr std::size_t maxAbortedSearches = 200;
 
 /// What the first lines of an input show.
 struct InputSample
@@ -36,7 +36,7 @@ InputSample sampleOf(const Input& input, const Mapping& mapping, LineReader& rea
     Reading reading;
     std::string room;
     for (std::size_t i = 0; i < linesOfSample && glance.events < eventsOfSample
-         && reader.givenUp().first <= mostSearchesGivenUp && reader.read(lines, reading);
+         && reader.givenUp().first <= maxAbortedSearches && reader.read(lines, reading);
          ++i) {
         if (reading.is != Reading::Is::Event) {
             continue;
@@ -249,9 +249,9 @@ private:
     /// At the beginning and after foreign text, lines belong to the next node that is named.
     void lookAhead(Lines lines)
     {
-        constexpr std::size_t mostLines = 500;
+        constexpr std::size_t maxLines = 500;
         Reading reading;
-        for (std::size_t i = 0; i < mostLines && m_reader.read(lines, reading); ++i) {
+        for (std::size_t i = 0; i < maxLines && m_reader.read(lines, reading); ++i) {
             if (reading.is == Reading::Is::Event && reading.has(Slot::Node)) {
                 m_nearby[reading.line.source] = reading[Slot::Node];
                 return;
@@ -404,7 +404,7 @@ private:
             if (runAt(at).builder.failed()) {
                 return runAt(at).builder.finish().error();
             }
-            if (count % 64 == 0 && m_reader.givenUp().first > mostSearchesGivenUp) {
+            if (count % 64 == 0 && m_reader.givenUp().first > maxAbortedSearches) {
                 return Error{fmt::format("expected a pattern that needs fewer steps, found {}",
                                          m_reader.givenUp().second),
                              file, reading.line.number};

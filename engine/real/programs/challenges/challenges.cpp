@@ -65,12 +65,12 @@ Target ownCopyTarget()
     return {Target::Of::OwnCopy, 0, "read its own copy"};
 }
 
-std::vector<Target> broadcastTargets(std::int64_t messages, std::int64_t median, std::int64_t most)
+std::vector<Target> broadcastTargets(std::int64_t messages, std::int64_t median, std::int64_t maximum)
 {
     using Of = Target::Of;
     return {{Of::Messages, messages, fmt::format("under {} messages per operation", messages)},
             {Of::MedianLatency, median, fmt::format("median latency under {} ms", median)},
-            {Of::LongestLatency, most, fmt::format("longest latency under {} ms", most)},
+            {Of::LongestLatency, maximum, fmt::format("longest latency under {} ms", maximum)},
             ownCopyTarget()};
 }
 

@@ -135,7 +135,7 @@ private:
     /// The longest logs that the node has served to their end.
     [[nodiscard]] KafkaOffsets offsetsToCommit(NodeId node) const
     {
-        constexpr std::size_t mostKeys = 3;
+        constexpr std::size_t maxKeys = 3;
         std::set<std::pair<std::int64_t, std::string>> longest;
         if (const auto served = m_polledAt.find(node); served != m_polledAt.end()) {
             for (const auto& [key, offset] : served->second) {
@@ -147,7 +147,7 @@ private:
             }
         }
         KafkaOffsets offsets;
-        for (auto each = longest.rbegin(); each != longest.rend() && offsets.size() < mostKeys;
+        for (auto each = longest.rbegin(); each != longest.rend() && offsets.size() < maxKeys;
              ++each) {
             offsets.emplace(each->second, each->first);
         }

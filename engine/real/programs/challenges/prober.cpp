@@ -6,7 +6,7 @@ namespace lightcone::real::programs {
 
 namespace {
 
-constexpr std::uint32_t leastProbeRounds = 2; ///< one changes something, and one looks
+constexpr std::uint32_t minProbeRounds = 2; ///< one changes something, and one looks
 constexpr Duration probePause = std::chrono::milliseconds(250);
 
 } // namespace
@@ -33,7 +33,7 @@ bool Prober::advance()
     const bool hasPaused = std::exchange(m_due, Instant::max()) != Instant::max();
     const bool isolates = m_checker->isolatesNodes();
     auto probes = m_checker->nextProbes();
-    const bool repeats = m_rounds >= leastProbeRounds;
+    const bool repeats = m_rounds >= minProbeRounds;
     if (probes.empty() || (repeats && !hasPaused && now >= m_end)) {
         m_cluster->holdMessages(false);
         m_over = true;

@@ -23,11 +23,11 @@ bool isSourceFile(const std::filesystem::path& file)
 
 void addSourcesIn(const std::filesystem::path& folder, std::set<std::filesystem::path>& files)
 {
-    constexpr std::size_t mostSeen = 2000;
+    constexpr std::size_t maxSeen = 2000;
     std::error_code error;
     std::size_t seen = 0;
     for (std::filesystem::directory_iterator each(folder, error), end;
-         !error && each != end && ++seen <= mostSeen; each.increment(error)) {
+         !error && each != end && ++seen <= maxSeen; each.increment(error)) {
         if (isSourceFile(each->path())) {
             files.insert(each->path());
         }

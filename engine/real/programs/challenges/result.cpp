@@ -74,7 +74,7 @@ void recordFigures(const Figures& figures, Journal& journal)
     };
     note(messagesNote, messagesText(figures));
     if (const auto& stable = figures.stable) {
-        note(latencyNote, fmt::format("median {} ms, longest {} ms", stable->median, stable->most));
+        note(latencyNote, fmt::format("median {} ms, longest {} ms", stable->median, stable->max));
     }
     note(availabilityNote, shareText(figures.availability()));
 }

@@ -65,7 +65,7 @@ TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
         return judged(false, "not measured");
     }
     const auto latency =
-        target.of == Of::MedianLatency ? figures.stable->median : figures.stable->most;
+        target.of == Of::MedianLatency ? figures.stable->median : figures.stable->max;
     return judged(latency < target.below, fmt::format("{} ms", latency));
 }
 

@@ -49,7 +49,7 @@ public:
 
 private:
     using Key = std::pair<NodeId, std::string>; ///< with its service
-    static constexpr std::size_t mostKept = 1000;
+    static constexpr std::size_t maxKept = 1000;
 
     struct Read
     {
@@ -100,7 +100,7 @@ private:
         auto& requester = m_askers[event.node];
         if (const auto delta = wholeNumberIn(event.payload->describe(), "delta")) {
             requester.additions[event.request] = *delta;
-        } else if (event.payload->name() == "read" && requester.clientReads.size() < mostKept) {
+        } else if (event.payload->name() == "read" && requester.clientReads.size() < maxKept) {
             requester.clientReads[event.request] = {};
         }
     }
@@ -171,7 +171,7 @@ private:
         }
         write.mapped().applied = answer.cause;
         if (arrival.payload->name() == "write" && !history.empty()
-            && findings.collisions.size() + obscure.size() < mostKept) {
+            && findings.collisions.size() + obscure.size() < maxKept) {
             judge(key, history, write.mapped());
         }
         history.push_back(std::move(write.mapped()));
@@ -184,7 +184,7 @@ private:
         for (auto& each : requester.clientReads) {
             each.second[read.key] = read;
         }
-        if (requester.reads.size() == mostKept) {
+        if (requester.reads.size() == maxKept) {
             requester.reads.erase(requester.reads.begin());
         }
         requester.reads.push_back(std::move(read));

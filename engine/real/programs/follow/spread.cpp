@@ -195,12 +195,12 @@ private:
     [[nodiscard]] NodeId usualSender(NodeId node, const Test& test) const
     {
         NodeId best;
-        std::uint64_t most = 0;
+        std::uint64_t maximum = 0;
         for (auto each = m_carriers->talk.lower_bound({node, {}});
              each != m_carriers->talk.end() && each->first.first == node; ++each) {
-            if (each->second > most && test(each->first.second)) {
+            if (each->second > maximum && test(each->first.second)) {
                 best = each->first.second;
-                most = each->second;
+                maximum = each->second;
             }
         }
         return best;

@@ -11,7 +11,7 @@ namespace lightcone::real::programs {
 
 namespace {
 
-constexpr std::size_t mostValuesExplained = 100;
+constexpr std::size_t maxValuesExplained = 100;
 
 bool isCounterWorkload(std::string_view workload)
 {
@@ -130,7 +130,7 @@ void explainBreaches(const trace::Trace& trace, std::vector<Verdict>& breaches)
     };
     for (const auto& breach : breaches) {
         const auto value = lostIn(breach);
-        if (value && holdings.added.contains(*value) && wanted.size() < mostValuesExplained) {
+        if (value && holdings.added.contains(*value) && wanted.size() < maxValuesExplained) {
             wanted.push_back(*value);
         }
     }

@@ -24,20 +24,20 @@ public:
         }
         const auto scaleOf = [&](bool downwards) {
             const auto [columns, rows] = gridOf(downwards);
-            return std::min((look.width - 2 * margin) / columns / leastCell(downwards).x,
-                            (look.height - legendHeight - margin) / rows / leastCell(downwards).y);
+            return std::min((look.width - 2 * margin) / columns / minCell(downwards).x,
+                            (look.height - legendHeight - margin) / rows / minCell(downwards).y);
         };
         m_downwards = scaleOf(false) < largest && scaleOf(true) > scaleOf(false);
         m_scale = std::clamp(scaleOf(m_downwards), smallest, largest);
         const auto [columns, rows] = gridOf(m_downwards);
-        const auto least = leastCell(m_downwards);
+        const auto minimum = minCell(m_downwards);
         m_drawing.width =
-            std::max(look.width, std::floor(columns * least.x * m_scale + 2 * margin));
+            std::max(look.width, std::floor(columns * minimum.x * m_scale + 2 * margin));
         m_drawing.height =
-            std::max(look.height, std::floor(rows * least.y * m_scale + legendHeight + margin));
+            std::max(look.height, std::floor(rows * minimum.y * m_scale + legendHeight + margin));
         const Point room{m_drawing.width - 2 * margin, m_drawing.height - legendHeight - margin};
-        m_cell = {std::min(room.x / columns, least.x * m_scale + 110),
-                  std::min(room.y / rows, least.y * m_scale + 44)};
+        m_cell = {std::min(room.x / columns, minimum.x * m_scale + 110),
+                  std::min(room.y / rows, minimum.y * m_scale + 44)};
         m_corner = {margin + (room.x - columns * m_cell.x) / 2,
                     margin + (room.y - rows * m_cell.y) / 2};
     }
@@ -90,7 +90,7 @@ private:
         return downwards ? std::pair(m_leaves, m_levels) : std::pair(m_levels, m_leaves);
     }
 
-    [[nodiscard]] Point leastCell(bool downwards) const
+    [[nodiscard]] Point minCell(bool downwards) const
     {
         // The root stands alone in its row, so downwards only the others must fit side by side.
         const double others = m_story->steps.size() > 1 ? widestBelowRoot() : m_labelWidth;

@@ -12,8 +12,8 @@ namespace lightcone::real::programs {
 
 namespace {
 
-constexpr std::size_t mostTypes = 200;
-constexpr std::size_t mostForms = 32; ///< per type; the timeline and the figures track each form
+constexpr std::size_t maxTypes = 200;
+constexpr std::size_t maxForms = 32; ///< per type; the timeline and the figures track each form
 constexpr std::size_t longestType = 60;
 
 } // namespace
@@ -29,7 +29,7 @@ Bodies::Type& Bodies::typeOf(const boost::json::object& body, trace::Channel cha
         name = describe::utf8Prefix({text->data(), text->size()}, longestType);
     }
     auto found = std::ranges::find(types, name, &Type::name);
-    if (found == types.end() && types.size() >= mostTypes) {
+    if (found == types.end() && types.size() >= maxTypes) {
         name = "other";
         found = std::ranges::find(types, name, &Type::name);
     }
@@ -45,7 +45,7 @@ Bodies::Body Bodies::add(const boost::json::object& body, trace::Channel channel
 {
     Body described;
     auto& type = typeOf(body, channel, described.tag);
-    auto shape = type.forms.size() < mostForms ? m_shapes.record(type.name, body)
+    auto shape = type.forms.size() < maxForms ? m_shapes.record(type.name, body)
                                                : m_shapes.unread(type.name);
     if (type.forms.insert(shape).second) {
         auto joined = type.shape ? m_shapes.join(type.shape, shape) : shape;

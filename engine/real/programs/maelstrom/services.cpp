@@ -11,7 +11,7 @@ namespace json = boost::json;
 
 namespace {
 
-constexpr std::uint64_t mostPastStates = 32; ///< how far seq-kv looks into the past
+constexpr std::uint64_t maxPastStates = 32; ///< how far seq-kv looks into the past
 
 json::object errorBody(int code, std::string text)
 {
@@ -125,7 +125,7 @@ json::object Services::sequential(const std::string& key, const std::string& fro
             versions, write, {}, [](const auto& version) { return version.first; });
         return after != versions.begin() ? &(after - 1)->second : nullptr;
     };
-    const auto oldest = m_writes >= mostPastStates ? m_writes - mostPastStates + 1 : 0;
+    const auto oldest = m_writes >= maxPastStates ? m_writes - maxPastStates + 1 : 0;
     auto& seen = m_seen[from];
     seen = std::max(seen, oldest);
     const auto then = seen + m_dice.below(m_writes - seen + 1);

@@ -21,10 +21,10 @@ using describe::Value;
 namespace {
 
 // A file may hold 20,000 types of 10,000 parts, each nested 64 deep.
-constexpr std::size_t mostShapes = 4000;
-constexpr std::uint64_t mostParts = 1000;
+constexpr std::size_t maxShapes = 4000;
+constexpr std::uint64_t maxParts = 1000;
 constexpr unsigned deepest = 12;
-constexpr std::size_t mostFields = 64;
+constexpr std::size_t maxFields = 64;
 constexpr std::size_t longestName = 60;
 
 /// Whether a key is a field name, such as `term`, rather than data, such as `n1` or `17`.
@@ -111,14 +111,14 @@ ShapePtr Shapes::keep(Shape shape)
     for (const auto& field : shape.fields) {
         parts += m_parts.at(field.shape.get());
     }
-    if (parts > mostParts) {
+    if (parts > maxParts) {
         return m_json;
     }
     auto key = shapeKey(shape);
     if (const auto known = m_known.find(key); known != m_known.end()) {
         return known->second;
     }
-    if (m_known.size() >= mostShapes) {
+    if (m_known.size() >= maxShapes) {
         return m_json;
     }
     auto kept = std::make_shared<const Shape>(std::move(shape));
@@ -188,7 +188,7 @@ ShapePtr Shapes::object(const json::object& members, unsigned depth)
         return m_empty;
     }
     const auto names = [](const auto& member) { return isFieldName(member.key()); };
-    if (members.size() <= mostFields && std::ranges::all_of(members, names)) {
+    if (members.size() <= maxFields && std::ranges::all_of(members, names)) {
         Shape shape{ShapeKind::Record};
         for (const auto& member : members) {
             shape.fields.push_back({std::string(member.key()), any(member.value(), depth)});
@@ -208,7 +208,7 @@ ShapePtr Shapes::record(std::string_view name, const json::object& members)
     shape.tone = name == "error" ? describe::Tone::Bad : describe::Tone::Neutral;
     for (const auto& member : members) {
         const std::string_view key = member.key();
-        if (key.size() > longestName || shape.fields.size() == mostFields) {
+        if (key.size() > longestName || shape.fields.size() == maxFields) {
             return unread(name);
         }
         if (key != "type") {

@@ -20,9 +20,9 @@ namespace {
 std::size_t runsAtOnce(unsigned wanted, std::uint32_t nodes)
 {
     constexpr unsigned programsPerProcessor = 16;
-    constexpr unsigned most = 8;
+    constexpr unsigned maximum = 8;
     return wanted > 0 ? wanted
-                      : std::clamp(processorCount() * programsPerProcessor / nodes, 1U, most);
+                      : std::clamp(processorCount() * programsPerProcessor / nodes, 1U, maximum);
 }
 
 /// Calls work(0) … work(count - 1), each on a thread of its own.

@@ -10,8 +10,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr std::size_t mostSpelledLines = 5000;
-constexpr std::size_t mostShares = 64;
+constexpr std::size_t maxSpelledLines = 5000;
+constexpr std::size_t maxShares = 64;
 
 /// Long enough for a request and a few messages, also while other runs start their programs.
 Duration breathOf(const Recipe& recipe)
@@ -166,7 +166,7 @@ std::vector<Recipe> aroundFailure(const Recipe& whole, const Symptom& failure)
         recipes.push_back(excerptOf(whole, at - around, at + std::max(around, breath / 16), any));
     }
     recipes.push_back(excerptOf(whole, {}, at + breath, any));
-    std::erase_if(recipes, [](const Recipe& each) { return each.lines.size() > mostSpelledLines; });
+    std::erase_if(recipes, [](const Recipe& each) { return each.lines.size() > maxSpelledLines; });
     return recipes;
 }
 
@@ -191,8 +191,8 @@ std::vector<Recipe> withFewerNodes(const Recipe& whole, const Symptom& failure, 
             recipes.push_back(amongNodes(whole, {order.begin(), order.begin() + count}, names));
         }
     }
-    constexpr std::size_t mostSingles = 8;
-    for (std::size_t i = 1; order.size() > 1 && i <= std::min(order.size(), mostSingles); ++i) {
+    constexpr std::size_t maxSingles = 8;
+    for (std::size_t i = 1; order.size() > 1 && i <= std::min(order.size(), maxSingles); ++i) {
         auto others = order;
         others.erase(others.end() - static_cast<std::ptrdiff_t>(i));
         recipes.push_back(amongNodes(whole, others, names));
@@ -215,7 +215,7 @@ std::vector<Recipe> withFewerLines(const Recipe& whole)
     for (const auto& line : lines) {
         ranks.push_back(counts[line.to ? 0 : 1]++);
     }
-    for (std::size_t parts = 2; parts <= mostShares; parts *= 2) {
+    for (std::size_t parts = 2; parts <= maxShares; parts *= 2) {
         for (const bool requests : {true, false}) {
             const auto count = counts[requests ? 0 : 1];
             for (std::size_t part = 0; part < parts && parts < 2 * count; ++part) {

@@ -28,7 +28,7 @@ std::string typeOf(const json::object& body)
 }
 
 /// Operations that our own loop has begun too late are made up for, but no longer stalls.
-constexpr Duration mostBacklog = std::chrono::milliseconds(50);
+constexpr Duration maxBacklog = std::chrono::milliseconds(50);
 constexpr Duration longestLastReads = std::chrono::seconds(10);
 
 double secondsOf(Duration time)
@@ -84,7 +84,7 @@ void Clients::logClients()
 
 bool Clients::hasRoom(NodeId node) const
 {
-    return m_newest < trace::mostPlannedClients
+    return m_newest < trace::maxPlannedClients
         || std::ranges::any_of(m_clients,
                                [node](const Client& each) { return each.isFreeFor(node); });
 }
@@ -118,7 +118,7 @@ void Clients::probe(NodeId node, json::object body, EventId cause)
 void Clients::renew(Client& client)
 {
     client.process = ++m_processes;
-    if (m_newest < trace::mostPlannedClients) {
+    if (m_newest < trace::maxPlannedClients) {
         client.id = clientId(++m_newest);
     }
 }
@@ -177,7 +177,7 @@ void Clients::serve()
         auto& client = *free.back();
         free.pop_back();
         const Duration gap(static_cast<std::int64_t>(2e9 * m_turnDice.unit() / m_load.rate));
-        m_next = std::max(m_next, now - mostBacklog) + gap;
+        m_next = std::max(m_next, now - maxBacklog) + gap;
         ++m_generated;
         start(client, m_generator->next({client.place, client.process, client.node}, m_requestDice),
               false);

@@ -26,7 +26,7 @@ public:
     };
 
     explicit KeyPool(const WorkloadSettings& terms)
-        : m_mostWrites(terms.maxWritesPerKey)
+        : m_maxWrites(terms.maxWritesPerKey)
     {
         constexpr std::int64_t usualKeys = 10;
         while (m_fresh < (terms.keyCount != 0 ? terms.keyCount : usualKeys)) {
@@ -46,7 +46,7 @@ public:
             if (!writes) {
                 return {active.key};
             }
-            if (active.value < m_mostWrites) {
+            if (active.value < m_maxWrites) {
                 return {active.key, ++active.value};
             }
             active = {m_fresh++};
@@ -54,7 +54,7 @@ public:
     }
 
 private:
-    std::int64_t m_mostWrites;
+    std::int64_t m_maxWrites;
     std::int64_t m_fresh = 0;
     std::vector<Use> m_active; ///< with the newest value
 };
@@ -160,7 +160,7 @@ public:
 
     std::optional<json::object> last(const Requester& requester, std::uint64_t made) override
     {
-        constexpr std::uint32_t mostFruitless = 50; // as many as Maelstrom has time for
+        constexpr std::uint32_t maxFruitless = 50; // as many as Maelstrom has time for
         auto& consumer = m_consumers[requester.client];
         if (made == 0) {
             consumer = {};
@@ -170,7 +170,7 @@ public:
         }
         const bool lacks = std::ranges::any_of(
             m_sent, [&](const auto& each) { return consumer.next[each.first] <= each.second; });
-        return lacks && consumer.fruitless < mostFruitless
+        return lacks && consumer.fruitless < maxFruitless
             ? std::optional(withOffsets("poll", consumer.next))
             : std::nullopt;
     }

@@ -40,10 +40,10 @@ json::object nextOfSet(Dice& dice, std::uint64_t number)
 }
 
 /// Maelstrom draws the same for both counters, and leaves out what a g-counter cannot add.
-json::object nextOfCounter(Dice& dice, std::int64_t least)
+json::object nextOfCounter(Dice& dice, std::int64_t minimum)
 {
     while (!dice.chance(0.5)) {
-        if (const auto delta = dice.between(-5, 4); delta >= least) {
+        if (const auto delta = dice.between(-5, 4); delta >= minimum) {
             return {{"type", "add"}, {"delta", delta}};
         }
     }
@@ -132,8 +132,8 @@ struct RequestForm
     std::string_view workload;
     std::string_view sample; ///< if it has no value, the value may be left out
     std::array<std::string_view, 3> fields{};
-    std::int64_t least = -largestValue;
-    std::int64_t most = largestValue;
+    std::int64_t minValue = -largestValue;
+    std::int64_t maxValue = largestValue;
 
     [[nodiscard]] std::string_view type() const { return sample.substr(0, sample.find(' ')); }
 };
@@ -179,9 +179,9 @@ Result<json::object> fillIn(const RequestForm& form, std::vector<std::string> wo
             continue;
         }
         const auto number = trace::parsedNumber<std::int64_t>(word);
-        if (!number || *number < form.least || *number > form.most) {
+        if (!number || *number < form.minValue || *number > form.maxValue) {
             return fail(fmt::format("expected a whole number from {} to {} for {}, found '{}'",
-                                    form.least, form.most, form.fields[i], word));
+                                    form.minValue, form.maxValue, form.fields[i], word));
         }
         body[form.fields[i]] = *number;
     }

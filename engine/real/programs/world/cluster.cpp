@@ -18,11 +18,11 @@ using trace::Life;
 namespace {
 
 // These limits exceed any run that a person would inspect, but keep a run from exhausting memory.
-constexpr std::uint64_t mostEvents = 20'000'000;
-constexpr std::uint64_t mostBytes = std::uint64_t{2} << 30;
-constexpr std::uint64_t mostNotes = 200'000; ///< per node
+constexpr std::uint64_t maxEvents = 20'000'000;
+constexpr std::uint64_t maxBytes = std::uint64_t{2} << 30;
+constexpr std::uint64_t maxNotes = 200'000; ///< per node
 constexpr std::size_t longestNote = 4096;
-constexpr std::size_t mostAsked = 100'000;
+constexpr std::size_t maxAsked = 100'000;
 constexpr std::string_view stateMark = "LIGHTCONE_STATE";
 
 /// "c12" and 'c' → 12
@@ -68,7 +68,7 @@ std::optional<NodeId> Cluster::find(std::string_view name) const
         return m_names.find(name, static_cast<std::uint32_t>(m_nodes.size()));
     }
     if (const auto place = placeIn(name, 'c')) {
-        return *place <= trace::mostPlannedClients ? std::optional(clientId(*place)) : std::nullopt;
+        return *place <= trace::maxPlannedClients ? std::optional(clientId(*place)) : std::nullopt;
     }
     const auto service = std::ranges::find(Services::names, name);
     const auto place =
@@ -176,7 +176,7 @@ void Cluster::count(std::size_t bytes)
 {
     constexpr std::size_t overhead = 64; // even an empty line is kept for a repetition
     m_bytes += bytes + overhead;
-    if (m_journal->size() > mostEvents || m_bytes > mostBytes) {
+    if (m_journal->size() > maxEvents || m_bytes > maxBytes) {
         fail("the run has become too large: give it less time or fewer requests");
     }
 }
@@ -318,7 +318,7 @@ void Cluster::arrive(Flight flight)
         return;
     }
     node.step = record(flight, Kind::Deliver, flight.event, channel);
-    if (const auto id = flight.message->number("msg_id"); id && node.asked.size() < mostAsked) {
+    if (const auto id = flight.message->number("msg_id"); id && node.asked.size() < maxAsked) {
         const auto asks = find(flight.message->from).value_or(flight.from);
         node.asked[{asks, *id}] = {node.step, flight.request};
     }
@@ -418,9 +418,9 @@ void Cluster::note(NodeId writer, const std::string& line)
         return;
     }
     node.stderrTail.add(line, m_journal->now());
-    if (++node.notes <= mostNotes) {
+    if (++node.notes <= maxNotes) {
         m_journal->say(Kind::Note, node.id, node.step,
-                       node.notes < mostNotes ? briefly(line, longestNote)
+                       node.notes < maxNotes ? briefly(line, longestNote)
                                               : "more notes of this node are left out");
     }
 }

@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr std::size_t mostViolations = 100; ///< the trace records at most this many of each rule
+constexpr std::size_t maxViolations = 100; ///< the trace records at most this many of each rule
 
 } // namespace
 
@@ -116,7 +116,7 @@ Result<void> World::take(const Input& input)
     }
     if (m_clients.newest() > m_namedClients) {
         m_namedClients = std::min(2 * m_clients.newest(),
-                                  trace::mostPlannedClients); // seldom, because readers start over
+                                  trace::maxPlannedClients); // seldom, because readers start over
         renewTrace();
     }
     if (!m_cluster.problem()) {
@@ -420,7 +420,7 @@ void World::judge()
     }
     std::map<std::string, std::size_t> recorded;
     for (const auto& breach : verdict.breaches) {
-        if (++recorded[breach.rule] <= mostViolations) {
+        if (++recorded[breach.rule] <= maxViolations) {
             record(breach);
         }
     }

@@ -10,8 +10,8 @@ namespace lightcone::real::support::hosting {
 namespace {
 
 constexpr std::size_t longestLastWord = 200;
-constexpr std::size_t mostLastLines = 5;
-constexpr std::size_t mostReasonLines = 5; ///< Go names the place in its fourth or fifth
+constexpr std::size_t maxLastLines = 5;
+constexpr std::size_t maxReasonLines = 5; ///< Go names the place in its fourth or fifth
 constexpr Duration reasonLasts = std::chrono::seconds(2);
 
 /// How Go, Rust, the JVM, .NET and C++ begin to report a crash.
@@ -48,12 +48,12 @@ void StderrTail::add(std::string_view line, Instant now)
         m_reasonPlace = m_count;
         m_reasonAt = now;
         m_certain = certain;
-    } else if (!m_reason.empty() && m_reason.size() < mostReasonLines) {
+    } else if (!m_reason.empty() && m_reason.size() < maxReasonLines) {
         m_reason.push_back(kept);
     }
     ++m_count;
     m_last.push_back(std::move(kept));
-    if (m_last.size() > mostLastLines) {
+    if (m_last.size() > maxLastLines) {
         m_last.pop_front();
     }
 }

@@ -99,7 +99,7 @@ bool becomeUser(const User& user)
     ::_exit(written == sizeof error ? 127 : 126);
 }
 
-constexpr std::size_t mostGroups = 4096;
+constexpr std::size_t maxGroups = 4096;
 
 /// Without allocating memory. A program that is being killed may still create a file.
 void removeKeptFolder(const char* folder)
@@ -125,7 +125,7 @@ void removeKeptFolder(const char* folder)
         int leader;
         std::time_t since;
     };
-    std::array<Group, mostGroups> groups{};
+    std::array<Group, maxGroups> groups{};
     std::size_t count = 0;
     while (true) {
         int group = 0;
@@ -136,7 +136,7 @@ void removeKeptFolder(const char* folder)
         if (got != sizeof group) {
             break;
         }
-        if (group > 0 && count < mostGroups) {
+        if (group > 0 && count < maxGroups) {
             groups[count++] = {group, std::time(nullptr) - 1};
         } else {
             for (std::size_t i = 0; i < count; ++i) {
@@ -402,7 +402,7 @@ void Process::reap()
     m_ending = WIFSIGNALED(status) ? Ending{0, WTERMSIG(status)} : Ending{WEXITSTATUS(status), 0};
 }
 
-void Process::wait(std::span<Process* const> processes, Duration most)
+void Process::wait(std::span<Process* const> processes, Duration maximum)
 {
     using std::chrono::milliseconds;
     // Other processes may keep a program's output open after it exits, so the poll time-out is
@@ -418,7 +418,7 @@ void Process::wait(std::span<Process* const> processes, Duration most)
         const bool waits = !process->m_unsent.empty();
         ends.push_back({waits ? process->m_input.number() : -1, POLLOUT, 0});
     }
-    const auto time = std::clamp(std::chrono::ceil<milliseconds>(most), milliseconds(0), longest);
+    const auto time = std::clamp(std::chrono::ceil<milliseconds>(maximum), milliseconds(0), longest);
     const auto ready =
         ::poll(ends.data(), static_cast<nfds_t>(ends.size()), static_cast<int>(time.count()));
     for (std::size_t i = 0; i < processes.size(); ++i) {

@@ -115,7 +115,7 @@ public:
     [[nodiscard]] const std::optional<Ending>& ended() const { return m_ending; }
 
     /// Waits until a program writes output or exits, at most for the given time.
-    static void wait(std::span<Process* const>, Duration most);
+    static void wait(std::span<Process* const>, Duration maximum);
 
     static constexpr std::size_t longestLine = std::size_t{16} << 20;
     static constexpr std::size_t longestNote = std::size_t{1} << 20; ///< a state is one line

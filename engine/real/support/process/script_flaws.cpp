@@ -16,14 +16,14 @@ constexpr const char* crlfFlaw =
 /// As much of it as the system reads.
 std::string firstLineOfScript(const std::filesystem::path& file)
 {
-    constexpr std::size_t most = 256;
+    constexpr std::size_t maximum = 256;
     std::error_code ignored;
     if (!std::filesystem::is_regular_file(file, ignored)) {
         return {};
     }
-    std::string text(most, '\0');
+    std::string text(maximum, '\0');
     std::ifstream stream(file, std::ios::binary);
-    text.resize(static_cast<std::size_t>(stream.read(text.data(), most).gcount()));
+    text.resize(static_cast<std::size_t>(stream.read(text.data(), maximum).gcount()));
     return text.substr(0, text.find('\n'));
 }
 

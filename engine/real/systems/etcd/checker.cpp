@@ -12,7 +12,7 @@ using analysis::checkers::raft::Action;
 using analysis::checkers::raft::Fact;
 
 /// Streams that have ended are not announced, so only a member's newest ones are kept.
-constexpr std::size_t mostStreams = 256;
+constexpr std::size_t maxStreams = 256;
 
 /// What a message says of its sender, apart from what earlier ones said.
 struct SenderFacts
@@ -133,7 +133,7 @@ private:
             const auto commit = fact.commit ? fact.commit : before.commit;
             before = stated;
             before.commit = commit;
-            if (member.streams.size() > mostStreams) {
+            if (member.streams.size() > maxStreams) {
                 member.streams.erase(member.streams.begin());
             }
         }

@@ -46,7 +46,7 @@ public:
         }
         endAt(index - 1);
         m_entries.push_back(entry);
-        if (m_entries.size() > mostKept) {
+        if (m_entries.size() > maxKept) {
             m_entries.pop_front();
             ++m_first;
         }
@@ -56,7 +56,7 @@ public:
     /// A leader may have entries that it has not sent to anybody.
     void reach(Index index, Term term)
     {
-        while (last() < index && index - last() < mostKept) {
+        while (last() < index && index - last() < maxKept) {
             put(last() + 1, {term, Chore{std::string(unseenChore)}});
         }
     }
@@ -73,7 +73,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t mostKept = 1U << 15U;
+    static constexpr std::size_t maxKept = 1U << 15U;
 
     std::deque<Entry> m_entries;
     Index m_first = 1;
@@ -169,7 +169,7 @@ public:
         const auto& member = m_members[id.value - 1];
         auto state = member.state;
         const auto& log = member.log;
-        const auto shown = std::min<Index>(log.last() + 1 - log.first(), mostShownEntries);
+        const auto shown = std::min<Index>(log.last() + 1 - log.first(), maxShownEntries);
         state.logStart = log.last() + 1 - shown;
         for (Index i = 0; i < shown; ++i) {
             state.log.push_back(log.at(state.logStart + i));

@@ -9,8 +9,8 @@
 namespace lightcone::real::systems::etcd {
 
 /// The log and the store in a state are cut to these sizes, because each state is recorded.
-constexpr std::size_t mostShownEntries = 32;
-constexpr std::size_t mostShownKeys = 16;
+constexpr std::size_t maxShownEntries = 32;
+constexpr std::size_t maxShownKeys = 16;
 
 node::Card makeCard();
 std::unique_ptr<Client> makeClient(Loop&, const Contact&);

@@ -18,7 +18,7 @@ namespace json = boost::json;
 
 /// Members, alarms and the size of the database are asked for less often than Raft's status.
 constexpr Duration slowNewsTime = std::chrono::seconds(1);
-constexpr std::size_t mostEtcdMembers = 64;
+constexpr std::size_t maxEtcdMembers = 64;
 
 /// A login that cannot be committed takes the whole patience of its poll.
 constexpr Duration afterFailedLogin = std::chrono::seconds(10);
@@ -309,7 +309,7 @@ private:
         }
         std::uint32_t voters = 0;
         for (const auto& member : jsonList(m_members)) {
-            if (state.members.size() == mostEtcdMembers) {
+            if (state.members.size() == maxEtcdMembers) {
                 break;
             }
             auto known = knownMemberOf(member);

@@ -138,7 +138,7 @@ private:
             m_lost = count > longestMessage;
             return start + lengthSize + count;
         }
-        m_lost = count > mostEntries;
+        m_lost = count > maxEntries;
         for (; !m_lost && m_scan.entries < count; ++m_scan.entries) {
             if (bytes.size() < m_scan.at + lengthSize) {
                 return more;

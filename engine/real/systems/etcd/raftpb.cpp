@@ -163,7 +163,7 @@ std::optional<RaftPb> readRaftPb(BytesView bytes)
             *number = field.number;
             fits = fits && !field.hasBytes;
         } else if (field.tag == 7) {
-            fits = fits && field.hasBytes && message.entries.size() < mostEntries;
+            fits = fits && field.hasBytes && message.entries.size() < maxEntries;
             if (fits) {
                 message.entries.push_back(field.bytes);
             }

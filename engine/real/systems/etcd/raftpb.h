@@ -13,7 +13,7 @@ namespace lightcone::real::systems::etcd {
 constexpr std::size_t longestShownText = 256;
 
 /// etcd sends at most a megabyte of entries at once.
-constexpr std::size_t mostEntries = 100'000;
+constexpr std::size_t maxEntries = 100'000;
 
 /// A raftpb.Message. It refers to the bytes from which it was read.
 struct RaftPb

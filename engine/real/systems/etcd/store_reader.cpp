@@ -17,11 +17,11 @@ std::string StoreReader::question() const
         return R"({"request_range":{"serializable":true,)" + fields + "}}";
     };
     std::vector<std::string> ranges;
-    if (m_keys.size() < mostShownKeys) {
+    if (m_keys.size() < maxShownKeys) {
         ranges.push_back(
             rangeOf(fmt::format(R"("key":"AA==","range_end":"AA==","sort_order":"ASCEND",)"
                                 R"("sort_target":"CREATE","limit":{})",
-                                mostShownKeys)));
+                                maxShownKeys)));
     } else {
         for (const auto& key : m_keys) {
             ranges.push_back(rangeOf(fmt::format(R"("key":"{}")", toBase64(key))));
@@ -40,7 +40,7 @@ void StoreReader::take(const boost::json::value& answer)
         for (const auto& pair : jsonList(jsonAt(jsonAt(range, "response_range"), "kvs"))) {
             const auto key = fromBase64(jsonWords(jsonAt(pair, "key")));
             const auto value = fromBase64(jsonWords(jsonAt(pair, "value")));
-            if (key && value && m_keys.size() < mostShownKeys) {
+            if (key && value && m_keys.size() < maxShownKeys) {
                 m_keys.push_back(*key);
                 (*m_store)[shownText(*key)] = shownText(*value);
             }

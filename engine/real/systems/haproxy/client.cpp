@@ -69,8 +69,8 @@ private:
     void begin(const Weigh& weigh)
     {
         if (weigh.weights.size() != m_sites.size() || m_sites.empty()
-            || std::ranges::max(weigh.weights) > mostWeight) {
-            refuse(fmt::format("expected {} weights from 0 to {}", m_sites.size(), mostWeight));
+            || std::ranges::max(weigh.weights) > maxWeight) {
+            refuse(fmt::format("expected {} weights from 0 to {}", m_sites.size(), maxWeight));
             return;
         }
         std::vector<std::string> commands;

@@ -20,14 +20,14 @@ Result<std::vector<std::uint64_t>> weightsOf(const Parameters& parameters)
     bool fit = true;
     for (std::string word; words >> word;) {
         const auto weight = weights.emplace_back(leadingNumber(word));
-        fit = fit && std::to_string(weight) == word && weight <= mostWeight;
+        fit = fit && std::to_string(weight) == word && weight <= maxWeight;
     }
     if (weights.empty()) {
         weights.assign(parameters.backends, 1);
     }
     if (!fit || weights.size() != parameters.backends) {
         return fail(fmt::format("weights: expected {} from 0 to {}",
-                                language::counted(parameters.backends, "weight"), mostWeight));
+                                language::counted(parameters.backends, "weight"), maxWeight));
     }
     return weights;
 }

@@ -57,7 +57,7 @@ public:
 
     void recorded(EventId id, const trace::Event& event) override
     {
-        constexpr std::size_t mostRemembered = 16'384;
+        constexpr std::size_t maxRemembered = 16'384;
         const auto request = trace::isStep(event) ? requestOf(event) : std::nullopt;
         if (!request || (!*request && event.node == balancerId)) {
             return;
@@ -66,7 +66,7 @@ public:
         if (m_newest.insert_or_assign(place, id).second && *request) {
             m_order.push_back(place);
         }
-        if (m_order.size() > mostRemembered) {
+        if (m_order.size() > maxRemembered) {
             m_newest.erase(m_order.front());
             m_order.pop_front();
         }

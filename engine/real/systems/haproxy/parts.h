@@ -16,7 +16,7 @@ constexpr std::string_view proxyName = "service";
 constexpr std::string_view socketName = "stats.sock";
 constexpr std::string_view masterSocketName = "master.sock";
 constexpr std::string_view configurationName = "haproxy.cfg";
-constexpr std::uint32_t mostWeight = 256;
+constexpr std::uint32_t maxWeight = 256;
 
 const System& haproxySystem();
 

@@ -14,12 +14,12 @@ namespace {
 /// Takes the fields of one line. A field in quotes can hold commas, and quotes as they stand.
 std::vector<std::string_view> takeFields(std::string_view& csv)
 {
-    constexpr std::size_t mostFields = 1'000;
+    constexpr std::size_t maxFields = 1'000;
     auto line = csv.substr(0, csv.find('\n'));
     csv.remove_prefix(std::min(line.size() + 1, csv.size()));
     line.remove_suffix(line.ends_with('\r') ? 1 : 0);
     std::vector<std::string_view> fields;
-    while (!line.empty() && fields.size() < mostFields) {
+    while (!line.empty() && fields.size() < maxFields) {
         std::size_t end = 0;
         for (bool quoted = false; end < line.size() && (quoted || line[end] != ','); ++end) {
             quoted = quoted != (line[end] == '"');
@@ -123,13 +123,13 @@ Server serverOf(const Row& row)
 
 void addProxy(const Row& row, State& balancer)
 {
-    constexpr std::size_t mostAlarms = 16;
+    constexpr std::size_t maxAlarms = 16;
     balancer.queue += row.number("qcur");
     balancer.requests += row.number("stot");
     balancer.failed += row.number("hrsp_5xx");
     balancer.retries += row.number("wretr");
     balancer.redispatches += row.number("wredis");
-    if (row.text("status").starts_with("DOWN") && balancer.alarms.size() < mostAlarms) {
+    if (row.text("status").starts_with("DOWN") && balancer.alarms.size() < maxAlarms) {
         balancer.alarms.push_back(row.text("pxname") + " has no server");
     }
 }
@@ -137,7 +137,7 @@ void addProxy(const Row& row, State& balancer)
 /// A `listen` section has two rows. That of its frontend comes first, and has all responses.
 void addResponses(const Row& row, const std::string& name, Statistics& read)
 {
-    constexpr std::size_t most = 8192;
+    constexpr std::size_t maximum = 8192;
     Responses counts{row.number("stot"), row.number("econ") + row.number("eresp")};
     if (!row.text("hrsp_5xx").empty()) {
         counts = {0, row.number("hrsp_5xx")};
@@ -147,7 +147,7 @@ void addResponses(const Row& row, const std::string& name, Statistics& read)
     } else if (row.text("econ").empty()) {
         return;
     }
-    if (read.responses.size() < most) {
+    if (read.responses.size() < maximum) {
         read.responses.try_emplace(name, counts);
     }
 }
@@ -158,7 +158,7 @@ void addHealth(const Row& row, const Server& server, Statistics& read)
     const auto name = server.identity();
     const auto& figures = server.figures;
     const auto add = [&](const char* kind, const std::string& text, Level level) {
-        if (read.symptoms.size() < Statistics::mostServers / (level == Level::Alarm ? 1 : 2)) {
+        if (read.symptoms.size() < Statistics::maxServers / (level == Level::Alarm ? 1 : 2)) {
             read.symptoms.push_back({kind, "", name, name + text, level});
         }
     };
@@ -200,7 +200,7 @@ Result<Statistics> readStatistics(std::string_view csv, std::string_view proxy)
             auto server = serverOf(row);
             addHealth(row, server, read);
             auto& list = server.figures.standing == Standing::Maintenance ? resting : read.servers;
-            if (list.size() < Statistics::mostServers) {
+            if (list.size() < Statistics::maxServers) {
                 list.push_back(std::move(server));
             }
             served.insert(name);
@@ -221,7 +221,7 @@ Result<Statistics> readStatistics(std::string_view csv, std::string_view proxy)
     if (algorithms.size() == 1 && !algorithms.contains("unknown")) { // 2.6 says this for `random`
         read.balancer.algorithm = *algorithms.begin();
     }
-    resting.resize(std::min(resting.size(), Statistics::mostServers - read.servers.size()));
+    resting.resize(std::min(resting.size(), Statistics::maxServers - read.servers.size()));
     read.servers.insert(read.servers.end(), resting.begin(), resting.end());
     return read;
 }
@@ -260,7 +260,7 @@ std::vector<trace::Symptom> RecentFailures::find(const std::map<std::string, Res
 {
     constexpr Duration recent = std::chrono::seconds(5);
     constexpr std::uint64_t enough = 10;
-    constexpr std::uint64_t leastFailures = 3;
+    constexpr std::uint64_t minFailures = 3;
     std::erase_if(m_windows, [&](const auto& each) { return !counters.contains(each.first); });
     std::vector<trace::Symptom> found;
     for (const auto& [name, counts] : counters) {
@@ -281,7 +281,7 @@ std::vector<trace::Symptom> RecentFailures::find(const std::map<std::string, Res
         const auto all =
             std::max({counts.all - samples.front().second.all, failed, std::uint64_t{1}});
         const auto percent = 100 * failed / all;
-        fails = fails ? percent >= 5 : percent >= 10 && failed >= leastFailures;
+        fails = fails ? percent >= 5 : percent >= 10 && failed >= minFailures;
         if (fails) {
             found.push_back(
                 {"failing", "", name,

@@ -30,7 +30,7 @@ struct Responses
 
 struct Statistics
 {
-    static constexpr std::size_t mostServers = 256;
+    static constexpr std::size_t maxServers = 256;
 
     State balancer{.role = Role::Balancer}; ///< without `backends`
     std::vector<Server> servers{}; ///< those in maintenance come last

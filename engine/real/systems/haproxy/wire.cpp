@@ -27,10 +27,10 @@ Duration millisecondsIn(std::string_view text)
 
 RequestId requestIdIn(std::string_view text)
 {
-    constexpr std::uint64_t most = 0xFFFF'FFFF;
+    constexpr std::uint64_t maximum = 0xFFFF'FFFF;
     const auto client = leadingNumber(takeWord(text));
     const auto sequence = leadingNumber(text);
-    if (client == 0 || client >= firstClient || sequence > most) {
+    if (client == 0 || client >= firstClient || sequence > maximum) {
         return {};
     }
     return {clientId(static_cast<std::uint32_t>(client)), static_cast<std::uint32_t>(sequence)};

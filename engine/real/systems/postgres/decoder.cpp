@@ -12,7 +12,7 @@ namespace lightcone::real::systems::postgres {
 namespace {
 
 /// Of a longer packet only the beginning is read. A server sends at most 128 KiB of WAL at once.
-constexpr std::size_t mostKeptOfPacket = std::size_t{256} << 10;
+constexpr std::size_t maxKeptOfPacket = std::size_t{256} << 10;
 
 /// The bytes that there are, as a number in network order.
 std::uint64_t bigEndianAt(BytesView bytes, std::size_t place, std::size_t size = 8)
@@ -88,7 +88,7 @@ private:
             && side.header.front() == 'd') {
             m_snapshotBytes += piece.size();
         } else if (side.header.front() != 'p') { // a password
-            side.body += piece.substr(0, mostKeptOfPacket - side.body.size());
+            side.body += piece.substr(0, maxKeptOfPacket - side.body.size());
         }
         side.left -= piece.size();
         side.isComplete = side.left == 0;
@@ -137,7 +137,7 @@ private:
     std::optional<Message> ofServer(char type, BytesView body)
     {
         constexpr std::size_t walHeaderSize = 25;
-        constexpr std::size_t mostListed = 64;
+        constexpr std::size_t maxListed = 64;
         const bool streams = type == 'd' && std::holds_alternative<AskStream>(m_asked);
         if (streams && body.starts_with('w') && body.size() >= walHeaderSize) {
             auto ship = m_wal.read(bigEndianAt(body, 1), body.substr(walHeaderSize));
@@ -154,7 +154,7 @@ private:
             m_error = errorField(body, 'C');
         } else if (type == 'C') {
             m_tag = body.substr(0, body.find('\0'));
-        } else if (type == 'D' && body.size() > 6 && m_listed.size() < mostListed
+        } else if (type == 'D' && body.size() > 6 && m_listed.size() < maxListed
                    && std::holds_alternative<AskPrepared>(m_asked)) {
             m_listed.push_back(transactionNamed(body.substr(6)));
         } else if (type == 'Z') {

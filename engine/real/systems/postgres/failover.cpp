@@ -22,14 +22,14 @@ public:
 
     std::optional<Lines> next(std::span<const Member> members) override
     {
-        constexpr int mostRounds = 600;
+        constexpr int maxRounds = 600;
         m_states.clear();
         for (const auto& member : members) {
             m_states.push_back(member.state.exists()
                                    ? std::optional(describe::fromValue<State>(member.state).value())
                                    : std::nullopt);
         }
-        const bool isLate = ++m_rounds > mostRounds;
+        const bool isLate = ++m_rounds > maxRounds;
         switch (m_stage) {
         case Stage::Finding:
             return isLate ? std::nullopt : std::optional(crashPrimary());

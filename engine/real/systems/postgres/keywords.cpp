@@ -72,8 +72,8 @@ Result<void> addServers(const Keywords& words, std::vector<Endpoint>& servers)
     if (hosts.size() != numbers.size() || (ports.size() != 1 && ports.size() != hosts.size())) {
         return fail("expected lists of the same length for host, hostaddr and port");
     }
-    if (servers.size() + hosts.size() > Discovery::mostMembers) {
-        return fail(fmt::format("expected 1 to {} addresses", Discovery::mostMembers));
+    if (servers.size() + hosts.size() > Discovery::maxMembers) {
+        return fail(fmt::format("expected 1 to {} addresses", Discovery::maxMembers));
     }
     for (std::size_t i = 0; i < hosts.size(); ++i) {
         const auto& host = numbers[i].empty() ? hosts[i] : numbers[i];

@@ -32,7 +32,7 @@ SELECT (SELECT is_called FROM public.outside_writes), pg_current_snapshot(), sum
      AND NOT pg_visible_in_snapshot(xid, {0}))
   FROM public.accounts)";
 
-constexpr std::size_t mostStoredKeys = 256;
+constexpr std::size_t maxStoredKeys = 256;
 
 /// A position of 0 is not known.
 std::uint64_t distanceBehind(std::uint64_t own, std::uint64_t ahead)
@@ -75,7 +75,7 @@ NodeId publisherOf(const std::string& slot, const State& own,
 
 std::optional<Store> storeIn(const Rows& rows)
 {
-    if (rows.size() > mostStoredKeys) {
+    if (rows.size() > maxStoredKeys) {
         return std::nullopt;
     }
     Store store;
@@ -270,9 +270,9 @@ private:
                 cells.is(1), distanceBehind(from, state.offset), cells.text(3), cells.is(4)};
             state.slotBytes = std::max(state.slotBytes, slot.retainedBytes);
             // PostgreSQL or Patroni advance a standby's copies of slots, which nobody uses yet.
-            constexpr std::uint64_t mostOfCopy = 64 << 20;
+            constexpr std::uint64_t maxOfCopy = 64 << 20;
             const bool isCopy =
-                state.role == Role::Backup && (cells.is(5) || slot.retainedBytes < mostOfCopy);
+                state.role == Role::Backup && (cells.is(5) || slot.retainedBytes < maxOfCopy);
             if (slot.walStatus == "lost" || (!slot.active && from != 0 && !isCopy)) {
                 state.alarms.push_back(fmt::format("slot {} is {}", cells.text(0),
                                                    slot.walStatus == "lost" ? "lost" : "inactive"));
@@ -332,7 +332,7 @@ private:
     /// Several standbys can have one name.
     void findLostStandbys(const Rows& rows, const Cells& status, Reading& reading)
     {
-        constexpr std::size_t mostNames = 64;
+        constexpr std::size_t maxNames = 64;
         if (std::exchange(m_wasStandby, status.is(0)) != status.is(0)) {
             m_standbys.clear();
         }
@@ -346,17 +346,17 @@ private:
             }
         }
         for (const auto& [name, count] : present) {
-            if (m_standbys.size() < mostNames || m_standbys.contains(name)) {
+            if (m_standbys.size() < maxNames || m_standbys.contains(name)) {
                 m_standbys[name] = std::max(m_standbys[name], count);
             }
         }
-        for (const auto& [name, most] : m_standbys) {
-            if (const auto lost = most - present[name]; lost > 0) {
+        for (const auto& [name, maximum] : m_standbys) {
+            if (const auto lost = maximum - present[name]; lost > 0) {
                 reading.symptoms.push_back(
                     {"lostStandby", "", name,
-                     most == 1
+                     maximum == 1
                          ? fmt::format("its stream to {} has ended", name)
-                         : fmt::format("{} of its {} streams to {} ended", lost, most, name)});
+                         : fmt::format("{} of its {} streams to {} ended", lost, maximum, name)});
             }
         }
         if (!status.is(0) && status.is(14) && !hasSynchronous) {
@@ -427,8 +427,8 @@ private:
             }
         }
         readLocks(tables, owners, state);
-        constexpr std::size_t mostOutcomes = 8;
-        while (m_outcomes.size() > mostOutcomes) {
+        constexpr std::size_t maxOutcomes = 8;
+        while (m_outcomes.size() > maxOutcomes) {
             m_outcomes.erase(m_outcomes.begin());
         }
         state.role = Role::Participant;

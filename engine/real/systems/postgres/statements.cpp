@@ -25,9 +25,9 @@ bool skipPast(std::string_view& text, std::string_view mark)
 
 Work workIn(TransactionId transaction, std::string_view sql)
 {
-    constexpr std::size_t mostAccounts = 8;
+    constexpr std::size_t maxAccounts = 8;
     Work work{transaction};
-    while (work.changes.size() < mostAccounts && skipPast(sql, "balance + ")) {
+    while (work.changes.size() < maxAccounts && skipPast(sql, "balance + ")) {
         const auto amount = integerIn(sql);
         skipPast(sql, "name = '");
         if (const auto name = sql.substr(0, sql.find('\'')); isAccountName(name)) {

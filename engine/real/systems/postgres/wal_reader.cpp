@@ -14,8 +14,8 @@ namespace {
 
 constexpr std::uint64_t walPageSize = 8192;
 constexpr std::size_t recordHeaderSize = 24;
-constexpr std::size_t mostKeptOfRecord = 4096;
-constexpr std::size_t mostShownEntries = 4;
+constexpr std::size_t maxKeptOfRecord = 4096;
+constexpr std::size_t maxShownEntries = 4;
 
 /// 0 behind the end.
 template <class Number>
@@ -127,7 +127,7 @@ void countRecord(BytesView record, Ship& ship)
     }
     const bool deletes = operation == 0x10;
     const bool writes = operation == 0x00 || operation == 0x20 || operation == 0x40;
-    if (manager != heapManager || !(deletes || writes) || ship.entries.size() == mostShownEntries
+    if (manager != heapManager || !(deletes || writes) || ship.entries.size() == maxShownEntries
         || numberAt<std::uint32_t>(record, 0) != record.size()) {
         return;
     }
@@ -198,7 +198,7 @@ void WalReader::readRecords(BytesView bytes, Ship& ship)
         if (padding > 0) {
             continue;
         }
-        m_record += piece.substr(0, mostKeptOfRecord - m_record.size());
+        m_record += piece.substr(0, maxKeptOfRecord - m_record.size());
         if (m_left > 0) {
             m_left -= piece.size();
             if (m_left == 0 && !std::exchange(m_skips, false)) {

@@ -121,11 +121,11 @@ bool OutsideWriteDetector::dependsOnPollsOf(NodeId member) const
 
 std::optional<OutsideWriteDetector::Found> OutsideWriteDetector::once(Found found)
 {
-    constexpr std::size_t mostToldKeys = 100;
+    constexpr std::size_t maxReportedKeys = 100;
     if (m_toldAnyKey || (found.key && !m_toldKeys.insert(*found.key).second)) {
         return std::nullopt;
     }
-    if (m_toldKeys.size() > mostToldKeys) {
+    if (m_toldKeys.size() > maxReportedKeys) {
         found.key.reset();
     }
     m_toldAnyKey = !found.key;

@@ -154,7 +154,7 @@ private:
         // While a fault holds up the handshake, the dialler's messages are recorded as under way.
         if (!m_open && m_sides[1].connection) {
             m_early += bytes;
-            m_sides[0].connection->setReading(m_early.size() < mostQueued);
+            m_sides[0].connection->setReading(m_early.size() < maxQueued);
             return;
         }
         m_owner.m_traffic.bytes += bytes.size();
@@ -168,7 +168,7 @@ private:
             enqueue(side, std::move(frame));
         }
         if (!m_open) {
-            m_sides[0].connection->setReading(m_sides[0].queued < mostQueued);
+            m_sides[0].connection->setReading(m_sides[0].queued < maxQueued);
         }
         pump(side);
     }
@@ -230,7 +230,7 @@ private:
             dropAll(source, DropReason::Down);
         }
         Bytes out;
-        while (!source.queue.empty() && target.connection->unsent() + out.size() < mostQueued / 4
+        while (!source.queue.empty() && target.connection->unsent() + out.size() < maxQueued / 4
                && isReady(side, source.queue.front())) {
             auto queued = std::move(source.queue.front());
             source.queue.pop_front();
@@ -245,7 +245,7 @@ private:
             target.connection->send(out);
         }
         if (!source.gone) {
-            source.connection->setReading(source.queued < mostQueued);
+            source.connection->setReading(source.queued < maxQueued);
         } else if (source.queue.empty()
                    && (target.gone || (!holdsBack(side) && target.connection->unsent() == 0))) {
             finish(DropReason::Down);

@@ -53,7 +53,7 @@ public:
     [[nodiscard]] const Traffic& traffic() const { return m_traffic; }
 
     /// What one direction of a connection buffers before its sender has to wait.
-    static constexpr std::size_t mostQueued = std::size_t{4} << 20;
+    static constexpr std::size_t maxQueued = std::size_t{4} << 20;
 
 private:
     class Tunnel;

@@ -84,9 +84,9 @@ void FaultDrawer::strike(RandomFaults::Kind kind)
         const auto ways = m_dice.chance(0.5) ? trace::Direction::Both : trace::Direction::OneWay;
         cause(sim::Cut{node, other, ways}, sim::Heal{node, other, ways});
     } else if (kind == Kind::Delay) {
-        const milliseconds most(static_cast<std::int64_t>(50 + m_dice.below(451)));
+        const milliseconds maximum(static_cast<std::int64_t>(50 + m_dice.below(451)));
         cause(sim::ChangeNetwork{{.latency = faults::network::LatencyModel::uniform(milliseconds(1),
-                                                                                    most)}},
+                                                                                    maximum)}},
               sim::ResetNetwork{});
     } else if (kind == Kind::Loss) {
         cause(sim::ChangeNetwork{{.loss = static_cast<double>(1 + m_dice.below(5)) / 10}},

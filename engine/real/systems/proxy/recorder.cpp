@@ -188,7 +188,7 @@ void Recorder::wrote(NodeId id, node::PayloadPtr record, node::Sync sync)
 
 EventId Recorder::deliver(EventId sent)
 {
-    constexpr std::size_t mostRemembered = 32;
+    constexpr std::size_t maxRemembered = 32;
     auto event = (*trace())[sent];
     event.cause = sent;
     event.kind = Kind::Deliver;
@@ -198,7 +198,7 @@ EventId Recorder::deliver(EventId sent)
     if (!isClient(receiver)) {
         auto& received = m_members[receiver.value - 1].received;
         received.push_front(id);
-        received.resize(std::min(received.size(), mostRemembered));
+        received.resize(std::min(received.size(), maxRemembered));
     }
     return id;
 }

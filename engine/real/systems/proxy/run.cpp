@@ -205,7 +205,7 @@ void Run::lose(NodeId id, EventId cause, trace::CrashReason reason)
     m_proxies->review();
 }
 
-void Run::turn(Duration most)
+void Run::turn(Duration maximum)
 {
     if (isOver()) {
         return;
@@ -214,7 +214,7 @@ void Run::turn(Duration most)
     for (const auto& [id, service] : m_services) {
         due = std::min(due, service.due());
     }
-    m_loop.turn(std::min(most, due - m_loop.now()));
+    m_loop.turn(std::min(maximum, due - m_loop.now()));
     serveScript();
     stepServices();
     if (m_stops || (!m_report.began && !m_report.problem.empty())) {
@@ -225,9 +225,9 @@ void Run::turn(Duration most)
 /// The lines see the events of each step before the next one runs.
 void Run::stepServices()
 {
-    constexpr int mostSteps = 64;
+    constexpr int maxSteps = 64;
     for (auto& [id, service] : m_services) {
-        for (int i = 0; i < mostSteps && !m_stops && service.step(); ++i) {
+        for (int i = 0; i < maxSteps && !m_stops && service.step(); ++i) {
             serveScript();
         }
     }

@@ -68,7 +68,7 @@ public:
     void start();
 
     /// Waits at most that long, and does what is due.
-    void turn(Duration most);
+    void turn(Duration maximum);
 
     /// The lines of the scenario have ended. The cluster goes on until stop().
     [[nodiscard]] bool scriptIsOver() const { return static_cast<bool>(m_report.scriptEnd); }

@@ -13,7 +13,7 @@ namespace lightcone::real::systems::redis {
 
 namespace {
 
-constexpr std::size_t mostOpenCommands = 4096; // Sentinel stops at 100
+constexpr std::size_t maxOpenCommands = 4096; // Sentinel stops at 100
 constexpr RespLimits limitsOfMembers{.text = 65'536, .texts = 131'072, .elements = 64};
 
 /// What the answer to a command will be.
@@ -99,7 +99,7 @@ private:
         }
         Awaited awaited;
         auto message = name == "SENTINEL" ? question(words, awaited) : order(name, words, awaited);
-        if (m_awaited.size() < mostOpenCommands) {
+        if (m_awaited.size() < maxOpenCommands) {
             m_awaited.push_back(awaited);
         } else {
             m_answersAreLost = true;

@@ -13,7 +13,7 @@ namespace lightcone::real::systems::redis {
 
 namespace {
 
-constexpr std::size_t mostKnownMembers = 256;
+constexpr std::size_t maxKnownMembers = 256;
 constexpr std::uint64_t clusterSlots = 16'384;
 
 /// Adds the member at that address to those that the status names.
@@ -31,7 +31,7 @@ NodeId meet(Status& status, std::string_view host, std::string_view port, std::s
     }
     auto identity = address->text();
     const auto id = resolve(identity);
-    if (status.others.size() < mostKnownMembers
+    if (status.others.size() < maxKnownMembers
         && std::ranges::count(status.others, identity, &KnownMember::identity) == 0) {
         status.others.push_back({std::move(identity), "", std::string(role), *address});
     }

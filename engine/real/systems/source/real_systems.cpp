@@ -18,14 +18,14 @@ std::vector<std::string> countsOf(const System& system)
     const auto usual = system.members(defaults).value().size();
     std::vector<std::string> counts;
     for (const auto& parameter : system.card().parameters) {
-        const auto* most = std::get_if<std::int64_t>(&parameter.range.to);
-        if (most == nullptr || parameter.byDefault.kind() != describe::ShapeKind::UInt) {
+        const auto* maximum = std::get_if<std::int64_t>(&parameter.range.to);
+        if (maximum == nullptr || parameter.byDefault.kind() != describe::ShapeKind::UInt) {
             continue;
         }
         auto fields = defaults.children();
         fields[defaults.shape()->fieldIndex(parameter.name).value()] =
             describe::Value::unsignedInteger(parameter.byDefault.shape(),
-                                             static_cast<std::uint64_t>(*most));
+                                             static_cast<std::uint64_t>(*maximum));
         const auto members =
             system.members(describe::Value::list(defaults.shape(), std::move(fields)));
         if (members && members->size() != usual) {

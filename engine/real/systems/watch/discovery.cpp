@@ -13,7 +13,7 @@ namespace lightcone::real::systems {
 namespace {
 
 /// A member can have several, but a server must not fill our memory with them.
-constexpr std::size_t mostIdentities = 16 * Discovery::mostMembers;
+constexpr std::size_t maxIdentities = 16 * Discovery::maxMembers;
 
 /// The first ones, then those of the plan, then none: Sentinels often have no password.
 std::vector<Credentials> credentialsToTry(std::vector<Credentials> tries, const WatchPlan& plan)
@@ -177,7 +177,7 @@ void Discovery::answered(Line& line, Reading reading, Instant asked)
     if (!assign(line, *known)) {
         return;
     }
-    reading.others.resize(std::min(reading.others.size(), mostIdentities));
+    reading.others.resize(std::min(reading.others.size(), maxIdentities));
     known->instance = std::move(reading.instance);
     known->state = std::move(reading.state);
     known->symptoms = std::move(reading.symptoms);
@@ -212,7 +212,7 @@ Discovery::Known* Discovery::identify(const Reading& reading)
     if (reading.instance.empty() || same == m_known.end()) {
         return add(reading.self);
     }
-    if (m_identities.size() < mostIdentities) {
+    if (m_identities.size() < maxIdentities) {
         m_identities.emplace(reading.self.identity, &*same);
     }
     return &*same;
@@ -317,7 +317,7 @@ void Discovery::hearOf(const KnownMember& other, const Line& from)
         there->expected = other;
     } else if (there == m_lines.end() && m_plan.findsMembers && other.address.port != 0) {
         const auto waiting = std::ranges::count(m_lines, false, &Line::settled);
-        if (known == nullptr && m_known.size() + static_cast<std::size_t>(waiting) >= mostMembers) {
+        if (known == nullptr && m_known.size() + static_cast<std::size_t>(waiting) >= maxMembers) {
             m_full = m_full || waiting == 0;
             return;
         }
@@ -342,7 +342,7 @@ void Discovery::hearOf(const KnownMember& other, const Line& from)
 
 Discovery::Known* Discovery::add(const KnownMember& as)
 {
-    if (m_known.size() == mostMembers) {
+    if (m_known.size() == maxMembers) {
         m_full = true;
         return nullptr;
     }
@@ -485,7 +485,7 @@ std::vector<trace::Symptom> Discovery::symptoms() const
         }
     }
     if (m_full && std::ranges::count(all, "laneless", &trace::Symptom::name) == 0) {
-        all.push_back({"laneless", "", "", fmt::format("members beyond the first {}", mostMembers),
+        all.push_back({"laneless", "", "", fmt::format("members beyond the first {}", maxMembers),
                        trace::Symptom::Level::Unwatched});
     }
     return all;

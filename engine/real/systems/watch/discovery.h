@@ -68,7 +68,7 @@ public:
 
     /// Whether members were left out, because there are more than mostMembers.
     [[nodiscard]] bool isFull() const { return m_full; }
-    static constexpr std::size_t mostMembers = 64;
+    static constexpr std::size_t maxMembers = 64;
 
 private:
     struct Known

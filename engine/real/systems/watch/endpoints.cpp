@@ -10,7 +10,7 @@ namespace lightcone::real::systems {
 
 namespace {
 
-constexpr std::size_t mostEndpoints = 64;
+constexpr std::size_t maxEndpoints = 64;
 
 Result<void> undoPercentEscapes(std::string_view text, std::string& plain)
 {
@@ -257,8 +257,8 @@ Result<std::vector<Endpoint>> readEndpoints(std::string_view system, std::string
     const auto ownReader = found->traits().conventions.read;
     auto endpoints =
         ownReader != nullptr ? ownReader(text) : readEachEndpoint(found->traits(), text);
-    if (endpoints && (endpoints->empty() || endpoints->size() > mostEndpoints)) {
-        return fail(fmt::format("expected 1 to {} addresses", mostEndpoints));
+    if (endpoints && (endpoints->empty() || endpoints->size() > maxEndpoints)) {
+        return fail(fmt::format("expected 1 to {} addresses", maxEndpoints));
     }
     return endpoints;
 }

@@ -27,7 +27,7 @@ struct WatchLoop final : session::EventLoop
 {
     Loop loop;
 
-    void sleep(Duration most) override { loop.turn(most); }
+    void sleep(Duration maximum) override { loop.turn(maximum); }
     void wake() override
     {
         loop.post([] {});

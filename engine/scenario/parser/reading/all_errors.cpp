@@ -8,7 +8,7 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-constexpr std::size_t mostErrorsTold = 20;
+constexpr std::size_t maxReportedErrors = 20;
 
 /// Empties the statement at that line, and returns its words. Nothing for the cluster line, and if
 /// the statements cannot be told apart.
@@ -72,7 +72,7 @@ std::vector<Error> allErrorsIn(std::string text, const std::string& file,
     std::vector<Error> errors;
     bool knowsNames = true;
     auto parsed = parseScenario(text, file);
-    while (!parsed && errors.size() < mostErrorsTold) {
+    while (!parsed && errors.size() < maxReportedErrors) {
         errors.push_back(parsed.error());
         const auto taken = takeStatementAt(errors.back().line, text);
         if (!taken) {
@@ -85,7 +85,7 @@ std::vector<Error> allErrorsIn(std::string text, const std::string& file,
         if (!knowsNames) {
             parsed->lines.clear();
         }
-        for (bool goesOn = true; goesOn && errors.size() < mostErrorsTold;) {
+        for (bool goesOn = true; goesOn && errors.size() < maxReportedErrors;) {
             if (!errors.empty()) {
                 parsed->stage = nullptr;
             }

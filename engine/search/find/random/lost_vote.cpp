@@ -25,10 +25,10 @@ LostVote::LostVote(const scenario::parser::Plan& plan, const Requests& requests)
 
 LostVote::Move LostVote::next(const sim::World& world, Budget& left, Dice& dice)
 {
-    constexpr std::uint32_t mostPolls = 600;
+    constexpr std::uint32_t maxPolls = 600;
     auto move = moveIfDue(world, left, dice);
     if (!move) {
-        m_stage = ++m_polls < mostPolls ? m_stage : Stage::Over;
+        m_stage = ++m_polls < maxPolls ? m_stage : Stage::Over;
         return {.pause = (m_stage == Stage::Depose ? 20 + dice.below(100) : 1) * 1ms};
     }
     m_polls = 0;

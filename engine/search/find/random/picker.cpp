@@ -161,14 +161,14 @@ public:
     }
 
     /// Each direction between two nodes is a connection. It closes at most `most`.
-    std::optional<sim::Close> close(std::uint32_t most)
+    std::optional<sim::Close> close(std::uint32_t maximum)
     {
         const auto from = anyMember();
         const auto to = anyMember();
         if (from == to) {
-            return connectionsOf({from}) <= most ? std::optional(sim::Close{from}) : std::nullopt;
+            return connectionsOf({from}) <= maximum ? std::optional(sim::Close{from}) : std::nullopt;
         }
-        const bool oneWay = m_dice.chance(0.5) || most < 2;
+        const bool oneWay = m_dice.chance(0.5) || maximum < 2;
         return sim::Close{from, to, oneWay ? trace::Direction::OneWay : trace::Direction::Both};
     }
 
@@ -180,11 +180,11 @@ public:
     }
 
     /// A rule for the next few messages, at most `most`.
-    sim::AddRule rule(sim::RuleAction action, std::uint32_t most, const Traffic& traffic)
+    sim::AddRule rule(sim::RuleAction action, std::uint32_t maximum, const Traffic& traffic)
     {
         sim::Rule rule;
         rule.action = action;
-        rule.limit = 1 + static_cast<std::uint32_t>(m_dice.below(most));
+        rule.limit = 1 + static_cast<std::uint32_t>(m_dice.below(maximum));
         if (const auto flow = m_dice.chance(0.6) ? traffic.any(m_dice) : std::nullopt) {
             rule.message = nameIn(*m_world.protocol().card().message, flow->tag);
             rule.from = flow->from;

@@ -9,7 +9,7 @@ namespace {
 
 using describe::ShapeKind;
 
-constexpr std::size_t mostFields = 8;
+constexpr std::size_t maxFields = 8;
 
 std::uint64_t mix(std::uint64_t hash, std::uint64_t value)
 {
@@ -28,9 +28,9 @@ std::uint64_t hashOf(const std::string& text)
 
 /// Counts the smaller values. The minimum is frequent and needs no counting.
 template <class Values>
-std::int64_t rankOf(std::int64_t value, const Values& values, std::int64_t least)
+std::int64_t rankOf(std::int64_t value, const Values& values, std::int64_t minimum)
 {
-    return value == least
+    return value == minimum
         ? 0
         : std::ranges::count_if(values, [value](std::int64_t other) { return other < value; });
 }
@@ -46,7 +46,7 @@ StateHash::StateHash(const scenario::parser::Plan& plan)
         const auto kind = field.shape->kind;
         const bool counts = kind == ShapeKind::Bool || kind == ShapeKind::Enum
             || kind == ShapeKind::UInt || kind == ShapeKind::Int;
-        if (counts && field.facet != describe::Facet::Detail && m_fields.size() < mostFields) {
+        if (counts && field.facet != describe::Facet::Detail && m_fields.size() < maxFields) {
             m_fields.push_back({{*sample, i}, kind == ShapeKind::UInt || kind == ShapeKind::Int});
         }
     }
@@ -71,9 +71,9 @@ std::uint64_t StateHash::operator()(const sim::World& world) const
         std::ranges::transform(states, values.begin(), [&](describe::Object state) {
             return state.address != nullptr ? field.value.in(state) : 0;
         });
-        const auto least = std::ranges::min(values);
+        const auto minimum = std::ranges::min(values);
         for (std::size_t i = 0; i < values.size(); ++i) {
-            const auto seen = field.isNumber ? rankOf(values[i], values, least) : values[i];
+            const auto seen = field.isNumber ? rankOf(values[i], values, minimum) : values[i];
             nodes[i] = mix(nodes[i], static_cast<std::uint64_t>(seen) + 1);
         }
     }

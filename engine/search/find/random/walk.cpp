@@ -216,7 +216,7 @@ WalkResult Walk::run(Kind kind)
     }
     bool found = judge();
     const auto& own = m_at.origin->times;
-    while (!found && m_at.world.instant() < m_context.end && m_result.steps < mostStepsOfRun) {
+    while (!found && m_at.world.instant() < m_context.end && m_result.steps < maxStepsPerRun) {
         const auto ownAt = m_at.next < own.size() ? own[m_at.next] : Instant::max();
         if (passTime(std::min(ownAt, m_context.end))) {
             break;
@@ -236,7 +236,7 @@ WalkResult Walk::run(Kind kind)
            && own[m_at.next] <= m_at.world.instant()) {
         found = performOwn();
     }
-    if (m_context.within != Duration::zero() && m_result.steps < mostStepsOfRun) {
+    if (m_context.within != Duration::zero() && m_result.steps < maxStepsPerRun) {
         awaitRecovery();
     }
     if (m_context.anomaly != Anomaly::None && !m_result.breach) {
@@ -253,7 +253,7 @@ std::optional<WalkResult> Walk::runUntil(Instant until)
     while (!found && m_at.world.instant() < until) {
         const auto next = m_at.next < own.size() ? std::min(own[m_at.next].at, until) : until;
         m_result.steps = 0; // the scenario has run before, so it needs no limit
-        found = passTime(next) || (m_result.steps < mostStepsOfRun && next < until && performOwn());
+        found = passTime(next) || (m_result.steps < maxStepsPerRun && next < until && performOwn());
     }
     return found ? std::optional(finish()) : std::nullopt;
 }
@@ -341,7 +341,7 @@ void Walk::awaitRecovery()
     m_repaired = true;
     const auto deadline = m_at.world.instant() + m_context.within;
     const bool recovers = ask({}) || passTime(deadline + 1ns);
-    if (!recovers && m_result.steps < mostStepsOfRun) {
+    if (!recovers && m_result.steps < maxStepsPerRun) {
         m_result.breach = Symptom{"expect eventually " + m_context.question->text() + " within "
                                       + toScenarioText(m_context.within),
                                   false,
@@ -382,7 +382,7 @@ bool Walk::passTime(Instant until)
         if (judge()) {
             return true;
         }
-        if (++m_result.steps >= mostStepsOfRun) {
+        if (++m_result.steps >= maxStepsPerRun) {
             return false;
         }
     }

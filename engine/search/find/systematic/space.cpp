@@ -128,8 +128,8 @@ void offerRequests(Space& space)
 std::string needOfChance(const sim::World& world)
 {
     const auto places = world.everyone().size();
-    if (places > mostPlaces) {
-        return fmt::format("more than {} nodes and clients", mostPlaces);
+    if (places > maxSlots) {
+        return fmt::format("more than {} nodes and clients", maxSlots);
     }
     const auto ends = world.everyone();
     for (sim::Slot link = 0; link < places * places; ++link) {

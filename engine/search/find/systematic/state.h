@@ -74,7 +74,7 @@ struct Flight
 
 /// A set of members and clients.
 using Places = std::uint32_t;
-constexpr std::size_t mostPlaces = 32;
+constexpr std::size_t maxSlots = 32;
 
 /// A cluster at one moment, with what its invariants remember and what may still happen to it.
 struct State

@@ -217,7 +217,7 @@ bool Stepper::observe(State& state, sim::Slot place, const SiteStep& step)
 void Stepper::ask(const State& state)
 {
     look(state);
-    std::array<bool, mostPlaces> paused{};
+    std::array<bool, maxSlots> paused{};
     for (std::size_t place = 0; place < m_sights.size(); ++place) {
         paused[place] = state.sites[place]->life == trace::Life::Paused;
     }

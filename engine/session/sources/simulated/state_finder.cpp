@@ -6,7 +6,7 @@
 namespace lightcone::session {
 namespace {
 
-constexpr std::size_t mostKnown = 64;
+constexpr std::size_t maxCachedStates = 64;
 
 } // namespace
 
@@ -29,7 +29,7 @@ StatePtr StateFinder::find(const SimulationView& view, EventId event, const IsSt
         return nullptr;
     }
     m_known.push_front({view.trace, event, view.stateAt(event, *m_run)});
-    if (m_known.size() > mostKnown) {
+    if (m_known.size() > maxCachedStates) {
         m_known.pop_back();
     }
     return m_known.front().state;

@@ -230,13 +230,13 @@ History randomHistory(Dice& dice, double lies, std::uint64_t values)
     std::uint64_t begun = 0;
     const auto value = [&] { return Datum(std::to_string(dice.below(values))); };
     const auto maybe = [&] { return dice.chance(0.2) ? Datum() : value(); };
-    const auto most = 3 + dice.below(7);
+    const auto maximum = 3 + dice.below(7);
     const auto processes = 2 + dice.below(3);
-    while (begun < most || !running.empty()) {
+    while (begun < maximum || !running.empty()) {
         const auto process = dice.below(processes);
         const auto found = running.find(process);
         if (found == running.end()) {
-            if (begun == most || retired.contains(process)) {
+            if (begun == maximum || retired.contains(process)) {
                 if (running.empty()) {
                     break;
                 }

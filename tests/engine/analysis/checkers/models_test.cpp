@@ -155,14 +155,14 @@ public:
 
     History run()
     {
-        const auto most = 3 + m_dice.below(6);
+        const auto maximum = 3 + m_dice.below(6);
         const auto processes = 2 + m_dice.below(3);
         for (std::uint64_t begun = 0, quiet = 0; quiet < 200; ++quiet) {
             const auto process = m_dice.below(processes);
             const auto running = m_running.find(process);
             if (running != m_running.end()) {
                 goOn(process, running->second);
-            } else if (begun < most && !m_retired.contains(process)) {
+            } else if (begun < maximum && !m_retired.contains(process)) {
                 auto operation = m_make(m_dice);
                 operation.process = process;
                 operation.at = tick();

@@ -91,7 +91,7 @@ TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
         }
         const auto story = run.tell({request.begin});
         SCOPED_TRACE(run.text(story));
-        EXPECT_LE(story.passages.size(), mostPassages);
+        EXPECT_LE(story.passages.size(), maxSegmentGroups);
         auto reached = request.wanted;
         for (const auto& passage : story.passages) {
             EXPECT_EQ(passage.from, std::exchange(reached, passage.to));

@@ -224,11 +224,11 @@ TEST(Consistent, MoreTokensBalanceBetter)
         for (const auto& place : placement.initialPlaces()) {
             shares[place.owner] += place.share;
         }
-        double most = 0;
+        double maximum = 0;
         for (const auto& [node, share] : shares) {
-            most = std::max(most, share * 8);
+            maximum = std::max(maximum, share * 8);
         }
-        return most;
+        return maximum;
     };
     EXPECT_GT(unevenness(1), 1.8);
     EXPECT_LT(unevenness(32), unevenness(1));

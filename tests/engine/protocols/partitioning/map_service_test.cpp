@@ -330,14 +330,14 @@ TEST(Moves, KeepWithinTheirLimit)
     Cluster cluster(parameters);
     cluster.startStore(4);
     cluster.ask(Add{cluster.storeNode(4)}, 0, 2);
-    std::size_t most = 0;
+    std::size_t maximum = 0;
     EXPECT_TRUE(cluster.until(
         [&] {
-            most = std::max(most, cluster.map().directory().changes.size());
-            return most > 0 && cluster.settled();
+            maximum = std::max(maximum, cluster.map().directory().changes.size());
+            return maximum > 0 && cluster.settled();
         },
         5s));
-    EXPECT_EQ(most, 3U);
+    EXPECT_EQ(maximum, 3U);
     EXPECT_EQ(cluster.problem(), "");
 }
 

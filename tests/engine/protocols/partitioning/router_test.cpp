@@ -232,7 +232,7 @@ constexpr auto tooLarge = "the result exceeds 30 MiB: expected fewer rows or col
 
 TEST(Scans, AStoreDoesNotSendMoreThanTheLimit)
 {
-    const std::string half(mostScanBytes / 2, 'v');
+    const std::string half(maxScanBytes / 2, 'v');
     Process store(first, twoRanges());
     store.receive(1, Do{{clientId(1), 1}, NodeId(1), 1, 1, kv::Put{"a", half}});
     store.receive(1, Do{{clientId(1), 2}, NodeId(1), 1, 1, kv::Put{"b", half}});
@@ -250,7 +250,7 @@ TEST(Scans, AStoreDoesNotSendMoreThanTheLimit)
 
 TEST(Scans, ARouterAddsUpTheStoresParts)
 {
-    const std::string half(mostScanBytes / 2, 'v');
+    const std::string half(maxScanBytes / 2, 'v');
     auto router = routerWith(twoRanges());
     const auto id = router.ask(Scan{"", "", {}});
     router.receive(first, Gathered{id, {{"", "m"}}, {{"a", half}}});

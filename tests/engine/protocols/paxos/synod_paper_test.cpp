@@ -413,8 +413,8 @@ TEST(PaperSynod, ARefusedProposerWaitsForARandomTimeThatDoubles)
         proposer.receive(2, Nack{ballot, ballot + 1});
         const auto wait = proposer.armed(Timer::BackOff);
         ASSERT_TRUE(wait.has_value());
-        const auto most = std::min<Duration>(80ms, 10ms * (1 << std::min(refusals, 4)));
-        EXPECT_LE(*wait, most);
+        const auto maximum = std::min<Duration>(80ms, 10ms * (1 << std::min(refusals, 4)));
+        EXPECT_LE(*wait, maximum);
         waits.insert(*wait);
         longest = std::max(longest, *wait);
         proposer.fire(Timer::BackOff);

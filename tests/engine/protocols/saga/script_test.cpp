@@ -60,7 +60,7 @@ TEST(SagaScript, ReadsWhatTheReadmeTeaches)
     EXPECT_EQ(seat.timeout, Duration(50ms));
     EXPECT_EQ(seat.retries, 3U);
     EXPECT_EQ(seat.backOff, Duration(10ms));
-    EXPECT_EQ(seat.mostBackOff, Duration(1s));
+    EXPECT_EQ(seat.maxBackOff, Duration(1s));
     const auto& pay = trip.steps[2];
     EXPECT_EQ(pay.kind, StepKind::Pivot);
     EXPECT_DOUBLE_EQ(pay.action.declines.chance, 0.2);
@@ -151,7 +151,7 @@ TEST(SagaScript, LimitsNestingAndLength)
     EXPECT_NE(wrong(std::string(longestScript + 1, ' ')).find("expected at most 65536 bytes"),
               std::string::npos);
     std::string services;
-    for (std::size_t i = 0; i <= mostServices; ++i) {
+    for (std::size_t i = 0; i <= maxServices; ++i) {
         services += "service s" + std::to_string(i) + " ";
     }
     EXPECT_NE(wrong(services).find("expected at most 32 services"), std::string::npos);

@@ -106,7 +106,7 @@ TEST(SagaTransaction, NumbersStayWithinTheirBounds)
     for (std::uint32_t step = 0; step < 100; ++step) {
         ASSERT_EQ(service.perform(1, "set x x + x + x + x", step), "");
     }
-    EXPECT_EQ(service.x(), mostAmount);
+    EXPECT_EQ(service.x(), maxAmount);
 }
 
 // Richardson §4.3.1: a read is dirty if another saga may still undo the value.

@@ -55,7 +55,7 @@ protected:
         auto source = std::make_unique<Source>();
         m_source = source.get();
         m_session =
-            followLines(std::move(source), {.watch = {.mostEvents = 1'000, .folder = m_folder}})
+            followLines(std::move(source), {.watch = {.maxEvents = 1'000, .folder = m_folder}})
                 .value();
         ASSERT_TRUE(test::comesTrue([&] { return m_source->sink != nullptr; }));
     }

@@ -18,11 +18,11 @@ namespace {
 /// A letter for each target of a challenge whose run had these figures: met, missed, measured
 /// or not judged.
 std::string outcomesOfChallenge(const std::string& id, std::uint64_t messages, std::int64_t median,
-                                std::int64_t most, std::uint64_t succeeded = 100)
+                                std::int64_t maximum, std::uint64_t succeeded = 100)
 {
     const auto& challenge = *findChallenge(id).value();
     Finished ended;
-    ended.figures = {100, succeeded, messages, 0, StableLatencies{0, median, 0, 0, most}};
+    ended.figures = {100, succeeded, messages, 0, StableLatencies{0, median, 0, 0, maximum}};
     Journal journal({});
     EXPECT_FALSE(allMet(targetsIn(challenge, *journal.trace(), journal.last())));
     recordTargets(challenge, {}, ended, journal);

@@ -170,9 +170,9 @@ TEST(AsMaelstrom, TheFiguresFollowItsDefinitions)
     EXPECT_DOUBLE_EQ(figures.messagesPerOperation(), 4.0 / 8);
     EXPECT_DOUBLE_EQ(figures.allMessagesPerOperation(), (4.0 + 2 * 8 + 2 * 6) / 8);
     ASSERT_TRUE(figures.stable);
-    EXPECT_EQ(figures.stable->least, 0);
+    EXPECT_EQ(figures.stable->min, 0);
     EXPECT_EQ(figures.stable->median, 250);
-    EXPECT_EQ(figures.stable->most, 250);
+    EXPECT_EQ(figures.stable->max, 250);
 }
 
 TEST(AsMaelstrom, AvailabilityIsTheShareOfOperationsThatSucceed)

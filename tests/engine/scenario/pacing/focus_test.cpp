@@ -81,7 +81,7 @@ TEST(Focus, MessagesThatTheTextNamesAreTheNewest)
         event.payload = node::makePayloadOf<synthetic::Message>(synthetic::Vote{i, true});
         votes.push_back(story.add(milliseconds(i), event));
     }
-    const Events newest(votes.end() - mostEvents, votes.end());
+    const Events newest(votes.end() - maxFocusEvents, votes.end());
     EXPECT_EQ(focusAfter(story, "Each Vote is on its way.").messages, newest);
     EXPECT_EQ(focusAfter(story, "This Vote decides.", votes[10]).messages, Events{votes[11]})
         << "only those since the last text";

@@ -242,14 +242,14 @@ TEST(Theme, PaintsARoundedBoxAsQtDoes)
         on.setBrush(theme.colour(ColorRole::Calm));
         on.drawRoundedRect(QRectF(10, 12, 170, 60), 9, 9);
         on.end();
-        int most = 0;
+        int maximum = 0;
         for (int y = 0; y < plain.height(); ++y) {
             for (int x = 0; x < plain.width(); ++x) {
-                most = std::max(most,
+                maximum = std::max(maximum,
                                 std::abs(qGreen(plain.pixel(x, y)) - qGreen(painted.pixel(x, y))));
             }
         }
-        EXPECT_LE(most, 8) << ratio;
+        EXPECT_LE(maximum, 8) << ratio;
     }
 }
 

@@ -17,7 +17,7 @@ RenderedTimelinePtr pixelsOf(const RenderedTimeline& picture)
                                                                .equal = picture.equal,
                                                                .isOverview = picture.isOverview,
                                                                .types = picture.types,
-                                                               .mostScroll = picture.mostScroll,
+                                                               .maxScroll = picture.maxScroll,
                                                                .events = picture.events,
                                                                .kinds = picture.kinds});
 }

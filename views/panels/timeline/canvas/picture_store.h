@@ -28,7 +28,7 @@ public:
     [[nodiscard]] bool isUpToDate() const { return current() && current()->serial == m_serial; }
 
     /// How far the lanes of shown() can be scrolled, in pixels.
-    [[nodiscard]] double maxLaneScroll() const { return shown() ? shown()->mostScroll : 0; }
+    [[nodiscard]] double maxLaneScroll() const { return shown() ? shown()->maxScroll : 0; }
 
     /// Gives the request its version and the next serial number.
     void stamp(RenderRequest& request);

@@ -125,7 +125,7 @@ void Viewport::revealLane(NodeId lane, const std::vector<NodeId>& lanes, double 
     const auto layout = render::placeLanes(lanes.size(), height);
     const auto y = layout.y(index, m_laneScroll);
     if (index < lanes.size() && (y < rulerHeight || y > height - layout.spacing / 2)) {
-        m_laneScroll = std::clamp(m_laneScroll + y - height / 2, 0.0, layout.mostScroll);
+        m_laneScroll = std::clamp(m_laneScroll + y - height / 2, 0.0, layout.maxScroll);
     }
 }
 

@@ -377,7 +377,7 @@ bool FileCommands::saveSession(bool askName)
     if (text) {
         *text = session::withSelection(*text, m_shared.run.selection().saved());
     }
-    if (text && text->size() > session::mostScenarioBytes) {
+    if (text && text->size() > session::maxScenarioBytes) {
         text = fail(tr("This session exceeds the 1 MiB limit for scenario files. Remove a branch, "
                        "or save each branch as a trace.")
                         .toStdString());

@@ -255,9 +255,9 @@ inline std::string logHistory(std::size_t operations, std::uint64_t seed, std::s
                             "{{:process {0} :type :ok :f :{1} :value [[:{1} {3}]]}}\n",
                             process, f, asked, answer);
     };
-    const auto poll = [&](std::uint64_t process, std::size_t key, std::size_t most) {
+    const auto poll = [&](std::uint64_t process, std::size_t key, std::size_t maximum) {
         std::string entries;
-        for (auto& place = places[{process, key}]; place < logs[key].size() && most-- > 0;
+        for (auto& place = places[{process, key}]; place < logs[key].size() && maximum-- > 0;
              ++place) {
             entries += fmt::format("[{} {}]", logs[key][place].first, logs[key][place].second);
         }

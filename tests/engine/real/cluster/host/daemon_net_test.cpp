@@ -56,7 +56,7 @@ TEST(Peers, LogAMessageThatIsTooLargeOnce)
     constexpr std::size_t limit = 4096;
     boost::asio::io_context io;
     Loopback cluster(io, {"raft", {{"nodes", "2"}}, false, [](DaemonPlan& plan) {
-                              plan.transport.link.mostFrame = limit;
+                              plan.transport.link.maxFrameBytes = limit;
                           }});
     ASSERT_TRUE(cluster.runUntil([&] { return cluster.leaders().size() == 1; }));
     const auto leader = cluster.leaders().front();

@@ -19,7 +19,7 @@ public:
     {
         watcher.wire = m_dice.chance(0.3) ? cluster::adjustingWire : cluster::newestWire;
         if (seed % 2 == 0) {
-            m_error = trace::leastClockError;
+            m_error = trace::minClockError;
             for (auto& each : cluster.nodes) {
                 each->setSkew(std::chrono::milliseconds(m_dice.between(-60'000, 60'000)));
             }
@@ -93,7 +93,7 @@ private:
     {
         const auto before = trace::textOf(shown()[EventId(id.value - 1)]);
         const auto interval = shown()[id].kind == trace::Kind::Crash
-            ? trace::crashIntervalIn(before).value_or(trace::leastClockError)
+            ? trace::crashIntervalIn(before).value_or(trace::minClockError)
             : Duration{};
         const auto at = timeOf(shown()[id].at);
         return at - m_error <= truth && truth <= at + interval + m_error;

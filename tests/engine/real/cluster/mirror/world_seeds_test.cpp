@@ -177,11 +177,11 @@ private:
     /// The last events up to `end`, one per line.
     [[nodiscard]] std::string tailOf(EventId end) const
     {
-        constexpr std::uint64_t most = 60;
+        constexpr std::uint64_t maximum = 60;
         const auto& trace = *m_watcher.trace;
         const trace::formats::Wording wording(trace.about());
         std::string text;
-        for (auto id = end.value > most ? end.value - most : 1; id <= end.value; ++id) {
+        for (auto id = end.value > maximum ? end.value - maximum : 1; id <= end.value; ++id) {
             text += "\n  " + trace::formats::eventLine(trace, EventId(id), wording);
         }
         return text;

@@ -193,7 +193,7 @@ TEST_F(Connecting, ALinkThatOnlyOneEndHasHealedIsShownAsCut)
 TEST_F(Connecting, PastTheLimitItOnlyPolls)
 {
     begin();
-    plan.mostStateBytes = 100'000;
+    plan.maxStateBytes = 100'000;
     watch();
     act("cut n2 -> n3");
     ASSERT_TRUE(comesToFaults(1));
@@ -202,7 +202,7 @@ TEST_F(Connecting, PastTheLimitItOnlyPolls)
     run = real::cluster::connect(plan, {}).value();
     const auto first = run->snapshot();
     EXPECT_EQ(first.following.kind, Follows::PollsOnly);
-    EXPECT_GT(first.following.bytes, plan.mostStateBytes);
+    EXPECT_GT(first.following.bytes, plan.maxStateBytes);
     EXPECT_TRUE(first.checks.empty());
     EXPECT_FALSE(trace::capabilitiesOf(first.branch().trace->about()).seesRequests);
     EXPECT_TRUE(comes([&] {
@@ -224,7 +224,7 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
     const auto status = nodes->run([&] { return nodes->cluster.daemons.at(NodeId(1))->status(); });
     EXPECT_NEAR(static_cast<double>(status.stateBytes), 20e6, 2e6) << "the log and the store";
     const real::cluster::ClusterHealth health{.members = {{.status = status}}};
-    EXPECT_EQ(real::cluster::followingFor(health, plan.mostStateBytes, false).kind,
+    EXPECT_EQ(real::cluster::followingFor(health, plan.maxStateBytes, false).kind,
               Follows::PollsFirst);
     watch();
     act("request put x 1");
@@ -251,9 +251,9 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
 TEST_F(Connecting, ALargeNodeOfTheLastReleaseIsOnlyPolled)
 {
     real::cluster::ClusterHealth health{.members = {{.status = {.dataBytes = 35'000'000}}}};
-    EXPECT_EQ(real::cluster::followingFor(health, plan.mostStateBytes, true).kind, Follows::Steps);
+    EXPECT_EQ(real::cluster::followingFor(health, plan.maxStateBytes, true).kind, Follows::Steps);
     health.members[0].status.dataBytes *= 3;
-    EXPECT_EQ(real::cluster::followingFor(health, plan.mostStateBytes, true).kind,
+    EXPECT_EQ(real::cluster::followingFor(health, plan.maxStateBytes, true).kind,
               Follows::PollsOnly);
 }
 
@@ -267,7 +267,7 @@ TEST_F(Connecting, AStateThatIsSlowToCopyIsOnlyPolled)
         {&describe::layoutOf<decltype(store)>(), &store}, real::cluster::SizeOf::Copy);
     const real::cluster::ClusterHealth health{
         .members = {{.status = {.copiedBytes = static_cast<std::int64_t>(bytes)}}}};
-    EXPECT_EQ(real::cluster::followingFor(health, plan.mostStateBytes, true).kind,
+    EXPECT_EQ(real::cluster::followingFor(health, plan.maxStateBytes, true).kind,
               Follows::PollsOnly);
 }
 

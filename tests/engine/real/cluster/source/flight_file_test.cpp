@@ -308,7 +308,7 @@ TEST_F(LargeFlight, AnswersQueriesFromItsStoredStates)
 
 TEST_F(LargeFlight, APartBeyondTheLimitIsCompletedWhileTheNextOneGrows)
 {
-    settings.mostBytes = 100'000;
+    settings.maxBytes = 100'000;
     record.emplace(plan, settings, "demo");
     for (const auto& input : watcher->inputs) {
         record->take(input);

@@ -91,7 +91,7 @@ protected:
 
 TEST_F(LongRun, KeepsItsNewestEventsInTheWindow)
 {
-    settings.mostEvents = 1000;
+    settings.maxEvents = 1000;
     real::cluster::LiveRecord record(plan, settings, "demo");
     feed(record);
     EXPECT_LT(longest, 1050U);
@@ -111,7 +111,7 @@ TEST_F(LongRun, SaysInEachPartWhichNodeIsSilent)
             return trace::textOf(note).starts_with(trace::lostConnectionPrefix);
         });
     };
-    settings.mostEvents = settings.partEvents = (watcher->trace->size() - before) / 2;
+    settings.maxEvents = settings.partEvents = (watcher->trace->size() - before) / 2;
     {
         real::cluster::LiveRecord record(plan, settings, "demo");
         feed(record);
@@ -128,7 +128,7 @@ TEST_F(LongRun, KeepsItsEventsAndItsRecordingWhenAMemberIsAdded)
     const auto grown =
         prepare(scenario::parser::parseScenario("cluster raft nodes=3 spares=1\n").value()).value();
     for (const bool shortened : {false, true}) {
-        settings.mostEvents = shortened ? 1000 : 1'000'000;
+        settings.maxEvents = shortened ? 1000 : 1'000'000;
         {
             real::cluster::LiveRecord record(plan, settings, "demo");
             record.mirrored().trace()->annotations().put(trace::Annotation{EventId(5), {}, "look"});
@@ -154,7 +154,7 @@ TEST_F(LongRun, KeepsItsEventsAndItsRecordingWhenAMemberIsAdded)
 
 TEST_F(LongRun, GrowsFurtherWhileItsPastIsNeededAndSavesNotes)
 {
-    settings.mostEvents = 1000;
+    settings.maxEvents = 1000;
     {
         real::cluster::LiveRecord record(plan, settings, "demo");
         record.mirrored().trace()->annotations().put(trace::Annotation{EventId(5), {}, "look"});
@@ -187,7 +187,7 @@ TEST_F(LongRun, SurvivesACrashAndIsOfferedOnce)
 TEST_F(LongRun, OldPartsGoAndTheOthersOpenWithoutThem)
 {
     settings.partEvents = 500;
-    settings.mostBytes = 100'000;
+    settings.maxBytes = 100'000;
     recordAll();
     const auto parts = files();
     EXPECT_NE(parts.back().path.filename(), flightPartName(1));
@@ -238,7 +238,7 @@ TEST_F(LongRun, TheRecorderSaysWhenItCannotWriteAndTriesAgain)
 
 TEST_F(LongRun, IsKeptAroundATriggerOnce)
 {
-    settings.mostEvents = 8000;
+    settings.maxEvents = 8000;
     {
         real::cluster::LiveRecord record(plan, settings, "demo");
         trigger(record, "n1.commitIndex > 150", 500ms);

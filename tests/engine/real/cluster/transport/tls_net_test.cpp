@@ -403,7 +403,7 @@ TEST_F(Port, BeginsNoHandshakeThatWasGivenUp)
 TEST_F(Port, LimitsConnectionsPerAddress)
 {
     TransportSettings settings;
-    settings.mostFromOneAddress = 3;
+    settings.maxConnectionsPerAddress = 3;
     open(nullptr, {}, settings);
     std::vector<tcp::socket> sockets;
     for (int i = 0; i < 3; ++i) {

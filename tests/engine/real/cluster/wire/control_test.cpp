@@ -24,14 +24,14 @@ public:
     std::vector<NodeMessage> words;
     std::size_t waiting = 0;
     bool takesAll = true;
-    std::size_t most = std::size_t{64} << 20;
+    std::size_t maximum = std::size_t{64} << 20;
     std::optional<std::string> closed;
 
     [[nodiscard]] const RemoteIdentity& visitor() const override { return who; }
     bool send(FrameKind kind, BytesView body) override
     {
         EXPECT_EQ(kind, FrameKind::Control);
-        if (closed || waiting + body.size() > most) {
+        if (closed || waiting + body.size() > maximum) {
             return false;
         }
         if (!takesAll) {
@@ -287,12 +287,12 @@ TEST(ControlPort, SplitsLargeCheckpoints)
     node.alarms = 400'000;
     node.happen(1);
     ControlLimits limits;
-    limits.window = mostPieceBytes;
+    limits.window = maxControlFrameBytes;
     ControlPort port(node, limits);
     Visit visit(port, Role::Observer);
     visit.connection->takesAll = false;
     visit.say(Watch{WatchFrom::Now});
-    EXPECT_LE(visit.connection->waiting, 2 * mostPieceBytes + 1000);
+    EXPECT_LE(visit.connection->waiting, 2 * maxControlFrameBytes + 1000);
     EXPECT_FALSE(visit.connection->all<CheckpointPart>().back().last);
     node.happen(1);
     for (int i = 1; !visit.connection->all<CheckpointPart>().back().last; ++i) {

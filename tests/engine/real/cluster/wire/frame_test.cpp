@@ -26,9 +26,9 @@ struct Outcome
     std::string error;
 };
 
-Outcome readAll(BytesView stream, std::size_t piece, std::size_t most)
+Outcome readAll(BytesView stream, std::size_t piece, std::size_t maximum)
 {
-    FrameReader reader(most);
+    FrameReader reader(maximum);
     Outcome outcome;
     while (!stream.empty()) {
         const auto space = reader.space();
@@ -88,8 +88,8 @@ TEST(Frame, SurviveAnySplitOfTheStream)
 
 TEST(Frame, AcceptsExactlyTheLimit)
 {
-    const auto most = readAll(frame(FrameKind::Hello, Bytes(1023, 'x')), 10, 1024);
-    EXPECT_EQ(most.frames.size(), 1u);
+    const auto maximum = readAll(frame(FrameKind::Hello, Bytes(1023, 'x')), 10, 1024);
+    EXPECT_EQ(maximum.frames.size(), 1u);
     const auto more = readAll(frame(FrameKind::Hello, Bytes(1024, 'x')), 10, 1024);
     EXPECT_TRUE(more.frames.empty());
     EXPECT_THAT(more.error, HasSubstr("at most 1024 bytes, found one of 1025"));

@@ -39,9 +39,9 @@ TEST(HybridClock, IgnoresTimesInTheFarFuture)
     HybridClock clock;
     constexpr auto end = std::numeric_limits<std::int64_t>::max();
     EXPECT_EQ(clock.merge(100, {end, 7}), (HybridTime{100, 0}));
-    EXPECT_EQ(clock.merge(100, {100 + HybridClock::mostAhead + 1, 0}), (HybridTime{100, 1}));
-    EXPECT_EQ(clock.merge(100, {100 + HybridClock::mostAhead, 0}),
-              (HybridTime{100 + HybridClock::mostAhead, 1}));
+    EXPECT_EQ(clock.merge(100, {100 + HybridClock::maxAhead + 1, 0}), (HybridTime{100, 1}));
+    EXPECT_EQ(clock.merge(100, {100 + HybridClock::maxAhead, 0}),
+              (HybridTime{100 + HybridClock::maxAhead, 1}));
 }
 
 TEST(HybridClock, FullCounterAdvancesTheTime)

@@ -383,7 +383,7 @@ TEST(Link, KeepsTheOtherSideWaitingWhileReadingIsSuspended)
 TEST(Link, FullQueueRejectsFrames)
 {
     LinkSettings settings;
-    settings.mostQueued = 1000;
+    settings.maxQueuedBytes = 1000;
     Pair pair(settings);
     pair.settle();
     std::size_t taken = 0;
@@ -400,7 +400,7 @@ TEST(Link, FullQueueRejectsFrames)
 TEST(Link, RejectsFramesThatAreTooLong)
 {
     LinkSettings settings;
-    settings.mostFrame = 100;
+    settings.maxFrameBytes = 100;
     Pair pair(settings);
     pair.settle();
     EXPECT_FALSE(pair.dialer.link.send(FrameKind::Message, Bytes(100, 'x'), {}));
@@ -441,15 +441,15 @@ TEST(Redial, PausesGrowToALimitWithJitter)
 {
     Redial redial({20ms, 1s, 5s});
     Dice dice(1);
-    Duration most{};
+    Duration maximum{};
     for (int i = 0; i < 40; ++i) {
         const auto usual = std::min<Duration>(20ms * (std::int64_t{1} << std::min(i, 20)), 1s);
         const auto wait = redial.failed(dice, false);
         EXPECT_GE(wait, usual / 2);
         EXPECT_LE(wait, usual);
-        most = std::max(most, wait);
+        maximum = std::max(maximum, wait);
     }
-    EXPECT_GT(most, 800ms);
+    EXPECT_GT(maximum, 800ms);
     EXPECT_GE(redial.failed(dice, true), 2500ms);
     redial.succeeded();
     EXPECT_LE(redial.failed(dice, false), 20ms);

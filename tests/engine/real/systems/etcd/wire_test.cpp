@@ -268,10 +268,10 @@ TEST_F(EtcdWire, RecordsFewStatesUnderLoadAndFollowsASnapshot)
         }
     }
     EXPECT_LT(recorded, 200);
-    EXPECT_EQ(state(1).log.size(), mostShownEntries);
+    EXPECT_EQ(state(1).log.size(), maxShownEntries);
     send(3, 1, Appended{2, true, end});
     poll(3, {Role::Follower, 2, {}, NodeId(1), end, end});
-    EXPECT_EQ(state(3).logStart, end + 1 - mostShownEntries);
+    EXPECT_EQ(state(3).logStart, end + 1 - maxShownEntries);
     EXPECT_EQ(state(3).log, state(1).log);
 }
 

@@ -421,15 +421,15 @@ TEST_F(HoldingProxy, ASenderWaitsWhenTooMuchIsHeld)
     connect();
     cause(faults::network::Cut{one, two});
     Bytes much;
-    while (much.size() < 8 * Proxies::mostQueued) {
+    while (much.size() < 8 * Proxies::maxQueued) {
         much += "call " + Bytes(10'000, static_cast<char>('a' + much.size() % 23)) + "\n";
     }
     near.connection->send(much);
-    await([&] { return proxies.traffic().bytes > Proxies::mostQueued * 9 / 10; });
+    await([&] { return proxies.traffic().bytes > Proxies::maxQueued * 9 / 10; });
     for (int i = 0; i < 1000; ++i) {
         loop.turn({});
     }
-    EXPECT_LT(proxies.traffic().bytes, Proxies::mostQueued * 11 / 10);
+    EXPECT_LT(proxies.traffic().bytes, Proxies::maxQueued * 11 / 10);
     cause(faults::network::HealAll{});
     await([&] { return far.heard.size() == much.size(); });
     EXPECT_TRUE(far.heard == much);

@@ -95,7 +95,7 @@ protected:
 
     void awaitPolls(const std::string& host)
     {
-        until([&, most = polls[host] + 5] { return polls[host] >= most; });
+        until([&, maximum = polls[host] + 5] { return polls[host] >= maximum; });
     }
 
     [[nodiscard]] std::size_t count(PollResult::Kind kind, const std::string& name) const
@@ -284,8 +284,8 @@ TEST_F(Surveyed, AServerCannotNameMembersWithoutEnd)
     }
     begin("a:1");
     until([&] { return discovery->isFull(); });
-    EXPECT_EQ(discovery->nodes().size(), Discovery::mostMembers);
-    EXPECT_EQ(polls.size(), Discovery::mostMembers);
+    EXPECT_EQ(discovery->nodes().size(), Discovery::maxMembers);
+    EXPECT_EQ(polls.size(), Discovery::maxMembers);
     EXPECT_EQ(discovery->nodes().back().name, "n64");
 }
 

@@ -70,7 +70,7 @@ protected:
                           describe::toValue(State{Role::Follower, 7, second, alarms})});
             record->shorten(needed);
             record->flush(at);
-            mostBytes = std::max(mostBytes, record->run().bytes());
+            maxBytes = std::max(maxBytes, record->run().bytes());
         }
     }
 
@@ -102,12 +102,12 @@ protected:
     std::uint64_t second = 0;
     std::vector<std::string> alarms;
     bool needed = false;
-    std::uint64_t mostBytes = 0;
+    std::uint64_t maxBytes = 0;
 };
 
 TEST_F(PolledForLong, TheMemoryIsBoundedAndTheTimeOfDayGoesOn)
 {
-    settings = {.mostEvents = 400};
+    settings = {.maxEvents = 400};
     begin();
     watch(5000);
     const auto& run = record->run();
@@ -117,7 +117,7 @@ TEST_F(PolledForLong, TheMemoryIsBoundedAndTheTimeOfDayGoesOn)
 
     alarms = {std::string(3000, 'x')};
     watch(1000);
-    EXPECT_LT(mostBytes, 410 * PolledRun::usualEventBytes) << "large states count more";
+    EXPECT_LT(maxBytes, 410 * PolledRun::usualEventBytes) << "large states count more";
 
     alarms.clear();
     watch(400);
@@ -151,7 +151,7 @@ TEST_F(PolledForLong, APartThatWasNeverFinishedHasAllStatesAndRoles)
 TEST_F(PolledForLong, PartsAreWholeAndTheOldestAreRemoved)
 {
     settings.partEvents = 50;
-    settings.mostBytes = 40'000;
+    settings.maxBytes = 40'000;
     begin();
     watch(1000);
     record->take({Instant(1s * second), {NodeId(3), "new", ""}, {}, "gives no answer"});

@@ -14,7 +14,7 @@ double secondsFor(const std::string& history, const HistoryOptions& options, boo
 {
     const auto begin = std::clock();
     const auto judged = judgeHistory(history, options);
-    check(judged && judged->verdict.breaches.empty() == good, "the expected verdict");
+    check(judged && judged->verdict.violations.empty() == good, "the expected verdict");
     return static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
 }
 

@@ -35,7 +35,7 @@ void measure(const std::string& protocol, const std::string& mistake, Duration m
         const auto lines = std::count(first.scenario.begin(), first.scenario.end(), '\n');
         std::cout << fmt::format("{:.2f} s | {} | {}, {} lines |\n",
                                  std::chrono::duration<double>(first.after).count(), first.steps,
-                                 first.breach.what, lines);
+                                 first.violation.what, lines);
     }
     std::cout.flush();
 }

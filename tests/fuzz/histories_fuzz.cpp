@@ -10,21 +10,21 @@ namespace {
 
 using namespace lightcone;
 
-void checkBreach(const analysis::checkers::JudgedHistory& judged,
-                 const analysis::checkers::Verdict& breach, std::size_t lines)
+void checkViolation(const analysis::checkers::JudgedHistory& judged,
+                 const analysis::checkers::Verdict& violation, std::size_t lines)
 {
     const auto isLine = [&](std::uint64_t event) {
         return judged.lines.contains(event) && judged.lines.at(event) <= lines;
     };
-    check(std::ranges::count(judged.rules, breach.rule, &node::InvariantCard::name) > 0,
+    check(std::ranges::count(judged.rules, violation.rule, &node::InvariantCard::name) > 0,
           "a rule that the judge lists");
-    check(!breach.text.empty() && isLine(breach.event.value), "a breach with its line");
-    const auto& operations = breach.explanation.operations;
+    check(!violation.text.empty() && isLine(violation.event.value), "a breach with its line");
+    const auto& operations = violation.explanation.operations;
     for (const auto& each : operations) {
         check(each.request != 0 && isLine(each.request) && isLine(each.reply),
               "an operation with its lines");
     }
-    for (const auto& step : breach.explanation.steps) {
+    for (const auto& step : violation.explanation.steps) {
         check(step.from < operations.size() && step.to < operations.size() && !step.text.empty(),
               "a step between operations");
     }
@@ -53,10 +53,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                   "an error with a line of the text");
             return 0;
         }
-        for (const auto& breach : judged->verdict.breaches) {
-            checkBreach(*judged, breach, lines);
+        for (const auto& violation : judged->verdict.violations) {
+            checkViolation(*judged, violation, lines);
         }
-        const bool good = judged->verdict.breaches.empty();
+        const bool good = judged->verdict.violations.empty();
         check(!good || !implies(model, broken), "a stronger model that forbids more");
         check(good || !implies(judged->verdict.holding, model), "no broken model that holds");
         broken = good ? broken : broken | model;

@@ -45,15 +45,15 @@ void printWorkload(const analysis::checkers::JudgedHistory& judged, int status)
         judged.workload, judged.isolation ? fmt::format(", {}", nameOf(*judged.isolation)) : "");
     std::map<std::string_view, std::size_t> counts;
     std::size_t hidden = 0;
-    for (const auto& breach : verdict.breaches) {
-        if (++counts[breach.rule] > maxPrintedPerRule) {
+    for (const auto& violation : verdict.violations) {
+        if (++counts[violation.rule] > maxPrintedPerRule) {
             ++hidden;
-        } else if (breach.explanation.steps.empty()) {
-            std::cout << fmt::format("  {}: {}{}\n", breach.rule, breach.text,
-                                     whereInHistory(breach.event.value, 0, judged.lines));
+        } else if (violation.explanation.steps.empty()) {
+            std::cout << fmt::format("  {}: {}{}\n", violation.rule, violation.text,
+                                     whereInHistory(violation.event.value, 0, judged.lines));
         } else {
-            std::cout << fmt::format("  {}\n{}", breach.text,
-                                     explanationText(breach.explanation, judged.lines));
+            std::cout << fmt::format("  {}\n{}", violation.text,
+                                     explanationText(violation.explanation, judged.lines));
         }
     }
     if (hidden > 0) {
@@ -91,13 +91,13 @@ std::string explanationText(const trace::Explanation& explanation, const EventLi
     return text;
 }
 
-boost::json::object breachJson(const analysis::checkers::Verdict& breach, const EventLines& lines)
+boost::json::object violationJson(const analysis::checkers::Verdict& violation, const EventLines& lines)
 {
     const bool run = lines.empty();
-    boost::json::object object{{"rule", breach.rule},
-                               {run ? "event" : "line", lineOrEvent(breach.event.value, lines)},
-                               {"text", breach.text}};
-    const auto& explanation = breach.explanation;
+    boost::json::object object{{"rule", violation.rule},
+                               {run ? "event" : "line", lineOrEvent(violation.event.value, lines)},
+                               {"text", violation.text}};
+    const auto& explanation = violation.explanation;
     if (explanation.steps.empty()) {
         return object;
     }
@@ -124,16 +124,16 @@ boost::json::object breachJson(const analysis::checkers::Verdict& breach, const 
 int reportWorkload(const analysis::checkers::JudgedHistory& judged, JsonStream* json)
 {
     const auto& verdict = judged.verdict;
-    const int status = !verdict.breaches.empty() ? failed
+    const int status = !verdict.violations.empty() ? failed
         : verdict.undecided.empty()              ? fine
                                                  : gaveUp;
     if (json == nullptr) {
         printWorkload(judged, status);
         return status;
     }
-    boost::json::array breaches;
-    for (const auto& breach : verdict.breaches) {
-        breaches.push_back(breachJson(breach, judged.lines));
+    boost::json::array violations;
+    for (const auto& violation : verdict.violations) {
+        violations.push_back(violationJson(violation, judged.lines));
     }
     boost::json::array remarks;
     for (const auto& remark : verdict.remarks) {
@@ -159,7 +159,7 @@ int reportWorkload(const analysis::checkers::JudgedHistory& judged, JsonStream* 
                                     {"operations", judged.operations},
                                     {"summary", verdict.summary},
                                     {"undecided", verdict.undecided},
-                                    {"breaches", std::move(breaches)},
+                                    {"breaches", std::move(violations)},
                                     {"remarks", std::move(remarks)}});
     return status;
 }

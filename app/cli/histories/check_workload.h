@@ -18,7 +18,7 @@ using EventLines = std::map<std::uint64_t, std::size_t>;
 std::string explanationText(const trace::Explanation&, const EventLines& = {});
 
 /// A breach as a JSON object. resources/manual/reference/json.md lists its members.
-boost::json::object breachJson(const analysis::checkers::Verdict&, const EventLines& = {});
+boost::json::object violationJson(const analysis::checkers::Verdict&, const EventLines& = {});
 
 /// Prints the verdict on a workload, as JSON if there is a stream. Returns the exit status.
 int reportWorkload(const analysis::checkers::JudgedHistory&, JsonStream*);

@@ -220,7 +220,7 @@ void print(const real::programs::Settings& settings, const Reported& reported,
            const Reporting& reporting = {})
 {
     const auto& run = *reported.run;
-    const auto& breaches = run.verdict.breaches;
+    const auto& violations = run.verdict.violations;
     std::cout << fmt::format("{}: {} with {}: {}\n",
                              isUnknown(run, reporting) ? "UNKNOWN"
                                  : !run.good()         ? "FAILED"
@@ -232,15 +232,15 @@ void print(const real::programs::Settings& settings, const Reported& reported,
     if (!run.problem.empty()) {
         std::cout << "  " << run.problem << '\n';
     }
-    for (std::size_t i = 0; i < std::min(breaches.size(), maxViolationsShown); ++i) {
-        const auto& breach = breaches[i];
-        const bool named = !breach.explanation.anomaly.empty(); // in its text
-        std::cout << fmt::format("  {}{}{}\n{}", named ? "" : breach.rule + ": ", breach.text,
-                                 placeText(*run.trace, breach.event),
-                                 explanationText(breach.explanation));
+    for (std::size_t i = 0; i < std::min(violations.size(), maxViolationsShown); ++i) {
+        const auto& violation = violations[i];
+        const bool named = !violation.explanation.anomaly.empty(); // in its text
+        std::cout << fmt::format("  {}{}{}\n{}", named ? "" : violation.rule + ": ", violation.text,
+                                 placeText(*run.trace, violation.event),
+                                 explanationText(violation.explanation));
     }
-    if (breaches.size() > maxViolationsShown) {
-        std::cout << fmt::format("  … and {} more\n", breaches.size() - maxViolationsShown);
+    if (violations.size() > maxViolationsShown) {
+        std::cout << fmt::format("  … and {} more\n", violations.size() - maxViolationsShown);
     }
     printRemarks(settings.scenario.file, *run.trace, run.remarks);
     printFailures(settings.scenario.file, failuresOf(run.lines));
@@ -276,9 +276,9 @@ boost::json::object toJson(const real::programs::Settings& settings, const Repor
         remarks.push_back(
             boost::json::object{{"event", remark.event.value}, {"text", remark.text}});
     }
-    boost::json::array breaches;
-    for (const auto& breach : run.verdict.breaches) {
-        breaches.push_back(breachJson(breach));
+    boost::json::array violations;
+    for (const auto& violation : run.verdict.violations) {
+        violations.push_back(violationJson(violation));
     }
     boost::json::object report{{"workload", settings.workload->name},
                                {"program", settings.program.text()},
@@ -287,7 +287,7 @@ boost::json::object toJson(const real::programs::Settings& settings, const Repor
                                {"good", run.good() && !isUnknown(run, reporting)},
                                {"problem", run.problem},
                                {"summary", run.verdict.summary},
-                               {"breaches", std::move(breaches)},
+                               {"breaches", std::move(violations)},
                                {"requests",
                                 {{"asked", run.counts.asked},
                                  {"answered", run.counts.answered},

@@ -211,12 +211,12 @@ std::string fileFor(const std::string& first, std::size_t number)
 
 std::string headlineOf(const search::find::Counterexample& finding)
 {
-    const auto& breach = finding.breach;
-    if (breach.isInvariant) {
-        return fmt::format("violated: {}: {}", breach.what, breach.how);
+    const auto& violation = finding.violation;
+    if (violation.isInvariant) {
+        return fmt::format("violated: {}: {}", violation.what, violation.how);
     }
-    return fmt::format("found: '{}' fails at {}{}", breach.what, toText(breach.at),
-                       breach.anomaly() == search::find::Anomaly::None ? "" : ": " + breach.how);
+    return fmt::format("found: '{}' fails at {}{}", violation.what, toText(violation.at),
+                       violation.anomaly() == search::find::Anomaly::None ? "" : ": " + violation.how);
 }
 
 void print(const Findings& findings, const std::vector<std::string>& files)
@@ -273,11 +273,11 @@ boost::json::object toJson(const std::string& file, const std::string& protocol,
         const auto& finding = findings.list[i];
         list.push_back(boost::json::object{
             {"broken",
-             finding.breach.isInvariant ? boost::json::value(finding.breach.what)
+             finding.violation.isInvariant ? boost::json::value(finding.violation.what)
                                         : boost::json::value()},
             {"text", headlineOf(finding)},
-            {"what", finding.breach.what},
-            {"at", finding.breach.at.time_since_epoch().count()},
+            {"what", finding.violation.what},
+            {"at", finding.violation.at.time_since_epoch().count()},
             {"runs", finding.runs},
             {"steps", finding.steps},
             {"asWritten", finding.asWritten},
@@ -343,7 +343,7 @@ Findings shrunk(const SearchedRun& subject, const Progress& work,
         lesson = search::find::reenact(subject.trace, EventId(subject.trace->size()), work);
     }
     const auto small = required(std::move(lesson));
-    const search::find::Counterexample finding{small.breach, small.scenario};
+    const search::find::Counterexample finding{small.violation, small.scenario};
     save(finding);
     return Findings{{finding}};
 }

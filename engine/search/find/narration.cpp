@@ -174,20 +174,20 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
 
 } // namespace
 
-std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
+std::string narrated(const Draft& draft, const Symptom& violation, bool explained)
 {
     const auto plan = planOfText(textOf(draft)).value();
     const auto after = statesAfterLines(plan);
     std::string text;
-    if (breach.isInvariant) {
+    if (violation.isInvariant) {
         const auto& cards = plan->protocol->card().invariants;
-        const auto card = std::ranges::find(cards, breach.what, &node::InvariantCard::name);
-        text = fmt::format("# Invariant violated: {}\n", breach.what);
+        const auto card = std::ranges::find(cards, violation.what, &node::InvariantCard::name);
+        text = fmt::format("# Invariant violated: {}\n", violation.what);
         text += card != cards.end() ? "# The invariant: " + card->text + "\n" : "";
-        text += "# What happens: " + breach.how + "\n";
+        text += "# What happens: " + violation.how + "\n";
     } else {
-        text = "# Failed expectation\n# This line fails: " + breach.what + "\n";
-        text += breach.anomaly() != Anomaly::None ? "# What happens: " + breach.how + "\n" : "";
+        text = "# Failed expectation\n# This line fails: " + violation.what + "\n";
+        text += violation.anomaly() != Anomaly::None ? "# What happens: " + violation.how + "\n" : "";
     }
     if (!explained) {
         text += "# The run also fails without its actions, and without any single action or "
@@ -200,8 +200,8 @@ std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
         if (const auto* act = std::get_if<scenario::parser::Act>(&line.statement)) {
             sentence = faults::actions::narrationOf(*act, after[i]);
         } else if (std::holds_alternative<scenario::parser::Stop>(line.statement)
-                   && breach.isInvariant) {
-            sentence = fmt::format("This violates {}: {}.", breach.what, breach.how);
+                   && violation.isInvariant) {
+            sentence = fmt::format("This violates {}: {}.", violation.what, violation.how);
         }
         if (!sentence.empty()) {
             // At the time of the act, so that nothing is told before it happens.

@@ -21,23 +21,23 @@ bool isFaultLine(const scenario::parser::Line& line)
 }
 
 /// Whether the failure shows by itself that something has happened.
-bool needsAnEvent(const Draft& draft, const Symptom& breach)
+bool needsAnEvent(const Draft& draft, const Symptom& violation)
 {
     using When = scenario::parser::Expect::When;
     const auto& first = draft.lines.front();
     const auto* expect = std::get_if<scenario::parser::Expect>(&first.statement);
     const bool watchesAll = expect != nullptr && !first.when
-        && toText(first.statement) == breach.what
+        && toText(first.statement) == violation.what
         && (expect->when == When::Never || expect->when == When::Always);
-    return watchesAll || breach.anomaly() != Anomaly::None;
+    return watchesAll || violation.anomaly() != Anomaly::None;
 }
 
 } // namespace
 
-Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom breach)
-    : m_breach(std::move(breach))
+Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom violation)
+    : m_violation(std::move(violation))
 {
-    if (m_breach.isInvariant) {
+    if (m_violation.isInvariant) {
         return;
     }
     std::size_t trials = 0;
@@ -48,7 +48,7 @@ Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom breach)
         }
         return holds;
     };
-    if (needsAnEvent(draft, m_breach)) {
+    if (needsAnEvent(draft, m_violation)) {
         tryControl({Control::Of::Acts});
         return;
     }
@@ -119,7 +119,7 @@ bool Reason::holdsWithout(Draft draft, const Control& control, std::size_t& tria
         std::erase_if(draft.lines, isActLine);
         break;
     }
-    const auto attempt = tryPossibleLines(draft, m_breach);
+    const auto attempt = tryPossibleLines(draft, m_violation);
     trials += attempt.trials;
     return attempt.trial.held;
 }

@@ -41,7 +41,7 @@ private:
 
     [[nodiscard]] bool holdsWithout(Draft, const Control&, std::size_t& trials) const;
 
-    Symptom m_breach;
+    Symptom m_violation;
     bool m_known = true;
     std::vector<Control> m_controls; ///< those in which the line holds
     std::vector<std::size_t> m_served; ///< the requests that got their answer

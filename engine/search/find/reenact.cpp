@@ -39,7 +39,7 @@ constexpr auto cancelledText = "the shrinking was cancelled";
 /// What a recorded run shows, and by which event.
 struct RecordedSymptom
 {
-    Symptom breach;
+    Symptom violation;
     EventId by;
 };
 
@@ -196,7 +196,7 @@ Draft draftOf(const trace::Trace& trace, const RecordedSymptom& failure)
         draft.add(act.text, act.at);
         end = act.at;
     }
-    draft.add(failure.breach.isInvariant ? "stop" : failure.breach.what, end + longestPause);
+    draft.add(failure.violation.isInvariant ? "stop" : failure.violation.what, end + longestPause);
     const auto& about = trace.about();
     draft.cluster.protocol = about.card.id;
     const auto* protocol = node::findProtocol(about.card.id);
@@ -208,13 +208,13 @@ Draft draftOf(const trace::Trace& trace, const RecordedSymptom& failure)
 }
 
 /// Adds random faults: the run may have had some that no event shows, such as a late message.
-std::optional<Lesson> searchNear(Draft draft, const Symptom& breach, const Progress& work)
+std::optional<Lesson> searchNear(Draft draft, const Symptom& violation, const Progress& work)
 {
-    const auto plan = tryPossibleLines(draft, breach).plan;
+    const auto plan = tryPossibleLines(draft, violation).plan;
     if (!plan) {
         return std::nullopt;
     }
-    const Search goal{.invariant = breach.what,
+    const Search goal{.invariant = violation.what,
                       .settle = 0s,
                       .steps = stepsToReenact,
                       .strategy = Strategy::Random,
@@ -223,7 +223,7 @@ std::optional<Lesson> searchNear(Draft draft, const Symptom& breach, const Progr
     if (!found || found->list.empty()) {
         return std::nullopt;
     }
-    return Lesson{found->list.front().scenario, found->list.front().breach};
+    return Lesson{found->list.front().scenario, found->list.front().violation};
 }
 
 } // namespace
@@ -238,18 +238,18 @@ Result<Lesson> reenact(const trace::TracePtr& trace, EventId last, const Progres
     if (!failure) {
         return failure.error();
     }
-    const auto& breach = failure->breach;
+    const auto& violation = failure->violation;
     auto draft = draftOf(*trace, *failure);
     for (std::uint64_t seed = 1; seed <= seedsToReenact && !work.cancelled(); ++seed) {
         draft.set("seed", seed);
         auto tried = draft;
-        const auto attempt = tryPossibleLines(tried, breach);
-        if (auto lesson = attempt.shows(breach) ? shrink(tried, breach, work) : std::nullopt) {
+        const auto attempt = tryPossibleLines(tried, violation);
+        if (auto lesson = attempt.shows(violation) ? shrink(tried, violation, work) : std::nullopt) {
             return std::move(*lesson);
         }
     }
-    const bool searches = breach.isInvariant && !work.cancelled();
-    if (auto lesson = searches ? searchNear(draft, breach, work) : std::nullopt) {
+    const bool searches = violation.isInvariant && !work.cancelled();
+    if (auto lesson = searches ? searchNear(draft, violation, work) : std::nullopt) {
         return std::move(*lesson);
     }
     return fail(
@@ -257,7 +257,7 @@ Result<Lesson> reenact(const trace::TracePtr& trace, EventId last, const Progres
             ? cancelledText
             : fmt::format(
                 "no simulation of the run's faults and requests reproduces its failure ({})",
-                breach.what));
+                violation.what));
 }
 
 } // namespace lightcone::search::find

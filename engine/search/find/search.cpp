@@ -62,19 +62,19 @@ Draft draftOf(const SearchContext& context, const WalkResult& run)
     Draft draft;
     draft.cluster = context.plan->scenario.cluster;
     draft.set("seed", run.seed);
-    const bool isAnomaly = run.breach->anomaly() != Anomaly::None;
-    if (!run.breach->isInvariant && !run.breach->afterRepairs && !isAnomaly) {
-        draft.add(run.breach->what, std::nullopt);
+    const bool isAnomaly = run.violation->anomaly() != Anomaly::None;
+    if (!run.violation->isInvariant && !run.violation->afterRepairs && !isAnomaly) {
+        draft.add(run.violation->what, std::nullopt);
     }
     for (const auto& act : run.acts) {
         draft.add(act.text, act.at);
     }
-    if (run.breach->afterRepairs || isAnomaly) {
-        draft.add(run.breach->what, run.breach->at - context.within);
+    if (run.violation->afterRepairs || isAnomaly) {
+        draft.add(run.violation->what, run.violation->at - context.within);
         return draft;
     }
     draft.add("stop",
-              std::chrono::floor<std::chrono::milliseconds>(run.breach->at)
+              std::chrono::floor<std::chrono::milliseconds>(run.violation->at)
                   + std::chrono::milliseconds(1));
     return draft;
 }
@@ -176,10 +176,10 @@ private:
         const auto plan = written.question ? watchingFor(wanted.what, *written.plan)
                                            : Result<scenario::parser::PlanPtr>(written.plan);
         const auto trial = plan ? tryOut(*plan, &wanted) : Trial{};
-        if (trial.breach && isNews(*trial.breach)) {
+        if (trial.violation && isNews(*trial.violation)) {
             add(true, [&] {
                 return m_goal.shrinks ? shrink(*plan, trial, m_work)
-                                      : Lesson{(*plan)->about.scenario, *trial.breach};
+                                      : Lesson{(*plan)->about.scenario, *trial.violation};
             });
         }
     }
@@ -353,27 +353,27 @@ private:
         }
     }
 
-    [[nodiscard]] bool isNews(const Symptom& breach) const
+    [[nodiscard]] bool isNews(const Symptom& violation) const
     {
-        const auto isKnown = [&](const Counterexample& each) { return each.breach.isLike(breach); };
+        const auto isKnown = [&](const Counterexample& each) { return each.violation.isLike(violation); };
         return std::ranges::none_of(m_findings.list, isKnown)
-            && (m_goal.invariant.empty() || m_goal.invariant == breach.what);
+            && (m_goal.invariant.empty() || m_goal.invariant == violation.what);
     }
 
     void keep(const SearchContext& context, const WalkResult& result, bool asWritten = false)
     {
         m_problem = result.problem;
-        if (!result.breach || !isNews(*result.breach)) {
+        if (!result.violation || !isNews(*result.violation)) {
             return;
         }
         add(asWritten, [&] {
             // If the seed alone keeps the run from recovering, the added acts explain nothing.
-            const auto plain = result.breach->afterRepairs && !asWritten
+            const auto plain = result.violation->afterRepairs && !asWritten
                 ? undisturbedRun(context, result.seed)
                 : WalkResult{};
-            const auto& run = plain.breach ? plain : result;
-            return m_goal.shrinks ? shrink(draftOf(context, run), *run.breach, m_work)
-                                  : repeat(draftOf(context, run), *run.breach);
+            const auto& run = plain.violation ? plain : result;
+            return m_goal.shrinks ? shrink(draftOf(context, run), *run.violation, m_work)
+                                  : repeat(draftOf(context, run), *run.violation);
         });
     }
 
@@ -392,7 +392,7 @@ private:
             ++m_findings.unrepeated;
             return;
         }
-        finding.breach = std::move(lesson->breach);
+        finding.violation = std::move(lesson->violation);
         finding.scenario = std::move(lesson->scenario);
         m_findings.list.push_back(std::move(finding));
         if (m_found) {

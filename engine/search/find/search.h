@@ -63,7 +63,7 @@ struct Search
 
 struct Counterexample
 {
-    Symptom breach{};
+    Symptom violation{};
     std::string scenario{}; ///< its run shows the breach
     std::uint64_t steps = 0; ///< of the search until then
     std::uint64_t runs = 0;

@@ -73,7 +73,7 @@ public:
             return false;
         }
         m_best = std::move(draft);
-        m_breach = *attempt.trial.breach;
+        m_violation = *attempt.trial.violation;
         m_plan = attempt.plan;
         return true;
     }
@@ -101,7 +101,7 @@ public:
     }
 
     [[nodiscard]] const Draft& best() const { return m_best; }
-    [[nodiscard]] const Symptom& breach() const { return m_breach; }
+    [[nodiscard]] const Symptom& violation() const { return m_violation; }
 
 private:
     /// Leaves out what comes after the breach. A last line that lets time pass is still needed.
@@ -277,7 +277,7 @@ private:
             || !std::holds_alternative<scenario::parser::Stop>(m_best.lines.back().statement)) {
             return;
         }
-        const auto at = m_breach.at.time_since_epoch();
+        const auto at = m_violation.at.time_since_epoch();
         for (const Duration grid : {100ms, 10ms, 1ms}) {
             if (moveTo(m_best.lines.size() - 1, at - at % grid + grid)) {
                 return;
@@ -310,7 +310,7 @@ private:
     std::size_t m_trials = 0;
     std::size_t m_maxAttempts = maxShrinkAttempts;
     Draft m_best;
-    Symptom m_breach;
+    Symptom m_violation;
     std::optional<Reason> m_reason;
     scenario::parser::PlanPtr m_plan;
 };
@@ -345,13 +345,13 @@ void usePlainWords(Draft& draft, const scenario::parser::Plan& plan)
 std::optional<Lesson> lessonOf(const std::string& text, const Symptom& wanted)
 {
     const auto plan = planOfText(text);
-    const auto shown = plan ? tryOut(*plan, &wanted).breach : std::nullopt;
+    const auto shown = plan ? tryOut(*plan, &wanted).violation : std::nullopt;
     return shown && shown->isLike(wanted) ? std::optional(Lesson{text, *shown}) : std::nullopt;
 }
 
 /// The scenario's acts at fixed times, without waits and narration. A line that fails begins where
 /// it began.
-std::optional<Draft> flatDraftOf(const scenario::parser::PlanPtr& plan, const Symptom& breach,
+std::optional<Draft> flatDraftOf(const scenario::parser::PlanPtr& plan, const Symptom& violation,
                                  std::optional<std::size_t> failed)
 {
     const auto past = pastOf(plan, {.line = failed});
@@ -360,28 +360,28 @@ std::optional<Draft> flatDraftOf(const scenario::parser::PlanPtr& plan, const Sy
     }
     Draft draft{plan->scenario.cluster, {}};
     for (const auto& act : past->acts) {
-        const bool opens = draft.lines.empty() && act.at == Instant{} && act.text == breach.what;
+        const bool opens = draft.lines.empty() && act.at == Instant{} && act.text == violation.what;
         draft.add(act.text, opens ? std::nullopt : std::optional(act.at));
     }
-    const bool judgedLast = !failed && breach.anomaly() != Anomaly::None;
-    draft.add(judgedLast ? breach.what : "stop", std::max(breach.at, past->end) + 10ms);
+    const bool judgedLast = !failed && violation.anomaly() != Anomaly::None;
+    draft.add(judgedLast ? violation.what : "stop", std::max(violation.at, past->end) + 10ms);
     return draft;
 }
 
 } // namespace
 
-std::optional<Lesson> repeat(const Draft& draft, const Symptom& breach)
+std::optional<Lesson> repeat(const Draft& draft, const Symptom& violation)
 {
-    return lessonOf(textOf(draft), breach);
+    return lessonOf(textOf(draft), violation);
 }
 
-std::optional<Lesson> shrink(const Draft& draft, const Symptom& breach, const Progress& work)
+std::optional<Lesson> shrink(const Draft& draft, const Symptom& violation, const Progress& work)
 {
-    const auto whole = repeat(draft, breach);
+    const auto whole = repeat(draft, violation);
     if (!whole) {
         return std::nullopt;
     }
-    Shrinker shrinker(breach, work);
+    Shrinker shrinker(violation, work);
     if (!shrinker.begin(draft)) {
         return whole; // cancelled
     }
@@ -390,33 +390,33 @@ std::optional<Lesson> shrink(const Draft& draft, const Symptom& breach, const Pr
     }
     auto best = shrinker.best();
     usePlainWords(best, *planOfText(textOf(best)).value());
-    auto told = narrated(best, shrinker.breach(), shrinker.knowsReason());
-    const bool holds = lessonOf(told, breach).has_value();
-    return Lesson{holds ? std::move(told) : textOf(best), shrinker.breach()};
+    auto told = narrated(best, shrinker.violation(), shrinker.knowsReason());
+    const bool holds = lessonOf(told, violation).has_value();
+    return Lesson{holds ? std::move(told) : textOf(best), shrinker.violation()};
 }
 
 Lesson shrink(const scenario::parser::PlanPtr& plan, const Trial& trial, const Progress& work)
 {
-    const auto& breach = trial.breach.value();
+    const auto& violation = trial.violation.value();
     const auto flat =
-        flatDraftOf(plan, breach, breach.isInvariant ? std::nullopt : std::optional(trial.line));
-    auto lesson = flat ? shrink(*flat, breach, work) : std::nullopt;
+        flatDraftOf(plan, violation, violation.isInvariant ? std::nullopt : std::optional(trial.line));
+    auto lesson = flat ? shrink(*flat, violation, work) : std::nullopt;
     if (!lesson && plan->interventions.empty()) {
         // The scenario fails only with its original waits.
         Draft draft{plan->scenario.cluster, plan->scenario.lines};
         std::erase_if(draft.lines, [&](const scenario::parser::Line& line) {
-            return isNarration(line) && toText(line.statement) != breach.what;
+            return isNarration(line) && toText(line.statement) != violation.what;
         });
-        lesson = shrink(draft, breach, work);
+        lesson = shrink(draft, violation, work);
     }
-    return lesson.value_or(Lesson{plan->about.scenario, breach});
+    return lesson.value_or(Lesson{plan->about.scenario, violation});
 }
 
 Result<Lesson> shrink(const scenario::parser::PlanPtr& plan, const Progress& work)
 {
     const Symptom anyInvariant;
     for (const auto* wanted : {&anyInvariant, static_cast<const Symptom*>(nullptr)}) {
-        if (const auto trial = tryOut(plan, wanted); trial.breach) {
+        if (const auto trial = tryOut(plan, wanted); trial.violation) {
             return shrink(plan, trial, work);
         }
     }

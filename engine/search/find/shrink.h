@@ -14,7 +14,7 @@ namespace lightcone::search::find {
 struct Lesson
 {
     std::string scenario{};
-    Symptom breach{};
+    Symptom violation{};
 };
 
 /// Returns the shortest scenario found that still fails in the same way and, for a line, for the

@@ -68,10 +68,10 @@ public:
         }
         for (const auto i : m_open) {
             if (lines[i].is == Is::Failed && wasJudged(run, i)) {
-                trial.breach = m_wanted != nullptr ? *m_wanted : Symptom{run.plan().lines[i].text};
-                trial.breach->isInvariant = false;
-                trial.breach->how = "it failed";
-                trial.breach->at = run.now();
+                trial.violation = m_wanted != nullptr ? *m_wanted : Symptom{run.plan().lines[i].text};
+                trial.violation->isInvariant = false;
+                trial.violation->how = "it failed";
+                trial.violation->at = run.now();
                 trial.line = i;
                 return true;
             }
@@ -169,16 +169,16 @@ Trial tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
     bool ends = false;
     while (!ends && !run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
         if (judgesInvariants && run.monitor().anyBroken()) {
-            trial.breach = brokenInvariant(run, wanted);
+            trial.violation = brokenInvariant(run, wanted);
         }
-        ends = trial.breach || watch.seesFailure(run, trial);
+        ends = trial.violation || watch.seesFailure(run, trial);
     }
     trial.held = !ends && run.over() && watch.hasHeld();
-    if (trial.breach && trial.breach->anomaly() != Anomaly::None) {
-        trial.breach->how =
-            judgeAnomaly(trial.breach->anomaly(), run.world(), run.monitor(), trace).text;
+    if (trial.violation && trial.violation->anomaly() != Anomaly::None) {
+        trial.violation->how =
+            judgeAnomaly(trial.violation->anomaly(), run.world(), run.monitor(), trace).text;
     }
-    if (trial.breach && !judgesInvariants) {
+    if (trial.violation && !judgesInvariants) {
         trial.unserved = unservedLinesOf(run, *trace);
     }
     trial.reached = static_cast<std::size_t>(

@@ -61,7 +61,7 @@ auto* actOfKind(auto& line)
 /// A run up to the first breach or to its end.
 struct Trial
 {
-    std::optional<Symptom> breach{};
+    std::optional<Symptom> violation{};
     std::optional<std::size_t> stuck{}; ///< the line whose act could not be done; it ends the run
     std::size_t reached = 0; ///< the number of lines that were executed
 
@@ -83,7 +83,7 @@ struct Attempt
 
     [[nodiscard]] bool shows(const Symptom& wanted) const
     {
-        return trial.breach && trial.breach->isLike(wanted);
+        return trial.violation && trial.violation->isLike(wanted);
     }
 };
 

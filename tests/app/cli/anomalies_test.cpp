@@ -34,7 +34,7 @@ protected:
 
     /// The anomalies of a run, and the rules of other breaches. `check` must find the same
     /// anomalies in its recording.
-    std::set<std::string> breachesOf(const std::string& program, const std::string& settings,
+    std::set<std::string> violationsOf(const std::string& program, const std::string& settings,
                                      const std::string& lines = "") const
     {
         put("run.scenario",
@@ -45,9 +45,9 @@ protected:
         const auto result = boost::json::parse(run.out).at(0);
         std::set<std::string> found;
         std::multiset<std::string> explained;
-        for (const auto& breach : result.at("breaches").as_array()) {
-            const auto* anomaly = breach.as_object().if_contains("anomaly");
-            found.emplace((anomaly != nullptr ? *anomaly : breach.at("rule")).as_string());
+        for (const auto& foundViolation : result.at("breaches").as_array()) {
+            const auto* anomaly = foundViolation.as_object().if_contains("anomaly");
+            found.emplace((anomaly != nullptr ? *anomaly : foundViolation.at("rule")).as_string());
             if (anomaly != nullptr) {
                 explained.emplace(anomaly->as_string());
             }
@@ -55,8 +55,8 @@ protected:
         EXPECT_EQ(run.status, found.empty() ? 0 : 1) << run.out << run.err;
         const auto again = boost::json::parse(cli("check --json " + at("run.lightcone")).out);
         std::multiset<std::string> checked;
-        for (const auto& breach : again.at("breaches").as_array()) {
-            checked.emplace(breach.at("anomaly").as_string());
+        for (const auto& violation : again.at("breaches").as_array()) {
+            checked.emplace(violation.at("anomaly").as_string());
         }
         EXPECT_EQ(checked, explained);
         return found;
@@ -71,47 +71,47 @@ protected:
 
 TEST_F(AnomaliesTest, Challenge5aCatchesAPollThatBeginsTooLate)
 {
-    EXPECT_THAT(breachesOf(sample("logs.py"), logs + "nodes=1"), testing::IsEmpty());
-    EXPECT_THAT(breachesOf(mistaken("polls_behind_the_offset"), logs + "nodes=1"),
+    EXPECT_THAT(violationsOf(sample("logs.py"), logs + "nodes=1"), testing::IsEmpty());
+    EXPECT_THAT(violationsOf(mistaken("polls_behind_the_offset"), logs + "nodes=1"),
                 Contains("lost-write"));
 }
 
 TEST_F(AnomaliesTest, Challenge5bCatchesNodesThatKeepTheirOwnLogs)
 {
-    EXPECT_THAT(breachesOf(sample("logs.py"), logs + "nodes=2"), testing::IsEmpty());
-    EXPECT_THAT(breachesOf(mistaken("owns_every_key"), logs + "nodes=2"),
+    EXPECT_THAT(violationsOf(sample("logs.py"), logs + "nodes=2"), testing::IsEmpty());
+    EXPECT_THAT(violationsOf(mistaken("owns_every_key"), logs + "nodes=2"),
                 Contains("inconsistent-offsets"));
 }
 
 TEST_F(AnomaliesTest, Challenge5cCatchesOffsetsThatAreGivenWithoutAgreement)
 {
     const auto slow = logs + "nodes=2 latency=5ms";
-    EXPECT_THAT(breachesOf(sample("logs.py"), slow), testing::IsEmpty());
-    EXPECT_THAT(breachesOf(mistaken("has_offsets_of_its_own"), slow),
+    EXPECT_THAT(violationsOf(sample("logs.py"), slow), testing::IsEmpty());
+    EXPECT_THAT(violationsOf(mistaken("has_offsets_of_its_own"), slow),
                 Contains(testing::EndsWith("poll-skip")));
 }
 
 TEST_F(AnomaliesTest, Challenge6aCatchesTransactionsThatAreNotIsolated)
 {
     const auto alone = registers + "read-uncommitted nodes=1 ";
-    EXPECT_THAT(breachesOf(sample("registers.py"), alone), testing::IsEmpty());
-    EXPECT_THAT(breachesOf(mistaken("writes_before_it_reads"), alone + "timeout=5s keyCount=1"),
+    EXPECT_THAT(violationsOf(sample("registers.py"), alone), testing::IsEmpty());
+    EXPECT_THAT(violationsOf(mistaken("writes_before_it_reads"), alone + "timeout=5s keyCount=1"),
                 Contains("cyclic-versions"));
 }
 
 TEST_F(AnomaliesTest, Challenge6bCatchesANodeThatNeedsTheOther)
 {
     const auto two = registers + "read-uncommitted nodes=2 ";
-    EXPECT_THAT(breachesOf(sample("registers.py"), two + "timeout=5s", split), testing::IsEmpty());
-    EXPECT_THAT(breachesOf(mistaken("needs_the_first_node"), two + "timeout=1s", split),
+    EXPECT_THAT(violationsOf(sample("registers.py"), two + "timeout=5s", split), testing::IsEmpty());
+    EXPECT_THAT(violationsOf(mistaken("needs_the_first_node"), two + "timeout=1s", split),
                 Contains("enough requests succeed"));
 }
 
 TEST_F(AnomaliesTest, Challenge6cCatchesAnIntermediateWrite)
 {
     const auto two = registers + "read-committed nodes=2 timeout=5s";
-    EXPECT_THAT(breachesOf(sample("registers.py"), two, split), testing::IsEmpty());
-    EXPECT_THAT(breachesOf(mistaken("keeps_the_first_write"), two, split),
+    EXPECT_THAT(violationsOf(sample("registers.py"), two, split), testing::IsEmpty());
+    EXPECT_THAT(violationsOf(mistaken("keeps_the_first_write"), two, split),
                 testing::ElementsAre("G1b"));
     EXPECT_EQ(cli("check --consistency-models read-uncommitted " + at("run.lightcone")).status, 0);
 }
@@ -119,7 +119,7 @@ TEST_F(AnomaliesTest, Challenge6cCatchesAnIntermediateWrite)
 TEST_F(AnomaliesTest, ListsInOneValueAreStrictSerializable)
 {
     EXPECT_THAT(
-        breachesOf(sample("lists.py"), "workload=txn-list-append rate=200 time=1s timeout=5s"),
+        violationsOf(sample("lists.py"), "workload=txn-list-append rate=200 time=1s timeout=5s"),
         testing::IsEmpty());
 }
 
@@ -127,7 +127,7 @@ TEST_F(AnomaliesTest, RequestsByHandShowAWriteSkew)
 {
     const std::string lines = "partition {n0} {n1}\nrequest txn r 1 w 2 20 to n0\n"
                               "request txn r 2 w 1 10 to n1\nat +500ms heal\n";
-    EXPECT_THAT(breachesOf(sample("registers.py"),
+    EXPECT_THAT(violationsOf(sample("registers.py"),
                            "workload=txn-rw-register nodes=2 rate=0 time=1s timeout=5s "
                            "consistencyModels=serializable",
                            lines),
@@ -141,7 +141,7 @@ TEST_F(AnomaliesTest, ARecordingKeepsItsModels)
     for (const std::string models : {"repeatable-read", "read-atomic,strong-read-committed",
                                      "serializable,strong-session-snapshot-isolation"}) {
         EXPECT_THAT(
-            breachesOf(
+            violationsOf(
                 sample("lists.py"),
                 "workload=txn-list-append nodes=1 rate=100 time=300ms timeout=5s consistencyModels="
                     + models),
@@ -173,9 +173,9 @@ TEST_F(AnomaliesTest, CheckExplainsACycleWithItsLines)
     EXPECT_EQ(json.at("verdict"), "notGood");
     EXPECT_EQ(json.at("modelAssumed"), true);
     EXPECT_EQ(json.at("strongestModel"), "strong-snapshot-isolation");
-    const auto& breach = json.at("breaches").at(0);
-    EXPECT_EQ(breach.at("operations").at(1).at("lineEnded"), 4);
-    EXPECT_EQ(breach.at("steps").at(1).at("to"), "T1");
+    const auto& violation = json.at("breaches").at(0);
+    EXPECT_EQ(violation.at("operations").at(1).at("lineEnded"), 4);
+    EXPECT_EQ(violation.at("steps").at(1).at("to"), "T1");
 }
 
 TEST_F(AnomaliesTest, CheckRefusesWhatItDoesNotKnow)

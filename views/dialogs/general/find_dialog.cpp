@@ -325,17 +325,17 @@ void FindDialog::finish()
     }
     auto verdict = coverageText();
     if (!m_findings->list.empty()) {
-        const auto& breach = m_findings->list.front().breach;
+        const auto& violation = m_findings->list.front().violation;
         const auto& about = m_trace->about();
-        verdict = breach.isInvariant
+        verdict = violation.isInvariant
             ? tr("Found a run that violates “%1”: %2")
-                  .arg(Wording::said(about, breach.what), Wording::said(about, breach.how))
-            : breach.anomaly() != search::find::Anomaly::None
-            ? tr("Found a run: %1").arg(Wording::said(about, breach.how))
-            : breach.afterRepairs
+                  .arg(Wording::said(about, violation.what), Wording::said(about, violation.how))
+            : violation.anomaly() != search::find::Anomaly::None
+            ? tr("Found a run: %1").arg(Wording::said(about, violation.how))
+            : violation.afterRepairs
             ? tr("Found a run where the query still does not hold at %1.")
-                  .arg(Wording::at(breach.at))
-            : tr("Found a run where the query holds at %1.").arg(Wording::at(breach.at));
+                  .arg(Wording::at(violation.at))
+            : tr("Found a run where the query holds at %1.").arg(Wording::at(violation.at));
         m_watch->setEnabled(true);
         m_watch->setFocus();
     }

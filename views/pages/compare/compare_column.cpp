@@ -83,9 +83,9 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
     texts->addStretch(1);
     m_list->setContentsMargins(0, 0, 0, 0);
     m_list->setSpacing(Space::small);
-    if (const auto breach = CompareWords::breach(*m_compared, 1);
-        !breach.isEmpty() && !m_compared->lesson.isEmpty()) {
-        auto* verdict = columnLabel(breach, "lessonWrong", m_results);
+    if (const auto violation = CompareWords::violationText(*m_compared, 1);
+        !violation.isEmpty() && !m_compared->lesson.isEmpty()) {
+        auto* verdict = columnLabel(violation, "lessonWrong", m_results);
         verdict->setObjectName("verdict");
         m_list->addWidget(verdict);
     }
@@ -246,7 +246,7 @@ void CompareColumn::setLinearizability(std::size_t side, const session::Lineariz
                      : suspect > 0 ? tr("%1 suspect").arg(suspect)
                      : held > 0    ? tr("%n hold", nullptr, static_cast<int>(held))
                                    : tr("not checked"));
-    cell.setToolTip(plainTip(CompareWords::breach(*m_compared, side)));
+    cell.setToolTip(plainTip(CompareWords::violationText(*m_compared, side)));
     lesson::setStyled(cell, "kind", broken > 0 ? QStringLiteral("bad") : QString());
 }
 

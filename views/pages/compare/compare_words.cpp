@@ -82,7 +82,7 @@ QStringList CompareWords::remarks(const Compared& compared)
     return remarks;
 }
 
-QString CompareWords::breach(const Compared& compared, std::size_t side)
+QString CompareWords::violationText(const Compared& compared, std::size_t side)
 {
     const auto broken = compared.broken(side);
     if (broken.empty()) {

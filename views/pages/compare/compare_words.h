@@ -23,7 +23,7 @@ public:
     static QStringList remarks(const Compared&);
 
     /// The promises that a run breaks, with the first one explained; empty if it keeps all.
-    static QString breach(const Compared&, std::size_t side);
+    static QString violationText(const Compared&, std::size_t side);
 
     /// "4 s n1 → n3: AppendEntries"
     static QString event(const trace::Trace&, EventId);

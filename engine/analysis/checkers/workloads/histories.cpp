@@ -87,7 +87,7 @@ Result<JudgedHistory> judgeOperations(const JudgedWorkload& workload,
     judged.verdict = judge->verdict();
     judged.verdict.examined[judged.rules.back().name] = static_cast<std::uint64_t>(answered);
     judged.operations = operations.size();
-    if (!decidable && judged.verdict.breaches.empty()) {
+    if (!decidable && judged.verdict.violations.empty()) {
         judged.verdict.undecided = "no read was answered after the last addition";
     }
     return judged;
@@ -169,11 +169,11 @@ std::vector<Verdict> JudgedHistory::verdicts() const
 {
     std::vector<Verdict> all;
     for (const auto& rule : rules) {
-        const auto breach = std::ranges::find(verdict.breaches, rule.name, &Verdict::rule);
+        const auto violation = std::ranges::find(verdict.violations, rule.name, &Verdict::rule);
         const auto examined = verdict.examined.find(rule.name);
         auto each = Verdict::notJudged("another anomaly can hide its breach");
-        if (breach != verdict.breaches.end()) {
-            each = *breach;
+        if (violation != verdict.violations.end()) {
+            each = *violation;
         } else if (!verdict.undecided.empty()) {
             each = Verdict::notJudged(verdict.undecided);
         } else if (examined != verdict.examined.end()) {
@@ -238,9 +238,9 @@ Result<JudgedHistory> judgeHistory(std::string_view text, const HistoryOptions& 
         return judged;
     }
     const auto note = [&](std::uint64_t event) { judged->lines[event] = 0; };
-    for (const auto& breach : judged->verdict.breaches) {
-        note(breach.event.value);
-        for (const auto& each : breach.explanation.operations) {
+    for (const auto& violation : judged->verdict.violations) {
+        note(violation.event.value);
+        for (const auto& each : violation.explanation.operations) {
             note(each.request);
             note(each.reply);
         }

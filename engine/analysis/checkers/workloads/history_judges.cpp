@@ -66,18 +66,18 @@ protected:
     template <class Find>
     [[nodiscard]] WorkloadResult verdictOf(Find find, std::string summary) const
     {
-        WorkloadResult verdict{breaches(), std::move(summary), {}, m_undecided};
+        WorkloadResult verdict{violations(), std::move(summary), {}, m_undecided};
         if (!verdict.undecided.empty()) {
             return verdict;
         }
         const Findings findings = find();
-        verdict.undecided = verdict.breaches.empty() ? findings.undecided : "";
-        verdict.holding = verdict.breaches.empty() ? findings.holding : Isolation::None;
+        verdict.undecided = verdict.violations.empty() ? findings.undecided : "";
+        verdict.holding = verdict.violations.empty() ? findings.holding : Isolation::None;
         for (const auto& [name, count] : findings.examined) {
             verdict.examined.emplace(kindOf(m_kinds, name).rule, count);
         }
         for (const auto& anomaly : findings.anomalies) {
-            verdict.breaches.push_back(breachOf(anomaly));
+            verdict.violations.push_back(violationOf(anomaly));
         }
         for (const auto& [name, count] : findings.counts) {
             if (count > Findings::maxPerName) {
@@ -92,21 +92,21 @@ protected:
     }
 
 private:
-    [[nodiscard]] Verdict breachOf(const Anomaly& anomaly) const
+    [[nodiscard]] Verdict violationOf(const Anomaly& anomaly) const
     {
-        auto breach = Verdict::broken(anomaly.name + ": " + anomaly.text)
+        auto violation = Verdict::broken(anomaly.name + ": " + anomaly.text)
                           .on(kindOf(m_kinds, anomaly.name).rule);
-        breach.explanation = {breach.text, anomaly.name};
+        violation.explanation = {violation.text, anomaly.name};
         for (const auto& witness : anomaly.witnesses) {
             const auto [request, reply] = m_events[witness.operation];
-            breach.event = std::max({breach.event, request, reply});
-            breach.explanation.operations.push_back(
+            violation.event = std::max({violation.event, request, reply});
+            violation.explanation.operations.push_back(
                 {witness.label, witness.text, request.value, reply.value});
         }
         for (const auto& step : anomaly.steps) {
-            breach.explanation.steps.push_back({step.from, step.to, step.text});
+            violation.explanation.steps.push_back({step.from, step.to, step.text});
         }
-        return breach;
+        return violation;
     }
 
     std::span<const AnomalyKind> m_kinds;

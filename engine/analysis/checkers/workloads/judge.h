@@ -70,7 +70,7 @@ struct Remark
 
 struct WorkloadResult
 {
-    std::vector<Verdict> breaches{};
+    std::vector<Verdict> violations{};
     std::string summary{}; ///< what was judged: "248 values in the last read of 5 nodes"
     std::vector<Remark> remarks{};
     std::string undecided{}; ///< why the run proves nothing: Maelstrom's `:valid? :unknown`
@@ -121,17 +121,17 @@ protected:
     [[nodiscard]] std::string nameOf(NodeId node) const { return m_terms.names.of(node); }
 
     /// Collects a breach that is certain at once.
-    void breach(std::string_view rule, EventId, std::string text);
+    void addViolation(std::string_view rule, EventId, std::string text);
 
     /// The answer lacks what the workload asks for.
     void malformed(const WorkloadOperation&, std::string_view expected);
 
-    [[nodiscard]] const std::vector<Verdict>& breaches() const { return m_breaches; }
+    [[nodiscard]] const std::vector<Verdict>& violations() const { return m_violations; }
 
 private:
     WorkloadSettings m_terms;
     std::size_t m_maxViolations;
-    std::vector<Verdict> m_breaches;
+    std::vector<Verdict> m_violations;
 };
 
 /// The workload whose histories are searched for an order: registers, texts and mutexes.
@@ -148,7 +148,7 @@ struct JudgedWorkload
 Result<const JudgedWorkload*> judgedWorkload(std::string_view name);
 
 /// Files keep the lost value at the beginning of its breach's text; nothing for other breaches.
-std::optional<std::int64_t> lostValueIn(std::string_view breach);
+std::optional<std::int64_t> lostValueIn(std::string_view violation);
 
 // The judges of whole histories, for the table of workloads.
 std::unique_ptr<WorkloadJudge> kafkaJudge(const WorkloadSettings& = {});

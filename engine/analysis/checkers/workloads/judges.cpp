@@ -55,7 +55,7 @@ public:
         const auto& sent = memberOf(operation.asked, "echo");
         if (operation.ending != Ending::Ok) {
             if (!operation.excused) {
-                breach("the answer is the question", operation.reply,
+                addViolation("the answer is the question", operation.reply,
                        fmt::format("{} was sent {} and did not answer with echo_ok",
                                    nameOf(operation.node), jsonText(sent)));
             }
@@ -64,7 +64,7 @@ public:
         ++m_count;
         const auto& came = memberOf(operation.answer, "echo");
         if (sent != came) {
-            breach("the answer is the question", operation.reply,
+            addViolation("the answer is the question", operation.reply,
                    fmt::format("{} was sent {} and answered {}", nameOf(operation.node),
                                jsonText(sent), briefly(jsonText(came))));
         }
@@ -72,7 +72,7 @@ public:
 
     [[nodiscard]] WorkloadResult verdict() const override
     {
-        return {.breaches = breaches(),
+        return {.violations = violations(),
                 .summary =
                     language::counted(m_count, "response was", "responses were") + " checked",
                 .examined = {{rules().front().name, m_count}}};
@@ -104,7 +104,7 @@ public:
         const auto id = identityOf(memberOf(operation.answer, "id"));
         const auto [first, isNew] = m_ids.try_emplace(id, operation.reply, operation.node);
         if (!isNew) {
-            breach("no id comes twice", operation.reply,
+            addViolation("no id comes twice", operation.reply,
                    fmt::format("{} made the id {}, which {} had made at #{}",
                                nameOf(operation.node), briefly(id), nameOf(first->second.second),
                                first->second.first.value));
@@ -113,7 +113,7 @@ public:
 
     [[nodiscard]] WorkloadResult verdict() const override
     {
-        return {.breaches = breaches(),
+        return {.violations = violations(),
                 .summary = language::counted(m_ids.size(), "unique ID"),
                 .examined = {{rules().front().name, m_ids.size() > 1 ? m_ids.size() : 0}}};
     }
@@ -174,8 +174,8 @@ public:
 
     [[nodiscard]] WorkloadResult verdict() const override
     {
-        WorkloadResult verdict{breaches(), {}};
-        const auto firstLoss = std::ssize(verdict.breaches);
+        WorkloadResult verdict{violations(), {}};
+        const auto firstLoss = std::ssize(verdict.violations);
         std::size_t count = 0;
         for (const auto& [text, value] : m_values) {
             std::vector<NodeId> missing;
@@ -190,15 +190,15 @@ public:
             }
             const auto how = value.by ? fmt::format("{} acknowledged it", nameOf(value.by))
                                       : "a client has read it";
-            auto breach =
+            auto violation =
                 Verdict::broken(fmt::format("{} is missing in the last read of {}, although {}",
                                             text, namesOf(missing, terms().names), how),
                                 value.request)
                     .on(lostValueRule);
-            breach.nodes = std::move(missing);
-            verdict.breaches.push_back(std::move(breach));
+            violation.nodes = std::move(missing);
+            verdict.violations.push_back(std::move(violation));
         }
-        std::ranges::stable_sort(verdict.breaches.begin() + firstLoss, verdict.breaches.end(), {},
+        std::ranges::stable_sort(verdict.violations.begin() + firstLoss, verdict.violations.end(), {},
                                  &Verdict::event);
         verdict.summary = fmt::format("{} checked against the final read of {}",
                                       language::counted(count, "value was", "values were"),
@@ -209,7 +209,7 @@ public:
             verdict.remarks.push_back(*m_twice);
         }
         verdict.stable = stableLatencies();
-        if (!verdict.stable && verdict.breaches.empty()) {
+        if (!verdict.stable && verdict.violations.empty()) {
             verdict.undecided = "no value was added and then read";
         }
         return verdict;
@@ -235,7 +235,7 @@ private:
         for (const auto& element : elements) {
             auto text = jsonText(element);
             if (const auto known = m_values.find(text); known == m_values.end()) {
-                breach(invented, operation.reply,
+                addViolation(invented, operation.reply,
                        fmt::format("{} returned {}, which no client has sent",
                                    nameOf(operation.node), briefly(text)));
             } else {
@@ -329,20 +329,20 @@ public:
         for (const auto delta : m_unknown) {
             constexpr std::size_t maxSums = 1'000'000;
             if (sums.size() > maxSums) {
-                return {breaches(), {}, {}, "too many additions have an unknown end"};
+                return {violations(), {}, {}, "too many additions have an unknown end"};
             }
             const auto before = sums;
             for (const auto each : before) {
                 sums.insert(each + delta);
             }
         }
-        WorkloadResult verdict{breaches(), {}};
+        WorkloadResult verdict{violations(), {}};
         const auto expected = sums.size() == 1
             ? fmt::format("{}", m_sum)
             : fmt::format("{}, and those with an unknown end do not explain the difference", m_sum);
         for (const auto& [node, read] : m_last) {
             if (!sums.contains(read.second)) {
-                verdict.breaches.push_back(
+                verdict.violations.push_back(
                     Verdict::broken(
                         fmt::format("{} returned {} at the end; the acknowledged additions give {}",
                                     nameOf(node), read.second, expected),
@@ -416,7 +416,7 @@ public:
 
     [[nodiscard]] WorkloadResult verdict() const override
     {
-        WorkloadResult verdict{breaches(), {}};
+        WorkloadResult verdict{violations(), {}};
         if (checkers::whyNothingToJudge(m_history)) {
             return verdict; // another rule reports this case
         }
@@ -426,7 +426,7 @@ public:
         const auto judged =
             checkers::checkLinearizability(m_history, checkers::Model::CasRegister, limits);
         if (!judged) {
-            verdict.breaches.push_back(Verdict::broken(judged.error().text()).on(linearizable));
+            verdict.violations.push_back(Verdict::broken(judged.error().text()).on(linearizable));
             return verdict;
         }
         for (const auto& key : judged->keys) {
@@ -436,7 +436,7 @@ public:
             } else if (key.standing == checkers::Standing::Broken) {
                 const auto event =
                     key.culprit ? m_history.operations()[*key.culprit].reply : EventId{};
-                verdict.breaches.push_back(
+                verdict.violations.push_back(
                     Verdict::broken(sentence(m_history, key), event).on(linearizable));
             }
         }
@@ -505,16 +505,16 @@ InvariantCard WorkloadJudge::formCard()
             {}};
 }
 
-void WorkloadJudge::breach(std::string_view rule, EventId event, std::string text)
+void WorkloadJudge::addViolation(std::string_view rule, EventId event, std::string text)
 {
-    if (m_breaches.size() < m_maxViolations) {
-        m_breaches.push_back(Verdict::broken(std::move(text), event).on(rule));
+    if (m_violations.size() < m_maxViolations) {
+        m_violations.push_back(Verdict::broken(std::move(text), event).on(rule));
     }
 }
 
 void WorkloadJudge::malformed(const WorkloadOperation& operation, std::string_view expected)
 {
-    breach(formRule, operation.reply,
+    addViolation(formRule, operation.reply,
            fmt::format("{} answered {}; expected {}", nameOf(operation.node),
                        quoteLine(jsonText(operation.answer)), expected));
 }
@@ -532,9 +532,9 @@ Result<const JudgedWorkload*> judgedWorkload(std::string_view name)
                             fmt::join(names, ", ")));
 }
 
-std::optional<std::int64_t> lostValueIn(std::string_view breach)
+std::optional<std::int64_t> lostValueIn(std::string_view violation)
 {
-    return trace::parsedNumber<std::int64_t>(breach.substr(0, breach.find(' ')));
+    return trace::parsedNumber<std::int64_t>(violation.substr(0, violation.find(' ')));
 }
 
 } // namespace lightcone::analysis::checkers

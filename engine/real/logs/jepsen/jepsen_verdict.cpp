@@ -104,15 +104,15 @@ void tellModels(const analysis::checkers::JudgedHistory& judged, Builder& builde
 void addRulesOf(const analysis::checkers::JudgedHistory& judged, Builder& builder)
 {
     const auto verdicts = judged.verdicts();
-    auto breach = judged.verdict.breaches.begin();
+    auto violation = judged.verdict.violations.begin();
     std::set<std::string> placed;
     for (std::size_t i = 0; i < verdicts.size(); ++i) {
         if (verdicts[i].isBroken()) {
-            while (!placed.insert(breach->rule).second) {
-                ++breach;
+            while (!placed.insert(violation->rule).second) {
+                ++violation;
             }
             const auto card =
-                std::ranges::find(judged.rules, breach->rule, &node::InvariantCard::name);
+                std::ranges::find(judged.rules, violation->rule, &node::InvariantCard::name);
             builder.rule(card != judged.rules.end() ? *card : judged.rules[i]);
         } else if (const auto rule = builder.rule(judged.rules[i]);
                    verdicts[i].standing() == Standing::NotJudged) {
@@ -127,23 +127,23 @@ void tellJudgedHistory(const analysis::checkers::JudgedHistory& judged, const Je
     addRulesOf(judged, builder);
     std::set<std::string> told;
     std::size_t count = 0;
-    for (const auto& breach : judged.verdict.breaches) {
-        const bool isFirstOfRule = told.insert(breach.rule).second;
+    for (const auto& violation : judged.verdict.violations) {
+        const bool isFirstOfRule = told.insert(violation.rule).second;
         if (++count > maxCulprits && !isFirstOfRule) {
             continue;
         }
-        auto how = breach.text;
-        for (const auto& each : breach.explanation.operations) {
+        auto how = violation.text;
+        for (const auto& each : violation.explanation.operations) {
             const auto line = judged.lines.find(each.request);
             how += fmt::format("\n{}: {} (line {})", each.label, each.text,
                                line != judged.lines.end() ? line->second : each.request);
         }
-        for (const auto& step : breach.explanation.steps) {
+        for (const auto& step : violation.explanation.steps) {
             how += "\n" + step.text;
         }
-        const auto mark = marks.events.find(breach.event.value);
+        const auto mark = marks.events.find(violation.event.value);
         builder.violation(mark != marks.events.end() ? mark->second : Mark(),
-                          builder.rule({breach.rule, {}, {}}), how);
+                          builder.rule({violation.rule, {}, {}}), how);
     }
     builder.report().remarks.push_back(
         fmt::format("Judged as the workload {}{}.", judged.workload,

@@ -37,11 +37,11 @@ TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
         return outcomeOfFurtherTarget(target, further);
     }
     if (target.of == Of::Rules) {
-        const auto& breaches = run.verdict.breaches;
-        const auto broken = std::ranges::find_if(breaches, [](const Verdict& each) {
+        const auto& violations = run.verdict.violations;
+        const auto broken = std::ranges::find_if(violations, [](const Verdict& each) {
             return each.rule != WorkloadJudge::availabilityRule;
         });
-        if (broken == breaches.end()) {
+        if (broken == violations.end()) {
             return judged(run.verdict.undecided.empty(),
                           run.verdict.undecided.empty() ? "none is broken" : "not judged");
         }

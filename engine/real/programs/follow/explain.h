@@ -9,6 +9,6 @@ namespace lightcone::real::programs {
 
 /// Adds to the breaches of a set or a counter where their value stopped or which writes collided,
 /// and lets them lead to that event.
-void explainBreaches(const trace::Trace&, std::vector<Verdict>&);
+void explainViolations(const trace::Trace&, std::vector<Verdict>&);
 
 } // namespace lightcone::real::programs

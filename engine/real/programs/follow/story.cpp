@@ -43,26 +43,26 @@ Result<Story> followCounter(const trace::Trace& trace, EventId last,
     return story;
 }
 
-void addCause(Verdict& breach, const Explained& told)
+void addCause(Verdict& violation, const Explained& told)
 {
     if (told.story.cause) {
-        breach.event = told.story.steps[*told.story.cause].event;
-        breach.text += "; " + told.clause;
+        violation.event = told.story.steps[*told.story.cause].event;
+        violation.text += "; " + told.clause;
     }
 }
 
-void explainCounter(const trace::Trace& trace, std::vector<Verdict>& breaches)
+void explainCounter(const trace::Trace& trace, std::vector<Verdict>& violations)
 {
     const auto findings = counterFindingsOf(trace, EventId(trace.size()));
-    for (auto& breach : breaches) {
-        if (breach.rule != WorkloadJudge::lostAdditionRule || !breach.event) {
+    for (auto& violation : violations) {
+        if (violation.rule != WorkloadJudge::lostAdditionRule || !violation.event) {
             continue;
         }
         if (!findings.collisions.empty()) {
-            addCause(breach, findings.collisions.front());
-        } else if (const auto stale = findings.staleReads.find(trace[breach.event].peer);
+            addCause(violation, findings.collisions.front());
+        } else if (const auto stale = findings.staleReads.find(trace[violation.event].peer);
                    stale != findings.staleReads.end()) {
-            addCause(breach, stale->second);
+            addCause(violation, stale->second);
         }
     }
 }
@@ -112,32 +112,32 @@ std::optional<std::int64_t> valueAt(const trace::Trace& trace, EventId id)
     return std::nullopt;
 }
 
-void explainBreaches(const trace::Trace& trace, std::vector<Verdict>& breaches)
+void explainViolations(const trace::Trace& trace, std::vector<Verdict>& violations)
 {
     const auto& workload = trace.about().card.id;
-    if (breaches.empty() || !canFollow(workload)) {
+    if (violations.empty() || !canFollow(workload)) {
         return;
     }
     if (isCounterWorkload(workload)) {
-        explainCounter(trace, breaches);
+        explainCounter(trace, violations);
         return;
     }
     const EventId last(trace.size());
     const Holdings holdings(trace, last);
     std::vector<std::int64_t> wanted;
-    const auto lostIn = [&](const Verdict& breach) {
-        return breach.nodes.empty() ? std::nullopt : valueAt(trace, breach.event);
+    const auto lostIn = [&](const Verdict& each) {
+        return each.nodes.empty() ? std::nullopt : valueAt(trace, each.event);
     };
-    for (const auto& breach : breaches) {
-        const auto value = lostIn(breach);
+    for (const auto& foundViolation : violations) {
+        const auto value = lostIn(foundViolation);
         if (value && holdings.added.contains(*value) && wanted.size() < maxValuesExplained) {
             wanted.push_back(*value);
         }
     }
     const Carriers carriers(trace, last, holdings, wanted);
-    for (auto& breach : breaches) {
-        if (const auto value = lostIn(breach); value && carriers.hits.contains(*value)) {
-            addCause(breach, spreadOf(trace, holdings, carriers, *value));
+    for (auto& violation : violations) {
+        if (const auto value = lostIn(violation); value && carriers.hits.contains(*value)) {
+            addCause(violation, spreadOf(trace, holdings, carriers, *value));
         }
     }
 }

@@ -223,8 +223,8 @@ void ProgramSource::remember(session::Playback& playback)
     m_past.remarks = world.script().remarks();
     if (world.over() && !m_past.result) {
         m_past.result = std::make_shared<const Finished>(world.result());
-        const auto& breaches = m_past.result->verdict.breaches;
-        news().problem = breaches.empty() ? m_past.result->problem : breaches.front().text;
+        const auto& violations = m_past.result->verdict.violations;
+        news().problem = violations.empty() ? m_past.result->problem : violations.front().text;
         playback.stop(session::Status::Kind::Paused);
     }
     invalidate();

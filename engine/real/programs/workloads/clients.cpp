@@ -352,7 +352,7 @@ void Clients::hear(NodeId id, const Message& message, EventId event)
         return;
     }
     if (message.type() != expected) {
-        m_breaches.push_back(Verdict::broken(fmt::format("{} answered {}; expected the type {}",
+        m_violations.push_back(Verdict::broken(fmt::format("{} answered {}; expected the type {}",
                                                          m_cluster->nameOf(found->node),
                                                          quoteLine(message.line), expected),
                                              event)
@@ -379,9 +379,9 @@ Figures Clients::figures() const
 
 void Clients::judgeAnswers(WorkloadResult& verdict) const
 {
-    const auto before = std::ssize(verdict.breaches);
+    const auto before = std::ssize(verdict.violations);
     const auto fails = [&](EventId event, std::string text) {
-        verdict.breaches.push_back(
+        verdict.violations.push_back(
             Verdict::broken(std::move(text), event).on(WorkloadJudge::answerRule));
     };
     for (const auto& [type, first] : m_asked) {
@@ -403,9 +403,9 @@ void Clients::judgeAnswers(WorkloadResult& verdict) const
         fails({}, "nothing was asked");
     }
     // The cause comes before all that follows from it.
-    if (m_stray && std::ssize(verdict.breaches) > before) {
-        verdict.breaches.insert(
-            verdict.breaches.begin(),
+    if (m_stray && std::ssize(verdict.violations) > before) {
+        verdict.violations.insert(
+            verdict.violations.begin(),
             Verdict::broken(m_stray->text, m_stray->event).on(WorkloadJudge::answerRule));
     } else if (m_stray) {
         verdict.remarks.push_back(*m_stray);
@@ -416,7 +416,7 @@ void Clients::judgeFigures(WorkloadResult& verdict) const
 {
     const auto reached = figures();
     if (const auto wanted = m_load.availability; wanted && reached.availability() < *wanted) {
-        verdict.breaches.push_back(
+        verdict.violations.push_back(
             Verdict::broken(
                 fmt::format(
                     "{} of {} operations did not succeed: the availability is {}, expected {}",
@@ -438,12 +438,12 @@ void Clients::judgeFigures(WorkloadResult& verdict) const
 WorkloadResult Clients::verdict() const
 {
     auto verdict = m_judge->verdict();
-    verdict.breaches.insert(verdict.breaches.end(), m_breaches.begin(), m_breaches.end());
+    verdict.violations.insert(verdict.violations.end(), m_violations.begin(), m_violations.end());
     judgeAnswers(verdict);
     judgeFigures(verdict);
     for (const auto& refusal : m_cluster->schemas().refusals()) {
         if (m_load.asMaelstrom) {
-            verdict.breaches.push_back(
+            verdict.violations.push_back(
                 Verdict::broken(refusal.text, refusal.event).on(WorkloadJudge::formRule));
         } else {
             verdict.remarks.push_back(refusal);

@@ -162,7 +162,7 @@ private:
     std::set<NodeId> m_silent; ///< nodes that have not answered the last read
     std::map<NodeId, AnswerCounts> m_answerCounts;
     std::optional<Remark> m_stray; ///< the first one whose request then timed out
-    std::vector<Verdict> m_breaches;
+    std::vector<Verdict> m_violations;
 };
 
 } // namespace lightcone::real::programs

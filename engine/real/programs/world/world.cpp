@@ -376,8 +376,8 @@ bool World::Lines::isBroken(const scenario::parser::PlannedLine& line)
 {
     const auto& name = std::get<scenario::parser::Expect>(line.line.statement).query.text;
     const auto& found = m_world.m_result.verdict;
-    return name.empty() ? !found.breaches.empty()
-                        : std::ranges::count(found.breaches, name, &Verdict::rule)
+    return name.empty() ? !found.violations.empty()
+                        : std::ranges::count(found.violations, name, &Verdict::rule)
                 + std::ranges::count(found.remarks, name, &Remark::rule)
             > 0;
 }
@@ -410,7 +410,7 @@ void World::judge()
         m_journal.say(Kind::Note, {}, remark.event, remark.text);
     }
     recordFigures(m_result.figures, m_journal);
-    explainBreaches(*states()->trace(), verdict.breaches);
+    explainViolations(*states()->trace(), verdict.violations);
     const analysis::checkers::JudgedHistory judged{
         .workload = {}, .rules = m_clients.rules(), .verdict = verdict};
     for (const auto& each : judged.verdicts()) {
@@ -419,13 +419,13 @@ void World::judge()
         }
     }
     std::map<std::string, std::size_t> recorded;
-    for (const auto& breach : verdict.breaches) {
-        if (++recorded[breach.rule] <= maxViolations) {
-            record(breach);
+    for (const auto& violation : verdict.violations) {
+        if (++recorded[violation.rule] <= maxViolations) {
+            record(violation);
         }
     }
     m_script.finish();
-    m_result.unexpected = !std::ranges::all_of(verdict.breaches, [this](const Verdict& each) {
+    m_result.unexpected = !std::ranges::all_of(verdict.violations, [this](const Verdict& each) {
         return m_script.script().expectsBroken(each.rule);
     });
 }

@@ -18,7 +18,7 @@ public:
     void see(EventId id, const trace::Event& event) override
     {
         const auto* write = node::payloadIf<Write>(event.payload.get());
-        if (write == nullptr || event.kind != trace::Kind::Write || m_breach) {
+        if (write == nullptr || event.kind != trace::Kind::Write || m_violation) {
             return;
         }
         const auto& done = std::get<Incremented>(*write);
@@ -31,19 +31,19 @@ public:
             return;
         }
         const auto& earlier = first->second;
-        m_breach = analysis::checkers::Verdict::broken(
+        m_violation = analysis::checkers::Verdict::broken(
             fmt::format("c{} asked once to increment {}; {} executed it at {}, and {} again at {}",
                         done.request.client.value - firstClient, done.key,
                         m_layout->of(earlier.node).member.name, toText(earlier.at),
                         m_layout->of(event.node).member.name, toText(event.at)),
             id);
-        m_breach->earlier = earlier.event;
-        m_breach->nodes = {earlier.node, event.node};
+        m_violation->earlier = earlier.event;
+        m_violation->nodes = {earlier.node, event.node};
     }
 
     [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const override
     {
-        return {m_breach ? *m_breach
+        return {m_violation ? *m_violation
                          : analysis::checkers::Verdict::holds(m_executions.size(),
                                                               "no write was executed")};
     }
@@ -58,7 +58,7 @@ private:
 
     const Layout* m_layout;
     std::map<RequestId, Execution> m_executions;
-    std::optional<analysis::checkers::Verdict> m_breach;
+    std::optional<analysis::checkers::Verdict> m_violation;
 };
 
 } // namespace

@@ -157,7 +157,7 @@ public:
             if (transfer.witnessed <= asked && transfer.shards.contains(shard)
                 && !transfer.committedAt.contains(shard) && !evidence.prepared.contains(number)
                 && transfer.abortedAt.insert(shard).second) {
-                breach(fmt::format("{} T{}, but {} has aborted it", claimOf(transfer.witness),
+                reportViolation(fmt::format("{} T{}, but {} has aborted it", claimOf(transfer.witness),
                                    number, nameIn(m_layout, shard)),
                        answered);
             }
@@ -216,14 +216,14 @@ private:
     {
         const auto& transfer = m_transfers[number];
         if (transfer.toldAborted && !transfer.committedAt.empty()) {
-            breach(fmt::format("{} T{}, but {} was told that it is aborted",
+            reportViolation(fmt::format("{} T{}, but {} was told that it is aborted",
                                claimOf(*transfer.committedAt.begin()), number,
                                nameIn(m_layout, transfer.toldAborted)),
                    event);
         }
     }
 
-    void breach(std::string how, EventId event)
+    void reportViolation(std::string how, EventId event)
     {
         if (!m_atomicity.isBroken()) {
             m_atomicity = Verdict::broken(std::move(how), event);

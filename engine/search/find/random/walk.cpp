@@ -232,14 +232,14 @@ WalkResult Walk::run(Kind kind)
         }
     }
     // Without time to settle, the last acts are at the very end.
-    while (!found && !m_result.breach && m_at.next < own.size()
+    while (!found && !m_result.violation && m_at.next < own.size()
            && own[m_at.next] <= m_at.world.instant()) {
         found = performOwn();
     }
     if (m_context.within != Duration::zero() && m_result.steps < maxStepsPerRun) {
         awaitRecovery();
     }
-    if (m_context.anomaly != Anomaly::None && !m_result.breach) {
+    if (m_context.anomaly != Anomaly::None && !m_result.violation) {
         lookForAnomaly();
     }
     m_result.events = m_at.world.last().value - first.value;
@@ -277,7 +277,7 @@ std::vector<std::pair<TimedAct, sim::Action>> Walk::remainingActs()
 WalkResult Walk::finish()
 {
     m_result.seed = m_at.origin->plan->settings.seed;
-    if (m_result.breach) {
+    if (m_result.violation) {
         m_result.acts = m_at.lines();
     }
     return std::move(m_result);
@@ -342,7 +342,7 @@ void Walk::awaitRecovery()
     const auto deadline = m_at.world.instant() + m_context.within;
     const bool recovers = ask({}) || passTime(deadline + 1ns);
     if (!recovers && m_result.steps < maxStepsPerRun) {
-        m_result.breach = Symptom{"expect eventually " + m_context.question->text() + " within "
+        m_result.violation = Symptom{"expect eventually " + m_context.question->text() + " within "
                                       + toScenarioText(m_context.within),
                                   false,
                                   {},
@@ -446,7 +446,7 @@ void Walk::lookForAnomaly()
         const auto line = isLoss                        ? expectsNoWriteLost
             : m_context.anomaly == Anomaly::ErasedWrite ? expectsNoWriteErased
                                                         : expectsLinearizable;
-        m_result.breach =
+        m_result.violation =
             Symptom{std::string(line), false, std::move(verdict.text), m_at.world.instant()};
     } else if (m_context.anomaly != Anomaly::NotLinearizable) {
         m_result.problem = whyUnknown; // It is the same in each run.
@@ -488,7 +488,7 @@ bool Walk::judge()
         return false;
     }
     const auto verdict = m_at.monitor.checkAt(broken.front()).verdict;
-    m_result.breach = Symptom{verdict.rule, true, verdict.text, m_at.world.instant()};
+    m_result.violation = Symptom{verdict.rule, true, verdict.text, m_at.world.instant()};
     return true;
 }
 
@@ -515,7 +515,7 @@ bool Walk::ask(NodeId stepped)
         m_result.problem = answer ? std::string{} : answer.error().message;
     }
     if (holds && !awaited) {
-        m_result.breach =
+        m_result.violation =
             Symptom{"expect never " + question.text(), false, {}, m_at.world.instant()};
     }
     return holds || !m_result.problem.empty();

@@ -96,7 +96,7 @@ struct WalkResult
 {
     std::uint64_t steps = 0;
     std::uint64_t events = 0;
-    std::optional<Symptom> breach{};
+    std::optional<Symptom> violation{};
     std::vector<TimedAct> acts{}; ///< what led to the breach
     std::uint64_t seed = 0;
     std::vector<std::uint64_t> states{}; ///< hashes that were not known when the run began

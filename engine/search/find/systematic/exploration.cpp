@@ -98,8 +98,8 @@ void Exploration::expand(const Visit& visit, Worker& worker, Yield& yield) const
         if (!worker.stepper.make(visit.state, move, next.state)) {
             continue;
         }
-        if (auto& breach = worker.stepper.breach) {
-            yield.breaches.emplace_back(next.way, *std::exchange(breach, std::nullopt));
+        if (auto& violation = worker.stepper.violation) {
+            yield.violations.emplace_back(next.way, *std::exchange(violation, std::nullopt));
             continue;
         }
         next.hash = next.state.fingerprint();
@@ -125,10 +125,10 @@ void Exploration::take(Yield& yield, std::vector<WalkResult>& failed)
             spare.push_back(std::move(visit));
         }
     }
-    for (auto& [way, breach] : yield.breaches) {
-        if (m_broken.insert(breach.what).second) {
+    for (auto& [way, violation] : yield.violations) {
+        if (m_broken.insert(violation.what).second) {
             failed.push_back(runAlong(way));
-            failed.back().breach = std::move(breach);
+            failed.back().violation = std::move(violation);
         }
     }
 }

@@ -52,7 +52,7 @@ private:
     struct Yield
     {
         std::vector<std::unique_ptr<Visit>> visits{};
-        std::vector<std::pair<Way, Symptom>> breaches{};
+        std::vector<std::pair<Way, Symptom>> violations{};
         std::uint64_t steps = 0;
         bool bounded = false;
     };

@@ -203,7 +203,7 @@ bool Stepper::observe(State& state, sim::Slot place, const SiteStep& step)
         auto how = invariant->observe(seen);
         hash = memoryHashOf(*invariant, i);
         if (how) {
-            breach = Symptom{invariant->card().name, true, std::move(*how), state.now};
+            violation = Symptom{invariant->card().name, true, std::move(*how), state.now};
             return true;
         }
         if (hash != memory->hash) {
@@ -227,7 +227,7 @@ void Stepper::ask(const State& state)
     if (!answer) {
         problem = answer.error().message;
     } else if (*answer) {
-        breach = Symptom{"expect never " + question.text(), false, {}, state.now};
+        violation = Symptom{"expect never " + question.text(), false, {}, state.now};
     }
 }
 

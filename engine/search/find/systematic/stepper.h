@@ -23,7 +23,7 @@ public:
     bool make(const State& from, const Move&, State& to);
 
     PartStore parts;
-    std::optional<Symptom> breach;
+    std::optional<Symptom> violation;
     std::string problem; ///< why the question cannot be judged
 
 private:

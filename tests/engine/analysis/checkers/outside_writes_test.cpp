@@ -25,14 +25,14 @@ StoreRun storeThatLosesX()
 TEST(OutsideWrites, ExcuseOnlyTheirKeyAndOnlyLaterAnswers)
 {
     auto run = storeThatLosesX();
-    const std::string breach = "get x gave nothing, where x could only have held 1";
-    EXPECT_EQ(verdictOnStore(run), "broken: " + breach);
+    const std::string violation = "get x gave nothing, where x could only have held 1";
+    EXPECT_EQ(verdictOnStore(run), "broken: " + violation);
     run.otherWrites("y", EventId(2));
     run.otherWrites({}, EventId(4));
-    EXPECT_EQ(verdictOnStore(run), "broken: " + breach);
+    EXPECT_EQ(verdictOnStore(run), "broken: " + violation);
     run.otherWrites("x", EventId(3));
     EXPECT_EQ(verdictOnStore(run),
-              "suspect: " + breach + ", but another client may have changed the key before");
+              "suspect: " + violation + ", but another client may have changed the key before");
 }
 
 TEST(OutsideWrites, OfAnyKeyExcuseEach)

@@ -41,7 +41,7 @@ public:
     }
 
     std::string log;
-    std::map<std::string, int> firstBreach; ///< by a word of the rule's name
+    std::map<std::string, int> firstViolation; ///< by a word of the rule's name
 
 private:
     static constexpr int count = 5;
@@ -75,7 +75,7 @@ private:
         log += fmt::format("{:06} {} S{}|T{} {}\n", m_now, topic, me, own.term, text);
         ++m_lines;
         if (own.term < std::exchange(own.printedTerm, own.term)) {
-            firstBreach.emplace("falls", m_lines);
+            firstViolation.emplace("falls", m_lines);
         }
     }
 
@@ -84,7 +84,7 @@ private:
         server(me).votedFor = candidate;
         print(me, "VOTE", fmt::format("votes for S{}", candidate));
         if (m_votes.try_emplace({me, server(me).term}, candidate).first->second != candidate) {
-            firstBreach.emplace("vote", m_lines);
+            firstViolation.emplace("vote", m_lines);
         }
     }
 
@@ -154,7 +154,7 @@ private:
             own.due = m_now;
             print(me, "LEAD", "achieved a majority, converting to leader");
             if (m_leaders.try_emplace(own.term, me).first->second != me) {
-                firstBreach.emplace("leader", m_lines);
+                firstViolation.emplace("leader", m_lines);
             }
         }
     }
@@ -170,21 +170,21 @@ private:
 };
 
 /// In how many of the runs the rule is broken. Each time the import must say so at that line.
-int studentsBreachesFound(StudentsBug bug, const std::string& rule, std::uint64_t seeds)
+int studentsViolationsFound(StudentsBug bug, const std::string& rule, std::uint64_t seeds)
 {
     using testing::AllOf;
     int found = 0;
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         const StudentsRaft raft(bug, seed);
         const auto accusations = accusationsOf(runOfText(raft.log));
-        if (raft.firstBreach.empty()) {
+        if (raft.firstViolation.empty()) {
             EXPECT_THAT(accusations, testing::IsEmpty()) << "seed " << seed;
-        } else if (const auto breach = raft.firstBreach.find(rule);
-                   breach != raft.firstBreach.end()) {
+        } else if (const auto violation = raft.firstViolation.find(rule);
+                   violation != raft.firstViolation.end()) {
             ++found;
             EXPECT_THAT(accusations,
                         testing::Contains(
-                            AllOf(testing::StartsWith(fmt::format("broken {} ", breach->second)),
+                            AllOf(testing::StartsWith(fmt::format("broken {} ", violation->second)),
                                   testing::HasSubstr(rule))))
                 << "seed " << seed;
         }
@@ -194,22 +194,22 @@ int studentsBreachesFound(StudentsBug bug, const std::string& rule, std::uint64_
 
 TEST(StudentsRaft, ACorrectOneIsNeverAccused)
 {
-    EXPECT_EQ(studentsBreachesFound(StudentsBug::None, "", 100), 0);
+    EXPECT_EQ(studentsViolationsFound(StudentsBug::None, "", 100), 0);
 }
 
 TEST(StudentsRaft, ASecondVoteIsCaughtAtItsLine)
 {
-    EXPECT_GE(studentsBreachesFound(StudentsBug::HeartbeatClearsVote, "vote", 40), 3);
+    EXPECT_GE(studentsViolationsFound(StudentsBug::HeartbeatClearsVote, "vote", 40), 3);
 }
 
 TEST(StudentsRaft, ASecondLeaderIsCaughtAtItsLine)
 {
-    EXPECT_GE(studentsBreachesFound(StudentsBug::CountsOldVotes, "leader", 300), 3);
+    EXPECT_GE(studentsViolationsFound(StudentsBug::CountsOldVotes, "leader", 300), 3);
 }
 
 TEST(StudentsRaft, AFallingTermIsCaughtAtItsLine)
 {
-    EXPECT_GE(studentsBreachesFound(StudentsBug::TakesOlderTerm, "falls", 20), 3);
+    EXPECT_GE(studentsViolationsFound(StudentsBug::TakesOlderTerm, "falls", 20), 3);
 }
 
 } // namespace

@@ -90,7 +90,7 @@ TEST(Challenges, AMissedFigureFailsTheRunWhichRecordsItsResult)
     ASSERT_EQ(result.challenge, findChallenge("3d").value());
     EXPECT_TRUE(result.otherSettings);
     EXPECT_THAT(result.figures, testing::ElementsAre("availability: 100%"));
-    EXPECT_TRUE(ended.verdict.breaches.empty());
+    EXPECT_TRUE(ended.verdict.violations.empty());
     EXPECT_FALSE(ended.good());
 }
 

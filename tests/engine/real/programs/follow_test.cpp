@@ -74,9 +74,9 @@ TEST_F(Following, ShowsWhoGotAValueFromWhomAndWhereItStopped)
     EXPECT_EQ(story.headline, "70 is missing on 2 of 4 nodes; it stopped between n2 and n3");
     EXPECT_EQ(kindOf(cause().event), trace::Kind::Drop);
     EXPECT_THAT(story.evidence, testing::EndsWith("tell.values."));
-    ASSERT_EQ(ended.verdict.breaches.size(), 1U);
-    EXPECT_EQ(ended.verdict.breaches[0].event, cause().event);
-    EXPECT_THAT(ended.verdict.breaches[0].text, testing::EndsWith("it stopped between n2 and n3"));
+    ASSERT_EQ(ended.verdict.violations.size(), 1U);
+    EXPECT_EQ(ended.verdict.violations[0].event, cause().event);
+    EXPECT_THAT(ended.verdict.violations[0].text, testing::EndsWith("it stopped between n2 and n3"));
 
     std::vector<trace::Kind> about;
     trace::forEach(*ended.trace, EventId(1), EventId(ended.trace->size()),
@@ -100,7 +100,7 @@ TEST_F(Following, NeverBlamesALinkWhoseEndsBothHaveTheValue)
               "drop\nuntil kind == drop");
     EXPECT_THAT(tree(), testing::HasSubstr("n1>n3, n3>n2"));
     EXPECT_EQ(cause().label, "n4");
-    EXPECT_THAT(ended.verdict.breaches.at(0).text, testing::EndsWith(" and n4"));
+    EXPECT_THAT(ended.verdict.violations.at(0).text, testing::EndsWith(" and n4"));
 }
 
 TEST_F(Following, DoesNotTakeAnotherNumberForTheValue)
@@ -160,8 +160,8 @@ TEST_F(Following, ALostAdditionLeadsToTheTwoWritesThatCollided)
     EXPECT_EQ(cause().text,
               "n1 adds 1 and writes 6. It has not seen the 7 that n2 wrote, so that increment is "
               "lost.");
-    EXPECT_EQ(ended.verdict.breaches.at(0).event, cause().event);
-    EXPECT_THAT(ended.verdict.breaches.at(0).text, testing::HasSubstr("two writes collided: n2"));
+    EXPECT_EQ(ended.verdict.violations.at(0).event, cause().event);
+    EXPECT_THAT(ended.verdict.violations.at(0).text, testing::HasSubstr("two writes collided: n2"));
 }
 
 TEST_F(Following, AWrongSumWithoutACollisionLeadsToTheOldRead)

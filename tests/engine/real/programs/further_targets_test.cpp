@@ -21,7 +21,7 @@ std::string unmetTargetsOf(const std::string& challenge, const std::string& sett
     }();
     Rehearsal run("challenge=" + challenge + " " + settings);
     const auto& result = run.run(nodes);
-    EXPECT_TRUE(result.verdict.breaches.empty() && result.problem.empty()) << run.findings();
+    EXPECT_TRUE(result.verdict.violations.empty() && result.problem.empty()) << run.findings();
     std::string unmet;
     bool isMissed = false;
     for (const auto& each : targetsIn(*findChallenge(challenge).value(), *result.trace,

@@ -19,8 +19,8 @@ inline void expectFindingsInChinese(const analysis::checkers::WorkloadResult& ve
                                    errors);
     }();
     std::vector<std::string> texts;
-    for (const auto& breach : verdict.breaches) {
-        texts.insert(texts.end(), {breach.rule, breach.text});
+    for (const auto& violation : verdict.violations) {
+        texts.insert(texts.end(), {violation.rule, violation.text});
     }
     for (const auto& remark : verdict.remarks) {
         texts.push_back(remark.text);

@@ -49,13 +49,13 @@ public:
     }
 
     /// The texts of all breaches.
-    [[nodiscard]] std::string breaches() const
+    [[nodiscard]] std::string violations() const
     {
         const auto verdict = m_judge->verdict();
         expectFindingsInChinese(verdict);
         std::string text;
-        for (const auto& breach : verdict.breaches) {
-            text += breach.rule + ": " + breach.text + "\n";
+        for (const auto& violation : verdict.violations) {
+            text += violation.rule + ": " + violation.text + "\n";
         }
         return text;
     }
@@ -69,9 +69,9 @@ TEST(Judges, CompareEchoes)
 {
     Trial trial("echo");
     trial.ask(R"({"type":"echo","echo":"a"})", R"({"echo":"a"})");
-    EXPECT_EQ(trial.breaches(), "");
+    EXPECT_EQ(trial.violations(), "");
     trial.ask(R"({"type":"echo","echo":"a"})", R"({"echo":"b"})", 2);
-    EXPECT_THAT(trial.breaches(), HasSubstr("n2 was sent \"a\" and answered \"b\""));
+    EXPECT_THAT(trial.violations(), HasSubstr("n2 was sent \"a\" and answered \"b\""));
 }
 
 TEST(Judges, FindAnIdThatComesTwice)
@@ -79,11 +79,11 @@ TEST(Judges, FindAnIdThatComesTwice)
     Trial trial("unique-ids");
     trial.ask(R"({"type":"generate"})", R"({"id":[1,2]})");
     trial.ask(R"({"type":"generate"})", R"({"id":[2,1]})", 2);
-    EXPECT_EQ(trial.breaches(), "");
+    EXPECT_EQ(trial.violations(), "");
     trial.ask(R"({"type":"generate"})", R"({"id":[1,2]})", 3);
     trial.ask(R"({"type":"generate"})", R"({})", 3);
-    EXPECT_THAT(trial.breaches(), HasSubstr("the id [1,2], which n1 had made at #3"));
-    EXPECT_THAT(trial.breaches(), HasSubstr("expected an \"id\""));
+    EXPECT_THAT(trial.violations(), HasSubstr("the id [1,2], which n1 had made at #3"));
+    EXPECT_THAT(trial.violations(), HasSubstr("expected an \"id\""));
 }
 
 TEST(Judges, NameLostValuesInTheOrderOfTheirRequests)
@@ -92,7 +92,7 @@ TEST(Judges, NameLostValuesInTheOrderOfTheirRequests)
     trial.ask(R"({"type":"broadcast","message":29})", "{}");
     trial.ask(R"({"type":"broadcast","message":100})", "{}");
     trial.readLast(R"({"messages":[]})", 2);
-    EXPECT_THAT(trial.breaches(), testing::StartsWith("no value is lost: 29 is missing"));
+    EXPECT_THAT(trial.violations(), testing::StartsWith("no value is lost: 29 is missing"));
 }
 
 TEST(Judges, FindAValueThatIsLost)
@@ -102,16 +102,16 @@ TEST(Judges, FindAValueThatIsLost)
     trial.ask(R"({"type":"broadcast","message":2})", "{}", 1, Ending::Unknown);
     trial.readLast(R"({"messages":[1]})", 1);
     trial.readLast(R"({"messages":[]})", 2);
-    EXPECT_EQ(trial.breaches(),
+    EXPECT_EQ(trial.violations(),
               "no value is lost: 1 is missing in the last read of n2, although n1 acknowledged "
               "it\n");
     trial.readLast(R"({"messages":[1]})", 2);
-    EXPECT_EQ(trial.breaches(), "") << "only the last read counts";
+    EXPECT_EQ(trial.violations(), "") << "only the last read counts";
     trial.readLast(R"({"messages":[1,1,9]})", 2);
-    EXPECT_THAT(trial.breaches(), testing::Not(HasSubstr("twice"))) << "that is only a remark";
-    EXPECT_THAT(trial.breaches(), HasSubstr("returned 9, which no client has sent"));
+    EXPECT_THAT(trial.violations(), testing::Not(HasSubstr("twice"))) << "that is only a remark";
+    EXPECT_THAT(trial.violations(), HasSubstr("returned 9, which no client has sent"));
     trial.readLast(R"({"value":[1]})", 2);
-    EXPECT_THAT(trial.breaches(), HasSubstr("expected a list \"messages\""));
+    EXPECT_THAT(trial.violations(), HasSubstr("expected a list \"messages\""));
 }
 
 // An addition with an unknown end may count or not.
@@ -123,9 +123,9 @@ TEST(Judges, AddUp)
     trial.ask(R"({"type":"add","delta":4})", "{}", 1, Ending::Failed);
     trial.readLast(R"({"value":5})", 1);
     trial.readLast(R"({"value":3})", 2);
-    EXPECT_EQ(trial.breaches(), "");
+    EXPECT_EQ(trial.violations(), "");
     trial.readLast(R"({"value":4})", 2);
-    EXPECT_THAT(trial.breaches(),
+    EXPECT_THAT(trial.violations(),
                 HasSubstr("n2 returned 4 at the end; the acknowledged additions give 5, and those "
                           "with an unknown end do not explain the difference"));
 }
@@ -136,9 +136,9 @@ TEST(Judges, FindAStaleRead)
     trial.ask(R"({"type":"write","key":1,"value":3})", "{}");
     trial.ask(R"({"type":"cas","key":1,"from":3,"to":4})", "{}");
     trial.ask(R"({"type":"read","key":1})", R"({"value":4})");
-    EXPECT_EQ(trial.breaches(), "");
+    EXPECT_EQ(trial.violations(), "");
     trial.ask(R"({"type":"read","key":1})", R"({"value":3})");
-    EXPECT_THAT(trial.breaches(), HasSubstr("read 1 gave 3"));
+    EXPECT_THAT(trial.violations(), HasSubstr("read 1 gave 3"));
 }
 
 TEST(Services, KeepValues)

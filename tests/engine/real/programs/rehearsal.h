@@ -76,8 +76,8 @@ public:
     {
         expectFindingsInChinese(m_world.result().verdict);
         std::string text = m_world.result().problem;
-        for (const auto& breach : m_world.result().verdict.breaches) {
-            text += breach.rule + ": " + breach.text + "\n";
+        for (const auto& violation : m_world.result().verdict.violations) {
+            text += violation.rule + ": " + violation.text + "\n";
         }
         for (const auto& remark : m_world.result().verdict.remarks) {
             text += "remark: " + remark.text + "\n";

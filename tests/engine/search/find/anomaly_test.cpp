@@ -25,13 +25,13 @@ void expectFinds(std::string_view line, const std::string& cluster, const std::s
     ASSERT_EQ(findings.list.size(), 1U) << cluster;
     EXPECT_EQ(findings.unrepeated, 0U);
     const auto& found = findings.list.front();
-    EXPECT_THAT(found.breach.how, HasSubstr(how));
+    EXPECT_THAT(found.violation.how, HasSubstr(how));
     EXPECT_THAT(found.scenario, EndsWith(std::string(line) + "\n"));
     const auto failures = session::recordScenario(planOf(found.scenario)).value().run->failures();
     EXPECT_THAT(failures,
                 testing::Contains(testing::Field(&analysis::checkers::Verdict::text,
-                                                 HasSubstr("does not hold (" + found.breach.how))));
-    EXPECT_EQ(needlessLine(found.scenario, found.breach), "") << found.scenario;
+                                                 HasSubstr("does not hold (" + found.violation.how))));
+    EXPECT_EQ(needlessLine(found.scenario, found.violation), "") << found.scenario;
 }
 
 TEST(Anomaly, ALostWriteIsFound)

@@ -132,7 +132,7 @@ void expectSameAsWorld(const Space& space, Stepper& stepper, Dice& dice)
         if (State next; stepper.make(state, move, next)) {
             script.add(std::exchange(state, next), move);
         }
-        ASSERT_FALSE(stepper.breach) << stepper.breach->how;
+        ASSERT_FALSE(stepper.violation) << stepper.violation->how;
         ASSERT_EQ(state.flights.size(), script.world().packets().size());
         for (sim::Slot place = 0; place < state.sites.size(); ++place) {
             ASSERT_EQ(state.sites[place]->hash,
@@ -171,8 +171,8 @@ TEST(Exploration, FindsWhatNeedsOneFaultAndNothingWithout)
         ASSERT_EQ(found.list.size(), 1U);
         EXPECT_FALSE(found.coverage.whole);
         const auto& finding = found.list.front();
-        EXPECT_TRUE(shows(finding.scenario, finding.breach));
-        EXPECT_EQ(needlessLine(finding.scenario, finding.breach), "") << finding.scenario;
+        EXPECT_TRUE(shows(finding.scenario, finding.violation));
+        EXPECT_EQ(needlessLine(finding.scenario, finding.violation), "") << finding.scenario;
     }
 }
 
@@ -221,7 +221,7 @@ TEST(Trial, AnswersWithVersionsAreNotCalledLinearizable)
                              "replied\nexpect history linearizable");
     const auto failures = session::recordScenario(plan).value().run->failures();
     EXPECT_THAT(failures.at(0).text, testing::HasSubstr("cannot be judged"));
-    EXPECT_FALSE(tryOut(plan).breach);
+    EXPECT_FALSE(tryOut(plan).violation);
 }
 
 TEST(Shrink, KeepsAHistoryThatIsNotLinearizable)
@@ -235,8 +235,8 @@ at 500ms request put x 1
 at 540ms request get x to n2
 run 100ms)"))
             .value();
-    EXPECT_EQ(lesson.breach.what, "expect history linearizable");
-    EXPECT_TRUE(shows(lesson.scenario, lesson.breach));
+    EXPECT_EQ(lesson.violation.what, "expect history linearizable");
+    EXPECT_TRUE(shows(lesson.scenario, lesson.violation));
     EXPECT_THAT(lesson.scenario, testing::Not(testing::HasSubstr("put y")));
     EXPECT_FALSE(shrink(planOf("cluster saga\nrun 10ms"))) << "it has no history to judge";
 }

@@ -12,7 +12,7 @@ void expectAllHold(const std::string& scenario)
 {
     const auto plan = planOf(scenario);
     const auto trial = tryOut(plan);
-    EXPECT_EQ(trial.breach ? trial.breach->how : "", "");
+    EXPECT_EQ(trial.violation ? trial.violation->how : "", "");
     EXPECT_FALSE(trial.stuck);
     EXPECT_EQ(trial.reached, plan->lines.size());
 }

@@ -38,7 +38,7 @@ TEST_P(KnownMistake, IsFoundFromItsNameAlone)
     const Search goal{.steps = 20'000'000, .shrinks = false, .threads = 1};
     const auto findings = search(planOf("cluster " + GetParam() + "\n"), goal).value();
     ASSERT_EQ(findings.list.size(), 1U);
-    EXPECT_TRUE(shows(findings.list.front().scenario, findings.list.front().breach));
+    EXPECT_TRUE(shows(findings.list.front().scenario, findings.list.front().violation));
 }
 
 TEST(HeldElection, FindsAVoteThatBreaksALease)
@@ -48,11 +48,11 @@ TEST(HeldElection, FindsAVoteThatBreaksALease)
         const auto plan =
             planOf(fmt::format("cluster raft mistake=leaseGuardsOnlyHigherTerms {}\n", cluster));
         const auto found = search(plan, {.steps = 5'000'000, .threads = 1}).value().list.at(0);
-        EXPECT_EQ(found.breach.what, "fresh reads");
+        EXPECT_EQ(found.violation.what, "fresh reads");
         EXPECT_THAT(found.scenario, testing::HasSubstr(" delay "));
         const auto lesson = scenario::parser::parseScenario(found.scenario).value();
-        EXPECT_TRUE(tryOut(prepare(lesson).value()).breach);
-        EXPECT_FALSE(tryOut(prepare(lesson, {{"mistake", "none"}}).value()).breach);
+        EXPECT_TRUE(tryOut(prepare(lesson).value()).violation);
+        EXPECT_FALSE(tryOut(prepare(lesson, {{"mistake", "none"}}).value()).violation);
     }
 }
 

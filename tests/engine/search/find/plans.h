@@ -14,19 +14,19 @@ inline scenario::parser::PlanPtr planOf(const std::string& text)
 }
 
 /// Whether the scenario fails in this way when it is run.
-inline bool shows(const std::string& text, const Symptom& breach)
+inline bool shows(const std::string& text, const Symptom& violation)
 {
     const auto parsed = scenario::parser::parseScenario(text);
     const auto plan = parsed ? prepare(*parsed) : parsed.error();
     if (!plan) {
         return false;
     }
-    const auto trial = tryOut(*plan, &breach);
-    return trial.breach && trial.breach->isLike(breach);
+    const auto trial = tryOut(*plan, &violation);
+    return trial.violation && trial.violation->isLike(violation);
 }
 
 /// The first line, apart from narration, without which the scenario still fails in the same way.
-inline std::string needlessLine(const std::string& text, const Symptom& breach)
+inline std::string needlessLine(const std::string& text, const Symptom& violation)
 {
     const auto parsed = scenario::parser::parseScenario(text).value();
     Draft whole{parsed.cluster, parsed.lines};
@@ -36,7 +36,7 @@ inline std::string needlessLine(const std::string& text, const Symptom& breach)
     for (std::size_t i = 0; i < whole.lines.size(); ++i) {
         auto without = whole;
         without.lines.erase(without.lines.begin() + static_cast<std::ptrdiff_t>(i));
-        if (shows(textOf(without), breach)) {
+        if (shows(textOf(without), violation)) {
             return toText(whole.lines[i]);
         }
     }

@@ -37,9 +37,9 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
     for (const auto& trace :
          {run->snapshot().branch().trace, session::openRecording(file).value().trace}) {
         const auto lesson = reenact(trace, last()).value();
-        EXPECT_EQ(lesson.breach.what, "once only");
+        EXPECT_EQ(lesson.violation.what, "once only");
         EXPECT_THAT(lesson.scenario, testing::HasSubstr("rule duplicate Put"));
-        EXPECT_TRUE(shows(lesson.scenario, lesson.breach)) << lesson.scenario;
+        EXPECT_TRUE(shows(lesson.scenario, lesson.violation)) << lesson.scenario;
     }
 }
 

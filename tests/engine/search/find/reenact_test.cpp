@@ -27,12 +27,12 @@ const std::string deposedLeaderReads =
 TEST(Reenact, FindsASeedWithWhichTheSameActsFail)
 {
     const auto lesson = reenacted(deposedLeaderReads).value();
-    EXPECT_EQ(lesson.breach.what, "fresh reads");
-    EXPECT_TRUE(shows(lesson.scenario, lesson.breach)) << lesson.scenario;
-    EXPECT_EQ(needlessLine(lesson.scenario, lesson.breach), "") << lesson.scenario;
+    EXPECT_EQ(lesson.violation.what, "fresh reads");
+    EXPECT_TRUE(shows(lesson.scenario, lesson.violation)) << lesson.scenario;
+    EXPECT_EQ(needlessLine(lesson.scenario, lesson.violation), "") << lesson.scenario;
     EXPECT_THAT(lesson.scenario, HasSubstr("isolate n2"));
     EXPECT_THAT(lesson.scenario, Not(HasSubstr("pause")));
-    EXPECT_LT(lesson.breach.at, Instant(std::chrono::seconds(15))) << "long pauses are shortened";
+    EXPECT_LT(lesson.violation.at, Instant(std::chrono::seconds(15))) << "long pauses are shortened";
 }
 
 TEST(Reenact, SearchesForFaultsThatNoActShows)
@@ -40,8 +40,8 @@ TEST(Reenact, SearchesForFaultsThatNoActShows)
     const auto lesson = reenacted("cluster raft nodes=3 mistake=forgetsClients loss=30%\n"
                                   "load mix=put rate=10/s\nrun 10s\n")
                             .value();
-    EXPECT_EQ(lesson.breach.what, "once only");
-    EXPECT_TRUE(shows(lesson.scenario, lesson.breach)) << lesson.scenario;
+    EXPECT_EQ(lesson.violation.what, "once only");
+    EXPECT_TRUE(shows(lesson.scenario, lesson.violation)) << lesson.scenario;
     EXPECT_THAT(lesson.scenario, Not(HasSubstr("loss=")));
 }
 
@@ -52,8 +52,8 @@ TEST(Reenact, ShrinksAHistoryThatIsNotLinearizable)
                                   "link n1 n2 latency=80ms\nrequest put x 2\nuntil replied\n"
                                   "request get x from c2 to n2\nuntil replied\n")
                             .value();
-    EXPECT_EQ(lesson.breach.what, expectsLinearizable);
-    EXPECT_TRUE(shows(lesson.scenario, lesson.breach)) << lesson.scenario;
+    EXPECT_EQ(lesson.violation.what, expectsLinearizable);
+    EXPECT_TRUE(shows(lesson.scenario, lesson.violation)) << lesson.scenario;
 }
 
 TEST(Reenact, SaysWhyThereIsNoLesson)

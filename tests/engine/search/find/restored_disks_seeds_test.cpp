@@ -41,10 +41,10 @@ TEST(RestoredDisks, EraseAWriteWithTheGuardOfAnEarlierRelease)
         ASSERT_EQ(findings.list.size(), 1U) << cluster;
         auto found = findings.list.front();
         EXPECT_THAT(found.scenario, testing::HasSubstr(" restore\n"));
-        EXPECT_TRUE(shows(found.scenario, found.breach));
+        EXPECT_TRUE(shows(found.scenario, found.violation));
         const std::string release = " release=0.5";
         found.scenario.erase(found.scenario.find(release), release.size());
-        EXPECT_FALSE(shows(found.scenario, found.breach)) << found.scenario;
+        EXPECT_FALSE(shows(found.scenario, found.violation)) << found.scenario;
     }
 }
 

@@ -47,12 +47,12 @@ TEST_P(FindMistake, IsFoundAndShrunk)
     ASSERT_EQ(findings.list.size(), 1U) << findings.runs << " runs";
     EXPECT_EQ(findings.unrepeated, 0U);
     const auto& found = findings.list.front();
-    EXPECT_TRUE(found.breach.isInvariant);
+    EXPECT_TRUE(found.violation.isInvariant);
     const auto recording = session::recordScenario(planOf(found.scenario)).value();
     const auto failures = recording.run->failures();
     ASSERT_FALSE(failures.empty()) << found.scenario;
-    EXPECT_THAT(failures.front().text, HasSubstr("'" + found.breach.what + "' was violated"));
-    EXPECT_EQ(needlessLine(found.scenario, found.breach), "") << found.scenario;
+    EXPECT_THAT(failures.front().text, HasSubstr("'" + found.violation.what + "' was violated"));
+    EXPECT_EQ(needlessLine(found.scenario, found.violation), "") << found.scenario;
 }
 
 std::vector<std::string> scenariosOf(const Findings& findings)
@@ -89,10 +89,10 @@ TEST(Search, AnswersAQuestionAboutStates)
     const auto findings = search(planOf("cluster raft nodes=3\n"), goal).value();
     ASSERT_EQ(findings.list.size(), 1U);
     const auto& found = findings.list.front();
-    EXPECT_FALSE(found.breach.isInvariant);
+    EXPECT_FALSE(found.violation.isInvariant);
     EXPECT_THAT(found.scenario, HasSubstr("expect never count(role == leader and up) == 2\n"));
     EXPECT_EQ(session::recordScenario(planOf(found.scenario)).value().run->failures().size(), 1U);
-    EXPECT_EQ(needlessLine(found.scenario, found.breach), "") << found.scenario;
+    EXPECT_EQ(needlessLine(found.scenario, found.violation), "") << found.scenario;
 }
 
 TEST(Search, AnswersAQuestionAboutEvents)
@@ -213,8 +213,8 @@ TEST(Search, FindsFigure8)
                               .value();
     ASSERT_EQ(findings.list.size(), 1U);
     const auto scenario = scenario::parser::parseScenario(findings.list.front().scenario).value();
-    EXPECT_TRUE(tryOut(prepare(scenario).value()).breach);
-    EXPECT_FALSE(tryOut(prepare(scenario, {{"mistake", "none"}}).value()).breach);
+    EXPECT_TRUE(tryOut(prepare(scenario).value()).violation);
+    EXPECT_FALSE(tryOut(prepare(scenario, {{"mistake", "none"}}).value()).violation);
 }
 
 TEST(Search, JudgesRecoveryOnlyAfterRepairs)

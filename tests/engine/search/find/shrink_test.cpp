@@ -22,9 +22,9 @@ TEST(Shrink, LeavesOutWhatDoesNotMatter)
                              "restart (crashed)\n"
                              "run 1s\n");
     const auto lesson = shrink(plan).value();
-    EXPECT_EQ(lesson.breach.what, "durable acknowledgements");
-    EXPECT_TRUE(shows(lesson.scenario, lesson.breach)) << lesson.scenario;
-    EXPECT_EQ(needlessLine(lesson.scenario, lesson.breach), "") << lesson.scenario;
+    EXPECT_EQ(lesson.violation.what, "durable acknowledgements");
+    EXPECT_TRUE(shows(lesson.scenario, lesson.violation)) << lesson.scenario;
+    EXPECT_EQ(needlessLine(lesson.scenario, lesson.violation), "") << lesson.scenario;
     EXPECT_THAT(lesson.scenario, Not(HasSubstr("restart")));
     EXPECT_THAT(lesson.scenario, Not(HasSubstr("get y")));
     EXPECT_THAT(lesson.scenario, HasSubstr("mistake=acknowledgesBeforeDurable"));
@@ -40,9 +40,9 @@ TEST(Shrink, KeepsTheLineThatFails)
                              "run 100ms\n"
                              "expect any(role == leader and up)\n");
     const auto lesson = shrink(plan).value();
-    EXPECT_EQ(lesson.breach.what, "expect any(role == leader and up)");
-    EXPECT_TRUE(shows(lesson.scenario, lesson.breach)) << lesson.scenario;
-    EXPECT_EQ(needlessLine(lesson.scenario, lesson.breach), "") << lesson.scenario;
+    EXPECT_EQ(lesson.violation.what, "expect any(role == leader and up)");
+    EXPECT_TRUE(shows(lesson.scenario, lesson.violation)) << lesson.scenario;
+    EXPECT_EQ(needlessLine(lesson.scenario, lesson.violation), "") << lesson.scenario;
 }
 
 TEST(Shrink, PrefersABrokenInvariantToAnEarlierLine)
@@ -51,7 +51,7 @@ TEST(Shrink, PrefersABrokenInvariantToAnEarlierLine)
                                       "run 5ms\nexpect any(role == leader)\n"
                                       "run 500ms\nrequest put x 1\nrun 100ms\n"))
                             .value();
-    EXPECT_EQ(lesson.breach.what, "durable acknowledgements");
+    EXPECT_EQ(lesson.violation.what, "durable acknowledgements");
 }
 
 TEST(Shrink, KeepsAnAcknowledgedWriteAndItsLoss)

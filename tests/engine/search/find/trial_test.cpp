@@ -17,7 +17,7 @@ TEST(Trial, LateHeartbeatsAccuseNoLeader)
                                      "at 500ms request changeMembers {n1} from c2\n"
                                      "at 900ms resume n1\n"
                                      "at 1s stop\n"));
-    EXPECT_FALSE(trial.breach) << trial.breach->how;
+    EXPECT_FALSE(trial.violation) << trial.violation->how;
     const auto alone = tryOut(planOf("cluster raft checkQuorum=false clients=3 nodes=2 seed=2\n"
                                      "at 500ms request changeMembers {n1}\n"
                                      "at 500ms request addServer n2\n"
@@ -25,14 +25,14 @@ TEST(Trial, LateHeartbeatsAccuseNoLeader)
                                      "at 1s request removeServer n1\n"
                                      "at 1.7s resume n2\n"
                                      "at 1.8s stop\n"));
-    EXPECT_FALSE(alone.breach) << alone.breach->how;
+    EXPECT_FALSE(alone.violation) << alone.violation->how;
 }
 
 TEST(Trial, NamesTheLineWhoseActCannotBeDone)
 {
     const auto trial = tryOut(planOf("cluster raft nodes=3\nrun 10ms\nrestart n1\nrun 1s\n"));
     EXPECT_EQ(trial.stuck, 1U);
-    EXPECT_FALSE(trial.breach);
+    EXPECT_FALSE(trial.violation);
 }
 
 } // namespace

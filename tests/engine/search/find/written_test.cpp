@@ -31,7 +31,7 @@ TEST(AsWritten, EveryStrategyFindsWhatAPlainRunShows)
         ASSERT_EQ(findings.list.size(), 1U);
         EXPECT_TRUE(findings.list.front().asWritten);
         EXPECT_FALSE(findings.coverage.whole);
-        EXPECT_TRUE(shows(findings.list.front().scenario, findings.list.front().breach));
+        EXPECT_TRUE(shows(findings.list.front().scenario, findings.list.front().violation));
     }
 }
 
@@ -51,7 +51,7 @@ bool undisturbedRunReaches(const std::string& scenario, const std::string& quest
     const std::unordered_set<std::uint64_t> none;
     Walk walk(context, Moment(context, std::make_shared<const Origin>(context, seed)), Dice(),
               none);
-    return walk.run(Walk::Kind::Undisturbed).breach.has_value();
+    return walk.run(Walk::Kind::Undisturbed).violation.has_value();
 }
 
 TEST(AsWritten, AnActStaysBehindTheEventThatItWaitedFor)
@@ -122,7 +122,7 @@ TEST(Recovery, FindsABlockedCommitInAPlainCluster)
     const Search goal{
         .question = "not any(inDoubt)", .within = 2s, .steps = 500'000, .leavesFaults = true};
     const auto found = search(planOf("cluster two_phase_commit\n"), goal).value().list.at(0);
-    EXPECT_TRUE(shows(found.scenario, found.breach)) << found.scenario;
+    EXPECT_TRUE(shows(found.scenario, found.violation)) << found.scenario;
 }
 
 // Only n2 reaches a majority, and the others have a longer log.

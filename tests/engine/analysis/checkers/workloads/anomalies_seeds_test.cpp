@@ -42,8 +42,8 @@ TEST(DatabaseSeeds, EachPassesItsOwnModel)
                 const auto verdict =
                     verdictOn(Database({objects, kept, 300, seed}).history(), objects, kept);
                 EXPECT_EQ(verdict.undecided, "");
-                EXPECT_TRUE(verdict.breaches.empty())
-                    << nameOf(kept) << ": " << verdict.breaches.front().text;
+                EXPECT_TRUE(verdict.violations.empty())
+                    << nameOf(kept) << ": " << verdict.violations.front().text;
                 EXPECT_TRUE(implies(verdict.holding, kept)) << nameOf(kept);
             }
         }
@@ -62,13 +62,13 @@ TEST(DatabaseSeeds, EachFailsAllStrongerModelsAndTheStrongestThatHoldsIsNamed)
                 const auto verdict = verdictOn(history, objects, model);
                 EXPECT_EQ(verdict.holding, holding);
                 // A fractured read only gets a remark.
-                EXPECT_EQ(verdict.breaches.empty() && verdict.remarks.empty(),
+                EXPECT_EQ(verdict.violations.empty() && verdict.remarks.empty(),
                           implies(holding, model));
                 // Registers do not show that a write was delayed.
                 const bool shows = objects == Objects::Lists || implies(model, ReadAtomic)
                     || !implies(model, StrongSessionReadUncommitted);
                 if (shows && model != kept && implies(model, kept)) {
-                    EXPECT_FALSE(verdict.breaches.empty());
+                    EXPECT_FALSE(verdict.violations.empty());
                 }
             }
         }
@@ -164,7 +164,7 @@ TEST(ListSeeds, AreSerializableIfAndOnlyIfSomeOrderExplainsThem)
             {StrongSessionSerializable, processes},
             {StrictSerializable, {0, 0, 0, 0, 0}}};
         for (const auto& [model, each] : sessions) {
-            EXPECT_EQ(verdictOn(history, Objects::Lists, model).breaches.empty(),
+            EXPECT_EQ(verdictOn(history, Objects::Lists, model).violations.empty(),
                       hasSerialOrder(transactions, each))
                 << nameOf(model) << '\n'
                 << history;
@@ -225,14 +225,14 @@ TEST(ListSeeds, AreExplainedOnlyByOrdersThatAReadShows)
         }
         const auto history = historyInTurn(transactions, {0, 1, 2, 3, 4});
         bool inCycles = false;
-        for (const auto& breach :
-             verdictOn(history, Objects::Lists, Isolation::StrictSerializable).breaches) {
-            const bool isCycle = breach.text.ends_with("in a circle");
-            EXPECT_TRUE(isCycle || !inCycles) << breach.text << " follows a cycle";
+        for (const auto& violation :
+             verdictOn(history, Objects::Lists, Isolation::StrictSerializable).violations) {
+            const bool isCycle = violation.text.ends_with("in a circle");
+            EXPECT_TRUE(isCycle || !inCycles) << violation.text << " follows a cycle";
             inCycles = isCycle;
-            for (std::size_t i = 0; i < breach.explanation.steps.size(); ++i) {
-                EXPECT_TRUE(isObserved(breach.explanation, i, transactions))
-                    << breach.explanation.steps[i].text << '\n'
+            for (std::size_t i = 0; i < violation.explanation.steps.size(); ++i) {
+                EXPECT_TRUE(isObserved(violation.explanation, i, transactions))
+                    << violation.explanation.steps[i].text << '\n'
                     << history;
             }
         }
@@ -389,12 +389,12 @@ TEST(GraphSeeds, JunctionsLeadFromEachReaderToEveryWriterButItself)
 TEST(KafkaSeeds, ASoundLogPassesAndEachLostSendIsNamed)
 {
     forSeeds(100, [](std::uint64_t seed) {
-        EXPECT_TRUE(judgeHistory(logHistory(400, seed))->verdict.breaches.empty());
+        EXPECT_TRUE(judgeHistory(logHistory(400, seed))->verdict.violations.empty());
         const auto lost = 1 + seed % 100;
         const auto judged = judgeHistory(logHistory(400, seed, lost));
         const auto naming = testing::ContainsRegex(
             fmt::format("^(lost-write|unseen): no poll has {} of key", lost));
-        EXPECT_THAT(judged->verdict.breaches,
+        EXPECT_THAT(judged->verdict.violations,
                     testing::Contains(testing::Field(&Verdict::text, naming)));
     });
 }

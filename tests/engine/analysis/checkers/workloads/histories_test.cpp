@@ -48,11 +48,11 @@ TEST(HistoryFiles, TellTheirWorkloadAndAreJudgedByIt)
         SCOPED_TRACE(each.workload);
         const auto right = judgeHistory(each.before + each.right).value();
         EXPECT_EQ(right.workload, each.workload);
-        EXPECT_TRUE(right.verdict.breaches.empty()) << right.verdict.breaches.front().text;
+        EXPECT_TRUE(right.verdict.violations.empty()) << right.verdict.violations.front().text;
         EXPECT_EQ(right.verdict.undecided, "");
         const auto wrong = judgeHistory(each.before + each.wrong).value();
-        ASSERT_EQ(wrong.verdict.breaches.size(), 1U);
-        EXPECT_GT(wrong.lines.at(wrong.verdict.breaches.front().event.value), 0U);
+        ASSERT_EQ(wrong.verdict.violations.size(), 1U);
+        EXPECT_GT(wrong.lines.at(wrong.verdict.violations.front().event.value), 0U);
     }
 }
 
@@ -62,8 +62,8 @@ TEST(HistoryFiles, OfRegistersAreSearchedForAnOrderUnlessAModelIsNamed)
     EXPECT_EQ(workloadOf(describe::TextSource::of(text), {}).value(), "lin-kv");
     const auto named = judgeHistory(text, {"", Isolation::Serializable}).value();
     EXPECT_EQ(named.workload, "txn-rw-register");
-    EXPECT_TRUE(named.verdict.breaches.empty());
-    EXPECT_EQ(judgeHistory(text, {"txn-rw-register"})->verdict.breaches.size(), 1U);
+    EXPECT_TRUE(named.verdict.violations.empty());
+    EXPECT_EQ(judgeHistory(text, {"txn-rw-register"})->verdict.violations.size(), 1U);
 }
 
 TEST(HistoryFiles, GiveTheSameAnomalyInEachFormWithItsLines)
@@ -86,10 +86,10 @@ TEST(HistoryFiles, GiveTheSameAnomalyInEachFormWithItsLines)
     for (const auto& [text, line] : forms) {
         const auto judged = judgeHistory(text);
         ASSERT_TRUE(judged) << judged.error().text();
-        ASSERT_EQ(judged->verdict.breaches.size(), 1U) << text;
-        const auto& breach = judged->verdict.breaches.front();
-        EXPECT_EQ(breach.explanation.anomaly, "G-single-realtime");
-        EXPECT_EQ(judged->lines.at(breach.event.value), line);
+        ASSERT_EQ(judged->verdict.violations.size(), 1U) << text;
+        const auto& violation = judged->verdict.violations.front();
+        EXPECT_EQ(violation.explanation.anomaly, "G-single-realtime");
+        EXPECT_EQ(judged->lines.at(violation.event.value), line);
     }
 }
 

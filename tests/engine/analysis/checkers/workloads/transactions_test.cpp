@@ -254,7 +254,7 @@ TEST(Transactions, BeginWithTheSimplestAnomalyAndInferNoOrderFromReadsThatDisagr
     const Written diverged{"[:append 1 10] [:r 1 [10]] [:append 2 10]",
                            "[:append 1 20] [:r 1 [20]] [:append 2 20] [:r 2 [10 20]]"};
     const auto judged = judgedUnder(Isolation::SnapshotIsolation, diverged, true);
-    EXPECT_EQ(judged.verdict.breaches.at(0).explanation.anomaly, "incompatible-order");
+    EXPECT_EQ(judged.verdict.violations.at(0).explanation.anomaly, "incompatible-order");
     EXPECT_EQ(anomaliesOf(judged), "G-single incompatible-order");
     const auto verdicts = judged.verdicts();
     EXPECT_EQ(std::ranges::find(verdicts, "no long fork (G-nonadjacent)", &Verdict::rule)->text,
@@ -264,7 +264,7 @@ TEST(Transactions, BeginWithTheSimplestAnomalyAndInferNoOrderFromReadsThatDisagr
                                  {"[:w 1 1] [:r 2 1]", "[:w 2 1] [:r 3 1]", "[:w 3 1] [:r 1 1]",
                                   "[:r 4 nil] [:w 5 1]", "[:r 5 nil] [:w 4 1]"});
     EXPECT_EQ(anomaliesOf(two), "G1c G2");
-    EXPECT_EQ(two.verdict.breaches.at(0).explanation.anomaly, "G2");
+    EXPECT_EQ(two.verdict.violations.at(0).explanation.anomaly, "G2");
 }
 
 TEST(Transactions, WithAFracturedReadPassAsReadAtomicOnlyWithARemark)
@@ -274,7 +274,7 @@ TEST(Transactions, WithAFracturedReadPassAsReadAtomicOnlyWithARemark)
                               {"[:w 1 10] [:w 2 20]", "[:r 2 nil] [:r 1 10]"},
                               {"[:w 2 5]", "[:w 1 10] [:r 2 5] [:w 2 20]", "[:r 1 10] [:r 2 5]"}}) {
         const auto verdict = judgedUnder(Isolation::ReadAtomic, fractured).verdict;
-        EXPECT_TRUE(verdict.breaches.empty());
+        EXPECT_TRUE(verdict.violations.empty());
         EXPECT_THAT(verdict.remarks.at(0).text,
                     HasSubstr("read 10 from key 1, and missed 20 of key 2"));
         EXPECT_EQ(nameOf(verdict.holding), "strong-read-committed");
@@ -301,7 +301,7 @@ TEST(Transactions, ShowTenOfAKindAndCountTheRest)
     Written transactions{{"[:append 1 10]", "fail"}};
     transactions.resize(26, "[:r 1 [10]]");
     const auto judged = judgedUnder(Isolation::ReadCommitted, transactions);
-    EXPECT_EQ(judged.verdict.breaches.size(), 10U);
+    EXPECT_EQ(judged.verdict.violations.size(), 10U);
     ASSERT_EQ(judged.verdict.remarks.size(), 1U);
     EXPECT_EQ(judged.verdict.remarks[0].text, "G1a was found 25 times, and 10 are shown");
 }

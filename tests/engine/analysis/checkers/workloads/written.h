@@ -31,9 +31,9 @@ inline void expectChinese(const JudgedHistory& judged)
     for (const auto& rule : judged.rules) {
         texts.insert(texts.end(), {rule.name, rule.text});
     }
-    for (const auto& breach : judged.verdict.breaches) {
-        texts.push_back(breach.text);
-        for (const auto& step : breach.explanation.steps) {
+    for (const auto& violation : judged.verdict.violations) {
+        texts.push_back(violation.text);
+        for (const auto& step : violation.explanation.steps) {
             texts.push_back(step.text);
         }
     }
@@ -56,10 +56,10 @@ inline JudgedHistory judgedAs(const std::string& text, const HistoryOptions& opt
         ADD_FAILURE() << judged.error().text() << "\n" << text;
         return {};
     }
-    for (const auto& breach : judged->verdict.breaches) {
+    for (const auto& violation : judged->verdict.violations) {
         EXPECT_THAT(judged->rules,
-                    testing::Contains(testing::Field(&node::InvariantCard::name, breach.rule)));
-        EXPECT_TRUE(breach.rule == WorkloadJudge::formRule || !breach.explanation.steps.empty());
+                    testing::Contains(testing::Field(&node::InvariantCard::name, violation.rule)));
+        EXPECT_TRUE(violation.rule == WorkloadJudge::formRule || !violation.explanation.steps.empty());
     }
     expectChinese(*judged);
     return std::move(*judged);
@@ -69,8 +69,8 @@ inline JudgedHistory judgedAs(const std::string& text, const HistoryOptions& opt
 inline std::string anomaliesOf(const JudgedHistory& judged)
 {
     std::set<std::string> names;
-    for (const auto& breach : judged.verdict.breaches) {
-        names.insert(breach.rule == WorkloadJudge::formRule ? "form" : breach.explanation.anomaly);
+    for (const auto& violation : judged.verdict.violations) {
+        names.insert(violation.rule == WorkloadJudge::formRule ? "form" : violation.explanation.anomaly);
     }
     std::string text;
     for (const auto& name : names) {
@@ -83,9 +83,9 @@ inline std::string anomaliesOf(const JudgedHistory& judged)
 inline std::vector<std::string> stepsOf(const JudgedHistory& judged, const std::string& name)
 {
     std::vector<std::string> sentences;
-    for (const auto& breach : judged.verdict.breaches) {
-        if (breach.explanation.anomaly == name && sentences.empty()) {
-            for (const auto& step : breach.explanation.steps) {
+    for (const auto& violation : judged.verdict.violations) {
+        if (violation.explanation.anomaly == name && sentences.empty()) {
+            for (const auto& step : violation.explanation.steps) {
                 sentences.push_back(step.text);
             }
         }

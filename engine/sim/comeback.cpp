@@ -6,15 +6,15 @@
 
 namespace lightcone::sim {
 
-Comeback::Comeback(Duration declared)
+RejoiningMember::RejoiningMember(Duration declared)
     : m_declared(declared)
     , m_peers(std::make_unique<node::Positions>())
 {
 }
 
-Comeback::~Comeback() = default;
+RejoiningMember::~RejoiningMember() = default;
 
-bool Comeback::canFollow(const node::Rescue& rescue)
+bool RejoiningMember::canFollow(const node::Rescue& rescue)
 {
     const node::Positions none;
     const node::Arrival arrival{false, {}, &none};
@@ -22,9 +22,9 @@ bool Comeback::canFollow(const node::Rescue& rescue)
     return !rules || rules->clone(arrival);
 }
 
-std::unique_ptr<Comeback> Comeback::clone() const
+std::unique_ptr<RejoiningMember> RejoiningMember::clone() const
 {
-    auto copy = std::make_unique<Comeback>(m_declared);
+    auto copy = std::make_unique<RejoiningMember>(m_declared);
     copy->stage = stage;
     copy->isBlank = isBlank;
     copy->stored = stored;
@@ -39,7 +39,7 @@ std::unique_ptr<Comeback> Comeback::clone() const
     return copy;
 }
 
-void Comeback::start(const node::Rescue& rescue, std::unique_ptr<node::Node> onDisk)
+void RejoiningMember::start(const node::Rescue& rescue, std::unique_ptr<node::Node> onDisk)
 {
     stage = Stage::Waits;
     stored = Shared<node::Node>(std::move(onDisk));

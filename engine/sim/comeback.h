@@ -19,7 +19,7 @@ struct Positions;
 namespace lightcone::sim {
 
 /// A member whose disk was replaced, until it has caught up.
-class Comeback
+class RejoiningMember
 {
 public:
     enum class Stage : std::uint8_t {
@@ -30,15 +30,15 @@ public:
     };
 
     /// `declared` is as in node::Arrival.
-    explicit Comeback(Duration declared);
-    Comeback(const Comeback&) = delete;
-    Comeback& operator=(const Comeback&) = delete;
-    ~Comeback();
+    explicit RejoiningMember(Duration declared);
+    RejoiningMember(const RejoiningMember&) = delete;
+    RejoiningMember& operator=(const RejoiningMember&) = delete;
+    ~RejoiningMember();
 
     /// Whether worlds can be copied while a node follows these rules.
     [[nodiscard]] static bool canFollow(const node::Rescue&);
 
-    [[nodiscard]] std::unique_ptr<Comeback> clone() const;
+    [[nodiscard]] std::unique_ptr<RejoiningMember> clone() const;
 
     /// Its process starts, with new rules and without positions.
     void start(const node::Rescue&, std::unique_ptr<node::Node> onDisk);

@@ -39,12 +39,12 @@ bool DiskRecovery::waitsToBoot(Slot member) const
         return false;
     }
     const auto stage = m_members[member].rejoin->stage;
-    return stage == Comeback::Stage::Waits || stage == Comeback::Stage::Boots;
+    return stage == RejoiningMember::Stage::Waits || stage == RejoiningMember::Stage::Boots;
 }
 
 std::optional<std::uint64_t> DiskRecovery::scheduledBoot(Slot member) const
 {
-    return isRejoining(member) && m_members[member].rejoin->stage == Comeback::Stage::Boots
+    return isRejoining(member) && m_members[member].rejoin->stage == RejoiningMember::Stage::Boots
         ? std::optional(m_members[member].rejoin->order)
         : std::nullopt;
 }
@@ -61,7 +61,7 @@ void DiskRecovery::replaceDisk(const RecoveryPort& port, Slot member, EventId ac
     const auto id = port.idOf(member);
     const auto boots = port.bootCountOf(member);
     m_members.resize(port.memberCount());
-    m_members[member].rejoin = Shared<Comeback>(std::make_unique<Comeback>(declaredAfter(boots)));
+    m_members[member].rejoin = Shared<RejoiningMember>(std::make_unique<RejoiningMember>(declaredAfter(boots)));
     m_members[member].notices = {{id, boots, act, before, true}};
     addReplaced(id);
     if (ran) {
@@ -164,14 +164,14 @@ bool DiskRecovery::admitBoot(const RecoveryPort& port, Slot member)
 void DiskRecovery::onBooted(Slot member)
 {
     if (isRejoining(member)) {
-        m_members[member].rejoin.own().stage = Comeback::Stage::CatchesUp;
+        m_members[member].rejoin.own().stage = RejoiningMember::Stage::CatchesUp;
     }
 }
 
 void DiskRecovery::onStopped(Slot member)
 {
     if (isRejoining(member)) {
-        m_members[member].rejoin.own().stage = Comeback::Stage::Stopped;
+        m_members[member].rejoin.own().stage = RejoiningMember::Stage::Stopped;
     }
 }
 
@@ -343,10 +343,10 @@ void DiskRecovery::advanceRejoins(const RecoveryPort& port)
         }
         hearPeers(port, member);
         auto& rejoin = m_members[member].rejoin.own();
-        if (rejoin.stage == Comeback::Stage::CatchesUp) {
+        if (rejoin.stage == RejoiningMember::Stage::CatchesUp) {
             watchCatchUp(port, member);
-        } else if (rejoin.stage == Comeback::Stage::Waits && openDisk(port, member)) {
-            rejoin.stage = Comeback::Stage::Boots;
+        } else if (rejoin.stage == RejoiningMember::Stage::Waits && openDisk(port, member)) {
+            rejoin.stage = RejoiningMember::Stage::Boots;
             rejoin.order = port.scheduleBoot(member);
         }
     }

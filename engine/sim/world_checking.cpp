@@ -336,7 +336,7 @@ Reason World::Checking::operator()(const ReplaceDisk& act) const
     if (kind == node::Replacement::Kind::Breaks) {
         return fmt::format("{} cannot be replaced, because it {}", world.nameOf(act.node), text);
     }
-    return Comeback::canFollow(rescue)
+    return RejoiningMember::canFollow(rescue)
         ? std::nullopt
         : Reason("a simulation cannot copy this protocol's rules for a replaced disk: expected "
                  "node::Rejoin::clone()");

@@ -100,12 +100,12 @@ public:
         advance(m_dice.between(Duration(1s), Duration(3s)));
         expectClientsAreServed();
 
-        expectComebacks(heal());
+        expectRejoins(heal());
         const auto victim = m_dice.chance(0.5) ? m_distant : anyMember();
         apply(sim::Crash{victim});
         advance(m_dice.between(Duration(10ms), Duration(1500ms)));
         apply(sim::Restart{victim});
-        expectComebacks({victim});
+        expectRejoins({victim});
         for (const auto& wanted : waitForAllClients()) {
             fail(fmt::format("{} after healing", notServed(wanted)));
         }
@@ -280,7 +280,7 @@ private:
         }
     }
 
-    void expectComebacks(std::vector<NodeId> nodes)
+    void expectRejoins(std::vector<NodeId> nodes)
     {
         const auto then = m_world;
         while (!m_problem && !nodes.empty()
@@ -374,12 +374,12 @@ std::optional<std::string> firstStall(const ProgressPlan& plan, std::uint64_t fi
 
 } // namespace
 
-node::PayloadPtr Comeback::replyOf(NodeId to, const node::PayloadPtr& request) const
+node::PayloadPtr Rejoin::replyOf(NodeId to, const node::PayloadPtr& request) const
 {
     return replyToFreshClient(now, to, request);
 }
 
-bool Comeback::hasPassedAll(std::string_view field) const
+bool Rejoin::hasPassedAll(std::string_view field) const
 {
     const auto own = now.sights()[node.value - 1].node->field(field).asUInt();
     return std::ranges::all_of(then.sights(), [&](const node::Sight& sight) {

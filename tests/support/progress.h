@@ -19,7 +19,7 @@
 namespace lightcone::test {
 
 /// A cluster some time after a node was restarted.
-struct Comeback
+struct Rejoin
 {
     const sim::World& then; ///< right after the restart
     const sim::World& now;
@@ -46,7 +46,7 @@ struct ProgressPlan
 
     /// Whether a client with this reply was served. Without it, each that is done counts.
     std::function<bool(const node::Payload& reply)> succeeded{};
-    std::function<bool(const Comeback&)> servesAgain{};
+    std::function<bool(const Rejoin&)> servesAgain{};
 
     /// The bound of the first check. A request that no node serves can take half of it first.
     Duration answeredWithin = std::chrono::seconds(10);

@@ -41,7 +41,7 @@ run 100ms
 )";
 
 /// It waits, boots, is stopped, and catches up in several steps.
-const std::string slowComeback = raftWithAWrite + R"(
+const std::string slowRejoin = raftWithAWrite + R"(
 cut n3 -> n2
 disk n2 replace
 run 100ms
@@ -314,7 +314,7 @@ run 1s
 
 TEST(ReplacedDisk, ACopyOfTheRunFromAnyMomentEndsInTheSameWay)
 {
-    const auto plan = replacingPlan(slowComeback);
+    const auto plan = replacingPlan(slowRejoin);
     const auto whole = recordScenario(plan).value();
     ASSERT_FALSE(whole.run->world().isRejoining(NodeId(2)));
     const RunOutput output{nullptr, whole.trace};
@@ -334,7 +334,7 @@ TEST(ReplacedDisk, ACopyOfTheRunFromAnyMomentEndsInTheSameWay)
 
 TEST(ReplacedDisk, ARecordedFileHasTheStatesAndReplays)
 {
-    const auto made = recordScenario(replacingPlan(slowComeback)).value();
+    const auto made = recordScenario(replacingPlan(slowRejoin)).value();
     const auto path = testing::TempDir() + "replaced_disk.lightcone";
     ASSERT_TRUE(saveRecording(made, path));
     const auto read = openRecording(path).value();

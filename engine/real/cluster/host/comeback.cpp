@@ -18,7 +18,7 @@ const node::Rescue* watchfulRescue(const node::Protocol& protocol, const node::S
     return errs ? nullptr : &node::rescueOf(protocol);
 }
 
-Comeback::Comeback(Filesystem& files, const Storage& storage, PeerNews news, Log log)
+RejoinCoordinator::RejoinCoordinator(Filesystem& files, const Storage& storage, PeerNews news, Log log)
     : m_files(&files)
     , m_directory(storage.directory())
     , m_rescue(&node::rescueOf(storage.protocol()))
@@ -28,7 +28,7 @@ Comeback::Comeback(Filesystem& files, const Storage& storage, PeerNews news, Log
 {
 }
 
-Result<std::unique_ptr<Comeback>> Comeback::open(Filesystem& files, const Storage& storage,
+Result<std::unique_ptr<RejoinCoordinator>> RejoinCoordinator::open(Filesystem& files, const Storage& storage,
                                                  const node::Setup& setup, NodeId self,
                                                  std::uint64_t boot, Log log)
 {
@@ -39,24 +39,24 @@ Result<std::unique_ptr<Comeback>> Comeback::open(Filesystem& files, const Storag
     }
     PeerNews news(self, storage.folder().replaced, *disks,
                   fixedParametersOf(storage.protocol(), setup));
-    std::unique_ptr<Comeback> comeback(
-        new Comeback(files, storage, std::move(news), std::move(log)));
-    comeback->m_footing = stored->value_or(FolderFooting{});
+    std::unique_ptr<RejoinCoordinator> coordinator(
+        new RejoinCoordinator(files, storage, std::move(news), std::move(log)));
+    coordinator->m_footing = stored->value_or(FolderFooting{});
     // Release 0.2 prepares a replacement without that file.
-    if (!*stored && comeback->m_declared != 0 && storage.incarnation() == 1
-        && !comeback->keep(node::Footing::Blank)) {
-        return fail(comeback->m_whyNotKept);
+    if (!*stored && coordinator->m_declared != 0 && storage.incarnation() == 1
+        && !coordinator->keep(node::Footing::Blank)) {
+        return fail(coordinator->m_whyNotKept);
     }
     auto guard =
-        DiskGuard::open(files, storage, setup, comeback->m_footing, self, boot, comeback->m_log);
+        DiskGuard::open(files, storage, setup, coordinator->m_footing, self, boot, coordinator->m_log);
     if (!guard) {
         return guard.error();
     }
-    comeback->m_guard = std::move(*guard);
-    return comeback;
+    coordinator->m_guard = std::move(*guard);
+    return coordinator;
 }
 
-void Comeback::begin(Host& host, const Membership& membership)
+void RejoinCoordinator::begin(Host& host, const Membership& membership)
 {
     m_host = &host;
     m_membership = &membership;
@@ -84,12 +84,12 @@ void Comeback::begin(Host& host, const Membership& membership)
     advance();
 }
 
-Origin Comeback::origin() const
+Origin RejoinCoordinator::origin() const
 {
     return {m_footing.lineage, m_footing.footing == node::Footing::Blank};
 }
 
-Bytes Comeback::dataReport(Bytes digests) const
+Bytes RejoinCoordinator::dataReport(Bytes digests) const
 {
     const bool withDetail = std::ranges::any_of(
         m_peers.byNode, [](const auto& each) { return !each.second.isWhole(); });
@@ -98,13 +98,13 @@ Bytes Comeback::dataReport(Bytes digests) const
     return describe::toBytes(dataReport) + m_news.after(std::move(digests));
 }
 
-PeerStatus Comeback::presence() const
+PeerStatus RejoinCoordinator::presence() const
 {
     const bool hasData = node::Position{m_footing.footing}.isWhole() && !m_host->isAside();
     return {hasData, hasData && m_host->roles().leads(m_host->node())};
 }
 
-std::optional<Rejected> Comeback::whyOtherData(const std::string& name, const Hello& hello)
+std::optional<Rejected> RejoinCoordinator::whyOtherData(const std::string& name, const Hello& hello)
 {
     if (auto why = m_guard->judge(name, hello); !why.empty()) {
         return Rejected{Rejection::Data, std::move(why)};
@@ -124,7 +124,7 @@ std::optional<Rejected> Comeback::whyOtherData(const std::string& name, const He
                                 name, twoHistories)};
 }
 
-void Comeback::meet(const Hello& hello)
+void RejoinCoordinator::meet(const Hello& hello)
 {
     m_peers.byNode.erase(hello.from); // What it told before may be of another disk.
     m_guard->meet(nameOf(hello.from), hello);
@@ -135,7 +135,7 @@ void Comeback::meet(const Hello& hello)
     }
 }
 
-void Comeback::hearDurable(NodeId peer, std::uint64_t durable)
+void RejoinCoordinator::hearDurable(NodeId peer, std::uint64_t durable)
 {
     if (m_guard->advance(peer, durable)) {
         passOn({});
@@ -149,7 +149,7 @@ void Comeback::hearDurable(NodeId peer, std::uint64_t durable)
 }
 
 /// Older copies accept each other. If they are a majority, they write on until a peer refuses them.
-void Comeback::acceptedBy(NodeId peer)
+void RejoinCoordinator::acceptedBy(NodeId peer)
 {
     auto& without = m_footing.without;
     bool hasChanged = std::erase_if(without, [&](auto& each) { return each.peer == peer; }) != 0;
@@ -169,7 +169,7 @@ void Comeback::acceptedBy(NodeId peer)
     }
 }
 
-std::string Comeback::whatItDidWithout(NodeId peer) const
+std::string RejoinCoordinator::whatItDidWithout(NodeId peer) const
 {
     const auto then = std::ranges::find(m_footing.without, peer, &WithoutPeer::peer);
     const auto now = m_rescue->positionOf(m_host->node(), false);
@@ -180,7 +180,7 @@ std::string Comeback::whatItDidWithout(NodeId peer) const
                        then->last, now.last, twoHistories);
 }
 
-Result<BytesView> Comeback::hear(NodeId peer, BytesView dataReport)
+Result<BytesView> RejoinCoordinator::hear(NodeId peer, BytesView dataReport)
 {
     ByteReader reader(dataReport);
     auto [lineage, position] = describe::decode<DataReport>(reader);
@@ -224,7 +224,7 @@ Result<BytesView> Comeback::hear(NodeId peer, BytesView dataReport)
     return rest;
 }
 
-Result<void> Comeback::hearDisks(NodeId peer, BytesView disks, const node::Position& position)
+Result<void> RejoinCoordinator::hearDisks(NodeId peer, BytesView disks, const node::Position& position)
 {
     const auto hasNewBoots = m_guard->hear(nameOf(peer), peer, disks, position.last != 0);
     if (!hasNewBoots) {
@@ -238,14 +238,14 @@ Result<void> Comeback::hearDisks(NodeId peer, BytesView disks, const node::Posit
 }
 
 /// A full disk has its own alarm, and retry() comes back to this.
-void Comeback::storeBoots()
+void RejoinCoordinator::storeBoots()
 {
     if (!m_guard->isStored() && m_host->checkFiles()) {
         static_cast<void>(m_guard->store());
     }
 }
 
-void Comeback::passOn(const std::vector<NodeId>& replaced)
+void RejoinCoordinator::passOn(const std::vector<NodeId>& replaced)
 {
     auto distrusted = m_news.distrusted();
     for (const auto& member : m_membership->members) {
@@ -264,7 +264,7 @@ void Comeback::passOn(const std::vector<NodeId>& replaced)
 }
 
 /// A full disk has its own alarm. Until the news is stored, this node is no witness.
-bool Comeback::storeNews()
+bool RejoinCoordinator::storeNews()
 {
     const auto* disks = m_news.unstored();
     if (disks != nullptr && m_host->checkFiles() && keepNews(*m_files, m_directory, *disks)) {
@@ -273,14 +273,14 @@ bool Comeback::storeNews()
     return m_news.unstored() == nullptr;
 }
 
-void Comeback::retry()
+void RejoinCoordinator::retry()
 {
     storeNews();
     storeBoots();
     advance();
 }
 
-void Comeback::advance()
+void RejoinCoordinator::advance()
 {
     if (!m_mayBoot) {
         tryToBoot();
@@ -299,7 +299,7 @@ void Comeback::advance()
     }
 }
 
-void Comeback::tryToBoot()
+void RejoinCoordinator::tryToBoot()
 {
     m_peers.uninformed.clear();
     for (const auto& member : m_membership->members) {
@@ -321,13 +321,13 @@ void Comeback::tryToBoot()
 }
 
 /// If the node's files are gone, the directory of that name may be another node's.
-Result<void> Comeback::store(const FolderFooting& footing)
+Result<void> RejoinCoordinator::store(const FolderFooting& footing)
 {
     return m_host == nullptr || m_host->checkFiles() ? keepFooting(*m_files, m_directory, footing)
                                                      : fail(m_host->whyFilesAreLost());
 }
 
-bool Comeback::keep(node::Footing footing)
+bool RejoinCoordinator::keep(node::Footing footing)
 {
     const auto kept = store({footing, m_footing.lineage, m_footing.without});
     m_whyNotKept = kept ? "" : kept.error().text();
@@ -338,7 +338,7 @@ bool Comeback::keep(node::Footing footing)
 }
 
 /// The mark stays, because after a restart the node would not know what it had committed.
-void Comeback::stepAside(const std::string& why)
+void RejoinCoordinator::stepAside(const std::string& why)
 {
     if (!m_whyAside.empty() || !m_host->checkFiles()) {
         return;
@@ -353,14 +353,14 @@ void Comeback::stepAside(const std::string& why)
     }
 }
 
-std::string Comeback::nameOf(NodeId node) const
+std::string RejoinCoordinator::nameOf(NodeId node) const
 {
     const auto& members = m_membership->members;
     const auto found = std::ranges::find(members, node, &MemberAddress::id);
     return found == members.end() ? fmt::format("node {}", node.value) : found->name;
 }
 
-std::string Comeback::whyWaiting() const
+std::string RejoinCoordinator::whyWaiting() const
 {
     std::string peers;
     for (const auto peer : m_opening.waitsFor) {
@@ -388,7 +388,7 @@ std::string Comeback::whyWaiting() const
                        m_opening.why.empty() ? "the data of " : m_opening.why + ": ", peers);
 }
 
-void Comeback::addPeerAlarms(NodeStatus& status) const
+void RejoinCoordinator::addPeerAlarms(NodeStatus& status) const
 {
     for (const auto& member : m_membership->members) {
         if (std::ranges::count(m_membership->roster.removed, member.id) != 0) {
@@ -413,7 +413,7 @@ void Comeback::addPeerAlarms(NodeStatus& status) const
     }
 }
 
-void Comeback::addTo(NodeStatus& status) const
+void RejoinCoordinator::addTo(NodeStatus& status) const
 {
     const auto footing = m_footing.footing;
     if (m_host->isAside()) {

@@ -34,10 +34,10 @@ const node::Rescue* watchfulRescue(const node::Protocol&, const node::Setup&);
 /// Brings a node back whose data an operator has replaced, restored or declared the only one, by
 /// the rules of its protocol. It also tells the peers what they need for that, and keeps data of
 /// different lineages and histories apart.
-class Comeback
+class RejoinCoordinator
 {
 public:
-    static Result<std::unique_ptr<Comeback>> open(Filesystem&, const Storage&, const node::Setup&,
+    static Result<std::unique_ptr<RejoinCoordinator>> open(Filesystem&, const Storage&, const node::Setup&,
                                                   NodeId self, std::uint64_t boot, Log);
 
     /// Called when dataReport() has news that must reach each peer before the next message.
@@ -87,7 +87,7 @@ public:
     void addTo(NodeStatus&) const;
 
 private:
-    Comeback(Filesystem&, const Storage&, PeerNews, Log);
+    RejoinCoordinator(Filesystem&, const Storage&, PeerNews, Log);
 
     void advance();
     void passOn(const std::vector<NodeId>& replaced);

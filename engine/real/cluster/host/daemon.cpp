@@ -87,14 +87,14 @@ public:
         m_belongs.boot = randomSeed();
         m_belongs.durable = (*storage)->durable();
         m_belongs.exchanged = messageShapes(m_plan.protocol->card());
-        auto comeback =
-            Comeback::open(files, **storage, *m_plan.setup, m_plan.self, m_belongs.boot, m_log);
-        if (!comeback) {
-            return comeback.error();
+        auto rejoin =
+            RejoinCoordinator::open(files, **storage, *m_plan.setup, m_plan.self, m_belongs.boot, m_log);
+        if (!rejoin) {
+            return rejoin.error();
         }
-        m_comeback = std::move(*comeback);
+        m_rejoinCoordinator = std::move(*rejoin);
         auto fits = checkMembers(files, m_plan.directory, *m_plan.protocol, m_plan.setup,
-                                 m_plan.self, m_comeback->guard().peers());
+                                 m_plan.self, m_rejoinCoordinator->guard().peers());
         fits = fits ? checkParameters(files, m_plan.directory, *m_plan.protocol, *m_plan.setup,
                                       (*storage)->disk())
                     : fits;
@@ -120,23 +120,23 @@ public:
             }
         });
         m_peerGatekeeper->whyOtherData = [this](const MemberAddress& peer, const Hello& hello) {
-            return m_comeback->whyOtherData(peer.name, hello);
+            return m_rejoinCoordinator->whyOtherData(peer.name, hello);
         };
         // Earlier releases do not say which boot answers.
         m_peerGatekeeper->isAtItsAddress = [this](const Hello& hello) {
             return !hello.origin || m_peers->bootOf(hello.from) == hello.belongs.boot;
         };
         m_peerGatekeeper->onMet = [this](const MemberAddress&, const Hello& hello) {
-            m_comeback->meet(hello);
+            m_rejoinCoordinator->meet(hello);
             m_replicas.meet(hello.from, m_host->node());
         };
-        m_peerGatekeeper->presence = [this] { return m_comeback->presence(); };
+        m_peerGatekeeper->presence = [this] { return m_rejoinCoordinator->presence(); };
         m_peerGatekeeper->onDataReport = [this](NodeId peer, BytesView dataReport) {
-            const auto rest = m_comeback->hear(peer, dataReport);
+            const auto rest = m_rejoinCoordinator->hear(peer, dataReport);
             return rest ? m_replicas.hear(*m_plan.setup->member(peer), *rest) : rest.error();
         };
         m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
-            m_comeback->hearDurable(peer, report.durable);
+            m_rejoinCoordinator->hearDurable(peer, report.durable);
             const bool isRemoved = std::ranges::count(m_stored.removed, peer) != 0;
             m_host->setPeerReport(peer, isRemoved ? PeerReport{} : report);
         };
@@ -162,15 +162,15 @@ public:
         plan.hello.from = m_plan.self;
         plan.hello.incarnation = m_incarnation;
         plan.hello.belongs = m_belongs;
-        plan.hello.ancestry = m_comeback->guard().newestBoots();
-        plan.knownDisks = [this] { return m_comeback->knownDisks(); };
+        plan.hello.ancestry = m_rejoinCoordinator->guard().newestBoots();
+        plan.knownDisks = [this] { return m_rejoinCoordinator->knownDisks(); };
         plan.report = [this] { return m_host->report(); };
-        plan.origin = [this] { return m_comeback->origin(); };
-        plan.dataReport = [this] { return m_comeback->dataReport(m_replicas.digests()); };
+        plan.origin = [this] { return m_rejoinCoordinator->origin(); };
+        plan.dataReport = [this] { return m_rejoinCoordinator->dataReport(m_replicas.digests()); };
         plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
                                  const std::string& why) {
             const auto since =
-                code == Rejection::Data ? m_comeback->whatItDidWithout(peer.id) : std::string();
+                code == Rejection::Data ? m_rejoinCoordinator->whatItDidWithout(peer.id) : std::string();
             exclude(code, peer.name + " does not accept this node: " + why + since);
         };
         plan.members = identity.members;
@@ -182,7 +182,7 @@ public:
             m_executor, std::move(plan),
             [this](NodeId peer, bool up, const std::string& why) {
                 if (up) {
-                    m_comeback->acceptedBy(peer);
+                    m_rejoinCoordinator->acceptedBy(peer);
                 }
                 m_returns.insert_or_assign(peer,
                                            m_returns.contains(peer) ? steadyNow() : Instant{});
@@ -196,15 +196,15 @@ public:
         m_controlGatekeeper.onExplorer = [this] { flushSoon(); };
         m_peers->start();
         adopt(Roster(m_stored));
-        m_comeback->onNews = [this] { m_peers->announce(); };
-        m_comeback->onLineage = [this] {
+        m_rejoinCoordinator->onNews = [this] { m_peers->announce(); };
+        m_rejoinCoordinator->onLineage = [this] {
             boost::asio::post(m_executor, [weak = weak_from_this()] {
                 if (const auto self = weak.lock()) {
                     self->m_peerGatekeeper->closeAll("it has joined the cluster: connect again");
                 }
             });
         };
-        m_comeback->begin(*m_host, m_membership);
+        m_rejoinCoordinator->begin(*m_host, m_membership);
         openGates();
         flushSoon();
         reportRegularly();
@@ -226,8 +226,8 @@ public:
         m_flushing.cancel();
         m_reporting.cancel();
         m_metrics.reset();
-        for (const auto peer : m_comeback->guard().peers()) {
-            m_comeback->hearDurable(peer, 0); // stores what is left to store
+        for (const auto peer : m_rejoinCoordinator->guard().peers()) {
+            m_rejoinCoordinator->hearDurable(peer, 0); // stores what is left to store
         }
     }
 
@@ -364,14 +364,14 @@ private:
         m_replicas.tick(m_host->node(), betweenReports);
         const auto why = m_replicas.whyOutvoted(m_host->node());
         if (!why.empty() && watchfulRescue(*m_plan.protocol, *m_plan.setup) != nullptr) {
-            m_comeback->stepAside(why);
+            m_rejoinCoordinator->stepAside(why);
         }
     }
 
     void reportRegularly()
     {
         checkData();
-        m_comeback->retry();
+        m_rejoinCoordinator->retry();
         m_peers->reportToAll();
         if (m_recentCommits.size() > reportsInStall) {
             m_recentCommits.pop_front();
@@ -455,7 +455,7 @@ private:
     Log m_log;
     std::uint64_t m_incarnation = 0;
     SenderIdentity m_belongs;
-    std::unique_ptr<Comeback> m_comeback;
+    std::unique_ptr<RejoinCoordinator> m_rejoinCoordinator;
     ReplicaCheck m_replicas;
     CardAlarms m_alarms;
     Membership m_membership;
@@ -573,7 +573,7 @@ NodeStatus Daemon::Inside::status() const
         }
     }
     m_replicas.addTo(status, m_host->node());
-    m_comeback->addTo(status);
+    m_rejoinCoordinator->addTo(status);
     describeHost(*m_host, status);
     m_alarms.addTo(status);
     if (m_plan.tls) {

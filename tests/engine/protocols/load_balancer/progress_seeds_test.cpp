@@ -9,7 +9,7 @@ namespace {
 
 /// A balancer or a backend serves again when a request of the load has succeeded through it. The
 /// clients of an agent may have left for good, so it gets a fresh one.
-bool servesRequests(const test::Comeback& back)
+bool servesRequests(const test::Rejoin& back)
 {
     const auto& machine = back.machine<LoadBalancer>(back.node);
     return machine.tier() == Tier::Agents

@@ -8,7 +8,7 @@ namespace {
 
 /// A router serves again when it answers a scan of all rows, a storage node when it has a part in
 /// one, and the map service when it answers an operator.
-bool takesPartAgain(const test::Comeback& back)
+bool takesPartAgain(const test::Rejoin& back)
 {
     const auto role = back.machine<Partitioning>(back.node).role();
     if (role == Role::MapService) {

@@ -16,7 +16,7 @@ test::ProgressPlan progressPlan(std::string parameters)
         .parameters = std::move(parameters),
         .requests = {node::makePayload<Request>(kv::Put{"x", "1"}),
                      node::makePayload<Request>(kv::Get{"x"})},
-        .servesAgain = [](const test::Comeback& back) { return back.hasPassedAll("lastApplied"); },
+        .servesAgain = [](const test::Rejoin& back) { return back.hasPassedAll("lastApplied"); },
         .answeredWithin = 5s,
     };
 }
@@ -41,7 +41,7 @@ TEST(PaxosProgress, ASingleDecree)
     auto plan = progressPlan("mode=single");
     const auto proposal = node::makePayload<Request>(Propose{"blue"});
     plan.requests = {proposal};
-    plan.servesAgain = [&](const test::Comeback& back) {
+    plan.servesAgain = [&](const test::Rejoin& back) {
         return back.replyOf(back.node, proposal) != nullptr;
     };
     test::checkProgress(plan, 30);

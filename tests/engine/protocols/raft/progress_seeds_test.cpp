@@ -16,7 +16,7 @@ test::ProgressPlan progressPlan(std::string parameters)
         .parameters = std::move(parameters),
         .requests = {node::makePayload<Request>(kv::Put{"x", "1"}),
                      node::makePayload<Request>(kv::Get{"x"})},
-        .servesAgain = [](const test::Comeback& back) { return back.hasPassedAll("lastApplied"); },
+        .servesAgain = [](const test::Rejoin& back) { return back.hasPassedAll("lastApplied"); },
         .answeredWithin = 5s,
     };
 }

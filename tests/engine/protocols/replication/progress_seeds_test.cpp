@@ -9,12 +9,12 @@ namespace {
 
 /// A replica serves again when it is in the view and executes writes that came after its restart;
 /// the monitor when such writes are executed under its leases.
-bool isBackInTheView(const test::Comeback& back)
+bool isBackInTheView(const test::Rejoin& back)
 {
     const auto& monitor = back.machine<Replication>(back.now.sights().back().id);
     const auto replica = back.node == monitor.self() ? monitor.view().front() : back.node;
     return monitor.view().has(replica) && back.machine<Replication>(replica).view().has(replica)
-        && test::Comeback{back.then, back.now, replica}.hasPassedAll("applied");
+        && test::Rejoin{back.then, back.now, replica}.hasPassedAll("applied");
 }
 
 test::ProgressPlan progressPlan(const std::string& parameters)
@@ -79,7 +79,7 @@ TEST(ReplicationProgress, TheCheckFindsABackupThatIsNeverAdmitted)
 TEST(ReplicationProgress, Quorums)
 {
     auto plan = progressPlan("nodes=5 strategy=quorum versions=lastWriterWins");
-    plan.servesAgain = [write = plan.requests.front()](const test::Comeback& back) {
+    plan.servesAgain = [write = plan.requests.front()](const test::Rejoin& back) {
         return back.replyOf(back.node, write) != nullptr;
     };
     test::checkProgress(plan, 8);

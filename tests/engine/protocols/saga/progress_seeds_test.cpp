@@ -25,7 +25,7 @@ test::ProgressPlan progressPlan(const std::string& parameters)
         .requests = {start, node::makePayload<Request>(Get{"y"})},
         .succeeded = isNoFailedSaga,
         .servesAgain =
-            [start](const test::Comeback& back) {
+            [start](const test::Rejoin& back) {
                 const auto reply = back.replyOf(NodeId(1), start);
                 return reply && isNoFailedSaga(*reply);
             },

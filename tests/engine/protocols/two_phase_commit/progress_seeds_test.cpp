@@ -26,7 +26,7 @@ test::ProgressPlan progressPlan(std::string parameters)
                      node::makePayload<Request>(Read{"c"})},
         .succeeded = isCommit,
         .servesAgain =
-            [everywhere](const test::Comeback& back) {
+            [everywhere](const test::Rejoin& back) {
                 const auto reply = back.replyOf(NodeId(1), everywhere);
                 return reply && isCommit(*reply);
             },
@@ -63,7 +63,7 @@ TEST(TwoPhaseCommitProgress, ThreePhasesUnderCrashes)
 TEST(TwoPhaseCommitProgress, AClientWaitsForItsOwnCoordinator)
 {
     auto plan = progressPlan("coordinators=2");
-    plan.servesAgain = [](const test::Comeback&) { return true; };
+    plan.servesAgain = [](const test::Rejoin&) { return true; };
     EXPECT_THAT(test::findStall(plan, 60).value_or(""),
                 testing::HasSubstr("which serves a fresh client"));
 }

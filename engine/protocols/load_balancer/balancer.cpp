@@ -61,10 +61,10 @@ void Balancer::start(const Moment& moment, const Durable& disk, Out& out)
 
 void Balancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out& out)
 {
-    const bool known = std::any_of(m_errands.begin(), m_errands.end(), [&](const auto& each) {
-        const auto& errand = each.second;
-        return errand.request == ask.request && errand.attempt == ask.attempt
-            && errand.agent == from;
+    const bool known = std::any_of(m_forwarded.begin(), m_forwarded.end(), [&](const auto& each) {
+        const auto& job = each.second;
+        return job.request == ask.request && job.attempt == ask.attempt
+            && job.agent == from;
     });
     if (known) {
         out.ignoresBecause("it has this request already");
@@ -83,7 +83,7 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out&
     }
     const Ticket ticket = m_boot << bootBits | ++m_serial;
     auto& upstream = m_backends[backend];
-    m_errands[ticket] = {from, ask.request, ask.attempt, backend, moment.now, upstream.turn};
+    m_forwarded[ticket] = {from, ask.request, ask.attempt, backend, moment.now, upstream.turn};
     ++upstream.inFlight;
     ++upstream.sinceReport;
     Picker(m_node).countPick(backend);
@@ -100,15 +100,15 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Response& resp
     if (response.outcome == Outcome::Served) {
         Health(m_node).countServed(moment, from, response.report);
     }
-    const auto errand = m_errands.find(response.ticket);
-    if (errand != m_errands.end()) {
-        const auto subject = subjects::attempt(errand->second);
+    const auto job = m_forwarded.find(response.ticket);
+    if (job != m_forwarded.end()) {
+        const auto subject = subjects::attempt(job->second);
         out.ends(subject);
         if (response.outcome != Outcome::Served) {
             out.learns(subject, "", subjects::job({response.ticket, self()}));
         }
-        out.applies("relays", errand->second.agent);
-        settle(moment, errand, response.outcome, out);
+        out.applies("relays", job->second.agent);
+        settle(moment, job, response.outcome, out);
     } else {
         out.applies("dropsLateAnswer");
         out.ignoresBecause("it waits for this answer no longer");
@@ -117,42 +117,42 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Response& resp
 
 void Balancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& out)
 {
-    const auto errand = m_errands.find(ticket);
-    out.applies("timesOutBackend", errand->second.backend, errand->second.agent);
+    const auto job = m_forwarded.find(ticket);
+    out.applies("timesOutBackend", job->second.backend, job->second.agent);
     if (parameters().cancels) {
-        out.send(errand->second.backend, Withdraw{ticket});
+        out.send(job->second.backend, Withdraw{ticket});
     }
-    out.givesUp(subjects::attempt(errand->second));
-    settle(moment, errand, Outcome::TimedOut, out);
+    out.givesUp(subjects::attempt(job->second));
+    settle(moment, job, Outcome::TimedOut, out);
 }
 
-void Balancer::settle(const Moment& moment, LoadBalancer::Errands::const_iterator place,
+void Balancer::settle(const Moment& moment, LoadBalancer::Jobs::const_iterator place,
                       Outcome outcome, Out& out)
 {
-    const auto [ticket, errand] = *place;
-    m_errands.erase(place);
+    const auto [ticket, job] = *place;
+    m_forwarded.erase(place);
     out.disarm(Timer::Upstream, ticket);
-    --m_backends[errand.backend].inFlight;
+    --m_backends[job.backend].inFlight;
     ++(outcome == Outcome::Served ? m_served : m_failed);
-    out.send(errand.agent, Relay{errand.request, errand.attempt, outcome, errand.backend});
+    out.send(job.agent, Relay{job.request, job.attempt, outcome, job.backend});
     if (outcome != Outcome::Served) {
-        explainFailure(outcome, errand.backend, m_plan, out);
-        penalise(moment, errand, ticket, out);
+        explainFailure(outcome, job.backend, m_plan, out);
+        penalise(moment, job, ticket, out);
     }
-    Health(m_node).judgeOutcome(moment, errand, outcome, out);
+    Health(m_node).judgeOutcome(moment, job, outcome, out);
 }
 
 /// A failure counts as an open request for as long as a timeout would take. Otherwise a backend
 /// that fails at once looks idle and gets all requests.
-void Balancer::penalise(const Moment& moment, const Errand& errand, Ticket ticket, Out& out)
+void Balancer::penalise(const Moment& moment, const Errand& job, Ticket ticket, Out& out)
 {
-    const auto rest = errand.sentAt + parameters().upstreamTimeout - moment.now;
+    const auto rest = job.sentAt + parameters().upstreamTimeout - moment.now;
     if (rest <= Duration::zero() || makes(Mistake::FailuresLookIdle)) {
         return;
     }
-    out.applies("penalises", errand.backend);
-    ++m_backends[errand.backend].penalties;
-    const auto about = std::uint64_t{errand.backend.value} << 32 | (ticket & 0xFFFFFFFFU);
+    out.applies("penalises", job.backend);
+    ++m_backends[job.backend].penalties;
+    const auto about = std::uint64_t{job.backend.value} << 32 | (ticket & 0xFFFFFFFFU);
     out.arm(Timer::Penalty, std::min(rest, parameters().upstreamTimeout), about);
 }
 
@@ -166,27 +166,27 @@ void Balancer::endPenalty(std::uint64_t about, Out& out)
 /// The result is unknown, but it has taken at least this long.
 void Balancer::onMessage(const Moment& moment, NodeId from, const Cancel& cancel, Out& out)
 {
-    const auto place = std::find_if(m_errands.begin(), m_errands.end(), [&](const auto& each) {
-        const auto& errand = each.second;
-        return errand.agent == from && errand.request == cancel.request
-            && errand.attempt == cancel.attempt;
+    const auto place = std::find_if(m_forwarded.begin(), m_forwarded.end(), [&](const auto& each) {
+        const auto& job = each.second;
+        return job.agent == from && job.request == cancel.request
+            && job.attempt == cancel.attempt;
     });
-    if (place == m_errands.end()) {
+    if (place == m_forwarded.end()) {
         out.ignoresBecause("the attempt is over already");
         return;
     }
-    const auto [ticket, errand] = *place;
-    m_errands.erase(place);
+    const auto [ticket, task] = *place;
+    m_forwarded.erase(place);
     out.disarm(Timer::Upstream, ticket);
-    auto& upstream = m_backends[errand.backend];
+    auto& upstream = m_backends[task.backend];
     --upstream.inFlight;
-    const auto took = moment.now - errand.sentAt;
+    const auto took = moment.now - task.sentAt;
     if (took > Health(m_node).decayed(upstream, moment.now)) {
         Health(m_node).measure(moment, upstream, Outcome::Served, took);
     }
-    out.ends(subjects::attempt(errand));
-    out.applies("cancels", errand.backend);
-    out.send(errand.backend, Withdraw{ticket});
+    out.ends(subjects::attempt(task));
+    out.applies("cancels", task.backend);
+    out.send(task.backend, Withdraw{ticket});
 }
 
 /// Each backend is out, or has as many open requests as it may.
@@ -198,10 +198,10 @@ void Balancer::markNoBackend(node::Subject attempt, Out& out) const
     constexpr std::size_t maxRead = 8; // of the oldest open requests
     out.infers(attempt, "noBackend", subjects::shortage);
     NodeSet seen;
-    for (std::size_t i = 0; i < std::min(m_errands.size(), maxRead); ++i) {
-        const auto& errand = m_errands.nth(i)->second;
-        if (m_node.admits(errand.backend) && seen.insert(errand.backend).second) {
-            out.infers(attempt, "noBackend", subjects::attempt(errand));
+    for (std::size_t i = 0; i < std::min(m_forwarded.size(), maxRead); ++i) {
+        const auto& job = m_forwarded.nth(i)->second;
+        if (m_node.admits(job.backend) && seen.insert(job.backend).second) {
+            out.infers(attempt, "noBackend", subjects::attempt(job));
         }
     }
 }

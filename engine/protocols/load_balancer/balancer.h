@@ -18,7 +18,7 @@ public:
     void endPenalty(std::uint64_t about, Out&);
 
 private:
-    void settle(const Moment&, LoadBalancer::Errands::const_iterator place, Outcome, Out&);
+    void settle(const Moment&, LoadBalancer::Jobs::const_iterator place, Outcome, Out&);
     void penalise(const Moment&, const Errand&, Ticket, Out&);
     void markNoBackend(node::Subject attempt, Out&) const;
 
@@ -29,7 +29,7 @@ private:
     std::uint64_t& m_serial = m_node.m_serial;
     Configuration& m_configuration = m_node.m_configuration;
     PerNode<Upstream>& m_backends = m_node.m_backends;
-    LoadBalancer::Errands& m_errands = m_node.m_errands;
+    LoadBalancer::Jobs& m_forwarded = m_node.m_errands;
     std::uint64_t& m_round = m_node.m_round;
 };
 

@@ -113,12 +113,12 @@ void Health::countServed(const Moment& moment, NodeId backend, const Report& rep
     }
 }
 
-void Health::judgeOutcome(const Moment& moment, const Errand& errand, Outcome outcome, Out& out)
+void Health::judgeOutcome(const Moment& moment, const Errand& job, Outcome outcome, Out& out)
 {
-    const auto backend = errand.backend;
+    const auto backend = job.backend;
     auto& upstream = m_backends[backend];
-    measure(moment, upstream, outcome, std::max(moment.now - errand.sentAt, Duration::zero()));
-    if (upstream.ejected || errand.turn != upstream.turn) {
+    measure(moment, upstream, outcome, std::max(moment.now - job.sentAt, Duration::zero()));
+    if (upstream.ejected || job.turn != upstream.turn) {
         // It was sent before the backend was ejected, so it says nothing about the current state.
         return;
     }
@@ -129,7 +129,7 @@ void Health::judgeOutcome(const Moment& moment, const Errand& errand, Outcome ou
         out.applies("sparesBusy", backend);
     } else if (isFailure(outcome)) {
         ++upstream.failuresInRow;
-        considerEjection(moment, errand, out);
+        considerEjection(moment, job, out);
     }
 }
 

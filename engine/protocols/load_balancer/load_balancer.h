@@ -83,9 +83,9 @@ public:
     [[nodiscard]] std::uint64_t tokens() const { return m_tokens; }
 
     // Of a balancer.
-    using Errands = boost::container::flat_map<Ticket, Errand>;
+    using Jobs = boost::container::flat_map<Ticket, Errand>;
     [[nodiscard]] const PerNode<Upstream>& backends() const { return m_backends; }
-    [[nodiscard]] const Errands& errands() const { return m_errands; }
+    [[nodiscard]] const Jobs& forwardedRequests() const { return m_errands; }
     [[nodiscard]] const Configuration& configuration() const { return m_configuration; }
     [[nodiscard]] std::uint32_t weightOf(NodeId backend) const
     {
@@ -155,7 +155,7 @@ private:
 
     Configuration m_configuration{};
     PerNode<Upstream> m_backends{};
-    Errands m_errands{};
+    Jobs m_errands{};
     Turn m_turn{};
     std::uint64_t m_round = 0; ///< the number of probe rounds
     PerNode<std::uint64_t> m_known{}; ///< the version of each other balancer

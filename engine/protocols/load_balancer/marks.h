@@ -14,9 +14,9 @@ inline node::Subject attempt(NodeId agent, RequestId request, std::uint32_t numb
     return {"attempt", std::rotl(node::Subject(request).number, 14) ^ (agent.value << 7 | number)};
 }
 
-inline node::Subject attempt(const Errand& errand)
+inline node::Subject attempt(const Errand& job)
 {
-    return attempt(errand.agent, errand.request, errand.attempt);
+    return attempt(job.agent, job.request, job.attempt);
 }
 
 // On a balancer.

@@ -324,7 +324,7 @@ private:
         const auto ramp = rampOf(machine, *since);
         const auto maximum = static_cast<std::uint32_t>(ramp * machine.parameters().maxInFlight);
         const auto open =
-            std::count_if(machine.errands().begin(), machine.errands().end(),
+            std::count_if(machine.forwardedRequests().begin(), machine.forwardedRequests().end(),
                           [&](const auto& each) { return each.second.backend == backend; });
         if (open <= std::max(1U, maximum)) {
             return std::nullopt;
@@ -410,29 +410,29 @@ private:
     /// At the first observation, the balancer's state tells which requests are old.
     static void takeItsWord(const LoadBalancer& machine, Balancer& seen)
     {
-        for (const auto& [ticket, errand] : machine.errands()) {
-            const bool isOld = errand.turn != machine.backends().at(errand.backend).turn;
-            seen.sent[{errand.agent, errand.request, errand.attempt}] =
-                seen.backends[errand.backend].turn - (isOld ? 1 : 0);
+        for (const auto& [ticket, job] : machine.forwardedRequests()) {
+            const bool isOld = job.turn != machine.backends().at(job.backend).turn;
+            seen.sent[{job.agent, job.request, job.attempt}] =
+                seen.backends[job.backend].turn - (isOld ? 1 : 0);
         }
     }
 
     static void noteSent(const Step& step, Balancer& seen)
     {
-        const auto& errands = step.machine().errands();
+        const auto& jobs = step.machine().forwardedRequests();
         step.forEachSent<Forward>([&](NodeId to, const Forward& forward) {
-            const auto found = errands.find(forward.ticket);
-            if (found != errands.end()) {
-                const auto& errand = found->second;
-                seen.sent[{errand.agent, errand.request, errand.attempt}] = seen.backends[to].turn;
+            const auto found = jobs.find(forward.ticket);
+            if (found != jobs.end()) {
+                const auto& job = found->second;
+                seen.sent[{job.agent, job.request, job.attempt}] = seen.backends[to].turn;
             }
         });
-        if (seen.sent.size() <= 2 * errands.size() + 64) {
+        if (seen.sent.size() <= 2 * jobs.size() + 64) {
             return;
         }
         auto sent = std::exchange(seen.sent, {}); // Many attempts were cancelled.
-        for (const auto& [ticket, errand] : errands) {
-            const auto known = sent.extract({errand.agent, errand.request, errand.attempt});
+        for (const auto& [ticket, task] : jobs) {
+            const auto known = sent.extract({task.agent, task.request, task.attempt});
             if (!known.empty()) {
                 seen.sent.emplace(known.key(), known.mapped());
             }

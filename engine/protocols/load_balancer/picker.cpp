@@ -155,9 +155,9 @@ void Picker::leaveOutAvoided(const Ask& ask, Candidates& list) const
 {
     auto avoid = ask.avoid;
     if (ask.attempt > 1) {
-        for (const auto& [ticket, errand] : m_errands) {
-            if (errand.request == ask.request) {
-                avoid.insert(errand.backend);
+        for (const auto& [ticket, job] : m_forwarded) {
+            if (job.request == ask.request) {
+                avoid.insert(job.backend);
             }
         }
     }

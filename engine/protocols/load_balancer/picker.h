@@ -27,7 +27,7 @@ private:
     [[nodiscard]] std::uint64_t picks() const;
 
     PerNode<Upstream>& m_backends = m_node.m_backends;
-    const LoadBalancer::Errands& m_errands = m_node.m_errands;
+    const LoadBalancer::Jobs& m_forwarded = m_node.m_errands;
     Turn& m_turn = m_node.m_turn;
     std::shared_ptr<const std::pair<std::vector<NodeId>, MaglevTable>>& m_maglev = m_node.m_maglev;
 };

@@ -182,9 +182,9 @@ private:
     {
         const auto& machine = step.machine();
         PerNode<std::uint32_t> open;
-        if (machine.errands().size() > machine.parameters().maxInFlight) {
-            for (const auto& [ticket, errand] : machine.errands()) {
-                ++open[errand.backend];
+        if (machine.forwardedRequests().size() > machine.parameters().maxInFlight) {
+            for (const auto& [ticket, job] : machine.forwardedRequests()) {
+                ++open[job.backend];
             }
         }
         for (const auto& [backend, count] : open) {
@@ -195,7 +195,7 @@ private:
         }
         Verdict verdict;
         step.forEachSent<Forward>([&](NodeId to, const Forward& forward) {
-            if (!machine.errands().contains(forward.ticket)) {
+            if (!machine.forwardedRequests().contains(forward.ticket)) {
                 verdict = fmt::format("{} sends a request to {} and does not count it", step.name(),
                                       step.nameOf(to));
             }

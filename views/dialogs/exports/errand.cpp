@@ -75,7 +75,7 @@ Result<void> writeProduct(const Product& product, const common::theme::Theme& th
                              : common::theme::writePdf(path, size, pages);
 }
 
-Errand::Errand(Job job, QObject& parent, QObject& receiver,
+BackgroundJob::BackgroundJob(Job job, QObject& parent, QObject& receiver,
                std::function<void(const Result<Product>&)> done)
     : QObject(&parent)
     , m_done(std::move(done))
@@ -109,7 +109,7 @@ Errand::Errand(Job job, QObject& parent, QObject& receiver,
     });
 }
 
-Errand::~Errand()
+BackgroundJob::~BackgroundJob()
 {
     cancel();
     if (m_thread.joinable()) {

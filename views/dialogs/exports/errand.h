@@ -38,13 +38,13 @@ Result<void> writeProduct(const Product& product, const common::theme::Theme& th
 
 /// A job on its own thread. It deletes itself when it is done, and only its parent ever waits for
 /// it. So a dialog closes at once, also in the middle of a long job.
-class Errand final : public QObject
+class BackgroundJob final : public QObject
 {
 public:
     /// The end of `receiver` cancels the job. `done` is not called then.
-    Errand(Job job, QObject& parent, QObject& receiver,
+    BackgroundJob(Job job, QObject& parent, QObject& receiver,
            std::function<void(const Result<Product>&)> done);
-    ~Errand() override;
+    ~BackgroundJob() override;
 
     void cancel() { m_cancelled = true; }
     [[nodiscard]] bool isCancelled() const { return m_cancelled; }

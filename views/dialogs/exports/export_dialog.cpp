@@ -74,7 +74,7 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
 
     m_tick.setInterval(50);
     connect(&m_tick, &QTimer::timeout, this,
-            [this] { m_progress->setValue(qRound(1000 * m_errand->share())); });
+            [this] { m_progress->setValue(qRound(1000 * m_runningJob->share())); });
     connect(m_what, &QListWidget::currentRowChanged, this, &ExportDialog::showOffer);
     // A click below the list would take the mark from the chosen offer.
     connect(
@@ -131,8 +131,8 @@ QWidget* ExportDialog::makeButtons()
     connect(m_write, &QPushButton::clicked, this, &ExportDialog::write);
     connect(m_copy, &QPushButton::clicked, this, &ExportDialog::copy);
     connect(cancel, &QPushButton::clicked, this, [this] {
-        if (m_errand != nullptr) {
-            m_errand->cancel();
+        if (m_runningJob != nullptr) {
+            m_runningJob->cancel();
         } else {
             close();
         }
@@ -331,12 +331,12 @@ void ExportDialog::begin(Job job, std::function<void(const Product&)> use)
 {
     say({});
     setBusy(true);
-    m_errand = new Errand(std::move(job), m_run, *this,
+    m_runningJob = new BackgroundJob(std::move(job), m_run, *this,
                           [this, use = std::move(use)](const Result<Product>& product) {
                               setBusy(false);
                               const bool isWritten = product && product->pages.empty()
                                   && product->text.empty() && product->image.isNull();
-                              if (std::exchange(m_errand, nullptr)->isCancelled() && !isWritten) {
+                              if (std::exchange(m_runningJob, nullptr)->isCancelled() && !isWritten) {
                                   say(tr("Cancelled; nothing was written."));
                               } else if (product) {
                                   use(*product);

@@ -89,7 +89,7 @@ private:
     QPushButton* m_write = nullptr;
     QPushButton* m_copy = nullptr;
     QTimer m_tick;
-    Errand* m_errand = nullptr;
+    BackgroundJob* m_runningJob = nullptr;
 };
 
 } // namespace lightcone::dialogs::exports

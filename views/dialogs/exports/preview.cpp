@@ -43,8 +43,8 @@ Preview::Preview(const common::theme::Theme& theme, QObject& keeper, std::functi
 
 void Preview::invalidate()
 {
-    if (m_errand != nullptr) {
-        m_errand->cancel();
+    if (m_runningJob != nullptr) {
+        m_runningJob->cancel();
     }
     m_picture->setText(tr("Drawing the preview…"));
     m_text->clear();
@@ -71,14 +71,14 @@ void Preview::begin()
     if (!isVisible()) {
         return;
     }
-    auto job = m_errand == nullptr ? m_prepare() : Job();
+    auto job = m_runningJob == nullptr ? m_prepare() : Job();
     if (!job) {
         m_rest.start();
         return;
     }
-    m_errand = new Errand(painted(std::move(job), m_theme, pixelsAcross()), m_keeper, *this,
+    m_runningJob = new BackgroundJob(painted(std::move(job), m_theme, pixelsAcross()), m_keeper, *this,
                           [this](const Result<Product>& product) {
-                              if (!std::exchange(m_errand, nullptr)->isCancelled()) {
+                              if (!std::exchange(m_runningJob, nullptr)->isCancelled()) {
                                   present(product);
                               }
                           });

@@ -23,7 +23,7 @@ public:
 
     /// Forgets what it shows, and asks for a new job when the choice has come to rest.
     void invalidate();
-    [[nodiscard]] bool settled() const { return m_errand == nullptr && !m_rest.isActive(); }
+    [[nodiscard]] bool settled() const { return m_runningJob == nullptr && !m_rest.isActive(); }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -40,7 +40,7 @@ private:
     QLabel* m_picture;
     QPlainTextEdit* m_text;
     QTimer m_rest;
-    Errand* m_errand = nullptr;
+    BackgroundJob* m_runningJob = nullptr;
 };
 
 } // namespace lightcone::dialogs::exports

@@ -63,7 +63,7 @@ void FigureCommands::copy(const dialogs::exports::Format& format)
     }
     delete m_newest;
     m_newest = new QObject(this);
-    new dialogs::exports::Errand(
+    new dialogs::exports::BackgroundJob(
         dialogs::exports::painted(offer->prepare({format}), m_shared.theme), m_shared.run,
         *m_newest, [this](const Result<dialogs::exports::Product>& product) {
             if (product) {

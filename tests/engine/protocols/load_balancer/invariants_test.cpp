@@ -39,8 +39,8 @@ public:
     /// The ticket and the backend of the newest request that lb1 has forwarded.
     [[nodiscard]] std::pair<Ticket, std::uint32_t> newest() const
     {
-        const auto& [ticket, errand] = *at(balancerNode).errands().rbegin();
-        return {ticket, errand.backend.value};
+        const auto& [ticket, job] = *at(balancerNode).forwardedRequests().rbegin();
+        return {ticket, job.backend.value};
     }
     void respond(Outcome outcome)
     {

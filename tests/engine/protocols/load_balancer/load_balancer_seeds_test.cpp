@@ -138,8 +138,8 @@ std::optional<std::string> everyRequestHasEnded(const sim::World& world,
                 return machine.plan().nameOf(sight.id) + " has a request open that is overdue";
             }
         }
-        for (const auto& [ticket, errand] : machine.errands()) {
-            if (machine.asOf() - errand.sentAt > 2 * machine.parameters().upstreamTimeout) {
+        for (const auto& [ticket, job] : machine.forwardedRequests()) {
+            if (machine.asOf() - job.sentAt > 2 * machine.parameters().upstreamTimeout) {
                 return machine.plan().nameOf(sight.id) + " waits for an answer that is overdue";
             }
         }

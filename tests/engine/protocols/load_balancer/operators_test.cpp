@@ -59,7 +59,7 @@ TEST(Operators, ADrainedBackendEndsWhatItHasAndGetsNothingNew)
         EXPECT_NE(balancer.ask(i), third);
     }
     EXPECT_EQ(balancer.upstream(third.value).inFlight, 1U);
-    balancer.receive(third.value, Response{balancer.machine().errands().begin()->first});
+    balancer.receive(third.value, Response{balancer.machine().forwardedRequests().begin()->first});
     EXPECT_EQ(balancer.sentTo<Relay>(1)->outcome, Outcome::Served);
     balancer.ask(Undrain{third});
     EXPECT_EQ(balancer.upstream(third.value).standing, Standing::SlowStart);

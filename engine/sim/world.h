@@ -293,7 +293,7 @@ private:
     [[nodiscard]] std::optional<std::uint32_t> findPacket(EventId name) const;
 
     // Queues and connections: world_links.cpp
-    faults::network::Fate transmit(Packet&);
+    faults::network::DeliveryOutcome transmit(Packet&);
     void occupy(Slot from, Slot to, Instant until);
     void dropUnsent(Slot, trace::Sink*);
     [[nodiscard]] std::vector<std::uint32_t> packetsOn(Slot from, Slot to) const;

@@ -9,7 +9,7 @@ namespace lightcone::sim {
 
 /// Sends a message where a bandwidth may apply. Its bytes stream through the sender's uplink and
 /// the link at the same time, so the later of the two decides.
-faults::network::Fate World::transmit(Packet& packet)
+faults::network::DeliveryOutcome World::transmit(Packet& packet)
 {
     const auto from = idOf(packet.from);
     const auto to = idOf(packet.to);
@@ -30,7 +30,7 @@ faults::network::Fate World::transmit(Packet& packet)
         occupy(packet.from, packet.from, packet.lastByte);
     }
     const auto linkFree = std::max(m_instant, m_network.queueEndOf(from, to));
-    const auto fate = m_network.send(from, to, packet.payload->name(), m_instant, bytes.size(),
+    const auto outcome = m_network.send(from, to, packet.payload->name(), m_instant, bytes.size(),
                                      packet.lastByte - m_instant);
     if (isNarrow) {
         const auto linkDone = m_network.queueEndOf(from, to);
@@ -41,7 +41,7 @@ faults::network::Fate World::transmit(Packet& packet)
             packet.lastByte = linkDone;
         }
     }
-    return fate;
+    return outcome;
 }
 
 void World::occupy(Slot from, Slot to, Instant until)

@@ -42,17 +42,17 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
         drop(*findPacket(name), DropReason::Down, sink);
         return name;
     }
-    const auto fate =
+    const auto outcome =
         settings().nodeBandwidth != faults::network::unlimited || m_network.isNarrow(from, to)
         ? transmit(packet)
         : m_network.send(from, to, packet.payload->name(), m_instant);
-    packet.due = fate.due;
-    packet.lost = fate.lost;
-    packet.heldBy = fate.heldBy;
+    packet.due = outcome.due;
+    packet.lost = outcome.lost;
+    packet.heldBy = outcome.heldBy;
     if (sink != nullptr && packet.channel != Channel::Message) {
         markWaits(packet, name, *sink);
     }
-    if (fate.twice) {
+    if (outcome.twice) {
         duplicate(packet, sink);
     }
     launch(std::move(packet));

@@ -12,18 +12,18 @@ constexpr std::string_view lateRecordNote =
 
 /// The detail of the Drop that ends such a message, and its word in exports and queries. It is no
 /// DropReason, because those are part of the wire.
-constexpr std::uint8_t unknownFate = 255;
-constexpr std::string_view unknownFateWord = "unknown";
+constexpr std::uint8_t unknownDelivery = 255;
+constexpr std::string_view unknownDeliveryWord = "unknown";
 
-constexpr bool hasUnknownFate(const Event& event)
+constexpr bool isDeliveryUnknown(const Event& event)
 {
-    return event.kind == Kind::Drop && event.detail == unknownFate;
+    return event.kind == Kind::Drop && event.detail == unknownDelivery;
 }
 
 /// Whether the event ends a message that is known not to have arrived.
 constexpr bool isLostMessage(const Event& event)
 {
-    return event.kind == Kind::Drop && event.detail != unknownFate;
+    return event.kind == Kind::Drop && event.detail != unknownDelivery;
 }
 
 /// In a run of real nodes: whether it is a message that only its receiver has reported. Its sender

@@ -129,8 +129,8 @@ void printRequestStory(const explain::episodes::RequestStory& story, const trace
         if (row.kind != Row::Kind::Wait) {
             lines.push_back(fmt::format("{:>9}  {}{}{}{}", fmt::format("#{}", row.event.value), who,
                                         textOf(row),
-                                        row.fate == Row::Fate::Lost           ? " (lost)"
-                                            : row.fate == Row::Fate::UnderWay ? " (in flight)"
+                                        row.outcome == Row::DeliveryOutcome::Lost           ? " (lost)"
+                                            : row.outcome == Row::DeliveryOutcome::UnderWay ? " (in flight)"
                                                                               : "",
                                         row.isGuess ? " (inferred)" : ""));
         }
@@ -198,7 +198,7 @@ std::vector<analysis::checkers::Verdict> failuresOfLines(const session::Recordin
 }
 
 /// A story is misread by somebody who believes that the scenario ran as it is written.
-void printFateOfLines(const session::Recording& recording)
+void printLineOutcomes(const session::Recording& recording)
 {
     const auto remarks = remarksOnLines(recording);
     const auto failures = failuresOfLines(recording);
@@ -258,7 +258,7 @@ int explain(const Words& arguments)
         std::cout << readable(json);
     } else {
         printStory(story, outline, tableOf, trace->about(), given.has("all"));
-        printFateOfLines(recording);
+        printLineOutcomes(recording);
     }
     return report.finish(statusOf(recording));
 }

@@ -44,7 +44,7 @@ Datum detailOf(const std::string_view name, const trace::Event& event)
         if (kind == Kind::Drop && event.detail == trace::droppedByOverflow) {
             return wordDatum(trace::overflowWord);
         }
-        return trace::hasUnknownFate(event) ? wordDatum(trace::unknownFateWord)
+        return trace::isDeliveryUnknown(event) ? wordDatum(trace::unknownDeliveryWord)
             : kind == Kind::Drop            ? enumeratorDatum<trace::DropReason>(event.detail)
             : kind == Kind::Crash           ? enumeratorDatum<trace::CrashReason>(event.detail)
                                             : Datum{};

@@ -117,7 +117,7 @@ std::vector<std::string> wordsOf(std::string_view attribute, const node::Card& c
         addNames<trace::Kind>(words);
     } else if (attribute == "reason") {
         addNames<trace::DropReason>(words);
-        words.emplace_back(trace::unknownFateWord);
+        words.emplace_back(trace::unknownDeliveryWord);
         words.emplace_back(trace::unsentWord);
         words.emplace_back(trace::overflowWord);
         addNames<trace::CrashReason>(words);

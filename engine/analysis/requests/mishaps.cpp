@@ -78,7 +78,7 @@ void Mishaps::see(EventId id, const trace::Event& event)
         seeSend(id, event);
     } else if (event.kind == Kind::Deliver && event.cause) {
         seeDeliver(event);
-    } else if (trace::hasUnknownFate(event)) {
+    } else if (trace::isDeliveryUnknown(event)) {
         m_links[{event.node, event.peer}][event.tag].underWay.erase(event.cause);
     } else if (event.kind == Kind::Drop && event.cause) {
         seeDrop(id, event);

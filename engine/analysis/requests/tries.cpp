@@ -62,7 +62,7 @@ struct Walk::Try
         return found != exchange.end() ? *found : EventId{};
     }
 
-    [[nodiscard]] EventId fateOf(EventId send, trace::Kind kind) const
+    [[nodiscard]] EventId deliveryOutcomeOf(EventId send, trace::Kind kind) const
     {
         return first(kind,
                      [&](EventId id, const trace::Event&) { return sendOf(trace, id) == send; });
@@ -184,7 +184,7 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
                 {Leg::Kind::Silence, client, each.asked(), send,
                  causeOf(m_in.mishaps.whyDropped(drop))});
     };
-    const auto arrival = each.fateOf(each.sent, Kind::Deliver);
+    const auto arrival = each.deliveryOutcomeOf(each.sent, Kind::Deliver);
     const auto sent = each.answer ? sendOf(trace, each.answer)
         : !arrival                ? EventId{}
                    : each.first(Kind::Send, [&](EventId id, const trace::Event& event) {
@@ -194,13 +194,13 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
                      });
     path.home = each.asked();
     if (sent) {
-        if (const auto drop = each.answer ? EventId{} : each.fateOf(sent, Kind::Drop)) {
+        if (const auto drop = each.answer ? EventId{} : each.deliveryOutcomeOf(sent, Kind::Drop)) {
             silence(sent, drop);
         }
         followAnswer(way, each, sent, path);
     } else if (arrival) {
         followRequest(way, each, arrival, {}, path);
-    } else if (const auto drop = each.fateOf(each.sent, Kind::Drop);
+    } else if (const auto drop = each.deliveryOutcomeOf(each.sent, Kind::Drop);
                drop && trace[drop].at <= way.reached) {
         silence(each.sent, drop);
     } else if (m_in.seesCauses && trace[each.sent].kind == Kind::Send) {
@@ -250,7 +250,7 @@ void Walk::followHolder(Way& way, const Try& each, NodeId holder)
 void Walk::followAnswer(Way& way, const Try& each, EventId sent, Path& path)
 {
     const auto& send = m_in.trace[sent];
-    travel(way, sent, each.fateOf(sent, trace::Kind::Deliver));
+    travel(way, sent, each.deliveryOutcomeOf(sent, trace::Kind::Deliver));
     const auto step = m_in.seesCauses ? send.cause : EventId{};
     if (step) {
         waitForDisk(way, sent);

@@ -265,7 +265,7 @@ const Network::ActiveRule* Network::ruleFor(NodeId from, NodeId to, std::string_
 }
 
 // The order of the draws is part of every simulated run: rule, loss, duplicate, order, latency.
-Fate Network::send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes,
+DeliveryOutcome Network::send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes,
                    Duration handOver)
 {
     auto& [dice, lastArrival, queueEnd, queuedAt, closedUntil] = trafficOn(from, to);
@@ -273,36 +273,36 @@ Fate Network::send(NodeId from, NodeId to, std::string_view type, Instant now, s
     const auto does = [active](RuleAction action) {
         return active != nullptr && active->rule.action == action;
     };
-    Fate fate{{}, now, does(RuleAction::Hold) ? active->id : 0, does(RuleAction::Duplicate)};
+    DeliveryOutcome outcome{{}, now, does(RuleAction::Hold) ? active->id : 0, does(RuleAction::Duplicate)};
     if (from != to) {
         const auto how = model(from, to);
         const bool closed = now < closedUntil;
         if (dice.chance(how.loss) || closed) {
-            fate.lost = trace::DropReason::Loss;
+            outcome.lost = trace::DropReason::Loss;
         }
         if (how.bandwidth != unlimited && !closed) {
             const auto waits = std::max(queueEnd - now, Duration::zero());
             const auto takes =
                 1e9 * static_cast<double>(bytes) / static_cast<double>(how.bandwidth);
-            fate.due = queueEnd = now + queueTime(static_cast<double>(waits.count()) + takes);
+            outcome.due = queueEnd = now + queueTime(static_cast<double>(waits.count()) + takes);
             queuedAt = how.bandwidth;
         }
-        fate.due = std::max(fate.due, now + handOver);
-        fate.twice = fate.twice || dice.chance(how.duplicate);
+        outcome.due = std::max(outcome.due, now + handOver);
+        outcome.twice = outcome.twice || dice.chance(how.duplicate);
         const bool reordered = dice.chance(how.reorder);
-        fate.due += how.latency.draw(dice) + distance(from, to);
+        outcome.due += how.latency.draw(dice) + distance(from, to);
         if (reordered) {
-            fate.due += dice.between(Duration::zero(), how.reorderBy);
+            outcome.due += dice.between(Duration::zero(), how.reorderBy);
         } else if (m_kind == Kind::Closed) {
-            fate.due = lastArrival = std::max(fate.due, lastArrival);
+            outcome.due = lastArrival = std::max(outcome.due, lastArrival);
         }
     }
     if (does(RuleAction::Drop)) {
-        fate.lost = trace::DropReason::Rule;
+        outcome.lost = trace::DropReason::Rule;
     } else if (does(RuleAction::Delay)) {
-        fate.due += active->rule.delay;
+        outcome.due += active->rule.delay;
     }
-    return fate;
+    return outcome;
 }
 
 Instant Network::Requeued::moved(Instant planned) const

@@ -24,7 +24,7 @@ using NetworkFault =
 Duration queueTime(double nanoseconds);
 
 /// What the network does to one message. Cuts are not part of it: ask when the message arrives.
-struct Fate
+struct DeliveryOutcome
 {
     std::optional<trace::DropReason> lost{};
     Instant due{};
@@ -91,7 +91,7 @@ public:
 
     /// Decides the fate of a message of that type that is sent now. Its size matters only if the
     /// link isNarrow(). Its sender needs `handOver` to pass the last byte to the link.
-    Fate send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes = 0,
+    DeliveryOutcome send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes = 0,
               Duration handOver = {});
 
     /// When the last byte that was sent on a narrow link leaves.

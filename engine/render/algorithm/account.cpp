@@ -69,7 +69,7 @@ public:
         const auto send = originalOf(message);
         m_made.title = messageText(message);
         add({Part::Lead, {}, meaningOf(send)});
-        addFate(message);
+        addDeliveryOutcome(message);
         if (const auto step = stepBehind(m_trace, send); step && m_sees.seesCauses) {
             addWholeDeed(Part::Sent, step);
         }
@@ -511,30 +511,30 @@ private:
                    {{"from", name(drop.node)}, {"to", name(drop.peer)}});
     }
 
-    void addFate(EventId message)
+    void addDeliveryOutcome(EventId message)
     {
         bool hasEnded = false;
         for (const auto id : effectsOf(message)) {
             const auto& event = m_trace[id];
             if (event.kind == Is::Duplicate) {
-                add({Part::Fate, say("The message was duplicated."), {}, Link::Message, id});
+                add({Part::DeliveryOutcome, say("The message was duplicated."), {}, Link::Message, id});
             } else if (event.kind == Is::Drop && !std::exchange(hasEnded, true)) {
-                add({Part::Fate, lossOf(event), {}, Link::Event, id});
+                add({Part::DeliveryOutcome, lossOf(event), {}, Link::Event, id});
             } else if (event.kind == Is::Deliver && !std::exchange(hasEnded, true)) {
-                add({Part::Fate,
+                add({Part::DeliveryOutcome,
                      {},
                      say(m_sees.seesTimes ? "The message reached {to} after {time}."
                                           : "The message reached {to}.",
                          {{"to", name(event.node)}, {"time", timeBetween(message, id)}})});
-                addStops(Part::Fate, id);
+                addStops(Part::DeliveryOutcome, id);
                 if (trace::isStep(event) && m_sees.seesCauses) {
-                    addDeed(Part::Fate, id);
-                    addEffects(Part::Fate, id);
+                    addDeed(Part::DeliveryOutcome, id);
+                    addEffects(Part::DeliveryOutcome, id);
                 }
             }
         }
         if (!hasEnded) {
-            add({Part::Fate, {}, say(whereIs(message), {{"to", name(m_trace[message].peer)}})});
+            add({Part::DeliveryOutcome, {}, say(whereIs(message), {{"to", name(m_trace[message].peer)}})});
         }
     }
 

@@ -20,7 +20,7 @@ struct Account
         Trigger,
         Changed, ///< `head` is a field
         Then,
-        Fate,
+        DeliveryOutcome,
         Sent,
         Role, ///< the step that gave the node its role
         Last,

@@ -72,9 +72,9 @@ struct PastDisk
     EventId synced{};
     bool crashes = false;
 
-    [[nodiscard]] WriteFate fateOf(EventId write) const
+    [[nodiscard]] WriteStatus writeStatusOf(EventId write) const
     {
-        return write <= synced ? WriteFate::OnDisk : crashes ? WriteFate::Lost : WriteFate::Writing;
+        return write <= synced ? WriteStatus::OnDisk : crashes ? WriteStatus::Lost : WriteStatus::Writing;
     }
 };
 
@@ -123,7 +123,7 @@ PastEvents pastEventsOf(const Sheet& sheet, std::initializer_list<std::string_vi
                 const bool writes = event.kind == Kind::Write;
                 past.events.push_back(
                     {id, event.kind, event.node, event.peer, pattern.meaning, std::move(value),
-                     writes ? disks[event.node].fateOf(id) : WriteFate::Unknown,
+                     writes ? disks[event.node].writeStatusOf(id) : WriteStatus::Unknown,
                      writes && event.detail == static_cast<std::uint8_t>(node::Sync::Forced)});
                 break;
             }

@@ -8,7 +8,7 @@
 namespace lightcone::render {
 
 /// What has become of a write.
-enum class WriteFate : std::uint8_t { Unknown, Writing, OnDisk, Lost };
+enum class WriteStatus : std::uint8_t { Unknown, Writing, OnDisk, Lost };
 
 struct PastEvent
 {
@@ -18,7 +18,7 @@ struct PastEvent
     NodeId peer{};
     std::string_view meaning{};
     describe::Value value{};
-    WriteFate fate = WriteFate::Unknown;
+    WriteStatus writeStatus = WriteStatus::Unknown;
     bool forced = false;
 };
 

@@ -168,7 +168,7 @@ private:
 
     [[nodiscard]] StepRemark troubleOf(const StepExecution& action) const
     {
-        if (action.fate == WriteFate::Lost) {
+        if (action.writeStatus == WriteStatus::Lost) {
             return {"lost in the crash", ColorRole::Bad};
         }
         if (action.is == Is::Parked) {
@@ -181,7 +181,7 @@ private:
         if (action.is == Is::Asked) {
             return {action.asks > 1 ? fmt::format("sent {}×", action.asks) : "pending"};
         }
-        if (action.is == Is::Done && action.fate == WriteFate::Writing
+        if (action.is == Is::Done && action.writeStatus == WriteStatus::Writing
             && m_sheet.staging.shows("disks")) {
             return {"not on disk", ColorRole::Muted};
         }
@@ -203,7 +203,7 @@ private:
         if (action.is == Is::Asked && step.undo.is != Is::Ahead) {
             return {"timed out", ColorRole::Bad};
         }
-        if (!step.read.empty() && action.fate != WriteFate::Lost) {
+        if (!step.read.empty() && action.writeStatus != WriteStatus::Lost) {
             return step.dirty ? StepRemark{"dirty read of " + step.read, warningColor(m_sheet.words)}
                               : StepRemark{"has read " + step.read, ColorRole::Calm};
         }
@@ -214,7 +214,7 @@ private:
     {
         const auto& step = m_chain.steps[index];
         const auto& action = undo ? step.undo : step.action;
-        look.struck = look.struck || action.fate == WriteFate::Lost;
+        look.struck = look.struck || action.writeStatus == WriteStatus::Lost;
         auto source =
             cellWrittenBy(step.node, action.event, std::string(m_sheet.path("entries")),
                           action.reason.empty() ? look.text : m_sheet.words.said(action.reason));

@@ -152,7 +152,7 @@ private:
         if (meaning == "record") {
             auto& written = takeEntry(*step, value);
             written.event = event.id;
-            written.fate = event.fate;
+            written.writeStatus = event.writeStatus;
             return;
         }
         // Earlier attempts may lie before the events that are read.
@@ -172,7 +172,7 @@ private:
     [[nodiscard]] bool isGone(const PastEvent& event) const
     {
         const auto* node = m_sheet.state.node(event.node);
-        return event.fate == WriteFate::Lost && node != nullptr
+        return event.writeStatus == WriteStatus::Lost && node != nullptr
             && node->life != trace::Life::Crashed;
     }
 

@@ -11,7 +11,7 @@ struct StepExecution
     enum class Is : std::uint8_t { Ahead, Asked, Done, Refused, Withdrawn, Parked, Unknown };
     Is is = Is::Ahead;
     EventId event{};
-    WriteFate fate = WriteFate::Unknown;
+    WriteStatus writeStatus = WriteStatus::Unknown;
     std::uint64_t asks = 0;
     std::uint64_t failures = 0;
     bool lockedOut = false; ///< at its last failure

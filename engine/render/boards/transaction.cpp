@@ -241,10 +241,10 @@ private:
             return;
         }
         const auto& [text, color] = looks.at(static_cast<std::size_t>(position.is));
-        const bool unsettled = position.is == Is::InDoubt || position.fate == WriteFate::Lost
-            || (position.fate == WriteFate::Writing && position.forced);
+        const bool unsettled = position.is == Is::InDoubt || position.writeStatus == WriteStatus::Lost
+            || (position.writeStatus == WriteStatus::Writing && position.forced);
         CellLook look{unsettled ? Style::Dashed : Style::Solid, m_words.said(text), color};
-        look.struck = position.fate == WriteFate::Lost;
+        look.struck = position.writeStatus == WriteStatus::Lost;
         cell(row, lane, column, look, position.event, meaning);
         drawRecord(row, lane, column, position);
     }
@@ -271,8 +271,8 @@ private:
             m_sheet.drawing.add(markOf(sign, {x, rect.y + 1}));
         };
         const double corner = rect.x + rect.width - 4;
-        if (position.fate == WriteFate::Lost || position.fate == WriteFate::Writing) {
-            add(position.fate == WriteFate::Lost ? Lost : Writing, corner);
+        if (position.writeStatus == WriteStatus::Lost || position.writeStatus == WriteStatus::Writing) {
+            add(position.writeStatus == WriteStatus::Lost ? Lost : Writing, corner);
         } else if (position.forced) {
             add(Forced, corner);
         }
@@ -304,7 +304,7 @@ private:
         drawVoteOrDecision(row, lane, Decision, part.decision, "coordinated");
         if (m_nodes[row]->life == trace::Life::Crashed || m_sheet.isAsking()
             || !m_sheet.staging.shows("conclusions")
-            || (part.decision.forced && part.decision.fate == WriteFate::Writing)) {
+            || (part.decision.forced && part.decision.writeStatus == WriteStatus::Writing)) {
             return;
         }
         std::string memory;
@@ -423,7 +423,7 @@ private:
         for (const auto& facts : m_shown) {
             std::map<Is, NodeId> deciders;
             for (const auto& [node, part] : facts.parts) {
-                if (part.decision.fate != WriteFate::Lost) {
+                if (part.decision.writeStatus != WriteStatus::Lost) {
                     deciders[part.decision.is] = node;
                 }
             }

@@ -63,7 +63,7 @@ private:
     static void take(VoteOrDecision& position, Is is, const PastEvent& event)
     {
         if (!position.byHand && (position.is != is || event.kind == Kind::Write)) {
-            position = {is, event.id, event.fate, event.forced};
+            position = {is, event.id, event.writeStatus, event.forced};
         }
     }
 
@@ -155,7 +155,7 @@ private:
             }
         } else if (meaning == "commit" || meaning == "commitByHand") {
             take(part.decision, Is::Commit, event);
-            if (part.decision.is == Is::Commit && event.fate != WriteFate::Lost) {
+            if (part.decision.is == Is::Commit && event.writeStatus != WriteStatus::Lost) {
                 install(part, event.node);
             }
         }
@@ -263,7 +263,7 @@ private:
         if (byHand) {
             return;
         }
-        const bool doubts = part.vote.is == Is::Yes && part.vote.fate != WriteFate::Lost;
+        const bool doubts = part.vote.is == Is::Yes && part.vote.writeStatus != WriteStatus::Lost;
         part.decision = {doubts ? Is::InDoubt : Is::Nothing, part.vote.event};
         part.doubtsSince = doubts ? instantIn(branch["since"]) : std::nullopt;
         part.installed = false;

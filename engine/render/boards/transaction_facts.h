@@ -14,7 +14,7 @@ struct VoteOrDecision
     enum class Is : std::uint8_t { Nothing, Yes, No, ReadOnly, InDoubt, Commit, Abort };
     Is is = Is::Nothing;
     EventId event{};
-    WriteFate fate = WriteFate::Unknown; ///< of its record
+    WriteStatus writeStatus = WriteStatus::Unknown; ///< of its record
     bool forced = false;
     bool byHand = false;
 };

@@ -138,10 +138,10 @@ private:
     {
         const auto& event = m_trace[id];
         auto label = labelOf(m_trace, id, m_words);
-        const auto fate = !end              ? Row::Fate::UnderWay
-            : m_trace[end].kind == Is::Drop ? Row::Fate::Lost
-                                            : Row::Fate::Arrived;
-        const auto color = fate == Row::Fate::Lost ? ColorRole::Bad
+        const auto outcome = !end              ? Row::DeliveryOutcome::UnderWay
+            : m_trace[end].kind == Is::Drop ? Row::DeliveryOutcome::Lost
+                                            : Row::DeliveryOutcome::Arrived;
+        const auto color = outcome == Row::DeliveryOutcome::Lost ? ColorRole::Bad
             : label.color == ColorRole::Faint            ? ColorRole::Muted
                                                  : label.color;
         auto likeness = shortForm(label.text);
@@ -150,7 +150,7 @@ private:
         } else if (!isClient(to) && event.cause && m_trace[event.cause].kind == Is::Deliver) {
             likeness += " " + shortForm(labelOf(m_trace, event.cause, m_words).text);
         }
-        fold({Row::Kind::Message, from, to, std::move(label.text), color, fate, 1, id, end,
+        fold({Row::Kind::Message, from, to, std::move(label.text), color, outcome, 1, id, end,
               trace::isInferred(m_trace, id) || trace::restsOnGuess(m_trace, id)},
              std::to_string(event.tag) + " " + likeness);
     }
@@ -211,7 +211,7 @@ private:
     {
         auto& rows = m_strand.rows;
         const auto [known, isNew] = m_folds.try_emplace(
-            {periodOf(m_trace[row.event].at), row.node, row.peer, row.fate, std::move(likeness)},
+            {periodOf(m_trace[row.event].at), row.node, row.peer, row.outcome, std::move(likeness)},
             rows.size());
         if (isNew) {
             rows.push_back(std::move(row));
@@ -360,7 +360,7 @@ private:
     std::set<NodeId> m_nodes{};
     std::size_t m_atOnce = 0;
     /// The place of the row that takes its repeats.
-    std::map<std::tuple<std::size_t, NodeId, NodeId, Row::Fate, std::string>, std::size_t>
+    std::map<std::tuple<std::size_t, NodeId, NodeId, Row::DeliveryOutcome, std::string>, std::size_t>
         m_folds{};
     Strand m_strand{};
 };

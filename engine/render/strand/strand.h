@@ -49,14 +49,14 @@ struct Strand
             Note, ///< on the lane of `node`; without one, across all lanes
             Wait, ///< its text is its length
         };
-        enum class Fate : std::uint8_t { Arrived, Lost, UnderWay };
+        enum class DeliveryOutcome : std::uint8_t { Arrived, Lost, UnderWay };
 
         Kind kind = Kind::Message;
         NodeId node{};
         NodeId peer{};
         std::string text{}; ///< without the count
         ColorRole color = ColorRole::Calm;
-        Fate fate = Fate::Arrived;
+        DeliveryOutcome outcome = DeliveryOutcome::Arrived;
         std::uint64_t count = 1; ///< of folded repeats
         EventId event{}; ///< the first of them; for a wait, the event before it
         EventId end{}; ///< where that message arrived or was lost; a wait's last event

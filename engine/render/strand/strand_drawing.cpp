@@ -93,7 +93,7 @@ private:
         m_places.resize(rows.size());
         for (std::size_t i = 0; i < rows.size(); ++i) {
             m_knots.push_back({rows[i].event, i});
-            if (rows[i].kind != Row::Kind::Note && rows[i].fate == Row::Fate::Arrived) {
+            if (rows[i].kind != Row::Kind::Note && rows[i].outcome == Row::DeliveryOutcome::Arrived) {
                 m_knots.push_back({std::max(rows[i].event, rows[i].end), i, true});
             }
         }
@@ -107,7 +107,7 @@ private:
     {
         const double from = m_y[row.node];
         const double to = m_y[row.peer];
-        return row.fate == Row::Fate::Arrived || from == to
+        return row.outcome == Row::DeliveryOutcome::Arrived || from == to
             ? to
             : to - std::copysign(halfBar + 5, to - from);
     }
@@ -158,10 +158,10 @@ private:
                     : before->node == row.node && before->text == row.text ? 2
                                                                            : 0.7 * unit;
                 x = row.kind == Row::Kind::Note && row.event > lost ? std::max(x, reach + 6) : x;
-                lost = row.fate == Row::Fate::Lost ? row.end : lost;
+                lost = row.outcome == Row::DeliveryOutcome::Lost ? row.end : lost;
                 place.from.y = row.node ? m_y[row.node] : 0;
                 place.to = {x + 0.8 * unit, row.peer ? headOf(row) : place.from.y};
-                reach = row.fate != Row::Fate::Arrived ? place.to.x : reach;
+                reach = row.outcome != Row::DeliveryOutcome::Arrived ? place.to.x : reach;
             }
             before = knot.isEnd || row.kind == Row::Kind::Wait ? nullptr : &row;
             (knot.isEnd ? place.to.x : place.from.x) = knot.x = x;
@@ -248,7 +248,7 @@ private:
             const auto& other = m_places[i];
             const auto& row = m_strand.rows[i];
             if ((other.box && other.box->overlaps(wide))
-                || (row.fate == Row::Fate::Lost && box.grown(3).contains(other.to))) {
+                || (row.outcome == Row::DeliveryOutcome::Lost && box.grown(3).contains(other.to))) {
                 return std::nullopt;
             }
             if (row.kind == Row::Kind::Message && (other.from.y < y) != (other.to.y < y)) {
@@ -374,11 +374,11 @@ private:
         for (std::size_t i = 0; i < m_places.size(); ++i) {
             const auto& row = m_strand.rows[i];
             const auto& place = m_places[i];
-            const bool isLost = row.fate == Row::Fate::Lost;
+            const bool isLost = row.outcome == Row::DeliveryOutcome::Lost;
             const bool isAtCursor =
                 m_look.cursor && (m_look.cursor == row.event || m_look.cursor == row.end);
             const auto dash = row.isGuess         ? Dash::Dotted
-                : row.fate == Row::Fate::UnderWay ? Dash::Dashed
+                : row.outcome == Row::DeliveryOutcome::UnderWay ? Dash::Dashed
                                                   : Dash::Solid;
             if (row.kind == Row::Kind::Message) {
                 m_drawing.add(

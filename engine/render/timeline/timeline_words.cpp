@@ -70,11 +70,11 @@ std::string ruleWords(const trace::About& about, const trace::Event& event, cons
         return words.said("some messages are affected");
     }
     const bool some = scope.holds("message") || scope.holds("chance!=1") || scope.holds("limit");
-    const auto* fate = scope.holds("action=drop") ? "lost"
+    const auto* outcome = scope.holds("action=drop") ? "lost"
         : scope.holds("action=hold")              ? "held back"
         : scope.holds("action=delay")             ? "delayed"
                                                   : "duplicated";
-    const auto text = words.said(std::string(some ? "some " : "") + "messages are " + fate);
+    const auto text = words.said(std::string(some ? "some " : "") + "messages are " + outcome);
     const auto end = [&](const char* path) {
         return scope.holds(path) ? scope.text(path, words) : words.said("any");
     };

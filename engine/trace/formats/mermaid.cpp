@@ -115,7 +115,7 @@ private:
             }
             return;
         case Kind::Drop:
-            arrow(event.node, hasUnknownFate(event) ? "--)" : "--x", event.peer,
+            arrow(event.node, isDeliveryUnknown(event) ? "--)" : "--x", event.peer,
                   fmt::format("{} ({})", m_wording.brief(event), m_wording.detail(event)));
             return;
         case Kind::Send: {

@@ -297,7 +297,7 @@ private:
     /// A menu has room for one line of each of the main parts.
     void addAccount(const render::Account& account)
     {
-        for (const auto part : {render::Account::Part::Lead, render::Account::Part::Fate}) {
+        for (const auto part : {render::Account::Part::Lead, render::Account::Part::DeliveryOutcome}) {
             const auto line = std::ranges::find(account.lines, part, &render::Account::Line::part);
             if (line != account.lines.end()) {
                 m_blocks.push_back({"note", line->head + line->text});

@@ -136,13 +136,13 @@ TEST_F(ThreeTransfers, AMessageTellsItsFateAsFarAsTheRunIsShown)
     const auto sends = found("kind == send and Prepare and to == p2").value();
     const auto first = accountOfMessage(run.source(), sends.front());
     EXPECT_THAT(said(first, Part::Lead), HasSubstr("tm1 asks whether p2"));
-    EXPECT_THAT(said(first, Part::Fate), HasSubstr("ms.\np2 votes yes"));
+    EXPECT_THAT(said(first, Part::DeliveryOutcome), HasSubstr("ms.\np2 votes yes"));
     EXPECT_THAT(said(first, Part::Sent), HasSubstr("tm1 asks for votes"));
-    EXPECT_EQ(said(accountOfMessage(run.source(), sends.back()), Part::Fate),
+    EXPECT_EQ(said(accountOfMessage(run.source(), sends.back()), Part::DeliveryOutcome),
               "The message was lost: p2 was down. \n");
     auto early = run.source();
     early.last = sends.front();
-    EXPECT_EQ(said(accountOfMessage(early, sends.front()), Part::Fate),
+    EXPECT_EQ(said(accountOfMessage(early, sends.front()), Part::DeliveryOutcome),
               " The message is still in flight.\n");
 }
 
@@ -227,7 +227,7 @@ TEST_F(AccountOfFaults, ALateMessageNamesThePauseOfItsReceiver)
         --arrival.value;
     }
     EXPECT_THAT(
-        said(accountOfMessage(late.source(), messageBehind(*late.trace, arrival)), Part::Fate),
+        said(accountOfMessage(late.source(), messageBehind(*late.trace, arrival)), Part::DeliveryOutcome),
         HasSubstr("n2 itself was paused for 200"));
 }
 

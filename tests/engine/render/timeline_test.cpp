@@ -135,7 +135,7 @@ TEST(Timeline, AMessageThatMayHaveArrivedIsAShortDashedLine)
     own->record(EventId(1), {{}, Instant(100ms), NodeId(1), NodeId(2), trace::Kind::Send});
     own->record(
         EventId(2),
-        {EventId(1), Instant(900ms), NodeId(1), NodeId(2), trace::Kind::Drop, trace::unknownFate});
+        {EventId(1), Instant(900ms), NodeId(1), NodeId(2), trace::Kind::Drop, trace::unknownDelivery});
     TimelineIndex index(own);
     index.grow();
     const auto drawing =

@@ -90,9 +90,9 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
 
     onNextDialog<dialogs::general::RuleDialog>(window, [](dialogs::general::RuleDialog& rules) {
         QStringList lines;
-        auto* fate = rules.findChild<QComboBox*>("fate");
-        for (int i = fate->count() - 1; i >= 0; --i) {
-            fate->setCurrentIndex(i);
+        auto* outcome = rules.findChild<QComboBox*>("fate");
+        for (int i = outcome->count() - 1; i >= 0; --i) {
+            outcome->setCurrentIndex(i);
             lines << rules.line();
         }
         EXPECT_EQ(lines.join("; ").toStdString(),

@@ -159,7 +159,7 @@ QString Wording::life(trace::Life life)
 
 QString Wording::reason(const trace::Event& drop)
 {
-    if (trace::hasUnknownFate(drop)) {
+    if (trace::isDeliveryUnknown(drop)) {
         return tr("delivery unknown");
     }
     if (drop.detail == trace::droppedUnsent) {
@@ -267,7 +267,7 @@ QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trac
     case Kind::Deliver:
         return tr("%1 receives %2 from %3").arg(node, what, peer);
     case Kind::Drop:
-        return trace::hasUnknownFate(event)
+        return trace::isDeliveryUnknown(event)
             ? tr("%1 from %2 to %3 may have arrived").arg(what, node, peer)
             : tr("%1 from %2 to %3 is lost: %4").arg(what, node, peer, reason(event));
     case Kind::Duplicate:

@@ -18,7 +18,7 @@ RuleDialog::RuleDialog(const common::run::RunView& run, QWidget* parent)
     , m_type(new QComboBox(this))
     , m_from(new QComboBox(this))
     , m_to(new QComboBox(this))
-    , m_fate(new QComboBox(this))
+    , m_effect(new QComboBox(this))
     , m_delay(new QLineEdit(QStringLiteral("500ms"), this))
     , m_share(new QSpinBox(this))
     , m_preview(new QLabel(this))
@@ -37,16 +37,16 @@ RuleDialog::RuleDialog(const common::run::RunView& run, QWidget* parent)
     column->addWidget(buttons);
     m_add->setDefault(true);
     if (m_run.session().whyNot(line().toStdString())) {
-        m_fate->setCurrentIndex(Delay); // a stream cannot lose a message
+        m_effect->setCurrentIndex(Delay); // a stream cannot lose a message
     }
     listRules();
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    for (auto* box : {m_type, m_from, m_to, m_fate}) {
+    for (auto* box : {m_type, m_from, m_to, m_effect}) {
         connect(box, &QComboBox::currentIndexChanged, this, &RuleDialog::refresh);
     }
-    connect(m_fate, &QComboBox::currentIndexChanged, this,
-            [this](int fate) { m_share->setValue(fate == Reorder ? 50 : 100); });
+    connect(m_effect, &QComboBox::currentIndexChanged, this,
+            [this](int outcome) { m_share->setValue(outcome == Reorder ? 50 : 100); });
     connect(m_delay, &QLineEdit::textChanged, this, &RuleDialog::refresh);
     connect(m_share, &QSpinBox::valueChanged, this, &RuleDialog::refresh);
     refresh();
@@ -72,8 +72,8 @@ QLayout* RuleDialog::makeForm()
             box->addItem(q(member.name));
         }
     }
-    m_fate->setObjectName(QStringLiteral("fate"));
-    m_fate->addItems({tr("Drop them"), tr("Delay them"), tr("Duplicate them"),
+    m_effect->setObjectName(QStringLiteral("fate"));
+    m_effect->addItems({tr("Drop them"), tr("Delay them"), tr("Duplicate them"),
                       tr("Reorder them (delay some)"), tr("Hold the next one"),
                       tr("Hold them all")});
     m_share->setRange(1, 100);
@@ -83,7 +83,7 @@ QLayout* RuleDialog::makeForm()
     form->addRow(tr("Type"), m_type);
     form->addRow(tr("From"), m_from);
     form->addRow(tr("To"), m_to);
-    form->addRow(tr("Fault"), m_fate);
+    form->addRow(tr("Fault"), m_effect);
     form->addRow(tr("Delay"), m_delay);
     form->addRow(tr("Probability"), m_share);
     return form;
@@ -120,14 +120,14 @@ QString RuleDialog::line() const
     }
     const auto delay = QStringLiteral("delay ") + m_delay->text().remove(QLatin1Char(' '));
     const QStringList verbs{"drop", delay, "duplicate", delay, "hold", "hold"};
-    QStringList words{"rule", verbs[m_fate->currentIndex()], m_type->currentData().toString()};
+    QStringList words{"rule", verbs[m_effect->currentIndex()], m_type->currentData().toString()};
     if (m_from->currentIndex() > 0) {
         words << "from" << m_from->currentText();
     }
     if (m_to->currentIndex() > 0) {
         words << "to" << m_to->currentText();
     }
-    if (m_fate->currentIndex() == HoldOne) {
+    if (m_effect->currentIndex() == HoldOne) {
         words << "times 1";
     }
     if (m_share->value() < 100) {
@@ -138,9 +138,9 @@ QString RuleDialog::line() const
 
 void RuleDialog::refresh()
 {
-    const auto fate = m_fate->currentIndex();
-    m_delay->setEnabled(fate == Delay || fate == Reorder);
-    m_share->setEnabled(fate != HoldOne && fate != HoldAll);
+    const auto outcome = m_effect->currentIndex();
+    m_delay->setEnabled(outcome == Delay || outcome == Reorder);
+    m_share->setEnabled(outcome != HoldOne && outcome != HoldAll);
     const auto why = m_run.session().whyNot(line().toStdString());
     const auto message =
         why ? common::run::errorMessage(fail(*why), m_run.trace()->about().card.id) : QString();

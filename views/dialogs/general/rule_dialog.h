@@ -24,7 +24,7 @@ public:
     [[nodiscard]] QString line() const;
 
 private:
-    enum Fate : std::uint8_t { Lose, Delay, Duplicate, Reorder, HoldOne, HoldAll };
+    enum RuleEffect : std::uint8_t { Lose, Delay, Duplicate, Reorder, HoldOne, HoldAll };
 
     QLayout* makeForm();
     void listRules();
@@ -34,7 +34,7 @@ private:
     QComboBox* m_type;
     QComboBox* m_from;
     QComboBox* m_to;
-    QComboBox* m_fate;
+    QComboBox* m_effect;
     QLineEdit* m_delay;
     QSpinBox* m_share;
     QLabel* m_preview;

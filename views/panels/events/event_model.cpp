@@ -38,7 +38,7 @@ ColorRole colorRoleOf(const trace::Trace& trace, EventId id)
         return ColorRole::Bad;
     }
     if ((voice == node::Voice::Routine && event.kind != Kind::Drop)
-        || trace::hasUnknownFate(event)) {
+        || trace::isDeliveryUnknown(event)) {
         return ColorRole::Muted;
     }
     switch (event.kind) {

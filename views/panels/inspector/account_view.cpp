@@ -111,7 +111,7 @@ QString AccountView::headingOf(Account::Part part)
         return tr("CHANGED");
     case Account::Part::Then:
         return tr("THEN");
-    case Account::Part::Fate:
+    case Account::Part::DeliveryOutcome:
         return tr("DELIVERY");
     case Account::Part::Sent:
         return tr("SENT BY THIS STEP");

@@ -139,8 +139,8 @@ private:
         const auto text = render::textOf(row);
         if (row.kind == Row::Kind::Message) {
             const auto to = placeOf(row.peer);
-            const auto* head = row.fate == Row::Fate::Lost ? "x"
-                : row.fate == Row::Fate::UnderWay          ? ")"
+            const auto* head = row.outcome == Row::DeliveryOutcome::Lost ? "x"
+                : row.outcome == Row::DeliveryOutcome::UnderWay          ? ")"
                                                            : ">>";
             m_out += fmt::format("    p{}{}{}p{}: {}\n", from, row.isGuess ? "--" : "-", head, to,
                                  within(std::abs(to - from), {text}));

@@ -177,9 +177,9 @@ Duration Faults::addedRoundTrip(NodeId peer) const
     return mean(m_network.model(m_self, peer)) + mean(m_network.model(peer, m_self));
 }
 
-faults::network::Fate Faults::fateOf(NodeId to, std::string_view type)
+faults::network::DeliveryOutcome Faults::deliveryOutcomeOf(NodeId to, std::string_view type)
 {
-    return m_network.isCut(m_self, to) ? faults::network::Fate{trace::DropReason::Cut}
+    return m_network.isCut(m_self, to) ? faults::network::DeliveryOutcome{trace::DropReason::Cut}
                                        : m_network.send(m_self, to, type, Instant());
 }
 

@@ -24,7 +24,7 @@ public:
     Result<std::vector<std::uint32_t>> apply(const AdjustLink&);
 
     /// What happens to a message of that type. `due` counts from the moment of sending.
-    faults::network::Fate fateOf(NodeId to, std::string_view type);
+    faults::network::DeliveryOutcome deliveryOutcomeOf(NodeId to, std::string_view type);
 
     /// Whether messages from this node are discarded on arrival.
     [[nodiscard]] bool isDeaf(NodeId from) const { return m_network.isCut(from, m_self); }

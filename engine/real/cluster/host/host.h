@@ -252,7 +252,7 @@ private:
     void transmit(const Outgoing&);
     void answer(const Outgoing&);
     void dropped(const Outgoing&, trace::DropReason);
-    void detain(Outgoing, const faults::network::Fate&);
+    void detain(Outgoing, const faults::network::DeliveryOutcome&);
     void deliver(const MessageName&, const MessageHeader&, const node::Payload&, Bytes encoded);
     void deliverToSelf(const MessageHeader&, const node::PayloadPtr&);
     void release(const std::vector<std::uint32_t>& rules);

@@ -114,32 +114,32 @@ void Host::leave(const Outgoing& outgoing)
         transmit(outgoing);
         return;
     }
-    const auto fate = m_faults.fateOf(outgoing.to, outgoing.payload->name());
-    if (fate.lost) {
-        dropped(outgoing, *fate.lost);
+    const auto outcome = m_faults.deliveryOutcomeOf(outgoing.to, outgoing.payload->name());
+    if (outcome.lost) {
+        dropped(outgoing, *outcome.lost);
         return;
     }
-    for (int copies = fate.twice ? 2 : 1; copies > 0; --copies) {
-        if (fate.heldBy != 0 || fate.due > Instant()) {
-            detain(outgoing, fate);
+    for (int copies = outcome.twice ? 2 : 1; copies > 0; --copies) {
+        if (outcome.heldBy != 0 || outcome.due > Instant()) {
+            detain(outgoing, outcome);
         } else {
             transmit(outgoing);
         }
     }
 }
 
-void Host::detain(Outgoing outgoing, const faults::network::Fate& fate)
+void Host::detain(Outgoing outgoing, const faults::network::DeliveryOutcome& outcome)
 {
     if (m_held.size() + m_delayed.size() >= maxHeldMessages) {
         dropped(outgoing, trace::DropReason::Rule);
         return;
     }
-    if (fate.heldBy != 0) {
-        m_held.push_back({std::move(outgoing), fate.heldBy});
+    if (outcome.heldBy != 0) {
+        m_held.push_back({std::move(outgoing), outcome.heldBy});
         return;
     }
     auto& last = m_lastArrival[outgoing.to];
-    last = std::max(last, steadyNow() + (fate.due - Instant()));
+    last = std::max(last, steadyNow() + (outcome.due - Instant()));
     m_delayed.emplace(last, std::move(outgoing));
     wakeAt();
 }

@@ -47,7 +47,7 @@ void World::remove(Member& member, trace::Sink* sink)
     gone.anchor = note(member.id, {}, std::string(trace::removalNote), sink);
     member = std::move(gone);
     m_sights[placeOf(member.id)] = {member.id, false, nullptr, member.disk.get()};
-    forgetFlights(member.id, Instant::max(), trace::unknownFate, sink);
+    forgetFlights(member.id, Instant::max(), trace::unknownDelivery, sink);
 }
 
 /// A disk that is not seen may hold anything, like one that was replaced.

@@ -446,7 +446,7 @@ void World::take(Member& member, const ProcessEnded& gone, trace::Sink* sink)
         return;
     }
     if (member.whyUnheard && trace::crashIntervalIn(gone.why)) {
-        forgetFlights(member.id, m_now, trace::unknownFate, sink); // their record died with it
+        forgetFlights(member.id, m_now, trace::unknownDelivery, sink); // their record died with it
     }
     if (!gone.why.empty() && !member.act) {
         note(member.id, member.lastStep, gone.why, sink);
@@ -487,7 +487,7 @@ void World::endUnseenFlights(NodeId to, trace::Sink* sink)
             return each.second.to == to && each.second.sent <= until;
         })) {
         note(to, {}, std::string(trace::lateRecordNote), sink);
-        forgetFlights(to, until, trace::unknownFate, sink);
+        forgetFlights(to, until, trace::unknownDelivery, sink);
     }
 }
 

@@ -34,7 +34,7 @@ std::uint8_t exportedDetail(Kind kind, std::string_view word)
     case Kind::Duplicate:
         return exportedEnumerator<trace::Channel>(word).value_or(0);
     case Kind::Drop:
-        return word == trace::unknownFateWord ? trace::unknownFate
+        return word == trace::unknownDeliveryWord ? trace::unknownDelivery
             : word == trace::unsentWord       ? trace::droppedUnsent
             : word == trace::overflowWord     ? trace::droppedByOverflow
                                           : exportedEnumerator<trace::DropReason>(word).value_or(0);

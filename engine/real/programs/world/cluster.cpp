@@ -224,16 +224,16 @@ void Cluster::leave(Message message, NodeId from, NodeId to, EventId cause, Requ
         arrive(std::move(flight));
         return;
     }
-    const auto fate = m_network.send(from, to, flight.body.payload->name(), Instant());
-    flight.heldBy = fate.heldBy;
-    if (fate.twice) {
+    const auto outcome = m_network.send(from, to, flight.body.payload->name(), Instant());
+    flight.heldBy = outcome.heldBy;
+    if (outcome.twice) {
         auto copy = flight;
         copy.event = record(copy, Kind::Duplicate, flight.event, channel);
         launch(std::move(copy), m_network.drawLatency(from, to));
     }
-    flight.lost = fate.lost;
-    const auto after = fate.due - Instant();
-    launch(std::move(flight), fate.lost ? after / 2 : after);
+    flight.lost = outcome.lost;
+    const auto after = outcome.due - Instant();
+    launch(std::move(flight), outcome.lost ? after / 2 : after);
 }
 
 void Cluster::launch(Flight flight, Duration after)

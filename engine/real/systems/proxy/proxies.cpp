@@ -184,15 +184,15 @@ private:
             m_owner.countUnknown(from, to, queued.frame.bytes.size());
         }
         if (const auto& message = queued.frame.message) {
-            const auto fate = m_owner.m_network->send(from, to, message->name(), now);
-            queued.due = fate.due;
-            queued.lost = fate.lost;
-            queued.heldBy = fate.heldBy;
+            const auto outcome = m_owner.m_network->send(from, to, message->name(), now);
+            queued.due = outcome.due;
+            queued.lost = outcome.lost;
+            queued.heldBy = outcome.heldBy;
             ++m_owner.m_traffic.messages;
             const bool held =
-                fate.heldBy != 0 || holdsBack(side) || lifeOf(1 - side) == Life::Paused;
-            if (const EventId next(recorder.last().value + 1); held || fate.due > now) {
-                recorder.log()->flight(next, next, fate.due, held);
+                outcome.heldBy != 0 || holdsBack(side) || lifeOf(1 - side) == Life::Paused;
+            if (const EventId next(recorder.last().value + 1); held || outcome.due > now) {
+                recorder.log()->flight(next, next, outcome.due, held);
             }
             queued.sent = recorder.send(from, to, message);
         } else if (m_decoder) {

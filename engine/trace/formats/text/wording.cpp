@@ -51,7 +51,7 @@ std::string Wording::detail(const Event& event) const
     case Kind::Duplicate:
         return named<Channel>(event.detail);
     case Kind::Drop:
-        return hasUnknownFate(event)            ? std::string(unknownFateWord)
+        return isDeliveryUnknown(event)            ? std::string(unknownDeliveryWord)
             : event.detail == droppedUnsent     ? std::string(unsentWord)
             : event.detail == droppedByOverflow ? std::string(overflowWord)
                                                 : named<DropReason>(event.detail);
@@ -131,7 +131,7 @@ std::string Wording::aboutMessage(const Event& event) const
     case Kind::Deliver:
         return fmt::format("receives {} from {}", what, peer);
     case Kind::Drop:
-        return hasUnknownFate(event)
+        return isDeliveryUnknown(event)
             ? fmt::format("{} to {} may have arrived", what, peer)
             : fmt::format("{} to {} is dropped: {}", what, peer, detail(event));
     case Kind::Duplicate:

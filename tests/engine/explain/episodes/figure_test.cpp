@@ -220,7 +220,7 @@ TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
                                              {{.node = NodeId(1),
                                                .peer = NodeId(2),
                                                .text = "put",
-                                               .fate = render::Strand::Row::Fate::Lost,
+                                               .outcome = render::Strand::Row::DeliveryOutcome::Lost,
                                                .event = EventId(1),
                                                .end = EventId(2)},
                                               {.node = NodeId(1),

@@ -197,7 +197,7 @@ The cause: orchestrator waited for hotels to execute its step, but hotels had go
 6 more requests ended like this.)");
     std::vector<std::string> lost;
     for (const auto& row : strandOf(*run.trace, story.strand, {}).rows) {
-        if (row.fate == render::Strand::Row::Fate::Lost) {
+        if (row.outcome == render::Strand::Row::DeliveryOutcome::Lost) {
             lost.push_back(textOf(row));
         }
     }

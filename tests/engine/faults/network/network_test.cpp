@@ -27,11 +27,11 @@ TEST(Network, MessagesOnOneLinkDoNotChangeAnother)
         int lost = 0;
         for (int i = 0; i < 200; ++i) {
             other.send(n2, n1, "tell", {});
-            const auto fate = one.send(n1, n2, "tell", {});
+            const auto outcome = one.send(n1, n2, "tell", {});
             const auto again = other.send(n1, n2, "tell", {});
-            EXPECT_EQ(fate.due, again.due);
-            EXPECT_EQ(fate.lost, again.lost);
-            lost += fate.lost ? 1 : 0;
+            EXPECT_EQ(outcome.due, again.due);
+            EXPECT_EQ(outcome.lost, again.lost);
+            lost += outcome.lost ? 1 : 0;
         }
         EXPECT_NEAR(lost, 60, 30);
     }

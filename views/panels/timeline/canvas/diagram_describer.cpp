@@ -125,7 +125,7 @@ QString DiagramDescriber::describeMessage(EventId send, EventId end) const
     if (end && end.value <= m_run.events()) {
         const auto& ended = trace[end];
         const auto took = Wording::time(ended.at - sent.at);
-        text += trace::hasUnknownFate(ended) ? QStringLiteral(", ") + Wording::reason(ended)
+        text += trace::isDeliveryUnknown(ended) ? QStringLiteral(", ") + Wording::reason(ended)
             : ended.kind == trace::Kind::Drop
             ? QStringLiteral(", ")
                 + tr("dropped %1 (%2)").arg(Wording::at(ended.at), Wording::reason(ended))

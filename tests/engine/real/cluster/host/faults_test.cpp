@@ -25,9 +25,9 @@ TEST(Faults, ChangeNothingByDefault)
 {
     auto faults = faultsOf(first);
     EXPECT_TRUE(faults.none());
-    const auto fate = faults.fateOf(second, "Vote");
-    EXPECT_FALSE(fate.lost || fate.heldBy != 0 || fate.twice);
-    EXPECT_EQ(fate.due, Instant());
+    const auto outcome = faults.deliveryOutcomeOf(second, "Vote");
+    EXPECT_FALSE(outcome.lost || outcome.heldBy != 0 || outcome.twice);
+    EXPECT_EQ(outcome.due, Instant());
 }
 
 TEST(Faults, CutLinkDropsMessagesInItsDirection)
@@ -38,12 +38,12 @@ TEST(Faults, CutLinkDropsMessagesInItsDirection)
     for (auto* each : {&sender, &receiver, &other}) {
         ASSERT_TRUE(each->apply(faults::network::Cut{first, second, trace::Direction::OneWay}));
     }
-    EXPECT_EQ(sender.fateOf(second, "Vote").lost, DropReason::Cut);
-    EXPECT_FALSE(sender.fateOf(third, "Vote").lost);
+    EXPECT_EQ(sender.deliveryOutcomeOf(second, "Vote").lost, DropReason::Cut);
+    EXPECT_FALSE(sender.deliveryOutcomeOf(third, "Vote").lost);
     EXPECT_FALSE(sender.isDeaf(second));
     EXPECT_TRUE(receiver.isDeaf(first));
-    EXPECT_FALSE(receiver.fateOf(first, "Vote").lost);
-    EXPECT_FALSE(other.isDeaf(first) || other.fateOf(second, "Vote").lost);
+    EXPECT_FALSE(receiver.deliveryOutcomeOf(first, "Vote").lost);
+    EXPECT_FALSE(other.isDeaf(first) || other.deliveryOutcomeOf(second, "Vote").lost);
     ASSERT_TRUE(sender.apply(faults::network::Heal{first, second, trace::Direction::OneWay}));
     EXPECT_TRUE(sender.none());
 }
@@ -53,7 +53,7 @@ TEST(Faults, CutIsBidirectionalByDefault)
     auto faults = faultsOf(second);
     ASSERT_TRUE(faults.apply(faults::network::Cut{first, second}));
     EXPECT_TRUE(faults.isDeaf(first));
-    EXPECT_EQ(faults.fateOf(first, "Vote").lost, DropReason::Cut);
+    EXPECT_EQ(faults.deliveryOutcomeOf(first, "Vote").lost, DropReason::Cut);
     ASSERT_TRUE(faults.apply(faults::network::Heal{second, first}));
     EXPECT_TRUE(faults.none());
 }
@@ -63,8 +63,8 @@ TEST(Faults, APartitionCutsBetweenAndHealsWithinItsGroups)
     auto faults = faultsOf(first);
     ASSERT_TRUE(faults.apply(faults::network::Cut{first, second}));
     ASSERT_TRUE(faults.apply(faults::network::Partition{{{first, second}}}));
-    EXPECT_FALSE(faults.fateOf(second, "Vote").lost);
-    EXPECT_EQ(faults.fateOf(third, "Vote").lost, DropReason::Cut);
+    EXPECT_FALSE(faults.deliveryOutcomeOf(second, "Vote").lost);
+    EXPECT_EQ(faults.deliveryOutcomeOf(third, "Vote").lost, DropReason::Cut);
     EXPECT_TRUE(faults.isDeaf(third));
     ASSERT_TRUE(faults.apply(faults::network::HealAll{}));
     EXPECT_TRUE(faults.none());
@@ -77,10 +77,10 @@ TEST(Faults, AnIsolatedNodeReachesNobody)
     for (auto* each : {&inside, &outside}) {
         ASSERT_TRUE(each->apply(faults::network::Isolate{first}));
     }
-    EXPECT_EQ(inside.fateOf(second, "Vote").lost, DropReason::Cut);
-    EXPECT_EQ(inside.fateOf(third, "Vote").lost, DropReason::Cut);
-    EXPECT_EQ(outside.fateOf(first, "Vote").lost, DropReason::Cut);
-    EXPECT_FALSE(outside.fateOf(third, "Vote").lost);
+    EXPECT_EQ(inside.deliveryOutcomeOf(second, "Vote").lost, DropReason::Cut);
+    EXPECT_EQ(inside.deliveryOutcomeOf(third, "Vote").lost, DropReason::Cut);
+    EXPECT_EQ(outside.deliveryOutcomeOf(first, "Vote").lost, DropReason::Cut);
+    EXPECT_FALSE(outside.deliveryOutcomeOf(third, "Vote").lost);
     ASSERT_TRUE(outside.apply(faults::network::Rejoin{first}));
     EXPECT_TRUE(outside.none());
 }
@@ -96,14 +96,14 @@ TEST(Faults, TheFirstRuleThatMatchesDecides)
         {faults::network::RuleAction::Hold, "Vote", first, third, 1, {}, 0}, ""}));
     ASSERT_TRUE(faults.apply(faults::network::AddRule{
         {faults::network::RuleAction::Drop, "Vote", second, {}, 1, {}, 0}, "else"}));
-    EXPECT_EQ(faults.fateOf(second, "Vote").due, Instant(20ms));
-    EXPECT_EQ(faults.fateOf(second, "AppendEntries").lost, DropReason::Rule);
-    EXPECT_TRUE(faults.fateOf(third, "Vote").heldBy);
-    EXPECT_FALSE(faults.fateOf(third, "AppendEntries").heldBy);
+    EXPECT_EQ(faults.deliveryOutcomeOf(second, "Vote").due, Instant(20ms));
+    EXPECT_EQ(faults.deliveryOutcomeOf(second, "AppendEntries").lost, DropReason::Rule);
+    EXPECT_TRUE(faults.deliveryOutcomeOf(third, "Vote").heldBy);
+    EXPECT_FALSE(faults.deliveryOutcomeOf(third, "AppendEntries").heldBy);
     const auto gone = faults.apply(faults::network::RemoveRule{"3"});
     ASSERT_TRUE(gone);
     EXPECT_EQ(gone->size(), 1u);
-    EXPECT_FALSE(faults.fateOf(third, "Vote").heldBy);
+    EXPECT_FALSE(faults.deliveryOutcomeOf(third, "Vote").heldBy);
     EXPECT_EQ(faults.apply(faults::network::ClearRules{})->size(), 3u);
     EXPECT_TRUE(faults.none());
 }
@@ -113,9 +113,9 @@ TEST(Faults, RuleStopsAtItsLimit)
     auto faults = faultsOf(first);
     ASSERT_TRUE(faults.apply(faults::network::AddRule{
         {faults::network::RuleAction::Duplicate, "", {}, {}, 1, {}, 2}, "twice"}));
-    EXPECT_TRUE(faults.fateOf(second, "Vote").twice);
-    EXPECT_TRUE(faults.fateOf(third, "Vote").twice);
-    EXPECT_FALSE(faults.fateOf(second, "Vote").twice);
+    EXPECT_TRUE(faults.deliveryOutcomeOf(second, "Vote").twice);
+    EXPECT_TRUE(faults.deliveryOutcomeOf(third, "Vote").twice);
+    EXPECT_FALSE(faults.deliveryOutcomeOf(second, "Vote").twice);
 }
 
 TEST(Faults, ChancesHaveTheGivenProbability)
@@ -124,13 +124,13 @@ TEST(Faults, ChancesHaveTheGivenProbability)
     ASSERT_TRUE(faults.apply(ChangeLink{first, second, false, 10ms, 5ms, 0.25, false}));
     int lost = 0;
     for (int i = 0; i < 10'000; ++i) {
-        const auto fate = faults.fateOf(second, "Vote");
-        if (fate.lost) {
-            EXPECT_EQ(*fate.lost, DropReason::Loss);
+        const auto outcome = faults.deliveryOutcomeOf(second, "Vote");
+        if (outcome.lost) {
+            EXPECT_EQ(*outcome.lost, DropReason::Loss);
             ++lost;
         } else {
-            EXPECT_GE(fate.due, Instant(10ms));
-            EXPECT_LE(fate.due, Instant(15ms));
+            EXPECT_GE(outcome.due, Instant(10ms));
+            EXPECT_LE(outcome.due, Instant(15ms));
         }
     }
     EXPECT_NEAR(lost, 2500, 200);
@@ -142,8 +142,8 @@ TEST(Faults, NetworkChangeAffectsAllLinks)
 {
     auto faults = faultsOf(second);
     ASSERT_TRUE(faults.apply(ChangeLink{{}, {}, false, 10ms, {}, 0, false}));
-    EXPECT_EQ(faults.fateOf(first, "Vote").due, Instant(10ms));
-    EXPECT_EQ(faults.fateOf(third, "Vote").due, Instant(10ms));
+    EXPECT_EQ(faults.deliveryOutcomeOf(first, "Vote").due, Instant(10ms));
+    EXPECT_EQ(faults.deliveryOutcomeOf(third, "Vote").due, Instant(10ms));
 }
 
 TEST(Faults, AnAdjustmentKeepsWhatItDoesNotName)
@@ -153,9 +153,9 @@ TEST(Faults, AnAdjustmentKeepsWhatItDoesNotName)
     ASSERT_TRUE(faults.apply(AdjustLink{.latency = 10ms}));
     ASSERT_TRUE(faults.apply(AdjustLink{.from = first, .to = second, .loss = 1}));
     ASSERT_TRUE(faults.apply(AdjustLink{.loss = 0}));
-    EXPECT_EQ(faults.fateOf(second, "Vote").due, Instant(50ms));
-    EXPECT_TRUE(faults.fateOf(second, "Vote").lost);
-    EXPECT_EQ(faults.fateOf(third, "Vote").due, Instant(10ms));
+    EXPECT_EQ(faults.deliveryOutcomeOf(second, "Vote").due, Instant(50ms));
+    EXPECT_TRUE(faults.deliveryOutcomeOf(second, "Vote").lost);
+    EXPECT_EQ(faults.deliveryOutcomeOf(third, "Vote").due, Instant(10ms));
     EXPECT_EQ(faults.addedRoundTrip(second), 100ms);
     EXPECT_FALSE(faults.apply(AdjustLink{.loss = 2}));
 }

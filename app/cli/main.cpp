@@ -159,8 +159,8 @@ int dispatch(const Words& arguments)
     for (const auto& refusal : modules::refusals()) {
         std::cerr << "lightcone-cli: " << refusal.text() << '\n';
     }
-    for (const auto& flaw : scenario::parser::flawsOfPictures()) {
-        std::cerr << "lightcone-cli: " << flaw << '\n';
+    for (const auto& diagnostic : scenario::parser::pictureDiagnostics()) {
+        std::cerr << "lightcone-cli: " << diagnostic << '\n';
     }
     const auto& words = *started;
     if (words.empty()) {

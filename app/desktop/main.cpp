@@ -290,8 +290,8 @@ int main(int argc, char** argv)
         std::cerr << "lightcone: " << refusal.text() << '\n';
     }
     if (!commandLine.picture.isEmpty()) {
-        for (const auto& flaw : scenario::parser::flawsOfPictures()) {
-            std::cerr << "lightcone: " << flaw << '\n';
+        for (const auto& diagnostic : scenario::parser::pictureDiagnostics()) {
+            std::cerr << "lightcone: " << diagnostic << '\n';
         }
         // Ignores the user's settings, so that a picture looks the same for everybody.
         commandLine.settings = QStringLiteral("/nonexistent/lightcone.ini");

@@ -228,7 +228,7 @@ public:
 
     [[nodiscard]] const scenario::parser::Offers& offers() const { return m_lesson->offers; }
     /// The typos in the offers that can be found without a run.
-    [[nodiscard]] std::vector<scenario::parser::OfferFlaw> typos() const;
+    [[nodiscard]] std::vector<scenario::parser::ExerciseDiagnostic> typos() const;
     /// Whether a control can be used now: from the text that speaks of it.
     [[nodiscard]] bool isOffered(std::size_t control) const;
     [[nodiscard]] const Trial& trial() const { return m_trial; }

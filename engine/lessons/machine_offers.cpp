@@ -31,7 +31,7 @@ std::size_t choiceAfter(const std::vector<std::string>& lines,
 
 } // namespace
 
-std::vector<scenario::parser::OfferFlaw> LessonMachine::typos() const
+std::vector<scenario::parser::ExerciseDiagnostic> LessonMachine::typos() const
 {
     if (offers().texts().empty()) {
         return offers().typos;

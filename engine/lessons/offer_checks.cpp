@@ -73,7 +73,7 @@ Result<void> checkControlWords(const scenario::parser::Plan& plan,
 }
 
 /// Collects failed checks as sentences that name their offer.
-class FlawList
+class DiagnosticList
 {
 public:
     template <class Value>
@@ -81,25 +81,25 @@ public:
              const std::string& text)
     {
         if (!result) {
-            m_flaws.push_back(
+            m_diagnostics.push_back(
                 {line, fmt::format("the {} \"{}\": {}", kind, text, result.error().message)});
         }
     }
 
-    std::vector<scenario::parser::OfferFlaw>
-    with(std::vector<scenario::parser::OfferFlaw> others = {}) const
+    std::vector<scenario::parser::ExerciseDiagnostic>
+    with(std::vector<scenario::parser::ExerciseDiagnostic> others = {}) const
     {
-        for (const auto& flaw : m_flaws) {
-            if (std::ranges::count(others, flaw.line, &scenario::parser::OfferFlaw::line) == 0) {
-                others.push_back(flaw);
+        for (const auto& diagnostic : m_diagnostics) {
+            if (std::ranges::count(others, diagnostic.line, &scenario::parser::ExerciseDiagnostic::line) == 0) {
+                others.push_back(diagnostic);
             }
         }
-        std::ranges::stable_sort(others, {}, &scenario::parser::OfferFlaw::line);
+        std::ranges::stable_sort(others, {}, &scenario::parser::ExerciseDiagnostic::line);
         return others;
     }
 
 private:
-    std::vector<scenario::parser::OfferFlaw> m_flaws;
+    std::vector<scenario::parser::ExerciseDiagnostic> m_diagnostics;
 };
 
 Result<void> checkWaiting(const scenario::parser::Scenario& lesson,
@@ -157,30 +157,30 @@ Result<TaskStatus> judgeLines(const scenario::parser::Scenario& lesson,
     return judge->status();
 }
 
-std::vector<scenario::parser::OfferFlaw> typosInOffers(const scenario::parser::Plan& plan)
+std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::parser::Plan& plan)
 {
     const auto& offers = plan.scenario.offers;
-    FlawList flaws;
+    DiagnosticList diagnostics;
     for (const auto& each : offers.tries) {
-        flaws.add(checkWords(plan, each.lines), each.line, "try", each.text);
+        diagnostics.add(checkWords(plan, each.lines), each.line, "try", each.text);
     }
     for (const auto& task : offers.tasks) {
         const auto judge = TaskJudge::of(task, std::make_shared<trace::Trace>(plan.about), {});
-        flaws.add(judge, judge ? 0 : judge.error().line, "task", task.text);
-        flaws.add(checkSolutionWords(plan, task.solution), task.solutionLine, "task", task.text);
+        diagnostics.add(judge, judge ? 0 : judge.error().line, "task", task.text);
+        diagnostics.add(checkSolutionWords(plan, task.solution), task.solutionLine, "task", task.text);
         for (const auto& button : task.buttons) {
             for (const auto& line : button.lines) {
-                flaws.add(readAct(plan, line), button.line, "button", button.label);
+                diagnostics.add(readAct(plan, line), button.line, "button", button.label);
             }
         }
     }
     for (const auto& control : offers.controls) {
-        flaws.add(checkControlWords(plan, control), control.line, "control", control.label);
+        diagnostics.add(checkControlWords(plan, control), control.line, "control", control.label);
     }
-    return flaws.with(offers.typos);
+    return diagnostics.with(offers.typos);
 }
 
-std::vector<scenario::parser::OfferFlaw> flawsOfOffers(const scenario::parser::PlanPtr& plan,
+std::vector<scenario::parser::ExerciseDiagnostic> diagnoseOffers(const scenario::parser::PlanPtr& plan,
                                                        const Progress& work)
 {
     if (auto typos = typosInOffers(*plan); !typos.empty()) {
@@ -191,22 +191,22 @@ std::vector<scenario::parser::OfferFlaw> flawsOfOffers(const scenario::parser::P
     if (!recording) {
         return {{0, recording.error().message}};
     }
-    FlawList flaws;
+    DiagnosticList diagnostics;
     for (const auto& each : lesson.offers.tries) {
         if (!each.lines.empty()) {
-            flaws.add(recordWith(lesson, each.lines, work), each.line, "try", each.text);
+            diagnostics.add(recordWith(lesson, each.lines, work), each.line, "try", each.text);
         }
     }
     for (const auto& task : lesson.offers.tasks) {
-        flaws.add(checkWaiting(lesson, task, work), task.line, "task", task.text);
+        diagnostics.add(checkWaiting(lesson, task, work), task.line, "task", task.text);
         if (!task.solution.empty()) {
-            flaws.add(checkSolution(lesson, task, work), task.solutionLine, "task", task.text);
+            diagnostics.add(checkSolution(lesson, task, work), task.solutionLine, "task", task.text);
         }
     }
     for (const auto& control : lesson.offers.controls) {
-        flaws.add(checkControl(*recording, control, work), control.line, "control", control.label);
+        diagnostics.add(checkControl(*recording, control, work), control.line, "control", control.label);
     }
-    return flaws.with();
+    return diagnostics.with();
 }
 
 } // namespace lightcone::lessons

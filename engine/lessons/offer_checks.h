@@ -17,11 +17,11 @@ Result<TaskStatus> judgeLines(const scenario::parser::Scenario& lesson,
 
 /// The mistakes in a lesson's offers that show without a run, by line: unknown parts, and words
 /// that the lesson's protocol does not have.
-std::vector<scenario::parser::OfferFlaw> typosInOffers(const scenario::parser::Plan&);
+std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::parser::Plan&);
 
 /// The typos. If there are none, runs every try, solution and choice of a lesson, and each
 /// claim for ten seeds. One sentence for each that fails.
-std::vector<scenario::parser::OfferFlaw> flawsOfOffers(const scenario::parser::PlanPtr&,
+std::vector<scenario::parser::ExerciseDiagnostic> diagnoseOffers(const scenario::parser::PlanPtr&,
                                                        const Progress& = {});
 
 } // namespace lightcone::lessons

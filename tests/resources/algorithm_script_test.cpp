@@ -115,7 +115,7 @@ public:
 
     std::map<std::string, const node::RuleCard*, std::less<>> shown;
     std::size_t core = 0;
-    RuleNames flaws;
+    RuleNames diagnostics;
     RuleNames told;
 
 private:
@@ -150,21 +150,21 @@ private:
         for (const auto& rule : rules) {
             const auto row = shown.find(rule.name);
             if (row == shown.end()) {
-                flaws.insert(fmt::format("{} is marked, but not shown", rule.name));
+                diagnostics.insert(fmt::format("{} is marked, but not shown", rule.name));
             } else if (m_filled.emplace(row->second, occasion, rule.values.size()).second) {
                 const auto after = now.describe();
                 fill(row->second->told, id, rule.values, &after);
             }
             if (std::ranges::any_of(rule.values,
                                     [](auto each) { return each.isNode && each.number == 0; })) {
-                flaws.insert(fmt::format("{} names no node", rule.name));
+                diagnostics.insert(fmt::format("{} names no node", rule.name));
             }
         }
         // The driver, not the protocol, turns clients away from a node whose disk was replaced.
         if (rules.empty() && !(isClient(event.peer) && world.isRejoining(event.node))) {
             const auto deed = before ? deedOf(id, *before, now, ticking) : "starts";
             if (!deed.empty()) {
-                flaws.insert(fmt::format("a step on {} {} without a rule", occasion, deed));
+                diagnostics.insert(fmt::format("a step on {} {} without a rule", occasion, deed));
             }
         }
     }
@@ -209,7 +209,7 @@ private:
               const describe::Value* after)
     {
         const auto filled = render::fillTold(words, *m_trace, id, values, {nullptr, after}, {});
-        (filled.isWhole ? told : flaws).insert(filled.text);
+        (filled.isWhole ? told : diagnostics).insert(filled.text);
     }
 
     Runner m_runner;
@@ -267,7 +267,7 @@ TEST_P(Algorithms, StepsAndRulesCoverEachOther)
         const auto title = text.substr(0, text.find('\n'));
         MarkedRun run(text, {});
         run.examine(runs.lists["ticks"]);
-        EXPECT_THAT(run.flaws, testing::IsEmpty()) << title;
+        EXPECT_THAT(run.diagnostics, testing::IsEmpty()) << title;
         EXPECT_FALSE(run.hasFailedLine()) << title;
         EXPECT_LE(run.core, rulesOnAPage) << title;
         std::erase_if(untold, [&](const auto& each) { return run.told.contains(each); });

@@ -24,9 +24,9 @@ inline bool leavesItsBox(const Drawing& drawing, std::size_t place, const Rect& 
 }
 
 /// What makes a drawing hard to read: texts that overlap, are cut, tiny, or out of their place.
-inline std::vector<std::string> flawsOf(const Drawing& drawing, const TextMeasure& measure)
+inline std::vector<std::string> diagnosticsOf(const Drawing& drawing, const TextMeasure& measure)
 {
-    std::vector<std::string> flaws;
+    std::vector<std::string> diagnostics;
     std::vector<std::pair<Rect, const std::string*>> boxes;
     const auto whole = Rect{0, 0, drawing.width, drawing.height}.grown(0.5);
     for (std::size_t i = 0; i < drawing.items.size(); ++i) {
@@ -36,21 +36,21 @@ inline std::vector<std::string> flawsOf(const Drawing& drawing, const TextMeasur
         }
         const auto box = boxOf(measure, *text);
         if (text->text.find("…") != std::string::npos) {
-            flaws.push_back(fmt::format("'{}' is cut", text->text));
+            diagnostics.push_back(fmt::format("'{}' is cut", text->text));
         }
         if (text->size < 9.4) {
-            flaws.push_back(fmt::format("'{}' is only {} pixels high", text->text, text->size));
+            diagnostics.push_back(fmt::format("'{}' is only {} pixels high", text->text, text->size));
         }
         if (!whole.contains({box.x, box.y})
             || !whole.contains({box.x + box.width, box.y + box.height})) {
-            flaws.push_back(fmt::format("'{}' leaves the picture", text->text));
+            diagnostics.push_back(fmt::format("'{}' leaves the picture", text->text));
         }
         if (leavesItsBox(drawing, i, box)) {
-            flaws.push_back(fmt::format("'{}' leaves its box", text->text));
+            diagnostics.push_back(fmt::format("'{}' leaves its box", text->text));
         }
         for (const auto& [other, said] : boxes) {
             if (other.overlaps(box.grown(-0.25))) {
-                flaws.push_back(fmt::format("'{}' overlaps '{}'", text->text, *said));
+                diagnostics.push_back(fmt::format("'{}' overlaps '{}'", text->text, *said));
             }
         }
         boxes.emplace_back(box, &text->text);
@@ -61,11 +61,11 @@ inline std::vector<std::string> flawsOf(const Drawing& drawing, const TextMeasur
             if (mark != nullptr && item.subject.kind == Subject::Kind::Fault
                 && box.overlaps(
                     Rect{mark->centre.x, mark->centre.y, 0, 0}.grown(mark->size / 2 - 3))) {
-                flaws.push_back(fmt::format("a sign covers '{}'", *said));
+                diagnostics.push_back(fmt::format("a sign covers '{}'", *said));
             }
         }
     }
-    return flaws;
+    return diagnostics;
 }
 
 /// All texts of a drawing, in their order.

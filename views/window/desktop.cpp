@@ -227,11 +227,11 @@ void Desktop::start()
     m_window->show();
     const auto file = fileToOpen();
     const auto refusals = modules::refusals();
-    if (const auto flaws = scenario::parser::flawsOfPictures();
-        !refusals.empty() || !flaws.empty()) {
+    if (const auto diagnostics = scenario::parser::pictureDiagnostics();
+        !refusals.empty() || !diagnostics.empty()) {
         QStringList sentences;
-        for (const auto& flaw : flaws) {
-            sentences << QString::fromStdString(flaw);
+        for (const auto& diagnostic : diagnostics) {
+            sentences << QString::fromStdString(diagnostic);
         }
         for (const auto& refusal : refusals) {
             sentences << QString::fromStdString(refusal.text());

@@ -154,18 +154,18 @@ int tellLesson(const Words& arguments)
     }
     const auto recording = required(session::recordScenario(plan, ShownWork(file).work()));
     tell(recording, plan->scenario.title, given, narration);
-    std::vector<scenario::parser::OfferFlaw> flaws;
+    std::vector<scenario::parser::ExerciseDiagnostic> diagnostics;
     for (const auto& failure : recording.run->failures()) {
-        flaws.push_back({failure.line, failure.sentence()});
+        diagnostics.push_back({failure.line, failure.sentence()});
     }
     if (given.has("offers")) {
-        const auto more = lessons::flawsOfOffers(plan, ShownWork(file).work());
-        flaws.insert(flaws.end(), more.begin(), more.end());
+        const auto more = lessons::diagnoseOffers(plan, ShownWork(file).work());
+        diagnostics.insert(diagnostics.end(), more.begin(), more.end());
     }
-    for (const auto& flaw : flaws) {
-        std::cerr << "lightcone-cli: " << Error{flaw.text, file, flaw.line}.text() << '\n';
+    for (const auto& diagnostic : diagnostics) {
+        std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text() << '\n';
     }
-    return flaws.empty() ? fine : failed;
+    return diagnostics.empty() ? fine : failed;
 }
 
 } // namespace lightcone::cli

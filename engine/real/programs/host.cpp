@@ -24,8 +24,8 @@ std::string howItEnded(const support::process::Process::Ending& ending,
     if (ending.signal != 0) {
         return fmt::format("by signal {} ({})", ending.signal, ::strsignal(ending.signal));
     }
-    const auto flaw = support::process::flawOfEndedScript(program, ending.status);
-    return fmt::format("with exit status {}{}", ending.status, flaw ? ", because " + *flaw : "");
+    const auto diagnostic = support::process::diagnoseScriptExit(program, ending.status);
+    return fmt::format("with exit status {}{}", ending.status, diagnostic ? ", because " + *diagnostic : "");
 }
 
 } // namespace

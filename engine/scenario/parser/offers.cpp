@@ -89,7 +89,7 @@ Control controlIn(const OpeningEntry& entry)
 class TaskReader
 {
 public:
-    explicit TaskReader(std::vector<OfferFlaw>& typos)
+    explicit TaskReader(std::vector<ExerciseDiagnostic>& typos)
         : m_typos(typos)
     {
     }
@@ -172,7 +172,7 @@ private:
         m_above = &condition;
     }
 
-    std::vector<OfferFlaw>& m_typos;
+    std::vector<ExerciseDiagnostic>& m_typos;
     Task m_task;
     Condition* m_above = nullptr; ///< valid until the next part
 };
@@ -186,7 +186,7 @@ bool mayRepeat(const OpeningEntry& entry, std::string_view part)
 }
 
 /// Parts that are unknown, empty, or there twice.
-void findTypos(const OpeningEntry& entry, std::vector<OfferFlaw>& typos)
+void findTypos(const OpeningEntry& entry, std::vector<ExerciseDiagnostic>& typos)
 {
     const auto known = partsOfEntry(entry.key);
     for (const auto& part : entry.parts) {

@@ -98,7 +98,7 @@ struct Control
 std::vector<std::string> linesOfChoice(const Control&, const std::string& value);
 
 /// A mistake in the offers, with the line of the scenario's text.
-struct OfferFlaw
+struct ExerciseDiagnostic
 {
     std::size_t line = 0;
     std::string text; ///< one sentence
@@ -109,7 +109,7 @@ struct Offers
     std::vector<Try> tries{};
     std::vector<Task> tasks{};
     std::vector<Control> controls{};
-    std::vector<OfferFlaw> typos{}; ///< what is wrong on the face of the text, without a run
+    std::vector<ExerciseDiagnostic> typos{}; ///< what is wrong on the face of the text, without a run
 
     /// All texts that people read, for translations.
     [[nodiscard]] std::vector<std::string> texts() const;

@@ -67,7 +67,7 @@ public:
 
     std::string summary;
     std::vector<OpeningEntry> entries;
-    std::vector<OfferFlaw> typos;
+    std::vector<ExerciseDiagnostic> typos;
 
 private:
     /// A line of the summary that was meant as an entry, or as a part of the entry above it.
@@ -140,12 +140,12 @@ std::vector<OpeningEntry> entriesAnywhere(std::vector<OpeningLine> lines,
 
 /// Offers and parts that stand where they are only comments. Prose can begin with "try:" or
 /// "control:" too, so these need a part.
-std::vector<OfferFlaw> misplacedOffers(const std::vector<OpeningLine>& lines,
+std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<OpeningLine>& lines,
                                        const std::vector<OpeningLine>& later)
 {
     const auto title = lines.empty() ? 0 : lines.front().number;
     const auto end = lines.empty() ? 0 : lines.back().number;
-    std::vector<OfferFlaw> flaws;
+    std::vector<ExerciseDiagnostic> diagnostics;
     for (const auto& entry : entriesAnywhere(lines, later)) {
         const auto known = partsOfEntry(entry.key);
         const auto part = std::ranges::find_if(entry.parts, [&](const OpeningEntry& each) {
@@ -156,12 +156,12 @@ std::vector<OfferFlaw> misplacedOffers(const std::vector<OpeningLine>& lines,
             continue;
         }
         const auto& stray = entry.line > end || entry.line == title ? entry : *part;
-        flaws.push_back({stray.line,
+        diagnostics.push_back({stray.line,
                          fmt::format("this '{}:' is ignored: expected it below the title, above "
                                      "the first blank line and the cluster line",
                                      stray.key)});
     }
-    return flaws;
+    return diagnostics;
 }
 
 } // namespace
@@ -184,7 +184,7 @@ Opening readOpening(const std::vector<OpeningLine>& lines, const std::vector<Ope
     auto& typos = opening.offers.typos;
     std::ranges::move(read.typos, std::back_inserter(typos));
     std::ranges::move(misplacedOffers(lines, later), std::back_inserter(typos));
-    std::ranges::stable_sort(typos, {}, &OfferFlaw::line);
+    std::ranges::stable_sort(typos, {}, &ExerciseDiagnostic::line);
     return opening;
 }
 

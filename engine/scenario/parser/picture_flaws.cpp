@@ -114,7 +114,7 @@ public:
             checkTold(row.words, {"from", "to", "message", "parameters"});
         }
         std::ranges::for_each(pictures.algorithm, [this](const auto& group) { checkRules(group); });
-        return std::move(m_flaws);
+        return std::move(m_diagnostics);
     }
 
 private:
@@ -139,10 +139,10 @@ private:
         const auto* nearest = nearestTo(word, known);
         const auto hint =
             nearest != nullptr || known.size() <= maxListed ? suggestion(word, known) : "";
-        auto flaw = fmt::format("the pictures of {} refer to an unknown {} '{}' in {}{}{}",
+        auto diagnostic = fmt::format("the pictures of {} refer to an unknown {} '{}' in {}{}{}",
                                 m_card.id, what, word, m_where, hint.empty() ? "" : ": ", hint);
-        if (std::ranges::find(m_flaws, flaw) == m_flaws.end()) {
-            m_flaws.push_back(std::move(flaw));
+        if (std::ranges::find(m_diagnostics, diagnostic) == m_diagnostics.end()) {
+            m_diagnostics.push_back(std::move(diagnostic));
         }
     }
 
@@ -527,21 +527,21 @@ private:
     Shapes m_all;
     std::set<const describe::Shape*> m_collected; ///< only for look-ups
     std::string m_where;
-    std::vector<std::string> m_flaws;
+    std::vector<std::string> m_diagnostics;
 };
 
 } // namespace
 
-std::vector<std::string> flawsOfPictures(const node::Card& card)
+std::vector<std::string> pictureDiagnostics(const node::Card& card)
 {
     return PictureChecker(card).check();
 }
 
-std::vector<std::string> flawsOfPictures()
+std::vector<std::string> pictureDiagnostics()
 {
     std::vector<std::string> all;
     for (const auto* protocol : node::catalog()) {
-        std::ranges::move(flawsOfPictures(protocol->card()), std::back_inserter(all));
+        std::ranges::move(pictureDiagnostics(protocol->card()), std::back_inserter(all));
     }
     return all;
 }

@@ -9,9 +9,9 @@ namespace lightcone::scenario::parser {
 
 /// The words of a card's pictures that name nothing: boards, meanings, types, fields and
 /// enumerators. One sentence for each, with the nearest word.
-std::vector<std::string> flawsOfPictures(const node::Card&);
+std::vector<std::string> pictureDiagnostics(const node::Card&);
 
 /// Those of all protocols that are loaded.
-std::vector<std::string> flawsOfPictures();
+std::vector<std::string> pictureDiagnostics();
 
 } // namespace lightcone::scenario::parser

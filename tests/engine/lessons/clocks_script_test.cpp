@@ -85,8 +85,8 @@ TEST(LogicalClocksOfARun, StayReadableOnWideAndOnNarrowLanes)
         const auto vector = testing::MatchesRegex("([0-9]+,){4}[0-9]+");
         EXPECT_THAT(allTexts(draw(Clocks::None)), Not(Contains(vector)));
         EXPECT_THAT(allTexts(draw(Clocks::Vector)), Contains(vector));
-        EXPECT_THAT(flawsOf(draw(Clocks::Vector), SvgMeasure()), IsEmpty()) << height;
-        EXPECT_THAT(flawsOf(draw(Clocks::Lamport), SvgMeasure()), IsEmpty()) << height;
+        EXPECT_THAT(diagnosticsOf(draw(Clocks::Vector), SvgMeasure()), IsEmpty()) << height;
+        EXPECT_THAT(diagnosticsOf(draw(Clocks::Lamport), SvgMeasure()), IsEmpty()) << height;
     }
 }
 

@@ -137,7 +137,7 @@ TEST(KeysBoard, FoldsManyKeysAndNodesInEveryShapeAndSize)
                             strategy, nodes));
             for (const auto& [width, height] : {std::pair(340, 200), {470, 324}, {400, 700}}) {
                 const auto drawing = run.board(width, height).drawing;
-                EXPECT_THAT(flawsOf(drawing, SvgMeasure()), IsEmpty())
+                EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty())
                     << strategy << " " << nodes << " " << width;
                 EXPECT_LT(drawing.items.size(), 900U) << strategy;
             }

@@ -35,7 +35,7 @@ protected:
 
     void expectReadable(const Drawing& drawing, const std::string& part)
     {
-        EXPECT_THAT(flawsOf(drawing, SvgMeasure()), IsEmpty()) << where << " " << part;
+        EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty()) << where << " " << part;
         for (const auto& text : allTexts(drawing)) {
             EXPECT_FALSE(stops.words.phrases && session::hasEnglish(text))
                 << where << " " << part << ": " << text;

@@ -114,7 +114,7 @@ TEST(LogsBoard, FoldsLongLogsAndShowsWhereEachEnds)
     const auto board = logsAtTheEnd(run, run.trace->about());
     EXPECT_THAT(allTexts(board.drawing), testing::IsSupersetOf({"snapshot", "20", "451"}));
     EXPECT_THAT(allTexts(board.drawing), Contains("lost in the crash"));
-    EXPECT_THAT(flawsOf(board.drawing, SvgMeasure()), IsEmpty());
+    EXPECT_THAT(diagnosticsOf(board.drawing, SvgMeasure()), IsEmpty());
 }
 
 TEST(LogsBoard, NeedsOnlyFacetsAndDrawsTheUnknown)

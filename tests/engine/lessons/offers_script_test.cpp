@@ -20,11 +20,11 @@ scenario::parser::PlanPtr planOfText(const std::string& text)
     return prepare(scenario::parser::parseScenario(text).value()).value();
 }
 
-std::vector<std::string> flawsIn(const scenario::parser::PlanPtr& plan)
+std::vector<std::string> diagnosticsIn(const scenario::parser::PlanPtr& plan)
 {
     std::vector<std::string> sentences;
-    for (const auto& flaw : lessons::flawsOfOffers(plan)) {
-        sentences.push_back(fmt::format("{}: {}", flaw.line, flaw.text));
+    for (const auto& diagnostic : lessons::diagnoseOffers(plan)) {
+        sentences.push_back(fmt::format("{}: {}", diagnostic.line, diagnostic.text));
     }
     return sentences;
 }
@@ -36,7 +36,7 @@ class LessonOffers : public testing::TestWithParam<std::string>
 TEST_P(LessonOffers, DoWhatTheySay)
 {
     const auto plan = planOf((scenarioFolder() / (GetParam() + ".scenario")).string()).value();
-    EXPECT_THAT(flawsIn(plan), IsEmpty());
+    EXPECT_THAT(diagnosticsIn(plan), IsEmpty());
 }
 
 INSTANTIATE_TEST_SUITE_P(Shipped, LessonOffers,
@@ -47,9 +47,9 @@ constexpr std::string_view threeNodes = "cluster raft nodes=3 seed=1\n"
                                         "until count(role == leader) == 1 within 2s\n"
                                         "load loop=open rate=50/s\nrun 200ms\nsay \"Done.\"\n";
 
-std::vector<std::string> flawsWith(std::string_view opening)
+std::vector<std::string> diagnosticsWith(std::string_view opening)
 {
-    return flawsIn(planOfText(fmt::format("# Title\n{}{}", opening, threeNodes)));
+    return diagnosticsIn(planOfText(fmt::format("# Title\n{}{}", opening, threeNodes)));
 }
 
 TEST(Offers, AnAbortIsAFailedRequest)
@@ -65,7 +65,7 @@ load rate=10/s mix="{transfer a b 1}:1" keys=written
 run 2s
 say "Choose."
 )");
-    EXPECT_THAT(flawsIn(plan), IsEmpty());
+    EXPECT_THAT(diagnosticsIn(plan), IsEmpty());
     const auto lesson = recordScenario(plan).value();
     for (const std::size_t choice : {0U, 1U}) {
         const auto failed =
@@ -106,21 +106,21 @@ TEST(Offers, AreReadFromTheOpening)
     EXPECT_TRUE(control.isSlider);
     EXPECT_EQ(control.choices.at(control.initial).value, "exp 4ms");
     EXPECT_EQ(control.choices.at(control.initial).label, "Slow");
-    EXPECT_THAT(flawsIn(plan), IsEmpty());
+    EXPECT_THAT(diagnosticsIn(plan), IsEmpty());
 }
 
 TEST(Offers, ThatFailAreNamed)
 {
-    EXPECT_THAT(flawsWith("# try: A\n#   do: crash n9\n"), ElementsAre(HasSubstr("the try \"A\"")));
-    EXPECT_THAT(flawsWith("# try: A\n#   do: expect term == 99\n"),
+    EXPECT_THAT(diagnosticsWith("# try: A\n#   do: crash n9\n"), ElementsAre(HasSubstr("the try \"A\"")));
+    EXPECT_THAT(diagnosticsWith("# try: A\n#   do: expect term == 99\n"),
                 ElementsAre(HasSubstr("the try \"A\"")));
-    EXPECT_THAT(flawsWith("# task: B\n#   goal: any(role == leader)\n"),
+    EXPECT_THAT(diagnosticsWith("# task: B\n#   goal: any(role == leader)\n"),
                 ElementsAre(HasSubstr("without any action")));
-    EXPECT_THAT(flawsWith("# task: B\n#   goal: broken election safety\n#   solution: crash n1\n"),
+    EXPECT_THAT(diagnosticsWith("# task: B\n#   goal: broken election safety\n#   solution: crash n1\n"),
                 ElementsAre(HasSubstr("does not reach")));
-    EXPECT_THAT(flawsWith("# task: B\n#   goal: broken manners\n"),
+    EXPECT_THAT(diagnosticsWith("# task: B\n#   goal: broken manners\n"),
                 ElementsAre(HasSubstr("expected an invariant")));
-    EXPECT_THAT(flawsWith("# control: C\n#   set: latency\n#   switch: 1ms | 9ms\n#   better: 9ms "
+    EXPECT_THAT(diagnosticsWith("# control: C\n#   set: latency\n#   switch: 1ms | 9ms\n#   better: 9ms "
                           "than 1ms in p50\n"),
                 ElementsAre(HasSubstr("is not better")));
 }

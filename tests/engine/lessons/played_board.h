@@ -35,7 +35,7 @@ public:
     {
         auto drawn = render::board(about, state, withTrace ? m_recording.trace.get() : nullptr,
                                    options, SvgMeasure());
-        EXPECT_THAT(flawsOf(drawn.drawing, SvgMeasure()), testing::IsEmpty());
+        EXPECT_THAT(diagnosticsOf(drawn.drawing, SvgMeasure()), testing::IsEmpty());
         return drawn;
     }
 

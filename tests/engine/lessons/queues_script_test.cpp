@@ -98,7 +98,7 @@ TEST(QueuesBoard, StaysSmallAndReadableUnderHeavyLoad)
                                        cluster));
         for (const auto& [width, height] : {std::pair(340, 200), {470, 324}, {400, 700}}) {
             const auto drawing = run.board(width, height).drawing;
-            EXPECT_THAT(flawsOf(drawing, SvgMeasure()), IsEmpty()) << cluster << " " << width;
+            EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty()) << cluster << " " << width;
             EXPECT_LT(drawing.items.size(), 900U) << cluster;
         }
     }

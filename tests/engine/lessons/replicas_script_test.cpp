@@ -143,7 +143,7 @@ TEST(ReplicasBoard, FoldsManyKeysAndKeepsTheNewest)
         replicasOfCard(stops, {{"store", "store"}}, stops.state(stops.saying("Eleven commands")));
     EXPECT_THAT(allTexts(board.drawing), Contains(HasSubstr("4 more keys")));
     EXPECT_THAT(allTexts(board.drawing), IsSupersetOf({"l", "11 entries behind"})); // in a snapshot
-    EXPECT_THAT(flawsOf(board.drawing, SvgMeasure()), IsEmpty());
+    EXPECT_THAT(diagnosticsOf(board.drawing, SvgMeasure()), IsEmpty());
 }
 
 TEST(ReplicasBoard, NeedsOnlyAStore)
@@ -152,7 +152,7 @@ TEST(ReplicasBoard, NeedsOnlyAStore)
     const auto board = replicasOfCard(stops, {}, stops.state(stops.size() - 1));
     EXPECT_GE(board.cells.size(), 2U);
     EXPECT_THAT(allTexts(board.drawing), Not(Contains("stale")));
-    EXPECT_THAT(flawsOf(board.drawing, SvgMeasure()), IsEmpty());
+    EXPECT_THAT(diagnosticsOf(board.drawing, SvgMeasure()), IsEmpty());
 }
 
 TEST(ReplicasBoard, DrawsAStateThatTheSourceDoesNotTellAsUnknown)

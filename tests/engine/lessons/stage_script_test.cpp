@@ -22,7 +22,7 @@ class StagedPictures : public testing::TestWithParam<std::string>
 protected:
     static void expectReadable(const Drawing& drawing, bool inChinese, const std::string& where)
     {
-        EXPECT_THAT(flawsOf(drawing, SvgMeasure()), testing::IsEmpty()) << where;
+        EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty()) << where;
         for (const auto& text : allTexts(drawing)) {
             EXPECT_FALSE(inChinese && session::hasEnglish(text)) << where << ": " << text;
         }

@@ -43,7 +43,7 @@ struct WholeBoard
         options.covered = covered;
         options.words.staging = std::make_shared<const Staging>(staging);
         auto drawn = board(run.about, run.state, run.recording.trace.get(), options, SvgMeasure());
-        EXPECT_THAT(flawsOf(drawn.drawing, SvgMeasure()), IsEmpty());
+        EXPECT_THAT(diagnosticsOf(drawn.drawing, SvgMeasure()), IsEmpty());
         return std::move(drawn.drawing);
     }
 

@@ -254,7 +254,7 @@ TEST(OfferTypos, IncludeOffersThatStandOutsideTheOpening)
         std::vector<std::size_t> lines;
         const auto lesson = scenario::parser::parseScenario(text).value();
         std::ranges::transform(lesson.offers.typos, std::back_inserter(lines),
-                               &scenario::parser::OfferFlaw::line);
+                               &scenario::parser::ExerciseDiagnostic::line);
         return lines;
     };
     EXPECT_THAT(typosWith("\n" + task), ElementsAre(StartsWith("3: this 'task:' is ignored")));

@@ -301,7 +301,7 @@ TEST_P(AlgorithmOf, ShowsTheRuleOfEachStepReadably)
     for (int language = 0; language < 2; ++language, speakChinese()) {
         for (const auto name : names) {
             const auto drawing = run.draw(run.use(name));
-            EXPECT_THAT(flawsOf(drawing, SvgMeasure()), testing::IsEmpty()) << name;
+            EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty()) << name;
             const auto rules = rulesOfStep(*run.trace, run.use(name));
             ASSERT_FALSE(rules.empty()) << name;
             EXPECT_GT(run.control(run.options.words.said(mainRuleOf(rules)->row->text)).place.width,
@@ -320,7 +320,7 @@ TEST_P(AlgorithmOf, HasItsCoreOnOnePage)
         for (const bool isEnlarged : {false, true}) {
             run.options.width = isEnlarged ? 1250 : 455;
             run.options.height = isEnlarged ? 700 : 320;
-            EXPECT_THAT(flawsOf(run.draw(), SvgMeasure()), testing::IsEmpty());
+            EXPECT_THAT(diagnosticsOf(run.draw(), SvgMeasure()), testing::IsEmpty());
             for (const auto& [group, rule] : rows) {
                 if (!group->isFolded && (rule == nullptr || isEnlarged)) {
                     const auto text =
@@ -346,7 +346,7 @@ TEST_P(AlgorithmOf, LetsTheKeyboardOpenEachRule)
             if (rows[row].rule != nullptr || !run.view.isShown[row + 1]) {
                 run.view.use(run.view.focused().value());
             }
-            EXPECT_THAT(flawsOf(run.draw(), SvgMeasure()), testing::IsEmpty()) << row;
+            EXPECT_THAT(diagnosticsOf(run.draw(), SvgMeasure()), testing::IsEmpty()) << row;
             EXPECT_GT(run.view.focused().value().place.width, 0) << row;
         }
     }

@@ -50,7 +50,7 @@ protected:
                 const auto where = fmt::format("{}-{}-{}-{}", GetParam().name, part,
                                                inChinese ? "zh" : "en", milliseconds);
                 const Drawing drawing = draw();
-                EXPECT_THAT(flawsOf(drawing, SvgMeasure()), IsEmpty()) << where;
+                EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty()) << where;
                 for (const auto& text : allTexts(drawing)) {
                     EXPECT_FALSE(inChinese && session::hasEnglish(text)) << where << ": " << text;
                 }

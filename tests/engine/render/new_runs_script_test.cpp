@@ -57,7 +57,7 @@ struct ProposedRun : FreeRun
         for (const bool inChinese : {true, false}) {
             options.words = Words::in(inChinese ? chinese : nullptr);
             for (const auto& drawing : {nodes(), board(), told()}) {
-                EXPECT_THAT(flawsOf(drawing, SvgMeasure()), IsEmpty()) << toText(state.now);
+                EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty()) << toText(state.now);
                 for (const auto& each : allTexts(drawing)) {
                     EXPECT_FALSE(inChinese && session::hasEnglish(each)) << each;
                 }

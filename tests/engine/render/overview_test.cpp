@@ -184,7 +184,7 @@ TEST(Overview, OfManyEventsHasNoMoreItemsThanItsWidthAllows)
         const auto drawing =
             overview(trace, {{}, Instant(end.time_since_epoch() / part)}, {}, SvgMeasure());
         EXPECT_LT(drawing.items.size(), 2'000U) << part;
-        EXPECT_THAT(flawsOf(drawing, SvgMeasure()), testing::IsEmpty()) << part;
+        EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty()) << part;
     }
 }
 

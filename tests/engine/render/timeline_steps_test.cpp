@@ -125,7 +125,7 @@ TEST_F(TimelineOnSteps, TellsAnElectionAndACrashOnALaptop)
 {
     const auto picture = steps();
     EXPECT_TRUE(picture.scale.steps->showsEnd);
-    EXPECT_THAT(flawsOf(picture.drawing, measure), IsEmpty());
+    EXPECT_THAT(diagnosticsOf(picture.drawing, measure), IsEmpty());
     const auto texts = allTexts(picture.drawing);
     EXPECT_THAT(texts,
                 testing::IsSupersetOf({"n1", "n7", "c1", "refused: its log is longer", "yes",

@@ -347,14 +347,14 @@ TEST(LessonControls, TyposHaveTheirLine)
 
 TEST(LessonControls, AClaimCanNameAFigureOfTheLesson)
 {
-    const auto flawsOf = [](const std::string& claim) {
-        return lessons::flawsOfOffers(machinePlanOf(
+    const auto diagnosticsOf = [](const std::string& claim) {
+        return lessons::diagnoseOffers(machinePlanOf(
             "# T\n# control: C\n#   set: nodes\n#   switch: 3 | 5\n#   span: 0s\n"
             "#   figure: \"Running nodes\" more count(up)\n#   better: "
             + claim + " in \"Running nodes\"\ncluster raft nodes=3\nrun 1ms\nsay \"a\"\n"));
     };
-    EXPECT_TRUE(flawsOf("5 than 3").empty());
-    EXPECT_EQ(flawsOf("3 than 5").size(), 1U);
+    EXPECT_TRUE(diagnosticsOf("5 than 3").empty());
+    EXPECT_EQ(diagnosticsOf("3 than 5").size(), 1U);
 }
 
 TEST(LessonControls, ALoadCanKeepItsWrittenKeys)

@@ -117,7 +117,7 @@ private:
     QPushButton* m_next; ///< in the place of m_automatic beyond the story
     QPushButton* m_explore;
     std::vector<QShortcut*> m_numbers; ///< choose an answer
-    std::vector<scenario::parser::OfferFlaw> m_typos;
+    std::vector<scenario::parser::ExerciseDiagnostic> m_typos;
     QString m_said; ///< the text that a screen reader has heard
     bool m_playing = false;
     bool m_scrolls = false; ///< to a new text

@@ -46,9 +46,9 @@ const char* expectedInstead(std::string_view name, const json::value& value)
 
 std::optional<std::string> whyAnswerIsRefused(const Message& answer, std::string_view readField)
 {
-    const auto sentence = [&](const std::string& flaw) {
+    const auto sentence = [&](const std::string& diagnostic) {
         return fmt::format("{} answered {} {}, which Maelstrom itself would refuse", answer.from,
-                           answer.type(), flaw);
+                           answer.type(), diagnostic);
     };
     const auto result = resultFieldOf(answer.type(), readField);
     for (const auto& member : answer.body) {

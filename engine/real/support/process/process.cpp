@@ -275,10 +275,10 @@ Result<std::unique_ptr<Process>> Process::start(const Program& program, const Wa
             watchdog->forget(id);
         }
         ::waitpid(id, nullptr, 0);
-        const auto flaw =
-            error == ENOENT || error == ENOEXEC ? flawOfScript(program.file) : std::nullopt;
+        const auto diagnostic =
+            error == ENOENT || error == ENOEXEC ? diagnoseScript(program.file) : std::nullopt;
         return fail("'" + program.file.lexically_normal().string()
-                    + "' cannot be started: " + flaw.value_or(std::strerror(error)));
+                    + "' cannot be started: " + diagnostic.value_or(std::strerror(error)));
     }
     return std::unique_ptr<Process>(new Process(id, watchdog, std::move(input->writes),
                                                 std::move(output->reads),

@@ -10,7 +10,7 @@ namespace lightcone::real::support::process {
 
 namespace {
 
-constexpr const char* crlfFlaw =
+constexpr const char* crlfDiagnostic =
     "its lines end with CRLF, as on Windows: expected LF alone (dos2unix converts the file)";
 
 /// As much of it as the system reads.
@@ -29,7 +29,7 @@ std::string firstLineOfScript(const std::filesystem::path& file)
 
 } // namespace
 
-std::optional<std::string> flawOfScript(const std::filesystem::path& file)
+std::optional<std::string> diagnoseScript(const std::filesystem::path& file)
 {
     const auto line = firstLineOfScript(file);
     if (line.find('\0') != std::string::npos) {
@@ -42,7 +42,7 @@ std::optional<std::string> flawOfScript(const std::filesystem::path& file)
         return "it does not begin with #!: expected a first line such as #!/usr/bin/env python3";
     }
     if (line.ends_with('\r')) {
-        return crlfFlaw;
+        return crlfDiagnostic;
     }
     const auto begin = std::min(line.find_first_not_of(" \t", 2), line.size());
     const auto interpreter = line.substr(begin, line.find_first_of(" \t", begin) - begin);
@@ -53,7 +53,7 @@ std::optional<std::string> flawOfScript(const std::filesystem::path& file)
     return std::nullopt;
 }
 
-std::optional<std::string> flawOfEndedScript(const Program& program, int status)
+std::optional<std::string> diagnoseScriptExit(const Program& program, int status)
 {
     // 2 is a shell's status for wrong syntax, the others are for a command that cannot be run.
     if (status != 2 && status != 126 && status != 127) {
@@ -65,7 +65,7 @@ std::optional<std::string> flawOfEndedScript(const Program& program, int status)
     const auto line =
         firstLineOfScript(shell ? program.folder / program.arguments.front() : program.file);
     return (shell || line.starts_with("#!")) && line.ends_with('\r')
-        ? std::optional<std::string>(crlfFlaw)
+        ? std::optional<std::string>(crlfDiagnostic)
         : std::nullopt;
 }
 

@@ -99,7 +99,7 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
             expectReadableFigure(drawing);
             EXPECT_LE(drawing.height, 1300);
             const auto inWindow = drawStrand(figure.strand, {880, 330}, render::SvgMeasure());
-            EXPECT_THAT(flawsOf(inWindow, render::SvgMeasure()), testing::IsEmpty());
+            EXPECT_THAT(diagnosticsOf(inWindow, render::SvgMeasure()), testing::IsEmpty());
             expectCutsOfTheStates(figure.strand, run);
             EXPECT_LE(std::ranges::count(mermaid, '\n'), 90);
         }

@@ -37,7 +37,7 @@ struct QueuedRun : render::FreeRun
         options.words =
             render::Words::in(std::make_shared<const language::Phrases>(session::chinese("raft")));
         for (const auto& drawing : {nodes(), whole({.words = options.words})}) {
-            EXPECT_THAT(flawsOf(drawing, render::SvgMeasure()), IsEmpty());
+            EXPECT_THAT(diagnosticsOf(drawing, render::SvgMeasure()), IsEmpty());
             EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|CPU|link"))));
         }
         EXPECT_THAT(storyOf("c4#2"), Not(ContainsRegex("queue|ahead|CPU")));

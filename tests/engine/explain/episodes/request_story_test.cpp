@@ -136,7 +136,7 @@ TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
             SCOPED_TRACE(analysis::requests::nameOf(story.request.id, run.trace->about()));
             const auto strand = strandOf(*run.trace, story.strand, run.options.words);
             const auto drawing = drawStrand(strand, {880, 330}, measure);
-            EXPECT_THAT(flawsOf(drawing, measure), IsEmpty());
+            EXPECT_THAT(diagnosticsOf(drawing, measure), IsEmpty());
             EXPECT_LE(drawing.width, 880);
             EXPECT_LE(drawing.height, 330);
             auto texts = allTexts(drawing);
@@ -147,7 +147,7 @@ TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
             }
             for (std::size_t i = 0; i < render::boardsOf(run.trace->about()).size(); ++i) {
                 const auto board = run.boardOf(story, i);
-                EXPECT_THAT(flawsOf(board, measure), IsEmpty());
+                EXPECT_THAT(diagnosticsOf(board, measure), IsEmpty());
                 std::ranges::move(allTexts(board), std::back_inserter(texts));
             }
             texts.push_back(run.text(story));

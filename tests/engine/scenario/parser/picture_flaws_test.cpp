@@ -9,23 +9,23 @@ namespace {
 using testing::ElementsAre;
 using testing::EndsWith;
 
-std::vector<std::string> flawsOfRaftWith(node::Pictures pictures)
+std::vector<std::string> diagnosticsOfRaftWith(node::Pictures pictures)
 {
     auto card = node::findProtocol("raft")->card();
     card.pictures = std::move(pictures);
-    return flawsOfPictures(card);
+    return pictureDiagnostics(card);
 }
 
 TEST(PictureFlaws, ShippedProtocolsHaveNone)
 {
     ASSERT_GE(node::catalog().size(), 7U);
-    EXPECT_THAT(flawsOfPictures(), testing::IsEmpty());
+    EXPECT_THAT(pictureDiagnostics(), testing::IsEmpty());
 }
 
 TEST(PictureFlaws, ABoardNamesTheNearestWord)
 {
     EXPECT_THAT(
-        flawsOfRaftWith({.boards = {{"replicass",
+        diagnosticsOfRaftWith({.boards = {{"replicass",
                                      "node=3",
                                      {{"store", "stoer"}, {"epoc", "term"}, {"write", "Apend"}}}}}),
         ElementsAre(
@@ -38,7 +38,7 @@ TEST(PictureFlaws, ABoardNamesTheNearestWord)
 TEST(PictureFlaws, WordsAndLinesAreCheckedAgainstTheirTypes)
 {
     EXPECT_THAT(
-        flawsOfRaftWith({.messages = {{"Votes", "", "yes"}, {"Vote", "grantd", "term {term}"}},
+        diagnosticsOfRaftWith({.messages = {{"Votes", "", "yes"}, {"Vote", "grantd", "term {term}"}},
                          .facts = {{"", "role=leeder", "{log.last.trem} {votes.size}"}},
                          .lines = {{"role=leader", "!rol"}}}),
         ElementsAre(EndsWith("'Vote'?"), EndsWith("'granted'?"), EndsWith("'leader'?"),
@@ -50,14 +50,14 @@ TEST(PictureFlaws, RulesAndMeaningsAreChecked)
     const node::RuleCard rule{"votes",       "", "", "", "{nod} {1} {after.trem}", "preVot",
                               {"forgetsVot"}};
     EXPECT_THAT(
-        flawsOfRaftWith({.algorithm = {{"Votes", {rule}}}, .meanings = {{"Votes", "", "{to}"}}}),
+        diagnosticsOfRaftWith({.algorithm = {{"Votes", {rule}}}, .meanings = {{"Votes", "", "{to}"}}}),
         ElementsAre(EndsWith("'Vote'?"), EndsWith("'preVote'?"), EndsWith("'node'?"),
                     EndsWith("'term'?"), EndsWith("'forgetsVote'?")));
 }
 
 TEST(PictureFlaws, NeedsNameParametersAndFixedRoles)
 {
-    EXPECT_THAT(flawsOfRaftWith(
+    EXPECT_THAT(diagnosticsOfRaftWith(
                     {.episodes = {{"a", "", {{"needs", "all+1-node"}, {"among", "role=leader"}}}}}),
                 ElementsAre(EndsWith("'nodes'?"), testing::HasSubstr("member")));
 }
@@ -65,7 +65,7 @@ TEST(PictureFlaws, NeedsNameParametersAndFixedRoles)
 TEST(PictureFlaws, EpisodesAreCheckedAgainstTheirTypes)
 {
     EXPECT_THAT(
-        flawsOfRaftWith(
+        diagnosticsOfRaftWith(
             {.episodes = {{"a", "", {{"write", "Apend"}, {"titel", "x"}}},
                           {"b", "", {{"message", "Vote grantd"}, {"title", "{node} {trem}"}}},
                           {"c", "", {{"role", "leeder"}, {"is", "wiat"}}},

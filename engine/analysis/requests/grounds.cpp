@@ -82,7 +82,7 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
         return why(other, m_in.marks.before(other, now + Duration(1)), now);
     }
     Way way{hasFailed ? timeOf(*mark) : std::max(timeOf(*mark), now - recent), now};
-    if (!hasFailed && now - way.floor < shortest) {
+    if (!hasFailed && now - way.earliest < shortest) {
         return within(waitOf(topic, *mark), {});
     }
     if (mark->kind == MarkKind::ContinuesAs) {
@@ -168,7 +168,7 @@ CausePtr Walk::readGround(const Topic& topic, Entries entries)
         const auto silence = std::clamp<Duration>(Duration(static_cast<std::int64_t>(mark.other)),
                                                   Duration(1), std::chrono::hours(24));
         Way way{at - silence, at};
-        explain(way, {wait, way.floor, m_in.marks.meaningOf(mark).messages, topic, false, true});
+        explain(way, {wait, way.earliest, m_in.marks.meaningOf(mark).messages, topic, false, true});
         addPauses(way, topic.node);
         return mainCauseOf(way.legs);
     }

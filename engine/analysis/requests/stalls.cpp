@@ -156,7 +156,7 @@ void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, Node
     if (isVisiting(topic) || m_in.marks.before(topic, way.reached).empty()) {
         return;
     }
-    Way theirs{std::max(stall.since, way.floor - Mishaps::reach), way.reached};
+    Way theirs{std::max(stall.since, way.earliest - Mishaps::reach), way.reached};
     spend(theirs, topic, {});
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
     // is not why it lacks a quorum.
@@ -246,7 +246,7 @@ void Walk::explain(Way& way, const Stall& stall)
 {
     constexpr std::size_t maxSlices = 24;
     if (way.isDone() || stall.wait.peers.empty() || !mayGoOn()) {
-        way.add(way.floor,
+        way.add(way.earliest,
                 {Leg::Kind::Silence, stall.wait.node, {}, stall.wait.step, within(stall.wait, {})});
         return;
     }
@@ -258,20 +258,20 @@ void Walk::explain(Way& way, const Stall& stall)
             addBlocksOfWaits(blocks, stall, peer, way);
         }
     }
-    std::set<Instant> edges{way.floor};
+    std::set<Instant> edges{way.earliest};
     for (const auto& block : blocks) {
         for (const auto edge : {block.from, block.to}) {
-            if (edge > way.floor && edge < way.reached) {
+            if (edge > way.earliest && edge < way.reached) {
                 edges.insert(edge);
             }
         }
     }
     const auto shortest = edges.size() > maxSlices
-        ? (way.reached - way.floor) / static_cast<int>(maxSlices)
+        ? (way.reached - way.earliest) / static_cast<int>(maxSlices)
         : Duration();
-    Way slices = way.backTo(way.floor);
+    Way slices = way.backTo(way.earliest);
     for (auto edge = edges.rbegin(); edge != edges.rend(); ++edge) {
-        if (*edge > way.floor && slices.reached - *edge < shortest) {
+        if (*edge > way.earliest && slices.reached - *edge < shortest) {
             continue;
         }
         auto leg = coverOf(blocks, stall, *edge + (slices.reached - *edge) / 2);

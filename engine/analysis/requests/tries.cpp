@@ -210,8 +210,8 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
     }
     // Only its age tells of the time before a real node first read the request.
     way.add(trace[each.request.begin].at, {Leg::Kind::Unknown, client});
-    auto unread = way.backTo(way.floor);
-    unread.add(way.floor, {Leg::Kind::Unknown, client});
+    auto unread = way.backTo(way.earliest);
+    unread.add(way.earliest, {Leg::Kind::Unknown, client});
     addPauses(unread, each.asked());
     way.add(std::move(unread));
 }
@@ -231,14 +231,14 @@ void Walk::followHolder(Way& way, const Try& each, NodeId holder)
         return id < each.sent && trace[id].kind == trace::Kind::Send && trace[id].node == holder
             && id > each.arrivalBefore(each.sent, holder);
     });
-    const auto until = step ? std::clamp(trace[step].at, way.floor, end) : end;
-    Way there{way.floor, until};
+    const auto until = step ? std::clamp(trace[step].at, way.earliest, end) : end;
+    Way there{way.earliest, until};
     if (!hasAnswered) {
         spend(there, each.topicOn(holder), {});
     }
     const auto theirs = mainCauseOf(there.legs);
     if (hasObstacles(theirs) && !theirs->waits.empty()) {
-        Way both{way.floor, end};
+        Way both{way.earliest, end};
         for (const auto& leg : way.legs) {
             both.add(std::max(leg.from, until), leg);
         }

@@ -8,7 +8,7 @@ using node::MarkKind;
 
 void Way::add(Instant from, Leg leg)
 {
-    leg.from = std::max(from, floor);
+    leg.from = std::max(from, earliest);
     leg.to = reached;
     if (leg.from < leg.to) {
         reached = leg.from;
@@ -81,9 +81,9 @@ EventId Walk::spend(Way& way, const Topic& topic, EventId closing, bool isNested
             break;
         }
         const auto* first = wait != nullptr || entries.empty() ? wait : &markOf(entries.back());
-        auto part = way.backTo(first != nullptr ? timeOf(*first) : way.floor);
+        auto part = way.backTo(first != nullptr ? timeOf(*first) : way.earliest);
         if (isCircle) {
-            part.add(part.floor, {Leg::Kind::Unknown, topic.node});
+            part.add(part.earliest, {Leg::Kind::Unknown, topic.node});
         } else if (!part.isDone()) {
             spendWait(part, topic, entries, closing);
         }
@@ -95,7 +95,7 @@ EventId Walk::spend(Way& way, const Topic& topic, EventId closing, bool isNested
         entries = m_in.marks.before(topic, closing);
     }
     if (!isNested) {
-        way.add(way.floor, {Leg::Kind::Unknown, topic.node});
+        way.add(way.earliest, {Leg::Kind::Unknown, topic.node});
     }
     return closing;
 }
@@ -119,9 +119,9 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
             spend(way, other, closing);
         }
     }
-    auto rest = way.backTo(way.floor);
+    auto rest = way.backTo(way.earliest);
     if (!rest.isDone()) {
-        addCrash(rest, topic.node, mark != nullptr ? timeOf(*mark) : way.floor,
+        addCrash(rest, topic.node, mark != nullptr ? timeOf(*mark) : way.earliest,
                  EventId(mark != nullptr ? mark->step : 0));
         spendRest(rest, topic, entries, rest.legs.empty() ? closing : EventId{});
         addPauses(rest, topic.node);
@@ -162,13 +162,13 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
     }
     if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
         // Its answer may wait for the disk.
-        const auto syncs = m_in.mishaps.onDisk(topic.node, way.floor, way.reached);
-        if (!syncs.empty() && syncs.back().from <= way.floor && syncs.back().to >= way.reached
-            && 4 * syncs.back().delay >= way.reached - way.floor) {
-            way.add(way.floor,
+        const auto syncs = m_in.mishaps.onDisk(topic.node, way.earliest, way.reached);
+        if (!syncs.empty() && syncs.back().from <= way.earliest && syncs.back().to >= way.reached
+            && 4 * syncs.back().delay >= way.reached - way.earliest) {
+            way.add(way.earliest,
                     {Leg::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().obstacle)});
         }
-        way.add(way.floor, {Leg::Kind::Unknown, topic.node});
+        way.add(way.earliest, {Leg::Kind::Unknown, topic.node});
     } else if (mark->kind == MarkKind::Waits) {
         explain(way, stallOf(topic, entries));
     } else if (mark->kind == MarkKind::WaitsBehind) {
@@ -183,7 +183,7 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
             leg.cause = why(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
         }
         const auto clocks =
-            m_in.conditions.during(way.floor, way.floor, Condition::Kind::Clock, topic.node);
+            m_in.conditions.during(way.earliest, way.earliest, Condition::Kind::Clock, topic.node);
         if (!hasObstacles(leg.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
             leg.cause = causeOf(
                 {Obstacle::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
@@ -191,7 +191,7 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
         if (leg.kind != Leg::Kind::Retry || !leg.cause) {
             leg.cause = within(waitOf(topic, *mark), leg.cause);
         }
-        way.add(way.floor, std::move(leg));
+        way.add(way.earliest, std::move(leg));
     }
 }
 
@@ -205,7 +205,7 @@ void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId cl
             {},
             wait.step,
             within(wait, {})};
-    auto theirs = way.backTo(way.floor);
+    auto theirs = way.backTo(way.earliest);
     if (!isVisiting(other)) {
         spend(theirs, other, closing);
     }
@@ -215,7 +215,7 @@ void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId cl
             way.add(leg.from, {own.kind, own.node, {}, own.event, within(wait, leg.cause)});
         }
     }
-    way.add(way.floor, std::move(own));
+    way.add(way.earliest, std::move(own));
 }
 
 /// Work that is handed on no longer depends on the nodes that it has left.
@@ -354,8 +354,8 @@ void Walk::waitForDisk(Way& way, EventId id)
     if (part.isDone()) {
         return;
     }
-    const auto syncs = m_in.mishaps.onDisk(send.node, part.floor, part.reached);
-    part.add(part.floor,
+    const auto syncs = m_in.mishaps.onDisk(send.node, part.earliest, part.reached);
+    part.add(part.earliest,
              {Leg::Kind::Disk,
               send.node,
               {},

@@ -9,17 +9,17 @@ namespace lightcone::analysis::requests {
 /// The legs of a stretch of time, collected from its end backwards.
 struct Way
 {
-    Instant floor{};
+    Instant earliest{};
     Instant reached{};
     std::vector<Leg> legs{}; ///< the latest first
 
-    [[nodiscard]] bool isDone() const { return reached <= floor; }
+    [[nodiscard]] bool isDone() const { return reached <= earliest; }
 
     /// The leg covers the time from `from` to where the way has reached.
     void add(Instant from, Leg);
     void add(Way part);
     /// An empty way for the next part.
-    [[nodiscard]] Way backTo(Instant from) const { return {std::max(from, floor), reached}; }
+    [[nodiscard]] Way backTo(Instant from) const { return {std::max(from, earliest), reached}; }
 };
 
 /// What a walk reads.

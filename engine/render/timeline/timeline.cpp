@@ -430,7 +430,7 @@ std::int64_t niceStep(double nanosecondsPerPixel, double apart)
     return std::llround(power * 10);
 }
 
-std::int64_t floorTo(std::int64_t value, std::int64_t step)
+std::int64_t roundDownTo(std::int64_t value, std::int64_t step)
 {
     auto quotient = value / step;
     if (value % step != 0 && value < 0) {
@@ -447,12 +447,12 @@ namespace {
 template <class Tick>
 void forEachTick(const Scale& scale, std::int64_t step, Tick tick)
 {
-    auto at = floorTo(scale.first.time_since_epoch().count(), step);
+    auto at = roundDownTo(scale.first.time_since_epoch().count(), step);
     double free = -1e300;
     for (int guard = 0; guard < 400; ++guard, at += step) {
         for (const auto& fold : scale.folds) {
             if (Instant(Duration(at)) >= fold.from && Instant(Duration(at)) < fold.to) {
-                at = floorTo(fold.to.time_since_epoch().count(), step) + step;
+                at = roundDownTo(fold.to.time_since_epoch().count(), step) + step;
             }
         }
         const double x = scale.x(Instant(Duration(at)));

@@ -34,7 +34,7 @@ struct SpanTree::Visit
     std::size_t span = 0;
     std::vector<Placed> children{}; ///< not passed yet
     Duration start{};
-    Duration floor{}; ///< its start, or that of an ancestor that began later
+    Duration lowerBound{}; ///< its start, or that of an ancestor that began later
     bool isOfFailedTry = false;
     std::optional<std::size_t> later{}; ///< the child from which the walk has come back
 };
@@ -135,21 +135,21 @@ std::vector<analysis::requests::Leg> SpanTree::legsOf(std::size_t root) const
         }
         const auto* child = visit.children.empty() ? nullptr : &visit.children.back();
         const auto from = child != nullptr
-            ? std::max(visit.floor, visit.start + std::min(child->to, now))
-            : visit.floor;
+            ? std::max(visit.lowerBound, visit.start + std::min(child->to, now))
+            : visit.lowerBound;
         if (from < reached) {
             auto& leg = legs.emplace_back(ownLeg(visit, child));
             leg.from = Instant(from);
             leg.to = Instant(std::exchange(reached, from));
             leg.isOfFailedTry = visit.isOfFailedTry;
         }
-        if (child == nullptr || reached <= visit.floor) {
+        if (child == nullptr || reached <= visit.lowerBound) {
             visits.pop_back();
             continue;
         }
         const auto start = visit.start + child->from;
         Visit next{child->span, childrenOf(m_spans[child->span]), start,
-                   std::max(start, visit.floor), visit.isOfFailedTry || child->nextTry};
+                   std::max(start, visit.lowerBound), visit.isOfFailedTry || child->nextTry};
         visit.later = child->span;
         visit.children.pop_back();
         visits.push_back(std::move(next));

@@ -119,8 +119,8 @@ void Options::read(const Words& arguments)
         if (std::ranges::none_of(parsed.options, isHelp)) {
             applyCommonForms(m_verb, parsed.options);
         }
-        options::store(parsed, m_given);
-        options::notify(m_given);
+        options::store(parsed, m_values);
+        options::notify(m_values);
     } catch (const options::unknown_option& error) {
         refuse("unrecognised option '" + shownUnknownWord(error.get_option_name()) + "'" + usage);
     } catch (const options::error& error) {
@@ -153,13 +153,13 @@ void Options::read(const Words& arguments)
 
 void Options::imply(const std::string& name, std::string value)
 {
-    m_given.emplace(name, options::variable_value(std::move(value), true));
+    m_values.emplace(name, options::variable_value(std::move(value), true));
 }
 
 std::vector<std::string> Options::named() const
 {
     std::vector<std::string> names;
-    for (const auto& [name, value] : m_given) {
+    for (const auto& [name, value] : m_values) {
         if (!value.defaulted()) {
             names.push_back(name);
         }
@@ -169,7 +169,7 @@ std::vector<std::string> Options::named() const
 
 std::vector<std::string> Options::list(const std::string& name) const
 {
-    return has(name) ? m_given[name].as<std::vector<std::string>>() : std::vector<std::string>{};
+    return has(name) ? m_values[name].as<std::vector<std::string>>() : std::vector<std::string>{};
 }
 
 std::string Options::only(const std::string& name, std::string expected) const

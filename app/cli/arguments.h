@@ -46,16 +46,16 @@ public:
     /// Gives a value to an option that has none.
     void imply(const std::string& name, std::string value);
 
-    [[nodiscard]] bool has(const std::string& name) const { return m_given.count(name) != 0; }
+    [[nodiscard]] bool has(const std::string& name) const { return m_values.count(name) != 0; }
     [[nodiscard]] bool isDefault(const std::string& name) const
     {
-        return m_given[name].defaulted();
+        return m_values[name].defaulted();
     }
 
     template <class T>
     [[nodiscard]] T get(const std::string& name) const
     {
-        return m_given[name].as<T>();
+        return m_values[name].as<T>();
     }
 
     template <class T = std::string>
@@ -81,7 +81,7 @@ private:
     options::options_description m_later;
     options::options_description m_words;
     options::positional_options_description m_positions;
-    options::variables_map m_given;
+    options::variables_map m_values;
 };
 
 /// A duration as in scenarios: "5s". The error names the option.

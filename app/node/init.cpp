@@ -225,7 +225,7 @@ void describeTimeouts(const NewCluster& wanted, const node::Card& card, const no
 MadeCluster makeCluster(const NewCluster& asked)
 {
     auto wanted = asked;
-    const Given protocolName{wanted.protocol};
+    const RawSetting protocolName{wanted.protocol};
     const auto& protocol = protocolOf(protocolName);
     const auto& card = protocol.card();
     wanted.protocol = card.id;

@@ -198,7 +198,7 @@ void takeFlags(const options::variables_map& given, WantedSettings& wanted)
           std::pair("token-file", &wanted.tokenFile), std::pair("log-level", &wanted.logLevel),
           std::pair("log-format", &wanted.logFormat)}) {
         if (given.count(name) != 0) {
-            *into = Given{given[name].as<std::string>()};
+            *into = RawSetting{given[name].as<std::string>()};
         }
     }
     for (const auto& [name, into] :
@@ -209,12 +209,12 @@ void takeFlags(const options::variables_map& given, WantedSettings& wanted)
         }
     }
     const auto& tls = wanted.tls;
-    if (tls.certificate.empty() == tls.given() || tls.key.empty() == tls.given()) {
+    if (tls.certificate.empty() == tls.isConfigured() || tls.key.empty() == tls.isConfigured()) {
         refuse("TLS needs --authority, --certificate and --key together");
     }
     for (const auto& each : listOf(given, "set")) {
         const auto pair = pairOf(each, "--set KEY=VALUE");
-        wanted.parameters.emplace_back(pair.first, Given{pair.second});
+        wanted.parameters.emplace_back(pair.first, RawSetting{pair.second});
     }
     if (given.count("allow-faults") != 0) {
         wanted.allowFaults = true;
@@ -226,7 +226,7 @@ real::cluster::DaemonPlan planOf(const Settings& settings)
 {
     auto plan = static_cast<const real::cluster::DaemonPlan&>(settings);
     plan.software = software;
-    if (!settings.tlsFiles.given()) {
+    if (!settings.tlsFiles.isConfigured()) {
         return plan;
     }
     plan.tls = required(real::cluster::openTls(settings.tlsFiles));
@@ -416,7 +416,7 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
          {"boot", std::to_string((*daemon)->host().incarnation())},
          {"peer", (*daemon)->peerAddress().text()},
          {"control", control ? control->text() : "none"},
-         {"tls", settings.tlsFiles.given() ? "on" : "off"},
+         {"tls", settings.tlsFiles.isConfigured() ? "on" : "off"},
          {"faults", settings.allowFaults ? "allowed" : "refused"}});
     io.run();
     daemon->reset();

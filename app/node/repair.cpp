@@ -395,7 +395,7 @@ std::vector<std::string> checkOthersAreDown(const Repair& repair, const Offline&
 {
     const auto& settings = repair.settings;
     const auto& card = settings.protocol->card();
-    const auto tls = settings.tlsFiles.given() ? real::cluster::openTls(settings.tlsFiles)
+    const auto tls = settings.tlsFiles.isConfigured() ? real::cluster::openTls(settings.tlsFiles)
                                                : real::cluster::TlsPtr();
     if (!tls) {
         refuse("cannot check whether the other members are running: " + tls.error().text());

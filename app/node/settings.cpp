@@ -19,18 +19,18 @@ using real::cluster::TomlTable;
 constexpr std::array logLevels{"debug", "info", "warning", "error"};
 
 template <class T>
-Given given(const real::cluster::Placed<T>& placed, const std::string& file)
+RawSetting rawSettingOf(const real::cluster::Placed<T>& placed, const std::string& file)
 {
     return {placed.value, file, placed.line, placed.column};
 }
 
-using Texts = std::initializer_list<std::pair<std::string_view, std::optional<Given>*>>;
+using Texts = std::initializer_list<std::pair<std::string_view, std::optional<RawSetting>*>>;
 
 void read(TomlTable& table, const std::string& file, Texts texts)
 {
     for (const auto& [key, into] : texts) {
         if (const auto text = required(table.text(key))) {
-            *into = given(*text, file);
+            *into = rawSettingOf(*text, file);
         }
     }
 }
@@ -47,11 +47,11 @@ void readParameters(TomlTable& root, const std::string& file, WantedSettings& wa
 {
     auto table = required(root.table("parameters"));
     for (const auto& key : table.keys()) {
-        wanted.parameters.emplace_back(key, given(required(table.word(key)).value(), file));
+        wanted.parameters.emplace_back(key, rawSettingOf(required(table.word(key)).value(), file));
     }
 }
 
-real::cluster::Address addressOf(const Given& text)
+real::cluster::Address addressOf(const RawSetting& text)
 {
     const auto address = real::cluster::parseAddress(text.text);
     return required(address ? address : text.wrong(address.error().message));
@@ -79,7 +79,7 @@ Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const WantedSetti
 Result<std::vector<real::cluster::MemberAddress>> membersOf(const node::Setup& setup,
                                                             const WantedSettings& wanted)
 {
-    const auto at = wanted.membersAt.value_or(Given{});
+    const auto at = wanted.membersAt.value_or(RawSetting{});
     std::vector<real::cluster::MemberAddress> out;
     for (const auto& member : setup.members) {
         const auto found =
@@ -145,9 +145,9 @@ void understandPlace(const WantedSettings& wanted, Settings& settings)
     }
     settings.self = mine->id;
     settings.name = mine->name;
-    settings.peer = addressOf(wanted.peer.value_or(Given{mine->peer}));
+    settings.peer = addressOf(wanted.peer.value_or(RawSetting{mine->peer}));
     if (wanted.control || !mine->control.empty()) {
-        settings.control = addressOf(wanted.control.value_or(Given{mine->control}));
+        settings.control = addressOf(wanted.control.value_or(RawSetting{mine->control}));
     }
     if (wanted.metrics) {
         settings.metrics = addressOf(*wanted.metrics);
@@ -157,10 +157,10 @@ void understandPlace(const WantedSettings& wanted, Settings& settings)
 /// Checks before opening any port that only authorised parties can connect.
 void checkSafety(const WantedSettings& wanted, const Settings& settings)
 {
-    const auto open = [&](const real::cluster::Address& address, const std::optional<Given>& at,
+    const auto open = [&](const real::cluster::Address& address, const std::optional<RawSetting>& at,
                           std::string_view what) {
-        if (!settings.tlsFiles.given() && !real::cluster::isLoopback(address)) {
-            refuse(at.value_or(Given{}).wrong(
+        if (!settings.tlsFiles.isConfigured() && !real::cluster::isLoopback(address)) {
+            refuse(at.value_or(RawSetting{}).wrong(
                 "the " + std::string(what) + " would listen on " + address.text()
                 + " without TLS, where anybody could connect: give [tls] authority, certificate "
                   "and "
@@ -175,7 +175,7 @@ void checkSafety(const WantedSettings& wanted, const Settings& settings)
 
 } // namespace
 
-Error Given::wrong(std::string message) const
+Error RawSetting::wrong(std::string message) const
 {
     return {std::move(message), file, line, column};
 }
@@ -185,7 +185,7 @@ WantedSettings readNodeFile(const std::string& path)
     const auto file = required(TomlFile::read(path));
     auto root = file.root();
     WantedSettings wanted;
-    wanted.membersAt = Given{{}, path, 0, 0};
+    wanted.membersAt = RawSetting{{}, path, 0, 0};
     read(root, path,
          {{"cluster", &wanted.cluster},
           {"cluster_id", &wanted.clusterId},
@@ -211,7 +211,7 @@ WantedSettings readNodeFile(const std::string& path)
     return wanted;
 }
 
-const node::Protocol& protocolOf(const Given& name)
+const node::Protocol& protocolOf(const RawSetting& name)
 {
     if (const auto* protocol = node::findProtocol(name.text)) {
         return *protocol;
@@ -243,7 +243,7 @@ Settings understand(const WantedSettings& wanted)
     understandPlace(wanted, settings);
     understandLog(wanted, settings);
     if (wanted.tokenFile) {
-        if (settings.tlsFiles.given()) {
+        if (settings.tlsFiles.isConfigured()) {
             refuse(wanted.tokenFile->wrong("expected either TLS or a token, not both"));
         }
         settings.token = required(real::cluster::readTokenFile(wanted.tokenFile->text));

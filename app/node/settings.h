@@ -14,7 +14,7 @@
 namespace lightcone::node_program {
 
 /// A setting that the file and an option can give; the option wins.
-struct Given
+struct RawSetting
 {
     std::string text{};
     std::string file{}; ///< empty: given as an option
@@ -27,21 +27,21 @@ struct Given
 /// The settings as given, before they are interpreted.
 struct WantedSettings
 {
-    std::optional<Given> cluster{};
-    std::optional<Given> clusterId{};
-    std::optional<Given> protocol{};
-    std::optional<Given> id{};
-    std::optional<Given> data{};
-    std::optional<Given> peer{};
-    std::optional<Given> control{};
-    std::optional<Given> metrics{};
-    std::optional<Given> tokenFile{};
-    std::optional<Given> logLevel{};
-    std::optional<Given> logFormat{};
+    std::optional<RawSetting> cluster{};
+    std::optional<RawSetting> clusterId{};
+    std::optional<RawSetting> protocol{};
+    std::optional<RawSetting> id{};
+    std::optional<RawSetting> data{};
+    std::optional<RawSetting> peer{};
+    std::optional<RawSetting> control{};
+    std::optional<RawSetting> metrics{};
+    std::optional<RawSetting> tokenFile{};
+    std::optional<RawSetting> logLevel{};
+    std::optional<RawSetting> logFormat{};
     std::optional<bool> allowFaults{};
-    std::vector<std::pair<std::string, Given>> parameters{};
+    std::vector<std::pair<std::string, RawSetting>> parameters{};
     std::vector<real::cluster::MemberAddress> members{};
-    std::optional<Given> membersAt{}; ///< the position of the members in the file
+    std::optional<RawSetting> membersAt{}; ///< the position of the members in the file
     real::cluster::TlsFiles tls{};
 };
 
@@ -66,6 +66,6 @@ struct Settings : real::cluster::DaemonPlan
 Settings understand(const WantedSettings&);
 
 /// Looks up a protocol. The error lists the known names.
-const node::Protocol& protocolOf(const Given&);
+const node::Protocol& protocolOf(const RawSetting&);
 
 } // namespace lightcone::node_program

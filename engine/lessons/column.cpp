@@ -115,14 +115,14 @@ private:
             for (std::size_t i = 0; i < line.choices.size(); ++i) {
                 add(Kind::Choice, told(line.choices[i]), fmt::format("answer {}", i));
             }
-        } else if (const auto given = m_machine.given(m_machine.stop()->line)) {
+        } else if (const auto given = m_machine.latestAnswer(m_machine.stop()->line)) {
             add(Kind::Note, own("Your answer: {answer}", {told(*given)}));
         }
     }
 
     void tellVerdict(const LineResult& line)
     {
-        const auto given = m_machine.given(m_machine.stop()->line);
+        const auto given = m_machine.latestAnswer(m_machine.stop()->line);
         const bool isWrong = given && given != line.answer;
         const auto answer = told(line.answer.value_or(""));
         add(Kind::Earlier, told(line.text));
@@ -180,7 +180,7 @@ private:
                     {std::to_string(score.right), std::to_string(asked)}));
         for (const auto wrong : score.wrong) {
             if (const auto& line = m_machine.lines()[wrong];
-                m_machine.given(wrong) != line.answer) {
+                m_machine.latestAnswer(wrong) != line.answer) {
                 add(Kind::Link, own("Try again: {question}", {told(line.text)}),
                     fmt::format("askAgain {}", wrong));
             }
@@ -385,7 +385,7 @@ std::vector<std::string> follow(LessonMachine& machine, std::string_view input)
     std::istringstream(std::string(input)) >> verb >> index >> choice;
     if (verb == "answer" && machine.asksNow() && index < machine.line()->choices.size()) {
         machine.answer(std::string(machine.line()->choices[index]));
-    } else if (verb == "askAgain" && machine.given(index)) {
+    } else if (verb == "askAgain" && machine.latestAnswer(index)) {
         machine.askAgain(index);
     } else if (verb == "refusal" || verb == "now") {
         machine.peek(verb == "now" ? EventId{} : machine.refusal());

@@ -29,7 +29,7 @@ session::Snapshot snapshotOf(const session::Recording& recording)
         snapshot.lessons = session::textsIn(recording, *scenario);
     }
     for (auto& line : snapshot.lessons) {
-        line.given.emplace();
+        line.userAnswer.emplace();
     }
     return snapshot;
 }

@@ -71,13 +71,13 @@ EventId LessonMachine::here() const
     return stop() != nullptr ? stop()->at : EventId{};
 }
 
-std::optional<std::string> LessonMachine::given(std::size_t line) const
+std::optional<std::string> LessonMachine::latestAnswer(std::size_t line) const
 {
     const auto again = m_again.find(line);
     if (again != m_again.end()) {
         return again->second;
     }
-    return line < lines().size() && lines()[line].given != "" ? lines()[line].given : std::nullopt;
+    return line < lines().size() && lines()[line].userAnswer != "" ? lines()[line].userAnswer : std::nullopt;
 }
 
 bool LessonMachine::asksNow() const
@@ -136,7 +136,7 @@ Bookmark LessonMachine::bookmark() const
                 mark.isEnd};
     }
     for (const auto text : m_story.texts()) {
-        if (const auto choice = given(text)) {
+        if (const auto choice = latestAnswer(text)) {
             mark.answers.emplace(lines()[text].text, *choice);
         }
     }
@@ -395,7 +395,7 @@ void LessonMachine::stand(std::size_t place)
     // A recording has no open question, so each is asked like one that is asked again.
     const auto asked = stop()->line;
     if (!branch().can.grow && isTelling() && !m_asked && stop()->kind == Stop::Kind::Question
-        && lines()[asked].judged && !given(asked)) {
+        && lines()[asked].judged && !latestAnswer(asked)) {
         m_asked = asked;
         hideAfter(shownAt(here()), timeOf(here()));
         readStory();
@@ -526,7 +526,7 @@ void LessonMachine::answer(const std::string& choice)
     }
     const auto asked = stop()->line;
     if (!choice.empty()) {
-        m_first.emplace(asked, given(asked).value_or(choice));
+        m_first.emplace(asked, latestAnswer(asked).value_or(choice));
     }
     if (std::exchange(m_asked, {})) {
         // The next part of the run is already recorded, so it is only replayed.

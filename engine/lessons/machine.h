@@ -205,7 +205,7 @@ public:
     /// Whether the present place is a question that waits for its answer.
     [[nodiscard]] bool asksNow() const;
     /// The reader's newest answer to that line's question.
-    [[nodiscard]] std::optional<std::string> given(std::size_t line) const;
+    [[nodiscard]] std::optional<std::string> latestAnswer(std::size_t line) const;
     [[nodiscard]] Score score() const { return scoreOf(lines(), m_first); }
     [[nodiscard]] const Answers& firstAnswers() const { return m_first; }
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_snapshot; }

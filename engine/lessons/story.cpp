@@ -28,7 +28,7 @@ Story::Story(const Lines& lines, std::uint64_t events)
         }
         const bool asks = line.kind == session::LineResult::Kind::Ask;
         m_stops.push_back({asks ? Stop::Kind::Question : Stop::Kind::Text, i, line.at});
-        if (asks && line.judged && line.given && told(line.decidedAt)) {
+        if (asks && line.judged && line.userAnswer && told(line.decidedAt)) {
             m_stops.push_back({Stop::Kind::Verdict, i, line.decidedAt});
         }
     }
@@ -52,15 +52,15 @@ Score scoreOf(const Story::Lines& lines, const Answers& answers)
     Score score;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto& line = lines[i];
-        if (!line.judged || !line.given || !line.decidedAt) {
+        if (!line.judged || !line.userAnswer || !line.decidedAt) {
             continue;
         }
         const auto again = answers.find(i);
-        if (again == answers.end() && line.given->empty()) {
+        if (again == answers.end() && line.userAnswer->empty()) {
             continue; // of a recording, and not answered
         }
         ++score.decided;
-        if ((again != answers.end() ? again->second : *line.given) == line.answer) {
+        if ((again != answers.end() ? again->second : *line.userAnswer) == line.answer) {
             ++score.right;
         } else {
             score.wrong.push_back(i);

@@ -25,7 +25,7 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
     }
     const auto given = answers.find(line);
     if (given != answers.end()) {
-        result.given = given->second;
+        result.userAnswer = given->second;
     }
     if (state.is == scenario::interpreter::LineState::Is::Ahead
         || state.is == scenario::interpreter::LineState::Is::Failed) {
@@ -34,12 +34,12 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
         return result;
     }
     const bool isOpen = result.judged && !state.decidedAt && !run.over();
-    if (run.asked() == line || (result.given && isOpen)) {
+    if (run.asked() == line || (result.userAnswer && isOpen)) {
         result.state = State::Waiting;
-    } else if (!result.given || !ask.answer || isOpen) {
+    } else if (!result.userAnswer || !ask.answer || isOpen) {
         result.state = State::Told;
     } else {
-        result.state = *result.given == *ask.answer ? State::Held : State::Failed;
+        result.state = *result.userAnswer == *ask.answer ? State::Held : State::Failed;
     }
     return result;
 }

@@ -81,7 +81,7 @@ struct LineResult
     std::vector<std::string> choices{};
     std::optional<std::string> answer{}; ///< the right one, if the scenario has it
     std::string because{}; ///< why it is right
-    std::optional<std::string> given{}; ///< the user's answer on this branch
+    std::optional<std::string> userAnswer{}; ///< the user's answer on this branch
     bool judged = false; ///< the question has a `when`: an event decides it
     EventId decidedAt{}; ///< the deciding event; none yet
     std::vector<std::string> covered{}; ///< the state fields that decide it ("role",
@@ -198,7 +198,7 @@ public:
     virtual void setFrameInterval(Duration) { }
 
     /// How many commands have been queued. A snapshot that counts as many shows all their effects.
-    [[nodiscard]] virtual std::uint64_t commandsGiven() const { return 0; }
+    [[nodiscard]] virtual std::uint64_t commandsQueued() const { return 0; }
 
     /// Finds the state right after an event of a branch; EventId{} is before the first. A newer
     /// call cancels older ones that have not started; their callback gets nullptr.

@@ -114,17 +114,17 @@ inline std::optional<Duration> crashIntervalIn(std::string_view note)
 constexpr std::string_view stoppingPrefix = "is about to stop: ";
 
 /// Why a member of a watched system is never polled.
-constexpr std::string_view addressNotGiven = "its address was not given";
+constexpr std::string_view noAddressReason = "its address was not given";
 
 /// The text of a polled member's Gap.
 inline std::string pollGapText(std::string_view why)
 {
-    return std::string(why == addressNotGiven ? "is not asked: " : "gives no answer: ").append(why);
+    return std::string(why == noAddressReason ? "is not asked: " : "gives no answer: ").append(why);
 }
 
 inline bool isNotAsked(const Event& event)
 {
-    return event.kind == Kind::Gap && textOf(event).ends_with(addressNotGiven);
+    return event.kind == Kind::Gap && textOf(event).ends_with(noAddressReason);
 }
 
 /// An address that was given to a watch, and whose member is not known.

@@ -42,7 +42,7 @@ real::cluster::TlsPtr tlsOf(const Options& given, real::cluster::TlsFiles files)
         files = {given.get<std::string>(authority), given.get<std::string>("certificate"),
                  given.get<std::string>("key")};
     }
-    return files.given() ? required(real::cluster::openTls(files)) : nullptr;
+    return files.isConfigured() ? required(real::cluster::openTls(files)) : nullptr;
 }
 
 std::vector<real::cluster::Address> addressesOf(std::string_view list)

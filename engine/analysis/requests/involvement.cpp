@@ -39,7 +39,7 @@ std::string readSubjects(const trace::Trace& trace, const Request& request, Even
             continue;
         }
         if (mark.kind == node::MarkKind::GivesUp) {
-            found.givenUp.emplace_back(mark.step);
+            found.abandonedWaits.emplace_back(mark.step);
         } else if (mark.kind == node::MarkKind::ContinuesAs
                    && subjects.emplace(mark.otherName, mark.other).second
                    && numbersWork(trace.about(), marks.word(mark.otherName))) {

@@ -12,7 +12,7 @@ struct Involvement
     std::vector<EventId> events{};
     bool isWhole = true; ///< none is left out
     std::vector<std::uint64_t> work{}; ///< the transactions or sagas that it became, in order
-    std::vector<EventId> givenUp{}; ///< the steps in which a node gave up one of its waits
+    std::vector<EventId> abandonedWaits{}; ///< the steps in which a node gave up one of its waits
 };
 
 /// The crash or pause of that node at that instant; nullptr if it runs.

@@ -57,7 +57,7 @@ public:
             return std::nullopt;
         }
         const auto& machine = step.machine();
-        auto& given = m_given[step.place()];
+        auto& given = m_promises[step.place()];
         if (machine.ballot() < given.ballot && step.restarted() && step.isReplaced(step.node())) {
             m_lost[step.place()] = std::exchange(given, {}).ballot;
         }
@@ -79,10 +79,10 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_given, m_lost); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_promises, m_lost); }
 
 private:
-    struct Given
+    struct CountedPromise
     {
         Ballot ballot = 0;
         NodeId to{};
@@ -99,13 +99,13 @@ private:
         for (std::size_t place = 0; place < step.nodes().size(); ++place) {
             const auto node = step.nodes()[place].id;
             if (node != step.node() && promised.contains(node)
-                && std::max(m_given[place].ballot, m_lost[place]) < machine.ballot()) {
-                m_given[place] = {machine.ballot(), step.node()};
+                && std::max(m_promises[place].ballot, m_lost[place]) < machine.ballot()) {
+                m_promises[place] = {machine.ballot(), step.node()};
             }
         }
     }
 
-    PerPlace<Given> m_given;
+    PerPlace<CountedPromise> m_promises;
     PerPlace<Ballot> m_lost; ///< the highest promise that went with a lost disk
 };
 

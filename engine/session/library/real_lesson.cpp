@@ -206,7 +206,7 @@ std::vector<LineResult> textsIn(const Recording& recording,
             text.answer = ask->answer;
             text.because = ask->because.value_or("");
             text.judged = ask->when.has_value();
-            text.given.emplace();
+            text.userAnswer.emplace();
         }
         if (ended) {
             continue;

@@ -81,7 +81,7 @@ void BranchingSession::post(std::function<void()> command)
     {
         const std::lock_guard lock(m_mutex);
         m_commands.push_back(std::move(command));
-        ++m_commandsGiven;
+        ++m_commandsQueued;
         m_hasCommands = true;
     }
     m_loop->wake();

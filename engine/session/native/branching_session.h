@@ -39,7 +39,7 @@ public:
 
     [[nodiscard]] Snapshot snapshot() const override;
     void setFrameInterval(Duration) final;
-    [[nodiscard]] std::uint64_t commandsGiven() const final { return m_commandsGiven; }
+    [[nodiscard]] std::uint64_t commandsQueued() const final { return m_commandsQueued; }
     void stateAt(BranchId, EventId, std::function<void(StatePtr)> done) final;
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const final;
 
@@ -97,7 +97,7 @@ private:
     std::atomic<bool> m_quit{false};
     std::atomic<Duration> m_frameInterval{Duration{}};
     std::atomic<std::uint64_t> m_variantsWanted{0};
-    std::atomic<std::uint64_t> m_commandsGiven{0};
+    std::atomic<std::uint64_t> m_commandsQueued{0};
 
     // Guarded by m_mutex:
     mutable std::mutex m_mutex;

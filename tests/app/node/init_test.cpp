@@ -100,7 +100,7 @@ TEST_F(NodeProgramTest, InitWithoutTlsGivesEverybodyTheSameToken)
     EXPECT_GE(cluster->token.size(), 32u);
     EXPECT_EQ(contentsOf(at("c/n1/token")), cluster->token + "\n");
     EXPECT_EQ(modeOf(at("c/n1/token")), 0600u);
-    EXPECT_FALSE(cluster->tls.given());
+    EXPECT_FALSE(cluster->tls.isConfigured());
 }
 
 TEST_F(NodeProgramTest, InitOverwritesNothing)

@@ -179,7 +179,7 @@ TEST_F(DrivenLesson, ABookmarkFindsItsStepInAnEditedLesson)
     edited.machine().skipTo(machine.bookmark());
     edited.settle();
     EXPECT_EQ(edited.machine().stop()->kind, lessons::Stop::Kind::Verdict);
-    EXPECT_EQ(edited.machine().given(edited.machine().stop()->line), "No");
+    EXPECT_EQ(edited.machine().latestAnswer(edited.machine().stop()->line), "No");
 }
 
 TEST_F(DrivenLesson, AControlIsOfferedFromItsText)

@@ -208,14 +208,14 @@ TEST(LessonSchedule, StopsAtEachTextQuestionAndVerdict)
     EXPECT_TRUE(asked.judged);
     EXPECT_EQ(asked.about.nodes, std::vector{n2});
     EXPECT_EQ(asked.covered, Texts{"round"});
-    EXPECT_EQ(asked.given, std::nullopt);
+    EXPECT_EQ(asked.userAnswer, std::nullopt);
     EXPECT_EQ(toldOn(watched).problem, "Answer the question first");
 
     watched.session->answer("n1");
     snapshot = watched.rest();
     EXPECT_FALSE(snapshot.question);
     EXPECT_EQ(resultOf(snapshot, 5).state, LineResult::State::Waiting) << "for its event";
-    EXPECT_EQ(resultOf(snapshot, 5).given, "n1");
+    EXPECT_EQ(resultOf(snapshot, 5).userAnswer, "n1");
 
     snapshot = toldOn(watched);
     EXPECT_TRUE(resultOf(snapshot, 7).at) << "the next text comes before the event";
@@ -249,17 +249,17 @@ TEST(LessonSchedule, AnswersBelongToTheirBranch)
     EXPECT_EQ(resultOf(toldOn(watched), 5).state, LineResult::State::Held);
 
     watched.session->fork(EventId(first), "before");
-    EXPECT_EQ(resultOf(watched.rest(), 5).given, std::nullopt);
+    EXPECT_EQ(resultOf(watched.rest(), 5).userAnswer, std::nullopt);
     EXPECT_TRUE(toldOn(watched).question) << "it is asked again";
     watched.session->answer("n1");
-    EXPECT_EQ(resultOf(watched.rest(), 5).given, "n1");
+    EXPECT_EQ(resultOf(watched.rest(), 5).userAnswer, "n1");
     watched.session->switchTo(main);
-    EXPECT_EQ(resultOf(watched.rest(), 5).given, "n3");
+    EXPECT_EQ(resultOf(watched.rest(), 5).userAnswer, "n3");
 
     watched.session->fork(EventId(atQuestion), "after");
     const auto snapshot = watched.rest();
     EXPECT_FALSE(snapshot.question) << "it was answered there";
-    EXPECT_EQ(resultOf(snapshot, 5).given, "n3");
+    EXPECT_EQ(resultOf(snapshot, 5).userAnswer, "n3");
 }
 
 TEST(LessonSchedule, UndoKeepsAQuestionAndItsAnswer)
@@ -277,9 +277,9 @@ TEST(LessonSchedule, UndoKeepsAQuestionAndItsAnswer)
     watched.session->undo();
     const auto snapshot = watched.rest();
     EXPECT_FALSE(snapshot.question);
-    EXPECT_EQ(resultOf(snapshot, 5).given, "n3");
+    EXPECT_EQ(resultOf(snapshot, 5).userAnswer, "n3");
     watched.session->redo();
-    EXPECT_EQ(resultOf(watched.rest(), 5).given, "n3");
+    EXPECT_EQ(resultOf(watched.rest(), 5).userAnswer, "n3");
 }
 
 TEST(LessonSchedule, DoesNotChangeTheRun)

@@ -120,7 +120,7 @@ TEST(SavedBranches, KeepAnswersAndRunsOfOtherScenarios)
     EXPECT_NE(again.rest().branches[0].story, again.rest().branches[1].story);
     again.session->switchTo(BranchId(1));
     EXPECT_FALSE(again.rest().question);
-    EXPECT_EQ(again.rest().lessons.at(0).given, "n 2");
+    EXPECT_EQ(again.rest().lessons.at(0).userAnswer, "n 2");
 }
 
 TEST(SavedBranches, AnEditMovesTheActsOfEachBranch)

@@ -21,7 +21,7 @@ public:
     FakeSession();
 
     [[nodiscard]] session::Snapshot snapshot() const override;
-    [[nodiscard]] std::uint64_t commandsGiven() const override { return m_commands; }
+    [[nodiscard]] std::uint64_t commandsQueued() const override { return m_commands; }
     void stateAt(session::BranchId branch, EventId event,
                  std::function<void(session::StatePtr)> done) override;
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override;

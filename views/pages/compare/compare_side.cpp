@@ -37,8 +37,8 @@ CompareSide::CompareSide(const common::theme::Theme& theme, Compared& compared, 
         body().addWidget(picture, picture == m_topology ? 3 : 2);
     }
     connect(&m_run.cursor(), &common::theme::Cursor::changed, this, [this] {
-        if (std::exchange(m_given, m_run.cursor().instant()) != m_run.cursor().instant()) {
-            emit moved(m_given);
+        if (std::exchange(m_requestedMoment, m_run.cursor().instant()) != m_run.cursor().instant()) {
+            emit moved(m_requestedMoment);
         }
     });
 }
@@ -61,15 +61,15 @@ void CompareSide::resizeEvent(QResizeEvent* /*event*/)
 void CompareSide::lookAt(Instant moment)
 {
     // Between two events there may be messages under way.
-    m_given = moment;
+    m_requestedMoment = moment;
     m_run.cursor().setInstant(trace::eventAt(*trace(), moment), moment);
 }
 
 void CompareSide::lookAt(EventId event)
 {
     event = std::min(event, EventId(trace()->size()));
-    m_given = m_run.timeOf(event);
-    m_run.cursor().setEvent(event, m_given);
+    m_requestedMoment = m_run.timeOf(event);
+    m_run.cursor().setEvent(event, m_requestedMoment);
 }
 
 } // namespace lightcone::pages::compare

@@ -50,7 +50,7 @@ private:
     panels::topology::Topology* m_topology;
     panels::timeline::Canvas* m_timeline;
     CompareView m_view = CompareView::Overview;
-    Instant m_given{}; ///< the moment that lookAt() has set
+    Instant m_requestedMoment{}; ///< the moment that lookAt() has set
 };
 
 } // namespace lightcone::pages::compare

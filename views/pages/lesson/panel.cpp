@@ -78,7 +78,7 @@ Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Playe
     , m_heading(new Heading(theme, player, this))
     , m_scroll(scrollArea(this))
     , m_earlier(label("lessonEarlier", Qt::PlainText, this))
-    , m_given(label("lessonAnswer", Qt::PlainText, this))
+    , m_userAnswer(label("lessonAnswer", Qt::PlainText, this))
     , m_right(label("lessonRight", Qt::PlainText, this))
     , m_rule(new QFrame(this))
     , m_text(label("lessonText", Qt::RichText, this))
@@ -132,7 +132,7 @@ void Panel::build()
     m_more->setTextInteractionFlags(Qt::TextBrowserInteraction);
     m_more->setFocusPolicy(Qt::TabFocus);
     for (auto* each : std::initializer_list<QWidget*>{
-             m_earlier, m_given, m_right, m_rule, m_text, m_choices, m_requests, m_more,
+             m_earlier, m_userAnswer, m_right, m_rule, m_text, m_choices, m_requests, m_more,
              new LoadChart(m_theme, m_run, m_player, page)}) {
         texts->addWidget(each);
     }
@@ -299,14 +299,14 @@ void Panel::refreshButtons()
 void Panel::showPage(const Page& page)
 {
     showIfAny(*m_earlier, page.earlier);
-    setStyled(*m_given, "kind", QString::fromLatin1(page.givenKind));
-    showIfAny(*m_given, page.given);
+    setStyled(*m_userAnswer, "kind", QString::fromLatin1(page.userAnswerKind));
+    showIfAny(*m_userAnswer, page.userAnswer);
     // A task's standing changes its height with each click, which must not move the buttons.
-    auto& column = *qobject_cast<QVBoxLayout*>(m_given->parentWidget()->layout());
+    auto& column = *qobject_cast<QVBoxLayout*>(m_userAnswer->parentWidget()->layout());
     QWidget* above = page.requests.isEmpty() ? m_earlier : m_requests;
-    if (column.indexOf(m_given) != column.indexOf(above) + 1) {
-        column.removeWidget(m_given);
-        column.insertWidget(column.indexOf(above) + 1, m_given);
+    if (column.indexOf(m_userAnswer) != column.indexOf(above) + 1) {
+        column.removeWidget(m_userAnswer);
+        column.insertWidget(column.indexOf(above) + 1, m_userAnswer);
     }
     showIfAny(*m_right, page.right);
     m_rule->setVisible(!page.earlier.isEmpty());
@@ -379,7 +379,7 @@ void Panel::arrange()
     for (int round = 0; round < 4; ++round) {
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     }
-    const QWidget* first = m_given->isVisible() && !m_requests->isVisible() ? m_given
+    const QWidget* first = m_userAnswer->isVisible() && !m_requests->isVisible() ? m_userAnswer
         : m_right->isVisible()                                              ? m_right
                                                                             : m_text;
     const QWidget* last = m_choices->isVisible() ? static_cast<QWidget*>(m_choices) : m_text;

@@ -64,8 +64,8 @@ private:
     struct Page
     {
         QString earlier{}; ///< muted: the text before, or what is being tried
-        QString given{}; ///< the person's answer, or how a task stands
-        const char* givenKind = "lessonAnswer";
+        QString userAnswer{}; ///< the person's answer, or how a task stands
+        const char* userAnswerKind = "lessonAnswer";
         QString right{}; ///< the right answer, or that a task is solved
         QString text{};
         bool past = false; ///< the picture has moved on from it
@@ -100,7 +100,7 @@ private:
     Heading* m_heading;
     QScrollArea* m_scroll;
     QLabel* m_earlier;
-    QLabel* m_given;
+    QLabel* m_userAnswer;
     QLabel* m_right;
     QFrame* m_rule;
     QLabel* m_text;

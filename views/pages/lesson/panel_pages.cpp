@@ -74,8 +74,8 @@ void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Pag
         break;
     case Kind::Wrong:
     case Kind::Standing:
-        page.given = text;
-        page.givenKind = entry.kind == Kind::Wrong ? "lessonWrong" : "lessonAnswer";
+        page.userAnswer = text;
+        page.userAnswerKind = entry.kind == Kind::Wrong ? "lessonWrong" : "lessonAnswer";
         break;
     case Kind::Text:
         page.text = text;

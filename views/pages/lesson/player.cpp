@@ -45,7 +45,7 @@ Player::Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
         look();
         if (!m_executes && m_run.isOpen()) {
             input(&Machine::engineReported,
-                  m_run.snapshot().commands >= m_run.session().commandsGiven());
+                  m_run.snapshot().commands >= m_run.session().commandsQueued());
         }
     });
     setTranslate([](const std::string& text) { return q(text); });

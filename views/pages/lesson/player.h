@@ -63,7 +63,7 @@ public:
     using Machine::bookmark;
     using Machine::covered;
     using Machine::focus;
-    using Machine::given;
+    using Machine::latestAnswer;
     using Machine::hasEnded;
     using Machine::hasLeftScript;
     using Machine::hasTexts;

@@ -128,7 +128,7 @@ void Document::replace(const QString& text)
 
 void Document::simulate()
 {
-    if (m_awaited && m_run.snapshot().commands < m_run.session().commandsGiven()) {
+    if (m_awaited && m_run.snapshot().commands < m_run.session().commandsQueued()) {
         m_pause.start(); // the edit before this one is its parent
         return;
     }

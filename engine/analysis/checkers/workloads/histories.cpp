@@ -72,7 +72,7 @@ Result<JudgedHistory> judgeOperations(const JudgedWorkload& workload,
                         : "expected a history with at least one completed operation, found none");
     }
     JudgedHistory judged{std::string(workload.name)};
-    const bool ofNodes = names.given.empty();
+    const bool ofNodes = names.custom.empty();
     WorkloadSettings terms{std::move(names)};
     if (workload.name.starts_with("txn-")) {
         judged.isolation = isolation.value_or(Isolation::StrictSerializable);

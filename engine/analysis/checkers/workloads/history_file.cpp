@@ -219,8 +219,8 @@ private:
                 "expected an operation of the workload {}, found :{} {}", m_workload,
                 briefly(entry.word("f")), value != nullptr ? briefly(edn::toText(*value)) : "nil"));
         }
-        if (paired.process == file.names.given.size()) {
-            file.names.given.push_back("process " + briefly(history::plain(entry.process)));
+        if (paired.process == file.names.custom.size()) {
+            file.names.custom.push_back("process " + briefly(history::plain(entry.process)));
         }
         auto& operation = file.operations.emplace_back();
         operation.process = paired.process + 1;

@@ -15,11 +15,11 @@ namespace lightcone::analysis::checkers {
 struct Names
 {
     std::uint32_t first = 1; ///< 0: from n0, as with Maelstrom's --node-count
-    std::vector<std::string> given{}; ///< other names: a history file knows only processes
+    std::vector<std::string> custom{}; ///< other names: a history file knows only processes
 
     [[nodiscard]] std::string of(NodeId node) const
     {
-        return node.value - 1 < given.size() ? given[node.value - 1]
+        return node.value - 1 < custom.size() ? custom[node.value - 1]
                                              : "n" + std::to_string(node.value - 1 + first);
     }
 

@@ -61,7 +61,7 @@ void addTries(Passage& passage, Instant toldUntil, const analysis::requests::Inv
             passage.triedAgain = event.node;
         }
     }
-    for (const auto step : involved.givenUp) {
+    for (const auto step : involved.abandonedWaits) {
         if (trace[step].at <= toldUntil && trace[step].at > nearItsEnd) {
             passage.gaveUp = trace[step].node;
             passage.triedAgain = {};

@@ -160,8 +160,8 @@ void Admin::askConfigurations(std::map<std::string, AdminAnswer>& byAddress)
         const auto& answer = byAddress[addresses[i]] = answers[i];
         if (answer.whyNot.empty() && std::ranges::count(m_plan.addresses, addresses[i]) > 0) {
             // A name for the whole cluster leads to one member after the other.
-            std::erase_if(m_given, [&](const auto& each) { return each.second == addresses[i]; });
-            m_given[answer.welcome.node] = addresses[i];
+            std::erase_if(m_respondingAddresses, [&](const auto& each) { return each.second == addresses[i]; });
+            m_respondingAddresses[answer.welcome.node] = addresses[i];
         }
         if (answer.whyNot.empty()
             && answer.welcome.members.size() >= m_known.welcome.members.size()) {
@@ -178,8 +178,8 @@ void Admin::interrupt()
 
 const std::string& Admin::controlOf(const MemberAddress& member) const
 {
-    const auto given = m_given.find(member.id);
-    return given != m_given.end() ? given->second : member.control;
+    const auto given = m_respondingAddresses.find(member.id);
+    return given != m_respondingAddresses.end() ? given->second : member.control;
 }
 
 std::string Admin::controlOf(const std::string& member) const
@@ -242,7 +242,7 @@ std::vector<Address> Admin::peerAddresses() const
     auto addresses = m_plan.peers;
     for (const auto& member : m_known.welcome.members) {
         const auto address = parseAddress(member.peer);
-        const bool isGiven = !m_plan.peers.empty() && m_given.contains(member.id);
+        const bool isGiven = !m_plan.peers.empty() && m_respondingAddresses.contains(member.id);
         if (address && member.takesRequests && !isGiven) {
             addresses.push_back(*address);
         }

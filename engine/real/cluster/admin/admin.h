@@ -78,7 +78,7 @@ private:
     boost::asio::io_context m_io{1};
     std::map<std::string, std::shared_ptr<Line>> m_lines;
     AdminAnswer m_known;
-    std::map<NodeId, std::string> m_given; ///< where members have answered
+    std::map<NodeId, std::string> m_respondingAddresses; ///< where members have answered
     std::string m_whyNone; ///< of the last survey; empty if a member has answered
     std::atomic<bool> m_interrupted{false};
 };

@@ -35,7 +35,7 @@ public:
         check(!m_onOpen && !m_protocol, "a cluster is opened once");
         m_onOpen = std::move(onOpen);
         const auto contact = std::make_shared<FirstContact>(
-            m_executor, givenPlans(),
+            m_executor, seedDialPlans(),
             [this](const ConnectionPtr& connection, const Welcome& welcome) {
                 return onWelcome(connection, welcome);
             },
@@ -49,7 +49,7 @@ public:
         m_over = true;
         m_timer.cancel();
         m_opening.reset();
-        m_given.reset();
+        m_seedAddresses.reset();
         m_onOpen = nullptr;
         for (auto& [id, server] : m_servers) {
             server.dial.reset();
@@ -175,7 +175,7 @@ private:
         return plan;
     }
 
-    [[nodiscard]] std::vector<Dial::Plan> givenPlans() const
+    [[nodiscard]] std::vector<Dial::Plan> seedDialPlans() const
     {
         std::vector<Dial::Plan> plans;
         for (const auto& address : m_plan.addresses) {
@@ -220,9 +220,9 @@ private:
         if (!welcome.belongs.clusterId.empty()) {
             m_plan.clusterId = welcome.belongs.clusterId;
         }
-        m_given = std::make_unique<GivenAddresses>(m_executor, givenPlans(), welcome.members);
+        m_seedAddresses = std::make_unique<SeedAddresses>(m_executor, seedDialPlans(), welcome.members);
         const auto patience = std::chrono::milliseconds(300) + 4 * connection->roundTrip();
-        m_given->ask(patience, [self = weak_from_this()] {
+        m_seedAddresses->ask(patience, [self = weak_from_this()] {
             if (const auto inside = self.lock(); inside && !inside->m_over) {
                 inside->opened({});
             }
@@ -327,8 +327,8 @@ private:
     void dial(NodeId id)
     {
         auto& server = m_servers[id];
-        m_given->ask(); // a member may have been down until now
-        auto plan = dialPlan(m_given->of(id, server.address));
+        m_seedAddresses->ask(); // a member may have been down until now
+        auto plan = dialPlan(m_seedAddresses->of(id, server.address));
         plan.hello.protocol = m_welcome.protocol;
         plan.hello.shapes = m_welcome.shapes;
         plan.hello.belongs.exchanged = messageShapes(m_protocol->card());
@@ -378,7 +378,7 @@ private:
     {
         auto& server = m_servers[id];
         server.dial.reset();
-        const bool hasOther = m_given->tryOther(id);
+        const bool hasOther = m_seedAddresses->tryOther(id);
         server.notBefore = steadyNow() + server.redial.failed(m_dice, wasRejected && !hasOther);
         for (const auto& each : std::exchange(server.pending, {})) {
             unreachable(id, each.request, Attempt::Unsent);
@@ -617,7 +617,7 @@ private:
     std::optional<Instant> m_timerAt;
     OnOpen m_onOpen;
     std::shared_ptr<FirstContact> m_opening;
-    std::unique_ptr<GivenAddresses> m_given;
+    std::unique_ptr<SeedAddresses> m_seedAddresses;
     Welcome m_welcome;
     const node::Protocol* m_protocol = nullptr;
     std::map<NodeId, Server> m_servers;

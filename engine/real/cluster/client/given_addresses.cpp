@@ -5,7 +5,7 @@
 
 namespace lightcone::real::cluster {
 
-GivenAddresses::GivenAddresses(const boost::asio::any_io_executor& executor,
+SeedAddresses::SeedAddresses(const boost::asio::any_io_executor& executor,
                                const std::vector<Dial::Plan>& given,
                                const std::vector<MemberAddress>& members)
     : m_timer(executor)
@@ -17,7 +17,7 @@ GivenAddresses::GivenAddresses(const boost::asio::any_io_executor& executor,
     }
 }
 
-void GivenAddresses::ask()
+void SeedAddresses::ask()
 {
     for (auto& each : m_strangers) {
         if (each.member || std::exchange(each.isAsked, true)) {
@@ -33,14 +33,14 @@ void GivenAddresses::ask()
     }
 }
 
-void GivenAddresses::ask(Duration patience, std::function<void()> done)
+void SeedAddresses::ask(Duration patience, std::function<void()> done)
 {
     m_timer.expires_after(m_strangers.empty() ? Duration::zero() : patience);
     m_timer.async_wait([done = std::move(done)](const boost::system::error_code&) { done(); });
     ask();
 }
 
-void GivenAddresses::settle(Stranger& stranger, NodeId member)
+void SeedAddresses::settle(Stranger& stranger, NodeId member)
 {
     stranger.isAsked = false;
     stranger.member = member;
@@ -49,13 +49,13 @@ void GivenAddresses::settle(Stranger& stranger, NodeId member)
     }
 }
 
-Address GivenAddresses::of(NodeId member, const Address& named) const
+Address SeedAddresses::of(NodeId member, const Address& named) const
 {
     const auto found = std::ranges::find(m_strangers, member, &Stranger::member);
     return found != m_strangers.end() && !found->hasFailed ? found->plan.address : named;
 }
 
-bool GivenAddresses::tryOther(NodeId member)
+bool SeedAddresses::tryOther(NodeId member)
 {
     const auto found = std::ranges::find(m_strangers, member, &Stranger::member);
     if (found == m_strangers.end()) {

@@ -12,10 +12,10 @@ namespace lightcone::real::cluster {
 
 /// Finds out who answers at the addresses that a person gave and no member names, as those of a
 /// tunnel. Destroying it cancels all attempts.
-class GivenAddresses
+class SeedAddresses
 {
 public:
-    GivenAddresses(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>& given,
+    SeedAddresses(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>& given,
                    const std::vector<MemberAddress>&);
 
     /// Greets the addresses whose member is not known yet.

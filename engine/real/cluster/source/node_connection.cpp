@@ -95,7 +95,7 @@ Duration LiveSource::NodeConnection::behind()
 /// Without the steps of a node that runs, the run would show outages that there are not.
 Error LiveSource::NodeConnection::giveUp(std::string why)
 {
-    m_hasGivenUp = true;
+    m_usesPolling = true;
     m_source->m_givesUp = session::Following{session::Following::Kind::PollsOnly};
     m_source->complain("follow " + m_status.name, why);
     return fail(std::move(why));
@@ -218,7 +218,7 @@ void LiveSource::NodeConnection::onFailed(const std::string& why, bool absent, b
 
 void LiveSource::NodeConnection::checkFollowed()
 {
-    if (m_hasGivenUp && m_explorer && !m_explorer->isOpen()) {
+    if (m_usesPolling && m_explorer && !m_explorer->isOpen()) {
         m_explorer.reset(); // each new subscription would cost the node a checkpoint
     }
     const auto now = realTime();

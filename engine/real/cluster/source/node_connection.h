@@ -45,7 +45,7 @@ private:
     LiveSource* m_source;
     MemberAddress m_member;
     bool m_isForwarded = false; ///< then a closed port says nothing about its process
-    bool m_hasGivenUp = false;
+    bool m_usesPolling = false;
     std::string m_settings; ///< see Hint::Kind::Settings
     std::deque<std::pair<Duration, std::int64_t>> m_counted; ///< when it had how many inputs
     session::LiveNode m_status;

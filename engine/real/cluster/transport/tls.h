@@ -27,7 +27,7 @@ struct TlsFiles
     /// For an encrypted key. Without one, OpenSSL asks on the terminal.
     std::optional<std::string> passphrase{};
 
-    [[nodiscard]] bool given() const { return !authority.empty(); }
+    [[nodiscard]] bool isConfigured() const { return !authority.empty(); }
 };
 
 /// The configuration for TLS handshakes, shared by all connections.

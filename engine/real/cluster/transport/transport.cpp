@@ -49,7 +49,7 @@ Result<std::vector<tcp::endpoint>> resolve(const asio::any_io_executor& executor
 }
 
 /// Whether the other side has closed the connection, even if its bytes are still unread.
-bool isGivenUp(tcp::socket& socket)
+bool isClosedByPeer(tcp::socket& socket)
 {
     pollfd asked{socket.native_handle(), POLLRDHUP, 0};
     return ::poll(&asked, 1, 0) > 0;
@@ -180,7 +180,7 @@ private:
         const auto remote = socket.remote_endpoint(error);
         // Attempts pile up while a node is frozen. On a busy machine their handshakes would take
         // so long that the newer ones are given up too.
-        if (error || (m_plan.tls && isGivenUp(socket))) {
+        if (error || (m_plan.tls && isClosedByPeer(socket))) {
             return;
         }
         const auto host = remote.address().to_string();

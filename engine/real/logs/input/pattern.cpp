@@ -112,7 +112,7 @@ struct Pattern::Compiled
     const PCRE2_SIZE* offsets = nullptr;
     const char* subject = nullptr;
     unsigned matched = 0; ///< the groups from this number on took no part
-    std::size_t givenUp = 0;
+    std::size_t abortedSearches = 0;
 };
 
 Pattern::Pattern(std::unique_ptr<Compiled> compiled)
@@ -168,7 +168,7 @@ bool Pattern::search(std::string_view text)
     const auto search = own.program->isNative ? pcre2_jit_match : pcre2_match;
     const int found = search(own.program->code.get(), reinterpret_cast<PCRE2_SPTR>(own.subject),
                              text.size(), 0, 0, own.match.get(), own.context.get());
-    own.givenUp += found < PCRE2_ERROR_NOMATCH ? 1 : 0;
+    own.abortedSearches += found < PCRE2_ERROR_NOMATCH ? 1 : 0;
     own.matched = static_cast<unsigned>(std::max(found, 0));
     return found > 0;
 }
@@ -195,9 +195,9 @@ std::string_view Pattern::group(std::string_view name) const
     return {};
 }
 
-std::size_t Pattern::givenUp() const
+std::size_t Pattern::abortedSearches() const
 {
-    return m_compiled->givenUp;
+    return m_compiled->abortedSearches;
 }
 
 std::string Pattern::escape(std::string_view text)

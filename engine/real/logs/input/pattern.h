@@ -41,7 +41,7 @@ public:
     [[nodiscard]] std::string_view group(std::string_view name) const;
 
     /// How many searches were given up, because they took too many steps.
-    [[nodiscard]] std::size_t givenUp() const;
+    [[nodiscard]] std::size_t abortedSearches() const;
 
     /// A pattern that matches just this text.
     static std::string escape(std::string_view);

@@ -295,7 +295,7 @@ void LineEvents::addRaft(const Reading& reading, Mark mark, Author author)
     if (reading.has(Slot::Role) && !facts.role) {
         builder.set(mark, "role", std::string_view(inLowerCase(reading[Slot::Role])),
                     describe::Facet::Role);
-        if ((reading.given & raftSlots) == 1U << static_cast<unsigned>(Slot::Role)) {
+        if ((reading.filledSlots & raftSlots) == 1U << static_cast<unsigned>(Slot::Role)) {
             return;
         }
     }
@@ -405,8 +405,8 @@ Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_vi
     const auto bit = [](Slot slot) { return 1U << static_cast<unsigned>(slot); };
     auto heard = reading;
     heard.values[static_cast<std::size_t>(Slot::Leader)] = winner;
-    heard.given = (heard.given & ~bit(Slot::Role)) | bit(Slot::Leader);
-    heard.guessed = (heard.guessed | bit(Slot::Term)) & heard.given;
+    heard.filledSlots = (heard.filledSlots & ~bit(Slot::Role)) | bit(Slot::Leader);
+    heard.guessed = (heard.guessed | bit(Slot::Term)) & heard.filledSlots;
     return addOwn(heard, input, name, scope);
 }
 
@@ -471,7 +471,7 @@ Mark LineEvents::addOwn(const Reading& reading, std::uint32_t input, std::string
         followLead(reading, mark, line.node);
     }
     addEvidence(reading, mark, scope == Scope::Node ? line.node : NodeId(), scope);
-    if (scope == Scope::Node && ((reading.given & raftSlots) != 0 || reading.clue != Clue::None)) {
+    if (scope == Scope::Node && ((reading.filledSlots & raftSlots) != 0 || reading.clue != Clue::None)) {
         const bool isOldCampaign = isOld && raftRoleIn(reading[Slot::Role]) == RaftRole::Candidate;
         if (const auto author = authorOf(reading, line);
             author != Author::Old && !isOldLeader(reading, line.node) && !isOldCampaign) {

@@ -48,8 +48,8 @@ void forgetGuessesInStamp(Reading& reading)
         const auto* value = reading[slot].data();
         if (slot != Slot::Time && !precedes(value, stamp.data())
             && precedes(value, endOfView(stamp)) && stamp.find(':') != stamp.npos) {
-            reading.given &= ~(1U << static_cast<unsigned>(slot));
-            reading.guessed &= reading.given;
+            reading.filledSlots &= ~(1U << static_cast<unsigned>(slot));
+            reading.guessed &= reading.filledSlots;
         }
     }
 }
@@ -171,7 +171,7 @@ void LineReader::put(const Target& target, std::string_view value, Reading& read
         }
     } else if (!reading.has(target.slot)) {
         reading.values[static_cast<std::size_t>(target.slot)] = value;
-        reading.given |= 1U << static_cast<unsigned>(target.slot);
+        reading.filledSlots |= 1U << static_cast<unsigned>(target.slot);
     }
 }
 
@@ -275,7 +275,7 @@ bool LineReader::read(Lines& lines, Reading& reading)
     if (!lines.next(reading.line)) {
         return false;
     }
-    reading.given = reading.guessed = 0;
+    reading.filledSlots = reading.guessed = 0;
     reading.clue = Clue::None;
     reading.others.clear();
     reading.lines = 1;
@@ -326,9 +326,9 @@ void LineReader::readRules(Reading& reading, bool isJson)
             compact = compactJson(reading.searched, m_compact);
         }
         if (rule.pattern.search(isCompact ? compact : reading.searched)) {
-            const auto before = reading.given;
+            const auto before = reading.filledSlots;
             putAll(rule, isCompact ? compact : reading.searched, reading);
-            reading.guessed |= rule.isGuess ? guessesAmong(reading.given & ~before, reading) : 0;
+            reading.guessed |= rule.isGuess ? guessesAmong(reading.filledSlots & ~before, reading) : 0;
             reading.clue = reading.clue == Clue::None ? rule.clue : reading.clue;
         }
     }
@@ -338,7 +338,7 @@ void LineReader::readRules(Reading& reading, bool isJson)
 /// another state in the next.
 void LineReader::putFields(Reading& reading) const
 {
-    auto settled = reading.given & ~reading.guessed;
+    auto settled = reading.filledSlots & ~reading.guessed;
     for (std::size_t i = 0; i < m_fields.size(); ++i) {
         const auto& field = m_fields[i];
         const auto value = m_fieldValues[i];
@@ -349,7 +349,7 @@ void LineReader::putFields(Reading& reading) const
         }
         const auto bit = 1U << static_cast<unsigned>(field.slot);
         if (!value.empty() && field.slot != Slot::Other && (settled & bit) == 0) {
-            reading.given &= ~bit;
+            reading.filledSlots &= ~bit;
             reading.guessed = field.isGuess ? reading.guessed | bit : reading.guessed & ~bit;
             settled |= bit;
         }
@@ -367,14 +367,14 @@ std::optional<std::string> LineReader::nextRun(Lines lines)
     return std::nullopt;
 }
 
-std::pair<std::size_t, std::string_view> LineReader::givenUp() const
+std::pair<std::size_t, std::string_view> LineReader::abortedSearches() const
 {
     std::size_t all = 0;
     const Search* worst = nullptr;
     for (const auto* searches : {&m_forms, &m_rules, &m_ignored, &m_run, &m_end}) {
         for (const auto& each : *searches) {
-            all += each.pattern.givenUp();
-            worst = worst == nullptr || each.pattern.givenUp() > worst->pattern.givenUp() ? &each
+            all += each.pattern.abortedSearches();
+            worst = worst == nullptr || each.pattern.abortedSearches() > worst->pattern.abortedSearches() ? &each
                                                                                           : worst;
         }
     }

@@ -31,7 +31,7 @@ struct Reading
     std::string_view name{}; ///< of the run that it begins
 
     std::array<std::string_view, slotCount> values{};
-    std::uint32_t given = 0; ///< a bit for each slot that has a value
+    std::uint32_t filledSlots = 0; ///< a bit for each slot that has a value
     std::uint32_t guessed = 0; ///< those of them that a guess has given
     Clue clue = Clue::None;
 
@@ -39,7 +39,7 @@ struct Reading
 
     [[nodiscard]] bool has(Slot slot) const
     {
-        return (given >> static_cast<unsigned>(slot) & 1) != 0;
+        return (filledSlots >> static_cast<unsigned>(slot) & 1) != 0;
     }
     [[nodiscard]] bool isGuessed(Slot slot) const
     {
@@ -73,7 +73,7 @@ public:
     }
 
     /// How many searches were given up, and the pattern with most of them.
-    [[nodiscard]] std::pair<std::size_t, std::string_view> givenUp() const;
+    [[nodiscard]] std::pair<std::size_t, std::string_view> abortedSearches() const;
 
 private:
     struct Target

@@ -247,7 +247,7 @@ Result<std::vector<Sample>> samples(std::span<const Input> inputs, const Mapping
         Lines lines(input.binary ? "" : std::string_view(input.text));
         auto left = std::max<std::size_t>(linesForSamples / inputs.size(), 20);
         for (Reading reading;
-             left-- > 0 && reader->givenUp().first < 50 && reader->read(lines, reading);) {
+             left-- > 0 && reader->abortedSearches().first < 50 && reader->read(lines, reading);) {
             const auto kind = kinds.emplace(kindOfLine(reading.searched), found.size());
             if (!kind.second && kind.first->second < found.size()) {
                 ++found[kind.first->second].alike;

@@ -36,7 +36,7 @@ InputSample sampleOf(const Input& input, const Mapping& mapping, LineReader& rea
     Reading reading;
     std::string room;
     for (std::size_t i = 0; i < linesOfSample && glance.events < eventsOfSample
-         && reader.givenUp().first <= maxAbortedSearches && reader.read(lines, reading);
+         && reader.abortedSearches().first <= maxAbortedSearches && reader.read(lines, reading);
          ++i) {
         if (reading.is != Reading::Is::Event) {
             continue;
@@ -100,7 +100,7 @@ public:
                 return done.error();
             }
         }
-        if (const auto count = m_reader.givenUp().first; count > 0) {
+        if (const auto count = m_reader.abortedSearches().first; count > 0) {
             m_remarks.push_back(
                 fmt::format("Searches that took too many steps and count as no match: {}.", count));
         }
@@ -307,7 +307,7 @@ private:
             at.last = at.lastOfOthers[at.source];
         }
         // A form that takes any line would make events of a stack trace.
-        const bool isBare = (reading.given & ~(1U << static_cast<unsigned>(Slot::Text))) == 0;
+        const bool isBare = (reading.filledSlots & ~(1U << static_cast<unsigned>(Slot::Text))) == 0;
         if (reading.is == Is::Begins) {
             beginRun(reading, at);
         } else if (reading.is == Is::Ends) {
@@ -404,9 +404,9 @@ private:
             if (runAt(at).builder.failed()) {
                 return runAt(at).builder.finish().error();
             }
-            if (count % 64 == 0 && m_reader.givenUp().first > maxAbortedSearches) {
+            if (count % 64 == 0 && m_reader.abortedSearches().first > maxAbortedSearches) {
                 return Error{fmt::format("expected a pattern that needs fewer steps, found {}",
-                                         m_reader.givenUp().second),
+                                         m_reader.abortedSearches().second),
                              file, reading.line.number};
             }
             if ((count % 1024 == 0 || reading.line.text.size() > 4096)

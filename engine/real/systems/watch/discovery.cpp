@@ -91,7 +91,7 @@ Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, Logins log
                         .scheme = each.scheme,
                         .resource = each.resource,
                         .options = each.options};
-        dial(std::move(contact), loginsOf(each.credentials, m_plan.credentials, logins)).given =
+        dial(std::move(contact), loginsOf(each.credentials, m_plan.credentials, logins)).isFromUser =
             true;
     }
     return {};
@@ -223,12 +223,12 @@ bool Discovery::assign(Line& line, Known& known)
 {
     auto* other = lineOf(known);
     if (other != nullptr && other != &line) {
-        if (known.answers && (other->given || !line.given)) {
+        if (known.answers && (other->isFromUser || !line.isFromUser)) {
             close(line);
             return false;
         }
         other->known = nullptr;
-        if (!other->given) {
+        if (!other->isFromUser) {
             close(*other);
         }
     }
@@ -248,7 +248,7 @@ void Discovery::failed(Line& line, const std::string& why)
         known = known != nullptr ? known : add(*expected);
         if (known != nullptr && lineOf(*known) == nullptr) {
             line.known = known;
-        } else if (!line.given) {
+        } else if (!line.isFromUser) {
             close(line);
         }
     }
@@ -306,7 +306,7 @@ void Discovery::hearOf(const KnownMember& other, const Line& from)
     const auto isExpected = [&](const Line& line) {
         return line.expected && line.expected->identity == other.identity;
     };
-    if ((known != nullptr && known->answers) || (own != nullptr && own->given)
+    if ((known != nullptr && known->answers) || (own != nullptr && own->isFromUser)
         || std::ranges::any_of(m_lines, isExpected)) {
         return;
     }
@@ -336,7 +336,7 @@ void Discovery::hearOf(const KnownMember& other, const Line& from)
     } else if (auto* absent = known == nullptr ? add(other) : nullptr) {
         silence(*absent,
                 m_plan.findsMembers ? "it has no address of its own"
-                                    : std::string(trace::addressNotGiven));
+                                    : std::string(trace::noAddressReason));
     }
 }
 
@@ -453,7 +453,7 @@ void Discovery::findLeavers()
         if (!std::exchange(known.left, left) && left) {
             tell(PollResult::Kind::Left, known);
         }
-        if (auto* line = left ? lineOf(known) : nullptr; line != nullptr && !line->given) {
+        if (auto* line = left ? lineOf(known) : nullptr; line != nullptr && !line->isFromUser) {
             close(*line);
         }
     }
@@ -474,7 +474,7 @@ std::vector<trace::Symptom> Discovery::symptoms() const
     std::vector<trace::Symptom> all;
     for (const auto& known : m_known) {
         const auto& name = known.member.name;
-        if (!known.answers && !known.left && known.why != trace::addressNotGiven) {
+        if (!known.answers && !known.left && known.why != trace::noAddressReason) {
             all.push_back(
                 {trace::unreachedSymptom, name, "", name + " is not reached: " + known.why});
         }
@@ -508,7 +508,7 @@ std::vector<session::LiveNode> Discovery::nodes() const
                          state, known.why});
     }
     for (const auto& line : m_lines) {
-        if (line.known == nullptr && line.given && !line.closed) {
+        if (line.known == nullptr && line.isFromUser && !line.closed) {
             nodes.push_back({{},
                              "?",
                              line.poller->address().text(),

@@ -88,7 +88,7 @@ private:
 
     struct Line
     {
-        bool given = false; ///< by the user
+        bool isFromUser = false; ///< by the user
         Known* known = nullptr;
         std::optional<KnownMember> expected{};
         bool settled = false;

@@ -45,8 +45,8 @@ TEST(EpisodeSources, AWatchAccusesNoMemberThatItDoesNotAsk)
 {
     WrittenRun run(trace::watchedOrigin);
     run.report(0s, 1, true, 4);
-    run.fallSilent(0s, 2, trace::addressNotGiven);
-    run.fallSilent(0s, 3, trace::addressNotGiven);
+    run.fallSilent(0s, 2, trace::noAddressReason);
+    run.fallSilent(0s, 3, trace::noAddressReason);
     EXPECT_EQ(run.told(),
               "0.0 s n1 is the initial leader\n"
               "0.0 s n2 and n3 are not polled\n"

@@ -72,7 +72,7 @@ protected:
     void send(const std::string& log, const std::string& lines)
     {
         ASSERT_TRUE(test::comesTrue(
-            [&] { return m_session->snapshot().commands == m_session->commandsGiven(); }));
+            [&] { return m_session->snapshot().commands == m_session->commandsQueued(); }));
         m_source->sink.load()->append(log, lines);
     }
 

@@ -178,7 +178,7 @@ TEST(ImportPattern, ASearchThatExplodesIsGivenUp)
 {
     auto pattern = Pattern::compile("^(a|aa)+$").value();
     EXPECT_FALSE(pattern.search(std::string(200, 'a') + "b"));
-    EXPECT_EQ(pattern.givenUp(), 1U);
+    EXPECT_EQ(pattern.abortedSearches(), 1U);
     EXPECT_TRUE(pattern.search("aaa"));
     EXPECT_FALSE(Pattern::compile("(*NO_JIT)a"));
     EXPECT_EQ(Pattern::compile("ab(c").error().column, 5U);

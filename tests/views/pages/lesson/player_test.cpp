@@ -11,7 +11,7 @@ using Phase = Player::Phase;
 TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
 {
     auto asked = askLine(5, "Who leads?", EventId(7));
-    asked.given = "n2";
+    asked.userAnswer = "n2";
     asked.decidedAt = EventId(12);
     LineResult expected;
     expected.at = EventId(8);
@@ -34,10 +34,10 @@ TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
 TEST(Story, CountsAnswersThatWereDecided)
 {
     auto right = askLine(1, "a", EventId(1));
-    right.given = "n1";
+    right.userAnswer = "n1";
     right.decidedAt = EventId(2);
     auto wrong = right;
-    wrong.given = "n2";
+    wrong.userAnswer = "n2";
     auto open = right;
     open.decidedAt = {};
     const Story::Lines lines{right, wrong, open, sayLine(9, "b", EventId(9))};
@@ -137,7 +137,7 @@ TEST_F(Told, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
     EXPECT_TRUE(session->log.empty()) << "the run is known";
     skip();
     EXPECT_EQ(player.stop()->kind, Stop::Kind::Verdict);
-    EXPECT_EQ(player.given(1), "n1");
+    EXPECT_EQ(player.latestAnswer(1), "n1");
     EXPECT_EQ(player.score().right, 0U) << "the first answer counts";
     EXPECT_EQ(run.events(), end);
 }

@@ -99,7 +99,7 @@ protected:
         const EventId at(session->snapshot().branch().events);
         session->change([&](session::Snapshot& snapshot) {
             auto& lesson = snapshot.lessons[line];
-            lesson.given = given;
+            lesson.userAnswer = given;
             lesson.decidedAt = at;
             lesson.state =
                 given == lesson.answer ? LineResult::State::Held : LineResult::State::Failed;

@@ -336,7 +336,7 @@ void LogCommands::finish(Logs logs, const std::string& wantedRun)
 {
     const auto read = [&](const Progress& progress) { return importRuns(logs, progress); };
     for (auto outcome = work(logs, read); outcome != Outcome::Done; outcome = work(logs, read)) {
-        if (outcome == Outcome::GivenUp || !askMapping(logs)) {
+        if (outcome == Outcome::Aborted || !askMapping(logs)) {
             return;
         }
     }
@@ -359,7 +359,7 @@ LogCommands::Outcome LogCommands::work(const Logs& logs,
     dialogs::general::ProgressTask progress(&m_window, tr("Reading %1…").arg(name));
     progress.run([&](const Progress& each) { done = task(each); });
     if (done || progress.cancelled()) {
-        return progress.cancelled() ? Outcome::GivenUp : Outcome::Done;
+        return progress.cancelled() ? Outcome::Aborted : Outcome::Done;
     }
     const bool isText =
         logs.inputs && std::ranges::any_of(*logs.inputs, [](const real::logs::Input& each) {
@@ -368,7 +368,7 @@ LogCommands::Outcome LogCommands::work(const Logs& logs,
     return complainOfLogs(m_window, tr("Cannot open %1").arg(name),
                           common::run::errorText(done.error()), isText)
         ? Outcome::WantsMapping
-        : Outcome::GivenUp;
+        : Outcome::Aborted;
 }
 
 bool LogCommands::askMapping(Logs& logs)

@@ -65,7 +65,7 @@ private:
     [[nodiscard]] static Result<void> importRuns(Logs& logs, const Progress& progress);
     void begin(Logs logs, const std::function<Result<void>(Logs&, const Progress&)>& read);
     void finish(Logs logs, const std::string& wantedRun);
-    enum class Outcome : std::uint8_t { Done, GivenUp, WantsMapping };
+    enum class Outcome : std::uint8_t { Done, Aborted, WantsMapping };
     Outcome work(const Logs& logs, const std::function<Result<void>(const Progress&)>& task);
     bool askMapping(Logs& logs);
     bool askRun(Logs& logs);

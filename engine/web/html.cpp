@@ -30,7 +30,7 @@ Result<std::string> coloursOf(const std::filesystem::path& resources, render::Sh
         const auto rgb = palette->colours.at(i);
         css += fmt::format("--i{}:#{:02X}{:02X}{:02X};", i, rgb.red, rgb.green, rgb.blue);
     }
-    constexpr std::array named{std::pair("ground", ColorRole::Ground), std::pair("panel", ColorRole::Panel),
+    constexpr std::array named{std::pair("ground", ColorRole::Background), std::pair("panel", ColorRole::Panel),
                                std::pair("line", ColorRole::Line),     std::pair("text", ColorRole::Text),
                                std::pair("muted", ColorRole::Muted),   std::pair("faint", ColorRole::Faint),
                                std::pair("cursor", ColorRole::Cursor), std::pair("calm", ColorRole::Calm),

@@ -87,7 +87,7 @@ void Analysis::end(const Request& request)
     if (!succeeded || replacedBy || request.latency() > slowAfter()) {
         auto walker = walk();
         const auto path = pathOf(request, {}, walker);
-        m_grounds.merge(walker.found);
+        m_reasonCache.merge(walker.found);
         auto harm = harmOf(request, {}, path);
         harm.mayBeStale = replacedBy && !replacedBy->isCertain;
         if (replacedBy && replacedBy->isCertain) {
@@ -153,7 +153,7 @@ Walk Analysis::walk() const
     m_marks.grow(size());
     return {
         {*m_trace, m_requests, m_conditions, m_mishaps, m_marks, m_source.seesCauses, hasMarks()},
-        m_grounds};
+        m_reasonCache};
 }
 
 /// Of many requests, the oldest few stand for all that are slow.
@@ -258,7 +258,7 @@ CausePtr Analysis::whyBefore(EventId step, node::Subject subject) const
     const auto& event = (*m_trace)[step];
     const auto topic = m_marks.find(event.node, subject);
     const auto entries = topic ? m_marks.before(*topic, step) : std::span<const MarkIndex::Entry>();
-    return entries.empty() || (entries.back().wait == 0 && entries.back().ground == 0)
+    return entries.empty() || (entries.back().wait == 0 && entries.back().reason == 0)
         ? nullptr
         : walker.why(*topic, EventId(step.value - 1), event.at);
 }

@@ -106,7 +106,7 @@ private:
     StaleReads m_stale;
     std::uint64_t m_staleCount = 0;
     mutable MarkIndex m_marks; ///< read only when a path is needed
-    Grounds m_grounds;
+    ReasonCache m_reasonCache;
     RecentMedian<25> m_usual;
     RecentMedian<25> m_early; ///< of requests that were wanted before the first success
     std::optional<Instant> m_firstSuccess;

@@ -46,14 +46,14 @@ CausePtr Walk::why(const Topic& topic, Entries entries, Instant now)
     CausePtr plain;
     for (int read = 0; read < maxMarks && !entries.empty() && mayGoOn(); ++read) {
         const auto& newest = entries.back();
-        const bool isWait = newest.wait > newest.ground && read < maxWaits;
-        const auto place = isWait ? newest.wait : newest.ground;
+        const bool isWait = newest.wait > newest.reason && read < maxWaits;
+        const auto place = isWait ? newest.wait : newest.reason;
         if (place == 0) {
             break;
         }
         const auto& mark = markOf(entries[place - 1]);
         auto cause =
-            isWait ? whyWaiting(topic, entries, now, false) : groundOf(topic, entries.first(place));
+            isWait ? whyWaiting(topic, entries, now, false) : causeOfReason(topic, entries.first(place));
         const bool isDecision =
             mark.kind == MarkKind::Infers && m_in.marks.otherOf(topic, mark) == topic;
         if (hasObstacles(cause) || isDecision) {
@@ -107,7 +107,7 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
 }
 
 /// The last of the marks is a ground.
-CausePtr Walk::groundOf(const Topic& topic, Entries entries)
+CausePtr Walk::causeOfReason(const Topic& topic, Entries entries)
 {
     const auto number = entries.back().mark;
     for (const auto* grounds : {&m_known, &std::as_const(found)}) {
@@ -122,11 +122,11 @@ CausePtr Walk::groundOf(const Topic& topic, Entries entries)
     found[number] = nullptr;
     auto visiting = std::exchange(m_visiting, {});
     ++m_depth;
-    auto cause = readGround(topic, entries);
+    auto cause = computeCauseOfReason(topic, entries);
     for (auto rest = entries.first(entries.size() - 1); !rest.empty()
-         && rest.back().step == entries.back().step && isGround(markOf(rest.back()).kind);
+         && rest.back().step == entries.back().step && isReason(markOf(rest.back()).kind);
          rest = rest.first(rest.size() - 1)) {
-        const auto other = readGround(topic, rest);
+        const auto other = computeCauseOfReason(topic, rest);
         if (markOf(entries.back()).kind == MarkKind::Learns && hasBeliefsOfNodes(other)) {
             // The message brings the present beliefs. Those that the node has kept are older.
             cause = joined(cause, withoutBeliefsOfNodes(*other));
@@ -146,7 +146,7 @@ CausePtr Walk::groundOf(const Topic& topic, Entries entries)
     return found[number] = cause;
 }
 
-CausePtr Walk::readGround(const Topic& topic, Entries entries)
+CausePtr Walk::computeCauseOfReason(const Topic& topic, Entries entries)
 {
     const auto& mark = markOf(entries.back());
     const EventId step(mark.step);
@@ -250,7 +250,7 @@ std::optional<CausePtr> Walk::whyFailed(Topic topic, EventId step)
         for (; !entries.empty() && mayGoOn(); entries = entries.first(entries.size() - 1)) {
             const auto& mark = markOf(entries.back());
             const auto other = m_in.marks.otherOf(each, mark).on(topic.node);
-            if (isGround(mark.kind)
+            if (isReason(mark.kind)
                 && (!newest || newest->second.back().mark < entries.back().mark)) {
                 newest = {each, entries};
             } else if (mark.kind == MarkKind::ContinuesAs && topics.size() < maxTopics
@@ -267,7 +267,7 @@ std::optional<CausePtr> Walk::whyFailed(Topic topic, EventId step)
             search(topics[i].on(member.id));
         }
     }
-    return newest ? std::optional(groundOf(newest->first, newest->second)) : std::nullopt;
+    return newest ? std::optional(causeOfReason(newest->first, newest->second)) : std::nullopt;
 }
 
 } // namespace lightcone::analysis::requests

@@ -77,7 +77,7 @@ void MarkIndex::grow(EventId last)
         auto entry = list.empty() ? Entry{} : list.back();
         const auto place = static_cast<std::uint32_t>(list.size() + 1);
         const bool ends = mark.kind == MarkKind::Ends;
-        if (ends && entry.wait == 0 && entry.ground == 0) {
+        if (ends && entry.wait == 0 && entry.reason == 0) {
             continue;
         }
         entry.mark = m_size;
@@ -85,7 +85,7 @@ void MarkIndex::grow(EventId last)
         entry.wait = beginsWait(mark.kind)           ? place
             : ends || mark.kind == MarkKind::GivesUp ? 0
                                                      : entry.wait;
-        entry.ground = isGround(mark.kind) ? place : ends ? 0 : entry.ground;
+        entry.reason = isReason(mark.kind) ? place : ends ? 0 : entry.reason;
         list.push_back(entry);
     }
 }

@@ -24,7 +24,7 @@ constexpr bool beginsWait(node::MarkKind kind)
     return kind < node::MarkKind::Ends && kind != node::MarkKind::Hears;
 }
 
-constexpr bool isGround(node::MarkKind kind)
+constexpr bool isReason(node::MarkKind kind)
 {
     return kind >= node::MarkKind::GivesUp;
 }
@@ -42,7 +42,7 @@ public:
         std::uint32_t mark = 0; ///< in trace::Marks
         std::uint32_t step = 0;
         std::uint32_t wait = 0;
-        std::uint32_t ground = 0; ///< the newest since the topic last ended
+        std::uint32_t reason = 0; ///< the newest since the topic last ended
     };
 
     explicit MarkIndex(const trace::Trace&);

@@ -128,7 +128,7 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
         way.add(std::move(rest));
     }
     // What a node does because of a belief or a failure has the cause of that.
-    const auto ground = entries.empty() ? 0 : entries.back().ground;
+    const auto ground = entries.empty() ? 0 : entries.back().reason;
     // The beliefs that a queue has inherited are as old as that queue.
     const auto namesNodes = [](const Wait& wait) { return !wait.peers.empty(); };
     const auto isDated = [&](const Leg& leg) {
@@ -141,7 +141,7 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
     if (ground == 0 || std::ranges::none_of(way.legs, needsGround)) {
         return;
     }
-    const auto cause = groundOf(topic, entries.first(ground));
+    const auto cause = causeOfReason(topic, entries.first(ground));
     for (auto& leg : way.legs) {
         if (hasObstacles(cause) && needsGround(leg)) {
             leg.cause = cause;

@@ -35,7 +35,7 @@ struct Evidence
 };
 
 /// The causes of grounds, by the numbers of their marks. Many requests meet the same belief.
-using Grounds = std::map<std::uint32_t, CausePtr>;
+using ReasonCache = std::map<std::uint32_t, CausePtr>;
 
 /// A node that does not hear what it needs from its peers.
 struct Stall
@@ -53,7 +53,7 @@ struct Stall
 class Walk
 {
 public:
-    Walk(const Evidence& evidence, const Grounds& known)
+    Walk(const Evidence& evidence, const ReasonCache& known)
         : m_in(evidence)
         , m_known(known)
     {
@@ -68,7 +68,7 @@ public:
     /// Fills the way with what kept the peers from answering. stalls.cpp
     void explain(Way&, const Stall&);
 
-    Grounds found; ///< by this walk
+    ReasonCache found; ///< by this walk
 
 private:
     using Entries = std::span<const MarkIndex::Entry>;
@@ -105,8 +105,8 @@ private:
     // grounds.cpp
     CausePtr why(const Topic&, Entries, Instant now);
     CausePtr whyWaiting(const Topic&, Entries, Instant now, bool hasFailed);
-    CausePtr groundOf(const Topic&, Entries);
-    CausePtr readGround(const Topic&, Entries);
+    CausePtr causeOfReason(const Topic&, Entries);
+    CausePtr computeCauseOfReason(const Topic&, Entries);
     [[nodiscard]] bool isBelief(const Mark&) const;
     CausePtr whyInferred(const Topic& from, EventId step);
     CausePtr whyTriggered(const Topic& theirs, EventId step);
@@ -142,7 +142,7 @@ private:
     static constexpr int maxSteps = 4000; ///< for each try
 
     Evidence m_in;
-    const Grounds& m_known;
+    const ReasonCache& m_known;
     std::vector<Topic> m_visiting;
     int m_depth = 0;
     int m_work = maxSteps;

@@ -130,7 +130,7 @@ void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trac
         if (trace[step].at < episode.from - betweenSamples) {
             return;
         }
-        if (analysis::requests::isGround(mark.kind) && trace[step].node == node
+        if (analysis::requests::isReason(mark.kind) && trace[step].node == node
             && mark.subject == subject.number && marks.word(mark.subjectName) == subject.name) {
             episode.event = step;
             episode.evidence = {step};

@@ -13,7 +13,7 @@ std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId ste
     std::vector<node::Subject> subjects;
     for (auto i = trace::firstMarkOfEvent(marks, step);
          i < marks.size() && marks[i].step == step.value && subjects.size() < maximum; ++i) {
-        if (analysis::requests::isGround(marks[i].kind) == ofGrounds
+        if (analysis::requests::isReason(marks[i].kind) == ofGrounds
             && !isQueueMark(marks, marks[i])) {
             subjects.emplace_back(marks.word(marks[i].subjectName), marks[i].subject);
         }
@@ -23,7 +23,7 @@ std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId ste
 
 } // namespace
 
-render::StepGround groundOfStep(analysis::requests::Analysis& known, EventId step, EventId last,
+render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, EventId step, EventId last,
                                 const render::Words& words)
 {
     const auto& run = known.trace();

@@ -38,7 +38,7 @@ public:
         m_made.title = std::move(told.head);
         const bool leads = main == nullptr || main == rules.data();
         add({Part::Lead, {}, leads ? std::move(told.text) : ""});
-        const auto ground = groundOf(step);
+        const auto ground = rootCauseOf(step);
         add(ground);
         for (auto& text : sentencesOf(step, rules, leads ? main : nullptr)) {
             add({Part::Lead, {}, std::move(text)});
@@ -91,7 +91,7 @@ public:
             const auto rules = rulesOfStep(m_trace, step);
             const auto rule = std::ranges::find(rules, row, &StepRule::row);
             earlier.push_back(
-                withGround(deedOf(Part::Earlier, step, rule != rules.end() ? &*rule : nullptr)));
+                withRootCause(deedOf(Part::Earlier, step, rule != rules.end() ? &*rule : nullptr)));
         }
         std::ranges::sort(earlier, std::greater(), &Account::Line::event);
         for (auto& line : earlier) {
@@ -239,9 +239,9 @@ private:
         return line;
     }
 
-    [[nodiscard]] Account::Line groundOf(EventId step) const
+    [[nodiscard]] Account::Line rootCauseOf(EventId step) const
     {
-        const auto ground = m_source.groundOf ? m_source.groundOf(step) : StepGround();
+        const auto ground = m_source.rootCauseOf ? m_source.rootCauseOf(step) : StepRootCause();
         if (ground.clause.empty()) {
             return {};
         }
@@ -254,9 +254,9 @@ private:
     }
 
     /// An account tells each background once.
-    Account::Line withGround(Account::Line deed)
+    Account::Line withRootCause(Account::Line deed)
     {
-        if (const auto ground = groundOf(deed.event).head; m_grounds.insert(ground).second) {
+        if (const auto ground = rootCauseOf(deed.event).head; m_rootCauses.insert(ground).second) {
             deed.text = joined(deed.text, ground);
         }
         return deed;
@@ -304,7 +304,7 @@ private:
     void addDeed(Part part, EventId step)
     {
         const auto rules = rulesOfStep(m_trace, step);
-        add(withGround(deedOf(part, step, mainRuleOf(rules))));
+        add(withRootCause(deedOf(part, step, mainRuleOf(rules))));
     }
 
     /// Nobody knows which of a step's rules changed the role or sent a message, so this tells all,
@@ -317,7 +317,7 @@ private:
         for (const auto& text : sentencesOf(step, rules, rules.data())) {
             line.text = joined(line.text, text);
         }
-        add(withGround(std::move(line)));
+        add(withRootCause(std::move(line)));
     }
 
     /// Each rule once, with how often it repeats. The housekeeping at the end has only its titles.
@@ -638,7 +638,7 @@ private:
     const Words& m_words;
     trace::Capabilities m_sees;
     Account m_made;
-    std::set<std::string> m_grounds;
+    std::set<std::string> m_rootCauses;
     EventId m_statesOf{};
     describe::Value m_before;
     describe::Value m_after;

@@ -46,7 +46,7 @@ struct Account
 };
 
 /// The fault behind what a step believed or gave up.
-struct StepGround
+struct StepRootCause
 {
     std::string clause{}; ///< empty if none is known
     EventId evidence{};
@@ -61,7 +61,7 @@ struct AccountSource
     const trace::StateSource* states; ///< may be nullptr
     EventId last; ///< later events are not told
     const Words& words;
-    std::function<StepGround(EventId step)> groundOf{}; ///< see explain::episodes::groundOfStep()
+    std::function<StepRootCause(EventId step)> rootCauseOf{}; ///< see explain::episodes::groundOfStep()
 };
 
 /// What the node did and by which rule, what led to it, what changed, and what it sent.

@@ -15,7 +15,7 @@ namespace lightcone::render {
 /// Colours by meaning. A palette (that of views/common/theme or of the SVG writer) assigns RGB
 /// values; no other code names colours.
 enum class ColorRole : std::uint8_t {
-    Ground,
+    Background,
     Panel,
     Raised,
     Line,

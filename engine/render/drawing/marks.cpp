@@ -22,7 +22,7 @@ public:
     void badge()
     {
         m_shapes.push_back(
-            EllipseItem{m_centre, m_unit, m_unit, {ColorRole::Ground}, true, {m_color, 1.4}, true});
+            EllipseItem{m_centre, m_unit, m_unit, {ColorRole::Background}, true, {m_color, 1.4}, true});
     }
 
     void line(double x1, double y1, double x2, double y2)
@@ -240,9 +240,9 @@ std::vector<Shape> shapesOf(const MarkItem& mark)
         return sign.take();
     case Mark::Violation:
         sign.fill({{0, -0.95}, {1.0, 0.85}, {-1.0, 0.85}});
-        sign.stroke(1.6, ColorRole::Ground);
+        sign.stroke(1.6, ColorRole::Background);
         sign.line(0, -0.3, 0, 0.2);
-        sign.dot(0, 0.55, 0.13, ColorRole::Ground);
+        sign.dot(0, 0.55, 0.13, ColorRole::Background);
         return sign.take();
     case Mark::Act:
         sign.fill({{-0.4, -0.7}, {0.6, 0.25}, {0.1, 0.3}, {-0.05, 0.75}});

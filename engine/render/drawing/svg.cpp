@@ -257,7 +257,7 @@ std::string toSvg(const Drawing& drawing, const Palette& palette, std::string_vi
         writer.raw("<title>" + escaped(title) + "</title>\n");
     }
     writer.raw(fmt::format("<rect width=\"100%\" height=\"100%\" fill=\"{}\"/>\n",
-                           writer.hex(ColorRole::Ground)));
+                           writer.hex(ColorRole::Background)));
     for (const auto& item : drawing.items) {
         writer.write(item.shape, item.dimmed ? dimmedOpacity : 1);
     }

@@ -344,7 +344,7 @@ private:
             const Rect rect{x, m_y[bar.node] - half,
                             std::max((bar.to ? xOf(bar.to) : right) - x, 3.0), 2 * half};
             const Subject subject{Subject::Kind::Event, bar.from, bar.node};
-            m_drawing.add(RectItem{rect, 4, {ColorRole::Ground}}, subject);
+            m_drawing.add(RectItem{rect, 4, {ColorRole::Background}}, subject);
             m_drawing.add(RectItem{rect,
                                    4,
                                    {bar.color, bar.text.empty() ? 0.3 : 0.12},
@@ -405,7 +405,7 @@ private:
             const auto& row = m_strand.rows[i];
             if (const auto& box = m_places[i].box) {
                 m_drawing.add(
-                    RectItem{{box->x - 1, box->y, box->width + 2, line}, 3, {ColorRole::Ground, 0.8}},
+                    RectItem{{box->x - 1, box->y, box->width + 2, line}, 3, {ColorRole::Background, 0.8}},
                     subjectOf(row));
                 m_drawing.add(
                     TextItem{

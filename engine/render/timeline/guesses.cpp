@@ -11,7 +11,7 @@ PathItem guessedCauseMark(Point at, ColorRole color)
         {{at.x, at.y - reach}, {at.x + reach, at.y}, {at.x, at.y + reach}, {at.x - reach, at.y}},
         {color, 1.2},
         true,
-        {ColorRole::Ground},
+        {ColorRole::Background},
         true};
 }
 

@@ -65,7 +65,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
     drawing.height = scale.height;
     const Subject subject{Subject::Kind::Minimap};
     const Rect frame{0.5, 0.5, scale.width - 1, scale.height - 1};
-    drawing.add(RectItem{frame, 5, {ColorRole::Ground}, true, {ColorRole::Line, 1}, true}, subject);
+    drawing.add(RectItem{frame, 5, {ColorRole::Background}, true, {ColorRole::Line, 1}, true}, subject);
     if (index.size() == 0) {
         return drawing;
     }

@@ -143,7 +143,7 @@ void OverviewMeters::takeMessage(const trace::Event& event)
 void OverviewMeters::takeMark(const trace::Marks::Entry& mark)
 {
     if (mark.step == 0
-        || (analysis::requests::isGround(mark.kind) && mark.kind != node::MarkKind::GivesUp)) {
+        || (analysis::requests::isReason(mark.kind) && mark.kind != node::MarkKind::GivesUp)) {
         return;
     }
     const auto& step = (*m_trace)[EventId(mark.step)];

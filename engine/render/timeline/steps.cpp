@@ -83,7 +83,7 @@ void drawIdleTimes(Frame& frame)
 void drawTimesOfSteps(Frame& frame)
 {
     const auto& scale = frame.scale;
-    frame.drawing.add(RectItem{{0, 0, scale.width, 18}, 0, {ColorRole::Ground}});
+    frame.drawing.add(RectItem{{0, 0, scale.width, 18}, 0, {ColorRole::Background}});
     double free = scale.gutter;
     std::string before;
     for (const auto& knot : scale.steps->knots) {

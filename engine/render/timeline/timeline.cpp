@@ -385,7 +385,7 @@ bool Frame::label(Point at, const std::string& text, ColorRole color, double siz
         return false;
     }
     // A background keeps lines behind the text from crossing it out.
-    drawing.add(RectItem{rect, 3, {ColorRole::Ground, 0.78}});
+    drawing.add(RectItem{rect, 3, {ColorRole::Background, 0.78}});
     drawing.add(TextItem{at, text, color, size, face}, subject, dimmed);
     return true;
 }
@@ -562,7 +562,7 @@ bool isDown(const Frame& frame, NodeId node)
 void drawGutter(Frame& frame)
 {
     const auto& scale = frame.scale;
-    frame.drawing.add(RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {ColorRole::Ground}});
+    frame.drawing.add(RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {ColorRole::Background}});
     const double size = std::clamp(frame.places.spacing * 0.62, 9.5, 12.5);
     for (const auto node : frame.options.lanes) {
         const double y = frame.laneY.at(node);
@@ -578,7 +578,7 @@ void drawGutter(Frame& frame)
         frame.drawing.add(
             RectItem{{0, y - half, scale.gutter - 8, 2 * half},
                      3,
-                     lit ? Fill{ColorRole::Cursor, 0.2} : Fill{chosen ? ColorRole::Selected : ColorRole::Ground},
+                     lit ? Fill{ColorRole::Cursor, 0.2} : Fill{chosen ? ColorRole::Selected : ColorRole::Background},
                      true},
             subject);
         const auto color = isDown(frame, node) && !frame.groupLanes.contains(node) ? ColorRole::Faint
@@ -615,7 +615,7 @@ Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineO
     }
     drawGutter(frame);
     if (options.scroll > 0) {
-        frame.drawing.add(RectItem{{0, 0, scale.width, 20}, 0, {ColorRole::Ground}});
+        frame.drawing.add(RectItem{{0, 0, scale.width, 20}, 0, {ColorRole::Background}});
     }
     drawRuler(frame.drawing, scale, index.about(), options.words, measure);
     if (options.showCursor) {

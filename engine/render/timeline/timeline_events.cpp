@@ -86,7 +86,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
             break;
         }
         frame.drawing.add(
-            EllipseItem{{x, y}, 3.4, 3.4, {ColorRole::Ground}, true, {ColorRole::Muted, 1.4}, true}, subject,
+            EllipseItem{{x, y}, 3.4, 3.4, {ColorRole::Background}, true, {ColorRole::Muted, 1.4}, true}, subject,
             dimmed);
         break;
     case Kind::Write:

@@ -402,7 +402,7 @@ void drawPin(Frame& frame, double x, const Rect& rect, bool throughWords, const 
                           subject, dimmed);
     }
     frame.drawing.add(PathItem{{{x, top - half}, {x + half, top}, {x, top + half}, {x - half, top}},
-                               {ColorRole::Ground, 1},
+                               {ColorRole::Background, 1},
                                true,
                                {ColorRole::Text},
                                true},
@@ -462,7 +462,7 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
         frame.dims() && !(frame.lit(bar.request) || (bar.reply && frame.lit(bar.reply)));
     const Rect rect{from, y - height / 2, to - from, height};
     if (frame.showsHistory()) { // the lane must not cross the words out
-        frame.drawing.add(RectItem{rect, 4, {ColorRole::Ground}}, subject);
+        frame.drawing.add(RectItem{rect, 4, {ColorRole::Background}}, subject);
     }
     frame.drawing.add(
         RectItem{rect,

@@ -25,7 +25,7 @@ struct Dim
     static void fill(Fill& fill)
     {
         const bool ground =
-            fill.color == ColorRole::Ground || fill.color == ColorRole::Panel || fill.color == ColorRole::Raised;
+            fill.color == ColorRole::Background || fill.color == ColorRole::Panel || fill.color == ColorRole::Raised;
         fill.opacity *= ground ? 1 : 0.5;
     }
     static void stroke(Stroke& stroke) { stroke.opacity *= 0.55; }

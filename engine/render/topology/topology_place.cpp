@@ -118,14 +118,14 @@ std::vector<NodeId> clientsIn(const trace::About& about, const trace::ClusterSta
 
 /// Clients have their strip whether there are any or not: left in a wide picture, otherwise above
 /// tiers and below a ring.
-struct StageGround
+struct StageAreas
 {
     Rect members;
     Rect clients;
     bool isWide = false;
 };
 
-StageGround groundOf(const MemberRows& cast, const TopologyOptions& options)
+StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
 {
     const double top = options.title.empty() ? 16 : options.subtitle.empty() ? 40 : 56;
     const Rect all{16, top, std::max(40.0, options.width - 32),
@@ -149,7 +149,7 @@ StageGround groundOf(const MemberRows& cast, const TopologyOptions& options)
              std::max(40.0, all.width - 2 * stageCorner), clientHeight}};
 }
 
-void placeClients(TopologyLayout& layout, const StageGround& ground,
+void placeClients(TopologyLayout& layout, const StageAreas& ground,
                   const std::vector<NodeId>& clients)
 {
     const auto& strip = ground.clients;
@@ -251,7 +251,7 @@ std::optional<CardPlaces> placeInRegions(const MemberRows& cast, const Rect& are
     return places;
 }
 
-Arrangement seat(const MemberRows& cast, const StageGround& ground, const TopologyOptions& options)
+Arrangement seat(const MemberRows& cast, const StageAreas& ground, const TopologyOptions& options)
 {
     // On a ring, wide cards would leave no room for the messages between them.
     const std::size_t onRing = cast.members.size() > 5 && ground.members.width < 500 ? 3 : 2;
@@ -378,13 +378,13 @@ UnitLayout placeInUnits(const trace::About& about, const trace::ClusterState& st
 {
     UnitLayout placed;
     const auto cast = castOf(about);
-    StageGround ground;
+    StageAreas ground;
     Arrangement arrangement;
     double scale = 1;
     for (const double tried : scalesFor(options, cast.members.size())) {
         scale = tried;
         placed.options = inUnits(options, scale);
-        ground = groundOf(cast, placed.options);
+        ground = stageAreasOf(cast, placed.options);
         arrangement =
             cast.members.empty() ? Arrangement{CardSize::Large} : seat(cast, ground, options);
         if (arrangement.size == CardSize::Large) {

@@ -34,7 +34,7 @@ struct RuledRun : FreeRun
         return {*trace, recording.states.get(), EventId(trace->size()), options.words,
                 [this](EventId step) {
                     analysis::requests::Analysis known(*trace);
-                    return explain::episodes::groundOfStep(known, step, EventId(trace->size()),
+                    return explain::episodes::rootCauseOfStep(known, step, EventId(trace->size()),
                                                            options.words);
                 }};
     }

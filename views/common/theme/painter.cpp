@@ -150,7 +150,7 @@ QImage Painter::image(const Drawing& drawing, double pixelRatio)
                      std::max(1, static_cast<int>(std::ceil(drawing.height * pixelRatio))));
     QImage image(size, QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(pixelRatio);
-    image.fill(colour(ColorRole::Ground));
+    image.fill(colour(ColorRole::Background));
     onPool([&] {
         QPainter painter(&image);
         paint(painter, drawing);
@@ -169,7 +169,7 @@ void Painter::repaint(QImage& frame, const Drawing& before, const Drawing& drawi
         onPool([&] {
             QPainter painter(&frame);
             painter.setClipRegion(damage);
-            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1), colour(ColorRole::Ground));
+            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1), colour(ColorRole::Background));
             paint(painter, drawing, damage);
         });
     }

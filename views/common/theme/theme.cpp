@@ -206,7 +206,7 @@ QPalette Theme::qtPalette() const
     set(QPalette::Midlight, ColorRole::Line);
     set(QPalette::Mid, ColorRole::Line);
     set(QPalette::Dark, ColorRole::Line);
-    set(QPalette::Shadow, ColorRole::Ground);
+    set(QPalette::Shadow, ColorRole::Background);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
         palette.setColor(QPalette::Disabled, role, colour(ColorRole::Faint));
     }

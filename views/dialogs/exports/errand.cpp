@@ -67,7 +67,7 @@ Result<void> writeProduct(const Product& product, const common::theme::Theme& th
     std::vector<common::theme::Paint> pages;
     for (const auto& drawing : product.pages) {
         pages.emplace_back([&](QPainter& out) {
-            out.fillRect(QRectF(QPointF(), size), theme.colour(render::ColorRole::Ground));
+            out.fillRect(QRectF(QPointF(), size), theme.colour(render::ColorRole::Background));
             painter.paint(out, drawing);
         });
     }

@@ -231,7 +231,7 @@ void ComparePage::lookAt(const analysis::metrics::Divergence& found)
 
 void ComparePage::paintEvent(QPaintEvent* /*event*/)
 {
-    QPainter(this).fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
+    QPainter(this).fillRect(rect(), m_theme.colour(render::ColorRole::Background));
 }
 
 } // namespace lightcone::pages::compare

@@ -106,7 +106,7 @@ void ComparePage::showPlaying()
 {
     m_play->setText(QLatin1Char(' ') + (isPlaying() ? tr("Pause") : tr("Play")));
     m_play->setIcon(m_theme.icon(isPlaying() ? QStringLiteral("pause") : QStringLiteral("play"),
-                                 render::ColorRole::Ground));
+                                 render::ColorRole::Background));
 }
 
 Instant ComparePage::storyEnd() const

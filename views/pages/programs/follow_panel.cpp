@@ -75,7 +75,7 @@ bool StoryView::eventFilter(QObject* watched, QEvent* event)
 void StoryView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
+    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
     common::theme::Painter(m_theme).paint(painter, m_drawing);
 }
 

@@ -524,7 +524,7 @@ void StartPage::openLesson(const QTreeWidgetItem* item)
 void StartPage::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(ColorRole::Ground));
+    painter.fillRect(rect(), m_theme.colour(ColorRole::Background));
     painter.fillRect(QRect(0, 0, sideWidth, height()), m_theme.colour(ColorRole::Panel));
     painter.fillRect(QRect(sideWidth - 1, 0, 1, height()), m_theme.colour(ColorRole::Line));
 }

@@ -84,8 +84,8 @@ void AccountView::work(const Order& order)
         m_analysis = std::make_shared<analysis::requests::Analysis>(*order.trace);
         m_analysed = order.trace;
     }
-    source.groundOf = [&](EventId step) {
-        return explain::episodes::groundOfStep(*m_analysis, step, order.last, order.words);
+    source.rootCauseOf = [&](EventId step) {
+        return explain::episodes::rootCauseOfStep(*m_analysis, step, order.last, order.words);
     };
     const auto& topic = order.topic;
     auto account = topic.message ? accountOfMessage(source, topic.message)

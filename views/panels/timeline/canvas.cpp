@@ -326,7 +326,7 @@ void Canvas::paintEvent(QPaintEvent*)
         && (showsSteps() || prepared()->scale == scale()) && prepared()->drawing.width >= width()
         && prepared()->drawing.height >= height();
     if (!isCovered) {
-        painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
+        painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
     }
     if (!prepared() || !m_run.trace()) {
         painter.setPen(m_theme.colour(render::ColorRole::Faint));

@@ -98,12 +98,12 @@ void StrandView::paintEvent(QPaintEvent*)
         if (name != nullptr && item.subject.kind == Subject::Kind::Lane && offset().x() > 0) {
             auto moved = *name;
             moved.at.x += offset().x();
-            shown.add(render::RectItem{boxOf(m_measure, moved).grown(4), 0, {render::ColorRole::Ground}});
+            shown.add(render::RectItem{boxOf(m_measure, moved).grown(4), 0, {render::ColorRole::Background}});
             shown.add(moved);
         }
     }
     QPainter painter(viewport());
-    painter.fillRect(viewport()->rect(), m_theme.colour(render::ColorRole::Ground));
+    painter.fillRect(viewport()->rect(), m_theme.colour(render::ColorRole::Background));
     painter.translate(-offset());
     common::theme::Painter(m_theme).paint(painter, shown);
 }

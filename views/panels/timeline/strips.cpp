@@ -157,7 +157,7 @@ render::Drawing Branches::drawing() const
 void Branches::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
+    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
     m_painter->paint(painter, drawing());
 }
 

@@ -116,7 +116,7 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     setAutoFillBackground(true);
     const auto dress = [this, &theme] {
         auto colours = palette();
-        colours.setColor(QPalette::Window, theme.colour(render::ColorRole::Ground));
+        colours.setColor(QPalette::Window, theme.colour(render::ColorRole::Background));
         setPalette(colours);
         m_filter->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
     };

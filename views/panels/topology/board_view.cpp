@@ -144,7 +144,7 @@ void BoardView::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     if (isMoving() || m_board->drawing.items.empty()
         || painter.paintEngine()->type() != QPaintEngine::Raster) {
-        painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
+        painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
         m_painter->paint(painter, isMoving() ? shown() : m_board->drawing);
         return;
     }

@@ -257,7 +257,7 @@ void Topology::refresh()
 void Topology::paintEvent(QPaintEvent* event)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
+    painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
     if (m_drawing->items.empty()) {
         painter.setPen(m_theme.colour(render::ColorRole::Faint));
         painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::Type::body));
@@ -352,7 +352,7 @@ void Topology::mousePressEvent(QMouseEvent* event)
             m_grip = m_pressed - toQt(rect->centre());
         }
     } else {
-        m_drag = Drag::OnGround;
+        m_drag = Drag::OnBackground;
     }
 }
 
@@ -368,7 +368,7 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
     if (m_drag == Drag::OnCard && far) {
         m_drag = Drag::Card;
         setCursor(Qt::ClosedHandCursor);
-    } else if (m_drag == Drag::OnGround && far && offersFaults()) {
+    } else if (m_drag == Drag::OnBackground && far && offersFaults()) {
         m_drag = Drag::Line;
         setCursor(Qt::CrossCursor);
     }
@@ -417,7 +417,7 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
     case Drag::Line:
         partitionAlong(m_pressed, event->position());
         break;
-    case Drag::OnGround: {
+    case Drag::OnBackground: {
         const auto subject = subjectAt(m_pressed);
         if (m_partitionButton->isChecked()) {
             m_partitionButton->setChecked(false);

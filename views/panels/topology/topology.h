@@ -106,7 +106,7 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
-    enum class Drag { None, OnCard, Card, OnGround, Line, Picture };
+    enum class Drag { None, OnCard, Card, OnBackground, Line, Picture };
 
     void refresh();
     /// Whether the picture with these options would be the one that is shown.

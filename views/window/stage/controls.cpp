@@ -249,7 +249,7 @@ void Controls::refreshPlay()
     if (const auto text = u' ' + play->text(); m_play->text() != text || m_play->icon().isNull()) {
         m_play->setText(text);
         m_play->setIcon(m_shared.theme.icon(
-            playing ? QStringLiteral("pause") : QStringLiteral("play"), ColorRole::Ground));
+            playing ? QStringLiteral("pause") : QStringLiteral("play"), ColorRole::Background));
     }
     m_play->setEnabled(playing || why.isEmpty());
     m_play->setToolTip(play->toolTip());

@@ -497,7 +497,7 @@ bool Stage::eventFilter(QObject* watched, QEvent* event)
 
 void Stage::paintEvent(QPaintEvent* /*event*/)
 {
-    QPainter(this).fillRect(rect(), m_theme.colour(render::ColorRole::Ground));
+    QPainter(this).fillRect(rect(), m_theme.colour(render::ColorRole::Background));
 }
 
 void Stage::keyPressEvent(QKeyEvent* event)

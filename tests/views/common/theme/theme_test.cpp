@@ -59,7 +59,7 @@ TEST_P(Themed, TextHasEnoughContrast)
 {
     for (const auto color : {ColorRole::Text, ColorRole::Muted, ColorRole::Faint, ColorRole::Cursor, ColorRole::Calm, ColorRole::Good,
                            ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
-        for (const auto surface : {ColorRole::Ground, ColorRole::Panel, ColorRole::Raised, ColorRole::Selected}) {
+        for (const auto surface : {ColorRole::Background, ColorRole::Panel, ColorRole::Raised, ColorRole::Selected}) {
             EXPECT_GE(contrast(theme.colour(color), theme.colour(surface)), readable)
                 << Palette::tokenOf(color).toStdString() << " on "
                 << Palette::tokenOf(surface).toStdString();
@@ -67,7 +67,7 @@ TEST_P(Themed, TextHasEnoughContrast)
     }
     // Text on these fill colours, as in messages and the main button, uses the background colour.
     for (const auto fill : {ColorRole::Cursor, ColorRole::Calm, ColorRole::Good, ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
-        EXPECT_GE(contrast(theme.colour(ColorRole::Ground), theme.colour(fill)), readable)
+        EXPECT_GE(contrast(theme.colour(ColorRole::Background), theme.colour(fill)), readable)
             << Palette::tokenOf(fill).toStdString();
     }
 }
@@ -114,7 +114,7 @@ TEST_P(Themed, OwnersStandOutAndDiffer)
 {
     for (std::size_t i = 0; i < render::ownerColorCount; ++i) {
         const auto here = static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + i);
-        EXPECT_GE(contrast(theme.colour(here), theme.colour(ColorRole::Ground)), 3.0) << i;
+        EXPECT_GE(contrast(theme.colour(here), theme.colour(ColorRole::Background)), 3.0) << i;
         for (std::size_t j = 0; j < i; ++j) {
             const auto other = static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + j);
             EXPECT_NE(theme.colour(here), theme.colour(other));
@@ -137,10 +137,10 @@ TEST(Theme, SaysWhenItChanges)
     Theme theme;
     theme.setMode(Mode::Dark);
     const QSignalSpy spy(&theme, &Theme::changed);
-    const auto before = theme.colour(ColorRole::Ground);
+    const auto before = theme.colour(ColorRole::Background);
     theme.setMode(Mode::Light);
     EXPECT_EQ(spy.count(), 1);
-    EXPECT_NE(theme.colour(ColorRole::Ground), before);
+    EXPECT_NE(theme.colour(ColorRole::Background), before);
     theme.setMode(Mode::Light);
     EXPECT_EQ(spy.count(), 1);
 }
@@ -235,7 +235,7 @@ TEST(Theme, PaintsARoundedBoxAsQtDoes)
     for (const double ratio : {1.0, 1.5, 2.0}) {
         const auto painted = painter.image(drawing, ratio);
         auto plain = painted;
-        plain.fill(theme.colour(ColorRole::Ground));
+        plain.fill(theme.colour(ColorRole::Background));
         QPainter on(&plain);
         on.setRenderHint(QPainter::Antialiasing);
         on.setPen(QPen(theme.colour(ColorRole::Bad), 2));

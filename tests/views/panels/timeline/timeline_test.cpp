@@ -269,7 +269,7 @@ TEST_F(Shown, BothThemesAtTwiceTheScaleArePainted)
         theme.setMode(mode);
         settle();
         const auto image = timeline->grab().toImage();
-        const auto ground = theme.colour(render::ColorRole::Ground);
+        const auto ground = theme.colour(render::ColorRole::Background);
         int other = 0;
         for (int y = 0; y < image.height(); y += 3) {
             for (int x = 0; x < image.width(); x += 3) {

@@ -94,7 +94,7 @@ protected:
 
 TEST_F(ShownTopology, FocusIsDrawnAsAFrame)
 {
-    const auto ground = theme.colour(render::ColorRole::Ground);
+    const auto ground = theme.colour(render::ColorRole::Background);
     view->activateWindow();
     view->setFocus();
     settle();

@@ -50,13 +50,13 @@ void printCauses(const RequestRow& row, const trace::About& about)
         const auto text = cause ? explain::episodes::causeText(*cause, about, {}) : std::string();
         return text.empty() ? "cause unknown" : describe::printableLine(text);
     };
-    const auto failure = row.wentWrong() ? textOf(row.harm.failure) : std::string();
+    const auto failure = row.wentWrong() ? textOf(row.impact.failure) : std::string();
     if (row.wentWrong()) {
         std::cout << fmt::format("      {}: {}\n",
-                                 row.harm.isStale ? "stale" : resultOf(row, about), failure);
+                                 row.impact.isStale ? "stale" : resultOf(row, about), failure);
     }
-    if (row.harm.isSlow() && textOf(row.harm.delay) != failure) {
-        std::cout << fmt::format("      slow: {}\n", textOf(row.harm.delay));
+    if (row.impact.isSlow() && textOf(row.impact.delay) != failure) {
+        std::cout << fmt::format("      slow: {}\n", textOf(row.impact.delay));
     }
 }
 
@@ -189,11 +189,11 @@ boost::json::object toJson(const RequestRow& row, const analysis::requests::Path
             {"node", nodeNameJson(row.node(), about)},
             {"result", toText(row.request.outcome)},
             {"failure", hasFailed ? boost::json::value(resultOf(row, about)) : nullptr},
-            {"stale", row.harm.isStale},
-            {"slow", row.harm.isSlow()},
-            {"whyFailed", causeJson(row.harm.failure, about)},
-            {"whySlow", causeJson(row.harm.delay, about)},
-            {"faults", eventNumbersJson(row.harm.faults())},
+            {"stale", row.impact.isStale},
+            {"slow", row.impact.isSlow()},
+            {"whyFailed", causeJson(row.impact.failure, about)},
+            {"whySlow", causeJson(row.impact.delay, about)},
+            {"faults", eventNumbersJson(row.impact.faults())},
             {"nodes", nodeNamesJson(path.nodes(), about)},
             {"legs", legsJson(path, about)}};
 }

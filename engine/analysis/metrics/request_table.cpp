@@ -51,7 +51,7 @@ std::vector<RequestRow> RequestTable::rows()
         } else if (request.begin) {
             rows.push_back({request, request.latency(m_now),
                             request.isOpen() ? sumUp(request) : m_spent[request.number],
-                            m_analysis.harmOf(request, m_now)});
+                            m_analysis.impactOf(request, m_now)});
         }
     }
     std::ranges::sort(rows, {}, [](const RequestRow& row) { return row.request.begin; });

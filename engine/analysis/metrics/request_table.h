@@ -15,7 +15,7 @@ struct RequestRow
     requests::Request request;
     Duration latency{}; ///< until now, if it is under way
     LatencyBreakdown spent{};
-    requests::Harm harm{};
+    requests::RequestImpact impact{};
 
     /// Who answered; none if nobody did.
     [[nodiscard]] NodeId node() const { return request.isAnswered() ? request.by : NodeId{}; }
@@ -23,7 +23,7 @@ struct RequestRow
     /// Whether it ended without success, or with a stale value.
     [[nodiscard]] bool wentWrong() const
     {
-        return harm.isStale
+        return impact.isStale
             || (!request.isOpen() && request.outcome != requests::Outcome::Succeeded);
     }
 };

@@ -88,7 +88,7 @@ void Analysis::end(const Request& request)
         auto walker = walk();
         const auto path = pathOf(request, {}, walker);
         m_reasonCache.merge(walker.found);
-        auto harm = harmOf(request, {}, path);
+        auto harm = impactOf(request, {}, path);
         harm.mayBeStale = replacedBy && !replacedBy->isCertain;
         if (replacedBy && replacedBy->isCertain) {
             ++m_staleCount;
@@ -100,7 +100,7 @@ void Analysis::end(const Request& request)
             addOwnShares(m_backlog.ended, path);
         }
         if (harm.isSlow() || replacedBy || harm.failure || !harm.shares.empty()) {
-            m_harms.emplace(request.number, std::move(harm));
+            m_impacts.emplace(request.number, std::move(harm));
         }
     }
     if (succeeded) {
@@ -224,25 +224,25 @@ Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
     return path;
 }
 
-Harm Analysis::harmOf(const Request& request, Instant now, const Path& path) const
+RequestImpact Analysis::impactOf(const Request& request, Instant now, const Path& path) const
 {
-    Harm harm{.usual = usualLatency(), .shares = sharesOf(path.legs), .failure = path.failure};
+    RequestImpact impact{.usual = usualLatency(), .shares = sharesOf(path.legs), .failure = path.failure};
     if (request.latency(now) > slowAfter()) {
-        harm.lost = request.latency(now) - harm.usual;
-        harm.delay =
-            sumOf(harm.shares) > harm.lost / 3 ? harm.shares.front().cause : mainCauseOf(path.legs);
+        impact.lost = request.latency(now) - impact.usual;
+        impact.delay =
+            sumOf(impact.shares) > impact.lost / 3 ? impact.shares.front().cause : mainCauseOf(path.legs);
     }
-    return harm;
+    return impact;
 }
 
-Harm Analysis::harmOf(const Request& request, Instant now) const
+RequestImpact Analysis::impactOf(const Request& request, Instant now) const
 {
     if (request.isOpen()) {
-        return request.latency(now) > slowAfter() ? harmOf(request, now, pathOf(request, now))
-                                                  : Harm{};
+        return request.latency(now) > slowAfter() ? impactOf(request, now, pathOf(request, now))
+                                                  : RequestImpact{};
     }
-    const auto found = m_harms.find(request.number);
-    return found != m_harms.end() ? found->second : Harm{};
+    const auto found = m_impacts.find(request.number);
+    return found != m_impacts.end() ? found->second : RequestImpact{};
 }
 
 CausePtr Analysis::why(NodeId node, node::Subject subject, EventId event, Instant now) const

@@ -6,7 +6,7 @@
 namespace lightcone::analysis::requests {
 
 /// What a request has cost its client, and why.
-struct Harm
+struct RequestImpact
 {
     Duration usual{}; ///< the usual latency at its end; zero: not known
     Duration lost{}; ///< its latency beyond that, if it is slow; otherwise zero
@@ -63,7 +63,7 @@ public:
 
     /// `now` matters only for a request that is under way.
     [[nodiscard]] Path pathOf(const Request&, Instant now) const;
-    [[nodiscard]] Harm harmOf(const Request&, Instant now) const;
+    [[nodiscard]] RequestImpact impactOf(const Request&, Instant now) const;
 
     /// Why a subject of that node waits, has failed or is believed after that event.
     [[nodiscard]] CausePtr why(NodeId, node::Subject, EventId, Instant now) const;
@@ -90,7 +90,7 @@ private:
 
     [[nodiscard]] Walk walk() const;
     [[nodiscard]] Path pathOf(const Request&, Instant now, Walk&) const;
-    [[nodiscard]] Harm harmOf(const Request&, Instant now, const Path&) const;
+    [[nodiscard]] RequestImpact impactOf(const Request&, Instant now, const Path&) const;
     [[nodiscard]] std::vector<Share> sharesOfRunning(Instant now) const;
     [[nodiscard]] CausePtr whyInLine(Instant from, Instant to,
                                      const std::vector<Share>& running) const;
@@ -115,7 +115,7 @@ private:
     mutable std::tuple<EventId, Instant, std::vector<Share>> m_runningNow; ///< for those in line
     // By the request's number.
     std::map<std::uint32_t, CausePtr> m_lines;
-    std::map<std::uint32_t, Harm> m_harms; ///< of those that have ended with any
+    std::map<std::uint32_t, RequestImpact> m_impacts; ///< of those that have ended with any
 };
 
 } // namespace lightcone::analysis::requests

@@ -24,7 +24,7 @@ std::uint64_t requestKeyOf(const trace::Event& event)
     return node::Subject(event.request ? event.request : RequestId{event.node, 0}).number;
 }
 
-bool mayHarm(trace::Kind kind)
+bool mayBeFault(trace::Kind kind)
 {
     using trace::Kind;
     return kind == Kind::Crash || kind == Kind::Pause || kind == Kind::Cut || kind == Kind::Rule;
@@ -123,7 +123,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         && (event.at - m_sweptAt > Availability::minOutageThreshold || beginsLateRecord(event))) {
         abandonSilent(event.at);
     }
-    if ((mayHarm(event.kind) || mayMend(event.kind) || !m_source.seesStart) && tellChange(event)) {
+    if ((mayBeFault(event.kind) || mayMend(event.kind) || !m_source.seesStart) && tellChange(event)) {
         return nullptr;
     }
     const bool isOfClient = isClient(event.node);
@@ -207,7 +207,7 @@ bool Requests::tellChange(const trace::Event& event)
 {
     if (mayMend(event.kind)) {
         m_availability.seeRecovery(event.at);
-    } else if (mayHarm(event.kind)) {
+    } else if (mayBeFault(event.kind)) {
         m_availability.seeFault(event.at);
     } else if (!m_source.seesStart && trace::isOfUnrecordedNode(event)) {
         m_availability.seeUnrecordedNode(event.at);

@@ -210,11 +210,11 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
 }
 
 void ServiceTracker::blameFor(Episode& episode, const Request& request,
-                              const analysis::requests::Harm& harm,
+                              const analysis::requests::RequestImpact& impact,
                               analysis::requests::CausePtr cause) const
 {
     if (!analysis::requests::hasObstacles(cause) && request.outcome != Outcome::Failed
-        && episode.text.empty() && !harm.isStale) {
+        && episode.text.empty() && !impact.isStale) {
         const auto other =
             whyUnmarked(episode.is(Type::Refused) ? nullptr : &request, request.wanted, episode.to)
                 .cause;
@@ -225,7 +225,7 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request,
         && (!episode.is(Type::Slow, Type::Hanging)
             || episode.to - request.begun > m_cluster->facts().slowAfter());
     blame(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
-    analysis::requests::addFaults(episode.faults, harm.faults());
+    analysis::requests::addFaults(episode.faults, impact.faults());
     addNode(episode.clients, request.id.client);
     if (m_cluster->source().readsLines) {
         episode.spent = analysis::requests::timeAtServices(m_cluster->trace(), request);
@@ -247,7 +247,7 @@ std::optional<std::string> ServiceTracker::keyOf(const Request& request) const
 
 void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
 {
-    const auto harm = m_cluster->facts().harmOf(request, {});
+    const auto harm = m_cluster->facts().impactOf(request, {});
     const auto outcome = request.outcome;
     if (outcome == Outcome::Succeeded) {
         m_servedAt = request.ended;
@@ -412,7 +412,7 @@ void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
     for (const auto number : m_requests->running()) {
         const auto& request = m_requests->all()[number];
         if (now - request.begun > m_cluster->facts().slowAfter()) {
-            const auto harm = m_cluster->facts().harmOf(request, now);
+            const auto harm = m_cluster->facts().impactOf(request, now);
             auto episode =
                 episodeAt(Kind::Outage, Type::Hanging, request.begin, request.wanted, now);
             episode.open = true;

@@ -38,7 +38,7 @@ private:
 
     void queue(EventId, const analysis::requests::Request&);
     void end(const analysis::requests::Request&, std::optional<Episode> failure);
-    void blameFor(Episode&, const analysis::requests::Request&, const analysis::requests::Harm&,
+    void blameFor(Episode&, const analysis::requests::Request&, const analysis::requests::RequestImpact&,
                   analysis::requests::CausePtr) const;
     [[nodiscard]] std::optional<std::string> keyOf(const analysis::requests::Request&) const;
     void noteOwner(const analysis::requests::Request&);

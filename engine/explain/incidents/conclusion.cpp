@@ -99,7 +99,7 @@ Conclusion conclusionOf(const Incident& incident, const CostTable& table)
     conclusion.kind = incident.suspects.size() > maxSuspectRows ? Conclusion::Kind::Together
         : conclusion.needed.empty()                             ? Conclusion::Kind::NoneNeeded
                                                                 : Conclusion::Kind::Needed;
-    conclusion.isOfAllHarm = column != Column::Successes
+    conclusion.coversAllImpact = column != Column::Successes
         && 4 * own.back().of(column) < own.front().of(column)
         && std::ranges::all_of(harmed,
                                [&](Column each) { return neededIn(own, table, each) == needed; });

@@ -33,7 +33,7 @@ struct Conclusion
     };
     Kind kind = Kind::NoWorse;
     Column column = Column::Errors; ///< the gravest one that shows harm
-    bool isOfAllHarm =
+    bool coversAllImpact =
         false; ///< the same holds of the other columns, and of nearly the whole figure
     std::vector<std::size_t> needed{}; ///< indices of suspects
     std::size_t agreeing = 0; ///< of the other seeds

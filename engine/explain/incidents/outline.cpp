@@ -212,15 +212,15 @@ private:
             endedIn({stretch.to, stretch.to + settlingTime}, [&](const Request& each) {
                 return each.outcome == Outcome::Succeeded && each.wanted > stretch.to;
             });
-        if (stretch.harmEnds && m_story.now - stretch.to >= settlingTime && !incident.open
+        if (stretch.impactEnds && m_story.now - stretch.to >= settlingTime && !incident.open
             && m_source.seesStart && !later.empty()) {
             const auto after = std::ranges::find_if(incident.lines, [&](const Line& each) {
-                return each.kind == Line::Kind::State || each.at > *stretch.harmEnds;
+                return each.kind == Line::Kind::State || each.at > *stretch.impactEnds;
             });
             const auto index = static_cast<std::size_t>(after - incident.lines.begin());
             incident.lines.insert(after,
-                                  {Line::Kind::Recovered, *stretch.harmEnds,
-                                   trace::eventAt(m_facts.trace(), *stretch.harmEnds)});
+                                  {Line::Kind::Recovered, *stretch.impactEnds,
+                                   trace::eventAt(m_facts.trace(), *stretch.impactEnds)});
             for (auto& suspect : incident.suspects) {
                 suspect.line += suspect.line >= index ? 1 : 0;
             }
@@ -256,7 +256,7 @@ private:
                     }),
             endedIn(range,
                     [&](const Request& each) {
-                        return incident.impact.staleReads > 0 && m_facts.harmOf(each, {}).isStale;
+                        return incident.impact.staleReads > 0 && m_facts.impactOf(each, {}).isStale;
                     }),
             endedIn(range, isSlow)};
         for (const auto index : m_requests.running()) {
@@ -269,7 +269,7 @@ private:
         if (request == nullptr) {
             return std::nullopt;
         }
-        const auto harm = m_facts.harmOf(*request, now);
+        const auto harm = m_facts.impactOf(*request, now);
         const bool isLate = isSlow(*request) && !harm.isStale;
         const auto cause = isLate ? harm.delay : harm.failure;
         return TypicalRequest{

@@ -126,7 +126,7 @@ RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, I
             && (request.isOpen() ? isAwaited(requests, request) : request.ended >= from)) {
             const bool isHarmed = endedInError(request) || request.latency(now) > range.slowAfter;
             byWait[isHarmed ? waitOf(request).first : ""].push_back(&request);
-            if (!request.isOpen() && facts.harmOf(request, now).isStale) {
+            if (!request.isOpen() && facts.impactOf(request, now).isStale) {
                 stale.push_back(request.ended);
             }
         }

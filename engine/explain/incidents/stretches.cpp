@@ -36,7 +36,7 @@ void addRequests(std::vector<Stretch>& all, const analysis::requests::Analysis& 
                            .to = end,
                            .event = request.first,
                            .lastError = isError ? std::optional(end) : std::nullopt,
-                           .harmEnds = end});
+                           .impactEnds = end});
         }
     }
 }
@@ -66,7 +66,7 @@ void join(Stretch& into, const Stretch& later)
     into.hasOpenFault = into.hasOpenFault || later.hasOpenFault;
     into.lastError = std::max(into.lastError, later.lastError);
     into.outageFrom = into.outageFrom ? into.outageFrom : later.outageFrom;
-    into.harmEnds = std::max(into.harmEnds, later.harmEnds);
+    into.impactEnds = std::max(into.impactEnds, later.impactEnds);
 }
 
 } // namespace
@@ -83,7 +83,7 @@ bool isHarmfulError(const analysis::requests::Analysis& facts,
 {
     if (request.outcome == Outcome::Failed) { // healthy transactions conflict too
         return !facts.hasMarks()
-            || analysis::requests::hasObstacles(facts.harmOf(request, {}).failure);
+            || analysis::requests::hasObstacles(facts.impactOf(request, {}).failure);
     }
     return request.outcome == Outcome::Unknown
         || (request.outcome == Outcome::Refused
@@ -99,7 +99,7 @@ std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
             all.push_back(stretchOfFault(each, facts.conditions(), story.now));
         } else if (each.is(Type::LostWrite)) {
             all.push_back(
-                {.from = each.from, .to = each.to, .event = each.event, .harmEnds = each.to});
+                {.from = each.from, .to = each.to, .event = each.event, .impactEnds = each.to});
         }
     }
     for (const auto& outage : story.outages) {
@@ -112,11 +112,11 @@ std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
                        .to = outage.to,
                        .event = outage.first,
                        .outageFrom = outage.from,
-                       .harmEnds = outage.to});
+                       .impactEnds = outage.to});
     }
     for (const auto at : story.stale) {
         all.push_back(
-            {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .harmEnds = at});
+            {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .impactEnds = at});
     }
     addRequests(all, facts, story.now);
     std::ranges::stable_sort(all, {}, &Stretch::from);
@@ -126,7 +126,7 @@ std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
     std::vector<Stretch> joined;
     for (const auto& each : all) {
         if (!joined.empty()
-            && each.from <= joined.back().to + (each.harmEnds ? settlingTime : slowAfter)) {
+            && each.from <= joined.back().to + (each.impactEnds ? settlingTime : slowAfter)) {
             join(joined.back(), each);
         } else {
             joined.push_back(each);

@@ -15,7 +15,7 @@ struct Stretch
     bool hasOpenFault = false;
     std::optional<Instant> lastError{};
     std::optional<Instant> outageFrom{}; ///< of its first outage
-    std::optional<Instant> harmEnds{};
+    std::optional<Instant> impactEnds{};
 };
 
 /// The latency above which a request is slow, rounded up to the digits with which it is told.

@@ -119,7 +119,7 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
         : areAllFaults && needed.size() == 2 ? narrator.say("both faults")
         : areAllFaults && needed.size() > 2  ? narrator.say("all {number} faults", places)
                                              : narrator.listed(needed);
-    return narrator.say(conclusion.isOfAllHarm
+    return narrator.say(conclusion.coversAllImpact
                             ? "Caused by {what}"
                             : columnLabels.at(static_cast<std::size_t>(conclusion.column)).second,
                         {{"what", what}});

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] IncidentText write() const
     {
         IncidentText text;
-        auto figures = harm();
+        auto figures = impactText();
         if (figures.empty()) {
             text.tone = Tone::Neutral;
             figures = {say(m_seesClients ? "No request failed or was slow"
@@ -144,7 +144,7 @@ private:
     }
 
     /// A sentence for each kind of harm, the gravest first.
-    [[nodiscard]] std::vector<std::string> harm() const
+    [[nodiscard]] std::vector<std::string> impactText() const
     {
         const auto& impact = m_incident.impact;
         const auto& tally = impact.tally;

@@ -9,7 +9,7 @@ namespace lightcone::render {
 
 namespace {
 
-TimeSpans harmSpansOf(const Drawing& answers, const Scale& scale)
+TimeSpans impactSpansOf(const Drawing& answers, const Scale& scale)
 {
     std::vector<Rect> rects;
     for (const auto& item : answers.items) {
@@ -110,7 +110,7 @@ RunStrip runStrip(const RunStripIndex& index, const Scale& scale, const Overview
                 {scale.gutter, RunStrip::answersTop, scale.plotWidth(),
                  RunStrip::answersHeight - RunStrip::answersTop - 4});
     strip.answers = {scale.width, RunStrip::answersHeight, std::move(frame.drawing.items)};
-    strip.harm = harmSpansOf(strip.answers, scale);
+    strip.impactSpans = impactSpansOf(strip.answers, scale);
     strip.tips = std::move(frame.tips);
     return strip;
 }

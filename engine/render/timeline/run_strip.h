@@ -55,7 +55,7 @@ struct RunStrip
     Drawing answers{}; ///< belongs below `faults`
     std::vector<ActBar> bars{}; ///< by time
     std::vector<NodeId> members{};
-    TimeSpans harm{}; ///< where `answers` shows a gap, errors, or slow or stale answers
+    TimeSpans impactSpans{}; ///< where `answers` shows a gap, errors, or slow or stale answers
     std::vector<std::string> tips{}; ///< by Subject::count
 };
 

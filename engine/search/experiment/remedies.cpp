@@ -34,7 +34,7 @@ bool isInconsistency(Column harm)
 }
 
 /// The harm that the incident's text names first.
-Column leadingHarmOf(const explain::incidents::Incident& incident)
+Column primaryImpactOf(const explain::incidents::Incident& incident)
 {
     const auto& tally = incident.impact.tally;
     const bool hasErrors = tally.errors() > (incident.areFailuresUsual ? tally.failed : 0);
@@ -137,7 +137,7 @@ Instant firstSuccessIn(const trace::Trace& events)
 }
 
 /// What is kept of one rerun.
-struct HarmSample
+struct ImpactSample
 {
     explain::incidents::Impact impact{};
     explain::incidents::Impact
@@ -145,14 +145,14 @@ struct HarmSample
     std::size_t brokenChecks = 0;
     std::uint64_t events = 0;
     Instant firstSuccess{};
-    friend bool operator==(const HarmSample&, const HarmSample&) = default;
+    friend bool operator==(const ImpactSample&, const ImpactSample&) = default;
 };
 
 struct RemedyTrial
 {
     Remedy remedy{};
     scenario::parser::PlanPtr plan{};
-    std::vector<Result<HarmSample>> samples{}; ///< by seed offset
+    std::vector<Result<ImpactSample>> samples{}; ///< by seed offset
 };
 
 class RemedySearch
@@ -176,7 +176,7 @@ public:
             throw m_baseline.samples.front().error();
         }
         grown(result());
-        if (m_baseline.remedy.impact.of(m_result.harm) > 0) {
+        if (m_baseline.remedy.impact.of(m_result.impactMetric) > 0) {
             propose();
         }
         sampleUpTo(1, 0.4);
@@ -268,7 +268,7 @@ private:
                     trial.samples.emplace_back(made.error());
                     continue;
                 }
-                const HarmSample sample{impactOf(*made->trace, m_result.range, m_run.end),
+                const ImpactSample sample{impactOf(*made->trace, m_result.range, m_run.end),
                                         impactOf(*made->trace, all, m_run.end), made->brokenChecks,
                                         made->trace->size(), firstSuccessIn(*made->trace)};
                 trial.samples.emplace_back(sample);
@@ -303,7 +303,7 @@ private:
     }
 
     /// A closed load sends less while it waits, so there only its successes tell.
-    [[nodiscard]] std::int64_t unservedIn(const HarmSample& sample) const
+    [[nodiscard]] std::int64_t unservedIn(const ImpactSample& sample) const
     {
         return m_incident.hasClosedLoad
             ? -sample.overall.of(Column::Successes)
@@ -314,7 +314,7 @@ private:
     /// have.
     [[nodiscard]] std::vector<double>
     savings(const RemedyTrial& trial, std::size_t first,
-            const std::function<std::int64_t(const HarmSample&)>& figure) const
+            const std::function<std::int64_t(const ImpactSample&)>& figure) const
     {
         std::vector<double> all;
         for (auto seed = first; seed < trial.samples.size(); ++seed) {
@@ -334,12 +334,12 @@ private:
     /// Harm that is only put off is no gain, and neither is a wait that ends in an error.
     [[nodiscard]] std::vector<double> gainsOf(const RemedyTrial& trial, std::size_t first) const
     {
-        const auto harm = m_result.harm;
+        const auto harm = m_result.impactMetric;
         auto gains =
-            savings(trial, first, [&](const HarmSample& each) { return each.impact.of(harm); });
+            savings(trial, first, [&](const ImpactSample& each) { return each.impact.of(harm); });
         if (const bool isUnserved = harm == Column::Errors || harm == Column::Waiting;
             isUnserved || isInconsistency(harm)) {
-            const auto overall = savings(trial, first, [&](const HarmSample& each) {
+            const auto overall = savings(trial, first, [&](const ImpactSample& each) {
                 return isUnserved ? unservedIn(each) : each.overall.of(harm);
             });
             std::ranges::transform(gains, overall, gains.begin(), std::ranges::min);
@@ -350,7 +350,7 @@ private:
                 gains, [&](double each) { return std::abs(each) < usual; }, 0.0);
         }
         // A cluster that is still starting has no outage and no leader to lose, but serves nobody.
-        const auto earlier = savings(trial, first, [&](const HarmSample& each) {
+        const auto earlier = savings(trial, first, [&](const ImpactSample& each) {
             return (std::max(each.firstSuccess, m_result.range.from) - Instant()).count();
         });
         for (std::size_t i = 0; i < gains.size(); ++i) {
@@ -360,7 +360,7 @@ private:
     }
 
     /// A setting that only gives the victim's keys to another node loses when that one is hit.
-    [[nodiscard]] bool movesHarm(const std::vector<double>& gains) const
+    [[nodiscard]] bool onlyShiftsImpact(const std::vector<double>& gains) const
     {
         std::vector<double> byVictim(std::max<std::size_t>(m_run.keyOwners.size(), 1));
         for (std::size_t i = 0; i < gains.size(); ++i) {
@@ -374,7 +374,7 @@ private:
     {
         std::vector<Remedy> sufficient;
         for (const auto& trial : m_trials) {
-            if (trial.remedy.impact.of(m_result.harm) == 0
+            if (trial.remedy.impact.of(m_result.impactMetric) == 0
                 && drawbackOf(trial) == Remedy::Drawback::None) {
                 sufficient.push_back(trial.remedy);
             }
@@ -394,9 +394,9 @@ private:
         const auto seeds = gainsOf(m_baseline, first).size();
         for (auto& trial : std::exchange(m_trials, {})) {
             if (const auto gains = gainsOf(trial, first);
-                gains.size() == seeds && sum(gains) > 0 && !movesHarm(gains)) {
+                gains.size() == seeds && sum(gains) > 0 && !onlyShiftsImpact(gains)) {
                 // Among equals, fewer other requests should suffer.
-                const auto spared = savings(trial, first, [&](const HarmSample& each) {
+                const auto spared = savings(trial, first, [&](const ImpactSample& each) {
                     return unservedIn(each) + each.overall.of(Column::Slow);
                 });
                 ranked.emplace(std::pair(sum(gains), sum(spared)), std::move(trial));
@@ -427,23 +427,23 @@ private:
     {
         using Drawback = Remedy::Drawback;
         const auto adds = [&](const auto& figure) { return sum(savings(trial, 0, figure)) < 0; };
-        if (adds([](const HarmSample& each) {
+        if (adds([](const ImpactSample& each) {
                 return static_cast<std::int64_t>(each.brokenChecks);
             })) {
             return Drawback::BrokenChecks;
         }
-        if (adds([](const HarmSample& each) { return each.overall.of(Column::LostWrites); })) {
+        if (adds([](const ImpactSample& each) { return each.overall.of(Column::LostWrites); })) {
             return Drawback::LostWrites;
         }
-        if (adds([](const HarmSample& each) { return each.overall.of(Column::StaleReads); })) {
+        if (adds([](const ImpactSample& each) { return each.overall.of(Column::StaleReads); })) {
             return Drawback::StaleReads;
         }
         // Chance decides the fate of a few requests, so most seeds must agree.
         const auto served =
-            savings(trial, 0, [&](const HarmSample& each) { return unservedIn(each); });
+            savings(trial, 0, [&](const ImpactSample& each) { return unservedIn(each); });
         const auto worse = std::ranges::count_if(served, [](double each) { return each < 0; });
         // Consistency is paid for with availability.
-        return !isInconsistency(m_result.harm) && sum(served) < 0 && 2 * worse > std::ssize(served)
+        return !isInconsistency(m_result.impactMetric) && sum(served) < 0 && 2 * worse > std::ssize(served)
             ? Drawback::Unserved
             : Drawback::None;
     }
@@ -500,10 +500,10 @@ private:
             double harm = 0;
             for (auto seed = firstFreshSeed; seed < trial.samples.size(); ++seed) {
                 harm += m_baseline.samples[seed]
-                    ? static_cast<double>(trial.samples[seed]->impact.of(m_result.harm))
+                    ? static_cast<double>(trial.samples[seed]->impact.of(m_result.impactMetric))
                     : 0;
             }
-            trial.remedy.meanHarm = harm / std::max(static_cast<double>(test.pairs), 1.0);
+            trial.remedy.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);
         };
         judge(m_baseline);
         std::ranges::for_each(m_trials, judge);
@@ -580,14 +580,14 @@ Result<Remedies> findRemedies(const session::RunSoFar& run,
     const auto range = measuredRangeOf(run.trace(), incident);
     try {
         // A slower failover would lose the same writes just after the run's end.
-        const auto harm = leadingHarmOf(incident);
+        const auto harm = primaryImpactOf(incident);
         const auto end = range.to + explain::incidents::settlingTime;
         const auto timed = timedRunOf(run, isInconsistency(harm) ? end : std::min(run.end, end),
                                       {.cancelled = progress.cancelled});
         if (!timed) {
             return timed.error();
         }
-        const Remedies begun{.harm = harm,
+        const Remedies begun{.impactMetric = harm,
                              .range = range,
                              .isShortened = range != incident.range,
                              .leftOut = timed->leftOut};

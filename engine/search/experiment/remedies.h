@@ -27,7 +27,7 @@ struct Remedy
     explain::incidents::Impact impact{}; ///< in that run
     Drawback drawback = Drawback::None;
 
-    double meanHarm = 0; ///< over the fresh seeds
+    double meanImpact = 0; ///< over the fresh seeds
     std::size_t wins = 0; ///< the fresh seeds in which it does less harm than the baseline
     std::size_t losses = 0;
     bool isConfirmed = false; ///< by the sign test on them
@@ -38,7 +38,7 @@ struct Remedy
 
 struct Remedies
 {
-    explain::incidents::Column harm = explain::incidents::Column::Errors;
+    explain::incidents::Column impactMetric = explain::incidents::Column::Errors;
     explain::incidents::Range range{}; ///< the incident's, or the beginning of a long one
     bool isShortened = false;
     bool isDone = false;
@@ -74,7 +74,7 @@ struct RemediesText
         std::vector<std::string> cells{};
     };
     std::string answer{};
-    std::string harmHeading{}; ///< above the first columns
+    std::string impactHeading{}; ///< above the first columns
     std::string costHeading{}; ///< above those of the costMeasures
     std::vector<std::string> columns{};
     std::vector<Row> rows{}; ///< the baseline, and then Remedies::ranked

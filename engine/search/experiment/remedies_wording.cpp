@@ -5,14 +5,14 @@ namespace {
 
 using explain::incidents::Column;
 
-std::string harmLabel(Column column, const Language& say)
+std::string impactLabel(Column column, const Language& say)
 {
     const std::array labels{say("lost writes"), say("outage"),        say("errors"),
                             say("stale reads"), say("slow requests"), say("waiting requests")};
     return labels.at(static_cast<std::size_t>(column));
 }
 
-std::string harmText(double figure, Column column, const Language& say)
+std::string impactText(double figure, Column column, const Language& say)
 {
     return figureText(figure,
                       column == Column::Outage ? analysis::metrics::Unit::Time
@@ -20,10 +20,10 @@ std::string harmText(double figure, Column column, const Language& say)
                       say);
 }
 
-std::string harmText(const Remedy& remedy, Column column, const Language& say)
+std::string impactText(const Remedy& remedy, Column column, const Language& say)
 {
     const auto figure = remedy.impact.of(column);
-    return column == Column::Outage ? harmText(static_cast<double>(figure), column, say)
+    return column == Column::Outage ? impactText(static_cast<double>(figure), column, say)
                                     : std::to_string(figure);
 }
 
@@ -56,17 +56,17 @@ std::string remediesAnswer(const Remedies& found, const Language& say)
                                     : say("Confirming the best settings on fresh seeds…");
     }
     if (const auto* winner = found.winner()) {
-        const std::vector figures{remedyLabel(*winner, say), harmLabel(found.harm, say),
-                                  harmText(found.baseline, found.harm, say),
-                                  harmText(*winner, found.harm, say)};
-        return 2 * winner->impact.of(found.harm) > found.baseline.impact.of(found.harm)
+        const std::vector figures{remedyLabel(*winner, say), impactLabel(found.impactMetric, say),
+                                  impactText(found.baseline, found.impactMetric, say),
+                                  impactText(*winner, found.impactMetric, say)};
+        return 2 * winner->impact.of(found.impactMetric) > found.baseline.impact.of(found.impactMetric)
             ? say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm a gain, but most of the "
                   "impact remains.",
                   figures)
             : say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm that it helps.",
                   figures);
     }
-    if (found.baseline.impact.of(found.harm) == 0) {
+    if (found.baseline.impact.of(found.impactMetric) == 0) {
         return say("The rerun shows no such impact, so no setting was tried.");
     }
     return !found.ranked.empty()
@@ -85,14 +85,14 @@ RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const L
         if (column != Column::Successes
             && remedy.impact.of(column) > found.baseline.impact.of(column)) {
             worse.push_back(say("{a} up from {b} to {c}",
-                                {harmLabel(column, say), harmText(found.baseline, column, say),
-                                 harmText(remedy, column, say)}));
+                                {impactLabel(column, say), impactText(found.baseline, column, say),
+                                 impactText(remedy, column, say)}));
         }
     }
     row.caveat = worse.empty() ? "" : say("But in this run: {a}.", {listText(worse, say)});
     const std::vector counts{std::to_string(remedy.wins), std::to_string(remedy.losses)};
-    row.cells = {harmText(remedy, found.harm, say),
-                 found.freshSeeds == 0 ? "" : harmText(remedy.meanHarm, found.harm, say),
+    row.cells = {impactText(remedy, found.impactMetric, say),
+                 found.freshSeeds == 0 ? "" : impactText(remedy.meanImpact, found.impactMetric, say),
                  found.freshSeeds == 0 || isBaseline ? ""
                      : remedy.isConfirmed
                      ? say("{a} better, {b} worse", counts)
@@ -167,7 +167,7 @@ RemediesText remediesText(const Remedies& found, const Language& say)
     RemediesText text{
         remediesAnswer(found, say),
         say("{a} between {b} and {c}",
-            {harmLabel(found.harm, say), timeText(found.range.from), timeText(found.range.to)}),
+            {impactLabel(found.impactMetric, say), timeText(found.range.from), timeText(found.range.to)}),
         say("without faults"),
         {say("this run"), say("mean of fresh seeds"),
          found.freshSeeds == 0 ? "" : say("of {a} fresh seeds", {std::to_string(found.freshSeeds)}),

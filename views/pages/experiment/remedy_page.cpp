@@ -143,7 +143,7 @@ void RemedyPage::present(const Result<search::experiment::Remedies>& found)
     };
     const int costs = static_cast<int>(search::experiment::costMeasures.size());
     const int harms = static_cast<int>(text.columns.size()) - costs;
-    addHeading(text.harmHeading, 1, harms);
+    addHeading(text.impactHeading, 1, harms);
     addHeading(text.costHeading, 1 + harms, costs);
     addFigureCells(*grid, 1, text.columns, "small");
     for (std::size_t i = 0; i < text.rows.size(); ++i) {

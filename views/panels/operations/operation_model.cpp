@@ -31,10 +31,10 @@ std::int64_t sortKey(const RequestRow& row, int column)
     case OperationModel::Outcome:
         return row.request.isOpen()
             ? -1
-            : 2 * static_cast<int>(row.request.outcome) + (row.harm.isStale ? 1 : 0);
+            : 2 * static_cast<int>(row.request.outcome) + (row.impact.isStale ? 1 : 0);
     case OperationModel::Cause: {
-        const auto faults = row.harm.faults();
-        return faults.empty() ? (row.wentWrong() || row.harm.isSlow() ? 0 : -1)
+        const auto faults = row.impact.faults();
+        return faults.empty() ? (row.wentWrong() || row.impact.isSlow() ? 0 : -1)
                               : static_cast<std::int64_t>(faults.front().value);
     }
     case OperationModel::Node:
@@ -139,7 +139,7 @@ QString OperationModel::outcomeOf(const RequestRow& row) const
         return q(m_words.said(
             m_table->trace->about().card.pictures.failures[row.request.failure].words));
     }
-    if (row.harm.isStale) {
+    if (row.impact.isStale) {
         return tr("stale read");
     }
     return row.request.isOpen()
@@ -150,10 +150,10 @@ QString OperationModel::outcomeOf(const RequestRow& row) const
 
 QString OperationModel::causeOf(const RequestRow& row) const
 {
-    if (!row.wentWrong() && !row.harm.isSlow()) {
+    if (!row.wentWrong() && !row.impact.isSlow()) {
         return {};
     }
-    const auto& cause = row.wentWrong() ? row.harm.failure : row.harm.delay;
+    const auto& cause = row.wentWrong() ? row.impact.failure : row.impact.delay;
     const auto text = cause
         ? q(explain::episodes::causeText(*cause, m_table->trace->about(), m_words))
         : QString();
@@ -196,7 +196,7 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
     if (role == Qt::DisplayRole) {
         return textOf(row, column);
     }
-    if (role == Qt::ToolTipRole && (row.wentWrong() || row.harm.isSlow())) {
+    if (role == Qt::ToolTipRole && (row.wentWrong() || row.impact.isSlow())) {
         return plainTip(causeOf(row));
     }
     if (role == Qt::TextAlignmentRole) {

@@ -73,7 +73,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     connect(&run, &common::run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
     connect(&run.cursor(), &common::theme::Cursor::changed, this, qOverload<>(&QWidget::update));
     connect(m_editor, &FaultEditor::began, this, [this] {
-        m_oldHarm = runStrip() ? runStrip()->harm : render::TimeSpans{};
+        m_oldImpact = runStrip() ? runStrip()->impactSpans : render::TimeSpans{};
         m_shown->preview.reset();
         m_shown->previewLabel = m_editor->bar().label;
         setFocus(); // so that Esc arrives here
@@ -269,10 +269,10 @@ void FaultStrip::drawEdit(render::Drawing& drawing) const
 {
     const auto& scale = runStrip()->scale;
     const double top = runStrip()->faults.height + RunStrip::answersTop - 3;
-    for (auto span = m_oldHarm.begin(); span != m_oldHarm.end(); ++span) {
+    for (auto span = m_oldImpact.begin(); span != m_oldImpact.end(); ++span) {
         const double left = scale.x(span->from);
         // Many narrow outlines would hide the new answers.
-        while (span + 1 != m_oldHarm.end()
+        while (span + 1 != m_oldImpact.end()
                && scale.x(span[1].from) - scale.x(span->to) < barHeight) {
             ++span;
         }

@@ -112,7 +112,7 @@ private:
     const common::theme::FontMeasure m_measure;
     common::run::OfTrace<Shown> m_shown{m_run};
     render::Drawing m_painted; ///< stays until the picture of another trace is ready
-    render::TimeSpans m_oldHarm; ///< before the edit
+    render::TimeSpans m_oldImpact; ///< before the edit
     std::optional<common::run::TimeRange> m_viewed;
     Input m_input;
     std::uint64_t m_serial = 0;

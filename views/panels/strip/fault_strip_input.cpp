@@ -170,7 +170,7 @@ void FaultStrip::goTo(Instant at)
 void FaultStrip::click(const Press& press)
 {
     const auto subject = subjectAt(press.position);
-    const auto& harm = runStrip()->harm;
+    const auto& harm = runStrip()->impactSpans;
     if (subject.kind == Subject::Kind::Operation && !harm.empty()) {
         // A label can stand beside the requests that it counts, so the nearest ones are meant.
         const auto span = std::ranges::min(harm, {}, [&](const render::TimeSpan& each) {

@@ -11,7 +11,7 @@ namespace {
 auto rankOfRequest(const analysis::requests::Analysis& facts,
                    const analysis::requests::Request& request, const RequestPick& pick, Instant now)
 {
-    const auto harm = pick.prefersFailed ? facts.harmOf(request, now) : analysis::requests::Harm{};
+    const auto harm = pick.prefersFailed ? facts.impactOf(request, now) : analysis::requests::RequestImpact{};
     const auto hits = [&](const analysis::requests::Faults& faults) {
         return std::ranges::find_first_of(faults, pick.faults) != faults.end();
     };

@@ -189,7 +189,7 @@ void countAlike(RequestStory& story, const analysis::requests::Analysis& facts)
     const auto& own = story.request;
     const render::Words words;
     const auto endOf = [&](const analysis::requests::Request& request) {
-        const auto harm = facts.harmOf(request, {});
+        const auto harm = facts.impactOf(request, {});
         const auto& why = harm.failure;
         // Answers that differ only in the number of a saga or a transaction are alike.
         auto reason = request.outcome == analysis::requests::Outcome::Failed
@@ -325,7 +325,7 @@ RequestStory tellRequest(const analysis::requests::Analysis& facts, const Servic
                          const std::vector<Episode>& findings, Instant now)
 {
     const auto& trace = facts.trace();
-    const auto harm = facts.harmOf(request, now);
+    const auto harm = facts.impactOf(request, now);
     auto path = facts.pathOf(request, now);
     RequestStory story{request,
                        request.latency(now),

@@ -13,7 +13,7 @@ void recountRequest(const analysis::requests::Analysis& facts,
                     const Trial& trial)
 {
     SCOPED_TRACE(fmt::format("the request of event {}", asked.first));
-    const auto harm = facts.harmOf(request, Trial::end);
+    const auto harm = facts.impactOf(request, Trial::end);
     EXPECT_EQ(toText(request.outcome), asked.outcome);
     EXPECT_EQ(request.tries, asked.tries);
     EXPECT_EQ(request.latency(Trial::end), asked.latency());

@@ -58,7 +58,7 @@ TEST(Costs, AFaultCountsTheRequestsThatMetItAndThoseThatMetAnotherToo)
         for (const auto& fault : run.story.episodes) {
             std::array<std::uint64_t, 2> met{};
             for (const auto& request : facts.requests().all()) {
-                const auto faults = facts.harmOf(request, run.story.now).faults();
+                const auto faults = facts.impactOf(request, run.story.now).faults();
                 if (!request.isOpen() && !request.isDone()
                     && std::ranges::count(faults, fault.act) > 0) {
                     ++met[0];

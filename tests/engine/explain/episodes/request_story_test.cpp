@@ -97,7 +97,7 @@ TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
             EXPECT_EQ(passage.from, std::exchange(reached, passage.to));
         }
         EXPECT_EQ(reached, request.ended);
-        for (const auto fault : facts.harmOf(request, {}).faults()) {
+        for (const auto fault : facts.impactOf(request, {}).faults()) {
             EXPECT_THAT(story.faults, Contains(testing::Key(fault)));
             ++blamed;
         }

@@ -94,7 +94,7 @@ TEST_P(RemediesIn, AClickedFaultHaveTheFiguresOfPlainRuns)
     ASSERT_NE(found.winner(), nullptr);
     for (const auto& each : found.ranked) {
         EXPECT_EQ(plainImpactOf(each.scenario, found.range), each.impact) << each.scenario;
-        EXPECT_LT(each.impact.of(found.harm), found.baseline.impact.of(found.harm));
+        EXPECT_LT(each.impact.of(found.impactMetric), found.baseline.impact.of(found.impactMetric));
     }
 }
 
@@ -109,7 +109,7 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=300ms electionTimeoutHigh=400ms";
     const auto* fault = "at 1510ms crash leader";
     const auto found = remediesOf(explain::incidents::ToldRun(text(own, 7, fault)));
-    ASSERT_EQ(found.harm, Column::Outage);
+    ASSERT_EQ(found.impactMetric, Column::Outage);
     ASSERT_NE(found.winner(), nullptr);
     const auto& winner = *found.winner();
     EXPECT_EQ(remedyIn(found, "grouped"), nullptr) << "a faster answer is no shorter outage";
@@ -133,8 +133,8 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
         before += without;
     }
     EXPECT_EQ(winner.wins, wins);
-    EXPECT_DOUBLE_EQ(winner.meanHarm, after / static_cast<double>(found.freshSeeds));
-    EXPECT_DOUBLE_EQ(found.baseline.meanHarm, before / static_cast<double>(found.freshSeeds));
+    EXPECT_DOUBLE_EQ(winner.meanImpact, after / static_cast<double>(found.freshSeeds));
+    EXPECT_DOUBLE_EQ(found.baseline.meanImpact, before / static_cast<double>(found.freshSeeds));
     for (std::size_t i = 0; i < costMeasures.size(); ++i) {
         double sum = 0;
         for (std::size_t seed = 7; seed <= 7 + screeningSeeds; ++seed) {
@@ -167,7 +167,7 @@ TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
     const auto found = remediesOf(explain::incidents::ToldRun(
         "cluster replication acknowledge=async clients=20\nload loop=open arrivals=even rate=20/s "
         "mix=put:1\nat 400ms cut n1 n2\ncut n1 n3\nat 600ms crash n1\nat 1500ms stop\n"));
-    EXPECT_EQ(found.harm, Column::LostWrites);
+    EXPECT_EQ(found.impactMetric, Column::LostWrites);
     const auto* waits = remedyIn(found, "acknowledge");
     ASSERT_TRUE(waits != nullptr && waits->isConfirmed);
     EXPECT_EQ(waits->impact.lostWrites, 0U);
@@ -195,7 +195,7 @@ TEST(Remedy, ARetryStormIsEnded)
         "stop\n"));
     ASSERT_NE(found.winner(), nullptr);
     const auto helped = plainImpactOf(found.winner()->scenario, found.range);
-    EXPECT_LT(2 * helped.of(found.harm), found.baseline.impact.of(found.harm));
+    EXPECT_LT(2 * helped.of(found.impactMetric), found.baseline.impact.of(found.impactMetric));
     for (const auto& each : found.tried) {
         EXPECT_THAT(each.card.name,
                     testing::Not(testing::AnyOf("serviceTime", "release", "mistake")));

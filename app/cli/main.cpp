@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::string_view simulatingJob = "Simulate protocols";
 constexpr std::string_view inspectingJob = "Inspect a run";
-constexpr std::string_view judgingJob = "Check logs and histories";
+constexpr std::string_view checkingJob = "Check logs and histories";
 constexpr std::string_view testingJob = "Test your own program";
 constexpr std::string_view askingJob = "Use and watch a running cluster";
 constexpr std::string_view operatingJob = "Operate real nodes";
@@ -73,11 +73,11 @@ constexpr std::array theVerbs{
          "export FILE [-o OUT] [--to FORMAT] [--where QUERY] [--from TIME] [--until TIME] "
          "[--request NAME] [--episode WHICH]",
          "Writes a run as a web page, a picture or data.", &exportTrace},
-    Verb{judgingJob, "import",
+    Verb{checkingJob, "import",
          "import FILE… [-o OUT.lightcone] [--mapping FILE] [--expect LINE]… [--unread] "
          "[--propose] [--json]",
          "Reads logs, histories or traces of other programs, and checks them.", &importLogs},
-    Verb{judgingJob, "check",
+    Verb{checkingJob, "check",
          "check FILE… [--model MODEL] [--initial VALUE]… [--timeout TIME] [--memory SIZE] "
          "[--order ORDER] [--json]",
          "Checks whether a trace or a Jepsen history is linearizable.", &checkHistory},

@@ -60,7 +60,7 @@ Where whereOf(const Options& options, const trace::TracePtr& trace)
     }
     // The query may refer to earlier events, so it is evaluated in event order. The results are
     // cached, because an export format may ask about an event more than once.
-    struct Judged
+    struct CachedFilter
     {
         analysis::query::EventFilter filter;
         std::vector<bool> answers{};
@@ -73,17 +73,17 @@ Where whereOf(const Options& options, const trace::TracePtr& trace)
         }
     };
     const bool mayFail = question->mayFail();
-    const auto judged =
-        std::make_shared<Judged>(Judged{analysis::query::EventFilter(std::move(*question), trace)});
+    const auto checked =
+        std::make_shared<CachedFilter>(CachedFilter{analysis::query::EventFilter(std::move(*question), trace)});
     if (mayFail) {
-        judged->upTo(trace->size()); // before anything is written
+        checked->upTo(trace->size()); // before anything is written
     }
-    if (const auto& problem = judged->filter.problem()) {
+    if (const auto& problem = checked->filter.problem()) {
         refuse("--where: " + problem->text());
     }
-    return [judged](EventId id, const trace::Event&) -> bool {
-        judged->upTo(id.value);
-        return judged->answers[id.value - 1];
+    return [checked](EventId id, const trace::Event&) -> bool {
+        checked->upTo(id.value);
+        return checked->answers[id.value - 1];
     };
 }
 

@@ -173,7 +173,7 @@ private:
         }
         const auto score = m_machine.score();
         const auto asked = static_cast<std::size_t>(
-            std::ranges::count(m_machine.lines(), true, &LineResult::judged));
+            std::ranges::count(m_machine.lines(), true, &LineResult::isDecidedByEvent));
         addText(own(score.decided == 0         ? "Lesson complete."
                         : score.right == asked ? "Every answer was right."
                                                : "Right on the first try: {right} of {all}.",

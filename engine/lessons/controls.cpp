@@ -179,7 +179,7 @@ Result<Figures> measureRun(const std::string& text, const scenario::parser::Cont
             return fail(lines[i].verdict.sentence());
         }
         figures.missesAWait =
-            figures.missesAWait || lines[i].is == scenario::interpreter::LineReport::Is::NotJudged;
+            figures.missesAWait || lines[i].is == scenario::interpreter::LineReport::Is::NotChecked;
     }
     // The choice's lines were executed just before the span.
     const FigureReader reader(*recording,

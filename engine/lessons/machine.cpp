@@ -164,7 +164,7 @@ void LessonMachine::skipTo(Bookmark to)
 bool LessonMachine::isAt(const Bookmark& mark) const
 {
     return !mark.isEnd && line() != nullptr && m_story.textOf(*stop()) == mark.number
-        && (!mark.isVerdict || !line()->judged || stop()->kind == Stop::Kind::Verdict);
+        && (!mark.isVerdict || !line()->isDecidedByEvent || stop()->kind == Stop::Kind::Verdict);
 }
 
 void LessonMachine::skipOn()
@@ -210,7 +210,7 @@ void LessonMachine::goOn()
 {
     if (m_way && m_way->pacing) {
         arrive();
-        judge();
+        checkTask();
         return;
     }
     if (m_way || !isTelling() || m_phase == Phase::Over || isReturning() || asksNow()) {
@@ -395,7 +395,7 @@ void LessonMachine::stand(std::size_t place)
     // A recording has no open question, so each is asked like one that is asked again.
     const auto asked = stop()->line;
     if (!branch().can.grow && isTelling() && !m_asked && stop()->kind == Stop::Kind::Question
-        && lines()[asked].judged && !latestAnswer(asked)) {
+        && lines()[asked].isDecidedByEvent && !latestAnswer(asked)) {
         m_asked = asked;
         hideAfter(shownAt(here()), timeOf(here()));
         readStory();

@@ -13,7 +13,7 @@
 
 namespace lightcone::lessons {
 
-class TaskJudge;
+class TaskChecker;
 struct Grades;
 
 /// The moment that the reader looks at.
@@ -283,12 +283,12 @@ private:
         std::optional<std::pair<std::size_t, std::size_t>> choice{}; ///< to make there
     };
 
-    struct Judging
+    struct TaskCheckState
     {
         trace::TracePtr trace{};
-        std::shared_ptr<TaskJudge> judge{}; ///< while isBusy, only its job uses it
+        std::shared_ptr<TaskChecker> checker{}; ///< while isBusy, only its job uses it
         EventId after{};
-        std::optional<std::pair<EventId, Instant>> judged{};
+        std::optional<std::pair<EventId, Instant>> checkedUpTo{};
         Instant awaited{}; ///< up to here, time was let pass in an idle cluster
         bool isBusy = false;
     };
@@ -341,10 +341,10 @@ private:
     // machine_offers.cpp: tries, tasks and controls
     void forgetTrial();
     void compare();
-    void dropJudge();
-    void makeJudge();
+    void dropChecker();
+    void createChecker();
     [[nodiscard]] bool forksBefore(EventId) const;
-    void judge();
+    void checkTask();
     void waitForStep();
     void hurry();
 
@@ -386,7 +386,7 @@ private:
     bool m_hurries = false;
     std::set<std::size_t> m_solved;
     Variation m_compared; ///< the run up to the newest choice
-    Judging m_judging;
+    TaskCheckState m_taskCheck;
     std::array<std::uint64_t, 2> m_jobs{};
 };
 

@@ -46,7 +46,7 @@ void LessonMachine::forgetTrial()
     for (const auto& control : offers().controls) {
         m_trial.chosen.push_back(control.initial);
     }
-    dropJudge();
+    dropChecker();
     ++m_jobs.at(static_cast<std::size_t>(LessonJob::Kind::Comparing));
     m_output.changed = true;
 }
@@ -218,10 +218,10 @@ void LessonMachine::compare()
 }
 
 /// Judging a long run takes minutes, so nothing may wait for a judge that is no longer needed.
-void LessonMachine::dropJudge()
+void LessonMachine::dropChecker()
 {
-    m_judging = {};
-    ++m_jobs.at(static_cast<std::size_t>(LessonJob::Kind::Judging));
+    m_taskCheck = {};
+    ++m_jobs.at(static_cast<std::size_t>(LessonJob::Kind::Checking));
 }
 
 /// Whether this branch parts from the story, or from its variant, before that event.
@@ -239,22 +239,22 @@ bool LessonMachine::forksBefore(EventId event) const
     return false;
 }
 
-void LessonMachine::makeJudge()
+void LessonMachine::createChecker()
 {
     const auto& trace = branch().trace;
     const EventId all(branch().events);
     const auto variation = variationIn(*m_lesson, storyEnd(), *trace, {}, {});
     const auto end = lessonEndIn(*m_lesson, storyEnd(), *trace, all);
-    auto made = end ? TaskJudge::of(offers().tasks[m_trial.task.value()], trace, end->event,
+    auto made = end ? TaskChecker::of(offers().tasks[m_trial.task.value()], trace, end->event,
                                     !variation.settings.empty())
                     : fail("a line of the lesson fails with these choices");
-    m_judging.trace = trace;
+    m_taskCheck.trace = trace;
     m_trial.status = {};
     m_trial.counts = !variation.isShown && !(end && forksBefore(end->event));
     m_trial.problem = made ? std::string() : made.error().message;
     if (made && m_trial.counts) {
-        m_judging.judge = std::make_shared<TaskJudge>(std::move(*made));
-        m_judging.after = end->event;
+        m_taskCheck.checker = std::make_shared<TaskChecker>(std::move(*made));
+        m_taskCheck.after = end->event;
     }
     m_output.changed = true;
 }
@@ -267,7 +267,7 @@ void LessonMachine::waitForStep()
         return;
     }
     const auto due = *status.holdsSince + status.holdsFor;
-    if (std::exchange(m_judging.awaited, due) != due && due > now()) {
+    if (std::exchange(m_taskCheck.awaited, due) != due && due > now()) {
         send(
             {.kind = Command::RunFor, .number = static_cast<std::uint64_t>((due - now()).count())});
     }
@@ -303,37 +303,37 @@ std::optional<double> LessonMachine::held() const
 }
 
 /// Hands the events that the reader has seen to the judge, unless it is at work.
-void LessonMachine::judge()
+void LessonMachine::checkTask()
 {
-    if (m_judging.trace && m_judging.trace != branch().trace) {
-        dropJudge();
+    if (m_taskCheck.trace && m_taskCheck.trace != branch().trace) {
+        dropChecker();
     }
-    if (!m_trial.task || m_trial.mode != Trial::Mode::FreePlay || m_judging.isBusy || m_waits
+    if (!m_trial.task || m_trial.mode != Trial::Mode::FreePlay || m_taskCheck.isBusy || m_waits
         || !branch().states) {
         return;
     }
-    if (!m_judging.trace) {
-        makeJudge();
+    if (!m_taskCheck.trace) {
+        createChecker();
     }
-    const auto& judged = m_judging.judged;
+    const auto& checked = m_taskCheck.checkedUpTo;
     const bool isNew =
-        !judged || last() > judged->first || (m_trial.status.holdsSince && now() > judged->second);
-    if (!m_judging.judge || m_trial.status.state != TaskStatus::State::Open
-        || last() < m_judging.after) {
+        !checked || last() > checked->first || (m_trial.status.holdsSince && now() > checked->second);
+    if (!m_taskCheck.checker || m_trial.status.state != TaskStatus::State::Open
+        || last() < m_taskCheck.after) {
         return;
     }
     if (!isNew) {
         waitForStep();
         return;
     }
-    m_judging.isBusy = true;
-    m_judging.judged = {last(), now()};
-    const auto advance = [judge = m_judging.judge, states = branch().states, last = last(),
+    m_taskCheck.isBusy = true;
+    m_taskCheck.checkedUpTo = {last(), now()};
+    const auto advance = [checker = m_taskCheck.checker, states = branch().states, last = last(),
                           now = now()](const Progress& progress) {
-        judge->advance(*states, last, progress, now);
-        return LessonJob::Outcome(judge->status());
+        checker->advance(*states, last, progress, now);
+        return LessonJob::Outcome(checker->status());
     };
-    const auto kind = LessonJob::Kind::Judging;
+    const auto kind = LessonJob::Kind::Checking;
     m_output.jobs.push_back({kind, wantedJob(kind), advance});
 }
 
@@ -348,7 +348,7 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
         return;
     }
     const auto& status = std::get<TaskStatus>(outcome);
-    m_judging.isBusy = false;
+    m_taskCheck.isBusy = false;
     m_output.changed =
         std::exchange(m_trial.status, status) != status || status.holdsSince || m_output.changed;
     if (status.state == TaskStatus::State::Solved && m_trial.task) {
@@ -362,13 +362,13 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
             send({.kind = Command::SwitchTo, .number = m_snapshot.current.value});
         }
     }
-    judge();
+    checkTask();
 }
 
 void LessonMachine::jobsLost()
 {
-    dropJudge();
-    judge();
+    dropChecker();
+    checkTask();
     if (m_trial.comparison && !m_trial.comparison->figures) {
         compare();
     }

@@ -176,7 +176,7 @@ void LessonMachine::engineReported(bool hasExecutedAll)
     for (const auto& [control, choice] : std::exchange(m_trial.deferred, {})) {
         choose(control, choice);
     }
-    judge();
+    checkTask();
     hurry();
 }
 

@@ -110,7 +110,7 @@ Result<void> checkWaiting(const scenario::parser::Scenario& lesson,
         const auto held = parseDuration(step.duration.text);
         wait += held ? *held : Duration::zero();
     }
-    const auto status = judgeLines(lesson, task, {"run " + toScenarioText(wait)}, work);
+    const auto status = checkTaskAfterLines(lesson, task, {"run " + toScenarioText(wait)}, work);
     if (!status) {
         return status.error();
     }
@@ -122,7 +122,7 @@ Result<void> checkWaiting(const scenario::parser::Scenario& lesson,
 Result<void> checkSolution(const scenario::parser::Scenario& lesson,
                            const scenario::parser::Task& task, const Progress& work)
 {
-    const auto status = judgeLines(lesson, task, task.solution, work);
+    const auto status = checkTaskAfterLines(lesson, task, task.solution, work);
     if (!status) {
         return status.error();
     }
@@ -139,7 +139,7 @@ Result<void> checkSolution(const scenario::parser::Scenario& lesson,
 
 } // namespace
 
-Result<TaskStatus> judgeLines(const scenario::parser::Scenario& lesson,
+Result<TaskStatus> checkTaskAfterLines(const scenario::parser::Scenario& lesson,
                               const scenario::parser::Task& task,
                               const std::vector<std::string>& lines, const Progress& work)
 {
@@ -147,14 +147,14 @@ Result<TaskStatus> judgeLines(const scenario::parser::Scenario& lesson,
     std::erase_if(choices, [](const auto& line) { return !settingIn(line); });
     const auto before = recordWith(lesson, choices, work);
     const auto run = before ? recordWith(lesson, lines, work) : before;
-    auto judge = run ? TaskJudge::of(task, run->trace, before->run->last(),
+    auto checker = run ? TaskChecker::of(task, run->trace, before->run->last(),
                                      run->run->plan().scenario.cluster != lesson.cluster)
                      : run.error();
-    if (!judge) {
-        return judge.error();
+    if (!checker) {
+        return checker.error();
     }
-    judge->advance(*run->states, run->run->last(), work, run->run->now());
-    return judge->status();
+    checker->advance(*run->states, run->run->last(), work, run->run->now());
+    return checker->status();
 }
 
 std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::parser::Plan& plan)
@@ -165,8 +165,8 @@ std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::
         diagnostics.add(checkWords(plan, each.lines), each.line, "try", each.text);
     }
     for (const auto& task : offers.tasks) {
-        const auto judge = TaskJudge::of(task, std::make_shared<trace::Trace>(plan.about), {});
-        diagnostics.add(judge, judge ? 0 : judge.error().line, "task", task.text);
+        const auto checker = TaskChecker::of(task, std::make_shared<trace::Trace>(plan.about), {});
+        diagnostics.add(checker, checker ? 0 : checker.error().line, "task", task.text);
         diagnostics.add(checkSolutionWords(plan, task.solution), task.solutionLine, "task", task.text);
         for (const auto& button : task.buttons) {
             for (const auto& line : button.lines) {

@@ -11,7 +11,7 @@ namespace lightcone::lessons {
 
 /// What becomes of a task if these lines follow the lesson. The error is the task's, or that of the
 /// first line that fails.
-Result<TaskStatus> judgeLines(const scenario::parser::Scenario& lesson,
+Result<TaskStatus> checkTaskAfterLines(const scenario::parser::Scenario& lesson,
                               const scenario::parser::Task&, const std::vector<std::string>& lines,
                               const Progress& = {});
 

@@ -58,9 +58,9 @@ void giveTo(session::SessionCore&, const LessonCommand&);
 /// Slow work, which any thread may do. It shares nothing with the machine that either changes.
 struct LessonJob
 {
-    enum class Kind : std::uint8_t { Judging, Comparing };
+    enum class Kind : std::uint8_t { Checking, Comparing };
     using Outcome = std::variant<TaskStatus, std::array<Figures, 2>>;
-    Kind kind = Kind::Judging;
+    Kind kind = Kind::Checking;
     std::uint64_t number = 0; ///< it can be cancelled once LessonMachine::wantedJob() is another
     std::function<Outcome(const Progress&)> run{};
 };

@@ -28,7 +28,7 @@ Story::Story(const Lines& lines, std::uint64_t events)
         }
         const bool asks = line.kind == session::LineResult::Kind::Ask;
         m_stops.push_back({asks ? Stop::Kind::Question : Stop::Kind::Text, i, line.at});
-        if (asks && line.judged && line.userAnswer && told(line.decidedAt)) {
+        if (asks && line.isDecidedByEvent && line.userAnswer && told(line.decidedAt)) {
             m_stops.push_back({Stop::Kind::Verdict, i, line.decidedAt});
         }
     }
@@ -52,7 +52,7 @@ Score scoreOf(const Story::Lines& lines, const Answers& answers)
     Score score;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto& line = lines[i];
-        if (!line.judged || !line.userAnswer || !line.decidedAt) {
+        if (!line.isDecidedByEvent || !line.userAnswer || !line.decidedAt) {
             continue;
         }
         const auto again = answers.find(i);
@@ -108,7 +108,7 @@ Duration timeLeft(const Story& story, const Story::Lines& lines, std::size_t tol
     for (auto i = told; i < story.texts().size(); ++i) {
         const auto& line = lines[story.texts()[i]];
         left += usualWay + timeToRead(line, Stop::Kind::Text, translate);
-        if (line.judged) {
+        if (line.isDecidedByEvent) {
             left += usualWay + timeToRead(line, Stop::Kind::Verdict, translate);
         }
     }

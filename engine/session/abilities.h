@@ -13,7 +13,7 @@ struct Abilities
     bool simulate = true; ///< the simulator has its protocol, with clocks and disks
     bool writeScenario = true; ///< a scenario can hold its acts
     bool repeat = true; ///< that scenario gives the same events again
-    bool judgeAtEnd = false; ///< `stop` heals the cluster and judges the run
+    bool checkAtEnd = false; ///< `stop` heals the cluster and judges the run
 
     friend bool operator==(const Abilities&, const Abilities&) = default;
 };
@@ -36,6 +36,6 @@ constexpr Abilities programAbilities{.changePace = false,
                                      .endProcesses = true,
                                      .simulate = false,
                                      .repeat = false,
-                                     .judgeAtEnd = true};
+                                     .checkAtEnd = true};
 
 } // namespace lightcone::session

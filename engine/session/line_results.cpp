@@ -18,7 +18,7 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
     result.choices = ask.choices;
     result.answer = ask.answer;
     result.because = ask.because.value_or("");
-    result.judged = ask.when.has_value();
+    result.isDecidedByEvent = ask.when.has_value();
     result.decidedAt = state.decidedAt;
     if (const auto& query = run.plan().lines[line].query) {
         result.covered = query->stateFields();
@@ -33,7 +33,7 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
             state.is == scenario::interpreter::LineState::Is::Ahead ? State::Ahead : State::Failed;
         return result;
     }
-    const bool isOpen = result.judged && !state.decidedAt && !run.over();
+    const bool isOpen = result.isDecidedByEvent && !state.decidedAt && !run.over();
     if (run.asked() == line || (result.userAnswer && isOpen)) {
         result.state = State::Waiting;
     } else if (!result.userAnswer || !ask.answer || isOpen) {
@@ -77,7 +77,7 @@ std::optional<LineResult> resultOf(const scenario::interpreter::LineReport& line
     }
     const auto state = line.is == Is::Held ? State::Held
         : line.is == Is::Failed            ? State::Failed
-        : line.is == Is::NotJudged         ? State::NotJudged
+        : line.is == Is::NotChecked         ? State::NotChecked
         : line.is == Is::Waiting           ? State::Waiting
                                            : State::Ahead;
     return LineResult{.line = line.line,

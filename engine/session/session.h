@@ -64,7 +64,7 @@ struct LineResult
     /// A question waits until it is answered and, if an event decides it, until that event. Then it
     /// Held if the user's answer is right, and Failed if not. It also Failed if the deciding event
     /// never came: then `decidedAt` is none.
-    enum class State : std::uint8_t { Ahead, Waiting, Held, Failed, Told, NotJudged };
+    enum class State : std::uint8_t { Ahead, Waiting, Held, Failed, Told, NotChecked };
     enum class Kind : std::uint8_t { Say, Ask, Expect };
     std::size_t line = 0; ///< in the scenario's text, from 1
     std::string text;
@@ -82,7 +82,7 @@ struct LineResult
     std::optional<std::string> answer{}; ///< the right one, if the scenario has it
     std::string because{}; ///< why it is right
     std::optional<std::string> userAnswer{}; ///< the user's answer on this branch
-    bool judged = false; ///< the question has a `when`: an event decides it
+    bool isDecidedByEvent = false; ///< the question has a `when`: an event decides it
     EventId decidedAt{}; ///< the deciding event; none yet
     std::vector<std::string> covered{}; ///< the state fields that decide it ("role",
                                         ///< "commitIndex"): hidden while the question is open

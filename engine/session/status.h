@@ -27,9 +27,9 @@ struct Status
         WaitingForAgreement,
         Over,
         OverWithFailure,
-        JudgedGood,
-        JudgedBad,
-        JudgedBadAfterRepeating, ///< the repeated programs had answered differently
+        Passed,
+        Failed,
+        FailedAfterReplay, ///< the repeated programs had answered differently
         EndedEarly,
         Recorded, ///< `detail` says what is missing, if anything
     };

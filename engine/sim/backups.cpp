@@ -288,11 +288,11 @@ void Backups::stop(const RecoveryPort& port, Slot slot, std::string why)
 std::string Backups::refusalOf(const MemberView& view, Slot from, Slot to) const
 {
     const auto name = view.nameOf(view.idOf(from));
-    const auto& judge = m_members[to].stored;
-    const auto known = judge.counts.find(from);
+    const auto& checker = m_members[to].stored;
+    const auto known = checker.counts.find(from);
     const auto why = !m_comparesCounts
-        ? judge.guard.whyRefused(name, view.idOf(from), m_members[from].stored.guard.own())
-        : known != judge.counts.end()
+        ? checker.guard.whyRefused(name, view.idOf(from), m_members[from].stored.guard.own())
+        : known != checker.counts.end()
         ? faults::disk_guard::whyOutdated(name, known->second, countsOf(from))
         : std::string();
     return why.empty() ? why

@@ -77,7 +77,7 @@ constexpr std::uint8_t waitsInLine = 1;
 
 /// Detail of a Note without a node: the invariant with index `tag` is no longer judged, because
 /// part of the run is unknown. payload: the reason.
-constexpr std::uint8_t notJudged = 2;
+constexpr std::uint8_t notCheckedDetail = 2;
 
 /// One event of a run. Its id is its position in the trace, from 1.
 struct Event
@@ -94,9 +94,9 @@ struct Event
 };
 static_assert(sizeof(Event) <= 64);
 
-constexpr bool isNotJudged(const Event& event)
+constexpr bool isNotChecked(const Event& event)
 {
-    return event.kind == Kind::Note && event.detail == notJudged;
+    return event.kind == Kind::Note && event.detail == notCheckedDetail;
 }
 
 /// Whether the event begins a step: a state machine ran, and the effects have this event as their

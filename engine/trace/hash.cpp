@@ -28,7 +28,7 @@ void TraceHasher::add(const Event& event)
     m_hasher.add(static_cast<std::uint64_t>(event.at.time_since_epoch().count()));
     m_hasher.add(std::uint64_t{event.node.value} << 32 | event.peer.value);
     // Whether an expectation had something to examine is no part of a run.
-    const bool passed = event.kind == Kind::Expect && event.detail == notJudged;
+    const bool passed = event.kind == Kind::Expect && event.detail == notCheckedDetail;
     const std::uint64_t detail = passed ? 1 : event.detail;
     m_hasher.add(std::uint64_t{event.tag} << 16 | detail << 8
                  | static_cast<std::uint64_t>(event.kind));

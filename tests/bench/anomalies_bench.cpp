@@ -13,8 +13,8 @@ namespace {
 double secondsFor(const std::string& history, const HistoryOptions& options, bool good)
 {
     const auto begin = std::clock();
-    const auto judged = judgeHistory(history, options);
-    check(judged && judged->verdict.violations.empty() == good, "the expected verdict");
+    const auto checked = checkHistoryText(history, options);
+    check(checked && checked->verdict.violations.empty() == good, "the expected verdict");
     return static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
 }
 

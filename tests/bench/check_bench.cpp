@@ -150,32 +150,32 @@ private:
     Instant m_now{};
 };
 
-void judgeHistory(benchmark::State& state, const Plan& plan, Standing expected)
+void checkHistory(benchmark::State& state, const Plan& plan, Standing expected)
 {
     const auto history = Store(plan).run();
     std::uint64_t steps = 0;
     for (auto _ : state) {
-        const auto judgement = checkLinearizability(history, Model::Kv);
-        if (judgement->standing != expected) {
+        const auto result = checkLinearizability(history, Model::Kv);
+        if (result->standing != expected) {
             state.SkipWithError("another finding than expected");
         }
-        steps = judgement->steps;
+        steps = result->steps;
     }
     state.counters["operations"] = static_cast<double>(history.operations().size());
     state.counters["steps"] = static_cast<double>(steps);
 }
 
-BENCHMARK_CAPTURE(judgeHistory, ten_thousand_by_50_on_10_keys, Plan{}, Standing::Holds)
+BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_10_keys, Plan{}, Standing::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(judgeHistory, the_same_with_five_values, Plan{.values = 5}, Standing::Holds)
+BENCHMARK_CAPTURE(checkHistory, the_same_with_five_values, Plan{.values = 5}, Standing::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(judgeHistory, the_same_a_tenth_unknown, Plan{.unknown = 0.1}, Standing::Holds)
+BENCHMARK_CAPTURE(checkHistory, the_same_a_tenth_unknown, Plan{.unknown = 0.1}, Standing::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(judgeHistory, the_same_with_a_stale_read, Plan{.lies = true}, Standing::Broken)
+BENCHMARK_CAPTURE(checkHistory, the_same_with_a_stale_read, Plan{.lies = true}, Standing::Broken)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(judgeHistory, ten_thousand_by_50_on_one_key, Plan{.keys = 1}, Standing::Holds)
+BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_one_key, Plan{.keys = 1}, Standing::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(judgeHistory, a_million_by_50_on_100_keys,
+BENCHMARK_CAPTURE(checkHistory, a_million_by_50_on_100_keys,
                   (Plan{.operations = 1'000'000, .keys = 100}), Standing::Holds)
     ->Unit(benchmark::kMillisecond);
 
@@ -225,7 +225,7 @@ History appends(std::uint64_t operations, std::uint64_t clients)
     return history;
 }
 
-void judgeAppends(benchmark::State& state)
+void checkAppends(benchmark::State& state)
 {
     const auto history = appends(static_cast<std::uint64_t>(state.range(0)), 50);
     for (auto _ : state) {
@@ -235,7 +235,7 @@ void judgeAppends(benchmark::State& state)
     }
     state.counters["operations"] = static_cast<double>(history.operations().size());
 }
-BENCHMARK(judgeAppends)->Arg(1'000)->Arg(10'000)->Unit(benchmark::kMillisecond);
+BENCHMARK(checkAppends)->Arg(1'000)->Arg(10'000)->Unit(benchmark::kMillisecond);
 
 /// Concurrent swaps of a few values, and a read that nothing explains: the search stops at its
 /// memory limit.
@@ -262,9 +262,9 @@ void searchInVain(benchmark::State& state)
     limits.memory = static_cast<std::size_t>(state.range(0)) << 20U;
     std::uint64_t steps = 0;
     for (auto _ : state) {
-        const auto judgement = checkLinearizability(history, Model::CasRegister, limits);
-        steps = judgement->steps;
-        if (!judgement->keys.front().lackedMemory) {
+        const auto result = checkLinearizability(history, Model::CasRegister, limits);
+        steps = result->steps;
+        if (!result->keys.front().lackedMemory) {
             state.SkipWithError("the search came to an end");
         }
     }
@@ -287,7 +287,7 @@ double memoryOf(const std::function<void()>& work)
 }
 
 /// What `lightcone-cli check` does with a file of a million operations.
-void judgeAFileOfAMillion(benchmark::State& state)
+void checkAFileOfAMillion(benchmark::State& state)
 {
     const auto path =
         std::filesystem::temp_directory_path() / ("million_" + std::to_string(getpid()) + ".edn");
@@ -304,7 +304,7 @@ void judgeAFileOfAMillion(benchmark::State& state)
     }
     std::filesystem::remove(path);
 }
-BENCHMARK(judgeAFileOfAMillion)->Unit(benchmark::kMillisecond);
+BENCHMARK(checkAFileOfAMillion)->Unit(benchmark::kMillisecond);
 
 void readAndWrite(benchmark::State& state)
 {

@@ -39,7 +39,7 @@ void followADrag(benchmark::State& state)
                  .value());
     run.session().runFor(length);
     processEventsUntil(
-        [&] { return run.now() >= Instant(length) && run.judged() && strip.settled(); });
+        [&] { return run.now() >= Instant(length) && run.isFullyChecked() && strip.settled(); });
 
     auto& editor = strip.editor();
     editor.begin(strip.runStrip()->bars.at(0));

@@ -60,11 +60,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         checkPlace(history.error(), text);
         return 0;
     }
-    const auto judgement = analysis::checkers::checkLinearizability(
+    const auto result = analysis::checkers::checkLinearizability(
         *history, analysis::checkers::modelFor(*history), {.steps = 20'000});
-    check(judgement.has_value() || judgement.error().line >= 1, "an operation that is no model's");
-    if (judgement) {
-        for (const auto& key : judgement->keys) {
+    check(result.has_value() || result.error().line >= 1, "an operation that is no model's");
+    if (result) {
+        for (const auto& key : result->keys) {
             check(key.culprit.has_value() == (key.standing == analysis::checkers::Standing::Broken),
                   "an impossible history has its culprit");
             check(key.order.size() == key.points.size(), "a point for each operation");

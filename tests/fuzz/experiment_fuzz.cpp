@@ -12,7 +12,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                          "a written experiment that can be read");
     }
     if (std::optional<Study> study; mergeInto(study, text) && study) {
-        study->outcome = outcomeOf(study->experiment, study->samples, Judging::Now);
+        study->outcome = outcomeOf(study->experiment, study->samples, CompareCases::Now);
         for (const auto format : fileFormats) {
             fileOf(*study, format, {});
         }

@@ -10,13 +10,13 @@ namespace {
 
 using namespace lightcone;
 
-void checkViolation(const analysis::checkers::JudgedHistory& judged,
+void checkViolation(const analysis::checkers::CheckedHistory& checked,
                  const analysis::checkers::Verdict& violation, std::size_t lines)
 {
     const auto isLine = [&](std::uint64_t event) {
-        return judged.lines.contains(event) && judged.lines.at(event) <= lines;
+        return checked.lines.contains(event) && checked.lines.at(event) <= lines;
     };
-    check(std::ranges::count(judged.rules, violation.rule, &node::InvariantCard::name) > 0,
+    check(std::ranges::count(checked.rules, violation.rule, &node::InvariantCard::name) > 0,
           "a rule that the judge lists");
     check(!violation.text.empty() && isLine(violation.event.value), "a breach with its line");
     const auto& operations = violation.explanation.operations;
@@ -47,20 +47,20 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     auto broken = analysis::checkers::Isolation::None;
     for (const auto model : analysis::checkers::allIsolations()) {
         options.isolation = model;
-        const auto judged = analysis::checkers::judgeHistory(text, options);
-        if (!judged) {
-            check(!judged.error().message.empty() && judged.error().line <= lines,
+        const auto checked = analysis::checkers::checkHistoryText(text, options);
+        if (!checked) {
+            check(!checked.error().message.empty() && checked.error().line <= lines,
                   "an error with a line of the text");
             return 0;
         }
-        for (const auto& violation : judged->verdict.violations) {
-            checkViolation(*judged, violation, lines);
+        for (const auto& violation : checked->verdict.violations) {
+            checkViolation(*checked, violation, lines);
         }
-        const bool good = judged->verdict.violations.empty();
+        const bool good = checked->verdict.violations.empty();
         check(!good || !implies(model, broken), "a stronger model that forbids more");
-        check(good || !implies(judged->verdict.holding, model), "no broken model that holds");
+        check(good || !implies(checked->verdict.holding, model), "no broken model that holds");
         broken = good ? broken : broken | model;
-        if (!judged->isolation) {
+        if (!checked->isolation) {
             return 0;
         }
     }

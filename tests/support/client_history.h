@@ -46,12 +46,12 @@ inline std::optional<std::string> whyNotLinearizable(const analysis::history::Hi
 {
     analysis::checkers::SearchLimits limits;
     limits.steps = 300'000;
-    const auto judgement =
+    const auto result =
         analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, limits);
-    if (!judgement) {
-        return judgement.error().message;
+    if (!result) {
+        return result.error().message;
     }
-    const auto* worst = judgement->worst(history);
+    const auto* worst = result->worst(history);
     return worst == nullptr ? std::nullopt
                             : std::optional("not linearizable: " + sentence(history, *worst));
 }

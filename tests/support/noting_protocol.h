@@ -36,26 +36,26 @@ private:
     class Noted final : public node::Invariant
     {
     public:
-        Noted(std::unique_ptr<node::Invariant> judge, Names broken)
-            : m_judge(std::move(judge))
+        Noted(std::unique_ptr<node::Invariant> checker, Names broken)
+            : m_checker(std::move(checker))
             , m_broken(std::move(broken))
         {
         }
-        [[nodiscard]] const node::InvariantCard& card() const override { return m_judge->card(); }
+        [[nodiscard]] const node::InvariantCard& card() const override { return m_checker->card(); }
         [[nodiscard]] std::unique_ptr<node::Invariant> clone() const override
         {
-            return std::make_unique<Noted>(m_judge->clone(), m_broken);
+            return std::make_unique<Noted>(m_checker->clone(), m_broken);
         }
         [[nodiscard]] std::optional<std::string> observe(const node::Observation& seen) override
         {
-            if (const auto how = m_judge->observe(seen)) {
+            if (const auto how = m_checker->observe(seen)) {
                 m_broken->insert(card().name);
             }
             return std::nullopt;
         }
 
     private:
-        std::unique_ptr<node::Invariant> m_judge;
+        std::unique_ptr<node::Invariant> m_checker;
         Names m_broken;
     };
 

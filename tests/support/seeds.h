@@ -54,7 +54,7 @@ struct SeedPlan
 
     /// Judges the whole run, for example its linearizability. Returns a message if something is
     /// wrong.
-    std::function<std::optional<std::string>(const sim::World&, const History&)> judge{};
+    std::function<std::optional<std::string>(const sim::World&, const History&)> checker{};
 
     /// Other parts of the plan that differ by seed: the operator's acts, parameters of the setup.
     std::function<void(SeedPlan&, Dice&)> vary{};
@@ -140,9 +140,9 @@ public:
         }
         const auto healed = m_world.instant();
         advance(healed + m_plan.calm);
-        judgeProgress(healed);
-        if (!m_problem && m_plan.judge) {
-            m_problem = m_plan.judge(m_world, m_sink.history());
+        checkProgress(healed);
+        if (!m_problem && m_plan.checker) {
+            m_problem = m_plan.checker(m_world, m_sink.history());
         }
         return {m_problem, m_world.last().value, m_acts, m_sink.history()};
     }
@@ -226,7 +226,7 @@ private:
         }
     }
 
-    void judgeProgress(Instant healed)
+    void checkProgress(Instant healed)
     {
         if (m_problem || !m_plan.request) {
             return;

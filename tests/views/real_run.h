@@ -33,7 +33,7 @@ inline void perform(common::run::RunView& run, const std::string& scenario)
     const Instant well(std::chrono::milliseconds(100));
     const auto stands = [&] { return !run.snapshot().running && run.now() > well; };
     ASSERT_TRUE(waitUntil(stands));
-    ASSERT_TRUE(waitUntil([&] { return run.judged(); }));
+    ASSERT_TRUE(waitUntil([&] { return run.isFullyChecked(); }));
 }
 
 /// A deposed Raft leader answers a read from its own memory: not linearizable.

@@ -264,7 +264,7 @@ StartCommands& MainWindow::startPage()
 
 bool MainWindow::settled() const
 {
-    return !m_commands->files().isOpening() && m_shared.run.judged() && m_panels->settled();
+    return !m_commands->files().isOpening() && m_shared.run.isFullyChecked() && m_panels->settled();
 }
 
 void MainWindow::frame()

@@ -25,7 +25,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using analysis::checkers::Judgement;
+using analysis::checkers::LinearizabilityResult;
 using analysis::checkers::Standing;
 using Clock = std::chrono::steady_clock;
 
@@ -68,7 +68,7 @@ int statusOf(Standing finding)
         return fine;
     case Standing::Broken:
         return failed;
-    case Standing::NotJudged:
+    case Standing::NotChecked:
         break;
     }
     return gaveUp;
@@ -83,11 +83,11 @@ int worseOf(int one, int other)
 
 /// The --initial options that make an impossible history linearizable; empty if there are none.
 std::string initialsFor(CheckInput& input, analysis::checkers::Model model,
-                        const analysis::checkers::SearchLimits& limits, const Judgement& judgement)
+                        const analysis::checkers::SearchLimits& limits, const LinearizabilityResult& result)
 {
     std::set<analysis::history::Datum> values;
     std::vector<std::string> single;
-    for (const auto& key : judgement.keys) {
+    for (const auto& key : result.keys) {
         if (key.standing != Standing::Holds && key.couldStart.empty()) {
             return {};
         }
@@ -134,14 +134,14 @@ void compareOrders(CheckReport& report, const CheckOptions& wanted,
 {
     const auto& input = report.input;
     const auto disagreement = analysis::history::disagreementOf(input.history, input.times);
-    const auto byLines = report.judgement.standing;
+    const auto byLines = report.result.standing;
     const bool holds = byLines == Standing::Holds;
     using enum analysis::history::Disagreement::Kind;
     if (!disagreement || (holds && disagreement->kind == OnlyByLines)) {
         return; // the times allow every order that the lines allow
     }
     report.disagreement = disagreement->sentence;
-    if (byLines == Standing::NotJudged) {
+    if (byLines == Standing::NotChecked) {
         return;
     }
     auto timed = analysis::history::inTimeOrder(input.history, input.times);
@@ -150,9 +150,9 @@ void compareOrders(CheckReport& report, const CheckOptions& wanted,
         required(analysis::checkers::checkLinearizability(timed, report.model, limits), input.name);
     if (byTime.standing == byLines) {
         report.disagreement += "; both orders give the same verdict";
-    } else if (byTime.standing == Standing::NotJudged) {
+    } else if (byTime.standing == Standing::NotChecked) {
         report.disagreement += "; the timestamp order was not checked";
-        report.judgement.standing = holds ? Standing::NotJudged : byLines;
+        report.result.standing = holds ? Standing::NotChecked : byLines;
     } else if (holds || disagreement->kind == Opposite) {
         refuse(Error{fmt::format("{}; the history is linearizable only in {} order: expected "
                                  "--order time or --order lines",
@@ -164,15 +164,15 @@ void compareOrders(CheckReport& report, const CheckOptions& wanted,
 }
 
 /// Prints the verdict on a workload that needs no search.
-int reportJudged(const CheckInput& input, const CheckOptions& wanted, JsonStream& json)
+int reportWorkloadResult(const CheckInput& input, const CheckOptions& wanted, JsonStream& json)
 {
     if (wanted.model || !wanted.initials.empty() || wanted.order == CountedOrder::Time) {
         refuse("expected no --model, --initial or --order time for the workload "
-                   + input.judged->workload,
+                   + input.workloadResult->workload,
                input.name);
     }
     std::cout << (wanted.several && !wanted.json ? input.name + ": " : "");
-    const int status = reportWorkload(*input.judged, wanted.json ? &json : nullptr);
+    const int status = reportWorkload(*input.workloadResult, wanted.json ? &json : nullptr);
     return input.damaged ? wrong : status;
 }
 
@@ -181,11 +181,11 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
              JsonStream& json)
 {
     auto input = openCheckInput(path, given, wanted.history);
-    if (input.judged) {
-        return reportJudged(input, wanted, json);
+    if (input.workloadResult) {
+        return reportWorkloadResult(input, wanted, json);
     }
     const bool hasGaps = input.history.incomplete();
-    if (const auto why = analysis::checkers::whyNothingToJudge(input.history); why && !hasGaps) {
+    if (const auto why = analysis::checkers::whyNothingToCheck(input.history); why && !hasGaps) {
         refuse(*why, input.name);
     }
     if (wanted.order == CountedOrder::Time && !input.trace) {
@@ -202,23 +202,23 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     analysis::checkers::SearchLimits limits;
     limits.stop = [&] { return Clock::now() >= deadline; };
     const auto memory = allowMemory(wanted, limits);
-    auto judgement = required(
+    auto result = required(
         analysis::checkers::checkLinearizability(input.history, model, limits), input.name);
     if (const auto& trace = input.trace; trace && (hasGaps || wanted.initials.empty())) {
-        analysis::checkers::weighOutsideWrites(judgement, input.history, *trace,
+        analysis::checkers::weighOutsideWrites(result, input.history, *trace,
                                                EventId(trace->size()));
     }
-    if (hasGaps && judgement.standing == Standing::NotJudged) {
+    if (hasGaps && result.standing == Standing::NotChecked) {
         given.warn("undecided: events of the run were lost, so operations may be missing");
         return gaveUp;
     }
-    CheckReport report{input, model, std::move(judgement), memory};
+    CheckReport report{input, model, std::move(result), memory};
     if (wanted.order == CountedOrder::Both) {
         compareOrders(report, wanted, limits);
     }
-    if (report.judgement.standing == Standing::Broken) {
-        analysis::checkers::findStarts(input.history, model, limits, report.judgement);
-        report.initials = initialsFor(input, model, limits, report.judgement);
+    if (report.result.standing == Standing::Broken) {
+        analysis::checkers::findStarts(input.history, model, limits, report.result);
+        report.initials = initialsFor(input, model, limits, report.result);
     }
     if (!input.transactions.empty() && wanted.order != CountedOrder::Time) {
         report.models =
@@ -230,7 +230,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         std::cout << (wanted.several ? path + ": " : "");
         print(report);
     }
-    const auto standing = report.judgement.standing;
+    const auto standing = report.result.standing;
     return input.damaged                          ? wrong
         : hasGaps && standing != Standing::Broken ? gaveUp
                                                   : statusOf(standing);

@@ -44,21 +44,21 @@ bool beginsWithTrace(std::istream& in)
     return in.peek() == std::istream::traits_type::to_int_type(trace::formats::fileMark.front());
 }
 
-Result<CheckInput> ofJudged(Result<analysis::checkers::JudgedHistory> judged, bool damaged,
+Result<CheckInput> inputFromWorkloadResult(Result<analysis::checkers::CheckedHistory> checked, bool damaged,
                             const std::string& name)
 {
-    if (!judged) {
-        return aboutFile(judged.error(), name);
+    if (!checked) {
+        return aboutFile(checked.error(), name);
     }
     return CheckInput{
-        .history = {}, .damaged = damaged, .name = name, .judged = std::move(*judged)};
+        .history = {}, .damaged = damaged, .name = name, .workloadResult = std::move(*checked)};
 }
 
 Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::string& name,
                            const analysis::checkers::HistoryOptions& options)
 {
     if (analysis::checkers::hasWorkload(trace->about())) {
-        return ofJudged(analysis::checkers::judgeRun(*trace, options), damaged, name);
+        return inputFromWorkloadResult(analysis::checkers::checkWorkloadRun(*trace, options), damaged, name);
     }
     analysis::history::TraceHistory gathered(trace);
     gathered.grow(EventId(trace->size()));
@@ -96,7 +96,7 @@ Result<CheckInput> ofText(std::istream& in, const std::string& name,
     if (*workload != analysis::checkers::linearizableWorkload) {
         options.workload = std::string(*workload);
         keepRest();
-        return ofJudged(analysis::checkers::judgeHistory(seen, options), false, name);
+        return inputFromWorkloadResult(analysis::checkers::checkHistoryText(seen, options), false, name);
     }
     const bool transactions =
         options.workload.empty() && analysis::checkers::hasRegisterTransactions(seen);

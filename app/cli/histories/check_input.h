@@ -22,7 +22,7 @@ struct CheckInput
         times{}; ///< of a history file, in the order of its lines
 
     /// Instead of the history, for a workload that is not judged by a search for an order.
-    std::optional<analysis::checkers::JudgedHistory> judged{};
+    std::optional<analysis::checkers::CheckedHistory> workloadResult{};
 
     /// The file, if it has transactions for which no model was named.
     std::string transactions{};

@@ -14,7 +14,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using analysis::checkers::KeyJudgement;
+using analysis::checkers::KeyResult;
 using analysis::checkers::Standing;
 using analysis::history::Ending;
 using analysis::history::History;
@@ -43,7 +43,7 @@ Counts count(const History& history)
     return counts;
 }
 
-std::string nameOf(const CheckReport& report, const KeyJudgement& key)
+std::string nameOf(const CheckReport& report, const KeyResult& key)
 {
     if (!key.key.empty()) {
         return analysis::history::shown(key.key);
@@ -51,7 +51,7 @@ std::string nameOf(const CheckReport& report, const KeyJudgement& key)
     return report.model == analysis::checkers::Model::Mutex ? "the mutex" : "the register";
 }
 
-void printOrder(const CheckReport& report, const KeyJudgement& key)
+void printOrder(const CheckReport& report, const KeyResult& key)
 {
     const auto& operations = report.input.history.operations();
     std::cout << fmt::format("  longest linearizable prefix for {}: {} of {}\n",
@@ -74,7 +74,7 @@ void printOrder(const CheckReport& report, const KeyJudgement& key)
 void printAssumption(const CheckReport& report)
 {
     std::vector<std::string> assumed;
-    for (const auto& key : report.judgement.keys) {
+    for (const auto& key : report.result.keys) {
         for (const auto& [name, value] : key.couldStart) {
             const auto& held = report.input.history.initialOf(name);
             const auto thing = name.empty() ? nameOf(report, key) : analysis::history::plain(name);
@@ -95,7 +95,7 @@ void printAssumption(const CheckReport& report)
     }
 }
 
-void printImpossible(const CheckReport& report, const KeyJudgement& worst)
+void printImpossible(const CheckReport& report, const KeyResult& worst)
 {
     const auto& input = report.input;
     const auto& history = input.history;
@@ -109,7 +109,7 @@ void printImpossible(const CheckReport& report, const KeyJudgement& worst)
     if (worst.outside != analysis::checkers::OutsideWrite::OfTheValue) {
         printOrder(report, worst);
     }
-    for (const auto& key : report.judgement.keys) {
+    for (const auto& key : report.result.keys) {
         if (&key != &worst && key.standing == Standing::Broken) {
             std::cout << fmt::format("  also not linearizable on {}: {}, {}\n", nameOf(report, key),
                                      analysis::checkers::sentence(history, key),
@@ -125,7 +125,7 @@ void printEvidence(const CheckReport& report)
         std::cout << "  " << analysis::checkers::nothingWasRead << '\n';
     }
     std::vector<std::string> unanswered;
-    for (const auto& key : report.judgement.keys) {
+    for (const auto& key : report.result.keys) {
         if (key.answered == 0) {
             unanswered.push_back(nameOf(report, key));
         }
@@ -148,7 +148,7 @@ std::string_view word(Standing finding)
         return "impossible";
     case Standing::Suspect:
         return "suspect";
-    case Standing::NotJudged:
+    case Standing::NotChecked:
         return "gaveUp";
     }
     return "";
@@ -188,7 +188,7 @@ void writeMembers(const boost::json::object& members, JsonStream& out)
     }
 }
 
-void writeKey(const CheckInput& input, const KeyJudgement& key, JsonStream& out)
+void writeKey(const CheckInput& input, const KeyResult& key, JsonStream& out)
 {
     const auto& history = input.history;
     out.begin('{');
@@ -197,7 +197,7 @@ void writeKey(const CheckInput& input, const KeyJudgement& key, JsonStream& out)
                   {"operations", key.operations},
                   {"answered", key.answered}},
                  out);
-    if (key.standing == Standing::NotJudged) {
+    if (key.standing == Standing::NotChecked) {
         writeMembers({{"lacked", key.lackedMemory ? "memory" : "time"}}, out);
     }
     if (key.culprit) {
@@ -232,25 +232,25 @@ void writeKey(const CheckInput& input, const KeyJudgement& key, JsonStream& out)
 Standing CheckReport::standing() const
 {
     const bool vacuous =
-        judgement.standing == Standing::Holds && !analysis::checkers::saysWhatItHeld(input.history);
-    return vacuous ? Standing::NotJudged : judgement.standing;
+        result.standing == Standing::Holds && !analysis::checkers::saysWhatItHeld(input.history);
+    return vacuous ? Standing::NotChecked : result.standing;
 }
 
 void print(const CheckReport& report)
 {
-    const auto& judgement = report.judgement;
+    const auto& result = report.result;
     const auto counts = count(report.input.history);
-    if (const auto* worst = judgement.worst(report.input.history)) {
+    if (const auto* worst = result.worst(report.input.history)) {
         printImpossible(report, *worst);
     } else {
-        const bool holds = judgement.standing == Standing::Holds;
+        const bool holds = result.standing == Standing::Holds;
         std::cout << fmt::format("{}: {} by {} on {} ({} unknown, {} failed)\n",
                                  !holds                                     ? "undecided"
                                      : report.standing() == Standing::Holds ? "linearizable"
                                                                             : "not checked",
                                  language::counted(counts.operations, "operation"),
                                  language::counted(counts.processes.size(), "process", "processes"),
-                                 language::counted(judgement.keys.size(), "key"), counts.unknown,
+                                 language::counted(result.keys.size(), "key"), counts.unknown,
                                  counts.failed);
         if (holds) {
             printEvidence(report);
@@ -262,8 +262,8 @@ void print(const CheckReport& report)
     if (!report.disagreement.empty()) {
         std::cout << "  " << report.disagreement << '\n';
     }
-    for (const auto& key : judgement.keys) {
-        if (key.standing == Standing::NotJudged) {
+    for (const auto& key : result.keys) {
+        if (key.standing == Standing::NotChecked) {
             std::cout << fmt::format(
                 "  not checked {}: {}, {}\n",
                 key.lackedMemory ? "within " + report.memory + " of memory" : "within the timeout",
@@ -276,7 +276,7 @@ void writeJson(const CheckReport& report, JsonStream& out)
 {
     const auto counts = count(report.input.history);
     out.begin('{');
-    writeMembers({{"verdict", word(report.judgement.standing)},
+    writeMembers({{"verdict", word(report.result.standing)},
                   {"standing", nameOf(report.standing())},
                   {"file", report.input.name},
                   {"model", analysis::checkers::nameOf(report.model)},
@@ -285,7 +285,7 @@ void writeJson(const CheckReport& report, JsonStream& out)
                   {"unknown", counts.unknown},
                   {"failed", counts.failed},
                   {"marks", report.input.history.marks().size()},
-                  {"steps", report.judgement.steps}},
+                  {"steps", report.result.steps}},
                  out);
     if (!report.disagreement.empty()) {
         writeMembers({{"disagreement", report.disagreement}}, out);
@@ -297,7 +297,7 @@ void writeJson(const CheckReport& report, JsonStream& out)
     }
     out.name("keys");
     out.begin('[');
-    for (const auto& key : report.judgement.keys) {
+    for (const auto& key : report.result.keys) {
         writeKey(report.input, key, out);
     }
     out.end();

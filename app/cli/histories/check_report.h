@@ -13,7 +13,7 @@ struct CheckReport
 {
     const CheckInput& input;
     analysis::checkers::Model model;
-    analysis::checkers::Judgement judgement;
+    analysis::checkers::LinearizabilityResult result;
     std::string memory; ///< the bound that was set: "1GB"
 
     /// Options that would make an impossible history linearizable: "--initial 0"; empty where none
@@ -24,7 +24,7 @@ struct CheckReport
     std::string disagreement{};
 
     /// Of transactions for which no model was named: the models that hold.
-    analysis::checkers::JudgedHistory models{};
+    analysis::checkers::CheckedHistory models{};
 
     /// Without a read there is always an order, so nothing was judged.
     [[nodiscard]] analysis::checkers::Standing standing() const;

@@ -33,16 +33,16 @@ std::string whereInHistory(std::uint64_t first, std::uint64_t last, const EventL
                        from, to);
 }
 
-void printWorkload(const analysis::checkers::JudgedHistory& judged, int status)
+void printWorkload(const analysis::checkers::CheckedHistory& checked, int status)
 {
-    const auto& verdict = judged.verdict;
+    const auto& verdict = checked.verdict;
     std::cout << fmt::format(
         "{}: {}{}\n",
         status == fine
-            ? (judged.standing() == analysis::checkers::Standing::Holds ? "passed" : "not checked")
+            ? (checked.standing() == analysis::checkers::Standing::Holds ? "passed" : "not checked")
             : status == failed ? "FAILED"
                                : "undecided",
-        judged.workload, judged.isolation ? fmt::format(", {}", nameOf(*judged.isolation)) : "");
+        checked.workload, checked.isolation ? fmt::format(", {}", nameOf(*checked.isolation)) : "");
     std::map<std::string_view, std::size_t> counts;
     std::size_t hidden = 0;
     for (const auto& violation : verdict.violations) {
@@ -50,10 +50,10 @@ void printWorkload(const analysis::checkers::JudgedHistory& judged, int status)
             ++hidden;
         } else if (violation.explanation.steps.empty()) {
             std::cout << fmt::format("  {}: {}{}\n", violation.rule, violation.text,
-                                     whereInHistory(violation.event.value, 0, judged.lines));
+                                     whereInHistory(violation.event.value, 0, checked.lines));
         } else {
             std::cout << fmt::format("  {}\n{}", violation.text,
-                                     explanationText(violation.explanation, judged.lines));
+                                     explanationText(violation.explanation, checked.lines));
         }
     }
     if (hidden > 0) {
@@ -62,17 +62,17 @@ void printWorkload(const analysis::checkers::JudgedHistory& judged, int status)
     for (const auto& line : {verdict.undecided, verdict.summary}) {
         std::cout << (line.empty() ? "" : "  " + line + '\n');
     }
-    for (const auto& sentence : judged.sentencesOnModels()) {
+    for (const auto& sentence : checked.sentencesOnModels()) {
         std::cout << "  " << sentence << '\n';
     }
-    for (const auto& each : judged.verdicts()) {
-        if (status == fine && each.standing() == analysis::checkers::Standing::NotJudged) {
+    for (const auto& each : checked.verdicts()) {
+        if (status == fine && each.standing() == analysis::checkers::Standing::NotChecked) {
             std::cout << fmt::format("  not checked: {}: {}\n", each.rule, each.text);
         }
     }
     for (const auto& remark : verdict.remarks) {
         std::cout << fmt::format("  note: {}{}\n", remark.text,
-                                 whereInHistory(remark.event.value, 0, judged.lines));
+                                 whereInHistory(remark.event.value, 0, checked.lines));
     }
 }
 
@@ -121,26 +121,26 @@ boost::json::object violationJson(const analysis::checkers::Verdict& violation, 
     return object;
 }
 
-int reportWorkload(const analysis::checkers::JudgedHistory& judged, JsonStream* json)
+int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream* json)
 {
-    const auto& verdict = judged.verdict;
+    const auto& verdict = checked.verdict;
     const int status = !verdict.violations.empty() ? failed
         : verdict.undecided.empty()              ? fine
                                                  : gaveUp;
     if (json == nullptr) {
-        printWorkload(judged, status);
+        printWorkload(checked, status);
         return status;
     }
     boost::json::array violations;
     for (const auto& violation : verdict.violations) {
-        violations.push_back(violationJson(violation, judged.lines));
+        violations.push_back(violationJson(violation, checked.lines));
     }
     boost::json::array remarks;
     for (const auto& remark : verdict.remarks) {
         remarks.emplace_back(remark.text);
     }
     boost::json::array rules;
-    for (const auto& each : judged.verdicts()) {
+    for (const auto& each : checked.verdicts()) {
         rules.push_back(boost::json::object{{"name", each.rule},
                                             {"standing", nameOf(each.standing())},
                                             {"why", each.text},
@@ -150,13 +150,13 @@ int reportWorkload(const analysis::checkers::JudgedHistory& judged, JsonStream* 
                                      status == fine         ? "good"
                                          : status == failed ? "notGood"
                                                             : "undecided"},
-                                    {"workload", judged.workload},
-                                    {"model", judged.isolation ? nameOf(*judged.isolation) : ""},
-                                    {"modelAssumed", judged.assumed},
+                                    {"workload", checked.workload},
+                                    {"model", checked.isolation ? nameOf(*checked.isolation) : ""},
+                                    {"modelAssumed", checked.assumed},
                                     {"strongestModel", nameOf(verdict.holding)},
-                                    {"standing", nameOf(judged.standing())},
+                                    {"standing", nameOf(checked.standing())},
                                     {"rules", std::move(rules)},
-                                    {"operations", judged.operations},
+                                    {"operations", checked.operations},
                                     {"summary", verdict.summary},
                                     {"undecided", verdict.undecided},
                                     {"breaches", std::move(violations)},

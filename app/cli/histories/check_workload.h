@@ -21,6 +21,6 @@ std::string explanationText(const trace::Explanation&, const EventLines& = {});
 boost::json::object violationJson(const analysis::checkers::Verdict&, const EventLines& = {});
 
 /// Prints the verdict on a workload, as JSON if there is a stream. Returns the exit status.
-int reportWorkload(const analysis::checkers::JudgedHistory&, JsonStream*);
+int reportWorkload(const analysis::checkers::CheckedHistory&, JsonStream*);
 
 } // namespace lightcone::cli

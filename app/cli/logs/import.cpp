@@ -34,7 +34,7 @@ constexpr std::size_t maxNodesPrinted = 12;
 struct LogFinding
 {
     std::string name;
-    Standing standing = Standing::NotJudged;
+    Standing standing = Standing::NotChecked;
     std::string why{};
     std::string rule{}; ///< its sentence
     std::optional<trace::Logged> line{};
@@ -52,7 +52,7 @@ struct LogFinding
     }
 };
 
-struct JudgedLog
+struct CheckedLog
 {
     NumberedRun numbered;
     std::vector<LogFinding> rules{};
@@ -73,41 +73,41 @@ std::optional<trace::Logged> lineOfEvent(const trace::Trace& trace, EventId id)
     return logged && logged->line != 0 ? logged : std::nullopt;
 }
 
-JudgedLog judgedLog(NumberedRun numbered)
+CheckedLog checkLog(NumberedRun numbered)
 {
-    JudgedLog judged{std::move(numbered)};
-    const auto& trace = *judged.numbered.run.trace;
+    CheckedLog checked{std::move(numbered)};
+    const auto& trace = *checked.numbered.run.trace;
 
     forEach(trace, EventId(1), EventId(trace.size()), [&](EventId, const trace::Event& event) {
         if (event.kind == trace::Kind::Say) {
-            judged.summaries.push_back(trace::textOf(event));
+            checked.summaries.push_back(trace::textOf(event));
         }
     });
     for (const auto& check : analysis::checkers::checksOf(trace)) {
-        judged.rules.push_back(
+        checked.rules.push_back(
             {check.card.name, check.verdict.standing(), check.verdict.text,
              check.card.text + (check.card.source.empty() ? "" : " (" + check.card.source + ")"),
              lineOfEvent(trace, check.verdict.event)});
     }
-    return judged;
+    return checked;
 }
 
 /// One run may lack a word that the others have. If all refuse the query, it is wrong.
-void addExpectation(const LogExpectation& expectation, std::vector<JudgedLog>& logs)
+void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& logs)
 {
     using When = scenario::parser::Expect::When;
     std::optional<Error> refusal;
-    bool judged = false;
+    bool checked = false;
     for (auto& log : logs) {
         const auto& run = log.numbered.run;
-        const auto report = scenario::interpreter::judgeFinishedRun(
+        const auto report = scenario::interpreter::checkFinishedRun(
             expectation.expect, {run.trace, run.states.get(), EventId(run.trace->size())});
         const auto verdict = report
             ? report->verdict
-            : analysis::checkers::Verdict::notJudged(report.error().message);
+            : analysis::checkers::Verdict::notChecked(report.error().message);
         const bool isRefused =
-            verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous();
-        judged = judged || !isRefused;
+            verdict.standing() == analysis::checkers::Standing::NotChecked && !verdict.isVacuous();
+        checked = checked || !isRefused;
         refusal = refusal || !isRefused ? refusal : fail(verdict.text);
         // Only these end at an event that decides them.
         const bool hasEvent = verdict.isBroken()
@@ -121,7 +121,7 @@ void addExpectation(const LogExpectation& expectation, std::vector<JudgedLog>& l
              lineOfEvent(*run.trace, hasEvent && !isRefused ? report->at : EventId()),
              true});
     }
-    if (!judged) {
+    if (!checked) {
         refuse(Error{fmt::format("'{}': {}", expectation.line, refusal->message), expectation.file,
                      expectation.number});
     }
@@ -178,7 +178,7 @@ std::string shiftText(Duration shift)
 }
 
 /// People bring a log because of what happened last. Those of many runs would hide the verdicts.
-void printSummaries(const JudgedLog& log, const Options& given)
+void printSummaries(const CheckedLog& log, const Options& given)
 {
     const auto runs = given.has("run") ? 1 : log.numbered.of;
     const auto shown =
@@ -213,7 +213,7 @@ std::string correctionInWords(const trace::ClockCorrection& correction)
     return fmt::format("clock of {}: {}", correction.node, fmt::join(parts, ", and "));
 }
 
-void printJudgedLog(const JudgedLog& log, const Options& given)
+void printCheckedLog(const CheckedLog& log, const Options& given)
 {
     const auto& [run, number, of] = log.numbered;
     const auto& report = run.report;
@@ -273,7 +273,7 @@ boost::json::array jsonOfFindings(const std::vector<LogFinding>& findings)
     return all;
 }
 
-boost::json::value jsonOfJudgedLog(const JudgedLog& log)
+boost::json::value jsonOfCheckedLog(const CheckedLog& log)
 {
     const auto& run = log.numbered.run;
     auto object = describe::toJson(describe::toValue(run.report)).as_object();
@@ -292,10 +292,10 @@ boost::json::value jsonOfJudgedLog(const JudgedLog& log)
 }
 
 /// Of several runs, the first with the worst verdict is written.
-void writeWorstLog(const std::vector<JudgedLog>& logs, const std::string& path,
+void writeWorstLog(const std::vector<CheckedLog>& logs, const std::string& path,
                    const Options& given)
 {
-    const auto badness = [](const JudgedLog& log) {
+    const auto badness = [](const CheckedLog& log) {
         return log.has(Standing::Broken) ? 2 : log.has(Standing::Suspect) ? 1 : 0;
     };
     const auto& worst = std::ranges::max_element(logs, {}, badness)->numbered;
@@ -310,12 +310,12 @@ void writeWorstLog(const std::vector<JudgedLog>& logs, const std::string& path,
     }
 }
 
-int judgeLogs(std::span<const real::logs::Input> inputs, const Options& given)
+int checkLogs(std::span<const real::logs::Input> inputs, const Options& given)
 {
     const auto expectations = expectationsOf(given);
-    std::vector<JudgedLog> logs;
+    std::vector<CheckedLog> logs;
     for (auto& run : runsOfLogs(inputs, given)) {
-        logs.push_back(judgedLog(std::move(run)));
+        logs.push_back(checkLog(std::move(run)));
     }
     for (const auto& expectation : expectations) {
         addExpectation(expectation, logs);
@@ -327,13 +327,13 @@ int judgeLogs(std::span<const real::logs::Input> inputs, const Options& given)
     int status = fine;
     for (const auto& log : logs) {
         if (given.has("json")) {
-            json.push_back(jsonOfJudgedLog(log));
+            json.push_back(jsonOfCheckedLog(log));
         } else {
-            printJudgedLog(log, given);
+            printCheckedLog(log, given);
         }
         const bool doubts = given.has("strict")
             && (log.has(Standing::Suspect)
-                || std::ranges::count(log.expectations, Standing::NotJudged, &LogFinding::standing)
+                || std::ranges::count(log.expectations, Standing::NotChecked, &LogFinding::standing)
                     > 0);
         status = log.has(Standing::Broken) || doubts ? failed : status;
     }
@@ -392,7 +392,7 @@ int importLogs(const Words& arguments)
         return fine;
     }
     return required(real::logs::withinMemory(
-        inputs.front().name, [&]() -> Result<int> { return judgeLogs(inputs, given); }));
+        inputs.front().name, [&]() -> Result<int> { return checkLogs(inputs, given); }));
 }
 
 } // namespace lightcone::cli

@@ -63,7 +63,7 @@ const char* wordOfTarget(real::programs::TargetOutcome::Is is)
 /// Returns the outcome as users read it. wordOfTarget() is the JSON value.
 const char* targetLabel(real::programs::TargetOutcome::Is is)
 {
-    return is == real::programs::TargetOutcome::Is::NotJudged ? "not checked" : wordOfTarget(is);
+    return is == real::programs::TargetOutcome::Is::NotChecked ? "not checked" : wordOfTarget(is);
 }
 
 } // namespace

@@ -25,7 +25,7 @@ std::string placeText(const trace::Trace& trace, EventId event)
 std::string_view verdictLabel(analysis::checkers::Standing standing)
 {
     using analysis::checkers::Standing;
-    return standing == Standing::NotJudged ? "not checked"
+    return standing == Standing::NotChecked ? "not checked"
         : standing == Standing::Broken     ? "violated"
                                            : nameOf(standing);
 }
@@ -34,7 +34,7 @@ void printLines(const trace::Trace& trace,
                 const std::vector<scenario::interpreter::LineReport>& lines)
 {
     for (const auto& line : lines) {
-        const bool isUnchecked = line.is == scenario::interpreter::LineReport::Is::NotJudged;
+        const bool isUnchecked = line.is == scenario::interpreter::LineReport::Is::NotChecked;
         std::cout << fmt::format("  {:>12}  {:<8} {:<11} {}\n",
                                  line.at ? toText(trace[line.at].at) : "",
                                  line.at ? fmt::format("#{}", line.at.value) : "",

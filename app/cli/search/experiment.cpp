@@ -165,8 +165,8 @@ void runStudy(Study& study, const Options& given)
         runMissing(study.experiment, study.samples, work, {shown.work().report, wasInterrupted}));
     study.outcome =
         outcomeOf(study.experiment, study.samples,
-                  work.shards > 1 || wasInterrupted() ? search::experiment::Judging::NotYet
-                                                      : search::experiment::Judging::Now);
+                  work.shards > 1 || wasInterrupted() ? search::experiment::CompareCases::NotYet
+                                                      : search::experiment::CompareCases::Now);
 }
 
 Study mergedStudy(const Options& given)
@@ -184,7 +184,7 @@ Study mergedStudy(const Options& given)
         refuse("--merge: expected files that experiment --json has written");
     }
     const auto& outcome = study->outcome =
-        outcomeOf(study->experiment, study->samples, search::experiment::Judging::Now);
+        outcomeOf(study->experiment, study->samples, search::experiment::CompareCases::Now);
     if (outcome.done < outcome.wanted) {
         refuse(fmt::format("--merge: the files have {} of {} runs: expected all shards",
                            outcome.done, outcome.wanted));
@@ -227,7 +227,7 @@ void printStudy(const Study& study)
     print(told.cluster + " · " + measureText(study.experiment, {}) + "\n");
     printTable(told.table);
     print("\n"
-          + (outcome.isJudged ? told.result
+          + (outcome.hasVerdict ? told.result
                               : fmt::format("{} of {} completed: no conclusion.", outcome.done,
                                             language::counted(outcome.wanted, "run"))));
     std::ranges::for_each(told.remarks, print);
@@ -252,7 +252,7 @@ int statusOfStudy(const Study& study, const Options& given)
         }
     }
     return outcome.broken > 0 || std::ranges::count(outcome.held, false) > 0 ? failed
-        : wasInterrupted() || (outcome.isJudged && !outcome.best)            ? gaveUp
+        : wasInterrupted() || (outcome.hasVerdict && !outcome.best)            ? gaveUp
                                                                              : fine;
 }
 

@@ -138,10 +138,10 @@ std::vector<std::string> remarksOn(const Findings& findings)
     if (findings.unreached) {
         remarks.push_back(findings.unreached->text());
     }
-    if (findings.unjudged > 0) {
+    if (findings.unchecked > 0) {
         remarks.push_back(fmt::format(
             "{} of {} could not be checked: too complex, or a response had several values",
-            findings.unjudged, language::counted(findings.runs, "history", "histories")));
+            findings.unchecked, language::counted(findings.runs, "history", "histories")));
     }
     if (findings.repairedOwnFaults && findings.list.empty()) {
         remarks.emplace_back("the faults that are active at the end of the scenario were repaired "
@@ -295,7 +295,7 @@ boost::json::object toJson(const std::string& file, const std::string& protocol,
             {"remarks", boost::json::array(remarks.begin(), remarks.end())},
             {"runs", findings.runs},
             {"unfinished", findings.unfinished},
-            {"unjudged", findings.unjudged},
+            {"unjudged", findings.unchecked},
             {"steps", findings.steps},
             {"states", findings.states},
             {"exhausted", findings.coverage.whole && findings.list.empty()},

@@ -19,7 +19,7 @@ namespace {
 std::string_view standingOfHistory(const real::systems::Report& report)
 {
     const auto standing = report.history ? report.history->verdict.standing()
-                                         : analysis::checkers::Standing::NotJudged;
+                                         : analysis::checkers::Standing::NotChecked;
     return standing == analysis::checkers::Standing::Holds ? "linearizable"
         : standing == analysis::checkers::Standing::Broken ? "not linearizable"
                                                            : nameOf(standing);
@@ -42,7 +42,7 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
     if (counts.asked > 0) {
         const auto history =
             report.history ? report.history->verdict : analysis::checkers::Verdict();
-        const bool isUnchecked = history.standing() == analysis::checkers::Standing::NotJudged;
+        const bool isUnchecked = history.standing() == analysis::checkers::Standing::NotChecked;
         std::cout << fmt::format(
             "  {}: {} completed, {} refused, {} with unknown outcome\n  the history is {}{}{}{}\n",
             language::counted(counts.asked, "request"), counts.answered, counts.refused,

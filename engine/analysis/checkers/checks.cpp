@@ -17,7 +17,7 @@ constexpr std::string_view suspectMark = "suspect: ";
 
 Standing worstOf(const std::vector<Check>& checks)
 {
-    auto worst = Standing::NotJudged;
+    auto worst = Standing::NotChecked;
     for (const auto& check : checks) {
         worst = std::max(worst, check.verdict.standing());
     }
@@ -34,7 +34,7 @@ trace::Event recordOf(const Verdict& verdict, std::uint16_t rule)
 {
     trace::Event event{.cause = verdict.event, .tag = rule};
     event.kind = verdict.isBroken() ? trace::Kind::Violation : trace::Kind::Note;
-    event.detail = verdict.isBroken() ? 0 : trace::notJudged;
+    event.detail = verdict.isBroken() ? 0 : trace::notCheckedDetail;
     event.payload = verdict.explanation.steps.empty()
         ? node::makePayload(node::Text{describe::asUtf8(recordedText(verdict))})
         : node::makePayload(trace::Explanation(verdict.explanation));
@@ -46,13 +46,13 @@ std::optional<Verdict> verdictIn(const trace::Event& event)
     if (event.kind == trace::Kind::Violation) {
         return Verdict::broken(trace::textOf(event), event.cause);
     }
-    if (!trace::isNotJudged(event)) {
+    if (!trace::isNotChecked(event)) {
         return std::nullopt;
     }
     auto text = trace::textOf(event);
     return text.starts_with(suspectMark)
         ? Verdict::suspect(text.substr(suspectMark.size()), event.cause)
-        : Verdict::notJudged(std::move(text), event.cause);
+        : Verdict::notChecked(std::move(text), event.cause);
 }
 
 RecordedChecks::RecordedChecks(const trace::About& about)

@@ -21,7 +21,7 @@ Verdict::Verdict(Standing standing, std::string why, EventId at)
 
 Verdict Verdict::holds(std::uint64_t examined, std::string lacking)
 {
-    auto verdict = examined > 0 ? Verdict(Standing::Holds, {}, {}) : notJudged(std::move(lacking));
+    auto verdict = examined > 0 ? Verdict(Standing::Holds, {}, {}) : notChecked(std::move(lacking));
     verdict.m_examined = examined;
     verdict.m_vacuous = examined == 0;
     return verdict;
@@ -44,9 +44,9 @@ Verdict Verdict::doubted(std::string how, std::string_view doubt, EventId event)
     return verdict;
 }
 
-Verdict Verdict::notJudged(std::string why, EventId event)
+Verdict Verdict::notChecked(std::string why, EventId event)
 {
-    return {Standing::NotJudged, std::move(why), event};
+    return {Standing::NotChecked, std::move(why), event};
 }
 
 Verdict Verdict::on(std::string_view name) &&

@@ -13,7 +13,7 @@ namespace lightcone::analysis::checkers {
 
 /// From the best to the worst.
 enum class Standing : std::uint8_t {
-    NotJudged,
+    NotChecked,
     Holds,
     Suspect, ///< the evidence contradicts it, but something that was not seen could explain that
     Broken,
@@ -40,7 +40,7 @@ public:
     static Verdict doubted(std::string how, std::string_view doubt, EventId event = {});
 
     /// There was something to examine, but the judge could not.
-    static Verdict notJudged(std::string why, EventId event = {});
+    static Verdict notChecked(std::string why, EventId event = {});
 
     /// The same verdict about the rule with that name.
     [[nodiscard]] Verdict on(std::string_view name) &&;
@@ -79,7 +79,7 @@ private:
     Verdict(Standing, std::string why, EventId at);
 
     std::string m_finding; ///< only if it is doubted
-    Standing m_standing = Standing::NotJudged;
+    Standing m_standing = Standing::NotChecked;
     std::uint64_t m_examined = 0;
     bool m_vacuous = true;
 };

@@ -14,9 +14,9 @@ namespace {
 /// The events of one run that are compared.
 struct Outcomes
 {
-    Outcomes(const trace::Trace& whole, Expectations judged)
+    Outcomes(const trace::Trace& whole, Expectations checked)
         : trace(whole)
-        , expectations(judged)
+        , expectations(checked)
         , last(whole.size())
     {
         for (const auto& request : requests::Model(trace, last).requests()) {

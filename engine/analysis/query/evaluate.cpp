@@ -552,7 +552,7 @@ void EventFilter::learn(EventId id, const Cluster* cluster)
 
 bool EventFilter::next(const Cluster* cluster)
 {
-    const EventId id(++m_judged);
+    const EventId id(++m_processed);
     m_problem.now = false;
     if (!m_sought.empty()) {
         learn(id, cluster);
@@ -564,10 +564,10 @@ bool EventFilter::next(const Cluster* cluster)
 void EventFilter::pass(EventId last, const Cluster* cluster)
 {
     if (m_sought.empty()) {
-        m_judged = std::max(m_judged, last.value);
+        m_processed = std::max(m_processed, last.value);
     }
-    while (m_judged < last.value) {
-        learn(EventId(++m_judged), cluster);
+    while (m_processed < last.value) {
+        learn(EventId(++m_processed), cluster);
     }
 }
 

@@ -237,7 +237,7 @@ std::string Query::explain(const Cluster& cluster) const
 
 std::string EventFilter::explain(const Cluster* cluster)
 {
-    return explained(*m_query.m_root, m_query.m_text, targetAt(EventId(m_judged), cluster));
+    return explained(*m_query.m_root, m_query.m_text, targetAt(EventId(m_processed), cluster));
 }
 
 std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, EventId last,

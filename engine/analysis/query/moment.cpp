@@ -264,18 +264,18 @@ private:
         }
         cluster().passTo(m_now ? (*m_past.trace)[m_now].at : Instant{});
         if (m_filter) {
-            judgeEvents(std::min(EventId(event.value - 1), m_last));
+            matchEvents(std::min(EventId(event.value - 1), m_last));
         } else if (takeReport() && (!m_now || cluster().takeChange())) {
-            judgeStates();
+            matchStates();
         }
         m_now = event;
     }
 
-    void judgeEvents(EventId last)
+    void matchEvents(EventId last)
     {
-        while (m_filter->judged() < last.value) {
+        while (m_filter->processedCount() < last.value) {
             const bool fits = m_filter->next(&cluster());
-            const EventId id(m_filter->judged());
+            const EventId id(m_filter->processedCount());
             if (fits && id >= m_first) {
                 m_moments.push_back(id);
                 m_periods.push_back({id, id});
@@ -284,7 +284,7 @@ private:
         m_problem = m_filter->problem();
     }
 
-    void judgeStates()
+    void matchStates()
     {
         const auto answer = m_query.answer(cluster());
         if (!answer) {

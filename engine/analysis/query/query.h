@@ -147,7 +147,7 @@ public:
     void pass(EventId last, const Cluster* cluster = nullptr);
 
     /// How many events were evaluated or skipped so far.
-    [[nodiscard]] std::uint64_t judged() const { return m_judged; }
+    [[nodiscard]] std::uint64_t processedCount() const { return m_processed; }
 
     /// The first evaluation error, if there was one.
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem.first; }
@@ -163,7 +163,7 @@ private:
 
     Query m_query;
     trace::TracePtr m_trace;
-    std::uint64_t m_judged = 0;
+    std::uint64_t m_processed = 0;
     EvaluationProblem m_problem;
     trace::RecentAnswers m_recent;
     std::vector<const Expression*> m_sought; ///< for "preceded by": the right sides

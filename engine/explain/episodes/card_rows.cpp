@@ -519,7 +519,7 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
     const auto& row = m_rows[number];
     const auto condition = meaningOf(*row.card, "state");
     std::map<NodeId, Episode> found;
-    const auto judge = [&](const Value& value, NodeId subject) {
+    const auto checker = [&](const Value& value, NodeId subject) {
         if (value.exists() && Scope(m_cluster->about(), &value, node).holds(condition)) {
             found.emplace(subject, episodeOf(row, id, at, subject, &value));
         }
@@ -527,13 +527,13 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
     if (const auto each = meaningOf(*row.card, "each"); each.empty()) {
         auto terms = splitAt(condition, " and ");
         terms.insert(terms.end(), row.paths.begin(), row.paths.end());
-        judge(partOfState(fields, node, terms), node);
+        checker(partOfState(fields, node, terms), node);
     } else {
         const auto map = fields.field(node, each);
         const auto& pairs = render::elementsOf(map.exists() ? &map : nullptr);
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
             if (pairs[i].exists() && pairs[i].kind() == describe::ShapeKind::Node) {
-                judge(pairs[i + 1], pairs[i].asNode());
+                checker(pairs[i + 1], pairs[i].asNode());
             }
         }
     }

@@ -89,13 +89,13 @@ bool changesSetup(trace::Kind kind)
 } // namespace
 
 /// Goes through the run moment by moment. A moment is a step or an act, with its effects.
-class TaskJudge::Watch
+class TaskChecker::Watch
 {
 public:
     Watch(trace::TracePtr trace, EventId after, bool changedSettings)
         : m_trace(std::move(trace))
         , m_after(after)
-        , m_judged(after)
+        , m_checkedUpTo(after)
         , m_stepBegin(after)
         , m_changedSettings(changedSettings)
     {
@@ -128,14 +128,14 @@ public:
             say(keepsSettings->written());
             end(TaskStatus::State::Failed, m_after);
         } else if (m_changedSettings) {
-            judgeAct("set", m_after);
+            checkAct("set", m_after);
         }
         return {};
     }
 
     void advance(const trace::StateSource& states, EventId last, const Progress& work, Instant now)
     {
-        if (!isOpen() || last < m_judged) {
+        if (!isOpen() || last < m_checkedUpTo) {
             return;
         }
         if (!std::exchange(m_hasBegun, true)) {
@@ -143,14 +143,14 @@ public:
             begin();
         }
         std::vector<EventId> ends;
-        for (auto id = m_judged.value + 1; id <= last.value; ++id) {
+        for (auto id = m_checkedUpTo.value + 1; id <= last.value; ++id) {
             if (id == last.value || beginsMoment(*m_trace, EventId(id + 1))) {
                 ends.emplace_back(id);
             }
         }
         FollowedMembers members(m_setup);
         const auto see = [&](EventId end) {
-            judgeMoment(end, members);
+            checkMoment(end, members);
             return isOpen() && !work.cancelled();
         };
         if (isOpen() && !ends.empty() && readAhead(last)) {
@@ -175,7 +175,7 @@ private:
 
     void followSetup(const trace::StateSource& states, EventId end)
     {
-        for (auto id = m_judged.value + 1; id <= end.value; ++id) {
+        for (auto id = m_checkedUpTo.value + 1; id <= end.value; ++id) {
             if (changesSetup((*m_trace)[EventId(id)].kind)) {
                 m_setup = states.at(end);
                 return;
@@ -218,43 +218,43 @@ private:
         }
     }
 
-    void judgeMoment(EventId end, const analysis::query::Cluster& cluster)
+    void checkMoment(EventId end, const analysis::query::Cluster& cluster)
     {
         passTime(timeOf(end));
-        while (isOpen() && m_judged < end) {
-            ++m_judged.value;
-            judgeForbidden(m_judged == end, cluster);
+        while (isOpen() && m_checkedUpTo < end) {
+            ++m_checkedUpTo.value;
+            checkForbidden(m_checkedUpTo == end, cluster);
             if (isOpen()) {
-                judgeStep(m_judged == end, cluster);
+                checkStep(m_checkedUpTo == end, cluster);
             }
         }
         // A step that has just begun may hold already, and an idle cluster has no further moment.
         for (std::size_t step = 0;
              isOpen() && m_stepBegin == end && step < m_status.step && asksOnlyStates();) {
             step = m_status.step;
-            judgeStep(true, cluster);
+            checkStep(true, cluster);
         }
     }
 
-    void judgeForbidden(bool endsMoment, const analysis::query::Cluster& cluster)
+    void checkForbidden(bool endsMoment, const analysis::query::Cluster& cluster)
     {
         for (auto& each : m_forbidden) {
             if ((endsMoment || each.asksEvents() || !each.asksStates())
-                && each.holdsAt(m_judged, m_after, m_setup, cluster)) {
+                && each.holdsAt(m_checkedUpTo, m_after, m_setup, cluster)) {
                 say(each.written());
-                end(TaskStatus::State::Failed, m_judged);
+                end(TaskStatus::State::Failed, m_checkedUpTo);
                 return;
             }
         }
-        const auto& event = (*m_trace)[m_judged];
+        const auto& event = (*m_trace)[m_checkedUpTo];
         if (const auto* act = event.kind == trace::Kind::Act
                 ? node::payloadIf<node::Text>(event.payload.get())
                 : nullptr) {
-            judgeAct(act->text, m_judged);
+            checkAct(act->text, m_checkedUpTo);
         }
     }
 
-    void judgeAct(const std::string& line, EventId id)
+    void checkAct(const std::string& line, EventId id)
     {
         if (!m_verbs.empty()
             && std::ranges::count(m_verbs, faults::actions::splitVerb(line).word) == 0) {
@@ -271,14 +271,14 @@ private:
     }
 
     /// A missing state is named before a missing event: the event only counts in that state.
-    void judgeStep(bool endsMoment, const analysis::query::Cluster& cluster)
+    void checkStep(bool endsMoment, const analysis::query::Cluster& cluster)
     {
         if (!endsMoment && asksOnlyStates()) {
             return;
         }
         const TaskCondition* missing = nullptr;
         for (auto& each : m_steps[m_status.step].conditions) {
-            if (!each.holdsAt(m_judged, m_stepBegin, m_setup, cluster)
+            if (!each.holdsAt(m_checkedUpTo, m_stepBegin, m_setup, cluster)
                 && (missing == nullptr || (missing->asksEvents() && !each.asksEvents()))) {
                 missing = &each;
             }
@@ -288,7 +288,7 @@ private:
             m_status.holdsFor = {};
             say(missing->written());
         } else {
-            hold(m_judged);
+            hold(m_checkedUpTo);
         }
     }
 
@@ -312,12 +312,12 @@ private:
         }
         m_status.holdsSince.reset();
         m_status.holdsFor = {};
-        m_stepBegin = m_judged;
+        m_stepBegin = m_checkedUpTo;
         if (++m_status.step < m_steps.size()) {
             say(m_steps[m_status.step].conditions.front().written());
         } else {
             say({});
-            end(TaskStatus::State::Solved, m_judged);
+            end(TaskStatus::State::Solved, m_checkedUpTo);
         }
     }
 
@@ -337,7 +337,7 @@ private:
 
     trace::TracePtr m_trace;
     EventId m_after;
-    EventId m_judged;
+    EventId m_checkedUpTo;
     EventId m_stepBegin; ///< where the step before the current one was reached
     bool m_changedSettings;
     bool m_hasBegun = false;
@@ -349,33 +349,33 @@ private:
     TaskStatus m_status;
 };
 
-TaskJudge::TaskJudge(std::unique_ptr<Watch> watch)
+TaskChecker::TaskChecker(std::unique_ptr<Watch> watch)
     : m_watch(std::move(watch))
 {
 }
 
-TaskJudge::TaskJudge(TaskJudge&&) noexcept = default;
-TaskJudge& TaskJudge::operator=(TaskJudge&&) noexcept = default;
-TaskJudge::~TaskJudge() = default;
+TaskChecker::TaskChecker(TaskChecker&&) noexcept = default;
+TaskChecker& TaskChecker::operator=(TaskChecker&&) noexcept = default;
+TaskChecker::~TaskChecker() = default;
 
-Result<TaskJudge> TaskJudge::of(const scenario::parser::Task& task, trace::TracePtr trace,
+Result<TaskChecker> TaskChecker::of(const scenario::parser::Task& task, trace::TracePtr trace,
                                 EventId after, bool changedSettings)
 {
     auto watch = std::make_unique<Watch>(std::move(trace), after, changedSettings);
     if (const auto bound = watch->bind(task); !bound) {
         return bound.error();
     }
-    return TaskJudge(std::move(watch));
+    return TaskChecker(std::move(watch));
 }
 
-EventId TaskJudge::advance(const trace::StateSource& states, EventId last, const Progress& work,
+EventId TaskChecker::advance(const trace::StateSource& states, EventId last, const Progress& work,
                            Instant now)
 {
     m_watch->advance(states, last, work, now);
     return status().state == TaskStatus::State::Solved ? status().event : EventId{};
 }
 
-const TaskStatus& TaskJudge::status() const
+const TaskStatus& TaskChecker::status() const
 {
     return m_watch->status();
 }

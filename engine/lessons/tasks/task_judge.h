@@ -12,18 +12,18 @@
 namespace lightcone::lessons {
 
 /// Judges an attempt at a task while its run grows.
-class TaskJudge
+class TaskChecker
 {
 public:
     /// The attempt is what follows the event `after`. changedSettings: the run has another cluster
     /// line than the lesson, which counts as the act `set`. The error has the line of the task's
     /// part that cannot be read.
-    static Result<TaskJudge> of(const scenario::parser::Task&, trace::TracePtr, EventId after,
+    static Result<TaskChecker> of(const scenario::parser::Task&, trace::TracePtr, EventId after,
                                 bool changedSettings = false);
 
-    TaskJudge(TaskJudge&&) noexcept;
-    TaskJudge& operator=(TaskJudge&&) noexcept;
-    ~TaskJudge();
+    TaskChecker(TaskChecker&&) noexcept;
+    TaskChecker& operator=(TaskChecker&&) noexcept;
+    ~TaskChecker();
 
     /// Judges the events up to `last`, and the quiet time from there until `now`. Returns the event
     /// at which the task was solved; none if it is not. The cost grows with the new events, but
@@ -36,7 +36,7 @@ public:
 
 private:
     class Watch;
-    explicit TaskJudge(std::unique_ptr<Watch>);
+    explicit TaskChecker(std::unique_ptr<Watch>);
 
     std::unique_ptr<Watch> m_watch;
 };

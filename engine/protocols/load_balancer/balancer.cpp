@@ -139,7 +139,7 @@ void Balancer::settle(const Moment& moment, LoadBalancer::Jobs::const_iterator p
         explainFailure(outcome, job.backend, m_plan, out);
         penalise(moment, job, ticket, out);
     }
-    Health(m_node).judgeOutcome(moment, job, outcome, out);
+    Health(m_node).recordOutcome(moment, job, outcome, out);
 }
 
 /// A failure counts as an open request for as long as a timeout would take. Otherwise a backend

@@ -25,7 +25,7 @@ void Health::probe(const Moment& moment, Out& out)
     bool isAnyDown = false;
     for (const auto backend : m_plan.backends) {
         if (m_round != roundsBegin() && m_backends[backend].probe != m_round) {
-            judgeProbe(moment, backend, false, out);
+            recordProbeResult(moment, backend, false, out);
         }
         forgive(moment, backend);
         isAnyDown = isAnyDown || m_backends[backend].down;
@@ -49,10 +49,10 @@ void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& ans
     out.applies("notesProbe");
     upstream.probe = m_round;
     heed(moment, from, answer.report, out);
-    judgeProbe(moment, from, answer.passed, out);
+    recordProbeResult(moment, from, answer.passed, out);
 }
 
-void Health::judgeProbe(const Moment& moment, NodeId backend, bool passed, Out& out)
+void Health::recordProbeResult(const Moment& moment, NodeId backend, bool passed, Out& out)
 {
     auto& upstream = m_backends[backend];
     if (parameters().unhealthyAfter == 0) {
@@ -113,7 +113,7 @@ void Health::countServed(const Moment& moment, NodeId backend, const Report& rep
     }
 }
 
-void Health::judgeOutcome(const Moment& moment, const Errand& job, Outcome outcome, Out& out)
+void Health::recordOutcome(const Moment& moment, const Errand& job, Outcome outcome, Out& out)
 {
     const auto backend = job.backend;
     auto& upstream = m_backends[backend];

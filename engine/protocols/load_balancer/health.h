@@ -14,7 +14,7 @@ public:
     void onMessage(const Moment&, NodeId, const ProbeAnswer&, Out&);
     void heed(const Moment&, NodeId backend, const Report&, Out&);
     void countServed(const Moment&, NodeId backend, const Report&);
-    void judgeOutcome(const Moment&, const Errand&, Outcome, Out&);
+    void recordOutcome(const Moment&, const Errand&, Outcome, Out&);
     void measure(const Moment&, Upstream&, Outcome, Duration took);
     void readmit(const Moment&, NodeId backend, Out&);
     void changeStanding(const Moment&, NodeId backend, Out&);
@@ -27,7 +27,7 @@ public:
     [[nodiscard]] std::uint64_t roundsBegin() const { return (m_boot - 1) << 32; }
 
 private:
-    void judgeProbe(const Moment&, NodeId backend, bool passed, Out&);
+    void recordProbeResult(const Moment&, NodeId backend, bool passed, Out&);
     void considerEjection(const Moment&, const Errand& failed, Out&);
     void forgive(const Moment&, NodeId backend);
     void startSlowly(const Moment&, Upstream&) const;

@@ -118,7 +118,7 @@ public:
             }
             ++seen.picks;
             ++seen.picked[to];
-            verdict = judge(step, seen);
+            verdict = checkShares(step, seen);
         });
         auto choices = Choices::of(step.machine());
         if (step.restarted() || !(choices == seen.choices)
@@ -152,7 +152,7 @@ private:
         }
     }
 
-    static Verdict judge(const Step& step, Balancer& seen)
+    static Verdict checkShares(const Step& step, Balancer& seen)
     {
         const auto algorithm = step.machine().parameters().algorithm;
         const bool weighs =
@@ -211,7 +211,7 @@ public:
             if (seen.picked.size() > window) {
                 seen.picked.pop_front();
             }
-            verdict = judge(step, seen, to);
+            verdict = checkPicks(step, seen, to);
         });
         auto choices = Choices::of(step.machine());
         if (step.restarted() || !(choices == seen.choices) || !choices.steady) {
@@ -240,7 +240,7 @@ private:
             && parameters.strategy == Strategy::None;
     }
 
-    static Verdict judge(const Step& step, Balancer& seen, NodeId backend)
+    static Verdict checkPicks(const Step& step, Balancer& seen, NodeId backend)
     {
         const auto& weights = seen.choices.weights;
         const auto own = std::find_if(weights.begin(), weights.end(),
@@ -278,7 +278,7 @@ public:
         }
         Verdict verdict;
         step.forEachSent<Forward>(
-            [&](NodeId to, const Forward&) { verdict = judge(step, seen, to); });
+            [&](NodeId to, const Forward&) { verdict = checkRamp(step, seen, to); });
         for (const auto& [backend, upstream] : machine.backends()) {
             auto& known = seen[backend];
             const bool up = isUp(upstream.standing);
@@ -314,7 +314,7 @@ private:
         return whole <= 0 ? 1 : std::clamp(gone / whole, 0.0, 1.0);
     }
 
-    static Verdict judge(const Step& step, PerNode<Known>& seen, NodeId backend)
+    static Verdict checkRamp(const Step& step, PerNode<Known>& seen, NodeId backend)
     {
         const auto& machine = step.machine();
         const auto since = seen[backend].since;
@@ -379,7 +379,7 @@ public:
             const auto sent = seen.sent.extract({agent, relay.request, relay.attempt});
             const bool isOld = !sent.empty() && sent.mapped() != known.turn;
             if (!isOld || relay.outcome == Outcome::Served) {
-                verdict = judge(step, known, relay, after);
+                verdict = checkEjections(step, known, relay, after);
             }
         });
         for (const auto& [backend, upstream] : machine.backends()) {
@@ -439,7 +439,7 @@ private:
         }
     }
 
-    static Verdict judge(const Step& step, Known& known, const Relay& relay, std::uint32_t after)
+    static Verdict checkEjections(const Step& step, Known& known, const Relay& relay, std::uint32_t after)
     {
         const bool isBusy = relay.outcome == Outcome::Overloaded
             || (relay.outcome == Outcome::TimedOut && step.machine().isOnlyBusy(relay.backend));

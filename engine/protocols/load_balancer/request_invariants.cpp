@@ -46,7 +46,7 @@ public:
             if (!answered.insert(request).second) {
                 verdict = fmt::format("{} answers {} twice", step.name(), textOf(request));
             } else if (!known.open.contains(request)) {
-                verdict = judgeRepetition(step, known, request, done);
+                verdict = checkRepetition(step, known, request, done);
             } else {
                 known.ended[request] = done;
             }
@@ -90,7 +90,7 @@ private:
         return open;
     }
 
-    static Verdict judgeRepetition(const Step& step, const Agent& known, RequestId request,
+    static Verdict checkRepetition(const Step& step, const Agent& known, RequestId request,
                                    bool done)
     {
         const auto before = known.ended.find(request);
@@ -159,7 +159,7 @@ public:
     {
         const Step step(observation);
         if (step.isOf(Tier::Balancers)) {
-            return judgeBalancer(step);
+            return checkBalancer(step);
         }
         if (!step.isOf(Tier::Backends)) {
             return std::nullopt;
@@ -178,7 +178,7 @@ public:
     }
 
 private:
-    static Verdict judgeBalancer(const Step& step)
+    static Verdict checkBalancer(const Step& step)
     {
         const auto& machine = step.machine();
         PerNode<std::uint32_t> open;

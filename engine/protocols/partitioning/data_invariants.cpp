@@ -20,7 +20,7 @@ public:
     {
         const Step step(observation);
         Verdict verdict;
-        if (observation.event == std::exchange(m_judged, observation.event) || !step.there()) {
+        if (observation.event == std::exchange(m_lastChecked, observation.event) || !step.there()) {
             return verdict;
         }
         m_answers.observe(step, observation.event);
@@ -45,7 +45,7 @@ public:
 
 private:
     Answers m_answers;
-    EventId m_judged{}; ///< a step counts once
+    EventId m_lastChecked{}; ///< a step counts once
 };
 
 /// A scan returns each key once, with a value that it had at some moment since the scan began.
@@ -65,7 +65,7 @@ public:
         step.forEachReply<Found>([&](RequestId id, const Found& found) {
             const auto* asked = m_answers.find(id);
             if (asked != nullptr && asked->query && !verdict) {
-                verdict = judge(step, *asked, found);
+                verdict = checkScan(step, *asked, found);
             }
         });
         return verdict;
@@ -74,7 +74,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_answers); }
 
 private:
-    Verdict judge(const Step& step, const Answers::Asked& asked, const Found& found) const
+    Verdict checkScan(const Step& step, const Answers::Asked& asked, const Found& found) const
     {
         const auto cell =
             std::ranges::adjacent_find(found.cells, std::greater_equal<>(), &Cell::key);

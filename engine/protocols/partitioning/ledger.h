@@ -33,8 +33,8 @@ void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::stri
                   std::string text, std::string source)
 {
     node::InvariantCard card{std::move(name), std::move(text), std::move(source)};
-    using Judge = node::EachStepOnce<Checker>;
-    list.push_back(std::make_unique<node::HostedInvariant<Judge>>(std::move(card), Judge()));
+    using OncePerStep = node::EachStepOnce<Checker>;
+    list.push_back(std::make_unique<node::HostedInvariant<OncePerStep>>(std::move(card), OncePerStep()));
 }
 
 } // namespace lightcone::protocols::partitioning

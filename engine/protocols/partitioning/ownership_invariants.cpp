@@ -42,7 +42,7 @@ public:
         };
         const auto served = [&](NodeId, const Done& done) {
             if (!verdict) {
-                verdict = judge(step, done);
+                verdict = checkOwner(step, done);
             }
         };
         step.forEachWritten<FoundStore>([&](const FoundStore& write) {
@@ -86,7 +86,7 @@ private:
         NodeId handedTo{}; ///< none until it was handed over
     };
 
-    Verdict judge(const Step& step, const Done& done) const
+    Verdict checkOwner(const Step& step, const Done& done) const
     {
         const auto found = m_claims.find(done.shard);
         if (found == m_claims.end()) {

@@ -25,7 +25,7 @@ public:
             [&](const News::Item& item) {
                 const auto* known = m_known.at(item.slot);
                 if (!verdict && (known == nullptr || !*known)) {
-                    verdict = judge(step, item);
+                    verdict = checkLearned(step, item);
                 }
             },
             [&](const News::Item& item) {
@@ -41,7 +41,7 @@ public:
     void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_news, m_known); }
 
 private:
-    Verdict judge(const Step& step, const News::Item& item)
+    Verdict checkLearned(const Step& step, const News::Item& item)
     {
         if (!m_plan) {
             auto parameters = step.machine().parameters();

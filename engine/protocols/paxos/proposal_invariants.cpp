@@ -222,7 +222,7 @@ public:
             for (std::size_t i = 0; i < message.entries.size() && !verdict; ++i) {
                 const auto slot = message.first + i;
                 if (proposer.issued.insert(slot).second) {
-                    verdict = judge(step, proposer, slot, message.entries[i]);
+                    verdict = checkProposal(step, proposer, slot, message.entries[i]);
                 }
             }
             trim(proposer, machine.chosenIndex());
@@ -264,7 +264,7 @@ private:
         }
     }
 
-    static Verdict judge(const Step& step, Proposer& proposer, Slot slot, const Entry& issued)
+    static Verdict checkProposal(const Step& step, Proposer& proposer, Slot slot, const Entry& issued)
     {
         const Entry* highest = nullptr;
         NodeId holder{};

@@ -49,7 +49,7 @@ public:
                 && command->second.told.slot <= machine.lastApplied()) {
                 place.waiting.push_back({machine.lastApplied(), command->second.told});
             } else if (isAnsweredAlone(machine, request, result) && isWaitedFor(request)) {
-                verdict = verdict ? verdict : judge(step, request, result.value);
+                verdict = verdict ? verdict : checkRead(step, request, result.value);
                 place.waiting.push_back({machine.lastApplied(),
                                          {machine.readKey(), machine.lastApplied(), result.value}});
             }
@@ -163,7 +163,7 @@ private:
         }
     }
 
-    Verdict judge(const Step& step, RequestId request, const std::optional<std::string>& value)
+    Verdict checkRead(const Step& step, RequestId request, const std::optional<std::string>& value)
     {
         const auto& machine = step.machine();
         const auto found = m_told.find(machine.readKey());

@@ -602,7 +602,7 @@ public:
                 step, applied,
                 [&](Index index) {
                     if (!verdict) {
-                        verdict = judge(step, index);
+                        verdict = checkDurable(step, index);
                     }
                 },
                 [](RequestId, const kv::Result&) {});
@@ -614,7 +614,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_applied); }
 
 private:
-    static Verdict judge(const Step& step, Index index)
+    static Verdict checkDurable(const Step& step, Index index)
     {
         const auto& machine = step.machine();
         NodeSet holders;

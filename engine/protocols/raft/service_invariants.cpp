@@ -32,7 +32,7 @@ public:
              index <= machine.lastApplied() && !verdict; ++index) {
             const auto* entry = machine.entryAt(index);
             if (entry != nullptr && entry->request) {
-                verdict = judge(step, index, *entry);
+                verdict = checkExecution(step, index, *entry);
             }
         }
         applied = machine.lastApplied();
@@ -49,7 +49,7 @@ private:
         Index index = 0;
     };
 
-    node::Verdict judge(const node::Step<Raft>& step, Index index, const Entry& entry)
+    node::Verdict checkExecution(const node::Step<Raft>& step, Index index, const Entry& entry)
     {
         const auto& request = entry.request;
         auto& newest = m_newest[request.client];

@@ -140,7 +140,7 @@ bool Backup::take(const Moment& moment, NodeId from, const Ship& ship, Out& out)
     if (first <= end) {
         const auto fresh = ship.entries.slice(first - ship.after - 1, end + 1 - first);
         for (std::size_t i = 0; i < fresh.size(); ++i) {
-            Reader(m_node).judgePastReads(first + i, fresh[i], out);
+            Reader(m_node).countStaleReads(first + i, fresh[i], out);
         }
         if (out.isMarking() && !makes(Mistake::AcknowledgesOnReceipt)) {
             out.applies("storesWrites", end);

@@ -61,8 +61,8 @@ Index Committer::safeIndex() const
 
 void Committer::advance(const Moment& moment, Out& out)
 {
-    const bool judges = isMember(self()) && (isChain() ? back() == self() : front() == self());
-    if (judges && mayServe(moment) && m_confirmed) {
+    const bool checkers = isMember(self()) && (isChain() ? back() == self() : front() == self());
+    if (checkers && mayServe(moment) && m_confirmed) {
         auto safe = safeIndex();
         for (const auto node : awaitedJoiners(moment)) {
             safe = std::min(safe, m_followers.at(node).match);
@@ -85,7 +85,7 @@ void Committer::advance(const Moment& moment, Out& out)
         m_waitsFor.insert(successor());
         return;
     }
-    if (!judges) {
+    if (!checkers) {
         return;
     }
     const bool wantsMore = waitsForMembers();

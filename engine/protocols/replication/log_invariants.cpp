@@ -23,7 +23,7 @@ public:
         }
         step.forEachWritten<Append>([&](const Append& write) {
             for (std::size_t i = 0; i < write.entries.size() && !verdict; ++i) {
-                verdict = judge(step, write.first + i, write.entries[i]);
+                verdict = checkEntry(step, write.first + i, write.entries[i]);
             }
         });
         while (m_known.size() > maxKnown) {
@@ -56,7 +56,7 @@ private:
         });
     }
 
-    Verdict judge(const Step& step, Index index, const Entry& entry)
+    Verdict checkEntry(const Step& step, Index index, const Entry& entry)
     {
         const auto before = step.machine().epochAt(index - 1);
         const auto [place, isNew] =
@@ -96,16 +96,16 @@ public:
         }
         Verdict verdict;
         if (place + 1 != members.end()) {
-            verdict = judge(step, step.node(), *(place + 1));
+            verdict = checkPrefix(step, step.node(), *(place + 1));
         }
         if (!verdict && place != members.begin()) {
-            verdict = judge(step, *(place - 1), step.node());
+            verdict = checkPrefix(step, *(place - 1), step.node());
         }
         return verdict;
     }
 
 private:
-    static Verdict judge(const Step& step, NodeId before, NodeId after)
+    static Verdict checkPrefix(const Step& step, NodeId before, NodeId after)
     {
         const auto* first = step.machineOf(before);
         const auto* second = step.machineOf(after);
@@ -134,12 +134,12 @@ public:
             || step.parameters().acknowledge == Acknowledge::Sync) {
             return std::nullopt;
         }
-        auto verdict = judgeTakeover(step);
+        auto verdict = checkTakeover(step);
         step.forEachWritten<Discard>([&](const Discard& write) {
-            verdict = verdict ? verdict : judgeLoss(step, write.first, write.lost);
+            verdict = verdict ? verdict : checkLoss(step, write.first, write.lost);
         });
         step.forEachWritten<Rebuild>([&](const Rebuild& write) {
-            verdict = verdict ? verdict : judgeLoss(step, 1, write.lost);
+            verdict = verdict ? verdict : checkLoss(step, 1, write.lost);
         });
         for (const auto& write : m_acknowledgements.observe(step).settled) {
             m_acknowledged.insert(write.place);
@@ -154,7 +154,7 @@ public:
 
 private:
     /// A new primary must have everything that it had acknowledged to the old one.
-    Verdict judgeTakeover(const Step& step)
+    Verdict checkTakeover(const Step& step)
     {
         const auto& machine = step.machine();
         const auto view = machine.view();
@@ -175,7 +175,7 @@ private:
                            nameOf(step.node()), match, nameOf(before.front()));
     }
 
-    Verdict judgeLoss(const Step& step, Index first, const LostRanges& lost) const
+    Verdict checkLoss(const Step& step, Index first, const LostRanges& lost) const
     {
         const auto* primary = step.machineOf(m_newest.front());
         const auto* disk = step.diskOf(step.node());

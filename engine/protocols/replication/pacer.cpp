@@ -77,7 +77,7 @@ void Pacer::noteOverdue(NodeId peer, const Coordination& operation)
 }
 
 /// Only a late answer tells a full link from a peer that is down.
-void Pacer::judgeDelay(const Moment& moment, NodeId from, std::uint64_t operation,
+void Pacer::detectCongestion(const Moment& moment, NodeId from, std::uint64_t operation,
                        std::uint64_t bytes, Out& out)
 {
     const auto overdue = m_overdue.find(from);
@@ -150,9 +150,9 @@ bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out&
     const auto* stored = std::get_if<Stored>(&message);
     const auto* fetched = std::get_if<Fetched>(&message);
     if (stored != nullptr) {
-        judgeDelay(moment, from, stored->operation, 0, out);
+        detectCongestion(moment, from, stored->operation, 0, out);
     } else if (fetched != nullptr) {
-        judgeDelay(moment, from, fetched->operation, bytesOfKey({}, fetched->versions), out);
+        detectCongestion(moment, from, fetched->operation, bytesOfKey({}, fetched->versions), out);
     } else if (!std::holds_alternative<HandedOff>(message)) {
         return false;
     }

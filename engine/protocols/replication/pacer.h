@@ -52,7 +52,7 @@ public:
     void review(const Moment&, Out&);
 
 private:
-    void judgeDelay(const Moment&, NodeId from, std::uint64_t operation, std::uint64_t bytes, Out&);
+    void detectCongestion(const Moment&, NodeId from, std::uint64_t operation, std::uint64_t bytes, Out&);
     void count(const Moment&, PacedPeer&, const Message&) const;
     [[nodiscard]] bool sendNext(const Moment&, NodeId to, PacedPeer&, Out&);
     void probe(const Moment&, NodeId to, PacedPeer&, Out&) const;

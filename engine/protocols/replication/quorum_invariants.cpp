@@ -42,7 +42,7 @@ public:
                 m_said.push_back({begun->second.key,
                                   {*found->written, sequence == request.sequence ? at : 0, m_now}});
             } else if (!verdict) {
-                verdict = judge(step, request, begun->second, *found);
+                verdict = checkRead(step, request, begun->second, *found);
             }
         });
         forgetClosed(step, open);
@@ -117,7 +117,7 @@ private:
         });
     }
 
-    Verdict judge(const Step& step, RequestId request, const Begun& read, const Found& found)
+    Verdict checkRead(const Step& step, RequestId request, const Begun& read, const Found& found)
     {
         const bool byTime = step.parameters().versions == Versioning::LastWriterWins;
         for (const auto& write : m_writes[read.key]) {
@@ -193,7 +193,7 @@ public:
         });
         step.forEachWritten<Issue>([&](const Issue&) {
             step.forEachSent<StoreVersions>([&](NodeId to, const StoreVersions& store) {
-                verdict = verdict ? verdict : judgeNewVersion(step, to, store);
+                verdict = verdict ? verdict : checkNewVersion(step, to, store);
             });
         });
         return verdict;
@@ -202,7 +202,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_known, m_replacements); }
 
 private:
-    Verdict judgeNewVersion(const Step& step, NodeId to, const StoreVersions& store)
+    Verdict checkNewVersion(const Step& step, NodeId to, const StoreVersions& store)
     {
         const auto* replica = step.machineOf(to);
         if (replica == nullptr || store.versions.empty()) {

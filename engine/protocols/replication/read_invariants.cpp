@@ -37,10 +37,10 @@ public:
             }
             const auto began = m_began.find(read.client);
             if (began == m_began.end() || began->second.sequence < read.sequence) {
-                verdict = judge(step, *answered, isNew ? Newest{} : newestOf(answered->key));
+                verdict = checkRead(step, *answered, isNew ? Newest{} : newestOf(answered->key));
             } else if (began->second.sequence == read.sequence) {
                 began->second.answered = true;
-                verdict = judge(step, *answered, began->second.newest);
+                verdict = checkRead(step, *answered, began->second.newest);
             }
         }
         for (const auto& write : news.settled) {
@@ -93,7 +93,7 @@ private:
                                         isNew ? Newest{} : newestOf(read.key), false};
     }
 
-    static Verdict judge(const Step& step, const PendingRead& read, const Newest& newest)
+    static Verdict checkRead(const Step& step, const PendingRead& read, const Newest& newest)
     {
         const auto& machine = step.machine();
         const auto& needed = newest.place;

@@ -194,7 +194,7 @@ void Reader::onMessage(const Moment& moment, NodeId, const TailSays& says, Out& 
 }
 
 /// Counts reads that this node has answered without a write that had been accepted earlier.
-void Reader::judgePastReads(Index index, const Entry& entry, Out& out)
+void Reader::countStaleReads(Index index, const Entry& entry, Out& out)
 {
     const auto& key = keyOf(entry.command);
     for (auto read = m_pastReads.begin(); read != m_pastReads.end();) {

@@ -13,7 +13,7 @@ public:
     void read(const Moment&, RequestId, const std::string& key, const GetAfter* session, Out&);
     void onMessage(const Moment&, NodeId from, const AskTail&, Out&);
     void onMessage(const Moment&, NodeId from, const TailSays&, Out&);
-    void judgePastReads(Index index, const Entry& entry, Out&);
+    void countStaleReads(Index index, const Entry& entry, Out&);
 
 private:
     void answerRead(const Moment&, RequestId, const std::string& key, const GetAfter* session,

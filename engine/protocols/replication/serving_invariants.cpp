@@ -101,7 +101,7 @@ public:
         }
         // A step that is seen alone may be older than the acknowledgement.
         auto verdict =
-            all && !node::seesOnlyOneNode(observation) ? judgeDiscards(step) : std::nullopt;
+            all && !node::seesOnlyOneNode(observation) ? checkDiscards(step) : std::nullopt;
         const auto news = m_acknowledgements.observe(step);
         if (!all) {
             m_losses.observe(step, observation.event, news.said);
@@ -130,7 +130,7 @@ public:
 
 private:
     /// A member of the view that acknowledged a write, or of a later view, must keep the write.
-    [[nodiscard]] Verdict judgeDiscards(const Step& step) const
+    [[nodiscard]] Verdict checkDiscards(const Step& step) const
     {
         Verdict verdict;
         step.forEachWritten<Discard>([&](const Discard& write) {

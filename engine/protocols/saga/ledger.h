@@ -94,8 +94,8 @@ void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::stri
                   std::string text, std::string source)
 {
     node::InvariantCard card{std::move(name), std::move(text), std::move(source)};
-    using Judge = node::EachStepOnce<Checker>;
-    list.push_back(node::makeInvariant<Judge>(std::move(card)));
+    using OncePerStep = node::EachStepOnce<Checker>;
+    list.push_back(node::makeInvariant<OncePerStep>(std::move(card)));
 }
 
 } // namespace lightcone::protocols::saga

@@ -64,7 +64,7 @@ public:
         m_ledger.observe(step);
         m_ends.recover(step);
         m_ends.observe(step);
-        auto finding = step.restarted() ? judge(step) : std::nullopt;
+        auto finding = step.restarted() ? checkRemembered(step) : std::nullopt;
         notePosts(step);
         return finding;
     }
@@ -72,7 +72,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_ends, m_waiting); }
 
 private:
-    Finding judge(const Step& step) const
+    Finding checkRemembered(const Step& step) const
     {
         for (const auto& [saga, type] : m_ledger.begun()) {
             const bool ours = step.plan().originOf(saga) == step.node();
@@ -178,11 +178,11 @@ public:
             const auto* run = step.machine().run(end.saga);
             const auto* plan = run != nullptr ? step.plan().script.find(run->type) : nullptr;
             if (!finding && plan != nullptr) {
-                finding = judge(step, end, *plan);
+                finding = checkEnd(step, end, *plan);
             }
         });
         m_ends.observe(step);
-        finding = finding ? finding : judgeRequests(step);
+        finding = finding ? finding : checkRequests(step);
         step.forEachWritten<SagaEnds>([&](const SagaEnds& end) {
             std::erase_if(m_parked, [&](const auto& parked) { return parked.first == end.saga; });
         });
@@ -201,7 +201,7 @@ public:
 
 private:
     /// A late copy of the request of an undone saga must not begin another one.
-    Finding judgeRequests(const Step& step)
+    Finding checkRequests(const Step& step)
     {
         Finding finding;
         step.forEachWritten<SagaBegins>([&](const SagaBegins& begins) {
@@ -220,7 +220,7 @@ private:
         return finding;
     }
 
-    Finding judge(const Step& step, const SagaEnds& end, const SagaPlan& plan) const
+    Finding checkEnd(const Step& step, const SagaEnds& end, const SagaPlan& plan) const
     {
         for (std::size_t i = 0; i < plan.steps.size(); ++i) {
             const auto story = m_ledger.of(step, end.saga, plan, i);

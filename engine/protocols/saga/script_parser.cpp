@@ -270,7 +270,7 @@ private:
         plan.action = deed();
         clauses(plan);
         acceptSymbol(";");
-        judge(token, plan);
+        checkStepKind(token, plan);
         m_plan.steps.push_back(std::move(plan));
     }
 
@@ -368,7 +368,7 @@ private:
     }
 
     /// Checks which kind of step is allowed here, and whether it can be undone.
-    void judge(const Token& token, const StepPlan& plan)
+    void checkStepKind(const Token& token, const StepPlan& plan)
     {
         const auto named = "step " + shown(token);
         const bool past =

@@ -8,7 +8,7 @@ namespace lightcone::protocols::saga {
 namespace {
 
 template <class Judge>
-concept JudgesOneService = Judge::isOfOneService;
+concept ChecksOneService = Judge::isOfOneService;
 
 /// Calls a judge for each local transaction that has an effect.
 template <class Judge>
@@ -27,13 +27,13 @@ public:
         for (const auto& [fact, commit] : m_ledger.observe(step)) {
             const auto* plan = step.plan().script.find(fact.type);
             if (!finding && plan != nullptr && fact.effect != Effect::None) {
-                finding = Judge::judge(step, m_ledger, fact, *commit, *plan);
+                finding = Judge::checkEffect(step, m_ledger, fact, *commit, *plan);
             }
         }
         return finding;
     }
 
-    void afterGap() requires JudgesOneService<Judge> { m_ledger.afterGap(); }
+    void afterGap() requires ChecksOneService<Judge> { m_ledger.afterGap(); }
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger); }
 
 private:
@@ -49,7 +49,7 @@ struct StepsInOrder
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding judge(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
                          const SagaPlan& plan)
     {
         for (std::size_t i = 0; i < fact.step && fact.effect == Effect::Action; ++i) {
@@ -71,7 +71,7 @@ struct CompensationsInReverse
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding judge(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
                          const SagaPlan& plan)
     {
         for (std::size_t i = fact.step + 1; i < plan.steps.size() && undoes(fact); ++i) {
@@ -90,7 +90,7 @@ struct OnlyWhatRan
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding judge(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
                          const SagaPlan& plan)
     {
         if (undoes(fact) && ledger.of(step, fact.saga, plan, fact.step).actions == 0) {
@@ -106,7 +106,7 @@ struct ExactlyOnce
     static constexpr bool needsWholeRun = false;
     static constexpr bool isOfOneService = true;
 
-    static Finding judge(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
                          const SagaPlan& plan)
     {
         const auto story = ledger.of(step, fact.saga, plan, fact.step);
@@ -122,7 +122,7 @@ struct NoReturnAfterThePivot
 {
     static constexpr bool needsWholeRun = false;
 
-    static Finding judge(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
+    static Finding checkEffect(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
                          const SagaPlan& plan)
     {
         for (std::size_t i = 0; i < plan.steps.size() && undoes(fact); ++i) {
@@ -141,7 +141,7 @@ struct LockedNumbersAreLeftAlone
 {
     static constexpr bool needsWholeRun = false;
 
-    static Finding judge(const Step& step, const Ledger&, const Fact& fact, const Commit& commit,
+    static Finding checkEffect(const Step& step, const Ledger&, const Fact& fact, const Commit& commit,
                          const SagaPlan& plan)
     {
         if (!step.machine().parameters().semanticLock || fact.effect != Effect::Action) {

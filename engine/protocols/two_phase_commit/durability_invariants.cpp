@@ -205,7 +205,7 @@ public:
             if (isAlone) {
                 afterGap();
             }
-            verdict = judgeRestart(step);
+            verdict = checkRestart(step);
         }
         step.forEachWritten<PrepareRecord>([&](const PrepareRecord& record) {
             m_all[record.transaction].writers.insert(step.node());
@@ -277,7 +277,7 @@ private:
             || (below != disk.below.end() && id < below->second);
     }
 
-    Verdict judgeRestart(const Step& step)
+    Verdict checkRestart(const Step& step)
     {
         for (auto& [id, known] : m_all) {
             if (step.machine().placement().coordinatorOf(id) == step.node()) {

@@ -74,7 +74,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
     if (termination != m_terminations.end() && termination->second.preCommits) {
         out.applies("countsPreCommitted", id);
         termination->second.reports[from] = Standing::Committable;
-        judgeReports(moment, id, false, out);
+        applyTerminationRules(moment, id, false, out);
     } else {
         out.ignoresBecause("it no longer waits for this answer");
     }
@@ -136,7 +136,7 @@ void TwoPhaseCommit::terminate(const Moment& moment, TransactionId id, Out& out)
         out.send(coordinator, AskState{id, termination.round, branch.recovered});
     }
     out.arm(Timer::Reports, parameters().voteTimeout, id);
-    judgeReports(moment, id, false, out);
+    applyTerminationRules(moment, id, false, out);
 }
 
 void TwoPhaseCommit::markTermination(TransactionId id, const Branch& branch, Out& out) const
@@ -191,12 +191,12 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const StateRep
     out.applies("countsReport");
     termination->second.reports[from] = message.standing;
     out.hears(subjectOf(message.transaction), from);
-    judgeReports(moment, message.transaction, false, out);
+    applyTerminationRules(moment, message.transaction, false, out);
 }
 
 /// The termination rules of Bernstein et al., §7.5. TR1 and TR2 (a process has decided) need no
 /// code here, because such a process answers with its decision.
-void TwoPhaseCommit::judgeReports(const Moment& moment, TransactionId id, bool waitedLongEnough,
+void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId id, bool waitedLongEnough,
                                   Out& out)
 {
     const auto place = m_terminations.find(id);
@@ -253,7 +253,7 @@ void TwoPhaseCommit::judgeReports(const Moment& moment, TransactionId id, bool w
         }
     }
     out.arm(Timer::Reports, parameters().voteTimeout, id);
-    judgeReports(moment, id, false, out);
+    applyTerminationRules(moment, id, false, out);
 }
 
 /// Decides like a coordinator.

@@ -136,7 +136,7 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
         inquire(moment, about, out);
         break;
     case Timer::Reports:
-        judgeReports(moment, about, true, out);
+        applyTerminationRules(moment, about, true, out);
         break;
     }
     summarise();

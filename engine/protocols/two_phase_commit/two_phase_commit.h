@@ -148,7 +148,7 @@ private:
     void onMessage(const Moment&, NodeId, const StateReport&, Out&);
     void terminate(const Moment&, TransactionId, Out&);
     void markTermination(TransactionId, const Branch&, Out&) const;
-    void judgeReports(const Moment&, TransactionId, bool waitedLongEnough, Out&);
+    void applyTerminationRules(const Moment&, TransactionId, bool waitedLongEnough, Out&);
     void settle(const Moment&, TransactionId, Outcome, Out&);
     void hearFromParticipant(const Moment&, TransactionId, Outcome, Out&);
     [[nodiscard]] Duration patienceOf(const Branch&) const;

@@ -312,14 +312,14 @@ trace::About aboutOf(const Settings& settings)
     card.family = "Your own nodes";
     card.summary = fmt::format("Maelstrom's workload {}: {}.", settings.workload->name,
                                settings.workload->text);
-    card.invariants = settings.workload->judge(settings.terms)->rules();
-    card.invariants.push_back(WorkloadJudge::formCard());
+    card.invariants = settings.workload->makeChecker(settings.terms)->rules();
+    card.invariants.push_back(WorkloadChecker::formCard());
     card.invariants.push_back(
-        {std::string(WorkloadJudge::answerRule),
+        {std::string(WorkloadChecker::answerRule),
          "At least one request of each type succeeds, and all nodes eventually respond.",
          {}});
     if (settings.load.availability) {
-        card.invariants.push_back({std::string(WorkloadJudge::availabilityRule),
+        card.invariants.push_back({std::string(WorkloadChecker::availabilityRule),
                                    "At least the required fraction of all operations succeeds.",
                                    {}});
     }

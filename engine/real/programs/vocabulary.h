@@ -27,7 +27,7 @@ using analysis::checkers::parseExactly;
 using analysis::checkers::quoteLine;
 using analysis::checkers::Remark;
 using analysis::checkers::Verdict;
-using analysis::checkers::WorkloadJudge;
+using analysis::checkers::WorkloadChecker;
 using analysis::checkers::WorkloadOperation;
 using analysis::checkers::WorkloadResult;
 using analysis::checkers::WorkloadSettings;

@@ -245,7 +245,7 @@ std::string Copies::finalValueOf(const LogRow& log, const std::string& key) cons
 std::vector<HeldValue> Copies::valuesOf(const LogRow& log, const std::string& key) const
 {
     if (hasVersions()) {
-        return judgeVersions(log, key);
+        return classifyVersions(log, key);
     }
     const auto* stored = replicaValueAt(storeOf(log), key);
     const auto index = lastWriteOf(log, key);
@@ -316,7 +316,7 @@ bool Copies::replaces(const Value& newer, const Value& older) const
         || std::ranges::find(others, *dot) != others.end();
 }
 
-std::vector<HeldValue> Copies::judgeVersions(const LogRow& log, const std::string& key) const
+std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::string& key) const
 {
     const auto own = versionsOf(log, key);
     std::vector<Version> all;

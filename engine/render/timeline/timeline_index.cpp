@@ -246,11 +246,11 @@ bool isNotableMessage(const TimelineIndex& index, EventId id)
 const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t stretch) const
 {
     m_notables.resize(m_instants.size());
-    auto& [judged, found] = m_notables[stretch];
+    auto& [checked, found] = m_notables[stretch];
     const auto begin = stretch * stretchSize + 1;
     const auto& changes = trace().lanes();
-    for (; judged < stretchSize && begin + judged <= m_size; ++judged) {
-        const EventId id(begin + judged);
+    for (; checked < stretchSize && begin + checked <= m_size; ++checked) {
+        const EventId id(begin + checked);
         const auto& event = trace()[id];
         bool notable = event.kind == Kind::Start || event.kind == Kind::Request
             || event.kind == Kind::Reply || event.kind == Kind::Note

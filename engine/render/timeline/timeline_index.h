@@ -132,7 +132,7 @@ private:
 
     struct NotableEvents
     {
-        std::uint64_t judged = 0; ///< how many events of the stretch
+        std::uint64_t checkedCount = 0; ///< how many events of the stretch
         std::vector<std::uint32_t> events{};
     };
     mutable std::vector<NotableEvents> m_notables; ///< by stretch

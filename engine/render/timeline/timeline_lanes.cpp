@@ -444,10 +444,10 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
     const auto& request = frame.trace[bar.request];
     const bool open = !bar.reply;
     const auto& known = frame.options.linearization;
-    const bool judged = (!open || !frame.options.lesson)
+    const bool checked = (!open || !frame.options.lesson)
         && (frame.staging.shows("violations") || frame.staging.shows("order"));
     const bool impossible =
-        judged && known && known->impossibleIn(bar.request, bar.lastRequest) != nullptr;
+        checked && known && known->impossibleIn(bar.request, bar.lastRequest) != nullptr;
     const auto color = barColor(frame, bar, impossible);
     const double from = std::max(bar.from, scale.gutter);
     const double to = std::min(std::max(bar.to, from + 3), scale.width);

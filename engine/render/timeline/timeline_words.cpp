@@ -21,7 +21,7 @@ SignLook signLookOf(const trace::Event& event)
     case Kind::Crash:
         return {Mark::Crash, ColorRole::Bad, 8};
     case Kind::Expect:
-        if (event.detail == trace::notJudged) {
+        if (event.detail == trace::notCheckedDetail) {
             return {Mark::Ask, ColorRole::Muted, 3};
         }
         return event.detail != 0 ? SignLook{Mark::Held, ColorRole::Good, 3}

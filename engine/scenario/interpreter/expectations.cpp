@@ -44,9 +44,9 @@ void Script::startExpectation(std::size_t line, const parser::Expect& expect, Po
     pass(LineState::Is::Waiting, port);
     const auto last = port.last();
     if (expect.when == When::NoWriteLost) {
-        conclude(line, port.judgeWrites(), port);
+        conclude(line, port.checkLostWrites(), port);
     } else if (expect.when == When::NoWriteErased) {
-        conclude(line, port.judgeErasures(), port);
+        conclude(line, port.checkErasedWrites(), port);
     } else if (expect.when == When::Broken) {
         if (!m_options.realTime) {
             conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);
@@ -69,7 +69,7 @@ void Script::startExpectation(std::size_t line, const parser::Expect& expect, Po
     }
 }
 
-void Script::judgeWatches(Port& port)
+void Script::checkWatches(Port& port)
 {
     for (std::size_t i = 0; i < m_watches.size();) {
         const auto line = m_watches[i].line;
@@ -103,7 +103,7 @@ void Script::passDeadline(std::size_t line, Port& port)
     if (const auto* until = statementOf<parser::Until>(m_lines[line]);
         until != nullptr && until->mayMiss) {
         m_queries.erase(line);
-        pass(LineState::Is::NotJudged, port);
+        pass(LineState::Is::NotChecked, port);
         return;
     }
     auto reason = whyNotYet(line, "was not true in time", port);
@@ -123,7 +123,7 @@ void Script::passDeadline(std::size_t line, Port& port)
 /// Records an expectation that has not failed. It has held only if something was examined.
 void Script::concludeUnbroken(std::size_t line, std::uint64_t examined, Port& port)
 {
-    const std::uint8_t detail = examined > 0 ? 1 : trace::notJudged;
+    const std::uint8_t detail = examined > 0 ? 1 : trace::notCheckedDetail;
     m_states[line] = {LineState::Is::Held,
                       port.record(trace::Kind::Expect, m_lines[line].text, detail, {})};
     m_states[line].examined = examined;
@@ -140,7 +140,7 @@ void Script::conclude(std::size_t line, bool held, const Reason& reason, Port& p
     }
     auto verdict = reason.problem.empty()
         ? Verdict::broken(fmt::format("'{}' {}{}", planned.text, reason.what, port.when()))
-        : Verdict::notJudged(
+        : Verdict::notChecked(
             fmt::format("'{}' cannot be judged{}: {}", planned.text, port.when(), reason.problem));
     verdict.values = reason.problem.empty() ? reason.values : "";
     // A simulation finds the reason again when it is repeated.
@@ -158,7 +158,7 @@ void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
         conclude(line, false, {"does not hold (" + verdict.text + ")"}, port);
         return;
     }
-    if (verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous()) {
+    if (verdict.standing() == analysis::checkers::Standing::NotChecked && !verdict.isVacuous()) {
         conclude(line, false, {.problem = verdict.text}, port);
         return;
     }
@@ -207,7 +207,7 @@ void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& po
     auto& state = m_states[line];
     state.is = decided ? LineState::Is::Held : LineState::Is::Failed;
     state.decidedAt = decided ? by : EventId{};
-    state.judgedAt = event;
+    state.verdictAt = event;
     if (decided) {
         state.examined = 1;
         m_stop = {event, line};
@@ -217,7 +217,7 @@ void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& po
                             question.when->text,
                             problem.empty() ? why + port.when() : "cannot be judged: " + problem);
     auto verdict = problem.empty() ? Verdict::broken(std::move(text), event)
-                                   : Verdict::notJudged(std::move(text), event);
+                                   : Verdict::notChecked(std::move(text), event);
     verdict.values = values;
     fail(m_lines[line], std::move(verdict));
 }
@@ -245,7 +245,7 @@ void Script::failQuestions(Port& port)
 
 void Script::finish(Port& port)
 {
-    judgeWatches(port);
+    checkWatches(port);
     failQuestions(port);
     for (const auto& [line, deadline] : std::exchange(m_watches, {})) {
         if (!deadline) {
@@ -299,7 +299,7 @@ std::vector<LineReport> Script::report(bool over) const
             line.verdict = state.is == Is::Held ? Verdict::holds(state.examined)
                 : watches                       ? Verdict::holds(query->second.examined())
                           : Verdict::holds(0, "the run stopped before the expectation was decided");
-            line.is = line.verdict.isVacuous() ? Is::NotJudged : Is::Held;
+            line.is = line.verdict.isVacuous() ? Is::NotChecked : Is::Held;
         }
     }
     return all;

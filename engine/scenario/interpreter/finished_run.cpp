@@ -88,7 +88,7 @@ std::string_view unloggedFault(const analysis::query::Query& query,
 
 } // namespace
 
-Result<LineReport> judgeFinishedRun(parser::Expect expect, const analysis::query::Past& past)
+Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query::Past& past)
 {
     using When = parser::Expect::When;
     const auto& trace = *past.trace;
@@ -133,7 +133,7 @@ Result<LineReport> judgeFinishedRun(parser::Expect expect, const analysis::query
     const bool claimsAbsence = report.is == LineReport::Is::Held
         && (expect.when == When::Always || expect.when == When::Never);
     if (const auto fault = claimsAbsence ? unloggedFault(*query, past) : ""; !fault.empty()) {
-        report.is = LineReport::Is::NotJudged;
+        report.is = LineReport::Is::NotChecked;
         report.verdict = analysis::checkers::Verdict::holds(
             0, fmt::format("the files mention no {}, but a log need not mention one", fault));
     }

@@ -38,7 +38,7 @@ LineQuery::LineQuery(const LineQuery& other)
     : m_line(other.m_line)
     , m_read(m_line->query ? other.m_read : std::nullopt)
     , m_filter(m_line->query && m_line->query->asksPastStates() ? other.m_filter : std::nullopt)
-    , m_judged(other.m_judged)
+    , m_lastChecked(other.m_lastChecked)
     , m_examined(other.m_examined)
     , m_problem(other.m_problem)
 {
@@ -98,24 +98,24 @@ QueryResult LineQuery::ask(Port& port, std::optional<bool> explained)
         return {*holds, *holds, {}, {}, *holds == explained ? query->explain(nodes) : ""};
     }
     const auto last = port.last();
-    if (m_judged >= last) {
+    if (m_lastChecked >= last) {
         return {};
     }
     auto& events = filter(*query, port);
     const auto* nodes = query->asksCluster() ? &port.nodes() : nullptr;
-    events.pass(m_judged, nodes);
+    events.pass(m_lastChecked, nodes);
     QueryResult truth;
-    while (events.judged() < last.value) {
+    while (events.processedCount() < last.value) {
         const bool holds = events.next(nodes);
         ++m_examined;
-        truth.first = holds && !truth.any ? EventId(events.judged()) : truth.first;
+        truth.first = holds && !truth.any ? EventId(events.processedCount()) : truth.first;
         truth.any = truth.any || holds;
         truth.all = truth.all && holds;
         if (holds == explained && truth.values.empty()) {
-            truth.values = fmt::format("at event #{} {}", events.judged(), events.explain(nodes));
+            truth.values = fmt::format("at event #{} {}", events.processedCount(), events.explain(nodes));
         }
     }
-    m_judged = last;
+    m_lastChecked = last;
     if (events.problem()) {
         truth.problem = m_problem = events.problem()->message;
     }

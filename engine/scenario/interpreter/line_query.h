@@ -37,7 +37,7 @@ public:
     void rebind(const parser::PlannedLine& line) { m_line = &line; }
 
     /// Only events after that one can fit.
-    void begin(EventId after) { m_judged = after; }
+    void begin(EventId after) { m_lastChecked = after; }
 
     /// Evaluates it for the nodes, or for the events since the last call. The first answer that
     /// equals `explained` comes with its values.
@@ -64,7 +64,7 @@ private:
     trace::TracePtr m_readFor; ///< the trace whose description m_read was read with
     std::optional<analysis::query::Query> m_read;
     std::optional<analysis::query::EventFilter> m_filter;
-    EventId m_judged{};
+    EventId m_lastChecked{};
     std::uint64_t m_examined = 0;
     std::string m_problem;
 };

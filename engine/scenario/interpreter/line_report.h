@@ -12,7 +12,7 @@ namespace lightcone::scenario::interpreter {
 /// What has become of a line.
 struct LineReport
 {
-    enum class Is : std::uint8_t { Ahead, Waiting, Done, Held, Failed, NotJudged };
+    enum class Is : std::uint8_t { Ahead, Waiting, Done, Held, Failed, NotChecked };
     std::size_t line = 0; ///< in the scenario's text
     std::string text{};
     bool expects = false;

@@ -79,21 +79,21 @@ public:
     virtual bool isBroken(const parser::PlannedLine&) { return false; }
 
     /// Whether the operations up to an event are linearizable. Nothing while they are being judged.
-    virtual std::optional<analysis::checkers::Verdict> judgeHistory(EventId)
+    virtual std::optional<analysis::checkers::Verdict> checkLinearizability(EventId)
     {
-        return analysis::checkers::Verdict::notJudged("this run has no history of keys and values");
+        return analysis::checkers::Verdict::notChecked("this run has no history of keys and values");
     }
 
     /// Whether every acknowledged write is still there.
-    virtual analysis::checkers::Verdict judgeWrites()
+    virtual analysis::checkers::Verdict checkLostWrites()
     {
-        return analysis::checkers::Verdict::notJudged("nothing watches the writes of this run");
+        return analysis::checkers::Verdict::notChecked("nothing watches the writes of this run");
     }
 
     /// Whether the nodes have kept each acknowledged write that restored disks have left them.
-    virtual analysis::checkers::Verdict judgeErasures()
+    virtual analysis::checkers::Verdict checkErasedWrites()
     {
-        return analysis::checkers::Verdict::notJudged("only a simulation saves and restores disks");
+        return analysis::checkers::Verdict::notChecked("only a simulation saves and restores disks");
     }
 };
 

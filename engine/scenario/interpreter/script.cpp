@@ -150,7 +150,7 @@ bool Script::isDone() const
 
 void Script::observe(Port& port)
 {
-    judgeWatches(port);
+    checkWatches(port);
     settle(port);
     // These states are no longer available when those lines run.
     for (const auto line : m_askPastStates) {
@@ -244,16 +244,16 @@ bool Script::performLine(Port& port)
     const auto before = port.last();
     const auto wanted = wantedAt();
     const auto earliest = m_earliest;
-    const auto began = m_judging ? m_began : port.now();
+    const auto began = m_awaitedHistoryEnd ? m_began : port.now();
     const auto* expect = statementOf<parser::Expect>(line);
     if (expect != nullptr && expect->when == parser::Expect::When::Linearizable) {
         m_began = began;
-        m_judging = m_judging.value_or(before);
-        const auto verdict = port.judgeHistory(*m_judging);
+        m_awaitedHistoryEnd = m_awaitedHistoryEnd.value_or(before);
+        const auto verdict = port.checkLinearizability(*m_awaitedHistoryEnd);
         if (!verdict) {
             return false;
         }
-        m_judging.reset();
+        m_awaitedHistoryEnd.reset();
         pass(LineState::Is::Waiting, port);
         conclude(index, *verdict, port);
     } else if (expect != nullptr) {
@@ -311,7 +311,7 @@ void Script::serve(Port& port)
 
 Instant Script::due(Instant now) const
 {
-    const bool begins = isReady(now) && m_states[m_next].is == LineState::Is::Ahead && !m_judging;
+    const bool begins = isReady(now) && m_states[m_next].is == LineState::Is::Ahead && !m_awaitedHistoryEnd;
     const auto first = deadline(now);
     const auto* repair = nextRepair(m_watches, m_lines);
     return begins || (repair != nullptr && repair->deadline <= now)

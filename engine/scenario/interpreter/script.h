@@ -22,7 +22,7 @@ struct LineState
     Is is = Is::Ahead;
     EventId at{};
     EventId decidedAt{}; ///< for a question: the event that decided it
-    EventId judgedAt{}; ///< for a question: the Expect event that says so
+    EventId verdictAt{}; ///< for a question: the Expect event that says so
     std::shared_ptr<const pacing::Focus> about{}; ///< for a text that says what it is about
     std::uint64_t examined = 0; ///< events, states or operations, when it has held
 };
@@ -181,7 +181,7 @@ private:
     QueryResult ask(std::size_t line, Port&, std::optional<bool> explained = {});
     Reason whyNotYet(std::size_t line, std::string what, Port&);
     void startExpectation(std::size_t line, const parser::Expect&, Port&);
-    void judgeWatches(Port&);
+    void checkWatches(Port&);
     void concludeUnbroken(std::size_t line, std::uint64_t examined, Port&);
     void conclude(std::size_t line, bool held, const Reason&, Port&);
     void conclude(std::size_t line, const analysis::checkers::Verdict&, Port&);
@@ -201,7 +201,7 @@ private:
     Instant m_arrived{}; ///< when the previous line was done
     Instant m_earliest{}; ///< the earliest time for that, by the times of the lines alone
     Instant m_began{}; ///< when the current line began to wait
-    std::optional<EventId> m_judging; ///< the end of the history whose verdict is awaited
+    std::optional<EventId> m_awaitedHistoryEnd; ///< the end of the history whose verdict is awaited
     std::vector<Watch> m_watches;
     std::map<std::size_t, LineQuery> m_queries; ///< of the lines that are open, or that look back
     std::vector<std::size_t> m_askPastStates; ///< the lines that ask what was "preceded by" a state

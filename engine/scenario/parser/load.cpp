@@ -55,7 +55,7 @@ public:
         for (const auto& setting : settings) {
             read(setting);
         }
-        judge();
+        checkConsistency();
         if (m_model.workload.mix.empty()) {
             auto mix = plainMix(context.protocol, context.names);
             if (!mix) {
@@ -193,7 +193,7 @@ private:
     }
 
     /// Rejects settings that contradict each other.
-    void judge() const
+    void checkConsistency() const
     {
         if (m_model.open && m_model.unbounded) {
             throw failAt(placeOf("rate"),

@@ -293,9 +293,9 @@ std::vector<Gauge> BoundGauge::read(const GaugeMoment& moment)
     if (m_events && !m_filter) {
         m_filter.emplace(*m_events, moment.trace);
     }
-    while (m_filter && m_filter->judged() < moment.event.value) {
+    while (m_filter && m_filter->processedCount() < moment.event.value) {
         if (m_filter->next()) {
-            m_matches.emplace_back(m_filter->judged());
+            m_matches.emplace_back(m_filter->processedCount());
         }
     }
     std::vector<Gauge> gauges;

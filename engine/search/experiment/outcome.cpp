@@ -52,10 +52,10 @@ void summarise(CaseOutcome& own, const Experiment& experiment, const Samples& sa
     own.worst = experiment.measure.moreIsBetter ? own.ranked.front() : own.ranked.back();
 }
 
-class Judge
+class CaseComparer
 {
 public:
-    Judge(const Experiment& experiment, const Samples& samples, Outcome& outcome)
+    CaseComparer(const Experiment& experiment, const Samples& samples, Outcome& outcome)
         : m_experiment(experiment)
         , m_samples(samples)
         , m_outcome(outcome)
@@ -167,7 +167,7 @@ bool meets(const Experiment& experiment, const Samples& samples, const CaseOutco
     return expected.relation.find(found) != std::string::npos;
 }
 
-Outcome outcomeOf(const Experiment& experiment, const Samples& samples, Judging judging)
+Outcome outcomeOf(const Experiment& experiment, const Samples& samples, CompareCases cases)
 {
     Outcome outcome{std::vector<CaseOutcome>(experiment.cases.size())};
     for (std::size_t run = 0; run < samples.size(); ++run) {
@@ -187,13 +187,13 @@ Outcome outcomeOf(const Experiment& experiment, const Samples& samples, Judging 
     const auto running = static_cast<std::size_t>(std::ranges::count_if(
         experiment.cases, [](const Case& each) { return each.plan != nullptr; }));
     outcome.wanted = running * experiment.design.seeds;
-    if (judging == Judging::Now) {
-        outcome.isJudged = true;
+    if (cases == CompareCases::Now) {
+        outcome.hasVerdict = true;
         outcome.pairs = running * (running - 1) / 2;
-        Judge judge(experiment, samples, outcome);
-        judge.findBest();
+        CaseComparer comparer(experiment, samples, outcome);
+        comparer.findBest();
         for (const auto& each : experiment.design.expectations) {
-            outcome.held.push_back(judge.holds(each));
+            outcome.held.push_back(comparer.holds(each));
         }
     }
     return outcome;

@@ -43,7 +43,7 @@ struct Outcome
     std::optional<std::size_t> worst{}; ///< a run: the first broken one, or else by its figure
 
     // Only if it is judged:
-    bool isJudged = false;
+    bool hasVerdict = false;
     std::size_t pairs = 0; ///< of cases; they share the risk
     std::optional<std::size_t> best{}; ///< the case with which the others are compared
     bool hasWinner = false; ///< it is better than at least one
@@ -57,9 +57,9 @@ double figureFor(const Samples&, const CaseOutcome&, const Expectation&);
 bool meets(const Experiment&, const Samples&, const CaseOutcome&, const Expectation&);
 
 /// Judging compares all pairs of cases, so it waits until the runs end or are stopped.
-enum class Judging : bool { NotYet, Now };
+enum class CompareCases : bool { NotYet, Now };
 
-Outcome outcomeOf(const Experiment&, const Samples&, Judging);
+Outcome outcomeOf(const Experiment&, const Samples&, CompareCases);
 
 /// An experiment with its runs so far.
 struct Study

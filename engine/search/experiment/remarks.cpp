@@ -75,7 +75,7 @@ private:
 
     void addRunsApart(std::vector<std::string>& remarks) const
     {
-        if (m_outcome.isJudged && m_outcome.done < m_outcome.wanted) {
+        if (m_outcome.hasVerdict && m_outcome.done < m_outcome.wanted) {
             remarks.push_back(m_say("Stopped after {a} of {b} runs.",
                                     {grouped(m_outcome.done), grouped(m_outcome.wanted)}));
         }

@@ -492,7 +492,7 @@ private:
         sampleUpTo(firstFreshSeed + m_result.freshSeeds, m_share + 0.1);
         keepGaining(firstFreshSeed);
         rejectDrawbacks();
-        const auto judge = [&](RemedyTrial& trial) {
+        const auto checker = [&](RemedyTrial& trial) {
             const auto test = signTest(gainsOf(trial, firstFreshSeed), chance);
             trial.remedy.wins = test.wins;
             trial.remedy.losses = test.losses;
@@ -505,8 +505,8 @@ private:
             }
             trial.remedy.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);
         };
-        judge(m_baseline);
-        std::ranges::for_each(m_trials, judge);
+        checker(m_baseline);
+        std::ranges::for_each(m_trials, checker);
     }
 
     const TimedRun& m_run;

@@ -95,7 +95,7 @@ public:
                      .table = table()};
         if (m_outcome.best) {
             addVerdict(*m_outcome.best, told);
-        } else if (m_outcome.isJudged) {
+        } else if (m_outcome.hasVerdict) {
             told.result = m_outcome.broken > 0
                 ? m_say("Every value that could be measured violates an invariant.")
                 : m_say("Too few runs could be measured for a result.");

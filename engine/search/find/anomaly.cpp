@@ -19,7 +19,7 @@ Result<void> checkJudgeable(Anomaly anomaly, const scenario::parser::Plan& plan)
     return {};
 }
 
-analysis::checkers::Verdict judgeAnomaly(Anomaly anomaly, const sim::World& world,
+analysis::checkers::Verdict checkAnomaly(Anomaly anomaly, const sim::World& world,
                                          const analysis::checkers::Monitor& monitor,
                                          const trace::TracePtr& trace)
 {
@@ -27,7 +27,7 @@ analysis::checkers::Verdict judgeAnomaly(Anomaly anomaly, const sim::World& worl
         return session::lostWritesOf(monitor, world).verdict;
     }
     if (anomaly == Anomaly::ErasedWrite) {
-        return session::judgeErasedWrites(trace, world);
+        return session::verdictOnErasedWrites(trace, world);
     }
     // One hard history must not take the time of many runs.
     constexpr std::uint64_t maxSteps = 1'000'000;

@@ -32,7 +32,7 @@ constexpr Anomaly anomalyOf(std::string_view line)
 Result<void> checkJudgeable(Anomaly, const scenario::parser::Plan&);
 
 /// Broken if the run so far has the anomaly. Only NotLinearizable needs the trace.
-analysis::checkers::Verdict judgeAnomaly(Anomaly, const sim::World&,
+analysis::checkers::Verdict checkAnomaly(Anomaly, const sim::World&,
                                          const analysis::checkers::Monitor&,
                                          const trace::TracePtr&);
 

@@ -56,10 +56,10 @@ Result<RecordedSymptom> failureOf(const trace::TracePtr& trace, EventId last, co
         analysis::history::TraceHistory seen(trace);
         seen.grow(last);
         const auto history = seen.history();
-        const auto judged = analysis::checkers::checkLinearizability(
+        const auto checked = analysis::checkers::checkLinearizability(
             history, analysis::checkers::modelFor(history),
             {.stop = work.cancelled, .memory = std::size_t{512} << 20});
-        if (const auto* key = judged ? judged->worst(history) : nullptr) {
+        if (const auto* key = checked ? checked->worst(history) : nullptr) {
             const auto& culprit = history.operations()[key->culprit.value()];
             return RecordedSymptom{{std::string(expectsLinearizable), false},
                                    culprit.reply ? culprit.reply : last};

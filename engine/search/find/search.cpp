@@ -114,14 +114,14 @@ public:
     }
 
     /// Judges the scenario with nothing added, so that no search denies what a plain run shows.
-    Result<void> judge(const SearchContext& written)
+    Result<void> checkAsWritten(const SearchContext& written)
     {
         if (written.within != Duration::zero() || written.anomaly != Anomaly::None) {
             const auto run = undisturbedRun(written, m_seed);
             m_findings.repairedOwnFaults = run.repaired;
             keep(written, run, true);
         } else {
-            judgeLines(written);
+            checkLines(written);
         }
         m_exploredWell = m_findings.list.empty() && m_findings.unrepeated == 0;
         m_findings.unreached = written.past.unreached;
@@ -168,7 +168,7 @@ public:
     }
 
 private:
-    void judgeLines(const SearchContext& written)
+    void checkLines(const SearchContext& written)
     {
         const auto wanted = written.question
             ? Symptom{"expect never " + written.question->text(), false}
@@ -197,7 +197,7 @@ private:
             }
             ++m_findings.runs;
             m_findings.unfinished += result->steps >= maxStepsPerRun ? 1 : 0;
-            m_findings.unjudged += result->isUnjudged ? 1 : 0;
+            m_findings.unchecked += result->isUnchecked ? 1 : 0;
             m_findings.steps += result->steps;
             m_findings.events += result->events;
             learn(*result);
@@ -433,8 +433,8 @@ Result<Findings> search(const scenario::parser::PlanPtr& plan, const Search& goa
         return whole.error();
     }
     Searcher searcher(*whole, work, found);
-    const auto judged = searcher.judge(*written);
-    auto findings = judged ? searcher.run() : judged.error();
+    const auto checked = searcher.checkAsWritten(*written);
+    auto findings = checked ? searcher.run() : checked.error();
     if (findings) {
         // Nothing was added if the scenario as written ended the search.
         const bool searched = findings->steps > 0 || findings->list.empty();

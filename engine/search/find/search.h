@@ -110,7 +110,7 @@ struct Findings
     Budget budget{}; ///< with the faults that the mistake needs
     std::optional<Error> unreached{}; ///< the first act of the scenario that the runs lack
     bool repairedOwnFaults = false; ///< the scenario ends with faults, and they were repaired
-    std::uint64_t unjudged = 0; ///< runs of which it is unknown whether they have the anomaly
+    std::uint64_t unchecked = 0; ///< runs of which it is unknown whether they have the anomaly
 };
 
 /// Judges the scenario as it is written. Then adds what its known mistake needs, and faults and

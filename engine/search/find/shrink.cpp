@@ -96,7 +96,7 @@ public:
             spreadDeliveries(10us);
         }
         endSoon();
-        judgeSoon();
+        moveCheckEarlier();
         while (removeLinesOf(1)) { }
     }
 
@@ -286,7 +286,7 @@ private:
     }
 
     /// Moves a last line that shows an anomaly to the first round time at which it does.
-    void judgeSoon()
+    void moveCheckEarlier()
     {
         const auto count = m_best.lines.size();
         if (m_wanted.anomaly() == Anomaly::None || count < 2) {
@@ -363,8 +363,8 @@ std::optional<Draft> flatDraftOf(const scenario::parser::PlanPtr& plan, const Sy
         const bool opens = draft.lines.empty() && act.at == Instant{} && act.text == violation.what;
         draft.add(act.text, opens ? std::nullopt : std::optional(act.at));
     }
-    const bool judgedLast = !failed && violation.anomaly() != Anomaly::None;
-    draft.add(judgedLast ? violation.what : "stop", std::max(violation.at, past->end) + 10ms);
+    const bool checkedLast = !failed && violation.anomaly() != Anomaly::None;
+    draft.add(checkedLast ? violation.what : "stop", std::max(violation.at, past->end) + 10ms);
     return draft;
 }
 

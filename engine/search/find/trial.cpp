@@ -67,7 +67,7 @@ public:
             }
         }
         for (const auto i : m_open) {
-            if (lines[i].is == Is::Failed && wasJudged(run, i)) {
+            if (lines[i].is == Is::Failed && wasChecked(run, i)) {
                 trial.violation = m_wanted != nullptr ? *m_wanted : Symptom{run.plan().lines[i].text};
                 trial.violation->isInvariant = false;
                 trial.violation->how = "it failed";
@@ -89,7 +89,7 @@ public:
 private:
     using Is = scenario::interpreter::LineState::Is;
 
-    static bool wasJudged(const session::Runner& run, std::size_t line)
+    static bool wasChecked(const session::Runner& run, std::size_t line)
     {
         const auto number = run.plan().lines[line].line.place.line;
         return std::ranges::none_of(run.failures(),
@@ -157,9 +157,9 @@ std::string textOf(const Draft& draft)
 
 Trial tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
 {
-    const bool judgesInvariants = wanted == nullptr || wanted->isInvariant;
+    const bool checksInvariants = wanted == nullptr || wanted->isInvariant;
     std::shared_ptr<trace::Trace> trace;
-    if (!judgesInvariants || needsHistory(*plan)) {
+    if (!checksInvariants || needsHistory(*plan)) {
         trace = std::make_shared<trace::Trace>(plan->about);
     }
     const session::RunOutput output{trace.get(), trace};
@@ -168,7 +168,7 @@ Trial tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
     LineWatch watch(wanted);
     bool ends = false;
     while (!ends && !run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
-        if (judgesInvariants && run.monitor().anyBroken()) {
+        if (checksInvariants && run.monitor().anyBroken()) {
             trial.violation = brokenInvariant(run, wanted);
         }
         ends = trial.violation || watch.seesFailure(run, trial);
@@ -176,9 +176,9 @@ Trial tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
     trial.held = !ends && run.over() && watch.hasHeld();
     if (trial.violation && trial.violation->anomaly() != Anomaly::None) {
         trial.violation->how =
-            judgeAnomaly(trial.violation->anomaly(), run.world(), run.monitor(), trace).text;
+            checkAnomaly(trial.violation->anomaly(), run.world(), run.monitor(), trace).text;
     }
-    if (trial.violation && !judgesInvariants) {
+    if (trial.violation && !checksInvariants) {
         trial.unserved = unservedLinesOf(run, *trace);
     }
     trial.reached = static_cast<std::size_t>(

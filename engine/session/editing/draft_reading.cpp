@@ -55,7 +55,7 @@ Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState&
     if (until == nullptr) {
         return line.begin;
     }
-    if (state.is == Is::NotJudged) {
+    if (state.is == Is::NotChecked) {
         return saturatedSum(line.begin,
                             until->within.value_or(scenario::interpreter::Options{}.longestWait));
     }

@@ -205,7 +205,7 @@ std::vector<LineResult> textsIn(const Recording& recording,
             text.choices = ask->choices;
             text.answer = ask->answer;
             text.because = ask->because.value_or("");
-            text.judged = ask->when.has_value();
+            text.isDecidedByEvent = ask->when.has_value();
             text.userAnswer.emplace();
         }
         if (ended) {

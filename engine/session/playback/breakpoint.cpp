@@ -26,7 +26,7 @@ Result<bool> Breakpoint::reached(EventId last, const analysis::query::Cluster* s
     bool holds = false;
     std::optional<Error> problem;
     if (m_filter) {
-        while (m_filter->judged() < last.value) {
+        while (m_filter->processedCount() < last.value) {
             holds = m_filter->next(states) || holds;
         }
         problem = m_filter->problem();

@@ -12,7 +12,7 @@ void Playback::start(Goal goal, EventId last, Instant now)
     stop(Status::Kind::Paused);
     m_goal = std::move(goal);
     m_running = true;
-    m_judged = last;
+    m_lastChecked = last;
     m_until = m_goal.time ? std::optional(now + std::min(*m_goal.time, Instant::max() - now))
                           : std::nullopt;
     m_status = {followsMessages() ? Status::Kind::Running
@@ -94,7 +94,7 @@ void Playback::countStep()
     }
 }
 
-void Playback::judge(const trace::TracePtr& trace, EventId last,
+void Playback::checkBreakpoint(const trace::TracePtr& trace, EventId last,
                      const analysis::query::Cluster* states)
 {
     if (!m_running || !m_goal.query) {
@@ -102,9 +102,9 @@ void Playback::judge(const trace::TracePtr& trace, EventId last,
     }
     if (trace != m_trace) {
         m_trace = trace;
-        m_breakpoint.emplace(*m_goal.query, trace).pass(m_judged, states);
+        m_breakpoint.emplace(*m_goal.query, trace).pass(m_lastChecked, states);
     }
-    m_judged = last;
+    m_lastChecked = last;
     if (const auto holds = m_breakpoint->reached(last, states); !holds || *holds) {
         stop(Status::Kind::Stopped, holds ? m_goal.query->text() : holds.error().message);
     }

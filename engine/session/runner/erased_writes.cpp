@@ -145,7 +145,7 @@ std::set<analysis::history::SmallText> keysOfOtherRequests(const trace::Trace& t
 
 } // namespace
 
-analysis::checkers::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World& world)
+analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace, const sim::World& world)
 {
     using analysis::checkers::Verdict;
     if (world.recovery().backups() == nullptr) {
@@ -157,7 +157,7 @@ analysis::checkers::Verdict judgeErasedWrites(const trace::TracePtr& trace, cons
     };
     if (!analysis::history::hasHistory(trace->about())
         || std::ranges::none_of(world.sights(), keepsKeys)) {
-        return Verdict::notJudged("the requests of this protocol are not about keys and values");
+        return Verdict::notChecked("the requests of this protocol are not about keys and values");
     }
     analysis::history::TraceHistory gathered(trace);
     gathered.grow(world.last());

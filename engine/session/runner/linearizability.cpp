@@ -15,11 +15,11 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 std::shared_ptr<const render::Linearization>
-placesOf(const analysis::history::History& history, const analysis::checkers::Judgement& judgement)
+placesOf(const analysis::history::History& history, const analysis::checkers::LinearizabilityResult& result)
 {
     auto places = std::make_shared<render::Linearization>();
     const auto& operations = history.operations();
-    for (const auto& key : judgement.keys) {
+    for (const auto& key : result.keys) {
         EventId before;
         for (std::size_t i = 0; i < key.order.size(); ++i) {
             // Initial values have no operation in the picture.
@@ -38,35 +38,35 @@ placesOf(const analysis::history::History& history, const analysis::checkers::Ju
     return places;
 }
 
-Linearizability judged(const analysis::history::History& history,
+Linearizability checkOperationHistory(const analysis::history::History& history,
                        const analysis::checkers::SearchLimits& limits, const trace::Trace& trace,
                        EventId last)
 {
     using analysis::checkers::Verdict;
     Linearizability found{.applies = true, .operations = history.operations().size()};
-    auto judgement =
+    auto result =
         analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, limits);
-    if (!judgement) {
-        found.verdict = Verdict::notJudged(judgement.error().message);
+    if (!result) {
+        found.verdict = Verdict::notChecked(result.error().message);
         return found;
     }
-    analysis::checkers::weighOutsideWrites(*judgement, history, trace, last);
-    if (history.incomplete() && judgement->standing == analysis::checkers::Standing::NotJudged) {
+    analysis::checkers::weighOutsideWrites(*result, history, trace, last);
+    if (history.incomplete() && result->standing == analysis::checkers::Standing::NotChecked) {
         found.verdict =
-            Verdict::notJudged("events of the run were lost, so operations may be missing");
+            Verdict::notChecked("events of the run were lost, so operations may be missing");
         return found;
     }
-    found.places = placesOf(history, *judgement);
-    found.verdict = analysis::checkers::verdictOf(history, *judgement);
+    found.places = placesOf(history, *result);
+    found.verdict = analysis::checkers::verdictOf(history, *result);
     // Any order explains answers that the history does not understand.
     const auto isOther = [](const auto& each) { return std::string_view(each.error) == ":other"; };
-    if (judgement->standing == analysis::checkers::Standing::Holds
+    if (result->standing == analysis::checkers::Standing::Holds
         && std::ranges::any_of(history.operations(), isOther)) {
         found.verdict =
-            Verdict::notJudged("some answers are not single values, so they cannot be judged");
-    } else if (judgement->standing == analysis::checkers::Standing::NotJudged) {
+            Verdict::notChecked("some answers are not single values, so they cannot be judged");
+    } else if (result->standing == analysis::checkers::Standing::NotChecked) {
         found.verdict.text =
-            std::ranges::any_of(judgement->keys, &analysis::checkers::KeyJudgement::lackedMemory)
+            std::ranges::any_of(result->keys, &analysis::checkers::KeyResult::lackedMemory)
             ? "the check needs too much memory for the window; use lightcone-cli check with "
               "--memory"
             : "the check takes too long for the window; use lightcone-cli check with --timeout";
@@ -78,7 +78,7 @@ LinearizabilityPtr initialOf(const trace::TracePtr& trace)
 {
     const auto lacks = [](const char* why) {
         return std::make_shared<const Linearizability>(
-            Linearizability{.verdict = analysis::checkers::Verdict::notJudged(why)});
+            Linearizability{.verdict = analysis::checkers::Verdict::notChecked(why)});
     };
     if (!trace || !analysis::history::hasHistory(trace->about())) {
         return lacks("the requests of this protocol are not about keys and values");
@@ -102,7 +102,7 @@ Linearizability linearizabilityOf(const trace::TracePtr& trace, EventId last,
     analysis::checkers::SearchLimits limits;
     limits.steps = maxSteps;
     limits.memory = LinearizabilityLimits{}.memory;
-    return judged(gathered.history(), limits, *trace, last);
+    return checkOperationHistory(gathered.history(), limits, *trace, last);
 }
 
 LinearizabilityChecker::LinearizabilityChecker(LinearizabilityLimits limits)
@@ -129,7 +129,7 @@ void LinearizabilityChecker::look(const trace::TracePtr& trace, std::uint64_t ev
         const std::scoped_lock lock(m_mutex);
         if (trace != m_trace || events < m_events) {
             m_trace = trace;
-            m_judged = 0;
+            m_checkedEvents = 0;
             ++m_version;
             m_newest = initialOf(trace);
         } else if (events == m_events) {
@@ -137,7 +137,7 @@ void LinearizabilityChecker::look(const trace::TracePtr& trace, std::uint64_t ev
         }
         m_events = events;
         if (!m_newest->applies) {
-            m_judged = events;
+            m_checkedEvents = events;
             return;
         }
     }
@@ -153,7 +153,7 @@ LinearizabilityPtr LinearizabilityChecker::newest() const
 bool LinearizabilityChecker::settled() const
 {
     const std::scoped_lock lock(m_mutex);
-    return m_judged == m_events;
+    return m_checkedEvents == m_events;
 }
 
 void LinearizabilityChecker::run()
@@ -162,7 +162,7 @@ void LinearizabilityChecker::run()
     std::uint64_t version = 0;
     std::unique_lock lock(m_mutex);
     while (true) {
-        m_wake.wait(lock, [&] { return m_stop || m_judged != m_events; });
+        m_wake.wait(lock, [&] { return m_stop || m_checkedEvents != m_events; });
         if (m_stop) {
             return;
         }
@@ -188,7 +188,7 @@ void LinearizabilityChecker::run()
         };
         LinearizabilityPtr made;
         if (news || isFirst) {
-            auto linearizability = judged(gathered->history(), limits, *trace, EventId(events));
+            auto linearizability = checkOperationHistory(gathered->history(), limits, *trace, EventId(events));
             linearizability.events = events;
             made = std::make_shared<const Linearizability>(std::move(linearizability));
         }
@@ -199,7 +199,7 @@ void LinearizabilityChecker::run()
         if (made) {
             m_newest = std::move(made);
         }
-        m_judged = events;
+        m_checkedEvents = events;
         const auto took = Clock::now() - begun;
         const auto rest = std::max<Clock::duration>(m_limits.rest, took * m_limits.restFactor);
         const auto end = Clock::now() + rest;

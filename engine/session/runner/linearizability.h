@@ -74,7 +74,7 @@ private:
     std::condition_variable m_wake;
     trace::TracePtr m_trace;
     std::uint64_t m_events = 0;
-    std::uint64_t m_judged = 0; ///< part of m_events
+    std::uint64_t m_checkedEvents = 0; ///< part of m_events
     std::uint64_t m_version = 0; ///< changes with m_trace
     bool m_stop = false;
     LinearizabilityPtr m_newest;

@@ -56,12 +56,12 @@ LostWrites lostWritesOf(const analysis::checkers::Monitor& monitor, const sim::W
         }
         const auto verdict = monitor.checkAt(i).verdict;
         const bool isSuspended =
-            verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous();
+            verdict.standing() == analysis::checkers::Standing::NotChecked && !verdict.isVacuous();
         auto why = verdict.isBroken() ? "'" + verdict.rule + "' is violated"
             : isSuspended             ? verdict.text
                                       : witness->whyBlind();
         if (!why.empty()) {
-            found.verdict = analysis::checkers::Verdict::notJudged(std::move(why));
+            found.verdict = analysis::checkers::Verdict::notChecked(std::move(why));
         }
     }
     if (!found.losses.empty()) {

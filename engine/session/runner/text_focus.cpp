@@ -39,9 +39,9 @@ std::vector<EventId> newestMatches(const analysis::query::Query& query,
     std::vector<EventId> found;
     analysis::query::EventFilter filter(query, trace);
     filter.pass(after);
-    while (filter.judged() < last.value) {
+    while (filter.processedCount() < last.value) {
         if (filter.next()) {
-            found.emplace_back(filter.judged());
+            found.emplace_back(filter.processedCount());
         }
     }
     const auto old = found.size() - std::min(found.size(), scenario::pacing::maxFocusEvents);

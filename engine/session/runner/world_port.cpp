@@ -144,21 +144,21 @@ bool Runner::WorldPort::isBroken(const scenario::parser::PlannedLine& line)
         && (!line.invariant || monitor.checkAt(*line.invariant).verdict.isBroken());
 }
 
-std::optional<analysis::checkers::Verdict> Runner::WorldPort::judgeHistory(EventId end)
+std::optional<analysis::checkers::Verdict> Runner::WorldPort::checkLinearizability(EventId end)
 {
     check(m_output.history != nullptr, "operations are judged where there is a history");
     return linearizabilityOf(m_output.history, end).verdict;
 }
 
-analysis::checkers::Verdict Runner::WorldPort::judgeWrites()
+analysis::checkers::Verdict Runner::WorldPort::checkLostWrites()
 {
     return lostWritesOf(m_runner.m_monitor, m_runner.m_world).verdict;
 }
 
-analysis::checkers::Verdict Runner::WorldPort::judgeErasures()
+analysis::checkers::Verdict Runner::WorldPort::checkErasedWrites()
 {
     check(m_output.history != nullptr, "operations are judged where there is a history");
-    return judgeErasedWrites(m_output.history, m_runner.m_world);
+    return verdictOnErasedWrites(m_output.history, m_runner.m_world);
 }
 
 } // namespace lightcone::session

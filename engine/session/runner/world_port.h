@@ -40,9 +40,9 @@ public:
         return &m_runner.m_world.network();
     }
     bool isBroken(const scenario::parser::PlannedLine&) override;
-    std::optional<analysis::checkers::Verdict> judgeHistory(EventId) override;
-    analysis::checkers::Verdict judgeWrites() override;
-    analysis::checkers::Verdict judgeErasures() override;
+    std::optional<analysis::checkers::Verdict> checkLinearizability(EventId) override;
+    analysis::checkers::Verdict checkLostWrites() override;
+    analysis::checkers::Verdict checkErasedWrites() override;
 
 private:
     Runner& m_runner;

@@ -122,7 +122,7 @@ void PolledRecord::take(const Poll& poll)
                 && !trace::isRemoved(*m_run.trace(), each.id, m_run.last());
         })) {
         const analysis::query::RecordedCluster cluster(state);
-        m_stretches.judge(&cluster);
+        m_stretches.checkTrigger(&cluster);
     }
 }
 
@@ -132,21 +132,21 @@ void PolledRecord::beginPart(Instant ofWatch)
         return;
     }
     if (m_part) {
-        judgeWrite(m_part->finish(), ofWatch);
+        handleWriteResult(m_part->finish(), ofWatch);
         m_part.reset();
     }
     m_folder.removeOldest();
     if (const auto claimed = m_folder.claim(); !claimed) {
-        judgeWrite(claimed, ofWatch);
+        handleWriteResult(claimed, ofWatch);
         return;
     }
     m_problem.clear();
     m_part = std::make_unique<Part>(PolledRun::partOf(*m_run.states(), m_run.last(), m_run.last()),
                                     m_folder.path() / flightPartName(++m_parts));
-    judgeWrite(m_part->flush(), ofWatch);
+    handleWriteResult(m_part->flush(), ofWatch);
 }
 
-void PolledRecord::judgeWrite(const Result<void>& written, Instant ofWatch)
+void PolledRecord::handleWriteResult(const Result<void>& written, Instant ofWatch)
 {
     if (!written) {
         m_part.reset();
@@ -180,7 +180,7 @@ bool PolledRecord::shorten(bool needed)
 void PolledRecord::flush(Instant ofWatch)
 {
     if (m_part) {
-        judgeWrite(m_part->flush(), ofWatch);
+        handleWriteResult(m_part->flush(), ofWatch);
     }
     m_stretches.flush(m_run.timeOf(ofWatch), ofWatch.time_since_epoch());
 }

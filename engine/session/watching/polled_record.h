@@ -38,7 +38,7 @@ private:
     class Part;
 
     void beginPart(Instant ofWatch);
-    void judgeWrite(const Result<void>& written, Instant ofWatch);
+    void handleWriteResult(const Result<void>& written, Instant ofWatch);
 
     PolledRun m_run;
     FlightFolder m_folder;

@@ -83,7 +83,7 @@ bool PolledWatch::walk(Playback& playback)
     if (playback.goal().query) {
         const auto state = run().states()->at(m_head);
         const analysis::query::RecordedCluster cluster(state);
-        playback.judge(trace, m_head, &cluster);
+        playback.checkBreakpoint(trace, m_head, &cluster);
     }
     playback.countStep();
     return true;

@@ -55,18 +55,18 @@ bool Stretches::isNew(EventId event, const std::string& why)
 {
     constexpr std::size_t maxChecked = 4096;
     const auto at = timeOf(event);
-    const auto covers = [&](const Judged& each) {
+    const auto covers = [&](const CheckedInterval& each) {
         return each.why == why && each.from <= at && at <= each.until;
     };
-    if (m_replaced && std::ranges::any_of(m_judged, covers)) {
+    if (m_replaced && std::ranges::any_of(m_checkedIntervals, covers)) {
         return false;
     }
-    if (m_judged.empty() || !covers(m_judged.back())) {
-        m_judged.push_back({why, at - trace::minClockError, at});
+    if (m_checkedIntervals.empty() || !covers(m_checkedIntervals.back())) {
+        m_checkedIntervals.push_back({why, at - trace::minClockError, at});
     }
-    m_judged.back().until = at + trace::minClockError;
-    if (m_judged.size() > maxChecked) {
-        m_judged.pop_front();
+    m_checkedIntervals.back().until = at + trace::minClockError;
+    if (m_checkedIntervals.size() > maxChecked) {
+        m_checkedIntervals.pop_front();
     }
     return true;
 }
@@ -79,7 +79,7 @@ void Stretches::setTrigger(Trigger trigger, std::optional<analysis::query::Query
     m_held = false;
     m_triggered = 0;
     if (m_query) {
-        m_judged.push_back({m_query->text(), trace::TimeOfDay::min(), timeOf(last())});
+        m_checkedIntervals.push_back({m_query->text(), trace::TimeOfDay::min(), timeOf(last())});
     }
     arm();
 }
@@ -92,7 +92,7 @@ void Stretches::arm()
     }
 }
 
-void Stretches::judge(const analysis::query::Cluster* states)
+void Stretches::checkTrigger(const analysis::query::Cluster* states)
 {
     if (!m_trigger) {
         return;

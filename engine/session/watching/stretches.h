@@ -47,7 +47,7 @@ public:
     void setTrigger(Trigger, std::optional<analysis::query::Query> query);
 
     /// Call this after each step. `states` may be nullptr unless asksStates().
-    void judge(const analysis::query::Cluster* states);
+    void checkTrigger(const analysis::query::Cluster* states);
     [[nodiscard]] bool asksStates() const { return m_trigger && m_trigger->asksStates(); }
 
     void keep(EventId, std::string why);
@@ -76,7 +76,7 @@ public:
 
 private:
     /// A time in which a reason has had its chance to trigger.
-    struct Judged
+    struct CheckedInterval
     {
         std::string why;
         trace::TimeOfDay from;
@@ -100,7 +100,7 @@ private:
     unsigned m_triggered = 0;
     std::optional<Stretch> m_stretch;
     std::optional<Duration> m_deadline; ///< of m_stretch
-    std::deque<Judged> m_judged;
+    std::deque<CheckedInterval> m_checkedIntervals;
     trace::TracePtr m_replaced; ///< while the run is rebuilt
     std::optional<Stretch> m_waited; ///< in m_replaced
     std::filesystem::path m_file; ///< that m_writing writes

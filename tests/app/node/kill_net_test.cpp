@@ -85,7 +85,7 @@ protected:
 
     /// Ends the load. All acknowledged writes must exist, and the history must be linearizable.
     /// There are always operations to judge, even with few kills on a slow machine.
-    void judge()
+    void check()
     {
         ASSERT_TRUE(runUntil(
             io, [&] { return acknowledged.size() > 20 && mixed->result().done > 100; }, 60s))
@@ -102,11 +102,11 @@ protected:
         const auto begun = std::chrono::steady_clock::now();
         analysis::checkers::SearchLimits patience;
         patience.stop = [&] { return std::chrono::steady_clock::now() - begun > 20s; };
-        const auto judgement = analysis::checkers::checkLinearizability(
+        const auto result = analysis::checkers::checkLinearizability(
             history.history(), analysis::checkers::Model::Kv, patience);
-        ASSERT_TRUE(judgement) << judgement.error().text();
-        ASSERT_NE(judgement->standing, analysis::checkers::Standing::NotJudged);
-        const auto* worst = judgement->worst(history.history());
+        ASSERT_TRUE(result) << result.error().text();
+        ASSERT_NE(result->standing, analysis::checkers::Standing::NotChecked);
+        const auto* worst = result->worst(history.history());
         if (worst != nullptr) {
             FAIL() << analysis::checkers::sentence(history.history(), *worst) << "\n"
                    << cluster->said();
@@ -272,7 +272,7 @@ TEST_P(EveryKill, LosesNoAcknowledgedWrite)
         }
         goOn(1 + dice.below(100));
     }
-    judge();
+    check();
     for (std::uint32_t node = 1; node <= cluster->addresses.size(); ++node) {
         EXPECT_TRUE(runUntil(
             io, [&] { return cluster->serves(node); }, 30s))
@@ -317,7 +317,7 @@ TEST_F(KillTest, MovingShardsLoseNothingInKills)
         }
         goOn(1 + dice.below(60));
     }
-    judge();
+    check();
 }
 
 /// The file system does not let a node's files grow. The node stops with a message, the others
@@ -347,7 +347,7 @@ TEST_F(KillTest, AFullDiskStopsANodeAndLosesNothing)
     goOn(50);
     cluster->start(victim);
     goOn(50);
-    judge();
+    check();
 }
 
 TEST_F(KillTest, ControlPortCutsLinks)
@@ -374,7 +374,7 @@ TEST_F(KillTest, ControlPortCutsLinks)
         ASSERT_EQ(test::injectFault(io, control, token, faults::network::HealAll{}, "heal"), "");
         goOn(1 + dice.below(50));
     }
-    judge();
+    check();
 }
 
 /// A node keeps its promises although its clock is set back by a minute, several times.
@@ -394,7 +394,7 @@ TEST_F(KillTest, AClockThatIsSetBackBreaksNothing)
                   "");
         goOn(100);
     }
-    judge();
+    check();
 }
 
 } // namespace

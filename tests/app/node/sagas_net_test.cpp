@@ -69,7 +69,7 @@ protected:
     }
 
     /// All requests are answered, and all numbers agree with the answers.
-    void judge()
+    void check()
     {
         ASSERT_TRUE(runUntil(
             asked->io, [&] { return ends[true] > 20 && ends[false] > 5; }, 60s))
@@ -170,7 +170,7 @@ TEST_P(EverySaga, IsDoneOrUndoneDespiteKills)
         goOn(1 + dice.below(40));
     }
     if (!HasFatalFailure()) {
-        judge();
+        check();
     }
 }
 

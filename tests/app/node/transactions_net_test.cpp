@@ -60,7 +60,7 @@ protected:
     }
 
     /// All requests are answered, and all data agrees with the answers.
-    void judge()
+    void check()
     {
         over = true;
         ASSERT_TRUE(runUntil(
@@ -150,7 +150,7 @@ TEST_P(EveryTransaction, IsAtomicDespiteKills)
         goOn(1 + dice.below(60));
     }
     if (!HasFatalFailure()) {
-        judge();
+        check();
     }
 }
 

@@ -32,7 +32,7 @@ scenario::parser::Scenario lessonThatOffers(std::string_view opening)
 lessons::TaskStatus statusAfter(std::string_view opening, std::string_view lines)
 {
     const auto lesson = lessonThatOffers(opening);
-    return lessons::judgeLines(lesson, lesson.offers.tasks.at(0),
+    return lessons::checkTaskAfterLines(lesson, lesson.offers.tasks.at(0),
                                scenario::parser::splitOutsideQuotes(lines, ';'))
         .value();
 }
@@ -171,7 +171,7 @@ TEST(TaskParts, BrokenPromisesAndHistoriesAreConditions)
                                       "until n1.role == primary within 1s\n",
                                       parts);
         const auto lesson = scenario::parser::parseScenario(text).value();
-        return lessons::judgeLines(lesson, lesson.offers.tasks.at(0),
+        return lessons::checkTaskAfterLines(lesson, lesson.offers.tasks.at(0),
                                    {"isolate n1", "request put x 1 to n1", "run 2s",
                                     "request get x to n2", "run 1s", "crash n2"})
             .value()
@@ -191,12 +191,12 @@ TEST(TaskParts, AJudgeThatFollowsARunAgreesWithOneThatReadsItAtOnce)
     const auto run =
         recordScenario(prepare(scenario::parser::parseScenario(text).value()).value()).value();
     const auto status = [&](std::uint64_t portion) {
-        auto judge =
-            lessons::TaskJudge::of(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
+        auto checker =
+            lessons::TaskChecker::of(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
         for (std::uint64_t last = 1; last < run.trace->size() + portion; last += portion) {
-            judge.advance(*run.states, EventId(std::min(last, run.trace->size())));
+            checker.advance(*run.states, EventId(std::min(last, run.trace->size())));
         }
-        return judge.status();
+        return checker.status();
     };
     EXPECT_EQ(status(1).state, TaskState::Solved);
     EXPECT_EQ(status(1), status(100'000));

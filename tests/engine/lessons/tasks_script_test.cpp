@@ -83,7 +83,7 @@ protected:
                 lines.push_back("run " + step.duration.text);
             }
         }
-        return lessons::judgeLines(written, task, lines);
+        return lessons::checkTaskAfterLines(written, task, lines);
     }
 
     [[nodiscard]] std::vector<std::string> singleFaults() const

@@ -138,12 +138,12 @@ private:
         }
         for (const auto& each : drawn) {
             if (m_seen.insert(each).second) {
-                judge(each);
+                check(each);
             }
         }
     }
 
-    void judge(const std::string& drawn)
+    void check(const std::string& drawn)
     {
         for (const auto& [english, chinese] : m_terms) {
             for (const auto& term : {english, m_inChinese ? chinese : english}) {

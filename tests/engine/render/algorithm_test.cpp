@@ -81,9 +81,9 @@ protected:
         }
         std::vector<EventId> events;
         for (analysis::query::EventFilter filter(*asked, run.trace);
-             filter.judged() < run.trace->size();) {
+             filter.processedCount() < run.trace->size();) {
             if (filter.next()) {
-                events.emplace_back(filter.judged());
+                events.emplace_back(filter.processedCount());
             }
         }
         return events;

@@ -25,7 +25,7 @@ protected:
         first = operation("T1", 100ms, NodeId(1));
         other = operation("", 105ms, NodeId(1));
         second = operation("T2", 110ms, NodeId(2));
-        violation = judge({"G2: a circle", "G2", {first, second}, {{0, 1, "up"}, {1, 0, "down"}}});
+        violation = check({"G2: a circle", "G2", {first, second}, {{0, 1, "up"}, {1, 0, "down"}}});
     }
 
     trace::ExplainedOperation operation(const std::string& label, Duration at, NodeId node)
@@ -37,7 +37,7 @@ protected:
         return {label, "r 1 nil", asked.value, reply.value};
     }
 
-    EventId judge(trace::Explanation explanation)
+    EventId check(trace::Explanation explanation)
     {
         return author.put(9s, clientId(1), trace::Kind::Violation, EventId(second.reply), {}, 0,
                           node::makePayload(std::move(explanation)));
@@ -108,7 +108,7 @@ TEST_F(AnomalyPicture, AppearsForItsOperationsAndMovesTheViewOnlyForItsViolation
 TEST_F(AnomalyPicture, KeepsALongCycleInsideTheTimeline)
 {
     const std::string sentence(150, 'x');
-    const auto texts = draw(judge(
+    const auto texts = draw(check(
         {"G2", "G2", {first, second}, std::vector(40, trace::ExplainedStep{0, 1, sentence})}));
     ASSERT_TRUE(texts.contains("G2"));
     for (const auto& [text, at] : texts) {
@@ -120,9 +120,9 @@ TEST_F(AnomalyPicture, KeepsALongCycleInsideTheTimeline)
 TEST_F(AnomalyPicture, IsLeftOutIfAFileNamesWhatIsNotThere)
 {
     const auto trace = author.trace();
-    EXPECT_FALSE(anomalyView(*trace, judge({"a", "G2", {first}, {{0, 1, "b"}}})));
-    EXPECT_FALSE(anomalyView(*trace, judge({"a", "G2", {{"T1", "", 1, 1'000}}, {{0, 0, "b"}}})));
-    EXPECT_FALSE(anomalyView(*trace, judge({"a", "G2", {{"T1", "", 0, 1}}, {{0, 0, "b"}}})));
+    EXPECT_FALSE(anomalyView(*trace, check({"a", "G2", {first}, {{0, 1, "b"}}})));
+    EXPECT_FALSE(anomalyView(*trace, check({"a", "G2", {{"T1", "", 1, 1'000}}, {{0, 0, "b"}}})));
+    EXPECT_FALSE(anomalyView(*trace, check({"a", "G2", {{"T1", "", 0, 1}}, {{0, 0, "b"}}})));
 }
 
 } // namespace

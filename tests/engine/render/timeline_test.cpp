@@ -260,11 +260,11 @@ TEST(Timeline, OperationsCarryTheMomentAtWhichTheyTookEffect)
     const auto& placed = requestOf(run, 11);
     const auto& impossible = requestOf(run, 12);
     const auto at = (*run.trace)[placed.begin].at + 1ms;
-    auto judged = std::make_shared<Linearization>();
-    judged->points.push_back({placed.begin, at});
-    judged->impossible.push_back({impossible.begin, impossible.end});
+    auto checked = std::make_shared<Linearization>();
+    checked->points.push_back({placed.begin, at});
+    checked->impossible.push_back({impossible.begin, impossible.end});
     auto options = run.options;
-    options.linearization = judged;
+    options.linearization = checked;
     const auto scale = run.scale.fitted(Instant(100ms), Instant(150ms));
     const auto drawing = timeline(run.index, scale, options, run.measure);
     const auto bars = barsOf(drawing, placed.begin);
@@ -296,10 +296,10 @@ TEST(Timeline, PinDoesNotCrossTheLabel)
     int words = 0;
     int pins = 0;
     for (int share = 0; share <= 20; ++share) {
-        auto judged = std::make_shared<Linearization>();
-        judged->points.push_back({placed.begin, begin + length * share / 20});
+        auto checked = std::make_shared<Linearization>();
+        checked->points.push_back({placed.begin, begin + length * share / 20});
         auto options = run.options;
-        options.linearization = judged;
+        options.linearization = checked;
         const auto scale = run.scale.fitted(begin - 2ms, begin + length + 2ms);
         const auto drawing = timeline(run.index, scale, options, run.measure);
         const TextItem* text = nullptr;
@@ -331,10 +331,10 @@ TEST(Timeline, AnImpossibleOperationIsRedInABundleToo)
     const auto& run = million();
     const auto& impossible =
         requestOf(run, run.index.requestsByClient().at(clientId(1)).size() / 2);
-    auto judged = std::make_shared<Linearization>();
-    judged->impossible.push_back({impossible.begin, impossible.end});
+    auto checked = std::make_shared<Linearization>();
+    checked->impossible.push_back({impossible.begin, impossible.end});
     auto options = run.options;
-    options.linearization = judged;
+    options.linearization = checked;
     for (const auto length : {run.end() - Instant{}, Duration(2s)}) {
         const auto from = (*run.trace)[impossible.begin].at - length / 2;
         const auto scale = run.scale.fitted(from, from + length);

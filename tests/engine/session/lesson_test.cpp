@@ -52,7 +52,7 @@ TEST(Question, IsDecidedByTheFirstEventAfterIt)
     EXPECT_EQ(eventOf(done, line.decidedAt).kind, trace::Kind::Crash);
     EXPECT_EQ(eventOf(done, line.decidedAt).node, n2) << "not the crash before the question";
     EXPECT_EQ(eventOf(done, line.at).kind, trace::Kind::Ask);
-    const auto& verdict = eventOf(done, line.judgedAt);
+    const auto& verdict = eventOf(done, line.verdictAt);
     EXPECT_EQ(verdict.kind, trace::Kind::Expect);
     EXPECT_EQ(verdict.detail, 1);
     EXPECT_EQ(verdict.cause, line.decidedAt);
@@ -98,7 +98,7 @@ TEST(Question, WithoutWhenIsNeverJudged)
     const auto done = ran(question + "\nrun 5ms\n");
     EXPECT_TRUE(done.run->failures().empty());
     EXPECT_EQ(done.run->lines()[0].is, scenario::interpreter::LineState::Is::Done);
-    EXPECT_FALSE(done.run->lines()[0].judgedAt);
+    EXPECT_FALSE(done.run->lines()[0].verdictAt);
 }
 
 TEST(Question, AFailedRunForgetsOpenQuestions)
@@ -205,7 +205,7 @@ TEST(LessonSchedule, StopsAtEachTextQuestionAndVerdict)
     EXPECT_EQ(asked.choices, (Texts{"n1", "n3"}));
     EXPECT_EQ(asked.answer, "n3");
     EXPECT_EQ(asked.because, "The ring has one direction.");
-    EXPECT_TRUE(asked.judged);
+    EXPECT_TRUE(asked.isDecidedByEvent);
     EXPECT_EQ(asked.about.nodes, std::vector{n2});
     EXPECT_EQ(asked.covered, Texts{"round"});
     EXPECT_EQ(asked.userAnswer, std::nullopt);

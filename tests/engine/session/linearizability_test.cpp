@@ -50,7 +50,7 @@ trace::TracePtr healthyRun()
         "", "request get x from c2 to (role == leader and term > 1)\nuntil replied within 1s\n");
 }
 
-LinearizabilityPtr judgedBy(LinearizabilityChecker& desk, const trace::TracePtr& trace,
+LinearizabilityPtr checkedBy(LinearizabilityChecker& desk, const trace::TracePtr& trace,
                             std::uint64_t events)
 {
     desk.look(trace, events);
@@ -62,7 +62,7 @@ TEST(Linearizability, FindsTheStaleReadOfADeposedLeader)
 {
     const auto trace = staleRead("mistake=readsFromDeposedLeader");
     LinearizabilityChecker desk({.longest = 2s, .rest = 1ms});
-    const auto found = judgedBy(desk, trace, trace->size());
+    const auto found = checkedBy(desk, trace, trace->size());
     ASSERT_EQ(found->verdict.standing(), Standing::Broken);
     EXPECT_EQ(found->verdict.text, "get x gave 1, where x could only have held 2");
     EXPECT_EQ(found->operations, 3U);
@@ -84,17 +84,17 @@ TEST(Linearizability, FollowsAGrowingRun)
     const auto trace = staleRead("mistake=readsFromDeposedLeader");
     LinearizabilityChecker desk({.longest = 2s, .rest = 1ms});
     EXPECT_FALSE(desk.newest()->applies);
-    const auto broken = judgedBy(desk, trace, trace->size());
-    const auto before = judgedBy(desk, trace, broken->verdict.event.value - 1);
+    const auto broken = checkedBy(desk, trace, trace->size());
+    const auto before = checkedBy(desk, trace, broken->verdict.event.value - 1);
     EXPECT_EQ(before->verdict.text, analysis::checkers::nothingWasRead)
         << "fewer events: undone, start over";
-    EXPECT_EQ(judgedBy(desk, trace, broken->verdict.event.value)->verdict.standing(),
+    EXPECT_EQ(checkedBy(desk, trace, broken->verdict.event.value)->verdict.standing(),
               Standing::Broken);
-    EXPECT_EQ(judgedBy(desk, trace, 5)->verdict.standing(), Standing::NotJudged)
+    EXPECT_EQ(checkedBy(desk, trace, 5)->verdict.standing(), Standing::NotChecked)
         << "nobody has asked for anything";
     const auto healthy = healthyRun();
-    EXPECT_EQ(judgedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds);
-    EXPECT_FALSE(judgedBy(desk, {}, 0)->applies);
+    EXPECT_EQ(checkedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds);
+    EXPECT_FALSE(checkedBy(desk, {}, 0)->applies);
 }
 
 TEST(Linearizability, IsNotApplicableToOtherRequests)
@@ -102,7 +102,7 @@ TEST(Linearizability, IsNotApplicableToOtherRequests)
     auto trace = std::make_shared<trace::Trace>(trace::About{});
     trace->record(EventId(1), {.kind = trace::Kind::Note});
     LinearizabilityChecker desk;
-    EXPECT_FALSE(judgedBy(desk, trace, 1)->applies);
+    EXPECT_FALSE(checkedBy(desk, trace, 1)->applies);
 }
 
 /// Forty concurrent swaps in a circle, and a read whose value could only come from another swap:
@@ -149,8 +149,8 @@ TEST(Linearizability, GivesUpAtItsLimit)
 {
     const auto trace = hardRun();
     LinearizabilityChecker desk({.longest = 50ms, .rest = 1ms});
-    const auto found = judgedBy(desk, trace, trace->size());
-    EXPECT_EQ(found->verdict.standing(), Standing::NotJudged);
+    const auto found = checkedBy(desk, trace, trace->size());
+    EXPECT_EQ(found->verdict.standing(), Standing::NotChecked);
     EXPECT_THAT(found->verdict.text, testing::HasSubstr("takes too long"));
 }
 
@@ -161,7 +161,7 @@ TEST(Linearizability, CanBeDestroyedDuringAJudgement)
     const auto trace = hardRun();
     desk.look(trace, trace->size());
     const auto healthy = healthyRun();
-    EXPECT_EQ(judgedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds)
+    EXPECT_EQ(checkedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds)
         << "another run comes first";
     desk.look(trace, trace->size());
 }

@@ -87,7 +87,7 @@ TEST(RecordedSession, ShowsUnjudgedInvariants)
     const auto tell = [&](std::uint16_t place, const std::string& why) {
         trace::Event event;
         event.kind = trace::Kind::Note;
-        event.detail = trace::notJudged;
+        event.detail = trace::notCheckedDetail;
         event.tag = place;
         event.payload = node::makePayload(node::Text{why});
         live.record(EventId(live.size() + 1), event);

@@ -17,8 +17,8 @@ TEST(TaskJudge, ReadsNoMoreStatesOnceItIsCancelled)
     const auto reached = [&](bool cancelled) {
         Progress progress;
         progress.cancelled = [cancelled] { return cancelled; };
-        auto judge = lessons::TaskJudge::of(task, run.trace, EventId(5)).value();
-        return judge.advance(*run.states, EventId(run.trace->size()), progress);
+        auto checker = lessons::TaskChecker::of(task, run.trace, EventId(5)).value();
+        return checker.advance(*run.states, EventId(run.trace->size()), progress);
     };
     EXPECT_GT(reached(false).value, 10U);
     EXPECT_EQ(reached(true).value, 0U);

@@ -80,9 +80,9 @@ std::optional<std::string> whyNotRecovered(World world, const test::History& his
                                   : std::nullopt;
 }
 
-enum class Judged : std::uint8_t { Invariants, AlsoLinearizability };
+enum class Checked : std::uint8_t { Invariants, AlsoLinearizability };
 
-void runWithReplacements(const std::string& cluster, Judged judged, std::uint64_t seeds,
+void runWithReplacements(const std::string& cluster, Checked checked, std::uint64_t seeds,
                          RequestWords words = readOrWrite)
 {
     const auto bound =
@@ -115,14 +115,14 @@ void runWithReplacements(const std::string& cluster, Judged judged, std::uint64_
         replaced += act && !world.whyNot(*act) ? 1 : 0;
         return act;
     };
-    plan.judge = [&](const World& world,
+    plan.checker = [&](const World& world,
                      const test::History& history) -> std::optional<std::string> {
         if (auto problem = world.hasLoad()
                 ? whyNotRecovered(world, history, Instant(plan.chaosLasts))
                 : std::nullopt) {
             return problem;
         }
-        return judged == Judged::Invariants ? std::nullopt : test::isLinearizable(world, history);
+        return checked == Checked::Invariants ? std::nullopt : test::isLinearizable(world, history);
     };
     test::runSeeds(plan, seeds);
     EXPECT_GT(replaced, 0U);
@@ -133,7 +133,7 @@ TEST(ReplacedDiskSeeds, Raft)
     for (const std::string settings : {"nodes=2", "nodes=3 snapshotThreshold=10 preVote=false",
                                        "nodes=3 grouped=true maxBatch=2", "nodes=5"}) {
         SCOPED_TRACE(settings);
-        runWithReplacements("raft " + settings, Judged::AlsoLinearizability, 60);
+        runWithReplacements("raft " + settings, Checked::AlsoLinearizability, 60);
     }
 }
 
@@ -142,7 +142,7 @@ TEST(ReplacedDiskSeeds, Paxos)
     for (const std::string settings :
          {"nodes=2", "nodes=3 snapshotThreshold=10", "nodes=3 learning=everyone", "nodes=5"}) {
         SCOPED_TRACE(settings);
-        runWithReplacements("paxos " + settings, Judged::AlsoLinearizability, 60);
+        runWithReplacements("paxos " + settings, Checked::AlsoLinearizability, 60);
     }
 }
 
@@ -150,7 +150,7 @@ TEST(ReplacedDiskSeeds, ASingleDecree)
 {
     for (const std::string settings : {"nodes=3", "nodes=5", "nodes=5 learning=everyone"}) {
         SCOPED_TRACE(settings);
-        runWithReplacements("paxos mode=single " + settings, Judged::Invariants, 60, proposal);
+        runWithReplacements("paxos mode=single " + settings, Checked::Invariants, 60, proposal);
     }
 }
 
@@ -160,7 +160,7 @@ TEST(ReplacedDiskSeeds, SynchronousReplicas)
                                        "strategy=chain", "strategy=chain reads=any"}) {
         SCOPED_TRACE(settings);
         runWithReplacements("replication leaseDriftBound=1.5 " + settings,
-                            Judged::AlsoLinearizability, 60);
+                            Checked::AlsoLinearizability, 60);
     }
 }
 
@@ -169,7 +169,7 @@ TEST(ReplacedDiskSeeds, OtherReplicas)
     for (const std::string settings : {"acknowledge=semiSync", "acknowledge=async reads=any",
                                        "strategy=quorum", "strategy=quorum nodes=5 sloppy=true"}) {
         SCOPED_TRACE(settings);
-        runWithReplacements("replication leaseDriftBound=1.5 " + settings, Judged::Invariants, 60);
+        runWithReplacements("replication leaseDriftBound=1.5 " + settings, Checked::Invariants, 60);
     }
 }
 

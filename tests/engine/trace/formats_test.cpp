@@ -108,7 +108,7 @@ TEST(Formats, SayWhichInvariantIsNotJudged)
     Trace trace(synthetic::Example().trace()->about());
     Event event;
     event.kind = Kind::Note;
-    event.detail = notJudged;
+    event.detail = notCheckedDetail;
     event.payload = node::makePayload(node::Text{"n2 was killed"});
     trace.record(EventId(1), event);
     const Wording wording(trace.about());

@@ -380,8 +380,8 @@ TEST(MeasureWordsTest, SayDifferences)
     EXPECT_EQ(MeasureWords::difference(compared(Unit::Count, 3, 3)), QStringLiteral("="));
     EXPECT_EQ(MeasureWords::difference(compared(Unit::Count, {}, 3)), QString());
     EXPECT_EQ(MeasureWords::value(Unit::Share, 0.062), QStringLiteral("6.2 %"));
-    EXPECT_EQ(MeasureWords::judge(compared(Unit::Time, 2, 1)), 1);
-    EXPECT_EQ(MeasureWords::judge(compared(Unit::Time, 1, 2)), -1);
+    EXPECT_EQ(MeasureWords::improvementSign(compared(Unit::Time, 2, 1)), 1);
+    EXPECT_EQ(MeasureWords::improvementSign(compared(Unit::Time, 1, 2)), -1);
     for (int i = 0; i <= static_cast<int>(Measure::Lazy); ++i) {
         if (static_cast<Measure>(i) != Measure::MessagesOfKind) {
             EXPECT_FALSE(MeasureWords::name({static_cast<Measure>(i)}).isEmpty()) << i;

@@ -188,7 +188,7 @@ TEST_F(WhatHappened, AnOfferDoesNotWaitForAClientThatHangs)
     ASSERT_NE(offer, nullptr);
     offer->click();
     runFor(std::chrono::milliseconds(100));
-    ASSERT_TRUE(waitUntil([&] { return run().judged(); }));
+    ASSERT_TRUE(waitUntil([&] { return run().isFullyChecked(); }));
     EXPECT_THAT(wordingOf(run().story()->episodes.back(), run().trace()->about(), {}).title,
                 testing::HasSubstr("You made cards fail"));
 }

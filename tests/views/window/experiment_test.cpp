@@ -34,7 +34,7 @@ protected:
         ASSERT_TRUE(waitUntil([&] {
             return page() != nullptr && page()->study() && page()->study()->outcome.done >= runs;
         }));
-        if (!page()->study()->outcome.isJudged) {
+        if (!page()->study()->outcome.hasVerdict) {
             press("more");
         }
         ASSERT_TRUE(waitUntil([&] { return page()->settled(); }));

@@ -112,8 +112,8 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     ASSERT_TRUE(waitUntil([&] { return run.state()->rules.empty(); }));
 
     window.actions()["judge"]->trigger();
-    const auto judged = [&] { return run.snapshot().finished; };
-    ASSERT_TRUE(waitUntil(judged) || waitUntil(judged)); // the nodes get ten seconds to agree
+    const auto checked = [&] { return run.snapshot().finished; };
+    ASSERT_TRUE(waitUntil(checked) || waitUntil(checked)); // the nodes get ten seconds to agree
     auto* list = window.findChild<panels::inspector::Checks*>()->findChild<QTreeView*>();
     const auto finding = list->model()->index(1, 0);
     EXPECT_THAT(finding.data().toString().toStdString(),

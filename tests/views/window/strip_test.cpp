@@ -58,7 +58,7 @@ protected:
         const auto& editor = view().editor();
         QCoreApplication::processEvents();
         ASSERT_TRUE(waitUntil([&] {
-            return run().judged() && view().settled()
+            return run().isFullyChecked() && view().settled()
                 && (editor.isEditing() ? editor.result() && editor.result()->draft == editor.draft()
                                        : !editor.isActive() && canvas().settled());
         }));

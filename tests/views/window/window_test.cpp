@@ -393,7 +393,7 @@ TEST_F(Opened, TitleCountsUnjudgedInvariantsSeparately)
     MainWindow window({theme, cursor, run, transport, settings, services});
     session->change([](session::Snapshot& now) {
         now.checks[0] = {now.checks[0].card,
-                         analysis::checkers::Verdict::notJudged("n2 was killed"), EventId(9)};
+                         analysis::checkers::Verdict::notChecked("n2 was killed"), EventId(9)};
         now.checks[1] = {now.checks[1].card, analysis::checkers::Verdict::broken("two leaders"),
                          EventId(9)};
     });

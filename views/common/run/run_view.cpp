@@ -210,8 +210,8 @@ void RunView::poll()
     m_session->setFrameInterval(std::chrono::milliseconds(frameInterval()));
     auto snapshot = m_session->snapshot();
     if (snapshot.revision == m_snapshot.revision && !m_snapshot.branches.empty()) {
-        judge();
-        const bool rests = !m_snapshot.running && !m_asking && m_fetches.empty() && judged();
+        updateLinearizability();
+        const bool rests = !m_snapshot.running && !m_asking && m_fetches.empty() && isFullyChecked();
         m_timer.setInterval(std::max(
             rests ? std::min(m_timer.interval() * 5 / 4, seldomInterval) : 0, frameInterval()));
         return;
@@ -267,7 +267,7 @@ void RunView::take()
             emit grew(before + 1, events);
         }
     }
-    judge();
+    updateLinearizability();
     emit changed();
 }
 
@@ -288,7 +288,7 @@ void RunView::hideNothing()
     }
 }
 
-void RunView::judge()
+void RunView::updateLinearizability()
 {
     if (!m_desk) {
         return;
@@ -315,7 +315,7 @@ void RunView::judge()
     m_selection->take();
 }
 
-bool RunView::judged() const
+bool RunView::isFullyChecked() const
 {
     if (!m_desk) {
         return true;

@@ -142,7 +142,7 @@ public:
     }
 
     /// Whether linearizability() and story() cover all events.
-    [[nodiscard]] bool judged() const;
+    [[nodiscard]] bool isFullyChecked() const;
 
     /// The request or the episode that the user has selected.
     [[nodiscard]] Selection& selection() const { return *m_selection; }
@@ -241,7 +241,7 @@ private:
     void show(Shown next, bool anotherRun);
     void keepCursorWithin();
     void ask();
-    void judge();
+    void updateLinearizability();
     void answered(bool mine, EventId event, const session::StatePtr& state);
 
     std::unique_ptr<session::Session> m_session;

@@ -178,7 +178,7 @@ void Selection::pick(const explain::episodes::RequestPick& wanted)
     if (m_run.trace()) {
         m_restored.reset();
         m_restoredStep = {};
-        m_run.judge();
+        m_run.updateLinearizability();
         m_isPicking = true;
         m_run.m_storyWorker->ask(wanted);
         m_run.soon();
@@ -302,10 +302,10 @@ void Selection::take()
             m_incident = {};
         }
         // The requests around it say more if it has no messages, or if it contradicts them.
-        const auto& judged = m_run.linearizability();
+        const auto& checked = m_run.linearizability();
         m_isAlone = !m_request->shown.nodes.empty()
-            && !(judged && judged->places
-                 && judged->places->impossibleAt(m_request->request.begin) != nullptr);
+            && !(checked && checked->places
+                 && checked->places->impossibleAt(m_request->request.begin) != nullptr);
         goToItsEnd();
         m_run.cursor().setNode(told->request->request.id.client);
         selectStep(std::exchange(m_restoredStep, {}));

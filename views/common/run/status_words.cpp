@@ -59,11 +59,11 @@ QString Wording::status(const session::Snapshot& snapshot)
         return tr("Scenario finished");
     case Is::OverWithFailure:
         return tr("Scenario finished: a check failed");
-    case Is::JudgedGood:
+    case Is::Passed:
         return tr("Passed");
-    case Is::JudgedBad:
+    case Is::Failed:
         return tr("Failed");
-    case Is::JudgedBadAfterRepeating:
+    case Is::FailedAfterReplay:
         return tr("Failed, but the nodes responded differently during replay");
     case Is::EndedEarly:
         return tr("The run ended early");

@@ -193,7 +193,7 @@ QString Transport::whyNotPlay() const
     if (m_run.isRecorded()) {
         return tr("This is the end of the trace.");
     }
-    if (snapshot.finished && m_run.can().judgeAtEnd) {
+    if (snapshot.finished && m_run.can().checkAtEnd) {
         return tr("The run has finished: step back and fork, or run it again.");
     }
     return snapshot.finished ? tr("No further events are possible: send a request or step back.")

@@ -292,7 +292,7 @@ QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trac
     case Kind::Violation:
         return tr("%1 is violated: %2").arg(what, said(about, textOf(event)));
     case Kind::Note:
-        if (trace::isNotJudged(event) && event.tag < about.card.invariants.size()) {
+        if (trace::isNotChecked(event) && event.tag < about.card.invariants.size()) {
             return tr("%1 is no longer checked: %2")
                 .arg(said(about, about.card.invariants[event.tag].name), what);
         }

@@ -29,24 +29,24 @@ Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
     }
     // The filter reads the trace in order because the query may refer to earlier events. The
     // answers are kept because a format may ask about an event more than once.
-    struct Judged
+    struct FilterResults
     {
         analysis::query::EventFilter filter;
         std::vector<bool> answers;
     };
-    auto judged =
-        std::make_shared<Judged>(Judged{analysis::query::EventFilter(*question, trace), {}});
-    while (question->mayFail() && judged->answers.size() < trace->size()) {
-        judged->answers.push_back(judged->filter.next()); // find errors before writing the file
+    auto checked =
+        std::make_shared<FilterResults>(FilterResults{analysis::query::EventFilter(*question, trace), {}});
+    while (question->mayFail() && checked->answers.size() < trace->size()) {
+        checked->answers.push_back(checked->filter.next()); // find errors before writing the file
     }
-    if (const auto& problem = judged->filter.problem()) {
+    if (const auto& problem = checked->filter.problem()) {
         return *problem;
     }
-    return Where([judged](EventId id, const trace::Event&) {
-        while (judged->answers.size() < id.value) {
-            judged->answers.push_back(judged->filter.next());
+    return Where([checked](EventId id, const trace::Event&) {
+        while (checked->answers.size() < id.value) {
+            checked->answers.push_back(checked->filter.next());
         }
-        return static_cast<bool>(judged->answers[id.value - 1]);
+        return static_cast<bool>(checked->answers[id.value - 1]);
     });
 }
 

@@ -171,10 +171,10 @@ QString FindDialog::coverageText() const
                   .arg(Wording::count(search::find::maxStepsPerRun),
                        Wording::count(m_findings->unfinished));
     }
-    if (m_findings->unjudged > 0) {
+    if (m_findings->unchecked > 0) {
         text += u' '
             + tr("Histories that could not be checked: %1.")
-                  .arg(Wording::count(m_findings->unjudged));
+                  .arg(Wording::count(m_findings->unchecked));
     }
     if (coverage.lackedMemory) {
         text += u' ' + tr("There was not enough memory for more states.");

@@ -229,14 +229,14 @@ void CompareColumn::addFigure(QGridLayout& grid, const QString& name,
     }
 }
 
-void CompareColumn::setLinearizability(std::size_t side, const session::LinearizabilityPtr& judged)
+void CompareColumn::setLinearizability(std::size_t side, const session::LinearizabilityPtr& checked)
 {
     std::vector<analysis::checkers::Standing> all;
     for (const auto& check : m_compared->runs.sides.at(side).checks) {
         all.push_back(check.verdict.standing());
     }
-    if (judged && judged->applies && !judged->pending) {
-        all.push_back(judged->verdict.standing());
+    if (checked && checked->applies && !checked->pending) {
+        all.push_back(checked->verdict.standing());
     }
     const auto broken = std::ranges::count(all, analysis::checkers::Standing::Broken);
     const auto suspect = std::ranges::count(all, analysis::checkers::Standing::Suspect);

@@ -32,7 +32,7 @@ public:
     void setResultsShown(bool shown) { m_results->setVisible(shown); }
 
     /// Counts it among the checks of a run.
-    void setLinearizability(std::size_t side, const session::LinearizabilityPtr& judged);
+    void setLinearizability(std::size_t side, const session::LinearizabilityPtr& checked);
 
 signals:
     void momentChosen(lightcone::Instant moment);

@@ -42,7 +42,7 @@ void DifferencesModel::show(const std::vector<analysis::metrics::ComparedRow>& n
         m_rows.push_back({MeasureWords::name(row.left, protocol),
                           MeasureWords::value(row.left.unit, row.left.value),
                           MeasureWords::value(row.left.unit, row.right),
-                          MeasureWords::difference(row), MeasureWords::judge(row)});
+                          MeasureWords::difference(row), MeasureWords::improvementSign(row)});
     }
     std::ranges::move(others, std::back_inserter(m_rows));
     endResetModel();

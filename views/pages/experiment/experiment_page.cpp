@@ -70,7 +70,7 @@ ExperimentPage::ExperimentPage(Context context, const search::experiment::Design
     connect(m_form, &DesignForm::changed, this, [this] { start(); });
     connect(&m_runner, &StudyRunner::grew, this, [this](const StudyPtr& grown) {
         m_study = grown;
-        m_isRunning = !grown->outcome.isJudged;
+        m_isRunning = !grown->outcome.hasVerdict;
         refresh();
         emit studied(grown);
     });
@@ -79,7 +79,7 @@ ExperimentPage::ExperimentPage(Context context, const search::experiment::Design
         m_isRunning = false;
         refresh();
     });
-    if (known && known->outcome.isJudged) {
+    if (known && known->outcome.hasVerdict) {
         m_study = known;
         showTitle();
         refresh();

@@ -40,10 +40,10 @@ Result<void> StudyRunner::advance(Order& order)
         return fail(MemoryWatch::problem);
     }
     study.outcome =
-        m_engine.outcomeOf(study.experiment, study.samples, search::experiment::Judging::NotYet);
+        m_engine.outcomeOf(study.experiment, study.samples, search::experiment::CompareCases::NotYet);
     if (isStopped() || study.outcome.done == study.outcome.wanted) {
         study.outcome =
-            m_engine.outcomeOf(study.experiment, study.samples, search::experiment::Judging::Now);
+            m_engine.outcomeOf(study.experiment, study.samples, search::experiment::CompareCases::Now);
     }
     return done;
 }
@@ -59,7 +59,7 @@ bool StudyRunner::work(Order& order)
             emit failed(q(done.error().message));
         }
     });
-    return done && !study->outcome.isJudged;
+    return done && !study->outcome.hasVerdict;
 }
 
 } // namespace lightcone::pages::experiment

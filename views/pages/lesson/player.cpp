@@ -139,7 +139,7 @@ void Player::executeOutput()
          output = takeOutput()) {
         const QScopedValueRollback executes(m_executes, true);
         hasChanged = hasChanged || output.changed;
-        for (const auto kind : {LessonJob::Kind::Judging, LessonJob::Kind::Comparing}) {
+        for (const auto kind : {LessonJob::Kind::Checking, LessonJob::Kind::Comparing}) {
             m_wantedJobs.at(static_cast<std::size_t>(kind)) = wantedJob(kind);
         }
         for (const auto& command : output.commands) {

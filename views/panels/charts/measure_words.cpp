@@ -58,7 +58,7 @@ QString MeasureWords::difference(const analysis::metrics::ComparedRow& row)
             + value(row.left.unit, std::abs(b - a));
 }
 
-int MeasureWords::judge(const analysis::metrics::ComparedRow& row)
+int MeasureWords::improvementSign(const analysis::metrics::ComparedRow& row)
 {
     if (!row.left.value || !row.right || *row.left.value == *row.right
         || row.left.better == analysis::metrics::Better::Neither) {

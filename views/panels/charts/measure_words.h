@@ -24,7 +24,7 @@ public:
     static QString difference(const analysis::metrics::ComparedRow& row);
 
     /// Whether the right run is better (1), worse (-1) or neither (0).
-    static int judge(const analysis::metrics::ComparedRow& row);
+    static int improvementSign(const analysis::metrics::ComparedRow& row);
 };
 
 } // namespace lightcone::panels::charts

@@ -136,7 +136,7 @@ void EventModel::grew(quint64 to)
 void EventModel::take()
 {
     std::vector<std::uint64_t> found;
-    m_rows->judged = m_search.take(found);
+    m_rows->checked = m_search.take(found);
     if (!found.empty()) {
         const auto first = static_cast<int>(m_rows->matches.size());
         beginInsertRows({}, first, first + static_cast<int>(found.size()) - 1);
@@ -152,9 +152,9 @@ std::optional<double> EventModel::progress() const
         return std::nullopt;
     }
     const auto wanted = m_search.wanted();
-    return m_rows->judged >= wanted
+    return m_rows->checked >= wanted
         ? std::nullopt
-        : std::optional(static_cast<double>(m_rows->judged) / static_cast<double>(wanted));
+        : std::optional(static_cast<double>(m_rows->checked) / static_cast<double>(wanted));
 }
 
 EventId EventModel::eventAt(int row) const

@@ -58,7 +58,7 @@ private:
     struct Rows
     {
         std::vector<std::uint64_t> matches{};
-        std::uint64_t judged = 0; ///< all matches up to this event are known
+        std::uint64_t checked = 0; ///< all matches up to this event are known
         std::uint64_t all = 0; ///< the number of rows without a filter
     };
 

@@ -54,7 +54,7 @@ void Search::stop()
     m_told = false;
     m_found.clear();
     m_wanted = 0;
-    m_judged = 0;
+    m_checkedCount = 0;
     m_problem.clear();
 }
 
@@ -64,7 +64,7 @@ std::uint64_t Search::take(std::vector<std::uint64_t>& found)
     found.insert(found.end(), m_found.begin(), m_found.end());
     m_found.clear();
     m_told = false;
-    return m_judged;
+    return m_checkedCount;
 }
 
 std::string Search::problem() const
@@ -87,21 +87,21 @@ void Search::work(analysis::query::Query question, trace::TracePtr trace)
         std::uint64_t until = 0;
         {
             std::unique_lock lock(m_mutex);
-            m_wake.wait(lock, [&] { return m_stop || filter.judged() < m_wanted; });
+            m_wake.wait(lock, [&] { return m_stop || filter.processedCount() < m_wanted; });
             if (m_stop) {
                 return;
             }
-            until = std::min(m_wanted, filter.judged() + chunk);
+            until = std::min(m_wanted, filter.processedCount() + chunk);
         }
-        while (filter.judged() < until) {
+        while (filter.processedCount() < until) {
             if (filter.next()) {
-                found.push_back(filter.judged());
+                found.push_back(filter.processedCount());
             }
         }
         const std::scoped_lock lock(m_mutex);
         m_found.insert(m_found.end(), found.begin(), found.end());
         found.clear();
-        m_judged = filter.judged();
+        m_checkedCount = filter.processedCount();
         m_problem = filter.problem() ? filter.problem()->message : std::string();
         if (!m_told) {
             m_told = true;

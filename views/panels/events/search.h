@@ -58,7 +58,7 @@ private:
     std::condition_variable m_wake;
     std::vector<std::uint64_t> m_found;
     std::uint64_t m_wanted = 0;
-    std::uint64_t m_judged = 0;
+    std::uint64_t m_checkedCount = 0;
     std::string m_problem;
     bool m_stop = false;
     bool m_told = false; ///< progressed() is queued

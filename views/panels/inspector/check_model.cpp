@@ -70,7 +70,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         row.text = tr("Expected by line %1 of the scenario").arg(lesson.line);
         row.state = lesson.state == Lesson::State::Held ? State::Holds
             : lesson.state == Lesson::State::Failed     ? State::Broken
-            : lesson.state == Lesson::State::NotJudged  ? State::NotJudged
+            : lesson.state == Lesson::State::NotChecked  ? State::NotChecked
                                                         : State::Ahead;
         row.at = lesson.at;
         row.how = q(lesson.how);
@@ -119,7 +119,7 @@ CheckModel::Row CheckModel::linearizable(const session::Linearizability& lineari
                   "response.")
         + QStringLiteral("\nHerlihy and Wing 1990");
     const bool gaveUp =
-        verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous();
+        verdict.standing() == analysis::checkers::Standing::NotChecked && !verdict.isVacuous();
     row.state = !linearizability.applies ? State::NotApplicable
         : gaveUp                         ? State::GaveUp
                                          : stateOf({{},
@@ -164,9 +164,9 @@ int CheckModel::settled() const
     return held() + count(State::Broken);
 }
 
-int CheckModel::notJudged() const
+int CheckModel::uncheckedCount() const
 {
-    return count(State::NotJudged) + count(State::Suspect);
+    return count(State::NotChecked) + count(State::Suspect);
 }
 
 CheckModel::State CheckModel::stateOf(const analysis::checkers::Check& check)
@@ -179,7 +179,7 @@ CheckModel::State CheckModel::stateOf(const analysis::checkers::Check& check)
     return standing == Standing::Broken ? State::Broken
         : standing == Standing::Suspect ? State::Suspect
         : standing == Standing::Holds   ? State::Holds
-                                        : State::NotJudged;
+                                        : State::NotChecked;
 }
 
 QIcon CheckModel::icon(const common::theme::Theme& theme, State state)
@@ -189,7 +189,7 @@ QIcon CheckModel::icon(const common::theme::Theme& theme, State state)
         return theme.icon(QStringLiteral("held"), ColorRole::Good);
     case State::Broken:
         return theme.icon(QStringLiteral("broken"), ColorRole::Bad);
-    case State::NotJudged:
+    case State::NotChecked:
         return theme.icon(QStringLiteral("not-judged"), ColorRole::Muted);
     case State::Suspect:
     case State::Remark:
@@ -210,7 +210,7 @@ QString CheckModel::outcome(const Row& row) const
     case State::Broken:
         return row.at ? tr("violated at event %1").arg(Wording::count(row.at.value))
                       : tr("violated");
-    case State::NotJudged:
+    case State::NotChecked:
         // A log lacks its evidence from the beginning.
         return !row.at || row.expectation
                 || (m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines)
@@ -263,7 +263,7 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
         if (row.state == State::Broken) {
             return m_theme.colour(ColorRole::Bad);
         }
-        return index.column() == Outcome || row.state == State::NotJudged
+        return index.column() == Outcome || row.state == State::NotChecked
             ? QVariant(m_theme.colour(ColorRole::Muted))
             : QVariant();
     case Qt::DecorationRole:

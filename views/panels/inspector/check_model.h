@@ -21,7 +21,7 @@ public:
     enum class State : std::uint8_t {
         Holds,
         Broken,
-        NotJudged, ///< part of the run is unknown, or nothing bears on it
+        NotChecked, ///< part of the run is unknown, or nothing bears on it
         Suspect, ///< the evidence contradicts it, but not beyond doubt
         Ahead,
         GaveUp, ///< no result within the limits
@@ -54,7 +54,7 @@ public:
     [[nodiscard]] int count(State state) const;
     [[nodiscard]] int held() const;
     [[nodiscard]] int settled() const; ///< how many are decided
-    [[nodiscard]] int notJudged() const;
+    [[nodiscard]] int uncheckedCount() const;
 
     static State stateOf(const analysis::checkers::Check& check);
 

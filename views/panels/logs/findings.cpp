@@ -212,7 +212,7 @@ QString Findings::verdict() const
 {
     const auto& checks = m_run.snapshot().checks;
     auto html = section(tr("CHECKS"));
-    if (analysis::checkers::worstOf(checks) == Standing::NotJudged) {
+    if (analysis::checkers::worstOf(checks) == Standing::NotChecked) {
         html += findingsParagraph(
             inked(ColorRole::Text,
                   m_offersMapping ? tr("No invariants were checked. If this is a Raft log, mark "
@@ -220,7 +220,7 @@ QString Findings::verdict() const
                                   : tr("No invariants were checked in these files.")));
     }
     for (const auto standing :
-         {Standing::Broken, Standing::Suspect, Standing::Holds, Standing::NotJudged}) {
+         {Standing::Broken, Standing::Suspect, Standing::Holds, Standing::NotChecked}) {
         QStringList names;
         for (const auto& check : checks) {
             if (check.verdict.standing() != standing) {

@@ -536,10 +536,10 @@ void Timeline::showCounts()
     if (shown->found) {
         text = tr("%1 of %Ln events", nullptr, static_cast<int>(shown->events))
                    .arg(common::run::Wording::count(shown->matches));
-        if (shown->judged < shown->events) {
+        if (shown->checked < shown->events) {
             text += QStringLiteral(" · ")
                 + tr("searching, %1 %")
-                      .arg(shown->judged * 100 / std::max<std::uint64_t>(1, shown->events));
+                      .arg(shown->checked * 100 / std::max<std::uint64_t>(1, shown->events));
         }
         if (!shown->problem.empty()) {
             text += QStringLiteral(" · ") + common::run::errorMessage(fail(shown->problem));

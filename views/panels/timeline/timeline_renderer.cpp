@@ -30,7 +30,7 @@ public:
         }
         m_index->grow(order.last);
         m_overview->grow(EventId(m_index->size()));
-        const bool more = judge(order);
+        const bool more = evaluateFilter(order);
         countKinds();
 
         auto made = std::make_shared<RenderedTimeline>();
@@ -56,7 +56,7 @@ public:
         made->version = order.version;
         made->trace = order.trace;
         if (order.question) {
-            made->judged = m_filter->judged();
+            made->checked = m_filter->processedCount();
             made->matches = m_matches->size();
             made->found = m_matches;
             made->problem = m_filter->problem() ? m_filter->problem()->message : std::string();
@@ -132,7 +132,7 @@ private:
     }
 
     /// Applies the filter to a range of events. Returns whether some remain.
-    bool judge(const RenderRequest& order)
+    bool evaluateFilter(const RenderRequest& order)
     {
         if (!order.question) {
             m_filter.reset();
@@ -145,14 +145,14 @@ private:
             m_questionVersion = order.questionVersion;
         }
         // Limited to a few milliseconds, so that the picture follows the mouse.
-        const auto until = std::min(m_index->size(), m_filter->judged() + 60'000);
+        const auto until = std::min(m_index->size(), m_filter->processedCount() + 60'000);
         auto matches = m_matches;
-        if (m_filter->judged() < until) {
+        if (m_filter->processedCount() < until) {
             matches = std::make_shared<std::vector<std::uint32_t>>(*m_matches);
         }
-        while (m_filter->judged() < until) {
+        while (m_filter->processedCount() < until) {
             if (m_filter->next()) {
-                matches->push_back(static_cast<std::uint32_t>(m_filter->judged()));
+                matches->push_back(static_cast<std::uint32_t>(m_filter->processedCount()));
             }
         }
         m_matches = std::move(matches);

@@ -59,7 +59,7 @@ struct RenderedTimeline
     render::MessageTypes types{};
     double maxScroll = 0;
     std::uint64_t events = 0;
-    std::uint64_t judged = 0; ///< how many events the filter has checked
+    std::uint64_t checked = 0; ///< how many events the filter has checked
     std::uint64_t matches = 0;
     std::size_t kinds = 0;
     std::uint64_t serial = 0;

@@ -26,7 +26,7 @@ WatchRow::WatchRow(const common::theme::Theme& theme, common::theme::Cursor& cur
     , m_run(run)
     , m_canvas(canvas)
     , m_query(std::move(query))
-    , m_worker([this](Part& part) { return judge(part); })
+    , m_worker([this](Part& part) { return evaluateChunk(part); })
 {
     setFixedHeight(watchRowHeight);
     setFocusPolicy(Qt::StrongFocus);
@@ -49,7 +49,7 @@ WatchRow::WatchRow(const common::theme::Theme& theme, common::theme::Cursor& cur
 
 bool WatchRow::settled() const
 {
-    return m_found->judged.value >= m_run.events() || !m_found->problem.empty();
+    return m_found->checked.value >= m_run.events() || !m_found->problem.empty();
 }
 
 void WatchRow::restart()
@@ -68,8 +68,8 @@ void WatchRow::order()
         return;
     }
     m_ordered = true;
-    Part part{m_run.trace(), m_run.states(), m_found->judged,
-              EventId(std::min(m_run.events(), m_found->judged.value + longest)), m_version};
+    Part part{m_run.trace(), m_run.states(), m_found->checked,
+              EventId(std::min(m_run.events(), m_found->checked.value + longest)), m_version};
     if (!m_found->periods.empty()) {
         part.periods.push_back(m_found->periods.back());
     }
@@ -77,7 +77,7 @@ void WatchRow::order()
 }
 
 /// Runs on the worker's thread.
-bool WatchRow::judge(Part& part)
+bool WatchRow::evaluateChunk(Part& part)
 {
     const auto done =
         addPeriods(m_query, {part.trace, part.states.get(), part.last}, part.after, part.periods);
@@ -97,7 +97,7 @@ void WatchRow::receive(const Part& part)
     }
     m_found->periods.insert(m_found->periods.end(), part.periods.begin(), part.periods.end());
     m_found->problem = part.problem;
-    m_found->judged = part.last;
+    m_found->checked = part.last;
     m_ordered = false;
     if (!m_later.isActive()) {
         order();
@@ -109,9 +109,9 @@ void WatchRow::receive(const Part& part)
 double WatchRow::xOf(EventId event) const
 {
     const auto& trace = *m_run.trace();
-    const auto end = event ? event : m_found->judged;
+    const auto end = event ? event : m_found->checked;
     return m_canvas.scale().x(
-        end, !event && m_found->judged.value == m_run.events() ? m_run.now() : trace[end].at);
+        end, !event && m_found->checked.value == m_run.events() ? m_run.now() : trace[end].at);
 }
 
 void WatchRow::paintBars(QPainter& painter) const

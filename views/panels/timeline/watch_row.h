@@ -53,12 +53,12 @@ private:
     {
         std::vector<analysis::query::Period> periods{};
         std::string problem{};
-        EventId judged{};
+        EventId checked{};
     };
 
     void restart();
     void order();
-    bool judge(Part& part);
+    bool evaluateChunk(Part& part);
     void receive(const Part& part);
     void paintBars(QPainter& painter) const;
     void goTo(const analysis::query::Period& period);

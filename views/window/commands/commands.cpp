@@ -69,7 +69,7 @@ void WindowCommands::addSourceCommands()
     connect(m_logs, &LogCommands::followed, m_live, &LiveCommands::connected);
 
     auto* programs = new ProgramCommands(m_shared, m_actions, *m_files, notice, m_window);
-    connect(programs, &ProgramCommands::judged, this,
+    connect(programs, &ProgramCommands::verdictReady, this,
             [&stage] { stage.bringForward(PanelId::Checks); });
     m_programPanels = new ProgramPanels(m_shared, m_actions, *programs, m_window, stage);
     m_start = new StartCommands(m_shared, m_actions, *m_files, m_window);

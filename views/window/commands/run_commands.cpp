@@ -104,7 +104,7 @@ void RunCommands::refresh()
         m_actions[QString::fromLatin1(id)]->setEnabled(open);
     }
     m_actions["runFor"]->setEnabled(acts);
-    m_actions["find"]->setEnabled((acts && run.can().repeat) || (open && run.can().judgeAtEnd));
+    m_actions["find"]->setEnabled((acts && run.can().repeat) || (open && run.can().checkAtEnd));
     m_actions["shrink"]->setEnabled(open && (run.can().simulate || m_programs.hasFailed()));
     for (const auto* id : {"request", "send"}) {
         m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
@@ -154,7 +154,7 @@ void RunCommands::askRunFor()
 
 void RunCommands::askFind()
 {
-    if (m_shared.run.can().judgeAtEnd) {
+    if (m_shared.run.can().checkAtEnd) {
         m_programs.findSeeds();
         return;
     }
@@ -181,7 +181,7 @@ void RunCommands::askFind()
 
 void RunCommands::shrinkRun()
 {
-    if (m_shared.run.can().judgeAtEnd) {
+    if (m_shared.run.can().checkAtEnd) {
         m_programs.shrink();
         return;
     }

@@ -35,8 +35,8 @@ void ChecksPanel::refreshTab()
     const auto counted = tr("Checks %1/%2").arg(checks.held()).arg(checks.settled());
     m_stage.setTitle(PanelId::Checks,
                      checks.held() == checks.settled() ? tr("Checks")
-                         : checks.notJudged() > 0
-                         ? tr("%1, %2?").arg(counted).arg(checks.notJudged())
+                         : checks.uncheckedCount() > 0
+                         ? tr("%1, %2?").arg(counted).arg(checks.uncheckedCount())
                          : counted);
 }
 

@@ -50,7 +50,7 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
     });
     connect(m_strip, &pages::programs::ResultStrip::eventWanted, &shared.transport,
             &common::run::Transport::goTo);
-    connect(&commands, &ProgramCommands::judged, this, &ProgramPanels::judged);
+    connect(&commands, &ProgramCommands::verdictReady, this, &ProgramPanels::handleVerdict);
     connect(&shared.run, &common::run::RunView::opened, this, &ProgramPanels::adopt);
     connect(&shared.run, &common::run::RunView::changed, this, &ProgramPanels::refresh);
     connect(&commands, &ProgramCommands::started, this, &ProgramPanels::refresh);
@@ -99,7 +99,7 @@ void ProgramPanels::adopt()
     m_follow->clear();
     m_stage.setOffered(PanelId::Follow, false);
     if (const auto text =
-            run.isOpen() && run.can().judgeAtEnd ? run.session().asScenario() : fail({})) {
+            run.isOpen() && run.can().checkAtEnd ? run.session().asScenario() : fail({})) {
         if (auto read = scenario::parser::parseScenario(*text)) {
             m_scenario = std::move(*read);
             for (const auto& setting : m_scenario->cluster.settings) {
@@ -215,7 +215,7 @@ void ProgramPanels::refresh()
     m_strip->setVisible(shown);
 }
 
-void ProgramPanels::judged()
+void ProgramPanels::handleVerdict()
 {
     const auto& run = m_shared.run;
     const auto& checks = run.snapshot().checks;

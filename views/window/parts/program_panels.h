@@ -40,7 +40,7 @@ signals:
 private:
     void adopt();
     void refresh();
-    void judged();
+    void handleVerdict();
     void followSelected();
     void showStory();
     void watchProgram();

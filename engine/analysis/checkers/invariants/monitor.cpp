@@ -57,7 +57,7 @@ Check& Monitor::toChange(std::size_t place)
     if (m_entries->use_count() != 1) {
         m_entries = new Entries(*m_entries);
     }
-    m_entries->allJudged = false;
+    m_entries->allActive = false;
     return m_entries->list[place];
 }
 
@@ -65,10 +65,10 @@ std::vector<std::size_t> Monitor::observe(const node::Observation& observation)
 {
     std::vector<std::size_t> broken;
     ++m_steps;
-    const bool allJudged = !m_entries || m_entries->allJudged;
+    const bool allChecked = !m_entries || m_entries->allActive;
     const std::span invariants(m_invariants);
     for (std::size_t i = 0; i < invariants.size(); ++i) {
-        if (!allJudged && !m_entries->list[i].verdict.isVacuous()) {
+        if (!allChecked && !m_entries->list[i].verdict.isVacuous()) {
             continue;
         }
         if (auto how = invariants[i]->observe(observation)) {
@@ -121,7 +121,7 @@ std::vector<std::size_t> Monitor::suspend(const std::string& why)
     for (std::size_t i = 0; i < m_invariants.size(); ++i) {
         if (m_entries->list[i].card.needsWholeRun && m_entries->list[i].verdict.isVacuous()) {
             auto& entry = toChange(i);
-            entry.verdict = Verdict::notJudged(why).on(entry.card.name);
+            entry.verdict = Verdict::notChecked(why).on(entry.card.name);
             suspended.push_back(i);
         }
     }

@@ -64,7 +64,7 @@ private:
     struct Entries : boost::intrusive_ref_counter<Entries>
     {
         std::vector<Check> list; ///< a vacuous verdict stands for one that is still being judged
-        bool allJudged = true; ///< none is broken or suspended
+        bool allActive = true; ///< none is broken or suspended
         bool anyBroken = false;
     };
 

@@ -15,17 +15,17 @@ namespace lightcone::analysis::checkers {
 namespace {
 
 /// An object that is judged alone.
-struct JudgedPart
+struct HistoryPartition
 {
     std::string key;
     Places places;
 };
 
 /// Judges one object.
-class Judging
+class ObjectChecker
 {
 public:
-    Judging(const History& history, const JudgedPart& part, Subject& subject, Instant end)
+    ObjectChecker(const History& history, const HistoryPartition& part, Subject& subject, Instant end)
         : m_history(history)
         , m_part(part)
         , m_subject(subject)
@@ -37,14 +37,14 @@ public:
             part.places, [&](std::uint32_t place) { return of(place).ending == Ending::Ok; }));
     }
 
-    KeyJudgement judge()
+    KeyResult run()
     {
         switch (look(Subject::everything)) {
         case Found::Order:
             m_result.standing = Standing::Holds;
             break;
         case Found::GaveUp:
-            m_result.standing = Standing::NotJudged;
+            m_result.standing = Standing::NotChecked;
             return std::move(m_result);
         case Found::None:
             m_result.standing = Standing::Broken;
@@ -120,14 +120,14 @@ private:
     }
 
     const History& m_history;
-    const JudgedPart& m_part;
+    const HistoryPartition& m_part;
     Subject& m_subject;
     Instant m_end; ///< of the history
-    KeyJudgement m_result;
+    KeyResult m_result;
 };
 
 Result<std::unique_ptr<Subject>> subjectOf(const History& history, Model model,
-                                           const JudgedPart& part, Meter& meter)
+                                           const HistoryPartition& part, Meter& meter)
 {
     switch (model) {
     case Model::Append:
@@ -144,7 +144,7 @@ Result<std::unique_ptr<Subject>> subjectOf(const History& history, Model model,
 }
 
 /// The error names an operation that the model does not know.
-Result<std::vector<JudgedPart>> partsOf(const History& history, Model model)
+Result<std::vector<HistoryPartition>> partsOf(const History& history, Model model)
 {
     std::map<std::string, Places, std::less<>> keys;
     for (std::size_t place = 0; place < history.operations().size(); ++place) {
@@ -164,7 +164,7 @@ Result<std::vector<JudgedPart>> partsOf(const History& history, Model model)
         key = key != keys.end() ? key : keys.try_emplace(operation.key.str()).first;
         key->second.push_back(static_cast<std::uint32_t>(place));
     }
-    std::vector<JudgedPart> parts;
+    std::vector<HistoryPartition> parts;
     for (auto& [key, places] : keys) {
         if (model != Model::MultiRegister) {
             parts.push_back({key, std::move(places)});
@@ -215,17 +215,17 @@ std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>&
 
 } // namespace
 
-void Judgement::include(Standing other)
+void LinearizabilityResult::include(Standing other)
 {
-    constexpr std::array order{Standing::Holds, Standing::Suspect, Standing::NotJudged,
+    constexpr std::array order{Standing::Holds, Standing::Suspect, Standing::NotChecked,
                                Standing::Broken};
     standing = *std::max(std::ranges::find(order, standing), std::ranges::find(order, other));
 }
 
-const KeyJudgement* Judgement::worst(const History& history) const
+const KeyResult* LinearizabilityResult::worst(const History& history) const
 {
-    const KeyJudgement* worst = nullptr;
-    const auto endOf = [&](const KeyJudgement& key) {
+    const KeyResult* worst = nullptr;
+    const auto endOf = [&](const KeyResult& key) {
         return history.operations()[*key.culprit].closed;
     };
     for (const auto& key : keys) {
@@ -238,13 +238,13 @@ const KeyJudgement* Judgement::worst(const History& history) const
     return worst;
 }
 
-Verdict verdictOf(const History& history, const Judgement& judgement)
+Verdict verdictOf(const History& history, const LinearizabilityResult& result)
 {
     const auto& operations = history.operations();
-    if (judgement.standing == Standing::NotJudged) {
-        return Verdict::notJudged("the search for an order gave up");
+    if (result.standing == Standing::NotChecked) {
+        return Verdict::notChecked("the search for an order gave up");
     }
-    const auto* key = judgement.worst(history);
+    const auto* key = result.worst(history);
     if (key == nullptr) {
         const auto answered = std::ranges::count(operations, Ending::Ok, &Operation::ending);
         if (answered > 0 && !saysWhatItHeld(history)) {
@@ -261,7 +261,7 @@ Verdict verdictOf(const History& history, const Judgement& judgement)
     return verdict;
 }
 
-std::optional<std::string> whyNothingToJudge(const History& history)
+std::optional<std::string> whyNothingToCheck(const History& history)
 {
     const auto& operations = history.operations();
     if (operations.empty()) {
@@ -285,7 +285,7 @@ bool saysWhatItHeld(const History& history)
     return std::ranges::any_of(history.operations(), tells);
 }
 
-Result<Judgement> checkLinearizability(const History& history, Model model,
+Result<LinearizabilityResult> checkLinearizability(const History& history, Model model,
                                        const SearchLimits& limits)
 {
     const auto parts = partsOf(history, model);
@@ -296,7 +296,7 @@ Result<Judgement> checkLinearizability(const History& history, Model model,
     for (const auto& operation : history.operations()) {
         end = std::max(end, operation.until);
     }
-    Judgement judgement;
+    LinearizabilityResult result;
     Meter meter(limits.steps, limits.memory, limits.stop);
     for (const auto& part : *parts) {
         // Report errors before the search, which can take long.
@@ -312,21 +312,21 @@ Result<Judgement> checkLinearizability(const History& history, Model model,
         if (!subject) {
             return subject.error();
         }
-        judgement.keys.push_back(Judging(history, part, **subject, end).judge());
-        judgement.keys.back().lackedMemory = meter.takeLackOfMemory();
-        judgement.include(judgement.keys.back().standing);
+        result.keys.push_back(ObjectChecker(history, part, **subject, end).run());
+        result.keys.back().lackedMemory = meter.takeLackOfMemory();
+        result.include(result.keys.back().standing);
     }
-    judgement.steps = meter.steps();
-    return judgement;
+    result.steps = meter.steps();
+    return result;
 }
 
 void findStarts(const History& history, Model model, const SearchLimits& limits,
-                Judgement& judgement)
+                LinearizabilityResult& result)
 {
     const auto parts = partsOf(history, model);
     Meter meter(limits.steps, limits.memory, limits.stop);
     for (std::size_t i = 0; parts && i < parts->size(); ++i) {
-        auto& key = judgement.keys[i];
+        auto& key = result.keys[i];
         if (key.standing != Standing::Broken || key.outside != OutsideWrite::None
             || history.beganBefore()) {
             continue;
@@ -337,7 +337,7 @@ void findStarts(const History& history, Model model, const SearchLimits& limits,
     }
 }
 
-std::string sentence(const History& history, const KeyJudgement& key)
+std::string sentence(const History& history, const KeyResult& key)
 {
     if (!key.culprit) {
         return {};

@@ -56,7 +56,7 @@ enum class OutsideWrite : std::uint8_t {
 };
 
 /// The result for one key. Operations are indexes in the history.
-struct KeyJudgement
+struct KeyResult
 {
     std::string key; ///< for a MultiRegister the names of its registers
     Standing standing = Standing::Holds;
@@ -86,10 +86,10 @@ struct KeyJudgement
     bool lackedMemory = false; ///< a search stopped at SearchLimits::memory
 };
 
-struct Judgement
+struct LinearizabilityResult
 {
     Standing standing = Standing::Holds;
-    std::vector<KeyJudgement> keys; ///< by key
+    std::vector<KeyResult> keys; ///< by key
     std::uint64_t steps = 0;
 
     /// Makes `standing` that of a key, if that is worse. Here not judged is worse than suspect,
@@ -98,15 +98,15 @@ struct Judgement
 
     /// The key to look at first: of the worst with a culprit, the one whose culprit ended first;
     /// nullptr if none has one.
-    [[nodiscard]] const KeyJudgement* worst(const History&) const;
+    [[nodiscard]] const KeyResult* worst(const History&) const;
 };
 
 /// The verdict on the key to look at first.
-Verdict verdictOf(const History&, const Judgement&);
+Verdict verdictOf(const History&, const LinearizabilityResult&);
 
 /// Why the history has nothing to judge, in one sentence: it has no operation, or no answered one.
 /// Nothing if it can be judged.
-std::optional<std::string> whyNothingToJudge(const History&);
+std::optional<std::string> whyNothingToCheck(const History&);
 
 /// Whether any answer depends on an object's value. If none does, every order is possible.
 bool saysWhatItHeld(const History&);
@@ -117,16 +117,16 @@ inline constexpr std::string_view nothingWasRead =
 
 /// Wing and Gong's search (1993) with Lowe's memoisation (2017), for each key alone. The error
 /// names the operation that the model does not know, with its line.
-Result<Judgement> checkLinearizability(const History&, Model, const SearchLimits& = {});
+Result<LinearizabilityResult> checkLinearizability(const History&, Model, const SearchLimits& = {});
 
 /// Searches KeyJudgement::couldStart for the impossible keys.
-void findStarts(const History&, Model, const SearchLimits&, Judgement&);
+void findStarts(const History&, Model, const SearchLimits&, LinearizabilityResult&);
 
 /// The keys of the operations, and the registers of transactions, as EDN texts.
 std::set<std::string> keysOf(const History&);
 
 /// Why the key's history is impossible, in one sentence: "get x gave 1, where x could only have
 /// held 2".
-std::string sentence(const History&, const KeyJudgement&);
+std::string sentence(const History&, const KeyResult&);
 
 } // namespace lightcone::analysis::checkers

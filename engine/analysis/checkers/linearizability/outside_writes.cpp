@@ -99,7 +99,7 @@ struct OtherWriters
 };
 
 /// An answer from before the first missing step stays impossible.
-void weighMissingSteps(Judgement& judgement, const History& history, const trace::Trace& trace,
+void weighMissingSteps(LinearizabilityResult& result, const History& history, const trace::Trace& trace,
                        EventId last)
 {
     trace::Coverage coverage(trace.about());
@@ -108,8 +108,8 @@ void weighMissingSteps(Judgement& judgement, const History& history, const trace
         coverage.see(id, event);
         complete = coverage.isCompleteSince(EventId(1)) ? id : complete;
     });
-    judgement.standing = Standing::NotJudged;
-    for (auto& key : judgement.keys) {
+    result.standing = Standing::NotChecked;
+    for (auto& key : result.keys) {
         if (!key.culprit) {
             continue;
         }
@@ -118,7 +118,7 @@ void weighMissingSteps(Judgement& judgement, const History& history, const trace
             key.standing = Standing::Suspect;
             key.outside = OutsideWrite::Before;
         }
-        judgement.standing = std::max(judgement.standing, key.standing);
+        result.standing = std::max(result.standing, key.standing);
     }
 }
 
@@ -150,11 +150,11 @@ bool hasOutsideWrite(const trace::Trace& trace, EventId after, EventId last)
     return found;
 }
 
-void weighOutsideWrites(Judgement& judgement, const History& history, const trace::Trace& trace,
+void weighOutsideWrites(LinearizabilityResult& result, const History& history, const trace::Trace& trace,
                         EventId last)
 {
     if (history.incomplete()) {
-        return weighMissingSteps(judgement, history, trace, last);
+        return weighMissingSteps(result, history, trace, last);
     }
     const auto& about = trace.about();
     const auto can = trace::capabilitiesOf(about);
@@ -163,13 +163,13 @@ void weighOutsideWrites(Judgement& judgement, const History& history, const trac
         return;
     }
     const auto unwritten = answersWithoutWriter(history, about);
-    if (unwritten.empty() && !(can.othersMayWrite && judgement.standing == Standing::Broken)) {
+    if (unwritten.empty() && !(can.othersMayWrite && result.standing == Standing::Broken)) {
         return;
     }
     const OtherWriters others(history, trace, last);
     const auto& operations = history.operations();
-    judgement.standing = Standing::Holds;
-    for (auto& key : judgement.keys) {
+    result.standing = Standing::Holds;
+    for (auto& key : result.keys) {
         const auto answer = unwritten.find(key.key);
         if (answer != unwritten.end()
             && (!key.culprit
@@ -186,7 +186,7 @@ void weighOutsideWrites(Judgement& judgement, const History& history, const trac
             key.standing = Standing::Suspect;
             key.outside = OutsideWrite::Before;
         }
-        judgement.include(key.standing);
+        result.include(key.standing);
     }
 }
 

@@ -86,13 +86,13 @@ const RuleCard& cardOf(Rule rule)
     return ruleCards.at(static_cast<std::size_t>(rule));
 }
 
-Judge::Judge(Witness witness, NameOf nameOf)
+RaftRuleChecker::RaftRuleChecker(Witness witness, NameOf nameOf)
     : m_witness(witness)
     , m_nameOf(std::move(nameOf))
 {
 }
 
-void Judge::add(const Fact& fact)
+void RaftRuleChecker::add(const Fact& fact)
 {
     auto& member = m_members[fact.node];
     if (fact.action == Action::Boot || fact.action == Action::Gap
@@ -119,7 +119,7 @@ void Judge::add(const Fact& fact)
     }
 }
 
-std::string_view Judge::restartBetween(std::uint32_t life, std::uint32_t later) const
+std::string_view RaftRuleChecker::restartBetween(std::uint32_t life, std::uint32_t later) const
 {
     if (life != later) {
         return "it may have restarted in between, before its disk had the first";
@@ -127,7 +127,7 @@ std::string_view Judge::restartBetween(std::uint32_t life, std::uint32_t later) 
     return m_witness.seesStarts ? "" : "a restart in between would not show here";
 }
 
-void Judge::addTerm(const Fact& fact, Member& member)
+void RaftRuleChecker::addTerm(const Fact& fact, Member& member)
 {
     if (!fact.term) {
         return;
@@ -159,7 +159,7 @@ void Judge::addTerm(const Fact& fact, Member& member)
     }
 }
 
-void Judge::addRole(const Fact& fact, Member& member, std::optional<std::uint64_t> termBefore)
+void RaftRuleChecker::addRole(const Fact& fact, Member& member, std::optional<std::uint64_t> termBefore)
 {
     const auto roleBefore = member.role;
     if (fact.role) {
@@ -187,7 +187,7 @@ void Judge::addRole(const Fact& fact, Member& member, std::optional<std::uint64_
     }
 }
 
-void Judge::addCommit(const Fact& fact, Member& member)
+void RaftRuleChecker::addCommit(const Fact& fact, Member& member)
 {
     if (!fact.commit) {
         return;
@@ -207,7 +207,7 @@ void Judge::addCommit(const Fact& fact, Member& member)
 }
 
 /// Returns whether it is the first that the node itself says of this vote.
-bool Judge::addVote(std::uint64_t term, const Claim& claim)
+bool RaftRuleChecker::addVote(std::uint64_t term, const Claim& claim)
 {
     auto& claims = m_votes[{claim.node, term}];
     bool first = true;
@@ -227,7 +227,7 @@ bool Judge::addVote(std::uint64_t term, const Claim& claim)
     return first && !known;
 }
 
-void Judge::addVotes(const Fact& fact, Member& member)
+void RaftRuleChecker::addVotes(const Fact& fact, Member& member)
 {
     const bool carries = member.term && member.term->life == member.life;
     const auto ownTerm = carries ? std::optional(member.term->value) : std::nullopt;
@@ -272,7 +272,7 @@ void Judge::addVotes(const Fact& fact, Member& member)
     }
 }
 
-bool Judge::lostTerm(NodeId node, std::uint64_t term) const
+bool RaftRuleChecker::lostTerm(NodeId node, std::uint64_t term) const
 {
     const auto member = m_members.find(node);
     return member != m_members.end()
@@ -281,7 +281,7 @@ bool Judge::lostTerm(NodeId node, std::uint64_t term) const
            });
 }
 
-void Judge::judgeLeaders(Verdicts& verdicts) const
+void RaftRuleChecker::checkLeaders(Verdicts& verdicts) const
 {
     auto& verdict = verdictOn(verdicts, Rule::OneLeader);
     verdict.evidence = m_leaders.size();
@@ -302,7 +302,7 @@ void Judge::judgeLeaders(Verdicts& verdicts) const
     }
 }
 
-void Judge::judgeVotes(Verdicts& verdicts) const
+void RaftRuleChecker::checkVotes(Verdicts& verdicts) const
 {
     auto& verdict = verdictOn(verdicts, Rule::OneVote);
     verdict.evidence = m_votes.size();
@@ -333,7 +333,7 @@ void Judge::judgeVotes(Verdicts& verdicts) const
     }
 }
 
-void Judge::judgeLogs(Verdicts& verdicts) const
+void RaftRuleChecker::checkLogs(Verdicts& verdicts) const
 {
     auto& verdict = verdictOn(verdicts, Rule::NoOlderLog);
     for (const auto& [vote, term, own, stated] : m_comparisons) {
@@ -358,12 +358,12 @@ void Judge::judgeLogs(Verdicts& verdicts) const
     }
 }
 
-std::array<Verdict, ruleCount> Judge::verdicts() const
+std::array<Verdict, ruleCount> RaftRuleChecker::verdicts() const
 {
     auto verdicts = m_verdicts;
-    judgeLeaders(verdicts);
-    judgeVotes(verdicts);
-    judgeLogs(verdicts);
+    checkLeaders(verdicts);
+    checkVotes(verdicts);
+    checkLogs(verdicts);
     std::array<Verdict, ruleCount> all;
     for (std::size_t rule = 0; rule < ruleCount; ++rule) {
         const auto& card = ruleCards.at(rule);

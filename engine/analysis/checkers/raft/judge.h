@@ -37,10 +37,10 @@ struct RuleTally
 
 /// Judges Raft's rules. Each node's facts must come in that node's own order. The order between
 /// nodes changes no standing.
-class Judge
+class RaftRuleChecker
 {
 public:
-    Judge(Witness, NameOf);
+    RaftRuleChecker(Witness, NameOf);
 
     void add(const Fact&);
 
@@ -98,9 +98,9 @@ private:
     void addCommit(const Fact&, Member&);
     void addVotes(const Fact&, Member&);
     bool addVote(std::uint64_t term, const Claim&);
-    void judgeLeaders(Verdicts&) const;
-    void judgeVotes(Verdicts&) const;
-    void judgeLogs(Verdicts&) const;
+    void checkLeaders(Verdicts&) const;
+    void checkVotes(Verdicts&) const;
+    void checkLogs(Verdicts&) const;
     [[nodiscard]] bool lostTerm(NodeId, std::uint64_t term) const;
     [[nodiscard]] std::string_view restartBetween(std::uint32_t life, std::uint32_t later) const;
 

@@ -164,7 +164,7 @@ std::string Analysis::read(std::string_view who, const Transactions::Access& acc
                        key(access.version));
 }
 
-Findings judge(const Transactions& history, Isolation isolation)
+Findings checkIsolation(const Transactions& history, Isolation isolation)
 {
     Analysis analysis(history, isolation);
     examineReads(analysis);

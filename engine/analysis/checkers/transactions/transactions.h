@@ -97,6 +97,6 @@ private:
 
 /// The anomalies that the models forbid, as far as the history proves them (Kingsbury and Alvaro
 /// 2020), from the simplest. The time is nearly linear.
-Findings judge(const Transactions&, Isolation);
+Findings checkIsolation(const Transactions&, Isolation);
 
 } // namespace lightcone::analysis::checkers

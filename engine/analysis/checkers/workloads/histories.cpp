@@ -42,7 +42,7 @@ bool findLastReads(std::vector<WorkloadOperation>& operations, bool ofEachNode)
 }
 
 /// Shows the judge the beginnings and ends in their order. What never ended comes last.
-void showInOrder(WorkloadJudge& judge, const std::vector<WorkloadOperation>& operations)
+void showInOrder(WorkloadChecker& checker, const std::vector<WorkloadOperation>& operations)
 {
     std::vector<const WorkloadOperation*> ends;
     ends.reserve(operations.size());
@@ -55,13 +55,13 @@ void showInOrder(WorkloadJudge& judge, const std::vector<WorkloadOperation>& ope
     for (const auto* ended : ends) {
         for (; next != operations.end() && (!ended->reply || next->request < ended->reply);
              ++next) {
-            judge.begun(*next);
+            checker.begun(*next);
         }
-        judge.ended(*ended);
+        checker.ended(*ended);
     }
 }
 
-Result<JudgedHistory> judgeOperations(const JudgedWorkload& workload,
+Result<CheckedHistory> checkOperations(const WorkloadDefinition& workload,
                                       std::vector<WorkloadOperation>& operations, Names names,
                                       std::optional<Isolation> isolation)
 {
@@ -71,26 +71,26 @@ Result<JudgedHistory> judgeOperations(const JudgedWorkload& workload,
                         ? "expected a history with operations, found none"
                         : "expected a history with at least one completed operation, found none");
     }
-    JudgedHistory judged{std::string(workload.name)};
+    CheckedHistory checked{std::string(workload.name)};
     const bool ofNodes = names.custom.empty();
     WorkloadSettings terms{std::move(names)};
     if (workload.name.starts_with("txn-")) {
-        judged.isolation = isolation.value_or(Isolation::StrictSerializable);
-        judged.assumed = !isolation;
-        terms.consistencyModels = {nameOf(*judged.isolation)};
+        checked.isolation = isolation.value_or(Isolation::StrictSerializable);
+        checked.assumed = !isolation;
+        terms.consistencyModels = {nameOf(*checked.isolation)};
     }
     const bool decidable = !workload.readsAtEnd || findLastReads(operations, ofNodes);
-    const auto judge = workload.judge(terms);
-    showInOrder(*judge, operations);
-    judged.rules = judge->rules();
-    judged.rules.push_back(WorkloadJudge::formCard());
-    judged.verdict = judge->verdict();
-    judged.verdict.examined[judged.rules.back().name] = static_cast<std::uint64_t>(answered);
-    judged.operations = operations.size();
-    if (!decidable && judged.verdict.violations.empty()) {
-        judged.verdict.undecided = "no read was answered after the last addition";
+    const auto checker = workload.makeChecker(terms);
+    showInOrder(*checker, operations);
+    checked.rules = checker->rules();
+    checked.rules.push_back(WorkloadChecker::formCard());
+    checked.verdict = checker->verdict();
+    checked.verdict.examined[checked.rules.back().name] = static_cast<std::uint64_t>(answered);
+    checked.operations = operations.size();
+    if (!decidable && checked.verdict.violations.empty()) {
+        checked.verdict.undecided = "no read was answered after the last addition";
     }
-    return judged;
+    return checked;
 }
 
 void parseTextInPlace(json::value& value)
@@ -156,26 +156,26 @@ Isolation isolationOfRun(const trace::About& about)
     };
     auto models = Isolation::ReadUncommitted;
     for (const auto model : allIsolations()) {
-        const auto judge =
-            judgedWorkload(about.card.id).value()->judge({.consistencyModels = {nameOf(model)}});
-        models = std::ranges::all_of(judge->rules(), had) ? models | model : models;
+        const auto checker =
+            findWorkloadDefinition(about.card.id).value()->makeChecker({.consistencyModels = {nameOf(model)}});
+        models = std::ranges::all_of(checker->rules(), had) ? models | model : models;
     }
     return models;
 }
 
 } // namespace
 
-std::vector<Verdict> JudgedHistory::verdicts() const
+std::vector<Verdict> CheckedHistory::verdicts() const
 {
     std::vector<Verdict> all;
     for (const auto& rule : rules) {
         const auto violation = std::ranges::find(verdict.violations, rule.name, &Verdict::rule);
         const auto examined = verdict.examined.find(rule.name);
-        auto each = Verdict::notJudged("another anomaly can hide its breach");
+        auto each = Verdict::notChecked("another anomaly can hide its breach");
         if (violation != verdict.violations.end()) {
             each = *violation;
         } else if (!verdict.undecided.empty()) {
-            each = Verdict::notJudged(verdict.undecided);
+            each = Verdict::notChecked(verdict.undecided);
         } else if (examined != verdict.examined.end()) {
             each = Verdict::holds(examined->second, "nothing in the history bears on it");
         }
@@ -184,18 +184,18 @@ std::vector<Verdict> JudgedHistory::verdicts() const
     return all;
 }
 
-Standing JudgedHistory::standing() const
+Standing CheckedHistory::standing() const
 {
-    auto worst = Standing::NotJudged;
+    auto worst = Standing::NotChecked;
     for (const auto& each : verdicts()) {
-        worst = each.isBroken() || each.rule != WorkloadJudge::formRule
+        worst = each.isBroken() || each.rule != WorkloadChecker::formRule
             ? std::max(worst, each.standing())
             : worst;
     }
     return worst;
 }
 
-std::vector<std::string> JudgedHistory::sentencesOnModels() const
+std::vector<std::string> CheckedHistory::sentencesOnModels() const
 {
     std::vector<std::string> sentences;
     if (assumed) {
@@ -217,14 +217,14 @@ std::vector<std::string> JudgedHistory::sentencesOnModels() const
 
 Result<void> checkWorkloadName(std::string_view name)
 {
-    const auto known = judgedWorkload(name);
+    const auto known = findWorkloadDefinition(name);
     return known ? Result<void>() : known.error();
 }
 
-Result<JudgedHistory> judgeHistory(std::string_view text, const HistoryOptions& options)
+Result<CheckedHistory> checkHistoryText(std::string_view text, const HistoryOptions& options)
 {
     const auto name = workloadOf(describe::TextSource::of(text), options);
-    const auto known = name ? judgedWorkload(*name) : name.error();
+    const auto known = name ? findWorkloadDefinition(*name) : name.error();
     if (!known) {
         return known.error();
     }
@@ -232,31 +232,31 @@ Result<JudgedHistory> judgeHistory(std::string_view text, const HistoryOptions& 
         return fail("expected a history that needs no linearizability search");
     }
     auto file = readHistoryFile(text, *name);
-    auto judged = file ? judgeOperations(**known, file->operations, file->names, options.isolation)
+    auto checked = file ? checkOperations(**known, file->operations, file->names, options.isolation)
                        : file.error();
-    if (!judged) {
-        return judged;
+    if (!checked) {
+        return checked;
     }
-    const auto note = [&](std::uint64_t event) { judged->lines[event] = 0; };
-    for (const auto& violation : judged->verdict.violations) {
+    const auto note = [&](std::uint64_t event) { checked->lines[event] = 0; };
+    for (const auto& violation : checked->verdict.violations) {
         note(violation.event.value);
         for (const auto& each : violation.explanation.operations) {
             note(each.request);
             note(each.reply);
         }
     }
-    for (const auto& remark : judged->verdict.remarks) {
+    for (const auto& remark : checked->verdict.remarks) {
         note(remark.event.value);
     }
     for (const auto& each : file->operations) {
         for (const auto& [event, line] :
              {std::pair(each.request, each.line), {each.reply, each.lineEnded}}) {
-            if (judged->lines.contains(event.value)) {
-                judged->lines[event.value] = line;
+            if (checked->lines.contains(event.value)) {
+                checked->lines[event.value] = line;
             }
         }
     }
-    return judged;
+    return checked;
 }
 
 bool hasRegisterTransactions(std::string_view text)
@@ -265,26 +265,26 @@ bool hasRegisterTransactions(std::string_view text)
     return workload && *workload == "txn-rw-register";
 }
 
-JudgedHistory modelsAfterSearch(std::string_view text, Standing found)
+CheckedHistory modelsAfterSearch(std::string_view text, Standing found)
 {
-    JudgedHistory models{
+    CheckedHistory models{
         .workload = "txn-rw-register", .isolation = Isolation::StrictSerializable, .assumed = true};
     if (found == Standing::Holds) {
         models.verdict.holding = Isolation::StrictSerializable;
-    } else if (const auto judged =
-                   judgeHistory(text, {models.workload, Isolation::ReadUncommitted})) {
+    } else if (const auto checked =
+                   checkHistoryText(text, {models.workload, Isolation::ReadUncommitted})) {
         models.verdict.holding =
-            withoutImplying(judged->verdict.holding, Isolation::StrictSerializable);
+            withoutImplying(checked->verdict.holding, Isolation::StrictSerializable);
     }
     return models;
 }
 
 bool hasWorkload(const trace::About& about)
 {
-    return trace::capabilitiesOf(about).hasWorkload && judgedWorkload(about.card.id);
+    return trace::capabilitiesOf(about).hasWorkload && findWorkloadDefinition(about.card.id);
 }
 
-Result<JudgedHistory> judgeRun(const trace::Trace& trace, const HistoryOptions& options)
+Result<CheckedHistory> checkWorkloadRun(const trace::Trace& trace, const HistoryOptions& options)
 {
     const auto& about = trace.about();
     if (!hasWorkload(about) || (!options.workload.empty() && options.workload != about.card.id)) {
@@ -322,7 +322,7 @@ Result<JudgedHistory> judgeRun(const trace::Trace& trace, const HistoryOptions& 
             operation.answer = recordedBody(event);
         }
     }
-    return judgeOperations(*judgedWorkload(about.card.id).value(), operations,
+    return checkOperations(*findWorkloadDefinition(about.card.id).value(), operations,
                            {about.nameOf(NodeId(1)) == "n0" ? 0U : 1U},
                            options.isolation.value_or(isolationOfRun(about)));
 }

@@ -27,7 +27,7 @@ struct HistoryOptions
 };
 
 /// The verdict on a history. It is good if it has no breach and is not undecided.
-struct JudgedHistory
+struct CheckedHistory
 {
     std::string workload;
     std::optional<Isolation> isolation{}; ///< of transactions
@@ -58,19 +58,19 @@ Result<std::string_view> workloadOf(describe::TextSource, const HistoryOptions&)
 
 /// Judges a history file of any workload but linearizableWorkload. The error has the line of what
 /// is wrong, or says that there is nothing to judge.
-Result<JudgedHistory> judgeHistory(std::string_view text, const HistoryOptions& = {});
+Result<CheckedHistory> checkHistoryText(std::string_view text, const HistoryOptions& = {});
 
 /// Whether a history that is searched for an order has transactions. A beginning of it is enough.
 bool hasRegisterTransactions(std::string_view text);
 
 /// Which models hold for such a history, after the search has decided on strict-serializable. The
 /// result has no rules.
-JudgedHistory modelsAfterSearch(std::string_view text, Standing found);
+CheckedHistory modelsAfterSearch(std::string_view text, Standing found);
 
 /// Whether the run is one of hosted programs.
 bool hasWorkload(const trace::About&);
 
 /// Judges the requests and answers of such a run again.
-Result<JudgedHistory> judgeRun(const trace::Trace&, const HistoryOptions& = {});
+Result<CheckedHistory> checkWorkloadRun(const trace::Trace&, const HistoryOptions& = {});
 
 } // namespace lightcone::analysis::checkers

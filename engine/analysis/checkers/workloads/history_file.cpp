@@ -326,7 +326,7 @@ Result<std::string_view> workloadOf(describe::TextSource source, const HistoryOp
         return signs.told;
     }
     if (signs.accounts != 0) {
-        return fail(judgedWorkload("bank").error().message, signs.accounts);
+        return fail(findWorkloadDefinition("bank").error().message, signs.accounts);
     }
     if (signs.adds) {
         return std::string_view(signs.repeats ? "pn-counter" : "g-set");

@@ -21,11 +21,11 @@ using history::Ending;
 namespace {
 
 /// Keeps where each operation stands, and turns findings into breaches.
-class HistoryJudge : public WorkloadJudge
+class HistoryChecker : public WorkloadChecker
 {
 public:
-    HistoryJudge(const WorkloadSettings& given, std::span<const AnomalyKind> kinds)
-        : WorkloadJudge(given, Findings::maxPerName)
+    HistoryChecker(const WorkloadSettings& given, std::span<const AnomalyKind> kinds)
+        : WorkloadChecker(given, Findings::maxPerName)
         , m_kinds(kinds)
     {
         const auto named = isolationOf(fmt::format("{}", fmt::join(given.consistencyModels, ",")));
@@ -116,18 +116,18 @@ private:
 };
 
 /// The steps of a request are triples [f, key, value].
-class TransactionJudge final : public HistoryJudge
+class TransactionChecker final : public HistoryChecker
 {
 public:
-    TransactionJudge(const WorkloadSettings& given, Objects objects)
-        : HistoryJudge(given, transactionAnomalies())
+    TransactionChecker(const WorkloadSettings& given, Objects objects)
+        : HistoryChecker(given, transactionAnomalies())
         , m_history(objects)
     {
     }
 
     [[nodiscard]] std::vector<node::InvariantCard> rules() const override
     {
-        auto cards = HistoryJudge::rules();
+        auto cards = HistoryChecker::rules();
         auto others = m_history.objects() == Objects::Lists
             ? std::vector{"cyclic-versions"}
             : std::vector{"duplicate-elements", "garbage-read", "dirty-update",
@@ -179,7 +179,7 @@ public:
 
     [[nodiscard]] WorkloadResult verdict() const override
     {
-        return verdictOf([&] { return judge(m_history, isolation()); },
+        return verdictOf([&] { return checkIsolation(m_history, isolation()); },
                          fmt::format("checked {} on {} against {}",
                                      language::counted(m_history.size(), "transaction"),
                                      language::counted(m_history.keys().size(), "key"),
@@ -235,11 +235,11 @@ private:
     std::vector<std::string> m_values;
 };
 
-class KafkaJudge final : public HistoryJudge
+class KafkaChecker final : public HistoryChecker
 {
 public:
-    explicit KafkaJudge(const WorkloadSettings& given)
-        : HistoryJudge(given, kafkaAnomalies())
+    explicit KafkaChecker(const WorkloadSettings& given)
+        : HistoryChecker(given, kafkaAnomalies())
     {
     }
 
@@ -283,7 +283,7 @@ public:
     {
         const auto polls =
             std::ranges::count(m_history, LogOperation::Kind::Poll, &LogOperation::kind);
-        return verdictOf([&] { return judge(m_history); },
+        return verdictOf([&] { return checkKafkaLogs(m_history); },
                          fmt::format("checked {} against {}",
                                      language::counted(m_sent.size(), "send"),
                                      language::counted(polls, "poll")));
@@ -333,19 +333,19 @@ private:
 
 } // namespace
 
-std::unique_ptr<WorkloadJudge> kafkaJudge(const WorkloadSettings& terms)
+std::unique_ptr<WorkloadChecker> makeKafkaChecker(const WorkloadSettings& terms)
 {
-    return std::make_unique<KafkaJudge>(terms);
+    return std::make_unique<KafkaChecker>(terms);
 }
 
-std::unique_ptr<WorkloadJudge> listAppendJudge(const WorkloadSettings& terms)
+std::unique_ptr<WorkloadChecker> makeListAppendChecker(const WorkloadSettings& terms)
 {
-    return std::make_unique<TransactionJudge>(terms, Objects::Lists);
+    return std::make_unique<TransactionChecker>(terms, Objects::Lists);
 }
 
-std::unique_ptr<WorkloadJudge> rwRegisterJudge(const WorkloadSettings& terms)
+std::unique_ptr<WorkloadChecker> makeRwRegisterChecker(const WorkloadSettings& terms)
 {
-    return std::make_unique<TransactionJudge>(terms, Objects::Registers);
+    return std::make_unique<TransactionChecker>(terms, Objects::Registers);
 }
 
 } // namespace lightcone::analysis::checkers

@@ -82,18 +82,18 @@ struct WorkloadResult
 };
 
 /// Judges the operations of one run.
-class WorkloadJudge
+class WorkloadChecker
 {
 public:
     /// mostBreaches: of those that are certain at once, later ones are not kept.
-    explicit WorkloadJudge(WorkloadSettings terms, std::size_t maxViolations = 1000)
+    explicit WorkloadChecker(WorkloadSettings terms, std::size_t maxViolations = 1000)
         : m_terms(std::move(terms))
         , m_maxViolations(maxViolations)
     {
     }
-    WorkloadJudge(const WorkloadJudge&) = delete;
-    WorkloadJudge& operator=(const WorkloadJudge&) = delete;
-    virtual ~WorkloadJudge() = default;
+    WorkloadChecker(const WorkloadChecker&) = delete;
+    WorkloadChecker& operator=(const WorkloadChecker&) = delete;
+    virtual ~WorkloadChecker() = default;
 
     [[nodiscard]] virtual std::vector<node::InvariantCard> rules() const = 0;
     virtual void begun(const WorkloadOperation&) { }
@@ -137,22 +137,22 @@ private:
 /// The workload whose histories are searched for an order: registers, texts and mutexes.
 inline constexpr std::string_view linearizableWorkload = "lin-kv";
 
-struct JudgedWorkload
+struct WorkloadDefinition
 {
     std::string_view name;
-    std::unique_ptr<WorkloadJudge> (*judge)(const WorkloadSettings&);
+    std::unique_ptr<WorkloadChecker> (*makeChecker)(const WorkloadSettings&);
     bool readsAtEnd = false;
 };
 
 /// The error names the known workloads.
-Result<const JudgedWorkload*> judgedWorkload(std::string_view name);
+Result<const WorkloadDefinition*> findWorkloadDefinition(std::string_view name);
 
 /// Files keep the lost value at the beginning of its breach's text; nothing for other breaches.
 std::optional<std::int64_t> lostValueIn(std::string_view violation);
 
 // The judges of whole histories, for the table of workloads.
-std::unique_ptr<WorkloadJudge> kafkaJudge(const WorkloadSettings& = {});
-std::unique_ptr<WorkloadJudge> listAppendJudge(const WorkloadSettings& = {});
-std::unique_ptr<WorkloadJudge> rwRegisterJudge(const WorkloadSettings& = {});
+std::unique_ptr<WorkloadChecker> makeKafkaChecker(const WorkloadSettings& = {});
+std::unique_ptr<WorkloadChecker> makeListAppendChecker(const WorkloadSettings& = {});
+std::unique_ptr<WorkloadChecker> makeRwRegisterChecker(const WorkloadSettings& = {});
 
 } // namespace lightcone::analysis::checkers

@@ -40,10 +40,10 @@ std::string namesOf(const std::vector<NodeId>& nodes, const Names& names)
     return text;
 }
 
-class EchoJudge final : public WorkloadJudge
+class EchoChecker final : public WorkloadChecker
 {
 public:
-    using WorkloadJudge::WorkloadJudge;
+    using WorkloadChecker::WorkloadChecker;
 
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
@@ -82,10 +82,10 @@ private:
     std::uint64_t m_count = 0;
 };
 
-class UniqueJudge final : public WorkloadJudge
+class UniqueIdChecker final : public WorkloadChecker
 {
 public:
-    using WorkloadJudge::WorkloadJudge;
+    using WorkloadChecker::WorkloadChecker;
 
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
@@ -123,12 +123,12 @@ private:
 };
 
 /// Judges sets that grow until all nodes hold the same, as Jepsen's set-full does.
-class SetJudge final : public WorkloadJudge
+class SetChecker final : public WorkloadChecker
 {
 public:
-    SetJudge(const WorkloadSettings& given, std::string_view add, std::string_view element,
+    SetChecker(const WorkloadSettings& given, std::string_view add, std::string_view element,
              std::string_view elements)
-        : WorkloadJudge(given)
+        : WorkloadChecker(given)
         , m_add(add)
         , m_element(element)
         , m_elements(elements)
@@ -287,10 +287,10 @@ private:
     std::uint64_t m_readCount = 0; ///< of values
 };
 
-class CounterJudge final : public WorkloadJudge
+class CounterChecker final : public WorkloadChecker
 {
 public:
-    using WorkloadJudge::WorkloadJudge;
+    using WorkloadChecker::WorkloadChecker;
 
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
@@ -364,10 +364,10 @@ private:
     std::map<NodeId, std::pair<EventId, std::int64_t>> m_last;
 };
 
-class StoreJudge final : public WorkloadJudge
+class KvStoreChecker final : public WorkloadChecker
 {
 public:
-    using WorkloadJudge::WorkloadJudge;
+    using WorkloadChecker::WorkloadChecker;
 
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
@@ -417,20 +417,20 @@ public:
     [[nodiscard]] WorkloadResult verdict() const override
     {
         WorkloadResult verdict{violations(), {}};
-        if (checkers::whyNothingToJudge(m_history)) {
+        if (checkers::whyNothingToCheck(m_history)) {
             return verdict; // another rule reports this case
         }
         checkers::SearchLimits limits;
         limits.steps = 50'000'000;
         limits.memory = std::size_t{1} << 30;
-        const auto judged =
+        const auto checked =
             checkers::checkLinearizability(m_history, checkers::Model::CasRegister, limits);
-        if (!judged) {
-            verdict.violations.push_back(Verdict::broken(judged.error().text()).on(linearizable));
+        if (!checked) {
+            verdict.violations.push_back(Verdict::broken(checked.error().text()).on(linearizable));
             return verdict;
         }
-        for (const auto& key : judged->keys) {
-            if (key.standing == checkers::Standing::NotJudged) {
+        for (const auto& key : checked->keys) {
+            if (key.standing == checkers::Standing::NotChecked) {
                 verdict.undecided =
                     fmt::format("key {} could not be judged: its history is too hard", key.key);
             } else if (key.standing == checkers::Standing::Broken) {
@@ -442,7 +442,7 @@ public:
         }
         verdict.summary = fmt::format("checked {} on {} for linearizability",
                                       language::counted(m_history.operations().size(), "operation"),
-                                      language::counted(judged->keys.size(), "key"));
+                                      language::counted(checked->keys.size(), "key"));
         verdict.examined[std::string(linearizable)] =
             saysWhatItHeld(m_history) ? m_history.operations().size() : 0;
         return verdict;
@@ -456,32 +456,32 @@ private:
 };
 
 template <class Judge>
-std::unique_ptr<WorkloadJudge> newJudge(const WorkloadSettings& terms)
+std::unique_ptr<WorkloadChecker> newChecker(const WorkloadSettings& terms)
 {
     return std::make_unique<Judge>(terms);
 }
 
-std::unique_ptr<WorkloadJudge> broadcastJudge(const WorkloadSettings& terms)
+std::unique_ptr<WorkloadChecker> makeBroadcastChecker(const WorkloadSettings& terms)
 {
-    return std::make_unique<SetJudge>(terms, "broadcast", "message", "messages");
+    return std::make_unique<SetChecker>(terms, "broadcast", "message", "messages");
 }
 
-std::unique_ptr<WorkloadJudge> setJudge(const WorkloadSettings& terms)
+std::unique_ptr<WorkloadChecker> makeSetChecker(const WorkloadSettings& terms)
 {
-    return std::make_unique<SetJudge>(terms, "add", "element", "value");
+    return std::make_unique<SetChecker>(terms, "add", "element", "value");
 }
 
-constexpr std::array judgedWorkloads{
-    JudgedWorkload{"echo", &newJudge<EchoJudge>},
-    JudgedWorkload{"unique-ids", &newJudge<UniqueJudge>},
-    JudgedWorkload{"broadcast", &broadcastJudge, true},
-    JudgedWorkload{"g-set", &setJudge, true},
-    JudgedWorkload{"g-counter", &newJudge<CounterJudge>, true},
-    JudgedWorkload{"pn-counter", &newJudge<CounterJudge>, true},
-    JudgedWorkload{linearizableWorkload, &newJudge<StoreJudge>},
-    JudgedWorkload{"kafka", &kafkaJudge},
-    JudgedWorkload{"txn-rw-register", &rwRegisterJudge},
-    JudgedWorkload{"txn-list-append", &listAppendJudge},
+constexpr std::array workloadDefinitions{
+    WorkloadDefinition{"echo", &newChecker<EchoChecker>},
+    WorkloadDefinition{"unique-ids", &newChecker<UniqueIdChecker>},
+    WorkloadDefinition{"broadcast", &makeBroadcastChecker, true},
+    WorkloadDefinition{"g-set", &makeSetChecker, true},
+    WorkloadDefinition{"g-counter", &newChecker<CounterChecker>, true},
+    WorkloadDefinition{"pn-counter", &newChecker<CounterChecker>, true},
+    WorkloadDefinition{linearizableWorkload, &newChecker<KvStoreChecker>},
+    WorkloadDefinition{"kafka", &makeKafkaChecker},
+    WorkloadDefinition{"txn-rw-register", &makeRwRegisterChecker},
+    WorkloadDefinition{"txn-list-append", &makeListAppendChecker},
 };
 
 } // namespace
@@ -498,31 +498,31 @@ std::optional<StableLatencies> quantilesOf(std::vector<std::int64_t> millisecond
     return StableLatencies{at(0), at(50), at(95), at(99), at(100)};
 }
 
-InvariantCard WorkloadJudge::formCard()
+InvariantCard WorkloadChecker::formCard()
 {
     return {std::string(formRule),
             "Responses have the type and the fields that the workload specifies.",
             {}};
 }
 
-void WorkloadJudge::addViolation(std::string_view rule, EventId event, std::string text)
+void WorkloadChecker::addViolation(std::string_view rule, EventId event, std::string text)
 {
     if (m_violations.size() < m_maxViolations) {
         m_violations.push_back(Verdict::broken(std::move(text), event).on(rule));
     }
 }
 
-void WorkloadJudge::malformed(const WorkloadOperation& operation, std::string_view expected)
+void WorkloadChecker::malformed(const WorkloadOperation& operation, std::string_view expected)
 {
     addViolation(formRule, operation.reply,
            fmt::format("{} answered {}; expected {}", nameOf(operation.node),
                        quoteLine(jsonText(operation.answer)), expected));
 }
 
-Result<const JudgedWorkload*> judgedWorkload(std::string_view name)
+Result<const WorkloadDefinition*> findWorkloadDefinition(std::string_view name)
 {
     std::vector<std::string_view> names;
-    for (const auto& each : judgedWorkloads) {
+    for (const auto& each : workloadDefinitions) {
         if (each.name == name) {
             return &each;
         }

@@ -350,7 +350,7 @@ private:
 
 } // namespace
 
-Findings judge(const std::vector<LogOperation>& history)
+Findings checkKafkaLogs(const std::vector<LogOperation>& history)
 {
     return LogExaminer(history).run();
 }

@@ -39,6 +39,6 @@ struct LogOperation
 
 /// Judges as Jepsen's Kafka checker does with Maelstrom's options. The operations of one process
 /// must stand in their order. No message is sent to a key twice.
-Findings judge(const std::vector<LogOperation>&);
+Findings checkKafkaLogs(const std::vector<LogOperation>&);
 
 } // namespace lightcone::analysis::checkers

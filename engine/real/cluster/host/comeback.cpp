@@ -106,7 +106,7 @@ PeerStatus RejoinCoordinator::presence() const
 
 std::optional<Rejected> RejoinCoordinator::whyOtherData(const std::string& name, const Hello& hello)
 {
-    if (auto why = m_guard->judge(name, hello); !why.empty()) {
+    if (auto why = m_guard->checkPeer(name, hello); !why.empty()) {
         return Rejected{Rejection::Data, std::move(why)};
     }
     const auto theirs = hello.origin.value_or(Origin{});

@@ -116,7 +116,7 @@ Bytes DiskGuard::knownDisks(std::uint64_t durable)
     return describe::toBytes(m_guard.knowledge());
 }
 
-std::string DiskGuard::judge(const std::string& name, const Hello& hello)
+std::string DiskGuard::checkPeer(const std::string& name, const Hello& hello)
 {
     auto& peer = m_peers[hello.from];
     if (!peer.refusal.empty() && peer.refusedBoot == hello.belongs.boot) {

@@ -35,7 +35,7 @@ public:
     [[nodiscard]] Bytes knownDisks(std::uint64_t durable);
 
     /// Why the sender must not take part; empty if it may.
-    std::string judge(const std::string& name, const Hello&);
+    std::string checkPeer(const std::string& name, const Hello&);
     void meet(const std::string& name, const Hello&);
 
     /// A peer has so many durable records. Returns whether forkOf() has changed.

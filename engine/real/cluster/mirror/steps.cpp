@@ -44,7 +44,7 @@ void World::makeStep(Member& member, EventId event, bool boots, trace::Sink* sin
     handler(node, node::Moment{m_entryNow, member.dice, node::Notes::Read, marks, m_entryDeadline});
     member.lastStep = event;
     performEffects(member, event, sink);
-    judge(member, event, boots, sink);
+    checkInvariants(member, event, boots, sink);
 }
 
 Result<void> World::happen(Member& member, const cluster::Booted& booted, trace::Sink* sink)
@@ -518,7 +518,7 @@ void World::arm(Member& member, node::TimerId id, Duration after, EventId cause)
     found->due = m_now + Duration(static_cast<std::int64_t>(std::min(real, maximum)));
 }
 
-void World::judge(Member& member, EventId event, bool boots, trace::Sink* sink)
+void World::checkInvariants(Member& member, EventId event, bool boots, trace::Sink* sink)
 {
     const node::Observation observation{event,      inputTime(), member.id, boots,
                                         &m_effects, m_sights,    {},        m_timer};

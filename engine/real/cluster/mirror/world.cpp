@@ -382,7 +382,7 @@ void World::suspend(const Member& member, std::string_view why, trace::Sink* sin
     for (const auto place : m_monitor.suspend(fmt::format("{} {}", found->name, why))) {
         const auto told = record(sink, [&] {
             Event event{member.lastStep, m_now, {}, {}, Kind::Note};
-            event.detail = trace::notJudged;
+            event.detail = trace::notCheckedDetail;
             event.tag = static_cast<std::uint16_t>(place);
             event.payload = node::makePayload(node::Text{m_monitor.checkAt(place).verdict.text});
             return event;

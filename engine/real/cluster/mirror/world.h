@@ -288,7 +288,7 @@ private:
     /// Lets a message leave although its node has not reported that it may.
     void letLeave(const cluster::MessageName&, trace::Sink*);
     void arm(Member&, node::TimerId, Duration after, EventId cause);
-    void judge(Member&, EventId event, bool boots, trace::Sink*);
+    void checkInvariants(Member&, EventId event, bool boots, trace::Sink*);
     EventId arrived(NodeId from, const cluster::MessageName&, NodeId to, const node::PayloadPtr&,
                     trace::Sink*);
     void forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::Sink*);

@@ -81,7 +81,7 @@ void LiveRecord::take(const mirror::Input& input)
         if (m_stretches.asksStates()) {
             m_asked.update(world);
         }
-        m_stretches.judge(&m_asked.cluster);
+        m_stretches.checkTrigger(&m_asked.cluster);
     }
 }
 

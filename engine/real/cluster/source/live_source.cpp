@@ -331,7 +331,7 @@ bool LiveSource::walk(session::Playback& playback)
     }
     if (playback.goal().query) {
         m_asked.update(world);
-        playback.judge(m_record.mirrored().trace(), m_head, &m_asked.cluster);
+        playback.checkBreakpoint(m_record.mirrored().trace(), m_head, &m_asked.cluster);
     }
     playback.countStep();
     return true;

@@ -59,7 +59,7 @@ analysis::checkers::Monitor monitorOf(const mirror::World& live, sim::World& wor
     const std::string why = "some nodes' states are unknown where the simulation begins";
     for (const auto place : monitor.suspend(why)) {
         sim::Annotation told{trace::Kind::Note, why};
-        told.detail = trace::notJudged;
+        told.detail = trace::notCheckedDetail;
         told.tag = static_cast<std::uint16_t>(place);
         const bool done = world.apply(told, {}, &sink).has_value();
         check(done, "a remark can always be made");

@@ -48,7 +48,7 @@ std::uint8_t exportedDetail(Kind kind, std::string_view word)
     case Kind::Heal:
         return exportedEnumerator<trace::Direction>(word).value_or(0);
     case Kind::Expect:
-        return word == "not judged" ? trace::notJudged : word == "held" ? 1 : 0;
+        return word == "not judged" ? trace::notCheckedDetail : word == "held" ? 1 : 0;
     default:
         return word == "came" ? 1 : 0;
     }
@@ -185,7 +185,7 @@ private:
             if (kind == Kind::Violation) {
                 m_builder.violation(cause, rule, line.text);
             } else {
-                m_builder.notJudged(cause, rule, line.text);
+                m_builder.addNotChecked(cause, rule, line.text);
             }
             return cause; // A verdict stands beside the lanes, so nothing follows from it.
         }

@@ -120,7 +120,7 @@ Result<std::vector<Run>> readJepsenRuns(const Job& job)
         addJepsenNodes(files.log ? job.inputs[*files.log].head() : "", builder);
         const auto marks = tellJepsenHistory(job, files, builder);
         if (marks && !builder.failed()) {
-            judgeJepsenHistory(job, files, *marks, builder);
+            checkJepsenHistory(job, files, *marks, builder);
         }
         if (!marks || !tellNodeLogs(job, files, *marks, builder) || job.progress.cancelled()) {
             return cancelled();

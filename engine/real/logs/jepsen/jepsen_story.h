@@ -43,7 +43,7 @@ std::optional<JepsenMarks> tellJepsenHistory(const Job&, const JepsenFiles&, Bui
 bool tellNodeLogs(const Job&, const JepsenFiles&, const JepsenMarks&, Builder&);
 
 /// Adds the verdict that `check` gives.
-void judgeJepsenHistory(const Job&, const JepsenFiles&, const JepsenMarks&, Builder&);
+void checkJepsenHistory(const Job&, const JepsenFiles&, const JepsenMarks&, Builder&);
 
 /// Turns what the nemesis reports into faults.
 class Nemesis

@@ -27,7 +27,7 @@ std::string withLineOf(const Error& error)
 /// What could explain an impossible history, and is not in it; empty if nothing could.
 std::string doubtAbout(const analysis::history::History& history,
                        const std::vector<analysis::history::WrittenTimes>& times,
-                       const analysis::checkers::KeyJudgement& key,
+                       const analysis::checkers::KeyResult& key,
                        const analysis::checkers::SearchLimits& limits)
 {
     if (!key.couldStart.empty()) {
@@ -55,26 +55,26 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
     if (!history) {
         return history.error();
     }
-    if (const auto why = analysis::checkers::whyNothingToJudge(*history)) {
+    if (const auto why = analysis::checkers::whyNothingToCheck(*history)) {
         return fail(*why);
     }
     const analysis::checkers::SearchLimits limits{maxStepsOfImport, job.progress.cancelled,
                                                   maxMemoryOfImport};
     const auto model = analysis::checkers::modelFor(*history);
-    auto judgement = analysis::checkers::checkLinearizability(*history, model, limits);
-    if (!judgement) {
-        return judgement.error();
+    auto result = analysis::checkers::checkLinearizability(*history, model, limits);
+    if (!result) {
+        return result.error();
     }
-    if (judgement->standing == Standing::NotJudged) {
+    if (result->standing == Standing::NotChecked) {
         return fail("the search for an order gave up; lightcone-cli check can search longer");
     }
-    if (judgement->standing == Standing::Holds && !analysis::checkers::saysWhatItHeld(*history)) {
-        builder.notJudged({}, rule, analysis::checkers::nothingWasRead);
-        return Standing::NotJudged;
+    if (result->standing == Standing::Holds && !analysis::checkers::saysWhatItHeld(*history)) {
+        builder.addNotChecked({}, rule, analysis::checkers::nothingWasRead);
+        return Standing::NotChecked;
     }
-    analysis::checkers::findStarts(*history, model, limits, *judgement);
+    analysis::checkers::findStarts(*history, model, limits, *result);
     std::size_t culprits = 0;
-    for (const auto& key : judgement->keys) {
+    for (const auto& key : result->keys) {
         if (!key.culprit || ++culprits > maxCulprits) {
             continue;
         }
@@ -90,21 +90,21 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
             builder.violation(mark, rule, how);
         }
     }
-    return judgement->standing;
+    return result->standing;
 }
 
-void tellModels(const analysis::checkers::JudgedHistory& judged, Builder& builder)
+void tellModels(const analysis::checkers::CheckedHistory& checked, Builder& builder)
 {
-    for (auto& sentence : judged.sentencesOnModels()) {
+    for (auto& sentence : checked.sentencesOnModels()) {
         builder.report().remarks.push_back(std::move(sentence));
     }
 }
 
 /// The broken rules trade places, so that the one with the simplest anomaly comes first.
-void addRulesOf(const analysis::checkers::JudgedHistory& judged, Builder& builder)
+void addRulesOf(const analysis::checkers::CheckedHistory& checked, Builder& builder)
 {
-    const auto verdicts = judged.verdicts();
-    auto violation = judged.verdict.violations.begin();
+    const auto verdicts = checked.verdicts();
+    auto violation = checked.verdict.violations.begin();
     std::set<std::string> placed;
     for (std::size_t i = 0; i < verdicts.size(); ++i) {
         if (verdicts[i].isBroken()) {
@@ -112,31 +112,31 @@ void addRulesOf(const analysis::checkers::JudgedHistory& judged, Builder& builde
                 ++violation;
             }
             const auto card =
-                std::ranges::find(judged.rules, violation->rule, &node::InvariantCard::name);
-            builder.rule(card != judged.rules.end() ? *card : judged.rules[i]);
-        } else if (const auto rule = builder.rule(judged.rules[i]);
-                   verdicts[i].standing() == Standing::NotJudged) {
-            builder.notJudged({}, rule, verdicts[i].text);
+                std::ranges::find(checked.rules, violation->rule, &node::InvariantCard::name);
+            builder.rule(card != checked.rules.end() ? *card : checked.rules[i]);
+        } else if (const auto rule = builder.rule(checked.rules[i]);
+                   verdicts[i].standing() == Standing::NotChecked) {
+            builder.addNotChecked({}, rule, verdicts[i].text);
         }
     }
 }
 
-void tellJudgedHistory(const analysis::checkers::JudgedHistory& judged, const JepsenMarks& marks,
+void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked, const JepsenMarks& marks,
                        Builder& builder)
 {
-    addRulesOf(judged, builder);
+    addRulesOf(checked, builder);
     std::set<std::string> told;
     std::size_t count = 0;
-    for (const auto& violation : judged.verdict.violations) {
+    for (const auto& violation : checked.verdict.violations) {
         const bool isFirstOfRule = told.insert(violation.rule).second;
         if (++count > maxCulprits && !isFirstOfRule) {
             continue;
         }
         auto how = violation.text;
         for (const auto& each : violation.explanation.operations) {
-            const auto line = judged.lines.find(each.request);
+            const auto line = checked.lines.find(each.request);
             how += fmt::format("\n{}: {} (line {})", each.label, each.text,
-                               line != judged.lines.end() ? line->second : each.request);
+                               line != checked.lines.end() ? line->second : each.request);
         }
         for (const auto& step : violation.explanation.steps) {
             how += "\n" + step.text;
@@ -146,9 +146,9 @@ void tellJudgedHistory(const analysis::checkers::JudgedHistory& judged, const Je
                           builder.rule({violation.rule, {}, {}}), how);
     }
     builder.report().remarks.push_back(
-        fmt::format("Judged as the workload {}{}.", judged.workload,
-                    judged.isolation ? fmt::format(", {}", nameOf(*judged.isolation)) : ""));
-    tellModels(judged, builder);
+        fmt::format("Judged as the workload {}{}.", checked.workload,
+                    checked.isolation ? fmt::format(", {}", nameOf(*checked.isolation)) : ""));
+    tellModels(checked, builder);
 }
 
 /// The top `:valid?` may be false only because some kind of request never succeeded.
@@ -189,7 +189,7 @@ analysis::checkers::HistoryOptions askedOfMaelstrom(std::string_view log)
     return options;
 }
 
-void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMarks& marks,
+void checkJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMarks& marks,
                         Builder& builder)
 {
     if (files.results) {
@@ -204,23 +204,23 @@ void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMa
              "Each operation takes effect at one instant between its request and its response.",
              "Herlihy and Wing 1990"});
         if (const auto searched = searchJepsenOrder(job, marks, builder, rule); !searched) {
-            builder.notJudged({}, rule, withLineOf(searched.error()));
+            builder.addNotChecked({}, rule, withLineOf(searched.error()));
         } else if (options.workload.empty()
                    && analysis::checkers::hasRegisterTransactions(marks.text)) {
             tellModels(analysis::checkers::modelsAfterSearch(marks.text, *searched), builder);
         }
         return;
     }
-    const auto judged =
-        workload ? analysis::checkers::judgeHistory(marks.text, options) : workload.error();
-    if (judged) {
-        tellJudgedHistory(*judged, marks, builder);
+    const auto checked =
+        workload ? analysis::checkers::checkHistoryText(marks.text, options) : workload.error();
+    if (checked) {
+        addHistoryVerdicts(*checked, marks, builder);
     } else {
-        builder.notJudged(
+        builder.addNotChecked(
             {},
             builder.rule(
                 {"The workload's rules", "The responses satisfy the workload's requirements.", {}}),
-            withLineOf(judged.error()));
+            withLineOf(checked.error()));
     }
 }
 

@@ -172,17 +172,17 @@ Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId l
     if (query->asksPastStates()) {
         return fail("states at earlier events cannot be queried while logs are followed");
     }
-    std::vector<std::uint32_t> judged;
+    std::vector<std::uint32_t> checked;
     std::vector<std::string_view> names;
     for (const auto& log : run.logs) {
-        judged.push_back(m_judged[log]);
-        names.emplace_back(m_judged.find(log)->first);
+        checked.push_back(m_lastCheckedLines[log]);
+        names.emplace_back(m_lastCheckedLines.find(log)->first);
     }
     std::vector<EventId> fresh;
     for (EventId event(1); event <= last; ++event.value) {
-        if (const auto [log, line] = run.places[event.value]; line != 0 && line > judged[log]) {
+        if (const auto [log, line] = run.places[event.value]; line != 0 && line > checked[log]) {
             fresh.push_back(event);
-            auto& newest = m_judged[run.logs[log]];
+            auto& newest = m_lastCheckedLines[run.logs[log]];
             newest = std::max(newest, line);
         }
     }

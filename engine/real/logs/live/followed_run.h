@@ -61,7 +61,7 @@ private:
     Result<std::vector<EventId>> find(const FollowedRun&, EventId last);
 
     std::string m_query;
-    std::map<std::string, std::uint32_t> m_judged; ///< the last line of each log
+    std::map<std::string, std::uint32_t> m_lastCheckedLines; ///< the last line of each log
     std::set<std::pair<std::uint32_t, std::string_view>> m_found; ///< lines, and keys of m_judged
 };
 

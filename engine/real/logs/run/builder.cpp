@@ -446,13 +446,13 @@ void Builder::record(Mark mark, std::uint16_t rule, const analysis::checkers::Ve
     if (verdict.isBroken()) {
         violation(mark, rule, verdict.text);
     } else if (verdict.standing() != analysis::checkers::Standing::Holds) {
-        notJudged(mark, rule, analysis::checkers::recordedText(verdict));
+        addNotChecked(mark, rule, analysis::checkers::recordedText(verdict));
     }
 }
 
-void Builder::notJudged(Mark mark, std::uint16_t rule, std::string_view why)
+void Builder::addNotChecked(Mark mark, std::uint16_t rule, std::string_view why)
 {
-    addAfterword(*m_draft, mark, {.detail = trace::notJudged, .tag = rule}, why);
+    addAfterword(*m_draft, mark, {.detail = trace::notCheckedDetail, .tag = rule}, why);
 }
 
 void Builder::remark(Mark mark, std::string_view text, Kind kind)
@@ -516,10 +516,10 @@ Result<Run> Builder::finish(const Progress& progress)
         orderRaftFacts(draft);
         setRaftFields(draft);
         if (draft.raft.rules != Rules::None && !draft.error) {
-            judgeRaft(*this);
+            checkRaftRules(*this);
         }
     } else if (!draft.error && draft.raft.onLeaders && draft.raft.rules != Rules::None) {
-        judgeRaft(*this);
+        checkRaftRules(*this);
     }
     if (!draft.error
         && (!draft.knownEpisodes.empty() || (draft.raft.summarises && !draft.facts.empty()))) {

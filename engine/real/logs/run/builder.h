@@ -193,7 +193,7 @@ public:
     // Verdicts. They stand directly after the event; with Mark {}, at the run's end.
     std::uint16_t rule(node::InvariantCard); ///< its index on the card
     void violation(Mark, std::uint16_t rule, std::string_view how);
-    void notJudged(Mark, std::uint16_t rule, std::string_view why);
+    void addNotChecked(Mark, std::uint16_t rule, std::string_view why);
 
     /// One of those two, unless the verdict holds.
     void record(Mark, std::uint16_t rule, const analysis::checkers::Verdict&);
@@ -253,7 +253,7 @@ private:
 
 /// The one way from every importer and mapping to Raft's rules. It reads facts(), and calls rule()
 /// and record().
-void judgeRaft(Builder&);
+void checkRaftRules(Builder&);
 
 /// Finds elections with their reasons, and the ends of members, in facts(). It calls summarise().
 void summariseLog(Builder&);

@@ -66,7 +66,7 @@ class RaftRuleChecker
 public:
     explicit RaftRuleChecker(Builder& builder)
         : m_builder(builder)
-        , m_judge({showsStarts(builder)}, [&builder](NodeId node) { return builder.nameOf(node); })
+        , m_checker({showsStarts(builder)}, [&builder](NodeId node) { return builder.nameOf(node); })
         , m_onlyCampaignsHaveTerms(
               std::ranges::all_of(builder.facts(), [](const Builder::Told& each) {
                   return !each.facts.term || (each.facts.termIsGuess && each.facts.timedOut);
@@ -86,7 +86,7 @@ public:
                 if (action != Action::None) {
                     auto fact = plain;
                     fact.action = action;
-                    m_judge.add(fact);
+                    m_checker.add(fact);
                 }
             }
             auto fact = plain;
@@ -96,13 +96,13 @@ public:
             } else {
                 weighTerm(fact, told.termIsGuess);
             }
-            m_judge.add(fact);
+            m_checker.add(fact);
         }
     }
 
     void tellVerdicts()
     {
-        auto verdicts = m_judge.verdicts();
+        auto verdicts = m_checker.verdicts();
         const auto& options = m_builder.raftOptions();
         for (std::size_t i = 0; i < (options.rules == Rules::All ? verdicts.size() : 1); ++i) {
             auto verdict = withDoubts(
@@ -126,13 +126,13 @@ public:
             }
             if (options.mayHaveOldNodes
                 && verdict.standing() > analysis::checkers::Standing::Holds) {
-                verdict = analysis::checkers::Verdict::notJudged(
+                verdict = analysis::checkers::Verdict::notChecked(
                     "nodes of the run before may still write, so it is not known whether "
                     + verdict.finding());
             }
             if (i > 0 && options.restartsNodes && !showsStarts(m_builder)
                 && verdict.standing() == analysis::checkers::Standing::Suspect) {
-                verdict = analysis::checkers::Verdict::notJudged(
+                verdict = analysis::checkers::Verdict::notChecked(
                     "this test restarts nodes, and no line shows when");
             }
             if (i == 0 && verdict.standing() == analysis::checkers::Standing::Holds) {
@@ -246,7 +246,7 @@ private:
     }
 
     Builder& m_builder;
-    analysis::checkers::raft::Judge m_judge;
+    analysis::checkers::raft::RaftRuleChecker m_checker;
     bool m_onlyCampaignsHaveTerms;
     std::uint64_t m_places = 0; ///< Fact::place is the number in Builder::facts(), from 1
     std::map<NodeId, Member> m_members;
@@ -254,7 +254,7 @@ private:
 
 } // namespace
 
-void judgeRaft(Builder& builder)
+void checkRaftRules(Builder& builder)
 {
     RaftRuleChecker checker(builder);
     checker.listen();

@@ -175,7 +175,7 @@ std::optional<analysis::checkers::Verdict> LeaderEvidence::contradiction() const
             return analysis::checkers::Verdict::doubted(both, "their mapping is inferred", event);
         }
         if (!m_hasRole || first.hasOwnTerm || second.hasOwnTerm) {
-            return analysis::checkers::Verdict::notJudged(both + ", but they do not say it clearly",
+            return analysis::checkers::Verdict::notChecked(both + ", but they do not say it clearly",
                                                           event);
         }
     }

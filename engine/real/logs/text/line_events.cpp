@@ -58,15 +58,15 @@ LineEvents::LineEvents(const Mapping& mapping, const LineReader& reader, Builder
           reader.knows(Slot::Received)
           || (reader.knows(Slot::From) && (reader.knows(Slot::Node) || !reader.knows(Slot::To))))
     , m_weighsEvidence(reader.knows(Slot::SeenTerm))
-    , m_judgesTerms(m_weighsEvidence
-                    || (mapping.judged && mapping.epoch.empty() && reader.knows(Slot::Term)))
+    , m_checksTerms(m_weighsEvidence
+                    || (mapping.checksRaft && mapping.epoch.empty() && reader.knows(Slot::Term)))
 {
     if (mapping.oneClock) {
         builder.setOneClock();
     }
     auto& options = builder.raftOptions();
-    options.rules = !mapping.judged ? Rules::None
-        : mapping.judgesOnlyLeaders ? Rules::OneLeader
+    options.rules = !mapping.checksRaft ? Rules::None
+        : mapping.checksOnlyLeaders ? Rules::OneLeader
                                     : Rules::All;
     options.hasClues =
         std::ranges::any_of(mapping.rules, [](auto& rule) { return !rule.cause.empty(); });
@@ -324,7 +324,7 @@ void LineEvents::addRaft(const Reading& reading, Mark mark, Author author)
 
 void LineEvents::addEvidence(const Reading& reading, Mark mark, NodeId writer, Scope scope)
 {
-    if (scope == Scope::None || !m_judgesTerms) {
+    if (scope == Scope::None || !m_checksTerms) {
         return;
     }
     const auto role = reading.has(Slot::Role) ? raftRoleIn(reading[Slot::Role]) : std::nullopt;

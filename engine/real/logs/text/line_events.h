@@ -90,7 +90,7 @@ private:
     const Mapping* m_mapping;
     bool m_logsReceipts;
     bool m_weighsEvidence;
-    bool m_judgesTerms; ///< Raft's, in lines of any wording
+    bool m_checksTerms; ///< Raft's, in lines of any wording
     LeaderEvidence m_evidence;
     UnreadClaims m_unread;
     Hearsay m_hearsay;

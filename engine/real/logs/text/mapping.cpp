@@ -112,9 +112,9 @@ private:
             return m_value == "one" || m_value == "own" ? Result<void>() : expected("one or own");
         }
         if (m_word == "judge") {
-            m_mapping.judgesOnlyLeaders = m_value == "leaders";
-            m_mapping.judged = m_value == "raft" || m_value == "leaders";
-            return m_mapping.judged || m_value == "no" ? Result<void>()
+            m_mapping.checksOnlyLeaders = m_value == "leaders";
+            m_mapping.checksRaft = m_value == "raft" || m_value == "leaders";
+            return m_mapping.checksRaft || m_value == "no" ? Result<void>()
                                                        : expected("raft, leaders or no");
         }
         if (m_word == "nodes") {
@@ -294,7 +294,7 @@ std::string mappingText(const Mapping& mapping)
     put("nodes", mapping.nearbyNodes ? "nearby" : "");
     put("groups", mapping.groups);
     put("epoch", mapping.epoch);
-    put("judge", !mapping.judged ? "no" : mapping.judgesOnlyLeaders ? "leaders" : "");
+    put("judge", !mapping.checksRaft ? "no" : mapping.checksOnlyLeaders ? "leaders" : "");
     put("run", writtenPattern(mapping.run));
     put("end", writtenPattern(mapping.end));
     for (const auto& pattern : mapping.ignored) {

@@ -47,8 +47,8 @@ struct Mapping
     std::string nodePrefix{}; ///< stands before nodes that are only a number: "S"; empty: "n"
     Duration unit{}; ///< of times that are numbers; zero: guessed
     bool oneClock = false; ///< all nodes read the same clock
-    bool judged = true; ///< by Raft's rules, where Raft's meanings are used
-    bool judgesOnlyLeaders = false; ///< by the rule of one leader a term
+    bool checksRaft = true; ///< by Raft's rules, where Raft's meanings are used
+    bool checksOnlyLeaders = false; ///< by the rule of one leader a term
     std::string epoch{}; ///< the system's word for a term
     std::string groups{}; ///< the meaning that tells Raft groups apart; each is a run
     bool nearbyNodes = false; ///< a line without a node belongs to that of the lines around it

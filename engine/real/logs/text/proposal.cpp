@@ -22,7 +22,7 @@ using LineTexts = std::vector<std::string_view>;
 
 /// The first lines of the inputs, in equal parts, without stack traces. They may point into
 /// `rooms`.
-LineTexts linesToJudge(std::span<const Input> inputs, std::deque<std::string>& rooms)
+LineTexts linesToSample(std::span<const Input> inputs, std::deque<std::string>& rooms)
 {
     LineTexts texts;
     for (const auto& input : inputs) {
@@ -303,7 +303,7 @@ Mapping presetOrGuess(std::span<const Input> inputs)
         return std::move(*mapping);
     }
     std::deque<std::string> rooms;
-    const auto lines = linesToJudge(inputs, rooms);
+    const auto lines = linesToSample(inputs, rooms);
     FormGuesser guesser(lines, true);
     Mapping mapping;
     mapping.lines = {guesser.form()};

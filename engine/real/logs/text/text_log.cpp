@@ -157,7 +157,7 @@ private:
     bool mixesNodes(std::uint32_t input)
     {
         const Lines head(m_job.inputs[input].head());
-        return m_reader.knows(Slot::Node) && m_reader.knows(Slot::Term) && m_mapping.judged
+        return m_reader.knows(Slot::Node) && m_reader.knows(Slot::Term) && m_mapping.checksRaft
             && m_samples[input].nodes.empty() && m_samples[input].events > 0
             && originsOf(m_job.inputs.subspan(input, 1)).empty()
             && (m_samples.size() == 1 || m_reader.nextRun(head));
@@ -346,7 +346,7 @@ private:
     /// Nothing unless the only input has the lines of several nodes of one Raft.
     [[nodiscard]] std::optional<AppendedRuns> appendedRuns() const
     {
-        if (m_samples.size() > 1 || m_samples.front().nodes.size() < 2 || !m_mapping.judged
+        if (m_samples.size() > 1 || m_samples.front().nodes.size() < 2 || !m_mapping.checksRaft
             || !m_mapping.groups.empty()
             || (!m_reader.knows(Slot::Term) && !m_reader.knows(Slot::SeenTerm))) {
             return std::nullopt;

@@ -171,7 +171,7 @@ UnreadClaims::Weighed UnreadClaims::weigh(const LeadersByTerm& inferred) const
             if (led != leaders.end() && !led->second.contains(node) && couldClaim(unread, ofLeaders)
                 && (first == 0 || unread.line < first)) {
                 first = unread.line;
-                weighed.doubt = analysis::checkers::Verdict::notJudged(
+                weighed.doubt = analysis::checkers::Verdict::notChecked(
                     fmt::format("node {} leads in term {}, and the unread line {} could be a "
                                 "claim of node {} to it",
                                 led->second.begin()->first, term, first, node),

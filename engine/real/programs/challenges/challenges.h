@@ -69,7 +69,7 @@ Result<const Challenge*> findChallenge(std::string_view id);
 
 struct TargetOutcome
 {
-    enum class Is : std::uint8_t { Open, Met, Missed, Measured, NotJudged };
+    enum class Is : std::uint8_t { Open, Met, Missed, Measured, NotChecked };
 
     std::string target;
     Is is = Is::Open;

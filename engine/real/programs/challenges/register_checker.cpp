@@ -77,7 +77,7 @@ public:
     Probes nextProbes() override
     {
         for (const auto& read : std::exchange(m_reads, {})) {
-            judgeRead(read);
+            checkRead(read);
         }
         ++m_rounds;
         Probes probes;
@@ -163,7 +163,7 @@ private:
         }
     }
 
-    void judgeRead(const Read& read)
+    void checkRead(const Read& read)
     {
         const auto& reader = read.transaction;
         const auto shown = describe::utf8Prefix(read.value, 60);

@@ -82,8 +82,8 @@ void recordFigures(const Figures& figures, Journal& journal)
 EventId recordOutcome(const TargetOutcome& outcome, std::uint16_t number, Journal& journal)
 {
     using Is = TargetOutcome::Is;
-    const bool judged = outcome.is == Is::Met || outcome.is == Is::Missed;
-    return journal.say(judged ? trace::Kind::Expect : trace::Kind::Note, {}, outcome.event,
+    const bool checked = outcome.is == Is::Met || outcome.is == Is::Missed;
+    return journal.say(checked ? trace::Kind::Expect : trace::Kind::Note, {}, outcome.event,
                        outcome.target + ": "
                            + (outcome.brokenRule.empty()
                                   ? outcome.measured
@@ -103,8 +103,8 @@ std::vector<TargetOutcome> targetsIn(const Challenge& challenge, const trace::Tr
     // They are the last events of a run.
     for (auto id = last; id && last.value - id.value < outcomes.size(); --id.value) {
         const auto& event = trace[id];
-        const bool judged = event.kind == trace::Kind::Expect;
-        if ((!judged && event.kind != trace::Kind::Note) || event.node || !event.payload
+        const bool checked = event.kind == trace::Kind::Expect;
+        if ((!checked && event.kind != trace::Kind::Note) || event.node || !event.payload
             || event.tag < 1 || event.tag > outcomes.size()) {
             break;
         }
@@ -113,8 +113,8 @@ std::vector<TargetOutcome> targetsIn(const Challenge& challenge, const trace::Tr
         if (!text.starts_with(outcome.target + ": ")) {
             continue;
         }
-        const auto unjudged = outcome.isFurther ? Is::NotJudged : Is::Measured;
-        outcome.is = !judged ? unjudged : event.detail == 1 ? Is::Met : Is::Missed;
+        const auto unchecked = outcome.isFurther ? Is::NotChecked : Is::Measured;
+        outcome.is = !checked ? unchecked : event.detail == 1 ? Is::Met : Is::Missed;
         outcome.measured = text.substr(outcome.target.size() + 2);
         outcome.event = event.cause ? event.cause : id;
         if (outcome.measured.starts_with(brokenRuleHead)) {

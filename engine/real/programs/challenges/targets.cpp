@@ -13,11 +13,11 @@ TargetOutcome outcomeOfFurtherTarget(const Target& target, const TargetVerdicts&
     const auto found = verdicts.find(target.of);
     const auto verdict = found != verdicts.end()
         ? found->second
-        : Verdict::notJudged("the run has another workload");
+        : Verdict::notChecked("the run has another workload");
     if (verdict.standing() == analysis::checkers::Standing::Holds) {
         return {target.text, Is::Met, fmt::format("{} examined", verdict.examined())};
     }
-    return {target.text, verdict.isBroken() ? Is::Missed : Is::NotJudged, verdict.text,
+    return {target.text, verdict.isBroken() ? Is::Missed : Is::NotChecked, verdict.text,
             verdict.event};
 }
 
@@ -26,12 +26,12 @@ TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
 {
     using Is = TargetOutcome::Is;
     using Of = Target::Of;
-    const auto judged = [&](bool met, std::string measured) {
+    const auto checked = [&](bool met, std::string measured) {
         return TargetOutcome{target.text, met ? Is::Met : Is::Missed, std::move(measured)};
     };
     const auto& figures = run.figures;
     if (!run.problem.empty()) {
-        return judged(false, target.of == Of::Rules ? "the run ended early" : "not measured");
+        return checked(false, target.of == Of::Rules ? "the run ended early" : "not measured");
     }
     if (target.isFurther()) {
         return outcomeOfFurtherTarget(target, further);
@@ -39,34 +39,34 @@ TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
     if (target.of == Of::Rules) {
         const auto& violations = run.verdict.violations;
         const auto broken = std::ranges::find_if(violations, [](const Verdict& each) {
-            return each.rule != WorkloadJudge::availabilityRule;
+            return each.rule != WorkloadChecker::availabilityRule;
         });
         if (broken == violations.end()) {
-            return judged(run.verdict.undecided.empty(),
+            return checked(run.verdict.undecided.empty(),
                           run.verdict.undecided.empty() ? "none is broken" : "not judged");
         }
-        auto outcome = judged(false, {});
+        auto outcome = checked(false, {});
         outcome.brokenRule = broken->rule;
         outcome.event = broken->event;
         return outcome;
     }
     if (target.of == Of::Availability) {
         return figures.operations == 0
-            ? judged(false, "not measured")
-            : judged(figures.succeeded == figures.operations, shareText(figures.availability()));
+            ? checked(false, "not measured")
+            : checked(figures.succeeded == figures.operations, shareText(figures.availability()));
     }
     if (target.of == Of::Messages) {
-        auto outcome = judged(figures.messagesPerOperation() < static_cast<double>(target.below),
+        auto outcome = checked(figures.messagesPerOperation() < static_cast<double>(target.below),
                               messagesText(figures));
         outcome.is = target.below == 0 ? Is::Measured : outcome.is;
         return outcome;
     }
     if (!figures.stable) {
-        return judged(false, "not measured");
+        return checked(false, "not measured");
     }
     const auto latency =
         target.of == Of::MedianLatency ? figures.stable->median : figures.stable->max;
-    return judged(latency < target.below, fmt::format("{} ms", latency));
+    return checked(latency < target.below, fmt::format("{} ms", latency));
 }
 
 } // namespace

@@ -172,7 +172,7 @@ private:
         write.mapped().applied = answer.cause;
         if (arrival.payload->name() == "write" && !history.empty()
             && findings.collisions.size() + obscure.size() < maxKept) {
-            judge(key, history, write.mapped());
+            checkWrite(key, history, write.mapped());
         }
         history.push_back(std::move(write.mapped()));
     }
@@ -190,7 +190,7 @@ private:
         requester.reads.push_back(std::move(read));
     }
 
-    void judge(const Key& key, const std::vector<Write>& history, const Write& write)
+    void checkWrite(const Key& key, const std::vector<Write>& history, const Write& write)
     {
         const auto current = history.back().value;
         // A node that keeps its own sum also writes what it once read plus an addition, by chance.

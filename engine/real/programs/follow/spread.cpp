@@ -63,7 +63,7 @@ public:
         placeOrigin();
         while (placeNextReceiver() || placeUnexplainedHolder()) { }
         for (auto& [node, place] : m_places) {
-            judgeReceiver(node, place);
+            classifyReceiver(node, place);
         }
         placeTheRest();
         Explained told{{m_value}};
@@ -230,7 +230,7 @@ private:
     }
 
     /// Says why a node that has received the value does not return it.
-    void judgeReceiver(NodeId node, Place& place) const
+    void classifyReceiver(NodeId node, Place& place) const
     {
         place.step.is = has(node) == true ? Is::Good : Is::Plain;
         if (!place.got || has(node) != false) {

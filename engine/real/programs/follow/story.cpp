@@ -55,7 +55,7 @@ void explainCounter(const trace::Trace& trace, std::vector<Verdict>& violations)
 {
     const auto findings = counterFindingsOf(trace, EventId(trace.size()));
     for (auto& violation : violations) {
-        if (violation.rule != WorkloadJudge::lostAdditionRule || !violation.event) {
+        if (violation.rule != WorkloadChecker::lostAdditionRule || !violation.event) {
             continue;
         }
         if (!findings.collisions.empty()) {

@@ -161,8 +161,8 @@ void locateFailure(Symptom& failure, const Settings& settings, const trace::Trac
                    EventId cause)
 {
     auto began = cause;
-    const auto story = failure.rule == WorkloadJudge::lostValueRule
-            || failure.rule == WorkloadJudge::lostAdditionRule
+    const auto story = failure.rule == WorkloadChecker::lostValueRule
+            || failure.rule == WorkloadChecker::lostAdditionRule
         ? follow(trace, EventId(trace.size()))
         : fail({});
     if (story && story->cause) {
@@ -224,7 +224,7 @@ bool Symptom::isLike(const Symptom& other) const
         return kind.substr(0, telling);
     };
     return rule == other.rule
-        && ((rule != WorkloadJudge::answerRule && rule != programRule)
+        && ((rule != WorkloadChecker::answerRule && rule != programRule)
             || kindOf(text) == kindOf(other.text));
 }
 

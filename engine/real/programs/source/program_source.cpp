@@ -140,7 +140,7 @@ bool ProgramSource::reached(session::Playback& playback, Input::Kind kind)
         const EventId last(states->trace()->size());
         const auto state = playback.asksStates() ? states->at(last) : trace::ClusterState{};
         const analysis::query::RecordedCluster nodes(state);
-        playback.judge(states->trace(), last, &nodes);
+        playback.checkBreakpoint(states->trace(), last, &nodes);
     } else if (kind == Input::Kind::Arrival) {
         playback.countStep();
         if (!playback.running()) {

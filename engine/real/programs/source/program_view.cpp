@@ -138,9 +138,9 @@ session::Status ProgramSource::status(const session::Snapshot& snapshot) const
     using Kind = session::Status::Kind;
     using Phase = World::Phase;
     if (const auto& result = m_past.result) {
-        return {result->good()                ? Kind::JudgedGood
-                    : m_past.differed         ? Kind::JudgedBadAfterRepeating
-                    : result->problem.empty() ? Kind::JudgedBad
+        return {result->good()                ? Kind::Passed
+                    : m_past.differed         ? Kind::FailedAfterReplay
+                    : result->problem.empty() ? Kind::Failed
                                               : Kind::EndedEarly};
     }
     if (const auto& repetition = m_programs->repetition) {

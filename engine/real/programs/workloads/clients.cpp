@@ -51,7 +51,7 @@ Clients::Clients(const Workload& workload, const WorkloadSettings& terms, const 
     , m_load(load)
     , m_cluster(&cluster)
     , m_journal(&journal)
-    , m_judge(workload.judge(terms))
+    , m_checker(workload.makeChecker(terms))
     , m_generator(workload.generator(terms))
     , m_requestDice(dice.fork(1))
     , m_turnDice(dice.fork(2))
@@ -252,7 +252,7 @@ void Clients::ask(Client& client, json::object body, bool last, EventId cause)
     if (!client.probes) {
         ++m_counts.asked;
         m_asked.try_emplace(type, operation.request);
-        m_judge->begun(operation);
+        m_checker->begun(operation);
     }
     client.deadline = m_journal->played() + m_load.timeout;
     client.calm = m_cluster->calm();
@@ -285,7 +285,7 @@ void Clients::end(Client& client, Ending ending, node::Answer answer, EventId he
     }
     if (!isProbe) {
         count(operation, ending);
-        m_judge->ended(operation);
+        m_checker->ended(operation);
     }
     if (operation.ending == Ending::Unknown) {
         const auto before = client.id;
@@ -356,7 +356,7 @@ void Clients::hear(NodeId id, const Message& message, EventId event)
                                                          m_cluster->nameOf(found->node),
                                                          quoteLine(message.line), expected),
                                              event)
-                                 .on(WorkloadJudge::formRule));
+                                 .on(WorkloadChecker::formRule));
         end(*found, Ending::Unknown, node::Answer::Unknown, event);
         return;
     }
@@ -377,12 +377,12 @@ Figures Clients::figures() const
     return figures;
 }
 
-void Clients::judgeAnswers(WorkloadResult& verdict) const
+void Clients::checkResponses(WorkloadResult& verdict) const
 {
     const auto before = std::ssize(verdict.violations);
     const auto fails = [&](EventId event, std::string text) {
         verdict.violations.push_back(
-            Verdict::broken(std::move(text), event).on(WorkloadJudge::answerRule));
+            Verdict::broken(std::move(text), event).on(WorkloadChecker::answerRule));
     };
     for (const auto& [type, first] : m_asked) {
         if (!m_answered.contains(type)) {
@@ -406,13 +406,13 @@ void Clients::judgeAnswers(WorkloadResult& verdict) const
     if (m_stray && std::ssize(verdict.violations) > before) {
         verdict.violations.insert(
             verdict.violations.begin(),
-            Verdict::broken(m_stray->text, m_stray->event).on(WorkloadJudge::answerRule));
+            Verdict::broken(m_stray->text, m_stray->event).on(WorkloadChecker::answerRule));
     } else if (m_stray) {
         verdict.remarks.push_back(*m_stray);
     }
 }
 
-void Clients::judgeFigures(WorkloadResult& verdict) const
+void Clients::checkMetrics(WorkloadResult& verdict) const
 {
     const auto reached = figures();
     if (const auto wanted = m_load.availability; wanted && reached.availability() < *wanted) {
@@ -423,7 +423,7 @@ void Clients::judgeFigures(WorkloadResult& verdict) const
                     m_operations - m_succeeded, m_operations, shareText(reached.availability()),
                     shareText(*wanted)),
                 m_firstFailure)
-                .on(WorkloadJudge::availabilityRule));
+                .on(WorkloadChecker::availabilityRule));
     }
     // Random gaps alone miss the number by less than its square root.
     const auto missing = m_wanted - static_cast<double>(m_generated);
@@ -437,14 +437,14 @@ void Clients::judgeFigures(WorkloadResult& verdict) const
 
 WorkloadResult Clients::verdict() const
 {
-    auto verdict = m_judge->verdict();
+    auto verdict = m_checker->verdict();
     verdict.violations.insert(verdict.violations.end(), m_violations.begin(), m_violations.end());
-    judgeAnswers(verdict);
-    judgeFigures(verdict);
+    checkResponses(verdict);
+    checkMetrics(verdict);
     for (const auto& refusal : m_cluster->schemas().refusals()) {
         if (m_load.asMaelstrom) {
             verdict.violations.push_back(
-                Verdict::broken(refusal.text, refusal.event).on(WorkloadJudge::formRule));
+                Verdict::broken(refusal.text, refusal.event).on(WorkloadChecker::formRule));
         } else {
             verdict.remarks.push_back(refusal);
         }

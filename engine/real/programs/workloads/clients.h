@@ -77,14 +77,14 @@ public:
 
     [[nodiscard]] bool busy() const { return open() > 0; }
     [[nodiscard]] std::size_t open() const; ///< the number of requests without an end
-    [[nodiscard]] std::vector<node::InvariantCard> rules() const { return m_judge->rules(); }
+    [[nodiscard]] std::vector<node::InvariantCard> rules() const { return m_checker->rules(); }
     [[nodiscard]] Instant due() const; ///< when serve() has something to do
 
     void hear(NodeId client, const Message&, EventId);
 
     /// The verdict on this workload's rules and on the rules that all workloads share.
     [[nodiscard]] WorkloadResult verdict() const;
-    [[nodiscard]] const WorkloadJudge& judge() const { return *m_judge; }
+    [[nodiscard]] const WorkloadChecker& checker() const { return *m_checker; }
     [[nodiscard]] const Counts& counts() const { return m_counts; }
 
     /// Without what only the network and the judge know.
@@ -127,8 +127,8 @@ private:
     void timeOut(Client&);
     void goOn(Client&, const WorkloadOperation&);
     [[nodiscard]] bool faultExcuses(const Client&) const;
-    void judgeAnswers(WorkloadResult&) const;
-    void judgeFigures(WorkloadResult&) const;
+    void checkResponses(WorkloadResult&) const;
+    void checkMetrics(WorkloadResult&) const;
     void logClients();
     void end(Client&, analysis::history::Ending, node::Answer, EventId heard);
     void count(const WorkloadOperation&, analysis::history::Ending);
@@ -138,7 +138,7 @@ private:
     ClientLoad m_load;
     Cluster* m_cluster;
     Journal* m_journal;
-    std::unique_ptr<WorkloadJudge> m_judge;
+    std::unique_ptr<WorkloadChecker> m_checker;
     std::unique_ptr<Generator> m_generator;
     Observer m_observer;
     Dice m_requestDice;

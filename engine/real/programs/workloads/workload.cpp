@@ -190,9 +190,9 @@ Result<json::object> fillIn(const RequestForm& form, std::vector<std::string> wo
 
 } // namespace
 
-std::unique_ptr<WorkloadJudge> Workload::judge(const WorkloadSettings& terms) const
+std::unique_ptr<WorkloadChecker> Workload::makeChecker(const WorkloadSettings& terms) const
 {
-    return analysis::checkers::judgedWorkload(name).value()->judge(terms);
+    return analysis::checkers::findWorkloadDefinition(name).value()->makeChecker(terms);
 }
 
 std::span<const Workload> workloads()

@@ -68,7 +68,7 @@ struct Workload
 
     std::unique_ptr<Generator> (*generator)(const WorkloadSettings&) = nullptr;
 
-    [[nodiscard]] std::unique_ptr<WorkloadJudge> judge(const WorkloadSettings&) const;
+    [[nodiscard]] std::unique_ptr<WorkloadChecker> makeChecker(const WorkloadSettings&) const;
 };
 
 std::span<const Workload> workloads();

@@ -129,7 +129,7 @@ Result<void> checkLine(const scenario::parser::Line& line, const Settings& setti
             }
         }
         const auto& name = expect->query.text;
-        const bool remarked = name == WorkloadJudge::twiceRule
+        const bool remarked = name == WorkloadChecker::twiceRule
             && (about.card.id == "broadcast" || about.card.id == "g-set");
         if (!remarked && std::ranges::find(names, name) == names.end()) {
             return fail("'" + name + "' is not an invariant of " + about.card.id + ": "
@@ -160,7 +160,7 @@ Result<Order> orderOf(const scenario::parser::Statement& statement, const Settin
                       std::int64_t fresh)
 {
     if (std::holds_alternative<scenario::parser::Stop>(statement)) {
-        return Order(JudgeNow{});
+        return Order(FinishAndCheck{});
     }
     const auto* act = std::get_if<scenario::parser::Act>(&statement);
     if (act == nullptr) {

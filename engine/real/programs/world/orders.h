@@ -24,12 +24,12 @@ struct SetRate
 };
 
 /// Ends all faults, and judges the run.
-struct JudgeNow
+struct FinishAndCheck
 {
 };
 
 /// What a line of the scenario language means to a cluster of programs.
-using Order = std::variant<sim::Action, SendRequest, SetRate, JudgeNow>;
+using Order = std::variant<sim::Action, SendRequest, SetRate, FinishAndCheck>;
 
 /// Without `nodes`, names are only checked, and a query selects no node. `fresh`: see
 /// readRequest().

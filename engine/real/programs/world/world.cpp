@@ -396,7 +396,7 @@ void World::measure()
     m_result.messages = figures.serverMessages;
 }
 
-void World::judge()
+void World::runChecks()
 {
     auto& verdict = m_result.verdict;
     verdict = m_clients.verdict();
@@ -411,10 +411,10 @@ void World::judge()
     }
     recordFigures(m_result.figures, m_journal);
     explainViolations(*states()->trace(), verdict.violations);
-    const analysis::checkers::JudgedHistory judged{
+    const analysis::checkers::CheckedHistory checked{
         .workload = {}, .rules = m_clients.rules(), .verdict = verdict};
-    for (const auto& each : judged.verdicts()) {
-        if (each.standing() == analysis::checkers::Standing::NotJudged) {
+    for (const auto& each : checked.verdicts()) {
+        if (each.standing() == analysis::checkers::Standing::NotChecked) {
             record(each);
         }
     }
@@ -440,7 +440,7 @@ void World::finish()
     measure();
     recordChallenge(m_settings, m_journal);
     if (m_result.problem.empty()) {
-        judge();
+        runChecks();
     } else {
         if (m_cluster.problemAt()) {
             record(Verdict::broken(m_result.problem, m_cluster.problemAt()).on(programRule));
@@ -448,7 +448,7 @@ void World::finish()
         const auto& rules = m_journal.trace()->about().card.invariants;
         for (std::size_t i = 0; i < rules.size(); ++i) {
             if (rules[i].name != programRule) {
-                m_journal.record(Verdict::notJudged("the run ended before it could be judged"), i);
+                m_journal.record(Verdict::notChecked("the run ended before it could be judged"), i);
             }
         }
     }

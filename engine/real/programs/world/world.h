@@ -150,7 +150,7 @@ private:
     void stopAsking();
     void record(const Verdict&);
     void measure();
-    void judge();
+    void runChecks();
     void finish();
 
     const Settings& m_settings;

@@ -13,7 +13,7 @@ Result<void> save(const trace::LoggedStates& states, EventId last, const std::st
         if (!checks[i].recorded
             && checks[i].verdict.standing() != analysis::checkers::Standing::Holds) {
             auto event = analysis::checkers::recordOf(
-                analysis::checkers::Verdict::notJudged("the run was saved before it was judged"),
+                analysis::checkers::Verdict::notChecked("the run was saved before it was judged"),
                 static_cast<std::uint16_t>(i));
             event.at = end;
             trace->record(EventId(trace->size() + 1), std::move(event));

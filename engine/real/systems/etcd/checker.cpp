@@ -74,7 +74,7 @@ class RaftChecker final : public Checker
 {
 public:
     explicit RaftChecker(const Layout& layout)
-        : m_judge({}, [&layout](NodeId id) { return layout.of(id).member.name; })
+        : m_checker({}, [&layout](NodeId id) { return layout.of(id).member.name; })
     {
     }
 
@@ -85,7 +85,7 @@ public:
             auto& member = m_members[event.node];
             member.lastLife = member.highest;
         } else if (wire != nullptr && event.kind == trace::Kind::Send) {
-            judge(id, event, *wire);
+            checkMessage(id, event, *wire);
         } else if (wire != nullptr && event.kind == trace::Kind::Deliver) {
             doubtLog(m_members[event.node], wire->message());
         }
@@ -93,7 +93,7 @@ public:
 
     [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const override
     {
-        const auto all = m_judge.verdicts();
+        const auto all = m_checker.verdicts();
         return {all.begin(), all.end()};
     }
 
@@ -114,7 +114,7 @@ private:
         Term changedIn = 0; ///< the highest term of a leader that may have changed its log
     };
 
-    void judge(EventId id, const trace::Event& event, const WireMessage& wire)
+    void checkMessage(EventId id, const trace::Event& event, const WireMessage& wire)
     {
         Fact fact{.node = event.node, .place = id.value, .sent = true};
         std::visit(SenderFacts{fact, event.peer}, wire.message());
@@ -123,12 +123,12 @@ private:
         }
         auto& member = m_members[event.node];
         addLogs(fact, member, wire.message());
-        m_judge.add({.node = event.node, .action = Action::Overlap});
+        m_checker.add({.node = event.node, .action = Action::Overlap});
         const Fact stated{.node = fact.node, .place = fact.place, .term = fact.term, .sent = true};
         if (wire.stream() != 0) {
             auto& before = member.streams.try_emplace(wire.stream(), member.lastLife).first->second;
             if (before.node) {
-                m_judge.add(before);
+                m_checker.add(before);
             }
             const auto commit = fact.commit ? fact.commit : before.commit;
             before = stated;
@@ -137,7 +137,7 @@ private:
                 member.streams.erase(member.streams.begin());
             }
         }
-        m_judge.add(fact);
+        m_checker.add(fact);
         if (fact.term > member.highest.term) {
             member.highest = stated;
         }
@@ -181,7 +181,7 @@ private:
         }
     }
 
-    analysis::checkers::raft::Judge m_judge;
+    analysis::checkers::raft::RaftRuleChecker m_checker;
     std::map<NodeId, Sender> m_members;
     std::map<Term, Index> m_firstOfTerm; ///< from here on, its leader's entries have this term
     std::map<std::pair<NodeId, Term>, analysis::checkers::raft::LogEnd> m_candidates;

@@ -22,10 +22,10 @@ std::string nameIn(const Layout& layout, NodeId id)
 }
 
 /// A write is lost if a primary of its timeline or a later one lacks it.
-class DurabilityJudge
+class DurabilityChecker
 {
 public:
-    explicit DurabilityJudge(const Layout& layout)
+    explicit DurabilityChecker(const Layout& layout)
         : m_layout(layout)
     {
     }
@@ -40,7 +40,7 @@ public:
             {receipt.number, receipt.timeline, id, reply.at, std::move(request)});
     }
 
-    void judge(NodeId primary, const PrimaryEvidence& evidence, EventId asked, EventId answered)
+    void checkPoll(NodeId primary, const PrimaryEvidence& evidence, EventId asked, EventId answered)
     {
         std::size_t lost = 0;
         EventId first;
@@ -122,10 +122,10 @@ private:
 
 /// Each shard notes a transfer in its ledger within the transaction. Once a transfer is committed
 /// anywhere, each later poll of its other shards must find it prepared or committed.
-class AtomicityJudge
+class AtomicityChecker
 {
 public:
-    explicit AtomicityJudge(const Layout& layout)
+    explicit AtomicityChecker(const Layout& layout)
         : m_layout(layout)
         , m_set(parametersOf(layout))
     {
@@ -141,15 +141,15 @@ public:
     void tellAborted(TransactionId number, NodeId client, EventId reply)
     {
         m_transfers[number].toldAborted = client;
-        judgeAbort(number, reply);
+        checkAbort(number, reply);
     }
 
-    void judge(NodeId shard, const ShardEvidence& evidence, EventId asked, EventId answered)
+    void checkPoll(NodeId shard, const ShardEvidence& evidence, EventId asked, EventId answered)
     {
         for (const auto number : evidence.committed) {
             if (m_transfers[number].committedAt.insert(shard).second) {
                 witness(number, shard, answered);
-                judgeAbort(number, answered);
+                checkAbort(number, answered);
             }
         }
         std::erase_if(m_unfinished, [&](TransactionId number) {
@@ -168,7 +168,7 @@ public:
             return isFinished;
         });
         m_polls[shard] = {evidence.money, evidence.accounts, !evidence.prepared.empty()};
-        judgeSum(answered);
+        checkSum(answered);
     }
 
     [[nodiscard]] Verdict atomicity() const
@@ -212,7 +212,7 @@ private:
         }
     }
 
-    void judgeAbort(TransactionId number, EventId event)
+    void checkAbort(TransactionId number, EventId event)
     {
         const auto& transfer = m_transfers[number];
         if (transfer.toldAborted && !transfer.committedAt.empty()) {
@@ -232,7 +232,7 @@ private:
 
     /// The shards are polled at different times. Their sums belong together only if no transfer is
     /// in the newest poll of one, and still to come in that of another.
-    void judgeSum(EventId event)
+    void checkSum(EventId event)
     {
         if (m_sum.isBroken() || m_polls.size() < m_set.shards || !m_unfinished.empty()) {
             return;
@@ -303,9 +303,9 @@ public:
     void polled(NodeId id, const Reading& reading, EventId asked, EventId answered) override
     {
         if (const auto* primary = std::any_cast<PrimaryEvidence>(&reading.evidence)) {
-            m_durability.judge(id, *primary, asked, answered);
+            m_durability.checkPoll(id, *primary, asked, answered);
         } else if (const auto* shard = std::any_cast<ShardEvidence>(&reading.evidence)) {
-            m_atomicity.judge(id, *shard, asked, answered);
+            m_atomicity.checkPoll(id, *shard, asked, answered);
         }
     }
 
@@ -315,8 +315,8 @@ public:
     }
 
 private:
-    DurabilityJudge m_durability;
-    AtomicityJudge m_atomicity;
+    DurabilityChecker m_durability;
+    AtomicityChecker m_atomicity;
     std::map<NodeId, node::PayloadPtr> m_requests; ///< the newest of each client
     trace::Event m_reply;
 };

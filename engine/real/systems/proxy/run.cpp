@@ -110,7 +110,7 @@ Run::Run(PlanPtr plan)
     , m_tick(m_loop)
     , m_report{std::make_shared<trace::LoggedStates>(m_recorder.trace(), m_recorder.log())}
     , m_queried(std::make_shared<trace::LoggedStates>(m_recorder.trace(), m_recorder.log()))
-    , m_recorded(about().card.invariants.size(), Standing::NotJudged)
+    , m_recorded(about().card.invariants.size(), Standing::NotChecked)
 {
     m_report.members.resize(m_pollers.size());
     m_report.verdicts.resize(m_recorded.size());
@@ -248,7 +248,7 @@ void Run::serveScript()
 
 void Run::endScript()
 {
-    judge();
+    recordVerdicts();
     m_recorder.journal();
     m_script.finish();
     m_report.scriptEnd = m_recorder.last();
@@ -270,7 +270,7 @@ void Run::tick()
     }
     stepProcedure();
     if (++m_ticks % 3 == 0) {
-        judge();
+        recordVerdicts();
     }
     if (session::fillsTheMemory(std::exchange(m_ticked, m_recorder.last()), m_recorder.last())) {
         m_report.problem = fmt::format("out of memory after {} events", m_ticked.value);
@@ -350,7 +350,7 @@ void Run::awaitReadiness()
     }
 }
 
-void Run::judge()
+void Run::recordVerdicts()
 {
     const auto before = std::exchange(m_report.verdicts, m_recorder.verdicts());
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
@@ -393,7 +393,7 @@ void Run::stop(std::string problem)
     if (m_report.began && !scriptIsOver()) {
         endScript();
     }
-    judge();
+    recordVerdicts();
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
         const auto& verdict = m_report.verdicts[i];
         if (verdict.standing() != Standing::Holds && !verdict.isBroken()) {
@@ -501,7 +501,7 @@ bool Run::knowsWritesUpTo(Instant time) const
 }
 
 /// Another thread judges, because the proxies cannot wait.
-std::optional<analysis::checkers::Verdict> Run::judgeHistory(EventId last)
+std::optional<analysis::checkers::Verdict> Run::checkHistory(EventId last)
 {
     if (!m_checker) {
         if (last && !knowsWritesUpTo((*m_recorder.trace())[last].at)) {
@@ -546,7 +546,7 @@ Report runToEnd(const PlanPtr& plan, const std::function<bool()>& stopped)
     }
     run.stop(stopped() ? "the run was stopped early" : "");
     const EventId last(run.states()->trace()->size());
-    while (!stopped() && !run.judgeHistory(last)) {
+    while (!stopped() && !run.checkHistory(last)) {
         run.loop().turn(moment);
     }
     auto report = run.report();

@@ -94,7 +94,7 @@ public:
     [[nodiscard]] bool knowsWritesUpTo(Instant) const;
 
     /// Nothing while the operations up to that event are being judged.
-    std::optional<analysis::checkers::Verdict> judgeHistory(EventId);
+    std::optional<analysis::checkers::Verdict> checkHistory(EventId);
 
 private:
     struct Poller
@@ -128,9 +128,9 @@ private:
         }
         void stop() override { m_run.m_stops = true; }
         bool isBroken(const scenario::parser::PlannedLine&) override;
-        std::optional<analysis::checkers::Verdict> judgeHistory(EventId end) override
+        std::optional<analysis::checkers::Verdict> checkLinearizability(EventId end) override
         {
-            return m_run.judgeHistory(end);
+            return m_run.checkHistory(end);
         }
 
     private:
@@ -150,7 +150,7 @@ private:
     void awaitReadiness();
     void serveScript(); ///< if it has anything to do
     void endScript();
-    void judge();
+    void recordVerdicts();
 
     Result<void> cause(const sim::Action&, std::string line);
     void logNetwork();

@@ -80,7 +80,7 @@ void WriteTracker::seeAnswer(EventId id, const trace::Event& event)
     const auto* result = reply != nullptr ? &std::get<kv::Result>(*reply) : nullptr;
     if (kv::isRead(request)) {
         if (result != nullptr) {
-            judgeRead(id, event, clipped(kv::keyOf(request)), *result);
+            checkRead(id, event, clipped(kv::keyOf(request)), *result);
         }
     } else if (result != nullptr && result->outcome == kv::Outcome::Done) {
         acknowledge(id, event, m_writes[open.mapped().second]);
@@ -104,7 +104,7 @@ void WriteTracker::acknowledge(EventId id, const trace::Event& event, Write& wri
 
 /// A loss shows when the new primary lacks the newest acknowledged write of a key, and has none
 /// that could have replaced it. A write of another client could have.
-void WriteTracker::judgeRead(EventId id, const trace::Event& event, const std::string& key,
+void WriteTracker::checkRead(EventId id, const trace::Event& event, const std::string& key,
                              const kv::Result& result)
 {
     const auto reader = event.peer;

@@ -59,7 +59,7 @@ private:
     void asked(EventId, const trace::Event&);
     void seeAnswer(EventId, const trace::Event&);
     void acknowledge(EventId, const trace::Event&, Write&);
-    void judgeRead(EventId, const trace::Event&, const std::string& key, const kv::Result&);
+    void checkRead(EventId, const trace::Event&, const std::string& key, const kv::Result&);
     void sent(EventId, const trace::Event&, const Message&);
     void delivered(const trace::Event&, const Message&);
     void hold(const Entry&, NodeId sender, NodeId receiver);

@@ -164,7 +164,7 @@ Duration SystemSource::walk(session::Playback& playback)
             const auto state =
                 playback.asksStates() ? m_known.report->states->at(next) : trace::ClusterState{};
             const analysis::query::RecordedCluster nodes(state);
-            playback.judge(trace(), next, &nodes);
+            playback.checkBreakpoint(trace(), next, &nodes);
         } else if (trace::isStep(event) || event.kind == trace::Kind::Act) {
             playback.countStep();
         }

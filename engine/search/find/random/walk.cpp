@@ -214,7 +214,7 @@ WalkResult Walk::run(Kind kind)
     } else if (kind == Kind::Random && swarm.aims) {
         m_trigger.emplace(m_context.plan->protocol->card(), m_dice);
     }
-    bool found = judge();
+    bool found = checkLastStep();
     const auto& own = m_at.origin->times;
     while (!found && m_at.world.instant() < m_context.end && m_result.steps < maxStepsPerRun) {
         const auto ownAt = m_at.next < own.size() ? own[m_at.next] : Instant::max();
@@ -249,7 +249,7 @@ WalkResult Walk::run(Kind kind)
 std::optional<WalkResult> Walk::runUntil(Instant until)
 {
     const auto& own = m_context.past.acts;
-    bool found = judge();
+    bool found = checkLastStep();
     while (!found && m_at.world.instant() < until) {
         const auto next = m_at.next < own.size() ? std::min(own[m_at.next].at, until) : until;
         m_result.steps = 0; // the scenario has run before, so it needs no limit
@@ -362,7 +362,7 @@ bool Walk::perform(const sim::Action& action)
     }
     m_at.acts.push_back({m_at.world.instant(), action});
     notePauses();
-    return judge();
+    return checkLastStep();
 }
 
 /// The time of the next act. Whole milliseconds are easy to read.
@@ -379,7 +379,7 @@ bool Walk::passTime(Instant until)
     for (auto due = m_at.world.nextDue(); due && *due < std::min(until, m_nextAct);
          due = m_at.world.nextDue()) {
         m_at.world.step(m_trace.get());
-        if (judge()) {
+        if (checkLastStep()) {
             return true;
         }
         if (++m_result.steps >= maxStepsPerRun) {
@@ -426,7 +426,7 @@ bool Walk::perform(const sim::Action& action, const std::string& text)
     }
     m_at.acts.push_back({m_at.world.instant(), text});
     notePauses();
-    return judge();
+    return checkLastStep();
 }
 
 void Walk::notePauses()
@@ -440,7 +440,7 @@ void Walk::notePauses()
 void Walk::lookForAnomaly()
 {
     const bool isLoss = m_context.anomaly == Anomaly::LostWrite;
-    auto verdict = judgeAnomaly(m_context.anomaly, m_at.world, m_at.monitor, m_trace);
+    auto verdict = checkAnomaly(m_context.anomaly, m_at.world, m_at.monitor, m_trace);
     const auto whyUnknown = verdict.isVacuous() ? "" : verdict.text;
     if (verdict.isBroken()) {
         const auto line = isLoss                        ? expectsNoWriteLost
@@ -451,12 +451,12 @@ void Walk::lookForAnomaly()
     } else if (m_context.anomaly != Anomaly::NotLinearizable) {
         m_result.problem = whyUnknown; // It is the same in each run.
     } else {
-        m_result.isUnjudged = !whyUnknown.empty();
+        m_result.isUnchecked = !whyUnknown.empty();
     }
 }
 
 /// Checks the invariants, or evaluates the query, on the newest step.
-bool Walk::judge()
+bool Walk::checkLastStep()
 {
     const auto seen = m_at.world.observation();
     const bool isNew = seen && seen->event > m_at.observed;
@@ -505,7 +505,7 @@ bool Walk::ask(NodeId stepped)
     }
     if (question.asksEvents()) {
         const auto* states = question.asksCluster() ? &cluster(stepped) : nullptr;
-        while (!holds && m_filter->judged() < m_at.world.last().value) {
+        while (!holds && m_filter->processedCount() < m_at.world.last().value) {
             holds = m_filter->next(states);
         }
         m_result.problem = m_filter->problem() ? m_filter->problem()->message : std::string{};

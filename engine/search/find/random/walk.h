@@ -103,7 +103,7 @@ struct WalkResult
     std::shared_ptr<const Moment> kept{}; ///< a snapshot in one of these states
     std::string problem{}; ///< why the question cannot be judged
     bool repaired = false; ///< faults were ended before its recovery was judged
-    bool isUnjudged = false; ///< it is unknown whether the run has the anomaly
+    bool isUnchecked = false; ///< it is unknown whether the run has the anomaly
 };
 
 /// Continues a run with random acts until something is found or its time is over.
@@ -142,7 +142,7 @@ private:
     bool perform(const sim::Action&, const std::string& text);
     void notePauses();
     void lookForAnomaly();
-    bool judge();
+    bool checkLastStep();
     bool ask(NodeId stepped);
     void beginLoad();
     void noteState();

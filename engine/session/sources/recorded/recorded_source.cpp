@@ -28,7 +28,7 @@ std::optional<LineResult> lessonOf(EventId number, const trace::Event& event)
         return LineResult{0, trace::textOf(event), State::Told, number, Kind::Ask};
     case trace::Kind::Expect:
         return LineResult{0, trace::textOf(event),
-                          event.detail == trace::notJudged ? State::NotJudged
+                          event.detail == trace::notCheckedDetail ? State::NotChecked
                               : event.detail != 0          ? State::Held
                                                            : State::Failed,
                           number};

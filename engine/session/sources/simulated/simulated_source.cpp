@@ -123,7 +123,7 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
     } else if (playback.goal().kind == Goal::Kind::NextText && reachedText(before)) {
         stop(playback, Kind::WaitingForReader);
     } else if (playback.goal().query) {
-        playback.judge(m_simulation->trace(), last(),
+        playback.checkBreakpoint(m_simulation->trace(), last(),
                        playback.asksStates() ? &run().cluster() : nullptr);
     } else {
         playback.countStep();

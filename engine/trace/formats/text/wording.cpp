@@ -67,9 +67,9 @@ std::string Wording::detail(const Event& event) const
     case Kind::Rule:
         return event.detail == 1 ? "came" : "went";
     case Kind::Expect:
-        return event.detail == notJudged ? "not judged" : event.detail == 1 ? "held" : "failed";
+        return event.detail == notCheckedDetail ? "not judged" : event.detail == 1 ? "held" : "failed";
     case Kind::Note:
-        return isNotJudged(event) ? "not judged" : "";
+        return isNotChecked(event) ? "not judged" : "";
     default:
         return {};
     }
@@ -114,7 +114,7 @@ std::string Wording::tag(const Event& event) const
         return event.tag < card.timers.size() ? card.timers[event.tag]
                                               : fmt::format("timer {}", event.tag);
     }
-    if (event.kind == Kind::Violation || isNotJudged(event)) {
+    if (event.kind == Kind::Violation || isNotChecked(event)) {
         return event.tag < card.invariants.size() ? card.invariants[event.tag].name
                                                   : fmt::format("invariant {}", event.tag);
     }
@@ -166,7 +166,7 @@ std::string Wording::aboutWorld(const Event& event) const
     case Kind::Expect:
         // Exports keep the words of detail(), because importers read them back.
         return fmt::format("expectation {}: {}",
-                           event.detail == notJudged ? "not checked"
+                           event.detail == notCheckedDetail ? "not checked"
                                : event.detail == 1   ? "passed"
                                                      : "failed",
                            what);
@@ -175,7 +175,7 @@ std::string Wording::aboutWorld(const Event& event) const
     case Kind::Gap:
         return fmt::format("events are missing here: {}", what);
     default:
-        return isNotJudged(event)
+        return isNotChecked(event)
             ? fmt::format("not checked from here on: {} ({})", tag(event), what)
             : what; // Note, Act, Say, Ask
     }

@@ -65,16 +65,16 @@ public:
     std::int64_t now = 0;
 };
 
-KeyJudgement judged(const History& history)
+KeyResult checked(const History& history)
 {
-    const auto judgement = checkLinearizability(history, Model::Kv);
-    EXPECT_TRUE(judgement);
-    return judgement->keys.empty() ? KeyJudgement{} : judgement->keys.front();
+    const auto result = checkLinearizability(history, Model::Kv);
+    EXPECT_TRUE(result);
+    return result->keys.empty() ? KeyResult{} : result->keys.front();
 }
 
 /// Checks an order: it must respect real time and the answers, and include every operation that
 /// certainly happened before `until`.
-std::string faultOf(const History& history, const KeyJudgement& key, std::uint64_t until)
+std::string faultOf(const History& history, const KeyResult& key, std::uint64_t until)
 {
     Datum held;
     std::uint64_t latestInvoked = 0;
@@ -300,7 +300,7 @@ TEST(Linearizability, AgreesWithTryingEveryOrder)
     for (int round = 0; round < rounds; ++round) {
         const auto history =
             randomHistory(dice, round % 3 == 0 ? 0.0 : 0.3, 1 + static_cast<unsigned>(round % 4));
-        const auto key = judged(history);
+        const auto key = checked(history);
         const bool exists = EveryOrder(history, Operation::never - 1).exists();
         ASSERT_EQ(key.standing, exists ? Standing::Holds : Standing::Broken)
             << "round " << round << "\n"
@@ -330,7 +330,7 @@ TEST(Linearizability, FindsWhatTheKeyCouldHaveHeld)
     int compared = 0;
     for (int round = 0; round < 1'500; ++round) {
         auto history = randomHistory(dice, 0.4, 3);
-        const auto key = judged(history);
+        const auto key = checked(history);
         if (key.standing != Standing::Broken
             || history.operations()[*key.culprit].action != Action::Read) {
             continue;
@@ -356,7 +356,7 @@ TEST(Linearizability, OverlappingOperationsMayBeOrderedEitherWay)
         scribe.ok(first);
         scribe.ok(second);
         scribe.read(3, value);
-        EXPECT_EQ(judged(scribe.history).standing, Standing::Holds) << value;
+        EXPECT_EQ(checked(scribe.history).standing, Standing::Holds) << value;
     }
 }
 
@@ -370,7 +370,7 @@ TEST(Linearizability, NewOldInversionIsImpossible)
     scribe.read(2, "2");
     const auto stale = scribe.read(3, "1");
     scribe.ok(write);
-    const auto key = judged(scribe.history);
+    const auto key = checked(scribe.history);
     EXPECT_EQ(key.standing, Standing::Broken);
     EXPECT_EQ(key.culprit, stale);
     EXPECT_THAT(key.couldHold, ElementsAre(Datum("2")));
@@ -385,7 +385,7 @@ TEST(Linearizability, SequentialConsistencyIsNotEnough)
     Scribe scribe;
     scribe.write(1, "1");
     const auto stale = scribe.read(2, std::nullopt);
-    const auto key = judged(scribe.history);
+    const auto key = checked(scribe.history);
     EXPECT_EQ(key.culprit, stale);
     EXPECT_EQ(sentence(scribe.history, key), "read x gave nothing, where x could only have held 1");
 }
@@ -400,9 +400,9 @@ TEST(Linearizability, AnUnknownWriteMayHappenLaterOrNever)
         scribe.read(3, "1");
         scribe.read(3, "1");
         scribe.read(3, last);
-        EXPECT_EQ(judged(scribe.history).standing, Standing::Holds);
+        EXPECT_EQ(checked(scribe.history).standing, Standing::Holds);
         const auto once = scribe.read(3, "1");
-        const auto key = judged(scribe.history);
+        const auto key = checked(scribe.history);
         if (last == std::string("1")) {
             EXPECT_EQ(key.standing, Standing::Holds);
             EXPECT_EQ(key.order.size(), 5U) << "the write that nobody saw need not have happened";
@@ -418,7 +418,7 @@ TEST(Linearizability, AFailedWriteNeverHappened)
     scribe.write(1, "1");
     scribe.failed(scribe.call(2, Action::Write, "2"));
     const auto dirty = scribe.read(3, "2");
-    EXPECT_EQ(judged(scribe.history).culprit, dirty);
+    EXPECT_EQ(checked(scribe.history).culprit, dirty);
 }
 
 // Jepsen's lost update: two compare-and-sets with the same expected value both succeeded.
@@ -430,7 +430,7 @@ TEST(Linearizability, TwoCompareAndSetsOfOneValueCannotBothSucceed)
     const auto b = scribe.call(2, Action::Cas, "2", "0");
     scribe.ok(a);
     scribe.ok(b);
-    const auto key = judged(scribe.history);
+    const auto key = checked(scribe.history);
     EXPECT_EQ(key.culprit, b);
     EXPECT_THAT(sentence(scribe.history, key),
                 HasSubstr("cas x 0 2, where x could only have held"));
@@ -443,13 +443,13 @@ TEST(Linearizability, KeysAreJudgedAlone)
     scribe.ok(scribe.call(1, Action::Write, "1", {}, "y"));
     const auto lost = scribe.call(2, Action::Read, {}, {}, "y");
     scribe.ok(lost, "2");
-    const auto judgement = checkLinearizability(scribe.history, Model::Register);
-    ASSERT_TRUE(judgement);
-    EXPECT_EQ(judgement->standing, Standing::Broken);
-    ASSERT_EQ(judgement->keys.size(), 2U);
-    EXPECT_EQ(judgement->keys[0].standing, Standing::Holds);
-    ASSERT_NE(judgement->worst(scribe.history), nullptr);
-    EXPECT_EQ(judgement->worst(scribe.history)->key, "y");
+    const auto result = checkLinearizability(scribe.history, Model::Register);
+    ASSERT_TRUE(result);
+    EXPECT_EQ(result->standing, Standing::Broken);
+    ASSERT_EQ(result->keys.size(), 2U);
+    EXPECT_EQ(result->keys[0].standing, Standing::Holds);
+    ASSERT_NE(result->worst(scribe.history), nullptr);
+    EXPECT_EQ(result->worst(scribe.history)->key, "y");
 }
 
 TEST(Linearizability, NothingIsKnownOfWhatWasThereBeforeALiveRun)
@@ -457,11 +457,11 @@ TEST(Linearizability, NothingIsKnownOfWhatWasThereBeforeALiveRun)
     Scribe scribe;
     scribe.read(1, "7");
     scribe.read(1, "7");
-    EXPECT_EQ(judged(scribe.history).standing, Standing::Broken);
+    EXPECT_EQ(checked(scribe.history).standing, Standing::Broken);
     scribe.history.setBeganBefore(true);
-    EXPECT_EQ(judged(scribe.history).standing, Standing::Holds);
+    EXPECT_EQ(checked(scribe.history).standing, Standing::Holds);
     const auto other = scribe.read(1, "8");
-    EXPECT_EQ(judged(scribe.history).culprit, other);
+    EXPECT_EQ(checked(scribe.history).culprit, other);
 }
 
 TEST(Linearizability, AModelSaysWhatItDoesNotKnow)
@@ -470,10 +470,10 @@ TEST(Linearizability, AModelSaysWhatItDoesNotKnow)
     scribe.ok(scribe.call(1, Action::Cas, "2", "1"));
     scribe.history.operation(0).line = 12;
     EXPECT_EQ(modelFor(scribe.history), Model::CasRegister);
-    const auto judgement = checkLinearizability(scribe.history, Model::Register);
-    ASSERT_FALSE(judgement);
-    EXPECT_EQ(judgement.error().line, 12U);
-    EXPECT_EQ(judgement.error().message,
+    const auto result = checkLinearizability(scribe.history, Model::Register);
+    ASSERT_FALSE(result);
+    EXPECT_EQ(result.error().line, 12U);
+    EXPECT_EQ(result.error().message,
               "expected an operation that the model register supports (read and write), found cas");
     for (const auto* name : {"register", "cas-register", "kv"}) {
         ASSERT_TRUE(modelOf(name));
@@ -502,14 +502,14 @@ TEST(Linearizability, GivesUpWhenItIsToldTo)
 {
     auto history = crowd(40, 7);
     history.setBeganBefore(true);
-    const auto judgement = checkLinearizability(history, Model::CasRegister, {.steps = 5'000});
-    ASSERT_TRUE(judgement);
-    EXPECT_EQ(judgement->standing, Standing::NotJudged);
-    EXPECT_LE(judgement->steps, 5'100U);
+    const auto result = checkLinearizability(history, Model::CasRegister, {.steps = 5'000});
+    ASSERT_TRUE(result);
+    EXPECT_EQ(result->standing, Standing::NotChecked);
+    EXPECT_LE(result->steps, 5'100U);
     int asked = 0;
     const auto stopped =
         checkLinearizability(history, Model::CasRegister, {.stop = [&] { return ++asked == 3; }});
-    EXPECT_EQ(stopped->standing, Standing::NotJudged);
+    EXPECT_EQ(stopped->standing, Standing::NotChecked);
     EXPECT_EQ(asked, 3);
 }
 
@@ -527,15 +527,15 @@ TEST(Linearizability, UnknownOperationsDoNotSlowTheSearch)
         const auto pick = dice.below(3);
         scribe.read(2, pick == 0 ? value : pick == 1 ? "c" + value : "u" + value);
     }
-    const auto judgement =
+    const auto result =
         checkLinearizability(scribe.history, Model::CasRegister, {.steps = 100'000});
-    ASSERT_TRUE(judgement);
-    EXPECT_EQ(judgement->standing, Standing::Holds);
+    ASSERT_TRUE(result);
+    EXPECT_EQ(result->standing, Standing::Holds);
     const auto again = scribe.read(2, "u3");
     const auto impossible =
         checkLinearizability(scribe.history, Model::CasRegister, {.steps = 2'000'000});
     EXPECT_EQ(impossible->standing,
-              judgement->keys[0].order.empty() ? Standing::NotJudged : impossible->standing);
+              result->keys[0].order.empty() ? Standing::NotChecked : impossible->standing);
     EXPECT_TRUE(impossible->keys[0].culprit == again || impossible->standing == Standing::Holds);
 }
 
@@ -554,11 +554,11 @@ TEST(Linearizability, UnreadWritesDoNotSlowTheSearch)
     for (const auto operation : under) {
         scribe.ok(operation);
     }
-    const auto judgement =
+    const auto result =
         checkLinearizability(scribe.history, Model::Register, {.steps = 100'000});
-    ASSERT_TRUE(judgement);
-    EXPECT_EQ(judgement->standing, Standing::Broken);
-    EXPECT_EQ(judgement->keys[0].culprit, stale);
+    ASSERT_TRUE(result);
+    EXPECT_EQ(result->standing, Standing::Broken);
+    EXPECT_EQ(result->keys[0].culprit, stale);
 }
 
 } // namespace

@@ -258,14 +258,14 @@ void compareWithEveryOrder(Model model, const RandomModelHistory::Make& make,
     std::map<Standing, int> seen;
     for (int round = 0; round < rounds; ++round) {
         const auto history = RandomModelHistory(dice, round % 3 == 0 ? 0.0 : 0.3, make, lie).run();
-        const auto judgement = checkLinearizability(history, model);
-        ASSERT_TRUE(judgement) << judgement.error().text();
+        const auto result = checkLinearizability(history, model);
+        ASSERT_TRUE(result) << result.error().text();
         const bool exists = EveryModelOrder(history, Operation::never - 1).exists();
-        ASSERT_EQ(judgement->standing, exists ? Standing::Holds : Standing::Broken)
+        ASSERT_EQ(result->standing, exists ? Standing::Holds : Standing::Broken)
             << "round " << round << "\n"
             << writtenDown(history);
-        ++seen[judgement->standing];
-        if (const auto* worst = judgement->worst(history); worst != nullptr) {
+        ++seen[result->standing];
+        if (const auto* worst = result->worst(history); worst != nullptr) {
             const auto end = history.operations()[*worst->culprit].closed;
             ASSERT_FALSE(EveryModelOrder(history, end).exists()) << "round " << round << "\n"
                                                                  << writtenDown(history);
@@ -340,7 +340,7 @@ TEST(MultiRegisterModel, AgreesWithTryingEveryOrder)
         });
 }
 
-Judgement judgedText(const std::string& text, const History** shown = nullptr)
+LinearizabilityResult checkedText(const std::string& text, const History** shown = nullptr)
 {
     static History history;
     auto read = history::readJepsen(text);
@@ -349,9 +349,9 @@ Judgement judgedText(const std::string& text, const History** shown = nullptr)
     if (shown != nullptr) {
         *shown = &history;
     }
-    auto judgement = checkLinearizability(history, modelFor(history), {.steps = 1'000'000});
-    EXPECT_TRUE(judgement) << judgement.error().text();
-    return judgement ? std::move(*judgement) : Judgement{};
+    auto result = checkLinearizability(history, modelFor(history), {.steps = 1'000'000});
+    EXPECT_TRUE(result) << result.error().text();
+    return result ? std::move(*result) : LinearizabilityResult{};
 }
 
 TEST(AppendModel, KnowsTextsAndLists)
@@ -363,17 +363,17 @@ TEST(AppendModel, KnowsTextsAndLists)
                               "{:process 2 :type :ok :f :get :key 1 :value \"abc\"}\n"
                               "{:process 3 :type :invoke :f :get :key 2 :value nil}\n"
                               "{:process 3 :type :ok :f :get :key 2 :value \"\"}\n";
-    EXPECT_EQ(judgedText(texts).standing, Standing::Holds);
+    EXPECT_EQ(checkedText(texts).standing, Standing::Holds);
     const std::string lists = "{:process 0 :type :invoke :f :append :value 12}\n"
                               "{:process 0 :type :ok :f :append :value 12}\n"
                               "{:process 0 :type :invoke :f :append :value \"1 2\"}\n"
                               "{:process 0 :type :ok :f :append :value \"1 2\"}\n"
                               "{:process 2 :type :invoke :f :read}\n"
                               "{:process 2 :type :ok :f :read :value ";
-    EXPECT_EQ(judgedText(lists + "[12 \"1 2\"]}").standing, Standing::Holds);
-    EXPECT_EQ(judgedText(lists + "(12 \"1 2\")}").standing, Standing::Holds);
-    EXPECT_EQ(judgedText(lists + "[1 2 \"1 2\"]}").standing, Standing::Broken);
-    EXPECT_EQ(judgedText(lists + "[12]}").standing, Standing::Broken);
+    EXPECT_EQ(checkedText(lists + "[12 \"1 2\"]}").standing, Standing::Holds);
+    EXPECT_EQ(checkedText(lists + "(12 \"1 2\")}").standing, Standing::Holds);
+    EXPECT_EQ(checkedText(lists + "[1 2 \"1 2\"]}").standing, Standing::Broken);
+    EXPECT_EQ(checkedText(lists + "[12]}").standing, Standing::Broken);
 }
 
 TEST(AppendModel, SaysWhereAValueIsNeitherTextNorList)
@@ -383,8 +383,8 @@ TEST(AppendModel, SaysWhereAValueIsNeitherTextNorList)
             history::readJepsen("{:process 0 :type :invoke :f :append :value \"a\"}\n"
                                 "{:process 0 :type :ok :f :append :value \"a\"}\n"
                                 + text);
-        const auto judgement = checkLinearizability(*history, modelFor(*history));
-        return judgement ? std::string("judged") : judgement.error().text();
+        const auto result = checkLinearizability(*history, modelFor(*history));
+        return result ? std::string("judged") : result.error().text();
     };
     EXPECT_EQ(errorOf("{:process 0 :type :invoke :f :write :value 5}"),
               "line 3: expected a string or a list in a history with :append, found 5");
@@ -409,44 +409,44 @@ TEST(AppendModel, AReadTellsTheOrderOfManyAppends)
         text += "{:process " + std::to_string(i) + " :type :ok :f :append}\n";
     }
     text += "{:process 5000 :type :invoke :f :read}\n{:process 5000 :type :ok :f :read :value \"";
-    const auto judgement = judgedText(text + read + "\"}");
-    EXPECT_EQ(judgement.standing, Standing::Holds);
-    EXPECT_EQ(judgement.keys.front().order.size(), clients + 1U);
-    EXPECT_LT(judgement.steps, clients * clients + 0U);
+    const auto result = checkedText(text + read + "\"}");
+    EXPECT_EQ(result.standing, Standing::Holds);
+    EXPECT_EQ(result.keys.front().order.size(), clients + 1U);
+    EXPECT_LT(result.steps, clients * clients + 0U);
     // The last append was answered, so there is no order without it.
-    EXPECT_EQ(judgedText(text + read.substr(0, read.size() - 3) + "\"}").standing,
+    EXPECT_EQ(checkedText(text + read.substr(0, read.size() - 3) + "\"}").standing,
               Standing::Broken);
 }
 
 TEST(MutexModel, TwoProcessesCannotHoldTheMutex)
 {
     const History* history = nullptr;
-    const auto judgement = judgedText("{:process 0 :type :invoke :f :acquire}\n"
+    const auto result = checkedText("{:process 0 :type :invoke :f :acquire}\n"
                                       "{:process 0 :type :ok :f :acquire}\n"
                                       "{:process 1 :type :invoke :f :acquire}\n"
                                       "{:process 1 :type :ok :f :acquire}\n",
                                       &history);
-    ASSERT_EQ(judgement.standing, Standing::Broken);
-    EXPECT_EQ(sentence(*history, judgement.keys.front()),
+    ASSERT_EQ(result.standing, Standing::Broken);
+    EXPECT_EQ(sentence(*history, result.keys.front()),
               "acquire, where the mutex could only have been held");
 }
 
 TEST(MultiRegisterModel, RegistersThatNoTransactionJoinsAreJudgedAlone)
 {
     const History* history = nullptr;
-    const auto judgement =
-        judgedText("{:process 0 :type :invoke :f :txn :value [[:write :x 1] [:write :y 1]]}\n"
+    const auto result =
+        checkedText("{:process 0 :type :invoke :f :txn :value [[:write :x 1] [:write :y 1]]}\n"
                    "{:process 0 :type :ok :f :txn :value [[:write :x 1] [:write :y 1]]}\n"
                    "{:process 1 :type :invoke :f :txn :value [[:write :z 1]]}\n"
                    "{:process 1 :type :ok :f :txn :value [[:write :z 1]]}\n"
                    "{:process 2 :type :invoke :f :txn :value [[:read :x nil] [:read :y nil]]}\n"
                    "{:process 2 :type :ok :f :txn :value [[:read :x 1] [:read :y nil]]}\n",
                    &history);
-    ASSERT_EQ(judgement.keys.size(), 2U);
-    EXPECT_EQ(judgement.keys[0].key, ":x :y");
-    EXPECT_EQ(judgement.keys[0].standing, Standing::Broken);
-    EXPECT_EQ(judgement.keys[1].standing, Standing::Holds);
-    EXPECT_THAT(sentence(*history, judgement.keys[0]),
+    ASSERT_EQ(result.keys.size(), 2U);
+    EXPECT_EQ(result.keys[0].key, ":x :y");
+    EXPECT_EQ(result.keys[0].standing, Standing::Broken);
+    EXPECT_EQ(result.keys[1].standing, Standing::Holds);
+    EXPECT_THAT(sentence(*history, result.keys[0]),
                 HasSubstr("txn [[:read :x 1] [:read :y nil]] has no place in any order"));
 }
 
@@ -455,10 +455,10 @@ TEST(MultiRegisterModel, SaysWhichTransactionItCannotRead)
     for (const auto* value : {"[[:append 1 2]]", "7", "nil", "[[:read :x]]"}) {
         const auto history = history::readJepsen("\n{:process 0 :type :invoke :f :txn :value "
                                                  + std::string(value) + "}");
-        const auto judgement = checkLinearizability(*history, modelFor(*history));
-        ASSERT_FALSE(judgement) << value;
-        EXPECT_EQ(judgement.error().line, 2U);
-        EXPECT_THAT(judgement.error().message, HasSubstr("expected a transaction like"));
+        const auto result = checkLinearizability(*history, modelFor(*history));
+        ASSERT_FALSE(result) << value;
+        EXPECT_EQ(result.error().line, 2U);
+        EXPECT_THAT(result.error().message, HasSubstr("expected a transaction like"));
     }
 }
 
@@ -468,11 +468,11 @@ TEST(InitialValues, AreFoundWhereTheyExplainAll)
     const auto startsOf = [](const std::string& text) {
         auto history = *history::readJepsen(text);
         const auto model = modelFor(history);
-        auto judgement = *checkLinearizability(history, model);
-        EXPECT_EQ(judgement.standing, Standing::Broken);
-        findStarts(history, model, {}, judgement);
+        auto result = *checkLinearizability(history, model);
+        EXPECT_EQ(result.standing, Standing::Broken);
+        findStarts(history, model, {}, result);
         std::string starts;
-        for (const auto& key : judgement.keys) {
+        for (const auto& key : result.keys) {
             for (const auto& [name, value] : key.couldStart) {
                 starts += name + "=" + value->str() + " ";
                 history.setInitial(name, value);

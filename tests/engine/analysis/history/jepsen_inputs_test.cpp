@@ -119,9 +119,9 @@ TEST(JepsenInputs, OperationsThatSayNothingNeedNoKey)
     const auto history = readJepsen(keyed + silent);
     ASSERT_TRUE(history) << history.error().text();
     EXPECT_TRUE(history->keyed());
-    const auto judgement = checkers::checkLinearizability(*history, checkers::modelFor(*history));
-    EXPECT_EQ(judgement->standing, checkers::Standing::Holds);
-    EXPECT_EQ(judgement->keys.size(), 2U);
+    const auto result = checkers::checkLinearizability(*history, checkers::modelFor(*history));
+    EXPECT_EQ(result->standing, checkers::Standing::Holds);
+    EXPECT_EQ(result->keys.size(), 2U);
     std::ostringstream out;
     writeJepsen(out, *history);
     EXPECT_EQ(readBack(out.str()), readBack(keyed + silent));
@@ -158,7 +158,7 @@ TEST(JepsenInputs, PairsMayBeValues)
 TEST(JepsenInputs, AVerdictNeedsAnAnswer)
 {
     const auto whyNot = [](const std::string& text) {
-        return checkers::whyNothingToJudge(*readJepsen(text)).value_or("it can be judged");
+        return checkers::whyNothingToCheck(*readJepsen(text)).value_or("it can be judged");
     };
     const std::string write = "{:process 0 :type :invoke :f :write :value 1}\n";
     EXPECT_EQ(whyNot(""), "expected client operations, found none");
@@ -170,7 +170,7 @@ TEST(JepsenInputs, AVerdictNeedsAnAnswer)
     EXPECT_THAT(whyNot(write + "{:process 0 :type :fail :f :write :value 1}"),
                 HasSubstr("there is nothing to check"));
     const auto written = readJepsen(write + "{:process 0 :type :ok :f :write :value 1}");
-    EXPECT_FALSE(checkers::whyNothingToJudge(*written));
+    EXPECT_FALSE(checkers::whyNothingToCheck(*written));
     EXPECT_FALSE(checkers::saysWhatItHeld(*written));
 }
 

@@ -23,12 +23,12 @@ std::string fileText(const std::string& name)
     return text.str();
 }
 
-checkers::Judgement judgementOf(const History& history)
+checkers::LinearizabilityResult resultOf(const History& history)
 {
-    auto judgement =
+    auto result =
         checkers::checkLinearizability(history, checkers::modelFor(history), {.steps = 1'000'000});
-    EXPECT_TRUE(judgement);
-    return *judgement;
+    EXPECT_TRUE(result);
+    return *result;
 }
 
 TEST(Jepsen, ReadsOneOperationALine)
@@ -61,7 +61,7 @@ TEST(Jepsen, ReadsOneOperationALine)
     EXPECT_EQ(operations[3].ending, Ending::Failed);
     ASSERT_EQ(history->marks().size(), 1U);
     EXPECT_THAT(history->marks()[0].text, HasSubstr(":f :kill"));
-    EXPECT_EQ(judgementOf(*history).standing, checkers::Standing::Holds);
+    EXPECT_EQ(resultOf(*history).standing, checkers::Standing::Holds);
 }
 
 TEST(Jepsen, ReadsRecordsVectorsAndKeys)
@@ -144,7 +144,7 @@ TEST(Jepsen, WrittenHistoryCanBeRead)
         EXPECT_EQ(out.str(), once.str()) << name;
         EXPECT_EQ(history->operations().size(), again->operations().size());
         EXPECT_EQ(history->marks().size(), again->marks().size());
-        EXPECT_EQ(judgementOf(*history).standing, judgementOf(*again).standing) << name;
+        EXPECT_EQ(resultOf(*history).standing, resultOf(*again).standing) << name;
     }
 }
 
@@ -180,20 +180,20 @@ TEST(Jepsen, MissesSurviveWriting)
 TEST(Jepsen, JudgesTheShippedHistories)
 {
     for (const auto* name : {"etcd_like.edn", "one_vector.edn", "many_unknown.edn"}) {
-        EXPECT_EQ(judgementOf(*readJepsen(fileText(name))).standing, checkers::Standing::Holds)
+        EXPECT_EQ(resultOf(*readJepsen(fileText(name))).standing, checkers::Standing::Holds)
             << name;
     }
     const auto stale = *readJepsen(fileText("stale_read.edn"));
-    const auto judgement = judgementOf(stale);
-    const auto* worst = judgement.worst(stale);
+    const auto result = resultOf(stale);
+    const auto* worst = result.worst(stale);
     ASSERT_NE(worst, nullptr);
     EXPECT_EQ(checkers::sentence(stale, *worst),
               "read x gave 1, where x could only have held 2 or 3");
     EXPECT_EQ(stale.operations()[*worst->culprit].lineEnded, 11U);
     const auto lost = *readJepsen(fileText("lost_update.edn"));
-    const auto lostJudgement = judgementOf(lost);
-    ASSERT_NE(lostJudgement.worst(lost), nullptr);
-    EXPECT_EQ(lost.operations()[*lostJudgement.worst(lost)->culprit].lineEnded, 9U);
+    const auto lostResult = resultOf(lost);
+    ASSERT_NE(lostResult.worst(lost), nullptr);
+    EXPECT_EQ(lost.operations()[*lostResult.worst(lost)->culprit].lineEnded, 9U);
 }
 
 } // namespace

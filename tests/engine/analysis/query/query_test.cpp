@@ -117,9 +117,9 @@ protected:
     {
         EventFilter filter(ask(text, Scope::Events), trace);
         std::vector<std::uint64_t> found;
-        while (filter.judged() < trace->size()) {
+        while (filter.processedCount() < trace->size()) {
             if (filter.next()) {
-                found.push_back(filter.judged());
+                found.push_back(filter.processedCount());
             }
         }
         return found;
@@ -365,9 +365,9 @@ TEST_F(QueryTest, BreakpointsMixStatesAndEvents)
     TheCluster cluster({leader(3)});
     EventFilter filter(query, aTrace(about));
     Numbers found;
-    while (filter.judged() < 7) {
+    while (filter.processedCount() < 7) {
         if (filter.next(&cluster)) {
-            found.push_back(filter.judged());
+            found.push_back(filter.processedCount());
         }
     }
     EXPECT_EQ(found, (Numbers{5}));

@@ -108,9 +108,9 @@ protected:
         Numbers found;
         if (query) {
             EventFilter filter(std::move(*query), recorded);
-            while (filter.judged() < recorded->size()) {
+            while (filter.processedCount() < recorded->size()) {
                 if (filter.next()) {
-                    found.push_back(filter.judged());
+                    found.push_back(filter.processedCount());
                 }
             }
         }

@@ -166,8 +166,8 @@ protected:
         }
         EventFilter filter(*query, trace);
         std::string found;
-        while (filter.judged() < trace->size()) {
-            found += filter.next() ? std::to_string(filter.judged()) + " " : "";
+        while (filter.processedCount() < trace->size()) {
+            found += filter.next() ? std::to_string(filter.processedCount()) + " " : "";
         }
         return found + (filter.problem() ? filter.problem()->text() : "");
     }
@@ -393,7 +393,7 @@ TEST_F(ValuesTest, AFilterGoesOnPastWhatItCannotJudge)
     ASSERT_TRUE(query);
     EventFilter filter(*query, trace);
     filter.pass(EventId(3));
-    EXPECT_EQ(filter.judged(), 3U);
+    EXPECT_EQ(filter.processedCount(), 3U);
     EXPECT_TRUE(filter.next());
     EXPECT_FALSE(filter.problem()) << "what is passed is not judged";
     const auto mayFail = [&](std::string_view text) {

@@ -159,7 +159,7 @@ SeedPlan seedPlan()
     plan.chaosLasts = 3s;
     plan.calm = 3s;
     plan.request = anyFetch;
-    plan.judge = everyRequestHasEnded;
+    plan.checker = everyRequestHasEnded;
     plan.vary = varyAll;
     plan.extraAct = anyOperation;
     plan.extraGap = 300ms;

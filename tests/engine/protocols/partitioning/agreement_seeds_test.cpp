@@ -176,7 +176,7 @@ Tally compare(const Parameters& parameters, std::uint64_t count, std::uint64_t f
     auto plan = planOf(parameters);
     plan.protocol = &watched;
     plan.calm = 2s;
-    plan.judge = nullptr;
+    plan.checker = nullptr;
     Tally tally;
     const auto* only = std::getenv("LIGHTCONE_SEED");
     const auto begin = only != nullptr ? std::strtoull(only, nullptr, 10) : first;

@@ -202,12 +202,12 @@ std::optional<std::string> linearizable(const test::History& seen)
     const auto history = historyOf(seen);
     analysis::checkers::SearchLimits patience;
     patience.steps = 3'000'000;
-    const auto judgement =
+    const auto result =
         analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, patience);
-    if (!judgement) {
-        return judgement.error().text();
+    if (!result) {
+        return result.error().text();
     }
-    const auto* worst = judgement->worst(history);
+    const auto* worst = result->worst(history);
     return worst == nullptr
         ? std::nullopt
         : std::optional("linearizability: " + analysis::checkers::sentence(history, *worst));

@@ -133,7 +133,7 @@ inline SeedPlan planOf(const Parameters& parameters, bool loses = false)
         return anyWish(world, dice, loses);
     };
     plan.extraGap = 250ms;
-    plan.judge = [loses](const sim::World& world, const test::History& history) {
+    plan.checker = [loses](const sim::World& world, const test::History& history) {
         const auto open = movesEnd(world);
         return open || loses ? open : linearizable(history);
     };

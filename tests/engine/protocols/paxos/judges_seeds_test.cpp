@@ -65,7 +65,7 @@ Comparison compare(Mistake mistake, const std::string& invariant, std::uint64_t 
     plan.chaosLasts = 3s;
     plan.calm = 1s;
     std::string wrong;
-    plan.judge = [&](const sim::World&, const test::History& history) {
+    plan.checker = [&](const sim::World&, const test::History& history) {
         wrong = test::whyStoreIsNotLinearizable(history).value_or("");
         return std::nullopt;
     };

@@ -79,14 +79,14 @@ std::optional<std::string> whyNotAlike(const sim::World& before)
     return std::nullopt;
 }
 
-std::optional<std::string> judgeLog(const sim::World& world, const test::History& history)
+std::optional<std::string> checkLog(const sim::World& world, const test::History& history)
 {
     const auto problem = test::whyStoreIsNotLinearizable(history);
     return problem ? problem : whyNotAlike(world);
 }
 
 /// A single decree is a register that is written once: a proposer gets its value as the answer.
-std::optional<std::string> judgeDecree(const sim::World&, const test::History& operations)
+std::optional<std::string> checkDecree(const sim::World&, const test::History& operations)
 {
     const auto ask = [](const test::Operation& operation) {
         analysis::history::Operation made;
@@ -128,7 +128,7 @@ SeedPlan planOf(const Parameters& parameters)
     plan.settings.clients = 3;
     plan.settings.clientPatience = 1500ms;
     plan.request = parameters.mode == Mode::Multi ? anyCommand : anyProposal;
-    plan.judge = parameters.mode == Mode::Multi ? judgeLog : judgeDecree;
+    plan.checker = parameters.mode == Mode::Multi ? checkLog : checkDecree;
     plan.extraAct = anyOwnAct;
     return plan;
 }

@@ -83,7 +83,7 @@ test::SeedPlan planWith(Mistake mistake)
     plan.settings.clientPatience = std::chrono::milliseconds(600);
     plan.request = putOrGet;
     plan.extraAct = anyOperation;
-    plan.judge = test::isLinearizable;
+    plan.checker = test::isLinearizable;
     return plan;
 }
 

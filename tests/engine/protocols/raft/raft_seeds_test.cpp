@@ -70,7 +70,7 @@ SeedPlan planOf(const Parameters& parameters)
     plan.request = anyRequest;
     plan.vary = varyParameters;
     plan.extraAct = Rebellion();
-    plan.judge = test::isLinearizable;
+    plan.checker = test::isLinearizable;
     return plan;
 }
 

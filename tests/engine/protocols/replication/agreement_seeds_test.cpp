@@ -123,12 +123,12 @@ private:
             << "no invariant says why: " << *problem;
         const auto stale = overheard.accusations.find("reads are fresh");
         if (stale != overheard.accusations.end()) {
-            judgeAccusations(stale->second, overheard, outcome.history);
+            checkAccusations(stale->second, overheard, outcome.history);
         }
     }
 
     /// Only for answers that arrived: others were lost, or the client already had another one.
-    void judgeAccusations(const std::vector<Accusation>& accusations, const Overheard& overheard,
+    void checkAccusations(const std::vector<Accusation>& accusations, const Overheard& overheard,
                           const test::History& history)
     {
         for (const auto& accusation : accusations) {

@@ -199,12 +199,12 @@ Problem whyNotLinearizable(const test::History& operations)
     const auto history = historyOf(operations);
     analysis::checkers::SearchLimits patience;
     patience.steps = 300'000;
-    const auto judgement =
+    const auto result =
         analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, patience);
-    if (!judgement) {
-        return judgement.error().message;
+    if (!result) {
+        return result.error().message;
     }
-    const auto* worst = judgement->worst(history);
+    const auto* worst = result->worst(history);
     return worst == nullptr ? Problem() : analysis::checkers::sentence(history, *worst);
 }
 

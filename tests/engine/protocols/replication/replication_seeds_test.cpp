@@ -273,21 +273,21 @@ SeedPlan logPlan(const Parameters& parameters)
 TEST(ReplicationSeeds, SynchronousBackups)
 {
     auto plan = logPlan(primaryBackup(Acknowledge::Sync, 3));
-    plan.judge = linearizableAndAlike;
+    plan.checker = linearizableAndAlike;
     test::runSeeds(plan, 200);
 }
 
 TEST(ReplicationSeeds, SemiSynchronousBackups)
 {
     auto plan = logPlan(primaryBackup(Acknowledge::SemiSync, 4));
-    plan.judge = haveOneLog;
+    plan.checker = haveOneLog;
     test::runSeeds(plan, 150, 10'001);
 }
 
 TEST(ReplicationSeeds, AsynchronousBackups)
 {
     auto plan = logPlan(primaryBackup(Acknowledge::Async, 3));
-    plan.judge = haveOneLog;
+    plan.checker = haveOneLog;
     test::runSeeds(plan, 200, 20'001);
 }
 
@@ -297,7 +297,7 @@ TEST(ReplicationSeeds, BackupsAnswerReads)
     parameters.reads = Reads::Any;
     auto plan = planOf(parameters);
     plan.vary = varyReads;
-    plan.judge = oneLogAndSessions;
+    plan.checker = oneLogAndSessions;
     plan.extraAct = anySession;
     plan.extraGap = 60ms;
     test::runSeeds(plan, 150, 30'001);
@@ -306,7 +306,7 @@ TEST(ReplicationSeeds, BackupsAnswerReads)
 TEST(ReplicationSeeds, AChain)
 {
     auto plan = logPlan(chainOf(4));
-    plan.judge = linearizableAndAlike;
+    plan.checker = linearizableAndAlike;
     test::runSeeds(plan, 200, 40'001);
 }
 
@@ -314,11 +314,11 @@ TEST(ReplicationSeeds, NarrowLinksAndClosingConnections)
 {
     for (const auto& parameters : {primaryBackup(Acknowledge::Sync, 3), chainOf(4)}) {
         auto plan = logPlan(parameters);
-        plan.judge = linearizableAndAlike;
+        plan.checker = linearizableAndAlike;
         test::runSeeds(test::onNarrowLinks<Replication>(plan), 50, 80'001);
     }
     auto plan = logPlan(primaryBackup(Acknowledge::Async, 3));
-    plan.judge = haveOneLog;
+    plan.checker = haveOneLog;
     test::runSeeds(test::onNarrowLinks<Replication>(plan), 50, 90'001);
 }
 
@@ -327,7 +327,7 @@ TEST(ReplicationSeeds, AChainWhereAnyLinkAnswersReads)
     auto parameters = chainOf(3);
     parameters.reads = Reads::Any;
     auto plan = logPlan(parameters);
-    plan.judge = linearizableAndAlike;
+    plan.checker = linearizableAndAlike;
     test::runSeeds(plan, 150, 50'001);
 }
 
@@ -352,7 +352,7 @@ SeedPlan quorumPlan(bool sloppy)
     parameters.antiEntropy = 60ms;
     auto plan = planOf(parameters);
     plan.vary = varyQuorum;
-    plan.judge = sloppy ? haveTheSameVersions : alikeAndNothingIsLost;
+    plan.checker = sloppy ? haveTheSameVersions : alikeAndNothingIsLost;
     plan.extraAct = anyReplacement;
     plan.extraGap = 80ms;
     return plan;

@@ -144,7 +144,7 @@ std::optional<std::string> sumsAreRight(sim::World world, Books& books)
     return std::nullopt;
 }
 
-void judgeMoney(Mode mode, std::uint64_t first)
+void checkMoney(Mode mode, std::uint64_t first)
 {
     const auto books = std::make_shared<Books>();
     const test::WatchedProtocol watched(sagaProtocol(), [&](const node::SetupPtr& setup) {
@@ -197,7 +197,7 @@ void judgeMoney(Mode mode, std::uint64_t first)
         parameters.versionFile = dice.chance(0.3);
         each.setup = setupOf(parameters);
     };
-    plan.judge = [&](const sim::World& world, const test::History&) {
+    plan.checker = [&](const sim::World& world, const test::History&) {
         return sumsAreRight(world, *books);
     };
     test::runSeeds(plan, 100, first);
@@ -205,12 +205,12 @@ void judgeMoney(Mode mode, std::uint64_t first)
 
 TEST(MoneySeeds, IsNeitherMadeNorLostByAnOrchestrator)
 {
-    judgeMoney(Mode::Orchestrated, 50'001);
+    checkMoney(Mode::Orchestrated, 50'001);
 }
 
 TEST(MoneySeeds, IsNeitherMadeNorLostByServicesAlone)
 {
-    judgeMoney(Mode::Choreographed, 60'001);
+    checkMoney(Mode::Choreographed, 60'001);
 }
 
 } // namespace

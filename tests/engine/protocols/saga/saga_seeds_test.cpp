@@ -117,7 +117,7 @@ SeedPlan planOf(const Parameters& parameters)
     plan.request = anySaga;
     plan.extraAct = anyOperator;
     plan.extraGap = 300ms;
-    plan.judge = allHaveEnded;
+    plan.checker = allHaveEnded;
     return plan;
 }
 

@@ -54,7 +54,7 @@ Result<Values> rest(const sim::World& run)
     return held;
 }
 
-std::optional<std::string> judge(const sim::World& world, const test::History& history)
+std::optional<std::string> check(const sim::World& world, const test::History& history)
 {
     const auto held = rest(world);
     if (!held) {
@@ -176,7 +176,7 @@ SeedPlan planOf(Variant variant)
     plan.vary = vary;
     plan.extraAct = anyOwnAct;
     plan.extraGap = 100ms;
-    plan.judge = judge;
+    plan.checker = check;
     return plan;
 }
 
@@ -224,7 +224,7 @@ TEST(TwoPhaseCommitSeeds, OperatorsWhoGuessViolateAtomicity)
         auto plan = planOf(variant);
         plan.protocol = &noting;
         plan.extraAct = anyGuess;
-        plan.judge = [](const sim::World& world, const test::History&) {
+        plan.checker = [](const sim::World& world, const test::History&) {
             const auto held = rest(world);
             return held ? std::nullopt : std::optional(held.error().message);
         };

@@ -65,7 +65,7 @@ TEST(EtcdLogs, ACrashAndAPauseAreToldFromTheLogsAlone)
                           "The log of n2 does not show the cause."));
     EXPECT_THAT(summaries[2], HasSubstr("n2 refused n1: its leader's lease had not run out"));
     EXPECT_FALSE(etcd.accuses());
-    EXPECT_EQ(etcd.unjudged(false), Said{"No commit index falls"});
+    EXPECT_EQ(etcd.unchecked(false), Said{"No commit index falls"});
     EXPECT_EQ(etcd.nodesOf(trace::Kind::Restart), Said{"n1"});
     EXPECT_EQ(etcd.run.report.notUnderstood, 0U);
 }
@@ -134,8 +134,8 @@ TEST(EtcdLogs, ASecondVoteIsMarkedAtItsLineUnlessItMayBeInnocent)
     EXPECT_FALSE(ForeignRun(start + first + etcdLog({etcdCast("3", "MsgPreVote", "C")})).accuses());
     const ForeignRun restarted(start + first + etcdLog(etcdStart("2", "A", "n1", 2)) + second);
     EXPECT_EQ(restarted.broken(), Said{});
-    EXPECT_EQ(restarted.unjudged(true), Said{"One vote a term at 12"});
-    EXPECT_EQ(ForeignRun(first + second).unjudged(true), Said{"One vote a term at 2"});
+    EXPECT_EQ(restarted.unchecked(true), Said{"One vote a term at 12"});
+    EXPECT_EQ(ForeignRun(first + second).unchecked(true), Said{"One vote a term at 2"});
 }
 
 TEST(EtcdLogs, ExcerptsInAnyOrderAccuseNobody)

@@ -53,7 +53,7 @@ TEST(HashicorpLogs, OldSentencesAndJsonAreRead)
         R"({"@level":"info","@message":"election won","@module":"storage.raft",)"
         R"("@timestamp":"2026-03-01T12:00:01.5Z","tally":2,"term":7})"
         "\n";
-    EXPECT_EQ(ForeignRun({{"v1.log", won}, {"v2.log", won}}).unjudged(true),
+    EXPECT_EQ(ForeignRun({{"v1.log", won}, {"v2.log", won}}).unchecked(true),
               Said{"One leader a term at 1"});
 }
 
@@ -99,7 +99,7 @@ TEST(JepsenRuns, AnUnknownFirstValueIsOnlySuspect)
 {
     const ForeignRun table(":nemesis\t:info\t:start\t\"Cut off {\\\"a\\\" #{\\\"b\\\"}}\"\n"
                            "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t0\n");
-    EXPECT_EQ(table.unjudged(true), Said{"Linearizability at 3"});
+    EXPECT_EQ(table.unchecked(true), Said{"Linearizability at 3"});
     EXPECT_EQ(table.nodesOf(Kind::Cut), Said{"b a"});
     EXPECT_FALSE(trace::capabilitiesOf(table.run.trace->about()).seesTimes);
 }
@@ -112,7 +112,7 @@ TEST(JepsenRuns, AFailedRunOpensWithItsLog)
           "INFO [2026-03-01 12:00:00,000] jepsen node n1 - jepsen.db Setting up\n"
           "WARN [2026-03-01 12:00:01,000] main - jepsen.core Test crashed!\n"
           "java.lang.Exception: {:type :invoke}\n\tat jepsen.core\n"}});
-    EXPECT_EQ(failed.unjudged(false), Said{"Linearizability"});
+    EXPECT_EQ(failed.unchecked(false), Said{"Linearizability"});
     EXPECT_THAT(failed.nodesOf(Kind::Note), Contains("n1"));
     EXPECT_EQ(failed.run.report.notUnderstood, 0U);
 }
@@ -126,7 +126,7 @@ TEST(JepsenRuns, WhatIsDamagedIsCountedAndWhatIsCutIsStillJudged)
     const ForeignRun damaged(replacedOnce(whole, ":value :one}", ":value [:one"));
     EXPECT_EQ(damaged.nodesOf(Kind::Request).size(), 4U);
     EXPECT_EQ(damaged.run.report.notUnderstood, 1U);
-    EXPECT_EQ(damaged.unjudged(false), Said{"Linearizability"});
+    EXPECT_EQ(damaged.unchecked(false), Said{"Linearizability"});
 }
 
 TEST(Spans, ThreeSpellingsGiveOneRun)

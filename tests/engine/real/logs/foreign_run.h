@@ -89,16 +89,16 @@ struct ForeignRun
                     [&](EventId, const trace::Event& event) { return ruleAt(event); });
     }
 
-    [[nodiscard]] Said unjudged(bool suspect) const
+    [[nodiscard]] Said unchecked(bool suspect) const
     {
         return each(trace::Kind::Note, [&](EventId, const trace::Event& event) {
-            return isNotJudged(event) && textOf(event).starts_with("suspect: ") == suspect
+            return isNotChecked(event) && textOf(event).starts_with("suspect: ") == suspect
                 ? ruleAt(event)
                 : "";
         });
     }
 
-    [[nodiscard]] bool accuses() const { return !broken().empty() || !unjudged(true).empty(); }
+    [[nodiscard]] bool accuses() const { return !broken().empty() || !unchecked(true).empty(); }
 
     /// A field of a node's last state.
     [[nodiscard]] std::string last(const std::string& node, std::string_view field) const

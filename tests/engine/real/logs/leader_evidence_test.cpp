@@ -19,9 +19,9 @@ std::string standingOnLeaders(const std::string& log)
                                    [](const auto& each) { return each.starts_with("One leader"); });
     };
     EXPECT_EQ(run.broken(), Said{}) << log;
-    return run.run.trace->about().card.invariants.empty() || names(run.unjudged(false))
+    return run.run.trace->about().card.invariants.empty() || names(run.unchecked(false))
         ? "not judged"
-        : names(run.unjudged(true)) ? "suspect"
+        : names(run.unchecked(true)) ? "suspect"
                                     : "holds";
 }
 

@@ -73,7 +73,7 @@ TEST(LogClaims, AWinCountsAlsoDirectlyAfterAnother)
     const ForeignRun run(ForeignFiles{
         {"a.log", "became follower\nbecame leader in term 4\nbecame leader in term 5\n"},
         {"b.log", "became follower\nbecame leader in term 5\n"}});
-    EXPECT_THAT(run.unjudged(true), ElementsAre(StartsWith("One leader a term")));
+    EXPECT_THAT(run.unchecked(true), ElementsAre(StartsWith("One leader a term")));
     EXPECT_THAT(run.broken(), IsEmpty());
     EXPECT_THAT(run.summaries(), Contains(StartsWith("a leads in term 5")));
 }

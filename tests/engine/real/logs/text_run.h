@@ -56,7 +56,7 @@ Texts toldOf(const Run& run, Words words)
 inline Texts linesOfRun(const Run& run)
 {
     return toldOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
-        const bool isLine = logged.line != 0 && !logged.text.empty() && !isNotJudged(event)
+        const bool isLine = logged.line != 0 && !logged.text.empty() && !isNotChecked(event)
             && event.kind != trace::Kind::Say && event.kind != trace::Kind::Violation;
         return isLine ? run.trace->about().nameOf(event.node) + " " + logged.text : "";
     });
@@ -90,7 +90,7 @@ inline Texts accusationsOf(const Run& run)
 {
     return toldOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
         const bool broken = event.kind == trace::Kind::Violation;
-        const bool suspect = isNotJudged(event) && trace::textOf(event).starts_with("suspect");
+        const bool suspect = isNotChecked(event) && trace::textOf(event).starts_with("suspect");
         return broken || suspect
             ? fmt::format("{} {} {}", broken ? "broken" : "suspect", logged.line,
                           run.trace->about().card.invariants.at(event.tag).name)

@@ -23,7 +23,7 @@ class Trial
 {
 public:
     explicit Trial(std::string_view workload)
-        : m_judge(findWorkload(workload)->judge({}))
+        : m_checker(findWorkload(workload)->makeChecker({}))
     {
     }
 
@@ -37,10 +37,10 @@ public:
         operation.answer = boost::json::parse(answer).as_object();
         operation.last = last;
         operation.request = EventId(2 * m_count);
-        m_judge->begun(operation);
+        m_checker->begun(operation);
         operation.ending = ending;
         operation.reply = EventId(2 * m_count + 1);
-        m_judge->ended(operation);
+        m_checker->ended(operation);
     }
 
     void readLast(const std::string& answer, std::uint32_t node)
@@ -51,7 +51,7 @@ public:
     /// The texts of all breaches.
     [[nodiscard]] std::string violations() const
     {
-        const auto verdict = m_judge->verdict();
+        const auto verdict = m_checker->verdict();
         expectFindingsInChinese(verdict);
         std::string text;
         for (const auto& violation : verdict.violations) {
@@ -61,7 +61,7 @@ public:
     }
 
 private:
-    std::unique_ptr<WorkloadJudge> m_judge;
+    std::unique_ptr<WorkloadChecker> m_checker;
     std::uint64_t m_count = 0;
 };
 

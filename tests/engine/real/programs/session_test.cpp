@@ -121,7 +121,7 @@ TEST_F(OwnNodes, ShowTheirMessagesNotesAndStates)
     EXPECT_TRUE(now().checks.front().pending);
     act("stop");
     ASSERT_TRUE(ends());
-    EXPECT_EQ(now().status.kind, session::Status::Kind::JudgedGood);
+    EXPECT_EQ(now().status.kind, session::Status::Kind::Passed);
     EXPECT_FALSE(now().checks.front().pending);
 }
 
@@ -136,7 +136,7 @@ TEST_F(OwnNodes, AKeptRunOpensAsItEndedAndGoesOnFromItsPast)
     session = real::programs::openKeptRun(plan, *kept);
     session->play({});
     ASSERT_TRUE(ends());
-    EXPECT_EQ(now().status.kind, session::Status::Kind::JudgedGood);
+    EXPECT_EQ(now().status.kind, session::Status::Kind::Passed);
     EXPECT_EQ(now().branch().trace, kept->result.trace);
     EXPECT_EQ(last().value, kept->result.trace->size());
     session->act("crash n2", all(Kind::Request).at(0)).value();
@@ -413,7 +413,7 @@ stop)");
     }
     EXPECT_EQ(outcomes, "+---+-");
     EXPECT_THAT(now().lessons.at(2).how, HasSubstr("cannot be judged"));
-    EXPECT_EQ(now().status.kind, session::Status::Kind::JudgedBad);
+    EXPECT_EQ(now().status.kind, session::Status::Kind::Failed);
 }
 
 TEST(ProgramPlans, SayWhatIsWrongBeforeAnythingStarts)

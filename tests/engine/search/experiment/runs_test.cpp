@@ -196,7 +196,7 @@ TEST(Experiment, RemarksOfRunsComeBackFromShards)
     EXPECT_THAT(study, hasRemark("'rule drop Vote from c1' did nothing"));
     std::optional<Study> merged;
     mergeInto(merged, fileOf(study, "json", {})).value();
-    merged->outcome = outcomeOf(merged->experiment, merged->samples, Judging::Now);
+    merged->outcome = outcomeOf(merged->experiment, merged->samples, CompareCases::Now);
     EXPECT_EQ(tellingOf(*merged, {}).remarks, tellingOf(study, {}).remarks);
 }
 

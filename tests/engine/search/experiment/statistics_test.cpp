@@ -21,7 +21,7 @@ Study madeUp(std::size_t seeds,
     for (std::size_t run = 0; run < study.experiment.runs(); ++run) {
         study.samples.push_back({Sample::State::Measured, 1, figure(run % 3, run / 3)});
     }
-    study.outcome = outcomeOf(study.experiment, study.samples, Judging::Now);
+    study.outcome = outcomeOf(study.experiment, study.samples, CompareCases::Now);
     return study;
 }
 
@@ -80,9 +80,9 @@ TEST(Statistics, RareDisastersAndBrokenChecksKeepAValueFromWinning)
     EXPECT_FALSE(madeUp(40, figure, "mean p99").outcome.hasWinner);
     auto study = madeUp(40, figure);
     EXPECT_TRUE(study.outcome.hasWinner);
-    EXPECT_FALSE(outcomeOf(study.experiment, study.samples, Judging::NotYet).hasWinner);
+    EXPECT_FALSE(outcomeOf(study.experiment, study.samples, CompareCases::NotYet).hasWinner);
     study.samples[6].trouble = std::make_shared<const Sample::Trouble>(Sample::Trouble{"a check"});
-    study.outcome = outcomeOf(study.experiment, study.samples, Judging::Now);
+    study.outcome = outcomeOf(study.experiment, study.samples, CompareCases::Now);
     EXPECT_FALSE(study.outcome.hasWinner);
     EXPECT_EQ(study.outcome.worst, 6U);
 }

@@ -11,7 +11,7 @@ inline Study studied(const Design& design)
 {
     Study study{prepare(design).value()};
     runMissing(study.experiment, study.samples, {.threads = 1}, {}).value();
-    study.outcome = outcomeOf(study.experiment, study.samples, Judging::Now);
+    study.outcome = outcomeOf(study.experiment, study.samples, CompareCases::Now);
     return study;
 }
 

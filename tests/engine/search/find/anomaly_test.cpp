@@ -52,7 +52,7 @@ TEST(Anomaly, NoneIsFoundWhereTheProtocolPromisesSo)
         const auto findings = searchFor(anomaly, "cluster replication", 200'000).value();
         EXPECT_TRUE(findings.list.empty());
         EXPECT_GT(findings.runs, 20U);
-        EXPECT_EQ(findings.unjudged, 0U);
+        EXPECT_EQ(findings.unchecked, 0U);
         EXPECT_FALSE(findings.coverage.whole);
     }
 }

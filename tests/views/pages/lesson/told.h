@@ -32,7 +32,7 @@ inline LineResult askLine(std::size_t line, const std::string& text, EventId at 
     asked.choices = {"n1", "n2"};
     asked.answer = "n1";
     asked.because = "It has the votes.";
-    asked.judged = true;
+    asked.isDecidedByEvent = true;
     asked.covered = {"role"};
     return asked;
 }

@@ -183,14 +183,14 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     const QSignalSpy counted(&checks, &Checks::counted);
     session->change([](auto& snapshot) {
         snapshot.checks[0].recorded = EventId(9);
-        snapshot.checks[0].verdict = analysis::checkers::Verdict::notJudged("n2 was killed");
+        snapshot.checks[0].verdict = analysis::checkers::Verdict::notChecked("n2 was killed");
     });
     settle();
     EXPECT_FALSE(counted.isEmpty());
     const auto& model = checks.model();
     EXPECT_EQ(model.held(), 2);
     EXPECT_EQ(model.settled(), 2);
-    EXPECT_EQ(model.notJudged(), 1);
+    EXPECT_EQ(model.uncheckedCount(), 1);
     const auto line = model.index(0, CheckModel::What);
     EXPECT_EQ(line.siblingAtColumn(CheckModel::Outcome).data().toString(),
               "not checked from event 9");
@@ -212,7 +212,7 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
         snapshot.checks[0].verdict = analysis::checkers::Verdict::broken("n1 and n2 both lead");
     });
     settle();
-    EXPECT_EQ(model.notJudged(), 0);
+    EXPECT_EQ(model.uncheckedCount(), 0);
     EXPECT_EQ(model.settled(), 3);
     EXPECT_EQ(line.data(CheckModel::EventRole).toULongLong(), 5U);
 }

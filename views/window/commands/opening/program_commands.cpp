@@ -62,7 +62,7 @@ ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, 
 
 bool ProgramCommands::showsPrograms() const
 {
-    return m_shared.run.can().judgeAtEnd;
+    return m_shared.run.can().checkAtEnd;
 }
 
 void ProgramCommands::refresh()
@@ -70,7 +70,7 @@ void ProgramCommands::refresh()
     const bool over = m_shared.run.snapshot().finished;
     m_actions["judge"]->setEnabled(showsPrograms() && !over);
     if (!std::exchange(m_over, over) && over && showsPrograms()) {
-        emit judged();
+        emit verdictReady();
     }
 }
 

@@ -40,7 +40,7 @@ signals:
     void started();
 
     /// The open run has got its verdict.
-    void judged();
+    void verdictReady();
 
 private:
     void ask(const real::programs::Challenge* challenge);

@@ -8,15 +8,15 @@
 namespace lightcone::analysis::checkers::raft {
 namespace {
 
-Verdict judged(Rule rule, std::vector<Fact> facts, Witness witness = {})
+Verdict checked(Rule rule, std::vector<Fact> facts, Witness witness = {})
 {
-    Judge judge(witness, nameInTests);
+    RaftRuleChecker checker(witness, nameInTests);
     std::uint64_t place = 0;
     for (auto& fact : facts) {
         fact.place = ++place;
-        judge.add(fact);
+        checker.add(fact);
     }
-    return judge.verdicts().at(static_cast<std::size_t>(rule));
+    return checker.verdicts().at(static_cast<std::size_t>(rule));
 }
 
 Fact asMessage(Fact fact)
@@ -36,18 +36,18 @@ Fact grantWith(LogEnd own, LogEnd candidate)
 TEST(RaftRules, WithoutEvidenceNothingHolds)
 {
     for (std::size_t rule = 0; rule < ruleCount; ++rule) {
-        EXPECT_EQ(judged(static_cast<Rule>(rule), {takes(n1, Role::Follower, 1)}).standing(),
-                  Standing::NotJudged);
+        EXPECT_EQ(checked(static_cast<Rule>(rule), {takes(n1, Role::Follower, 1)}).standing(),
+                  Standing::NotChecked);
     }
 }
 
 TEST(RaftRules, TheSecondLeaderOfATermIsTheCulprit)
 {
     std::vector facts{takes(n1, Role::Leader, 2), takes(n2, Role::Leader, 3)};
-    EXPECT_EQ(judged(Rule::OneLeader, facts).standing(), Standing::Holds);
+    EXPECT_EQ(checked(Rule::OneLeader, facts).standing(), Standing::Holds);
     facts.push_back(takes(n3, Role::Leader, 2));
     facts.push_back(takes(n1, Role::Leader, 3));
-    const auto verdict = judged(Rule::OneLeader, facts);
+    const auto verdict = checked(Rule::OneLeader, facts);
     EXPECT_EQ(verdict.standing(), Standing::Broken);
     EXPECT_EQ(verdict.event.value, 3U);
     EXPECT_EQ(verdict.earlier.value, 1U);
@@ -56,7 +56,7 @@ TEST(RaftRules, TheSecondLeaderOfATermIsTheCulprit)
 
 TEST(RaftRules, ALeaderThatPrintsItsNewTermBeforeItStepsDownIsNotConvicted)
 {
-    EXPECT_EQ(judged(Rule::OneLeader,
+    EXPECT_EQ(checked(Rule::OneLeader,
                      {takes(n1, Role::Candidate, 2), takes(n1, Role::Leader, 2),
                       takes(n2, Role::Leader, 3), takes(n1, Role::Leader, 3)})
                   .standing(),
@@ -68,14 +68,14 @@ TEST(RaftRules, ASecondVoteIsBrokenButSuspectAcrossARestart)
     const auto first = does(n1, Action::Grant, n2, 4);
     const auto second = does(n1, Action::Grant, n3, 4);
     const auto boot = does(n1, Action::Boot);
-    EXPECT_EQ(judged(Rule::OneVote, {first, first}).standing(), Standing::Holds);
-    const auto verdict = judged(Rule::OneVote, {first, first, second});
+    EXPECT_EQ(checked(Rule::OneVote, {first, first}).standing(), Standing::Holds);
+    const auto verdict = checked(Rule::OneVote, {first, first, second});
     EXPECT_EQ(verdict.standing(), Standing::Broken);
     EXPECT_EQ(verdict.event.value, 3U);
-    EXPECT_EQ(judged(Rule::OneVote, {first, boot, second}).standing(), Standing::Suspect);
-    EXPECT_EQ(judged(Rule::OneVote, {first, second}, {.seesStarts = false}).standing(),
+    EXPECT_EQ(checked(Rule::OneVote, {first, boot, second}).standing(), Standing::Suspect);
+    EXPECT_EQ(checked(Rule::OneVote, {first, second}, {.seesStarts = false}).standing(),
               Standing::Suspect);
-    EXPECT_EQ(judged(Rule::OneVote, {asMessage(first), boot, asMessage(second)}).standing(),
+    EXPECT_EQ(checked(Rule::OneVote, {asMessage(first), boot, asMessage(second)}).standing(),
               Standing::Broken);
 }
 
@@ -84,13 +84,13 @@ TEST(RaftRules, ATermFromAnotherLineServesOneVote)
     const auto term = takes(n1, Role::Follower, 4);
     const Fact first{.node = n1, .vote = n2};
     const Fact second{.node = n1, .vote = n3};
-    EXPECT_EQ(judged(Rule::OneVote, {term, first, second}).standing(), Standing::Holds);
-    EXPECT_EQ(judged(Rule::OneVote, {term, first, term, second}).standing(), Standing::Suspect);
+    EXPECT_EQ(checked(Rule::OneVote, {term, first, second}).standing(), Standing::Holds);
+    EXPECT_EQ(checked(Rule::OneVote, {term, first, term, second}).standing(), Standing::Suspect);
 }
 
 TEST(RaftRules, TwoCandidatesThatHeardOneVoterConvictIt)
 {
-    const auto verdict = judged(
+    const auto verdict = checked(
         Rule::OneVote, {does(n2, Action::HearGrant, n1, 4), does(n3, Action::HearGrant, n1, 4)});
     EXPECT_EQ(verdict.standing(), Standing::Broken);
     EXPECT_EQ(verdict.nodes.at(0), n1);
@@ -100,8 +100,8 @@ TEST(RaftRules, PreVotesAreNoVotes)
 {
     auto preVote = does(n1, Action::Grant, n3, 4);
     preVote.preVote = true;
-    EXPECT_EQ(judged(Rule::OneVote, {preVote}).standing(), Standing::NotJudged);
-    EXPECT_EQ(judged(Rule::OneVote, {preVote, does(n1, Action::Grant, n2, 4)}).standing(),
+    EXPECT_EQ(checked(Rule::OneVote, {preVote}).standing(), Standing::NotChecked);
+    EXPECT_EQ(checked(Rule::OneVote, {preVote, does(n1, Action::Grant, n2, 4)}).standing(),
               Standing::Holds);
 }
 
@@ -110,28 +110,28 @@ TEST(RaftRules, ATermFallsOnlyInOneNodesOwnOrder)
     const auto high = takes(n1, Role::Follower, 5);
     const auto low = takes(n1, Role::Follower, 4);
 
-    EXPECT_EQ(judged(Rule::TermNeverFalls, {low, takes(n2, Role::Follower, 9), high}).standing(),
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {low, takes(n2, Role::Follower, 9), high}).standing(),
               Standing::Holds);
-    EXPECT_EQ(judged(Rule::TermNeverFalls, {high, low}).standing(), Standing::Broken);
-    EXPECT_EQ(judged(Rule::TermNeverFalls, {high, does(n1, Action::Boot), low}).standing(),
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, low}).standing(), Standing::Broken);
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, does(n1, Action::Boot), low}).standing(),
               Standing::Suspect);
-    EXPECT_EQ(judged(Rule::TermNeverFalls, {high, does(n1, Action::Overlap), low}).standing(),
-              Standing::NotJudged);
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, does(n1, Action::Overlap), low}).standing(),
+              Standing::NotChecked);
     EXPECT_EQ(
-        judged(Rule::TermNeverFalls, {asMessage(high), does(n1, Action::Boot), low}).standing(),
+        checked(Rule::TermNeverFalls, {asMessage(high), does(n1, Action::Boot), low}).standing(),
         Standing::Broken);
 }
 
 TEST(RaftRules, LogsAreComparedByTermAndThenByIndex)
 {
-    EXPECT_EQ(judged(Rule::NoOlderLog, {grantWith({2, 7}, {3, 1})}).standing(), Standing::Holds);
-    EXPECT_EQ(judged(Rule::NoOlderLog, {grantWith({2, 7}, {2, 7})}).standing(), Standing::Holds);
-    EXPECT_EQ(judged(Rule::NoOlderLog, {grantWith({2, 7}, {2, 6})}).standing(), Standing::Broken);
-    EXPECT_EQ(judged(Rule::NoOlderLog, {grantWith({2, 7}, {1, 9})}).standing(), Standing::Broken);
-    EXPECT_EQ(judged(Rule::NoOlderLog, {grantWith({{}, 7}, {{}, 6})}).standing(),
-              Standing::NotJudged);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {3, 1})}).standing(), Standing::Holds);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 7})}).standing(), Standing::Holds);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 6})}).standing(), Standing::Broken);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {1, 9})}).standing(), Standing::Broken);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({{}, 7}, {{}, 6})}).standing(),
+              Standing::NotChecked);
     const Fact earlier{.node = n1, .log = {2, 7}};
-    EXPECT_EQ(judged(Rule::NoOlderLog, {earlier, grantWith({}, {2, 6})}).standing(),
+    EXPECT_EQ(checked(Rule::NoOlderLog, {earlier, grantWith({}, {2, 6})}).standing(),
               Standing::Suspect);
 }
 
@@ -139,10 +139,10 @@ TEST(RaftRules, ACommitIndexMayFallAtAStart)
 {
     const Fact high{.node = n1, .commit = 8};
     const Fact low{.node = n1, .commit = 3};
-    EXPECT_EQ(judged(Rule::CommitNeverFalls, {high, low}).standing(), Standing::Broken);
-    EXPECT_EQ(judged(Rule::CommitNeverFalls, {high, does(n1, Action::Gap), low}).standing(),
+    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, low}).standing(), Standing::Broken);
+    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, does(n1, Action::Gap), low}).standing(),
               Standing::Suspect);
-    EXPECT_EQ(judged(Rule::CommitNeverFalls, {high, does(n1, Action::Boot), low, high}).standing(),
+    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, does(n1, Action::Boot), low, high}).standing(),
               Standing::Holds);
 }
 

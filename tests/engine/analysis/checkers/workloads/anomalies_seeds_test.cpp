@@ -31,7 +31,7 @@ void forSeeds(std::uint64_t count, Run run)
 WorkloadResult verdictOn(const std::string& history, Objects objects, Isolation model)
 {
     const auto* workload = objects == Objects::Lists ? "txn-list-append" : "txn-rw-register";
-    return judgeHistory(history, {workload, model}).value().verdict;
+    return checkHistoryText(history, {workload, model}).value().verdict;
 }
 
 TEST(DatabaseSeeds, EachPassesItsOwnModel)
@@ -389,12 +389,12 @@ TEST(GraphSeeds, JunctionsLeadFromEachReaderToEveryWriterButItself)
 TEST(KafkaSeeds, ASoundLogPassesAndEachLostSendIsNamed)
 {
     forSeeds(100, [](std::uint64_t seed) {
-        EXPECT_TRUE(judgeHistory(logHistory(400, seed))->verdict.violations.empty());
+        EXPECT_TRUE(checkHistoryText(logHistory(400, seed))->verdict.violations.empty());
         const auto lost = 1 + seed % 100;
-        const auto judged = judgeHistory(logHistory(400, seed, lost));
+        const auto checked = checkHistoryText(logHistory(400, seed, lost));
         const auto naming = testing::ContainsRegex(
             fmt::format("^(lost-write|unseen): no poll has {} of key", lost));
-        EXPECT_THAT(judged->verdict.violations,
+        EXPECT_THAT(checked->verdict.violations,
                     testing::Contains(testing::Field(&Verdict::text, naming)));
     });
 }

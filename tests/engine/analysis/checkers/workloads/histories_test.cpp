@@ -46,11 +46,11 @@ TEST(HistoryFiles, TellTheirWorkloadAndAreJudgedByIt)
     };
     for (const auto& each : pairs) {
         SCOPED_TRACE(each.workload);
-        const auto right = judgeHistory(each.before + each.right).value();
+        const auto right = checkHistoryText(each.before + each.right).value();
         EXPECT_EQ(right.workload, each.workload);
         EXPECT_TRUE(right.verdict.violations.empty()) << right.verdict.violations.front().text;
         EXPECT_EQ(right.verdict.undecided, "");
-        const auto wrong = judgeHistory(each.before + each.wrong).value();
+        const auto wrong = checkHistoryText(each.before + each.wrong).value();
         ASSERT_EQ(wrong.verdict.violations.size(), 1U);
         EXPECT_GT(wrong.lines.at(wrong.verdict.violations.front().event.value), 0U);
     }
@@ -60,10 +60,10 @@ TEST(HistoryFiles, OfRegistersAreSearchedForAnOrderUnlessAModelIsNamed)
 {
     const auto text = done(0, "txn", "[[:w :x 1]]") + done(1, "txn", "[[:r :x nil]]");
     EXPECT_EQ(workloadOf(describe::TextSource::of(text), {}).value(), "lin-kv");
-    const auto named = judgeHistory(text, {"", Isolation::Serializable}).value();
+    const auto named = checkHistoryText(text, {"", Isolation::Serializable}).value();
     EXPECT_EQ(named.workload, "txn-rw-register");
     EXPECT_TRUE(named.verdict.violations.empty());
-    EXPECT_EQ(judgeHistory(text, {"txn-rw-register"})->verdict.violations.size(), 1U);
+    EXPECT_EQ(checkHistoryText(text, {"txn-rw-register"})->verdict.violations.size(), 1U);
 }
 
 TEST(HistoryFiles, GiveTheSameAnomalyInEachFormWithItsLines)
@@ -84,20 +84,20 @@ TEST(HistoryFiles, GiveTheSameAnomalyInEachFormWithItsLines)
          4},
     };
     for (const auto& [text, line] : forms) {
-        const auto judged = judgeHistory(text);
-        ASSERT_TRUE(judged) << judged.error().text();
-        ASSERT_EQ(judged->verdict.violations.size(), 1U) << text;
-        const auto& violation = judged->verdict.violations.front();
+        const auto checked = checkHistoryText(text);
+        ASSERT_TRUE(checked) << checked.error().text();
+        ASSERT_EQ(checked->verdict.violations.size(), 1U) << text;
+        const auto& violation = checked->verdict.violations.front();
         EXPECT_EQ(violation.explanation.anomaly, "G-single-realtime");
-        EXPECT_EQ(judged->lines.at(violation.event.value), line);
+        EXPECT_EQ(checked->lines.at(violation.event.value), line);
     }
 }
 
 TEST(HistoryFiles, AreUndecidedWithoutALastRead)
 {
-    const auto early = judgeHistory(done(1, "read", "nil", "[]") + done(0, "broadcast", "1"));
+    const auto early = checkHistoryText(done(1, "read", "nil", "[]") + done(0, "broadcast", "1"));
     EXPECT_EQ(early->verdict.undecided, "no read was answered after the last addition");
-    const auto unread = judgeHistory(done(0, "add", "1") + done(0, "add", "1"));
+    const auto unread = checkHistoryText(done(0, "add", "1") + done(0, "add", "1"));
     EXPECT_EQ(unread->workload, "pn-counter");
     EXPECT_NE(unread->verdict.undecided, "");
 }
@@ -128,7 +128,7 @@ TEST(HistoryFiles, OfEveryWorkloadAreRefusedWhereAnAnswerDoesNotFit)
             return fmt::format("{{:process 4 :type :{} :f :{} :value {}}}\n", type, f, value);
         };
         const auto invoke = line("invoke", each.f, each.asked);
-        EXPECT_TRUE(judgeHistory(invoke + line("ok", each.f, each.right), {each.workload}))
+        EXPECT_TRUE(checkHistoryText(invoke + line("ok", each.f, each.right), {each.workload}))
             << invoke;
         std::vector<std::tuple<std::string, std::size_t, const char*>> wrong{
             {line("ok", "other", each.right), 2, "began at line 1, found :other"},
@@ -138,10 +138,10 @@ TEST(HistoryFiles, OfEveryWorkloadAreRefusedWhereAnAnswerDoesNotFit)
             wrong.emplace_back(line("ok", each.f, each.wrong), 2, "began at line 1, found ");
         }
         for (const auto& [rest, at, message] : wrong) {
-            const auto judged = judgeHistory(invoke + rest, {each.workload});
-            ASSERT_FALSE(judged) << invoke << rest;
-            EXPECT_EQ(judged.error().line, at);
-            EXPECT_THAT(judged.error().message, HasSubstr(message));
+            const auto checked = checkHistoryText(invoke + rest, {each.workload});
+            ASSERT_FALSE(checked) << invoke << rest;
+            EXPECT_EQ(checked.error().line, at);
+            EXPECT_THAT(checked.error().message, HasSubstr(message));
         }
     }
 }
@@ -160,14 +160,14 @@ TEST(HistoryFiles, AreRefusedWithTheLineOfWhatIsWrong)
         {append + "7", 3, "expected an operation's map"},
     };
     for (const auto& [text, line, message] : cases) {
-        const auto judged = judgeHistory(text);
-        ASSERT_FALSE(judged) << text;
-        EXPECT_EQ(judged.error().line, line) << text;
-        EXPECT_THAT(judged.error().message, HasSubstr(message));
+        const auto checked = checkHistoryText(text);
+        ASSERT_FALSE(checked) << text;
+        EXPECT_EQ(checked.error().line, line) << text;
+        EXPECT_THAT(checked.error().message, HasSubstr(message));
     }
-    EXPECT_THAT(judgeHistory(begins, {"txn-list-append"}).error().message,
+    EXPECT_THAT(checkHistoryText(begins, {"txn-list-append"}).error().message,
                 HasSubstr("at least one completed operation"));
-    EXPECT_THAT(judgeHistory(append, {"queue"}).error().message,
+    EXPECT_THAT(checkHistoryText(append, {"queue"}).error().message,
                 HasSubstr("unknown workload queue"));
 }
 

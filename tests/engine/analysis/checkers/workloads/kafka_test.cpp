@@ -37,20 +37,20 @@ std::string soundLog()
 /// The history must have this anomaly and no other.
 std::vector<std::string> stepsOfOnly(const std::string& name, const std::string& history)
 {
-    const auto judged = judgedAs(history, {});
-    EXPECT_EQ(anomaliesOf(judged), name);
-    return stepsOf(judged, name);
+    const auto checked = checkedAs(history, {});
+    EXPECT_EQ(anomaliesOf(checked), name);
+    return stepsOf(checked, name);
 }
 
 TEST(Kafka, AcceptsGapsAndSendsWithAnUnknownEnd)
 {
-    const auto judged =
-        judgedAs(soundLog() + sent(1, 40, 0, "info") + sent(2, 50, 0, "info") + polled(9, "[9 50]")
+    const auto checked =
+        checkedAs(soundLog() + sent(1, 40, 0, "info") + sent(2, 50, 0, "info") + polled(9, "[9 50]")
                      + polled(3, "[5 20]") + polled(3, "[7 30]"),
                  {});
-    EXPECT_EQ(judged.workload, "kafka");
-    EXPECT_EQ(anomaliesOf(judged), "");
-    EXPECT_EQ(judged.verdict.summary, "checked 5 sends against 4 polls");
+    EXPECT_EQ(checked.workload, "kafka");
+    EXPECT_EQ(anomaliesOf(checked), "");
+    EXPECT_EQ(checked.verdict.summary, "checked 5 sends against 4 polls");
 }
 
 TEST(Kafka, FindsLostAndDuplicateWrites)
@@ -98,10 +98,10 @@ TEST(Kafka, FindsOffsetsThatDoNotRise)
 TEST(Kafka, AClientForgetsOnlyTheKeysThatItGivesUp)
 {
     const auto again = polled(9, "[0 10]");
-    EXPECT_EQ(anomaliesOf(judgedAs(soundLog() + assigned(9, "\"k\"") + again, {})),
+    EXPECT_EQ(anomaliesOf(checkedAs(soundLog() + assigned(9, "\"k\"") + again, {})),
               "nonmonotonic-poll");
     EXPECT_EQ(
-        anomaliesOf(judgedAs(soundLog() + assigned(9, "\"j\"") + assigned(9, "\"k\"") + again, {})),
+        anomaliesOf(checkedAs(soundLog() + assigned(9, "\"j\"") + assigned(9, "\"k\"") + again, {})),
         "");
 }
 
@@ -118,7 +118,7 @@ TEST(Kafka, FindsMessagesThatShouldNotBeThere)
 TEST(Kafka, RefusesAnswersOfAnotherForm)
 {
     for (const auto* entries : {"10", "[0]", "[\"0\" 10]", "[0.5 10]"}) {
-        EXPECT_EQ(anomaliesOf(judgedAs(soundLog() + polled(1, entries), {})), "form") << entries;
+        EXPECT_EQ(anomaliesOf(checkedAs(soundLog() + polled(1, entries), {})), "form") << entries;
     }
 }
 

@@ -41,11 +41,11 @@ std::string historyOf(const Written& transactions, bool inTurn = false)
     return text + ends;
 }
 
-JudgedHistory judgedUnder(Isolation isolation, const Written& transactions, bool inTurn = false)
+CheckedHistory checkedUnder(Isolation isolation, const Written& transactions, bool inTurn = false)
 {
     const auto text = historyOf(transactions, inTurn);
     const bool lists = text.find(":append") != std::string::npos;
-    return judgedAs(text, {lists ? "txn-list-append" : "txn-rw-register", isolation});
+    return checkedAs(text, {lists ? "txn-list-append" : "txn-rw-register", isolation});
 }
 
 struct AnomalyCase
@@ -62,15 +62,15 @@ void expectFoundFromItsModelOn(const std::vector<AnomalyCase>& cases)
     for (const auto& each : cases) {
         SCOPED_TRACE(each.name + "\n" + historyOf(each.transactions));
         for (const auto model : allIsolations()) {
-            const auto judged = judgedUnder(model, each.transactions, each.inTurn);
-            EXPECT_FALSE(implies(judged.verdict.holding, each.from));
+            const auto checked = checkedUnder(model, each.transactions, each.inTurn);
+            EXPECT_FALSE(implies(checked.verdict.holding, each.from));
             if (!implies(model, each.from)) {
-                EXPECT_EQ(anomaliesOf(judged), "") << nameOf(model);
+                EXPECT_EQ(anomaliesOf(checked), "") << nameOf(model);
             } else if (each.name.ends_with("-process")
                        && implies(model, Isolation::StrongReadUncommitted)) {
-                EXPECT_NE(anomaliesOf(judged), "") << nameOf(model); // real time finds it
+                EXPECT_NE(anomaliesOf(checked), "") << nameOf(model); // real time finds it
             } else {
-                EXPECT_EQ(stepsOf(judged, each.name), each.steps) << nameOf(model);
+                EXPECT_EQ(stepsOf(checked, each.name), each.steps) << nameOf(model);
             }
         }
     }
@@ -234,17 +234,17 @@ TEST(Transactions, WithAnUnknownEndMayHappenLateOrNever)
 {
     const auto strict = Isolation::StrictSerializable;
     const WrittenTransaction unknown{"[:append 1 10] [:r 2 nil]", "info"};
-    EXPECT_EQ(anomaliesOf(judgedUnder(strict, {"[:append 2 5]", unknown, "[:r 1 nil]"}, true)), "");
-    EXPECT_EQ(anomaliesOf(judgedUnder(strict, {unknown, "[:r 1 nil]", "[:r 1 [10]]"}, true)), "");
-    EXPECT_EQ(anomaliesOf(judgedUnder(strict, {unknown, "[:r 1 [10]]", "[:r 1 nil]"}, true)),
+    EXPECT_EQ(anomaliesOf(checkedUnder(strict, {"[:append 2 5]", unknown, "[:r 1 nil]"}, true)), "");
+    EXPECT_EQ(anomaliesOf(checkedUnder(strict, {unknown, "[:r 1 nil]", "[:r 1 [10]]"}, true)), "");
+    EXPECT_EQ(anomaliesOf(checkedUnder(strict, {unknown, "[:r 1 [10]]", "[:r 1 nil]"}, true)),
               "G-single-realtime");
 }
 
 TEST(Transactions, AreUndecidedWithoutEvidence)
 {
-    const auto alone = judgedUnder(Isolation::Serializable, {"[:w 1 10]", "[:w 2 20]"});
+    const auto alone = checkedUnder(Isolation::Serializable, {"[:w 1 10]", "[:w 2 20]"});
     EXPECT_EQ(alone.verdict.undecided, "no transaction depends on another one");
-    const auto twice = judgedUnder(Isolation::Serializable, {"[:w 1 10]", "[:w 1 10]"});
+    const auto twice = checkedUnder(Isolation::Serializable, {"[:w 1 10]", "[:w 1 10]"});
     EXPECT_THAT(twice.verdict.undecided, HasSubstr("10 is written to key 1 twice"));
     EXPECT_EQ(anomaliesOf(twice), "");
 }
@@ -253,14 +253,14 @@ TEST(Transactions, BeginWithTheSimplestAnomalyAndInferNoOrderFromReadsThatDisagr
 {
     const Written diverged{"[:append 1 10] [:r 1 [10]] [:append 2 10]",
                            "[:append 1 20] [:r 1 [20]] [:append 2 20] [:r 2 [10 20]]"};
-    const auto judged = judgedUnder(Isolation::SnapshotIsolation, diverged, true);
-    EXPECT_EQ(judged.verdict.violations.at(0).explanation.anomaly, "incompatible-order");
-    EXPECT_EQ(anomaliesOf(judged), "G-single incompatible-order");
-    const auto verdicts = judged.verdicts();
+    const auto checked = checkedUnder(Isolation::SnapshotIsolation, diverged, true);
+    EXPECT_EQ(checked.verdict.violations.at(0).explanation.anomaly, "incompatible-order");
+    EXPECT_EQ(anomaliesOf(checked), "G-single incompatible-order");
+    const auto verdicts = checked.verdicts();
     EXPECT_EQ(std::ranges::find(verdicts, "no long fork (G-nonadjacent)", &Verdict::rule)->text,
               "another anomaly can hide its breach");
-    EXPECT_EQ(anomaliesOf(judgedUnder(Isolation::ReadUncommitted, diverged, true)), "");
-    const auto two = judgedUnder(Isolation::Serializable,
+    EXPECT_EQ(anomaliesOf(checkedUnder(Isolation::ReadUncommitted, diverged, true)), "");
+    const auto two = checkedUnder(Isolation::Serializable,
                                  {"[:w 1 1] [:r 2 1]", "[:w 2 1] [:r 3 1]", "[:w 3 1] [:r 1 1]",
                                   "[:r 4 nil] [:w 5 1]", "[:r 5 nil] [:w 4 1]"});
     EXPECT_EQ(anomaliesOf(two), "G1c G2");
@@ -273,37 +273,37 @@ TEST(Transactions, WithAFracturedReadPassAsReadAtomicOnlyWithARemark)
          std::vector<Written>{{"[:append 1 10] [:append 2 20]", "[:r 1 [10]] [:r 2 nil]"},
                               {"[:w 1 10] [:w 2 20]", "[:r 2 nil] [:r 1 10]"},
                               {"[:w 2 5]", "[:w 1 10] [:r 2 5] [:w 2 20]", "[:r 1 10] [:r 2 5]"}}) {
-        const auto verdict = judgedUnder(Isolation::ReadAtomic, fractured).verdict;
+        const auto verdict = checkedUnder(Isolation::ReadAtomic, fractured).verdict;
         EXPECT_TRUE(verdict.violations.empty());
         EXPECT_THAT(verdict.remarks.at(0).text,
                     HasSubstr("read 10 from key 1, and missed 20 of key 2"));
         EXPECT_EQ(nameOf(verdict.holding), "strong-read-committed");
     }
     const auto lost =
-        judgedUnder(Isolation::ReadAtomic, {"[:r 1 nil] [:w 1 10]", "[:r 1 nil] [:w 1 20]"});
+        checkedUnder(Isolation::ReadAtomic, {"[:r 1 nil] [:w 1 10]", "[:r 1 nil] [:w 1 20]"});
     EXPECT_TRUE(lost.verdict.remarks.empty());
     EXPECT_EQ(nameOf(lost.verdict.holding), "read-atomic,strong-read-committed");
 }
 
 TEST(Transactions, GetARemarkForWhatElleLetsPassInRegisters)
 {
-    const auto judged =
-        judgedUnder(Isolation::Serializable, {"[:r 1 10] [:w 1 10]", "[:r 1 10] [:r 2 99]"});
-    EXPECT_EQ(anomaliesOf(judged), "");
-    EXPECT_EQ(judged.verdict.holding, Isolation::None);
-    ASSERT_EQ(judged.verdict.remarks.size(), 2U);
-    EXPECT_THAT(judged.verdict.remarks[0].text, HasSubstr("first 99 from key 2"));
-    EXPECT_THAT(judged.verdict.remarks[1].text, HasSubstr("own later write"));
+    const auto checked =
+        checkedUnder(Isolation::Serializable, {"[:r 1 10] [:w 1 10]", "[:r 1 10] [:r 2 99]"});
+    EXPECT_EQ(anomaliesOf(checked), "");
+    EXPECT_EQ(checked.verdict.holding, Isolation::None);
+    ASSERT_EQ(checked.verdict.remarks.size(), 2U);
+    EXPECT_THAT(checked.verdict.remarks[0].text, HasSubstr("first 99 from key 2"));
+    EXPECT_THAT(checked.verdict.remarks[1].text, HasSubstr("own later write"));
 }
 
 TEST(Transactions, ShowTenOfAKindAndCountTheRest)
 {
     Written transactions{{"[:append 1 10]", "fail"}};
     transactions.resize(26, "[:r 1 [10]]");
-    const auto judged = judgedUnder(Isolation::ReadCommitted, transactions);
-    EXPECT_EQ(judged.verdict.violations.size(), 10U);
-    ASSERT_EQ(judged.verdict.remarks.size(), 1U);
-    EXPECT_EQ(judged.verdict.remarks[0].text, "G1a was found 25 times, and 10 are shown");
+    const auto checked = checkedUnder(Isolation::ReadCommitted, transactions);
+    EXPECT_EQ(checked.verdict.violations.size(), 10U);
+    ASSERT_EQ(checked.verdict.remarks.size(), 1U);
+    EXPECT_EQ(checked.verdict.remarks[0].text, "G1a was found 25 times, and 10 are shown");
 }
 
 TEST(Transactions, MustBeAnsweredWithTheirOwnWrites)
@@ -312,7 +312,7 @@ TEST(Transactions, MustBeAnsweredWithTheirOwnWrites)
         const auto text = fmt::format("{{:process 0 :type :invoke :value [[:r 1] [:append 1 10]]}}"
                                       "{{:process 0 :type :ok :value {}}}",
                                       answer);
-        EXPECT_EQ(anomaliesOf(judgedAs(text, {})), "form") << answer;
+        EXPECT_EQ(anomaliesOf(checkedAs(text, {})), "form") << answer;
     }
 }
 
@@ -328,7 +328,7 @@ TEST(Transactions, ShowAShortCycleOfALargeKnot)
     for (const auto& each : steps) {
         transactions.emplace_back(each.c_str());
     }
-    EXPECT_THAT(stepsOf(judgedUnder(Isolation::ReadCommitted, transactions), "G1c"),
+    EXPECT_THAT(stepsOf(checkedUnder(Isolation::ReadCommitted, transactions), "G1c"),
                 ElementsAre("T1 wrote 1 to key 150, and T2 read it",
                             "T2 wrote 1 to key 151, and T1 read it"));
 }

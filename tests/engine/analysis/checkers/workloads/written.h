@@ -14,7 +14,7 @@
 namespace lightcone::analysis::checkers {
 
 /// What the window would show of the verdict must have a translation.
-inline void expectChinese(const JudgedHistory& judged)
+inline void expectChinese(const CheckedHistory& checked)
 {
     static const auto phrases = [] {
         std::vector<Error> errors;
@@ -23,21 +23,21 @@ inline void expectChinese(const JudgedHistory& judged)
         EXPECT_TRUE(errors.empty()) << errors.front().text();
         return read;
     }();
-    std::vector<std::string> texts{judged.verdict.summary, judged.verdict.undecided};
-    std::ranges::copy(judged.sentencesOnModels(), std::back_inserter(texts));
-    for (const auto& each : judged.verdicts()) {
+    std::vector<std::string> texts{checked.verdict.summary, checked.verdict.undecided};
+    std::ranges::copy(checked.sentencesOnModels(), std::back_inserter(texts));
+    for (const auto& each : checked.verdicts()) {
         texts.push_back(each.text);
     }
-    for (const auto& rule : judged.rules) {
+    for (const auto& rule : checked.rules) {
         texts.insert(texts.end(), {rule.name, rule.text});
     }
-    for (const auto& violation : judged.verdict.violations) {
+    for (const auto& violation : checked.verdict.violations) {
         texts.push_back(violation.text);
         for (const auto& step : violation.explanation.steps) {
             texts.push_back(step.text);
         }
     }
-    for (const auto& remark : judged.verdict.remarks) {
+    for (const auto& remark : checked.verdict.remarks) {
         texts.push_back(remark.text);
     }
     for (const auto& text : texts) {
@@ -49,28 +49,28 @@ inline void expectChinese(const JudgedHistory& judged)
 }
 
 /// Every anomaly must also break a rule that the judge lists, and have its steps.
-inline JudgedHistory judgedAs(const std::string& text, const HistoryOptions& options)
+inline CheckedHistory checkedAs(const std::string& text, const HistoryOptions& options)
 {
-    auto judged = judgeHistory(text, options);
-    if (!judged) {
-        ADD_FAILURE() << judged.error().text() << "\n" << text;
+    auto checked = checkHistoryText(text, options);
+    if (!checked) {
+        ADD_FAILURE() << checked.error().text() << "\n" << text;
         return {};
     }
-    for (const auto& violation : judged->verdict.violations) {
-        EXPECT_THAT(judged->rules,
+    for (const auto& violation : checked->verdict.violations) {
+        EXPECT_THAT(checked->rules,
                     testing::Contains(testing::Field(&node::InvariantCard::name, violation.rule)));
-        EXPECT_TRUE(violation.rule == WorkloadJudge::formRule || !violation.explanation.steps.empty());
+        EXPECT_TRUE(violation.rule == WorkloadChecker::formRule || !violation.explanation.steps.empty());
     }
-    expectChinese(*judged);
-    return std::move(*judged);
+    expectChinese(*checked);
+    return std::move(*checked);
 }
 
 /// The names of the anomalies, in order and with blanks between them.
-inline std::string anomaliesOf(const JudgedHistory& judged)
+inline std::string anomaliesOf(const CheckedHistory& checked)
 {
     std::set<std::string> names;
-    for (const auto& violation : judged.verdict.violations) {
-        names.insert(violation.rule == WorkloadJudge::formRule ? "form" : violation.explanation.anomaly);
+    for (const auto& violation : checked.verdict.violations) {
+        names.insert(violation.rule == WorkloadChecker::formRule ? "form" : violation.explanation.anomaly);
     }
     std::string text;
     for (const auto& name : names) {
@@ -80,10 +80,10 @@ inline std::string anomaliesOf(const JudgedHistory& judged)
 }
 
 /// The sentences of the first anomaly of that name.
-inline std::vector<std::string> stepsOf(const JudgedHistory& judged, const std::string& name)
+inline std::vector<std::string> stepsOf(const CheckedHistory& checked, const std::string& name)
 {
     std::vector<std::string> sentences;
-    for (const auto& violation : judged.verdict.violations) {
+    for (const auto& violation : checked.verdict.violations) {
         if (violation.explanation.anomaly == name && sentences.empty()) {
             for (const auto& step : violation.explanation.steps) {
                 sentences.push_back(step.text);

@@ -64,14 +64,14 @@ protected:
     }
 
     /// Validity is no longer judged for this reason, and the trace says so.
-    void expectNotJudged(const std::string& why) const
+    void expectNotChecked(const std::string& why) const
     {
         const auto& validity = verdict("validity");
         EXPECT_THAT(validity.verdict.text, HasSubstr(why));
         EXPECT_EQ(verdict("agreement").verdict.text, "") << "it only sees less";
         ASSERT_TRUE(validity.recorded);
         const auto& event = (*watcher->trace)[validity.recorded];
-        ASSERT_TRUE(trace::isNotJudged(event));
+        ASSERT_TRUE(trace::isNotChecked(event));
         EXPECT_FALSE(event.node);
         EXPECT_EQ(watcher->world.monitor().checkAt(event.tag).card.name, "validity");
         EXPECT_EQ(node::payloadAs<node::Text>(*event.payload).text, validity.verdict.text);
@@ -106,7 +106,7 @@ TEST_F(LiveChecks, LateExplorerDoesNotJudgeWholeRunInvariants)
     goOn(100);
     watch(cluster::WatchFrom::Now);
     goOn(100);
-    expectNotJudged("was already running, and its run so far is unknown");
+    expectNotChecked("was already running, and its run so far is unknown");
 }
 
 TEST_F(LiveChecks, GapStopsWholeRunInvariants)
@@ -122,7 +122,7 @@ TEST_F(LiveChecks, GapStopsWholeRunInvariants)
     }
     watcher->setConnected(1, true);
     goOn(50);
-    expectNotJudged("n2 was unreachable for a while");
+    expectNotChecked("n2 was unreachable for a while");
 }
 
 TEST_F(LiveChecks, KilledNodeMayHaveUnreportedInputs)
@@ -133,7 +133,7 @@ TEST_F(LiveChecks, KilledNodeMayHaveUnreportedInputs)
     ASSERT_EQ(verdict("validity").verdict.text, "");
     cluster.node(NodeId(3)).crash();
     goOn(50);
-    expectNotJudged("n3 was killed, and its last inputs may be missing");
+    expectNotChecked("n3 was killed, and its last inputs may be missing");
 }
 
 TEST_F(LiveChecks, EarlyRequestsStopWholeRunInvariantsUntilAllRecordsHaveCome)
@@ -161,7 +161,7 @@ TEST_F(LiveChecks, UsedDataDirectoryStopsWholeRunInvariants)
     }
     watch(cluster::WatchFrom::Oldest);
     goOn(100);
-    expectNotJudged("has run before, and that part of its run is unknown");
+    expectNotChecked("has run before, and that part of its run is unknown");
 }
 
 /// The last link of a chain is killed and comes back while the other nodes are not connected. Its

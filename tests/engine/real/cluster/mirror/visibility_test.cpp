@@ -254,7 +254,7 @@ TEST_F(PartlySeen, AWriteThatIsGoneAfterAGapIsTold)
         const bool hasSiblings = settings.ends_with("quorum"); // such answers are never judged
         EXPECT_EQ(session::linearizabilityOf(run->trace(), run->world().last(), 100'000)
                       .verdict.standing(),
-                  hasSiblings ? analysis::checkers::Standing::NotJudged
+                  hasSiblings ? analysis::checkers::Standing::NotChecked
                               : analysis::checkers::Standing::Suspect);
         if (!check.empty()) {
             EXPECT_THAT(broken(), Contains(check));

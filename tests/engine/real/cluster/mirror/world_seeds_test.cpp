@@ -56,7 +56,7 @@ public:
         if (auto wrong = compare(true)) {
             return wrong;
         }
-        if (auto wrong = judgeTrace()) {
+        if (auto wrong = checkTrace()) {
             return wrong;
         }
         return repeat();
@@ -138,7 +138,7 @@ private:
                                : std::nullopt;
     }
 
-    std::optional<std::string> judgeTrace()
+    std::optional<std::string> checkTrace()
     {
         const auto& trace = *m_watcher.trace;
         Instant before{};

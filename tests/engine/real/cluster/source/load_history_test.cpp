@@ -87,10 +87,10 @@ TEST_F(LoadHistoryTest, RecordsRequestsAndAnswers)
     EXPECT_TRUE(last().deleted);
     end(begin(kv::Get{"x"}, 0), node::Answer::Done, {kv::Outcome::NotFound, {}});
     EXPECT_EQ(last().value, std::nullopt);
-    const auto judged =
+    const auto checked =
         analysis::checkers::checkLinearizability(history.history(), analysis::checkers::Model::Kv);
-    ASSERT_TRUE(judged);
-    EXPECT_EQ(judged->standing, analysis::checkers::Standing::Holds);
+    ASSERT_TRUE(checked);
+    EXPECT_EQ(checked->standing, analysis::checkers::Standing::Holds);
 }
 
 TEST_F(LoadHistoryTest, IgnoresOtherRequests)
@@ -103,10 +103,10 @@ TEST_F(LoadHistoryTest, RevealsAStaleRead)
 {
     end(begin(put("5"), 0), node::Answer::Done);
     end(begin(kv::Get{"x"}, 1), node::Answer::Done, {kv::Outcome::Found, "4"});
-    const auto judged =
+    const auto checked =
         analysis::checkers::checkLinearizability(history.history(), analysis::checkers::Model::Kv);
-    ASSERT_TRUE(judged);
-    EXPECT_EQ(judged->standing, analysis::checkers::Standing::Broken);
+    ASSERT_TRUE(checked);
+    EXPECT_EQ(checked->standing, analysis::checkers::Standing::Broken);
 }
 
 /// A refusal means that nothing happened, unless an earlier attempt may have reached another node.

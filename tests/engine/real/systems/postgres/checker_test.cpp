@@ -76,7 +76,7 @@ TEST_F(PostgresChecker, AWriteIsLostOnlyAtALaterPollOfItsTimelineOrANewerOne)
     acknowledge({7, 1, 2});
     poll(p1, PrimaryEvidence{2}, before);
     poll(p2, PrimaryEvidence{1});
-    EXPECT_EQ(standing(Durability), Standing::NotJudged);
+    EXPECT_EQ(standing(Durability), Standing::NotChecked);
     poll(p1, PrimaryEvidence{2, {{7, 1}}});
     EXPECT_EQ(standing(Durability), Standing::Holds);
     acknowledge({7, 2, 2});
@@ -94,8 +94,8 @@ TEST_F(PostgresChecker, PollsOfDifferentTimesBreakNothing)
     poll(p1, ShardEvidence{{}, {1}, 90, 1});
     poll(p2, ShardEvidence{{}, {}, 100, 1}, before);
     poll(p2, ShardEvidence{{1}, {}, 100, 1});
-    EXPECT_EQ(standing(Atomicity), Standing::NotJudged);
-    EXPECT_EQ(standing(Money), Standing::NotJudged);
+    EXPECT_EQ(standing(Atomicity), Standing::NotChecked);
+    EXPECT_EQ(standing(Money), Standing::NotChecked);
     poll(p2, ShardEvidence{{}, {1}, 110, 1});
     EXPECT_EQ(standing(Atomicity), Standing::Holds);
     EXPECT_EQ(standing(Money), Standing::Holds);

@@ -80,7 +80,7 @@ protected:
     analysis::checkers::Standing history()
     {
         std::optional<analysis::checkers::Verdict> verdict;
-        await([&, end = last()] { return (verdict = run->judgeHistory(end)).has_value(); });
+        await([&, end = last()] { return (verdict = run->checkHistory(end)).has_value(); });
         return verdict.value_or(analysis::checkers::Verdict()).standing();
     }
 

@@ -88,7 +88,7 @@ private:
 
 TEST_F(RedisLedger, TellsWhoAcknowledgedAWriteAndWhoWasPromotedWithoutIt)
 {
-    EXPECT_EQ(finding().standing(), Standing::NotJudged);
+    EXPECT_EQ(finding().standing(), Standing::NotChecked);
     put(1, "2");
     send(1, 2, ship("2"), false);
     EXPECT_EQ(finding().standing(), Standing::Holds);

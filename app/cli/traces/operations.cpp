@@ -151,20 +151,20 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     }
 }
 
-boost::json::array legsJson(const analysis::requests::Path& path, const trace::About& about)
+boost::json::array pathSegmentsJson(const analysis::requests::Path& path, const trace::About& about)
 {
-    boost::json::array legs;
-    for (const auto& leg : path.legs) {
-        legs.push_back(boost::json::object{{"kind", toText(leg.kind)},
-                                           {"from", leg.from.time_since_epoch().count()},
-                                           {"to", leg.to.time_since_epoch().count()},
-                                           {"node", nodeNameJson(leg.node, about)},
-                                           {"peer", nodeNameJson(leg.peer, about)},
-                                           {"event", eventNumberJson(leg.event)},
-                                           {"failedTry", leg.isOfFailedTry},
-                                           {"cause", causeJson(leg.cause, about)}});
+    boost::json::array segments;
+    for (const auto& segment : path.segments) {
+        segments.push_back(boost::json::object{{"kind", toText(segment.kind)},
+                                           {"from", segment.from.time_since_epoch().count()},
+                                           {"to", segment.to.time_since_epoch().count()},
+                                           {"node", nodeNameJson(segment.node, about)},
+                                           {"peer", nodeNameJson(segment.peer, about)},
+                                           {"event", eventNumberJson(segment.event)},
+                                           {"failedTry", segment.isOfFailedTry},
+                                           {"cause", causeJson(segment.cause, about)}});
     }
-    return legs;
+    return segments;
 }
 
 boost::json::object toJson(const RequestRow& row, const analysis::requests::Path& path,
@@ -195,7 +195,7 @@ boost::json::object toJson(const RequestRow& row, const analysis::requests::Path
             {"whySlow", causeJson(row.impact.delay, about)},
             {"faults", eventNumbersJson(row.impact.faults())},
             {"nodes", nodeNamesJson(path.nodes(), about)},
-            {"legs", legsJson(path, about)}};
+            {"legs", pathSegmentsJson(path, about)}};
 }
 
 std::vector<RequestRow> rowsOf(const Options& given, const session::Recording& recording,

@@ -8,19 +8,19 @@
 namespace lightcone::analysis::metrics {
 namespace {
 
-using requests::Leg;
+using requests::PathSegment;
 using LatencyPart = Duration LatencyBreakdown::*;
 
-bool isAfterLoss(const Leg& leg)
+bool isAfterLoss(const PathSegment& segment)
 {
     using Is = requests::Obstacle::Kind;
-    return leg.cause && std::ranges::any_of(leg.cause->obstacles, [](const auto& each) {
+    return segment.cause && std::ranges::any_of(segment.cause->obstacles, [](const auto& each) {
                return each.kind == Is::Down || each.kind == Is::Cut || each.kind == Is::Lost;
            });
 }
 
 /// Says to which part each leg of one path belongs.
-struct LegSorter
+struct SegmentClassifier
 {
     const trace::Trace& trace;
     RequestId request;
@@ -28,48 +28,48 @@ struct LegSorter
 
     [[nodiscard]] std::vector<LatencyPart> parts() const
     {
-        std::vector<LatencyPart> all(path.legs.size());
+        std::vector<LatencyPart> all(path.segments.size());
         bool hasFailed = false; // a try of the receiving node, back to where it left that node
         for (auto i = all.size(); i-- > 0;) {
-            const auto& leg = path.legs[i];
+            const auto& segment = path.segments[i];
             const auto part = partOf(i);
             const bool isLost =
-                leg.isOfFailedTry || (hasFailed && part == &LatencyBreakdown::others);
+                segment.isOfFailedTry || (hasFailed && part == &LatencyBreakdown::others);
             all[i] = isLost ? &LatencyBreakdown::lost : part;
-            hasFailed = leg.node == path.home ? leg.kind == Leg::Kind::Retry : hasFailed;
+            hasFailed = segment.node == path.home ? segment.kind == PathSegment::Kind::Retry : hasFailed;
         }
         return all;
     }
 
     [[nodiscard]] LatencyPart partOf(std::size_t place) const
     {
-        const auto& leg = path.legs[place];
+        const auto& segment = path.segments[place];
         const auto atHome = [&](LatencyPart part) {
-            return leg.node == path.home ? part : &LatencyBreakdown::others;
+            return segment.node == path.home ? part : &LatencyBreakdown::others;
         };
-        if (leg.kind == Leg::Kind::Line) {
+        if (segment.kind == PathSegment::Kind::Line) {
             return &LatencyBreakdown::queue;
         }
-        if (leg.kind == Leg::Kind::Travel && (isClient(leg.node) || isClient(leg.peer))) {
+        if (segment.kind == PathSegment::Kind::Travel && (isClient(segment.node) || isClient(segment.peer))) {
             return &LatencyBreakdown::network;
         }
-        if (isClient(leg.node)) {
+        if (isClient(segment.node)) {
             return &LatencyBreakdown::lost;
         }
-        switch (leg.kind) {
-        case Leg::Kind::Travel:
-            return leg.peer == leg.node ? atHome(&LatencyBreakdown::queue)
+        switch (segment.kind) {
+        case PathSegment::Kind::Travel:
+            return segment.peer == segment.node ? atHome(&LatencyBreakdown::queue)
                                         : &LatencyBreakdown::others;
-        case Leg::Kind::Disk:
+        case PathSegment::Kind::Disk:
             return atHome(&LatencyBreakdown::disk);
-        case Leg::Kind::Retry:
+        case PathSegment::Kind::Retry:
             return atHome(&LatencyBreakdown::lost);
-        case Leg::Kind::Stopped:
-            return isAfterLoss(leg) ? &LatencyBreakdown::lost : atHome(&LatencyBreakdown::queue);
-        case Leg::Kind::Silence:
-            return isAfterLoss(leg) || endsInTimeOut(place) ? &LatencyBreakdown::lost
+        case PathSegment::Kind::Stopped:
+            return isAfterLoss(segment) ? &LatencyBreakdown::lost : atHome(&LatencyBreakdown::queue);
+        case PathSegment::Kind::Silence:
+            return isAfterLoss(segment) || endsInTimeOut(place) ? &LatencyBreakdown::lost
                                                             : &LatencyBreakdown::others;
-        case Leg::Kind::Unknown:
+        case PathSegment::Kind::Unknown:
             return atHome(partOfUnmarked(place));
         default:
             return atHome(&LatencyBreakdown::queue);
@@ -79,8 +79,8 @@ struct LegSorter
     /// Whether a timer of the receiving node sends the next message of the path.
     [[nodiscard]] bool endsInTimeOut(std::size_t place) const
     {
-        const auto later = std::span(path.legs).subspan(place);
-        const auto next = std::ranges::find(later, Leg::Kind::Travel, &Leg::kind);
+        const auto later = std::span(path.segments).subspan(place);
+        const auto next = std::ranges::find(later, PathSegment::Kind::Travel, &PathSegment::kind);
         const auto step = next != later.end() && next->node == path.home && next->event
             ? trace[next->event].cause
             : EventId{};
@@ -91,11 +91,11 @@ struct LegSorter
     [[nodiscard]] LatencyPart partOfUnmarked(std::size_t place) const
     {
         constexpr std::uint64_t near = 256;
-        const auto& leg = path.legs[place];
-        const auto before = trace::eventAt(trace, leg.from - Duration(1));
+        const auto& segment = path.segments[place];
+        const auto before = trace::eventAt(trace, segment.from - Duration(1));
         const EventId last(std::min<std::uint64_t>(before.value + near, trace.size()));
         bool hasAsked = false;
-        for (EventId id(before.value + 1); id <= last && trace[id].at < leg.to; ++id.value) {
+        for (EventId id(before.value + 1); id <= last && trace[id].at < segment.to; ++id.value) {
             const auto& event = trace[id];
             const bool isDrop = trace::isLostMessage(event) && !isClient(event.node);
             const bool asks = !hasAsked && event.kind == trace::Kind::Send
@@ -136,11 +136,11 @@ LatencyBreakdown spentOf(const trace::Trace& trace, const requests::Request& req
 {
     const auto lostInLine = ofClient.upTo(request.begun) - ofClient.upTo(request.wanted);
     LatencyBreakdown spent{.queue = -lostInLine, .lost = lostInLine};
-    const auto parts = LegSorter{trace, request.id, path}.parts();
+    const auto parts = SegmentClassifier{trace, request.id, path}.parts();
     for (std::size_t i = 0; i < parts.size(); ++i) {
-        spent.*parts[i] += path.legs[i].length();
+        spent.*parts[i] += path.segments[i].length();
         if (parts[i] == &LatencyBreakdown::lost && !request.isOpen()) {
-            ofClient.add(path.legs[i].from, path.legs[i].to);
+            ofClient.add(path.segments[i].from, path.segments[i].to);
         }
     }
     return spent;

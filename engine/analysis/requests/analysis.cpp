@@ -17,9 +17,9 @@ Duration sumOf(const std::vector<Share>& shares)
 void addOwnShares(std::vector<Share>& shares, const Path& path)
 {
     constexpr std::size_t maximum = 8;
-    for (const auto& leg : path.legs) {
-        if (leg.kind != Leg::Kind::Line && hasObstacles(leg.cause)) {
-            addShare(shares, leg.share());
+    for (const auto& segment : path.segments) {
+        if (segment.kind != PathSegment::Kind::Line && hasObstacles(segment.cause)) {
+            addShare(shares, segment.share());
         }
     }
     shares.resize(std::min(shares.size(), maximum));
@@ -201,7 +201,7 @@ Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
         return std::move(*stated);
     }
     auto path = request.begin ? walker.pathOf(request, now) : Path{};
-    Leg line{Leg::Kind::Line,
+    PathSegment line{PathSegment::Kind::Line,
              request.id.client,
              {},
              request.first,
@@ -220,17 +220,17 @@ Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
     } else if (const auto known = m_lines.find(request.number); known != m_lines.end()) {
         line.cause = known->second;
     }
-    path.legs.insert(path.legs.begin(), std::move(line));
+    path.segments.insert(path.segments.begin(), std::move(line));
     return path;
 }
 
 RequestImpact Analysis::impactOf(const Request& request, Instant now, const Path& path) const
 {
-    RequestImpact impact{.usual = usualLatency(), .shares = sharesOf(path.legs), .failure = path.failure};
+    RequestImpact impact{.usual = usualLatency(), .shares = sharesOf(path.segments), .failure = path.failure};
     if (request.latency(now) > slowAfter()) {
         impact.lost = request.latency(now) - impact.usual;
         impact.delay =
-            sumOf(impact.shares) > impact.lost / 3 ? impact.shares.front().cause : mainCauseOf(path.legs);
+            sumOf(impact.shares) > impact.lost / 3 ? impact.shares.front().cause : mainCauseOf(path.segments);
     }
     return impact;
 }
@@ -277,7 +277,7 @@ CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Insta
     }
     Way way{from, to};
     walk().explain(way, {wait, from, {}, {}, true});
-    const auto cause = mainCauseOf(way.legs);
+    const auto cause = mainCauseOf(way.segments);
     return hasObstacles(cause) ? cause : nullptr;
 }
 

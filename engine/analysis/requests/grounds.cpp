@@ -96,12 +96,12 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
     }
     spendRest(way, topic, entries, {});
     addPauses(way, topic.node);
-    auto cause = mainCauseOf(way.legs);
+    auto cause = mainCauseOf(way.segments);
     // A node that is paused while it waits in vain does not fail by the pause alone.
-    const auto pause = std::ranges::find_if(way.legs, [&](const Leg& leg) {
-        return leg.kind == Leg::Kind::Stopped && leg.node == topic.node && leg.cause == cause;
+    const auto pause = std::ranges::find_if(way.segments, [&](const PathSegment& segment) {
+        return segment.kind == PathSegment::Kind::Stopped && segment.node == topic.node && segment.cause == cause;
     });
-    const bool wasStuck = hasFailed && way.legs.end() - pause > 1 && hasObstacles(pause[1].cause)
+    const bool wasStuck = hasFailed && way.segments.end() - pause > 1 && hasObstacles(pause[1].cause)
         && pause[1].length() >= shortest;
     return wasStuck ? besides(pause[1].cause, cause) : cause;
 }
@@ -170,7 +170,7 @@ CausePtr Walk::computeCauseOfReason(const Topic& topic, Entries entries)
         Way way{at - silence, at};
         explain(way, {wait, way.earliest, m_in.marks.meaningOf(mark).messages, topic, false, true});
         addPauses(way, topic.node);
-        return mainCauseOf(way.legs);
+        return mainCauseOf(way.segments);
     }
     if (mark.kind == MarkKind::Learns && m_in.trace[step].kind == trace::Kind::Timer) {
         // A driver arms a timer when a connection closes. Its note has the act as its cause.

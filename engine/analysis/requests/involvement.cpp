@@ -123,8 +123,8 @@ Involvement involvementOf(const Analysis& analysis, const Request& request, cons
     Involvement found;
     const auto name = readSubjects(trace, request, last, found);
     std::set<EventId> onPath;
-    for (const auto& leg : path.legs) {
-        onPath.insert(leg.event);
+    for (const auto& segment : path.segments) {
+        onPath.insert(segment.event);
     }
     auto& events = found.events;
     trace::RecentAnswers recent;

@@ -6,7 +6,7 @@
 
 namespace lightcone::analysis::requests {
 
-std::string_view toText(Leg::Kind kind)
+std::string_view toText(PathSegment::Kind kind)
 {
     constexpr std::array<std::string_view, 11> names{"line",    "travel",  "disk",   "work",
                                                      "queue",   "lock",    "timer",  "retry",
@@ -17,40 +17,40 @@ std::string_view toText(Leg::Kind kind)
 std::vector<NodeId> Path::nodes() const
 {
     std::set<NodeId> found;
-    for (const auto& leg : legs) {
-        if (leg.node && !isClient(leg.node) && leg.kind != Leg::Kind::Stopped) {
-            found.insert(leg.node);
+    for (const auto& segment : segments) {
+        if (segment.node && !isClient(segment.node) && segment.kind != PathSegment::Kind::Stopped) {
+            found.insert(segment.node);
         }
     }
     return {found.begin(), found.end()};
 }
 
-std::vector<Share> sharesOf(std::span<const Leg> legs)
+std::vector<Share> sharesOf(std::span<const PathSegment> segments)
 {
     std::vector<Share> shares;
-    for (const auto& leg : legs) {
-        if (hasObstacles(leg.cause)) {
-            addShare(shares, leg.share());
+    for (const auto& segment : segments) {
+        if (hasObstacles(segment.cause)) {
+            addShare(shares, segment.share());
         }
     }
     return shares;
 }
 
-CausePtr mainCauseOf(std::span<const Leg> legs)
+CausePtr mainCauseOf(std::span<const PathSegment> segments)
 {
     Duration whole{};
     Duration hindered{};
-    const Leg* longest = nullptr;
-    for (const auto& leg : legs) {
-        whole += leg.length();
-        if (hasObstacles(leg.cause)) {
-            hindered += leg.length();
-        } else if (leg.cause && (longest == nullptr || leg.length() > longest->length())) {
-            longest = &leg;
+    const PathSegment* longest = nullptr;
+    for (const auto& segment : segments) {
+        whole += segment.length();
+        if (hasObstacles(segment.cause)) {
+            hindered += segment.length();
+        } else if (segment.cause && (longest == nullptr || segment.length() > longest->length())) {
+            longest = &segment;
         }
     }
     if (hindered > whole / 3) {
-        return sharesOf(legs).front().cause;
+        return sharesOf(segments).front().cause;
     }
     return longest != nullptr && longest->length() > whole / 3 ? longest->cause : nullptr;
 }

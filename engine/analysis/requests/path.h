@@ -9,7 +9,7 @@
 namespace lightcone::analysis::requests {
 
 /// One part of a critical path.
-struct Leg
+struct PathSegment
 {
     enum class Kind : std::uint8_t {
         Line, ///< it waited for a free client
@@ -41,12 +41,12 @@ struct Leg
 };
 
 /// The words of JSON: "travel".
-std::string_view toText(Leg::Kind);
+std::string_view toText(PathSegment::Kind);
 
 /// Where the time of a request went.
 struct Path
 {
-    std::vector<Leg> legs{}; ///< in order and without gaps, so they add up to its latency
+    std::vector<PathSegment> segments{}; ///< in order and without gaps, so they add up to its latency
     NodeId home{}; ///< the node that received its last try
     CausePtr failure{}; ///< why it did not succeed
 
@@ -63,9 +63,9 @@ struct Sequel
 };
 
 /// The time of the legs that have obstacles.
-std::vector<Share> sharesOf(std::span<const Leg>);
+std::vector<Share> sharesOf(std::span<const PathSegment>);
 
 /// What has taken most of that time. Without an obstacle that matters, the longest wait.
-CausePtr mainCauseOf(std::span<const Leg>);
+CausePtr mainCauseOf(std::span<const PathSegment>);
 
 } // namespace lightcone::analysis::requests

@@ -38,24 +38,24 @@ struct Walk::Block
     Strength strength = Strength::Certain;
     Instant from{};
     Instant to{};
-    Leg leg{};
+    PathSegment segment{};
 
-    Block(NodeId whom, Strength how, Leg part)
+    Block(NodeId whom, Strength how, PathSegment part)
         : peer(whom)
         , strength(how)
         , from(part.from)
         , to(part.to)
-        , leg(std::move(part))
+        , segment(std::move(part))
     {
     }
     Block(NodeId whom, Strength how, Instant begin, Instant end, const Obstacle& obstacle)
-        : Block(whom, how, {Leg::Kind::Silence, {}, {}, {}, causeOf(obstacle), begin, end})
+        : Block(whom, how, {PathSegment::Kind::Silence, {}, {}, {}, causeOf(obstacle), begin, end})
     {
     }
 
     [[nodiscard]] Strength strengthAt(Instant at) const
     {
-        if (at < from || (at >= to && !hasObstacles(leg.cause))) {
+        if (at < from || (at >= to && !hasObstacles(segment.cause))) {
             return Strength::None;
         }
         return at < to ? strength : std::max(strength, Strength::Past);
@@ -163,24 +163,24 @@ void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, Node
     const auto isOthersDisk = [&](const Obstacle& each) {
         return isMeasuredDisk(each) && each.node != peer;
     };
-    for (auto& leg : theirs.legs) {
-        if (leg.cause && stall.wait.peers.size() > stall.wait.needed
-            && std::ranges::any_of(leg.cause->obstacles, isOthersDisk)) {
+    for (auto& segment : theirs.segments) {
+        if (segment.cause && stall.wait.peers.size() > stall.wait.needed
+            && std::ranges::any_of(segment.cause->obstacles, isOthersDisk)) {
             continue;
         }
-        const bool isBusy = leg.kind >= Leg::Kind::Work && leg.kind <= Leg::Kind::Lock;
-        if (leg.cause && leg.kind != Leg::Kind::Stopped) {
+        const bool isBusy = segment.kind >= PathSegment::Kind::Work && segment.kind <= PathSegment::Kind::Lock;
+        if (segment.cause && segment.kind != PathSegment::Kind::Stopped) {
             const auto strength = isBusy                                ? Strength::Waiting
-                : !hasObstacles(leg.cause)                              ? Strength::Routine
-                : leg.kind == Leg::Kind::Unknown || leg.length() < lead ? Strength::Earlier
+                : !hasObstacles(segment.cause)                              ? Strength::Routine
+                : segment.kind == PathSegment::Kind::Unknown || segment.length() < lead ? Strength::Earlier
                                                                         : Strength::Waiting;
-            blocks.emplace_back(peer, strength, std::move(leg));
+            blocks.emplace_back(peer, strength, std::move(segment));
         }
     }
 }
 
 /// Without a cause if enough peers were free to answer.
-Leg Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, Instant at)
+PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, Instant at)
 {
     const auto& wait = stall.wait;
     const auto tooMany =
@@ -203,43 +203,43 @@ Leg Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, Instant 
                                  < std::pair(std::min(one->to, at), other->from);
                          });
     }
-    Leg leg{Leg::Kind::Silence, wait.node, {}, wait.step};
+    PathSegment segment{PathSegment::Kind::Silence, wait.node, {}, wait.step};
     if (blocked.size() < tooMany) {
-        return leg;
+        return segment;
     }
     std::set<NodeId> hindered;
     for (const auto* block : usable) {
-        if (hasObstacles(block->leg.cause)) {
+        if (hasObstacles(block->segment.cause)) {
             hindered.insert(block->peer);
         }
     }
     for (blocked.clear(); blocked.size() < tooMany;) {
         std::map<Faults, std::set<NodeId>> reach;
         for (const auto* block : usable) {
-            reach[block->leg.cause->faults].insert(block->peer);
+            reach[block->segment.cause->faults].insert(block->peer);
         }
         const auto* best = *std::ranges::max_element(usable, {}, [&](const Block* block) {
             return std::pair(
-                std::min(reach[block->leg.cause->faults].size(), tooMany - blocked.size()),
-                hasObstacles(block->leg.cause));
+                std::min(reach[block->segment.cause->faults].size(), tooMany - blocked.size()),
+                hasObstacles(block->segment.cause));
         });
-        if (blocked.empty() && best->leg.node && at < best->to) {
-            leg = best->leg;
+        if (blocked.empty() && best->segment.node && at < best->to) {
+            segment = best->segment;
         }
         for (const auto* block : usable) {
-            if (block->leg.cause->faults == best->leg.cause->faults
+            if (block->segment.cause->faults == best->segment.cause->faults
                 && blocked.insert(block->peer).second) {
-                leg.cause = joined(leg.cause, block->leg.cause);
+                segment.cause = joined(segment.cause, block->segment.cause);
             }
         }
         std::erase_if(usable, [&](const Block* block) { return blocked.contains(block->peer); });
     }
     // Real disks are often slow. If they stop too few peers, the cause is one that was not seen.
-    if (hindered.size() < tooMany && hasObstacles(leg.cause)
-        && std::ranges::all_of(leg.cause->obstacles, isMeasuredDisk)) {
-        return {Leg::Kind::Silence, wait.node, {}, wait.step};
+    if (hindered.size() < tooMany && hasObstacles(segment.cause)
+        && std::ranges::all_of(segment.cause->obstacles, isMeasuredDisk)) {
+        return {PathSegment::Kind::Silence, wait.node, {}, wait.step};
     }
-    return leg;
+    return segment;
 }
 
 void Walk::explain(Way& way, const Stall& stall)
@@ -247,7 +247,7 @@ void Walk::explain(Way& way, const Stall& stall)
     constexpr std::size_t maxSlices = 24;
     if (way.isDone() || stall.wait.peers.empty() || !mayGoOn()) {
         way.add(way.earliest,
-                {Leg::Kind::Silence, stall.wait.node, {}, stall.wait.step, within(stall.wait, {})});
+                {PathSegment::Kind::Silence, stall.wait.node, {}, stall.wait.step, within(stall.wait, {})});
         return;
     }
     std::vector<Block> blocks;
@@ -274,23 +274,23 @@ void Walk::explain(Way& way, const Stall& stall)
         if (*edge > way.earliest && slices.reached - *edge < shortest) {
             continue;
         }
-        auto leg = coverOf(blocks, stall, *edge + (slices.reached - *edge) / 2);
-        auto* later = slices.legs.empty() ? nullptr : &slices.legs.back();
-        const bool isSame = later != nullptr && later->kind == leg.kind && later->node == leg.node
-            && (leg.cause && later->cause
-                    ? std::ranges::is_permutation(leg.cause->obstacles, later->cause->obstacles,
+        auto pathSegment = coverOf(blocks, stall, *edge + (slices.reached - *edge) / 2);
+        auto* later = slices.segments.empty() ? nullptr : &slices.segments.back();
+        const bool isSame = later != nullptr && later->kind == pathSegment.kind && later->node == pathSegment.node
+            && (pathSegment.cause && later->cause
+                    ? std::ranges::is_permutation(pathSegment.cause->obstacles, later->cause->obstacles,
                                                   &Obstacle::isLike)
-                    : !leg.cause && (!later->cause || slices.reached - stall.since < lead));
+                    : !pathSegment.cause && (!later->cause || slices.reached - stall.since < lead));
         if (isSame) {
             slices.reached = later->from = *edge;
         } else {
-            slices.add(*edge, std::move(leg));
+            slices.add(*edge, std::move(pathSegment));
         }
     }
     const auto clock = std::ranges::find(blocks, Strength::Clock, &Block::strength);
-    for (auto& leg : slices.legs) {
-        leg.cause = within(stall.wait,
-                           besides(leg.cause, clock != blocks.end() ? clock->leg.cause : nullptr));
+    for (auto& segment : slices.segments) {
+        segment.cause = within(stall.wait,
+                           besides(segment.cause, clock != blocks.end() ? clock->segment.cause : nullptr));
     }
     way.add(std::move(slices));
 }

@@ -5,15 +5,15 @@ namespace {
 
 // Files store these names of subjects. A subject's number is an event, and the first peer is the
 // node. The other number is a leg's nanoseconds, or a failure's row.
-constexpr std::string_view statedLeg = "leg";
+constexpr std::string_view importedSegment = "leg";
 constexpr std::string_view statedFailedTry = "failedTry";
 constexpr std::string_view statedFailure = "failure";
 
-Leg::Kind legKindNamed(std::string_view name)
+PathSegment::Kind segmentKindNamed(std::string_view name)
 {
-    auto kind = Leg::Kind::Travel;
-    while (kind != Leg::Kind::Unknown && toText(kind) != name) {
-        kind = static_cast<Leg::Kind>(static_cast<int>(kind) + 1);
+    auto kind = PathSegment::Kind::Travel;
+    while (kind != PathSegment::Kind::Unknown && toText(kind) != name) {
+        kind = static_cast<PathSegment::Kind>(static_cast<int>(kind) + 1);
     }
     return kind;
 }
@@ -22,13 +22,13 @@ Leg::Kind legKindNamed(std::string_view name)
 
 void statePath(trace::Marks& marks, EventId request, const StatedPath& path)
 {
-    for (const auto& leg : path.legs) {
-        const std::array nodes{leg.node, leg.peer};
+    for (const auto& segment : path.segments) {
+        const std::array nodes{segment.node, segment.peer};
         marks.at(request).add({node::MarkKind::Works,
-                               {leg.isOfFailedTry ? statedFailedTry : statedLeg, leg.event.value},
-                               toText(leg.kind),
-                               {"", static_cast<std::uint64_t>(leg.length().count())},
-                               std::span(nodes).first(leg.peer ? 2 : 1)});
+                               {segment.isOfFailedTry ? statedFailedTry : importedSegment, segment.event.value},
+                               toText(segment.kind),
+                               {"", static_cast<std::uint64_t>(segment.length().count())},
+                               std::span(nodes).first(segment.peer ? 2 : 1)});
     }
     if (const auto& failure = path.failure) {
         auto nodes = failure->peers;
@@ -72,7 +72,7 @@ std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& reque
         } else if (reached < request.ended) {
             const auto length = std::clamp(Duration(static_cast<std::int64_t>(mark.other)), {},
                                            request.ended - reached);
-            path.legs.push_back({legKindNamed(marks.word(mark.what)), nodes.front(),
+            path.segments.push_back({segmentKindNamed(marks.word(mark.what)), nodes.front(),
                                  nodes.size() > 1 ? nodes[1] : NodeId{}, event, nullptr, reached,
                                  reached + length, name == statedFailedTry});
             reached += length;
@@ -80,7 +80,7 @@ std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& reque
     }
     // An import moves an event that would precede its cause, so a request may end later.
     if (reached < request.ended) {
-        path.legs.push_back({.node = request.id.client, .from = reached, .to = request.ended});
+        path.segments.push_back({.node = request.id.client, .from = reached, .to = request.ended});
     }
     return path;
 }
@@ -88,14 +88,14 @@ std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& reque
 /// A wait for an answer counts for the service that was asked.
 std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Request& request)
 {
-    using Is = Leg::Kind;
+    using Is = PathSegment::Kind;
     std::map<NodeId, Duration> spent;
     const auto path = statedPathOf(trace, request).value_or(Path{});
-    for (const auto& leg : path.legs) {
-        if (leg.kind != Is::Unknown) {
-            spent[leg.kind == Is::Travel ? NodeId{}
-                      : leg.peer         ? leg.peer
-                                         : leg.node] += leg.length();
+    for (const auto& segment : path.segments) {
+        if (segment.kind != Is::Unknown) {
+            spent[segment.kind == Is::Travel ? NodeId{}
+                      : segment.peer         ? segment.peer
+                                         : segment.node] += segment.length();
         }
     }
     return spent;

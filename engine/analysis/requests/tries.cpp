@@ -8,29 +8,29 @@ namespace lightcone::analysis::requests {
 namespace {
 
 /// No try has succeeded. The other faults that its tries met stand beside the main one.
-CausePtr whyUnanswered(std::span<const Leg> legs)
+CausePtr whyUnanswered(std::span<const PathSegment> segments)
 {
-    auto cause = mainCauseOf(legs);
+    auto cause = mainCauseOf(segments);
     // A node's wait for the same faults says more than that a client waited for a node.
-    const auto ofNode = std::ranges::find_if(legs, [&](const Leg& leg) {
-        return hasObstacles(cause) && hasObstacles(leg.cause) && !leg.cause->waits.empty()
-            && !isClient(leg.cause->waits.front().node)
-            && std::ranges::includes(leg.cause->faults, cause->faults);
+    const auto ofNode = std::ranges::find_if(segments, [&](const PathSegment& segment) {
+        return hasObstacles(cause) && hasObstacles(segment.cause) && !segment.cause->waits.empty()
+            && !isClient(segment.cause->waits.front().node)
+            && std::ranges::includes(segment.cause->faults, cause->faults);
     });
-    cause = ofNode != legs.end() ? ofNode->cause : cause;
-    for (const auto& share : sharesOf(legs)) {
+    cause = ofNode != segments.end() ? ofNode->cause : cause;
+    for (const auto& share : sharesOf(segments)) {
         cause = besides(cause, share.cause);
     }
     return cause;
 }
 
 /// Without marks, a refusal has the cause of the wait that it ends, if that cause still lasts.
-CausePtr whyTimedOut(std::span<const Leg> legs, const Conditions& conditions)
+CausePtr whyTimedOut(std::span<const PathSegment> segments, const Conditions& conditions)
 {
-    const auto last = std::find_if(legs.rbegin(), legs.rend(),
-                                   [](const Leg& leg) { return leg.kind != Leg::Kind::Travel; });
-    const auto lasts = [&](EventId fault) { return conditions.lastsAt(fault, legs.back().to); };
-    return last != legs.rend() && hasObstacles(last->cause)
+    const auto last = std::find_if(segments.rbegin(), segments.rend(),
+                                   [](const PathSegment& segment) { return segment.kind != PathSegment::Kind::Travel; });
+    const auto lasts = [&](EventId fault) { return conditions.lastsAt(fault, segments.back().to); };
+    return last != segments.rend() && hasObstacles(last->cause)
             && std::ranges::all_of(last->cause->faults, lasts)
         ? last->cause
         : nullptr;
@@ -135,40 +135,40 @@ Path Walk::pathOf(const Request& request, Instant now)
             && waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr) {
             holder = each.asked();
         }
-        for (auto& leg : way.legs) {
-            if (hasObstacles(leg.cause) && leg.cause->waits.empty()) {
-                leg.cause = within({.node = request.id.client,
+        for (auto& newSegment : way.segments) {
+            if (hasObstacles(newSegment.cause) && newSegment.cause->waits.empty()) {
+                newSegment.cause = within({.node = request.id.client,
                                     .needed = 1,
                                     .peers = {each.asked()},
                                     .step = each.sent},
-                                   leg.cause);
+                                   newSegment.cause);
             }
         }
         if (over) {
-            const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.legs);
+            const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.segments);
             cause = hasObstacles(own) || !hasObstacles(cause) ? own : cause;
-            for (auto& leg : way.legs) { // The way to a node that says no is wasted.
-                leg.cause =
-                    each.answer && hasObstacles(own) && !hasObstacles(leg.cause) ? own : leg.cause;
+            for (auto& segment : way.segments) { // The way to a node that says no is wasted.
+                segment.cause =
+                    each.answer && hasObstacles(own) && !hasObstacles(segment.cause) ? own : segment.cause;
             }
         }
         if (paused < until) {
-            way.legs.insert(way.legs.begin(),
-                            {Leg::Kind::Retry, request.id.client, {}, over, cause, paused, until});
+            way.segments.insert(way.segments.begin(),
+                            {PathSegment::Kind::Retry, request.id.client, {}, over, cause, paused, until});
         }
-        for (auto leg = way.legs.rbegin(); leg != way.legs.rend(); ++leg) {
-            leg->isOfFailedTry = !isLast || over || request.outcome == Outcome::Unknown;
-            path.legs.push_back(std::move(*leg));
+        for (auto pathSegment = way.segments.rbegin(); pathSegment != way.segments.rend(); ++pathSegment) {
+            pathSegment->isOfFailedTry = !isLast || over || request.outcome == Outcome::Unknown;
+            path.segments.push_back(std::move(*pathSegment));
         }
     }
     m_work = maxSteps;
     if (request.outcome == Outcome::Unknown) {
-        path.failure = whyUnanswered(path.legs);
+        path.failure = whyUnanswered(path.segments);
     }
     if (!request.isOpen() && request.outcome != Outcome::Succeeded && !path.failure) {
         path.failure = whyAnswered(tries.back(), true);
         if (!m_in.hasMarks && !hasObstacles(path.failure) && request.outcome == Outcome::Refused) {
-            path.failure = whyTimedOut(path.legs, m_in.conditions);
+            path.failure = whyTimedOut(path.segments, m_in.conditions);
         }
     }
     return path;
@@ -181,7 +181,7 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
     const auto client = each.request.id.client;
     const auto silence = [&](EventId send, EventId drop) {
         way.add(trace[send].at,
-                {Leg::Kind::Silence, client, each.asked(), send,
+                {PathSegment::Kind::Silence, client, each.asked(), send,
                  causeOf(m_in.mishaps.whyDropped(drop))});
     };
     const auto arrival = each.deliveryOutcomeOf(each.sent, Kind::Deliver);
@@ -209,9 +209,9 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
         spend(way, each.topicOn(each.asked()), {});
     }
     // Only its age tells of the time before a real node first read the request.
-    way.add(trace[each.request.begin].at, {Leg::Kind::Unknown, client});
+    way.add(trace[each.request.begin].at, {PathSegment::Kind::Unknown, client});
     auto unread = way.backTo(way.earliest);
-    unread.add(way.earliest, {Leg::Kind::Unknown, client});
+    unread.add(way.earliest, {PathSegment::Kind::Unknown, client});
     addPauses(unread, each.asked());
     way.add(std::move(unread));
 }
@@ -219,12 +219,12 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
 /// While its client tries a node that is gone, a request goes on waiting at the node that holds it.
 void Walk::followHolder(Way& way, const Try& each, NodeId holder)
 {
-    const auto own = mainCauseOf(way.legs);
+    const auto own = mainCauseOf(way.segments);
     if (!hasObstacles(own) || !own->waits.empty()) {
         return;
     }
     const auto& trace = m_in.trace;
-    const auto end = way.legs.front().to;
+    const auto end = way.segments.front().to;
     const auto step = each.first(trace::Kind::Send,
                                  [&](EventId, const auto& event) { return event.node == holder; });
     const bool hasAnswered = std::ranges::any_of(each.exchange, [&](EventId id) {
@@ -236,11 +236,11 @@ void Walk::followHolder(Way& way, const Try& each, NodeId holder)
     if (!hasAnswered) {
         spend(there, each.topicOn(holder), {});
     }
-    const auto theirs = mainCauseOf(there.legs);
+    const auto theirs = mainCauseOf(there.segments);
     if (hasObstacles(theirs) && !theirs->waits.empty()) {
         Way both{way.earliest, end};
-        for (const auto& leg : way.legs) {
-            both.add(std::max(leg.from, until), leg);
+        for (const auto& segment : way.segments) {
+            both.add(std::max(segment.from, until), segment);
         }
         both.add(std::move(there));
         way = std::move(both);
@@ -284,15 +284,15 @@ void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
     const auto& trace = m_in.trace;
     const auto home = trace[arrival].node;
     const auto silent = each.silentPeer();
-    for (auto& leg : way.legs) {
-        if (leg.kind != Leg::Kind::Unknown || (leg.length() < shortest && !silent)) {
+    for (auto& segment : way.segments) {
+        if (segment.kind != PathSegment::Kind::Unknown || (segment.length() < shortest && !silent)) {
             continue;
         }
         std::set<NodeId> asked;
         const auto last = std::min(EventId(arrival.value + near), m_in.requests.size());
         trace::forEach(trace, arrival, last, [&](EventId id, const trace::Event& event) {
             if (event.node != home || !event.peer || isClient(event.peer) || event.peer == home
-                || event.at > leg.from + leg.length() / 2
+                || event.at > segment.from + segment.length() / 2
                 || !trace::wasMadeFor(trace, id, each.request.id)) {
                 return;
             }
@@ -312,11 +312,11 @@ void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
                 stall.wait.peers.push_back(member.id);
             }
         }
-        Way part{leg.from, leg.to};
+        Way part{segment.from, segment.to};
         explain(part, stall);
-        if (const auto cause = mainCauseOf(part.legs); hasObstacles(cause)) {
-            leg.kind = Leg::Kind::Silence;
-            leg.cause = asked.empty() ? withoutWaits(cause) : cause;
+        if (const auto cause = mainCauseOf(part.segments); hasObstacles(cause)) {
+            segment.kind = PathSegment::Kind::Silence;
+            segment.cause = asked.empty() ? withoutWaits(cause) : cause;
         }
     }
 }

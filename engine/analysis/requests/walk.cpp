@@ -6,21 +6,21 @@ namespace lightcone::analysis::requests {
 
 using node::MarkKind;
 
-void Way::add(Instant from, Leg leg)
+void Way::add(Instant from, PathSegment segment)
 {
-    leg.from = std::max(from, earliest);
-    leg.to = reached;
-    if (leg.from < leg.to) {
-        reached = leg.from;
-        legs.push_back(std::move(leg));
+    segment.from = std::max(from, earliest);
+    segment.to = reached;
+    if (segment.from < segment.to) {
+        reached = segment.from;
+        segments.push_back(std::move(segment));
     }
 }
 
 void Way::add(Way part)
 {
-    for (auto& leg : part.legs) {
-        const auto from = leg.from;
-        add(from, std::move(leg));
+    for (auto& segment : part.segments) {
+        const auto from = segment.from;
+        add(from, std::move(segment));
     }
 }
 
@@ -83,7 +83,7 @@ EventId Walk::spend(Way& way, const Topic& topic, EventId closing, bool isNested
         const auto* first = wait != nullptr || entries.empty() ? wait : &markOf(entries.back());
         auto part = way.backTo(first != nullptr ? timeOf(*first) : way.earliest);
         if (isCircle) {
-            part.add(part.earliest, {Leg::Kind::Unknown, topic.node});
+            part.add(part.earliest, {PathSegment::Kind::Unknown, topic.node});
         } else if (!part.isDone()) {
             spendWait(part, topic, entries, closing);
         }
@@ -95,7 +95,7 @@ EventId Walk::spend(Way& way, const Topic& topic, EventId closing, bool isNested
         entries = m_in.marks.before(topic, closing);
     }
     if (!isNested) {
-        way.add(way.earliest, {Leg::Kind::Unknown, topic.node});
+        way.add(way.earliest, {PathSegment::Kind::Unknown, topic.node});
     }
     return closing;
 }
@@ -108,7 +108,7 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
     if (mark == nullptr || isForPeers) {
         followTriggers(way, isForPeers ? m_in.marks.otherOf(topic, *mark) : topic, closing);
     }
-    if (isForPeers && std::ranges::any_of(way.legs, hasObstacles, &Leg::cause)) {
+    if (isForPeers && std::ranges::any_of(way.segments, hasObstacles, &PathSegment::cause)) {
         addJointCauses(way, stallOf(topic, entries));
     }
     if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
@@ -123,7 +123,7 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
     if (!rest.isDone()) {
         addCrash(rest, topic.node, mark != nullptr ? timeOf(*mark) : way.earliest,
                  EventId(mark != nullptr ? mark->step : 0));
-        spendRest(rest, topic, entries, rest.legs.empty() ? closing : EventId{});
+        spendRest(rest, topic, entries, rest.segments.empty() ? closing : EventId{});
         addPauses(rest, topic.node);
         way.add(std::move(rest));
     }
@@ -131,24 +131,24 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
     const auto ground = entries.empty() ? 0 : entries.back().reason;
     // The beliefs that a queue has inherited are as old as that queue.
     const auto namesNodes = [](const Wait& wait) { return !wait.peers.empty(); };
-    const auto isDated = [&](const Leg& leg) {
-        return mark != nullptr && mark->kind == MarkKind::WaitsBehind && leg.cause
-            && std::ranges::any_of(leg.cause->beside, namesNodes);
+    const auto isDated = [&](const PathSegment& segment) {
+        return mark != nullptr && mark->kind == MarkKind::WaitsBehind && segment.cause
+            && std::ranges::any_of(segment.cause->beside, namesNodes);
     };
-    const auto needsGround = [&](const Leg& leg) {
-        return !hasObstacles(leg.cause) || isDated(leg);
+    const auto needsGround = [&](const PathSegment& pathSegment) {
+        return !hasObstacles(pathSegment.cause) || isDated(pathSegment);
     };
-    if (ground == 0 || std::ranges::none_of(way.legs, needsGround)) {
+    if (ground == 0 || std::ranges::none_of(way.segments, needsGround)) {
         return;
     }
     const auto cause = causeOfReason(topic, entries.first(ground));
-    for (auto& leg : way.legs) {
-        if (hasObstacles(cause) && needsGround(leg)) {
-            leg.cause = cause;
-        } else if (isDated(leg)) {
-            auto plain = *leg.cause;
+    for (auto& newSegment : way.segments) {
+        if (hasObstacles(cause) && needsGround(newSegment)) {
+            newSegment.cause = cause;
+        } else if (isDated(newSegment)) {
+            auto plain = *newSegment.cause;
             std::erase_if(plain.beside, namesNodes);
-            leg.cause = std::make_shared<const Cause>(std::move(plain));
+            newSegment.cause = std::make_shared<const Cause>(std::move(plain));
         }
     }
 }
@@ -166,32 +166,32 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
         if (!syncs.empty() && syncs.back().from <= way.earliest && syncs.back().to >= way.reached
             && 4 * syncs.back().delay >= way.reached - way.earliest) {
             way.add(way.earliest,
-                    {Leg::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().obstacle)});
+                    {PathSegment::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().obstacle)});
         }
-        way.add(way.earliest, {Leg::Kind::Unknown, topic.node});
+        way.add(way.earliest, {PathSegment::Kind::Unknown, topic.node});
     } else if (mark->kind == MarkKind::Waits) {
         explain(way, stallOf(topic, entries));
     } else if (mark->kind == MarkKind::WaitsBehind) {
         spendBehind(way, topic, entries, closing);
     } else {
-        Leg leg{mark->kind == MarkKind::Works ? Leg::Kind::Work : Leg::Kind::Timer,
+        PathSegment segment{mark->kind == MarkKind::Works ? PathSegment::Kind::Work : PathSegment::Kind::Timer,
                 topic.node,
                 {},
                 EventId(mark->step)};
         if (mark->kind == MarkKind::BacksOff) {
-            leg.kind = Leg::Kind::Retry;
-            leg.cause = why(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
+            segment.kind = PathSegment::Kind::Retry;
+            segment.cause = why(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
         }
         const auto clocks =
             m_in.conditions.during(way.earliest, way.earliest, Condition::Kind::Clock, topic.node);
-        if (!hasObstacles(leg.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
-            leg.cause = causeOf(
+        if (!hasObstacles(segment.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
+            segment.cause = causeOf(
                 {Obstacle::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
         }
-        if (leg.kind != Leg::Kind::Retry || !leg.cause) {
-            leg.cause = within(waitOf(topic, *mark), leg.cause);
+        if (segment.kind != PathSegment::Kind::Retry || !segment.cause) {
+            segment.cause = within(waitOf(topic, *mark), segment.cause);
         }
-        way.add(way.earliest, std::move(leg));
+        way.add(way.earliest, std::move(segment));
     }
 }
 
@@ -200,7 +200,7 @@ void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId cl
     const auto& mark = markOf(entries[entries.back().wait - 1]);
     const auto other = m_in.marks.otherOf(topic, mark);
     const auto wait = waitOf(topic, mark);
-    Leg own{m_in.marks.meaningOf(mark).isLock ? Leg::Kind::Lock : Leg::Kind::Queue,
+    PathSegment own{m_in.marks.meaningOf(mark).isLock ? PathSegment::Kind::Lock : PathSegment::Kind::Queue,
             topic.node,
             {},
             wait.step,
@@ -209,10 +209,10 @@ void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId cl
     if (!isVisiting(other)) {
         spend(theirs, other, closing);
     }
-    for (const auto& leg : theirs.legs) {
-        if (hasObstacles(leg.cause)) {
-            way.add(leg.to, own);
-            way.add(leg.from, {own.kind, own.node, {}, own.event, within(wait, leg.cause)});
+    for (const auto& segment : theirs.segments) {
+        if (hasObstacles(segment.cause)) {
+            way.add(segment.to, own);
+            way.add(segment.from, {own.kind, own.node, {}, own.event, within(wait, segment.cause)});
         }
     }
     way.add(way.earliest, std::move(own));
@@ -273,20 +273,20 @@ void Walk::followTriggers(Way& way, const Topic& topic, EventId step)
 /// The peer that answered late mattered only because others did not answer at all.
 void Walk::addJointCauses(Way& way, const Stall& stall)
 {
-    for (auto& leg : way.legs) {
-        if (!hasObstacles(leg.cause)) {
+    for (auto& segment : way.segments) {
+        if (!hasObstacles(segment.cause)) {
             continue;
         }
-        Way others{leg.from, leg.to};
-        const auto& obstacle = leg.cause->obstacles.front();
+        Way others{segment.from, segment.to};
+        const auto& obstacle = segment.cause->obstacles.front();
         const bool isOwn = obstacle.node == stall.wait.node && !obstacle.peer;
         if (!isOwn && stall.wait.peers.size() > stall.wait.needed) {
             explain(others, stall);
         }
-        const auto joint = mainCauseOf(others.legs);
-        leg.cause = hasObstacles(joint) && std::ranges::includes(joint->faults, leg.cause->faults)
+        const auto joint = mainCauseOf(others.segments);
+        segment.cause = hasObstacles(joint) && std::ranges::includes(joint->faults, segment.cause->faults)
             ? joint
-            : within(stall.wait, leg.cause);
+            : within(stall.wait, segment.cause);
     }
 }
 
@@ -298,16 +298,16 @@ void Walk::waitForCpu(Way& way, NodeId node, EventId marked)
         if (wait.resource != trace::Resource::Cpu || part.isDone()) {
             continue;
         }
-        Leg leg{.kind = Leg::Kind::Work, .node = node, .event = marked, .resource = wait.resource};
+        PathSegment segment{.kind = PathSegment::Kind::Work, .node = node, .event = marked, .resource = wait.resource};
         const auto slow =
             m_in.conditions.during(wait.from, part.reached, Condition::Kind::SlowCpu, node);
         if (!slow.empty()) {
-            leg.cause =
+            segment.cause =
                 causeOf({Obstacle::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event});
         }
-        part.add(wait.to, leg);
-        leg.kind = Leg::Kind::Queue;
-        part.add(wait.from, std::move(leg));
+        part.add(wait.to, segment);
+        segment.kind = PathSegment::Kind::Queue;
+        part.add(wait.from, std::move(segment));
         addPauses(part, node);
         way.add(std::move(part));
     }
@@ -326,12 +326,12 @@ void Walk::travel(Way& way, EventId id, EventId delivery)
         waitForCpu(way, send.peer, marked);
     }
     const auto late = lateOnLink();
-    Leg leg{Leg::Kind::Travel, send.node, send.peer, id, late ? causeOf(*late) : nullptr};
+    PathSegment segment{PathSegment::Kind::Travel, send.node, send.peer, id, late ? causeOf(*late) : nullptr};
     const auto pauses =
         m_in.conditions.during(way.reached, way.reached, Condition::Kind::Paused, send.peer);
     for (const auto& pause : pauses) {
         way.add(std::max(send.at, pause.from),
-                {Leg::Kind::Stopped,
+                {PathSegment::Kind::Stopped,
                  send.peer,
                  {},
                  id,
@@ -339,11 +339,11 @@ void Walk::travel(Way& way, EventId id, EventId delivery)
     }
     for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
         if (wait.resource != trace::Resource::Cpu) {
-            way.add(wait.to, leg);
-            leg.resource = wait.resource;
+            way.add(wait.to, segment);
+            segment.resource = wait.resource;
         }
     }
-    way.add(send.at, std::move(leg));
+    way.add(send.at, std::move(segment));
 }
 
 /// Between a step and its message, the node's writes become durable.
@@ -356,7 +356,7 @@ void Walk::waitForDisk(Way& way, EventId id)
     }
     const auto syncs = m_in.mishaps.onDisk(send.node, part.earliest, part.reached);
     part.add(part.earliest,
-             {Leg::Kind::Disk,
+             {PathSegment::Kind::Disk,
               send.node,
               {},
               send.cause,
@@ -368,29 +368,29 @@ void Walk::waitForDisk(Way& way, EventId id)
 /// Replaces the times in which the node was paused.
 void Walk::addPauses(Way& way, NodeId node) const
 {
-    if (way.legs.empty()) {
+    if (way.segments.empty()) {
         return;
     }
-    const auto end = way.legs.front().to;
+    const auto end = way.segments.front().to;
     const auto pauses = m_in.conditions.during(way.reached, end, Condition::Kind::Paused, node);
     if (pauses.empty()) {
         return;
     }
     Way result{way.reached, end};
     auto pause = pauses.rbegin();
-    for (const auto& leg : way.legs) {
-        for (; pause != pauses.rend() && pause->to > leg.from; ++pause) {
-            result.add(pause->to, leg);
+    for (const auto& segment : way.segments) {
+        for (; pause != pauses.rend() && pause->to > segment.from; ++pause) {
+            result.add(pause->to, segment);
             result.add(pause->from,
-                       {Leg::Kind::Stopped,
+                       {PathSegment::Kind::Stopped,
                         node,
                         {},
                         pause->event,
                         causeOf({Obstacle::Kind::Paused, node, {}, pause->fault, pause->event})});
         }
-        result.add(leg.from, leg);
+        result.add(segment.from, segment);
     }
-    way.legs = std::move(result.legs);
+    way.segments = std::move(result.segments);
 }
 
 /// A crash ends what the node was doing, so it also explains the time after its restart.
@@ -400,7 +400,7 @@ void Walk::addCrash(Way& way, NodeId node, Instant since, EventId after) const
     for (auto crash = crashes.rbegin(); crash != crashes.rend() && !way.isDone(); ++crash) {
         if (crash->event > after && (crash->to > since || crash->from == since)) {
             way.add(crash->from,
-                    {Leg::Kind::Stopped,
+                    {PathSegment::Kind::Stopped,
                      node,
                      {},
                      crash->event,

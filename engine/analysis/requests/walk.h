@@ -11,12 +11,12 @@ struct Way
 {
     Instant earliest{};
     Instant reached{};
-    std::vector<Leg> legs{}; ///< the latest first
+    std::vector<PathSegment> segments{}; ///< the latest first
 
     [[nodiscard]] bool isDone() const { return reached <= earliest; }
 
     /// The leg covers the time from `from` to where the way has reached.
-    void add(Instant from, Leg);
+    void add(Instant from, PathSegment);
     void add(Way part);
     /// An empty way for the next part.
     [[nodiscard]] Way backTo(Instant from) const { return {std::max(from, earliest), reached}; }
@@ -116,7 +116,7 @@ private:
     void addBlocksOfNode(std::vector<Block>&, const Stall&, NodeId peer, Instant to) const;
     void addBlocksOfLink(std::vector<Block>&, const Stall&, NodeId peer, Instant to) const;
     void addBlocksOfWaits(std::vector<Block>&, const Stall&, NodeId peer, const Way&);
-    static Leg coverOf(const std::vector<Block>&, const Stall&, Instant at);
+    static PathSegment coverOf(const std::vector<Block>&, const Stall&, Instant at);
 
     [[nodiscard]] const Mark& markOf(const MarkIndex::Entry& entry) const
     {

@@ -155,10 +155,10 @@ std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
         return std::nullopt;
     }
     const auto& request = m_requests->all()[longest];
-    auto legs = m_cluster->facts().pathOf(request, now).legs;
-    std::erase_if(legs,
-                  [](const auto& leg) { return leg.kind != analysis::requests::Leg::Kind::Line; });
-    const auto cause = analysis::requests::mainCauseOf(legs);
+    auto segments = m_cluster->facts().pathOf(request, now).segments;
+    std::erase_if(segments,
+                  [](const auto& segment) { return segment.kind != analysis::requests::PathSegment::Kind::Line; });
+    const auto cause = analysis::requests::mainCauseOf(segments);
     blame(episode,
           cause
               ? cause
@@ -309,7 +309,7 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
 
 /// What clients met at some evenly spread instants, as legs of equal length. Between quick
 /// failures, the cause of the next one counts.
-std::vector<analysis::requests::Leg> ServiceTracker::legsIn(const Outage& outage) const
+std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Outage& outage) const
 {
     constexpr int instants = 16;
     constexpr std::size_t maxRunning = 3;
@@ -322,8 +322,8 @@ std::vector<analysis::requests::Leg> ServiceTracker::legsIn(const Outage& outage
             known->second = m_cluster->facts().pathOf(request, outage.to);
         }
         const auto& path = known->second;
-        const auto leg = std::ranges::upper_bound(path.legs, at, {}, &analysis::requests::Leg::to);
-        auto cause = leg != path.legs.end() && at >= request.begun ? leg->cause : nullptr;
+        const auto segment = std::ranges::upper_bound(path.segments, at, {}, &analysis::requests::PathSegment::to);
+        auto cause = segment != path.segments.end() && at >= request.begun ? segment->cause : nullptr;
         if (!analysis::requests::hasObstacles(cause) && request.isAnswered()
             && request.outcome != Outcome::Succeeded) {
             cause = path.failure;
@@ -333,7 +333,7 @@ std::vector<analysis::requests::Leg> ServiceTracker::legsIn(const Outage& outage
         return analysis::requests::hasObstacles(other) ? other : cause;
     };
     const auto step = (outage.to - outage.from) / instants;
-    std::vector<analysis::requests::Leg> legs;
+    std::vector<analysis::requests::PathSegment> segments;
     for (int i = 0; i < instants; ++i) {
         const auto at = outage.from + step * i + step / 2;
         const auto next =
@@ -362,9 +362,9 @@ std::vector<analysis::requests::Leg> ServiceTracker::legsIn(const Outage& outage
         // A try that no real node has read leaves no path.
         cause =
             !cause && !m_cluster->source().seesStart ? m_cluster->shortage(at, at).cause : cause;
-        legs.push_back({.cause = cause, .from = at, .to = at + step});
+        segments.push_back({.cause = cause, .from = at, .to = at + step});
     }
-    return legs;
+    return segments;
 }
 
 Episode ServiceTracker::episodeOf(const Outage& outage) const
@@ -377,11 +377,11 @@ Episode ServiceTracker::episodeOf(const Outage& outage) const
         episode.evidence.push_back(outage.last);
     }
     episode.trigger = m_cluster->shortage(outage.from, outage.to).trigger;
-    const auto legs = legsIn(outage);
-    const bool isHindered = analysis::requests::hasObstacles(analysis::requests::mainCauseOf(legs));
-    for (const auto& leg : legs) {
-        if (analysis::requests::hasObstacles(leg.cause) == isHindered) {
-            blame(episode, leg.cause, leg.length());
+    const auto segments = segmentsIn(outage);
+    const bool isHindered = analysis::requests::hasObstacles(analysis::requests::mainCauseOf(segments));
+    for (const auto& segment : segments) {
+        if (analysis::requests::hasObstacles(segment.cause) == isHindered) {
+            blame(episode, segment.cause, segment.length());
         }
     }
     if (!isHindered) {

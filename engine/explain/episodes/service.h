@@ -43,7 +43,7 @@ private:
     [[nodiscard]] std::optional<std::string> keyOf(const analysis::requests::Request&) const;
     void noteOwner(const analysis::requests::Request&);
     [[nodiscard]] Episode episodeOf(const Outage&) const;
-    [[nodiscard]] std::vector<analysis::requests::Leg> legsIn(const Outage&) const;
+    [[nodiscard]] std::vector<analysis::requests::PathSegment> segmentsIn(const Outage&) const;
     [[nodiscard]] std::optional<Episode> episodeOfLine(Instant now) const;
     [[nodiscard]] Duration patience() const { return m_requests->availability().patience(); }
 

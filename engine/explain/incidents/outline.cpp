@@ -28,12 +28,12 @@ const Request* middleOf(std::vector<const Request*> all, Instant now)
 Duration timeOfWait(const analysis::requests::Cause& cause, const analysis::requests::Path& path)
 {
     Duration time{};
-    for (const auto& leg : path.legs) {
-        if (leg.cause && !leg.cause->waits.empty() && !cause.waits.empty()) {
-            const auto& own = leg.cause->waits.back();
+    for (const auto& segment : path.segments) {
+        if (segment.cause && !segment.cause->waits.empty() && !cause.waits.empty()) {
+            const auto& own = segment.cause->waits.back();
             const auto& told = cause.waits.back();
             const bool isSame = own.row == told.row && (own.row != 0 || own.peers == told.peers);
-            time += isSame ? leg.length() : Duration::zero();
+            time += isSame ? segment.length() : Duration::zero();
         }
     }
     return time;

@@ -10,27 +10,27 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
-std::string labelOfLeg(const analysis::requests::Leg& leg, const episodes::Narrator& narrator)
+std::string labelOfSegment(const analysis::requests::PathSegment& segment, const episodes::Narrator& narrator)
 {
-    using Kind = analysis::requests::Leg::Kind;
-    if (leg.kind == Kind::Line) { // its cause is that of other requests
+    using Kind = analysis::requests::PathSegment::Kind;
+    if (segment.kind == Kind::Line) { // its cause is that of other requests
         return narrator.say("the request waited for a free client");
     }
-    const auto who = leg.node ? narrator.names(std::span(&leg.node, 1)) : "";
-    if (leg.kind == Kind::Travel || leg.kind == Kind::Disk) {
-        return narrator.say(leg.kind == Kind::Disk ? "{who} waited for its disk"
+    const auto who = segment.node ? narrator.names(std::span(&segment.node, 1)) : "";
+    if (segment.kind == Kind::Travel || segment.kind == Kind::Disk) {
+        return narrator.say(segment.kind == Kind::Disk ? "{who} waited for its disk"
                                                    : "messages were in flight",
                             {{"who", who}});
     }
-    if (leg.cause) {
-        auto wait = narrator.waitClause(*leg.cause);
-        if (wait = wait.empty() ? narrator.clause(*leg.cause) : wait; !wait.empty()) {
+    if (segment.cause) {
+        auto wait = narrator.waitClause(*segment.cause);
+        if (wait = wait.empty() ? narrator.clause(*segment.cause) : wait; !wait.empty()) {
             return wait;
         }
     }
-    return narrator.say(leg.kind == Kind::Work        ? "{who} processed the request"
-                            : leg.kind == Kind::Retry ? "{who} waited to retry"
-                            : leg.kind == Kind::Queue || leg.kind == Kind::Lock
+    return narrator.say(segment.kind == Kind::Work        ? "{who} processed the request"
+                            : segment.kind == Kind::Retry ? "{who} waited to retry"
+                            : segment.kind == Kind::Queue || segment.kind == Kind::Lock
                             ? "the request was queued at {who}"
                             : "the trace does not show where this time went",
                         {{"who", who}});
@@ -38,40 +38,40 @@ std::string labelOfLeg(const analysis::requests::Leg& leg, const episodes::Narra
 
 /// Without what differs between requests that wait for the same thing: clients, and the numbers of
 /// entries and transactions.
-analysis::requests::Leg anonymousLeg(analysis::requests::Leg leg)
+analysis::requests::PathSegment anonymousSegment(analysis::requests::PathSegment segment)
 {
     const auto hideClient = [](NodeId& node) {
         node = isClient(node) ? NodeId(firstClient) : node;
     };
-    hideClient(leg.node);
-    if (leg.cause) {
-        auto cause = *leg.cause;
+    hideClient(segment.node);
+    if (segment.cause) {
+        auto cause = *segment.cause;
         for (auto& wait : cause.waits) {
             hideClient(wait.node);
-            if (leg.isOfFailedTry && wait.row != 0 && wait.peers.empty()) {
+            if (segment.isOfFailedTry && wait.row != 0 && wait.peers.empty()) {
                 wait.node =
                     NodeId(firstClient); // a client hears "no leader" from each node in turn
             }
             wait.subject = wait.other = 0;
         }
-        leg.cause = std::make_shared<const analysis::requests::Cause>(std::move(cause));
+        segment.cause = std::make_shared<const analysis::requests::Cause>(std::move(cause));
     }
-    return leg;
+    return segment;
 }
 
 /// The key of the wait that took the most time within the range, and one of its legs.
-std::pair<std::string, analysis::requests::Leg> longestWaitIn(const analysis::requests::Path& path,
+std::pair<std::string, analysis::requests::PathSegment> longestWaitIn(const analysis::requests::Path& path,
                                                               const Range& range,
                                                               const episodes::Narrator& narrator)
 {
-    std::pair longest(labelOfLeg({}, narrator), analysis::requests::Leg{});
+    std::pair longest(labelOfSegment({}, narrator), analysis::requests::PathSegment{});
     std::map<std::string, Duration> times;
-    for (const auto& leg : path.legs) {
-        if (leg.to >= range.from && leg.from <= range.to) {
-            const auto key = labelOfLeg(anonymousLeg(leg), narrator);
-            times[key] += std::min(leg.to, range.to) - std::max(leg.from, range.from);
+    for (const auto& segment : path.segments) {
+        if (segment.to >= range.from && segment.from <= range.to) {
+            const auto key = labelOfSegment(anonymousSegment(segment), narrator);
+            times[key] += std::min(segment.to, range.to) - std::max(segment.from, range.from);
             if (times[key] >= times[longest.first]) {
-                longest = {key, leg};
+                longest = {key, segment};
             }
         }
     }
@@ -136,7 +136,7 @@ RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, I
     for (auto& [key, members] : byWait) {
         auto& group = summary.groups.emplace_back(waitGroupOf(members, now));
         group.label =
-            key.empty() ? "" : labelOfLeg(waitOf(group.examples.front()).second, narrator);
+            key.empty() ? "" : labelOfSegment(waitOf(group.examples.front()).second, narrator);
     }
     std::ranges::stable_sort(summary.groups, std::greater(), [](const WaitGroup& each) {
         return std::pair(!each.label.empty(), each.count);

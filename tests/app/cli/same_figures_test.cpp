@@ -34,9 +34,9 @@ protected:
             counts["done"] += row.at("outcome") == "done" ? 1 : 0;
             counts["staleReads"] += row.at("stale").as_bool() ? 1 : 0;
             auto reached = row.at("wanted").as_int64();
-            for (const auto& leg : row.at("legs").as_array()) {
-                EXPECT_EQ(leg.at("from"), reached) << row;
-                reached = leg.at("to").as_int64();
+            for (const auto& segment : row.at("legs").as_array()) {
+                EXPECT_EQ(segment.at("from"), reached) << row;
+                reached = segment.at("to").as_int64();
             }
             EXPECT_EQ(row.at("latency"), reached - row.at("wanted").as_int64()) << row;
         }

@@ -8,77 +8,77 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-using analysis::requests::Leg;
+using analysis::requests::PathSegment;
 using analysis::requests::Obstacle;
 
-bool isUnderWay(const Leg& leg)
+bool isUnderWay(const PathSegment& segment)
 {
-    return leg.resource != trace::Resource::None
-        ? leg.kind == Leg::Kind::Work
-        : leg.kind == Leg::Kind::Travel || leg.kind == Leg::Kind::Disk;
+    return segment.resource != trace::Resource::None
+        ? segment.kind == PathSegment::Kind::Work
+        : segment.kind == PathSegment::Kind::Travel || segment.kind == PathSegment::Kind::Disk;
 }
 
-bool isInQueue(const Leg& leg)
+bool isInQueue(const PathSegment& segment)
 {
-    return leg.resource != trace::Resource::None && !isUnderWay(leg);
+    return segment.resource != trace::Resource::None && !isUnderWay(segment);
 }
 
-bool isPauseOfClient(const Leg& leg)
+bool isPauseOfClient(const PathSegment& segment)
 {
-    return leg.kind == Leg::Kind::Retry && isClient(leg.node);
+    return segment.kind == PathSegment::Kind::Retry && isClient(segment.node);
 }
 
-bool isWaitOfNode(const Leg& leg)
+bool isWaitOfNode(const PathSegment& segment)
 {
-    return !isClient(leg.node) && leg.cause && !leg.cause->waits.empty()
-        && !isClient(leg.cause->waits.front().node);
+    return !isClient(segment.node) && segment.cause && !segment.cause->waits.empty()
+        && !isClient(segment.cause->waits.front().node);
 }
 
-bool hasWordsOfCard(const Leg& leg)
+bool hasWordsOfCard(const PathSegment& segment)
 {
-    return leg.cause && !leg.cause->waits.empty() && leg.cause->waits.back().row != 0;
+    return segment.cause && !segment.cause->waits.empty() && segment.cause->waits.back().row != 0;
 }
 
 /// Passages with the same topic would get much the same sentence.
 auto topicOfPassage(const Passage& passage)
 {
-    const auto& leg = passage.main;
+    const auto& segment = passage.main;
     const bool isRoutine = passage.kind == Passage::Kind::Routine;
     const bool isWaiting = passage.kind == Passage::Kind::Waiting;
-    const bool hasRow = (isWaiting || passage.kind == Passage::Kind::Hindered) && leg.cause
-        && !leg.cause->waits.empty();
-    const auto* wait = hasRow ? &leg.cause->waits.back() : nullptr;
+    const bool hasRow = (isWaiting || passage.kind == Passage::Kind::Hindered) && segment.cause
+        && !segment.cause->waits.empty();
+    const auto* wait = hasRow ? &segment.cause->waits.back() : nullptr;
     // The queues of two nodes are two waits.
-    const bool isOfNode = wait != nullptr && !leg.cause->beside.empty();
+    const bool isOfNode = wait != nullptr && !segment.cause->beside.empty();
     return std::tuple(passage.kind, isOfNode ? wait->node : NodeId{},
-                      !isRoutine && leg.kind == Leg::Kind::Line,
-                      !isRoutine && leg.cause ? leg.cause->faults : analysis::requests::Faults{},
+                      !isRoutine && segment.kind == PathSegment::Kind::Line,
+                      !isRoutine && segment.cause ? segment.cause->faults : analysis::requests::Faults{},
                       wait != nullptr ? wait->row : 0,
-                      isWaiting && !hasRow ? std::pair(leg.kind, leg.node)
-                                           : std::pair(Leg::Kind::Unknown, NodeId{}));
+                      isWaiting && !hasRow ? std::pair(segment.kind, segment.node)
+                                           : std::pair(PathSegment::Kind::Unknown, NodeId{}));
 }
 
-Passage passageOfLeg(const Leg& leg)
+Passage passageOfLeg(const PathSegment& segment)
 {
     // The messages that undo a saga have the cause of its failure, but nothing holds them up.
-    const bool isHindered = hasObstacles(leg.cause)
-        && ((!isUnderWay(leg) && !isInQueue(leg)) || leg.isOfFailedTry
-            || std::ranges::any_of(leg.cause->obstacles, &Obstacle::delays));
+    const bool isHindered = hasObstacles(segment.cause)
+        && ((!isUnderWay(segment) && !isInQueue(segment)) || segment.isOfFailedTry
+            || std::ranges::any_of(segment.cause->obstacles, &Obstacle::delays));
     const auto kind = isHindered ? Passage::Kind::Hindered
-        : isUnderWay(leg)        ? Passage::Kind::Routine
+        : isUnderWay(segment)        ? Passage::Kind::Routine
                                  : Passage::Kind::Waiting;
-    return {kind, leg.from,     leg.to,
-            leg,  leg.length(), leg.cause ? leg.cause->faults : analysis::requests::Faults{}};
+    return {kind, segment.from,     segment.to,
+            segment,  segment.length(), segment.cause ? segment.cause->faults : analysis::requests::Faults{}};
 }
 
 /// When the last of its crashes, pauses and cuts was over. Never, if it has other obstacles.
-Instant endOfObstacles(const Leg& leg, const analysis::requests::Conditions& conditions)
+Instant endOfObstacles(const PathSegment& segment, const analysis::requests::Conditions& conditions)
 {
-    if (!hasObstacles(leg.cause) || leg.kind == Leg::Kind::Line) {
+    if (!hasObstacles(segment.cause) || segment.kind == PathSegment::Kind::Line) {
         return Instant::max();
     }
-    auto end = leg.from;
-    for (const auto& each : leg.cause->obstacles) {
+    auto end = segment.from;
+    for (const auto& each : segment.cause->obstacles) {
         const bool stops = each.kind == Obstacle::Kind::Down || each.kind == Obstacle::Kind::Paused
             || each.kind == Obstacle::Kind::Cut;
         end = std::max(end, stops ? conditions.endOf(each.fault) : Instant::max());
@@ -86,22 +86,22 @@ Instant endOfObstacles(const Leg& leg, const analysis::requests::Conditions& con
     return end;
 }
 
-void addPassagesOfLeg(std::vector<Passage>& all, Leg leg,
+void addPassagesOfLeg(std::vector<Passage>& all, PathSegment segment,
                       const analysis::requests::Conditions& conditions)
 {
-    if (leg.kind == Leg::Kind::Work && leg.cause && !leg.cause->beside.empty()
-        && std::ranges::count(leg.cause->obstacles, leg.node, &Obstacle::node) == 0) {
-        leg.cause = nullptr; // What is wrong with other nodes fills its queue, and slows no work.
+    if (segment.kind == PathSegment::Kind::Work && segment.cause && !segment.cause->beside.empty()
+        && std::ranges::count(segment.cause->obstacles, segment.node, &Obstacle::node) == 0) {
+        segment.cause = nullptr; // What is wrong with other nodes fills its queue, and slows no work.
     }
-    const auto over = std::min(endOfObstacles(leg, conditions), leg.to);
-    auto rest = leg;
-    leg.to = rest.from = over;
-    if (leg.from < leg.to) {
-        leg.cause = withAllMet(leg.cause, leg.from + leg.length() / 2, conditions);
-        all.push_back(passageOfLeg(leg));
+    const auto over = std::min(endOfObstacles(segment, conditions), segment.to);
+    auto rest = segment;
+    segment.to = rest.from = over;
+    if (segment.from < segment.to) {
+        segment.cause = withAllMet(segment.cause, segment.from + segment.length() / 2, conditions);
+        all.push_back(passageOfLeg(segment));
     }
     if (rest.from < rest.to) {
-        const auto stop = rest.kind == Leg::Kind::Stopped
+        const auto stop = rest.kind == PathSegment::Kind::Stopped
             ? stopOf(rest.node, rest.from + rest.length() / 2, conditions)
             : nullptr;
         rest.cause = stop ? stop : rest.cause;
@@ -123,7 +123,7 @@ bool continuesPassage(const Passage& before, const Passage& next)
 {
     const auto isOfClient = [](const Passage& each) {
         return each.kind == Passage::Kind::Hindered && isClient(each.main.node)
-            && each.main.kind != Leg::Kind::Line;
+            && each.main.kind != PathSegment::Kind::Line;
     };
     const auto covers = [](const Passage& one, const Passage& other) {
         return one.faults == other.faults
@@ -138,9 +138,9 @@ bool continuesPassage(const Passage& before, const Passage& next)
 void joinEqualPassages(std::vector<Passage>& all)
 {
     // The card's words say most, and a wait says more than the pause after it.
-    const auto rankOf = [](const Leg& leg) {
-        return std::tuple(hasWordsOfCard(leg), leg.cause ? leg.cause->faults.size() : 0,
-                          isPauseOfClient(leg) ? leg.length() / 4 : leg.length());
+    const auto rankOf = [](const PathSegment& segment) {
+        return std::tuple(hasWordsOfCard(segment), segment.cause ? segment.cause->faults.size() : 0,
+                          isPauseOfClient(segment) ? segment.length() / 4 : segment.length());
     };
     std::vector<Passage> joined;
     for (auto& each : all) {
@@ -220,9 +220,9 @@ void joinClosestPassages(std::vector<Passage>& all)
 /// A real node that is waited for may be silent to its observer too. Nobody knows why.
 void addSilences(Passage& passage, const analysis::requests::Conditions& conditions)
 {
-    const auto& leg = passage.main;
-    const bool waits = leg.cause && !leg.cause->waits.empty();
-    const auto peers = waits ? leg.cause->waits.back().peers : std::vector{leg.peer};
+    const auto& segment = passage.main;
+    const bool waits = segment.cause && !segment.cause->waits.empty();
+    const auto peers = waits ? segment.cause->waits.back().peers : std::vector{segment.peer};
     if (peers.size() == 1) {
         for (const auto& silence :
              conditions.during(passage.from, passage.to,
@@ -233,17 +233,17 @@ void addSilences(Passage& passage, const analysis::requests::Conditions& conditi
 }
 
 /// What was too short for a passage of its own is no routine if it adds up, or if nothing travels.
-void reviseRoutines(std::vector<Passage>& all, std::span<const Leg> legs, Duration longestRoutine)
+void reviseRoutines(std::vector<Passage>& all, std::span<const PathSegment> segments, Duration longestRoutine)
 {
     for (auto each = all.begin(); each != all.end();) {
         Duration waited{};
-        Leg longest;
-        for (auto leg : each->kind == Passage::Kind::Routine ? legs : legs.first(0)) {
-            leg.from = std::max(leg.from, each->from);
-            leg.to = std::min(leg.to, each->to);
-            if (leg.from < leg.to && !isUnderWay(leg)) {
-                waited += leg.length();
-                longest = leg.length() > longest.length() ? leg : longest;
+        PathSegment longest;
+        for (auto segment : each->kind == Passage::Kind::Routine ? segments : segments.first(0)) {
+            segment.from = std::max(segment.from, each->from);
+            segment.to = std::min(segment.to, each->to);
+            if (segment.from < segment.to && !isUnderWay(segment)) {
+                waited += segment.length();
+                longest = segment.length() > longest.length() ? segment : longest;
             }
         }
         const bool addsUp = waited > longestRoutine / 2 && waited > each->length() / 4;
@@ -267,15 +267,15 @@ void reviseRoutines(std::vector<Passage>& all, std::span<const Leg> legs, Durati
     }
 }
 
-void addRoute(Passage& passage, std::span<const Leg> legs)
+void addRoute(Passage& passage, std::span<const PathSegment> segments)
 {
-    for (const auto& leg : legs) {
-        if (leg.to <= passage.from || leg.from >= passage.to) {
+    for (const auto& segment : segments) {
+        if (segment.to <= passage.from || segment.from >= passage.to) {
             continue;
         }
-        passage.disks += leg.kind == Leg::Kind::Disk ? leg.length() : Duration::zero();
-        for (const auto node : {leg.node, leg.peer}) {
-            if (node && isUnderWay(leg)
+        passage.disks += segment.kind == PathSegment::Kind::Disk ? segment.length() : Duration::zero();
+        for (const auto node : {segment.node, segment.peer}) {
+            if (node && isUnderWay(segment)
                 && (passage.route.empty() || passage.route.back() != node)) {
                 passage.route.push_back(node);
             }
@@ -287,17 +287,17 @@ void addRoute(Passage& passage, std::span<const Leg> legs)
 }
 
 /// The longest wait in a queue, or else a queue that had no room.
-void addQueue(Passage& passage, std::span<const Leg> legs)
+void addQueue(Passage& passage, std::span<const PathSegment> segments)
 {
     auto& queue = passage.queue;
-    for (const auto& leg : legs) {
+    for (const auto& segment : segments) {
         // A moment in a queue is beside the point of a passage that tells another wait.
         const bool isTold = isInQueue(passage.main)
-            || (hasObstacles(leg.cause)
-                && std::ranges::any_of(leg.cause->obstacles, &Obstacle::delays));
-        if (isTold && isInQueue(leg) && leg.to > passage.from && leg.from < passage.to
-            && leg.length() > queue.to - queue.from) {
-            queue = {leg.resource, leg.node, leg.peer, leg.from, leg.to, leg.event};
+            || (hasObstacles(segment.cause)
+                && std::ranges::any_of(segment.cause->obstacles, &Obstacle::delays));
+        if (isTold && isInQueue(segment) && segment.to > passage.from && segment.from < passage.to
+            && segment.length() > queue.to - queue.from) {
+            queue = {segment.resource, segment.node, segment.peer, segment.from, segment.to, segment.event};
         }
     }
     if (queue.resource == trace::Resource::None && passage.main.cause) {
@@ -318,14 +318,14 @@ std::string_view toText(Passage::Kind kind)
     return names.at(static_cast<std::size_t>(kind));
 }
 
-std::vector<Passage> passagesOf(std::span<const Leg> legs,
+std::vector<Passage> passagesOf(std::span<const PathSegment> segments,
                                 const analysis::requests::Conditions& conditions,
                                 Duration longestRoutine)
 {
     std::vector<Passage> all;
-    for (const auto& leg : legs) {
-        addPassagesOfLeg(all, leg, conditions);
-        if (leg.length() > longestRoutine && all.back().kind == Passage::Kind::Routine) {
+    for (const auto& segment : segments) {
+        addPassagesOfLeg(all, segment, conditions);
+        if (segment.length() > longestRoutine && all.back().kind == Passage::Kind::Routine) {
             all.back().kind = Passage::Kind::Waiting;
         }
     }
@@ -336,16 +336,16 @@ std::vector<Passage> passagesOf(std::span<const Leg> legs,
     // Many short tries are no routine, so the limit also follows the longest part.
     const auto longest = std::ranges::max_element(all, {}, &Passage::length)->length();
     dropShortPassages(all, std::min((all.back().to - all.front().from) / 40, longest / 8));
-    reviseRoutines(all, legs, longestRoutine);
+    reviseRoutines(all, segments, longestRoutine);
     while (all.size() > maxSegmentGroups) {
         joinClosestPassages(all);
     }
     for (auto& each : all) {
         if (each.kind == Passage::Kind::Routine) {
-            addRoute(each, legs);
+            addRoute(each, segments);
             continue;
         }
-        addQueue(each, legs);
+        addQueue(each, segments);
         if (each.kind == Passage::Kind::Waiting) {
             addSilences(each, conditions);
         }

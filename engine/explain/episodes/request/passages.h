@@ -40,7 +40,7 @@ struct Passage
     Kind kind = Kind::Routine;
     Instant from{};
     Instant to{};
-    analysis::requests::Leg main{}; ///< the one that stands for all
+    analysis::requests::PathSegment main{}; ///< the one that stands for all
     Duration told{}; ///< the time of the legs that are like it
     analysis::requests::Faults faults{};
     std::vector<NodeId> route{}; ///< of its messages; unless it is routine, whom its client tried
@@ -60,7 +60,7 @@ constexpr std::size_t maxSegmentGroups = 7;
 
 /// They cover the same time as the legs, without gaps. A message or a write that takes more
 /// than `longestRoutine` is told by itself.
-std::vector<Passage> passagesOf(std::span<const analysis::requests::Leg>,
+std::vector<Passage> passagesOf(std::span<const analysis::requests::PathSegment>,
                                 const analysis::requests::Conditions&, Duration longestRoutine);
 
 } // namespace lightcone::explain::episodes

@@ -12,11 +12,11 @@ void addUnmarkedCauses(RequestStory& story, analysis::requests::Path& path,
                        const ServiceTracker& service, const trace::Trace& trace)
 {
     const auto& request = story.request;
-    for (auto& leg : path.legs) {
-        if (story.isSlow && !analysis::requests::hasObstacles(leg.cause)
-            && leg.length() > story.latency / 8) {
-            const auto cause = service.whyUnmarked(&request, leg.from, leg.to).cause;
-            leg.cause = analysis::requests::hasObstacles(cause) ? cause : leg.cause;
+    for (auto& segment : path.segments) {
+        if (story.isSlow && !analysis::requests::hasObstacles(segment.cause)
+            && segment.length() > story.latency / 8) {
+            const auto cause = service.whyUnmarked(&request, segment.from, segment.to).cause;
+            segment.cause = analysis::requests::hasObstacles(cause) ? cause : segment.cause;
         }
     }
     const bool isRefused = request.outcome == analysis::requests::Outcome::Refused;
@@ -53,7 +53,7 @@ void addTries(Passage& passage, Instant toldUntil, const analysis::requests::Inv
             addNode(passage.route, event.peer);
         }
         const bool needsClient = isClient(passage.main.node)
-            || passage.main.kind == analysis::requests::Leg::Kind::Stopped;
+            || passage.main.kind == analysis::requests::PathSegment::Kind::Stopped;
         if (event.at > nearItsEnd
             && (isClient(event.node)
                     ? needsClient
@@ -338,7 +338,7 @@ RequestStory tellRequest(const analysis::requests::Analysis& facts, const Servic
     auto involved = analysis::requests::involvementOf(facts, request, path);
     if (trace::capabilitiesOf(trace.about()).seesTimes) {
         story.passages =
-            passagesOf(path.legs, facts.conditions(),
+            passagesOf(path.segments, facts.conditions(),
                        std::max(story.usual, analysis::requests::Availability::minOutageThreshold));
     }
     for (auto each = story.passages.begin(); each != story.passages.end(); ++each) {

@@ -77,7 +77,7 @@ public:
     }
 
 private:
-    using Is = analysis::requests::Leg::Kind;
+    using Is = analysis::requests::PathSegment::Kind;
 
     [[nodiscard]] std::string say(std::string_view pattern,
                                   const Narrator::Places& places = {}) const
@@ -277,26 +277,26 @@ private:
     }
 
     /// What is known of a leg that has no cause.
-    [[nodiscard]] std::string plain(const analysis::requests::Leg& leg) const
+    [[nodiscard]] std::string plain(const analysis::requests::PathSegment& segment) const
     {
-        const auto asked = isClient(leg.node) ? m_trace[m_request.begin].peer : leg.node;
-        switch (leg.kind) {
+        const auto asked = isClient(segment.node) ? m_trace[m_request.begin].peer : segment.node;
+        switch (segment.kind) {
         case Is::Travel:
             return say("a message from {from} to {to} was slow to arrive",
-                       {{"from", m_about.nameOf(leg.node)}, {"to", m_about.nameOf(leg.peer)}});
+                       {{"from", m_about.nameOf(segment.node)}, {"to", m_about.nameOf(segment.peer)}});
         case Is::Disk:
-            return sayOf(leg.node, "{who} waited for its disk");
+            return sayOf(segment.node, "{who} waited for its disk");
         case Is::Work:
-            return sayOf(leg.node, "{who} processed the request");
+            return sayOf(segment.node, "{who} processed the request");
         case Is::Queue:
         case Is::Lock:
-            return sayOf(leg.node, "the request was queued at {who}");
+            return sayOf(segment.node, "the request was queued at {who}");
         case Is::Retry:
-            return sayOf(leg.node, "{who} waited to retry");
+            return sayOf(segment.node, "{who} waited to retry");
         default:
-            return leg.peer
+            return segment.peer
                 ? say("{node} waited for {peers}",
-                      {{"node", m_about.nameOf(leg.node)}, {"peers", m_about.nameOf(leg.peer)}})
+                      {{"node", m_about.nameOf(segment.node)}, {"peers", m_about.nameOf(segment.peer)}})
                 : asked ? sayOf(
                       asked, "the request was at {who}; the trace does not show what it waited for")
                         : say("the trace does not show where this time went");
@@ -315,13 +315,13 @@ private:
                                     : first.kind == Obstacle::Kind::Cut ? "the cut had healed"
                                                                         : "the fault was over");
         cause.obstacles.clear();
-        const auto& leg = passage.main;
-        const auto waiter = leg.kind == Is::Retry ? leg.node : passage.triedAgain;
-        const bool wasLost = leg.kind == Is::Silence && first.kind != Obstacle::Kind::Paused
+        const auto& segment = passage.main;
+        const auto waiter = segment.kind == Is::Retry ? segment.node : passage.triedAgain;
+        const bool wasLost = segment.kind == Is::Silence && first.kind != Obstacle::Kind::Paused
             && cause.waits.size() == 1 && cause.waits.front().kind == node::MarkKind::Waits;
         const auto rest = waiter ? sayOf(waiter, "{who} waited to retry")
             : wasLost
-            ? sayOf(leg.node, "{who} was still waiting for a response to its last attempt")
+            ? sayOf(segment.node, "{who} was still waiting for a response to its last attempt")
             : m_narrator.clause(cause);
         return rest.empty() ? over : say("{what}, but {why}", {{"what", over}, {"why", rest}});
     }
@@ -365,23 +365,23 @@ private:
 
     [[nodiscard]] std::string textOf(const Passage& passage) const
     {
-        const auto& leg = passage.main;
+        const auto& segment = passage.main;
         const bool isRoutine = passage.kind == Passage::Kind::Routine;
         const bool isOver = passage.kind == Passage::Kind::Aftermath;
         auto text = isRoutine ? routine(passage) : isOver ? aftermath(passage) : newPartOf(passage);
-        if (!isRoutine && leg.kind == Is::Line) {
+        if (!isRoutine && segment.kind == Is::Line) {
             return say(text.empty() ? "The request waited for a free client."
                                     : "The request waited for a free client, because earlier "
                                       "requests were delayed. For example, {text}.",
                        {{"text", text}});
         }
-        const bool pauses = !isRoutine && !isOver && !text.empty() && leg.kind == Is::Retry;
+        const bool pauses = !isRoutine && !isOver && !text.empty() && segment.kind == Is::Retry;
         if (passage.queue.resource != trace::Resource::None && !passage.queue.overflow) {
             text = text.empty()
                 ? queueClause(passage.queue)
                 : say("{one}; {other}", {{"one", text}, {"other", queueClause(passage.queue)}});
         }
-        text = text.empty() ? plain(leg) : text;
+        text = text.empty() ? plain(segment) : text;
         text = passage.told < passage.length() / 4 * 3
             ? say(passage.told < passage.length() / 2 ? "Among other things, {text}."
                                                       : "Mainly, {text}.",
@@ -391,14 +391,14 @@ private:
         if (isRoutine && passage.disks > passage.length() / 10) {
             append(text, say("Disks took {time}.", {{"time", trace::durationText(passage.disks)}}));
         }
-        if (pauses && isClient(leg.node) && passage.route.size() > 1) {
+        if (pauses && isClient(segment.node) && passage.route.size() > 1) {
             append(text,
                    say(passage.route.size() > 4 ? "The client tried {number} nodes."
                                                 : "The client tried {who}.",
                        {{"number", render::grouped(passage.route.size())},
                         {"who", m_narrator.names(passage.route)}}));
-        } else if (pauses && isClient(leg.node) && leg.length() > passage.length() / 2) {
-            append(text, m_narrator.sentence(plain(leg)));
+        } else if (pauses && isClient(segment.node) && segment.length() > passage.length() / 2) {
+            append(text, m_narrator.sentence(plain(segment)));
         }
         if (!isRoutine) {
             appendTries(text, passage);

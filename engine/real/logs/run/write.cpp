@@ -256,7 +256,7 @@ public:
         std::ranges::sort(m_draft.paths, {},
                           [&](const auto& each) { return ids[each.first.value]; });
         for (auto& [request, path] : m_draft.paths) {
-            std::ranges::for_each(path.legs, renumber, &analysis::requests::Leg::event);
+            std::ranges::for_each(path.segments, renumber, &analysis::requests::PathSegment::event);
             if (path.failure) {
                 renumber(path.failure->step);
             }

@@ -47,7 +47,7 @@ SpanTree::SpanTree(std::vector<Span> spans, std::vector<node::WaitCard>& rows)
 
 analysis::requests::StatedPath SpanTree::pathOf(std::size_t root)
 {
-    return {legsOf(root),
+    return {segmentsOf(root),
             m_spans[root].traced->failed ? std::optional(failureOf(root)) : std::nullopt};
 }
 
@@ -86,9 +86,9 @@ std::vector<SpanTree::Placed> SpanTree::childrenOf(const Span& parent) const
 }
 
 /// What a span did between two children on the path. Either may be missing.
-analysis::requests::Leg SpanTree::ownLeg(const Visit& visit, const Placed* earlier) const
+analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit, const Placed* earlier) const
 {
-    using Is = analysis::requests::Leg::Kind;
+    using Is = analysis::requests::PathSegment::Kind;
     const auto& span = m_spans[visit.span];
     const EventId begin(span.begin.value);
     if (earlier != nullptr && visit.later && earlier->nextTry == visit.later) {
@@ -105,8 +105,8 @@ analysis::requests::Leg SpanTree::ownLeg(const Visit& visit, const Placed* earli
         const auto& callee = m_spans[earlier->span];
         // If only the caller has failed, the answer may never have come.
         return span.traced->failed && !callee.traced->failed
-            ? analysis::requests::Leg{Is::Silence, span.node, callee.node, begin}
-            : analysis::requests::Leg{Is::Travel, callee.node, span.node,
+            ? analysis::requests::PathSegment{Is::Silence, span.node, callee.node, begin}
+            : analysis::requests::PathSegment{Is::Travel, callee.node, span.node,
                                       EventId(callee.end.value)};
     }
     if (span.remote && !span.traced->failed) {
@@ -117,9 +117,9 @@ analysis::requests::Leg SpanTree::ownLeg(const Visit& visit, const Placed* earli
 
 /// Back from a span's end into the child that ended last, and on from that child's start. A file
 /// may nest its spans to any depth, so this does not recurse.
-std::vector<analysis::requests::Leg> SpanTree::legsOf(std::size_t root) const
+std::vector<analysis::requests::PathSegment> SpanTree::segmentsOf(std::size_t root) const
 {
-    std::vector<analysis::requests::Leg> legs;
+    std::vector<analysis::requests::PathSegment> segments;
     auto reached = m_spans[root].length;
     std::vector<Visit> visits{{root, childrenOf(m_spans[root])}};
     while (!visits.empty()) {
@@ -138,10 +138,10 @@ std::vector<analysis::requests::Leg> SpanTree::legsOf(std::size_t root) const
             ? std::max(visit.lowerBound, visit.start + std::min(child->to, now))
             : visit.lowerBound;
         if (from < reached) {
-            auto& leg = legs.emplace_back(ownLeg(visit, child));
-            leg.from = Instant(from);
-            leg.to = Instant(std::exchange(reached, from));
-            leg.isOfFailedTry = visit.isOfFailedTry;
+            auto& segment = segments.emplace_back(ownSegment(visit, child));
+            segment.from = Instant(from);
+            segment.to = Instant(std::exchange(reached, from));
+            segment.isOfFailedTry = visit.isOfFailedTry;
         }
         if (child == nullptr || reached <= visit.lowerBound) {
             visits.pop_back();
@@ -154,8 +154,8 @@ std::vector<analysis::requests::Leg> SpanTree::legsOf(std::size_t root) const
         visit.children.pop_back();
         visits.push_back(std::move(next));
     }
-    std::ranges::reverse(legs);
-    return legs;
+    std::ranges::reverse(segments);
+    return segments;
 }
 
 /// The deepest failure that came up through failed spans. Of equally deep ones the first counts,

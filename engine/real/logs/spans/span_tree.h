@@ -45,8 +45,8 @@ private:
     /// Those that overlap it, in the order of their ends.
     [[nodiscard]] std::vector<Placed> childrenOf(const Span&) const;
     [[nodiscard]] NodeId calleeOf(const Span&) const;
-    [[nodiscard]] analysis::requests::Leg ownLeg(const Visit&, const Placed* earlier) const;
-    [[nodiscard]] std::vector<analysis::requests::Leg> legsOf(std::size_t root) const;
+    [[nodiscard]] analysis::requests::PathSegment ownSegment(const Visit&, const Placed* earlier) const;
+    [[nodiscard]] std::vector<analysis::requests::PathSegment> segmentsOf(std::size_t root) const;
     analysis::requests::Wait failureOf(std::size_t root);
     std::uint32_t rowOf(const std::string& name, bool isCall);
 

@@ -176,11 +176,11 @@ TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
 
 TEST_F(SpentTest, OnlyTheTryBeforeAPauseOfTheReceivingNodeIsLost)
 {
-    using Is = requests::Leg::Kind;
+    using Is = requests::PathSegment::Kind;
     requests::Path path{.home = n1};
     Instant now{};
     const auto add = [&](Duration time, Is kind, NodeId node, NodeId peer = {}) {
-        path.legs.push_back({kind, node, peer, {}, {}, now, now + time});
+        path.segments.push_back({kind, node, peer, {}, {}, now, now + time});
         now += time;
     };
     const auto call = [&](Duration work) {

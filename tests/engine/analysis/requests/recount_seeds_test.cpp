@@ -19,9 +19,9 @@ void recountRequest(const analysis::requests::Analysis& facts,
     EXPECT_EQ(request.latency(Trial::end), asked.latency());
     EXPECT_EQ(harm.isStale, asked.isStale);
     auto reached = asked.wanted;
-    for (const auto& leg : facts.pathOf(request, Trial::end).legs) {
-        EXPECT_EQ(leg.from, reached);
-        reached += std::chrono::abs(leg.length());
+    for (const auto& segment : facts.pathOf(request, Trial::end).segments) {
+        EXPECT_EQ(segment.from, reached);
+        reached += std::chrono::abs(segment.length());
     }
     EXPECT_EQ(reached, asked.ended);
     // It can have met only the trial's faults, and only those that began before its end.

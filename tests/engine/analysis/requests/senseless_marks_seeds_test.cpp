@@ -52,10 +52,10 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
         analysis.grow(last);
         for (const auto& request : analysis.requests().all()) {
             auto reached = request.wanted;
-            for (const auto& leg : analysis.pathOf(request, Trial::end).legs) {
-                ASSERT_EQ(leg.from, reached);
-                ASSERT_GE(leg.to, leg.from);
-                reached = leg.to;
+            for (const auto& segment : analysis.pathOf(request, Trial::end).segments) {
+                ASSERT_EQ(segment.from, reached);
+                ASSERT_GE(segment.to, segment.from);
+                reached = segment.to;
             }
             ASSERT_EQ(reached - request.wanted, request.latency(Trial::end));
         }

@@ -220,11 +220,11 @@ TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
                       .node = NodeId(2),
                       .event = EventId(7),
                       .from = Instant(2s)});
-    const analysis::requests::Leg leg{.kind = analysis::requests::Leg::Kind::Travel,
+    const analysis::requests::PathSegment segment{.kind = analysis::requests::PathSegment::Kind::Travel,
                                       .node = NodeId(1),
                                       .peer = NodeId(2),
                                       .to = Instant(3s)};
-    const auto passage = passagesOf({&leg, 1}, conditions, 100ms).at(0);
+    const auto passage = passagesOf({&segment, 1}, conditions, 100ms).at(0);
     EXPECT_EQ(passage.kind, Passage::Kind::Waiting);
     EXPECT_EQ(passage.faults, analysis::requests::Faults{EventId(7)});
 }

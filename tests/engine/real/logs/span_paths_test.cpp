@@ -61,22 +61,22 @@ struct SpanPath
         const auto& request = facts.requests().all().at(0);
         const auto path = facts.pathOf(request, {});
         auto reached = request.wanted;
-        legs.clear();
-        for (const auto& leg : path.legs) {
-            EXPECT_EQ(leg.from, std::exchange(reached, leg.to));
-            EXPECT_LT(leg.from, leg.to);
-            if (leg.kind == analysis::requests::Leg::Kind::Unknown
-                && leg.length() < std::chrono::microseconds(10)) {
+        segments.clear();
+        for (const auto& segment : path.segments) {
+            EXPECT_EQ(segment.from, std::exchange(reached, segment.to));
+            EXPECT_LT(segment.from, segment.to);
+            if (segment.kind == analysis::requests::PathSegment::Kind::Unknown
+                && segment.length() < std::chrono::microseconds(10)) {
                 continue; // Correcting a clock moves the reply a little.
             }
-            const bool isPlain = leg.kind == analysis::requests::Leg::Kind::Work
-                || leg.kind == analysis::requests::Leg::Kind::Travel;
-            legs += fmt::format(
-                "{}{}{}{} {}{}", legs.empty() ? "" : ", ",
-                isPlain ? "" : fmt::format("{} ", toText(leg.kind)), about.nameOf(leg.node),
-                leg.peer ? ">" + about.nameOf(leg.peer) : "",
-                leg.length() / std::chrono::milliseconds(1), leg.isOfFailedTry ? "!" : "");
-            known += leg.kind != analysis::requests::Leg::Kind::Unknown ? leg.length()
+            const bool isPlain = segment.kind == analysis::requests::PathSegment::Kind::Work
+                || segment.kind == analysis::requests::PathSegment::Kind::Travel;
+            segments += fmt::format(
+                "{}{}{}{} {}{}", segments.empty() ? "" : ", ",
+                isPlain ? "" : fmt::format("{} ", toText(segment.kind)), about.nameOf(segment.node),
+                segment.peer ? ">" + about.nameOf(segment.peer) : "",
+                segment.length() / std::chrono::milliseconds(1), segment.isOfFailedTry ? "!" : "");
+            known += segment.kind != analysis::requests::PathSegment::Kind::Unknown ? segment.length()
                                                                         : Duration::zero();
         }
         EXPECT_EQ(reached, request.ended);
@@ -85,7 +85,7 @@ struct SpanPath
     }
 
     Run run;
-    std::string legs;
+    std::string segments;
     std::string failure;
     Duration known{};
 };
@@ -149,7 +149,7 @@ TEST(SpanPaths, ARecordingKeepsThem)
     const auto imported = declinedOrder();
     auto opened = imported;
     opened.read(*savedAndOpened(*imported.run.trace));
-    EXPECT_EQ(opened.legs, imported.legs);
+    EXPECT_EQ(opened.segments, imported.segments);
     EXPECT_EQ(opened.failure, imported.failure);
 }
 
@@ -168,14 +168,14 @@ TEST(SpanPaths, OfParallelChildrenTheLastToEndCounts)
                         {1, "b", "x", 5, 20},
                         {1, "c", "y", 25, 60},
                         {1, "d", "z", 30, 90}})
-                  .legs,
+                  .segments,
               "a 5, b 15, a 10, d 60, a 10");
 }
 
 TEST(SpanPaths, ChildrenThatBarelyOverlapFollowEachOther)
 {
     EXPECT_EQ(
-        SpanPath({{0, "a", "r", 0, 200}, {1, "b", "x", 0, 101}, {1, "c", "y", 100, 200}}).legs,
+        SpanPath({{0, "a", "r", 0, 200}, {1, "b", "x", 0, 101}, {1, "c", "y", 100, 200}}).segments,
         "b 100, c 100");
 }
 
@@ -185,14 +185,14 @@ TEST(SpanPaths, WhatACalleeDoesAfterATimeOutDoesNotCount)
                          {1, "a", "x", 5, 55, "CLIENT", true},
                          {2, "b", "y", 7, 300, "SERVER", true},
                          {3, "c", "z", 100, 290, "", true}});
-    EXPECT_EQ(path.legs, "a 5, a>b 2, b 48, a 5");
+    EXPECT_EQ(path.segments, "a 5, a>b 2, b 48, a 5");
     EXPECT_EQ(path.failure, "the call “x” from a to b failed");
 }
 
 TEST(SpanPaths, NobodyWaitsForAConsumer)
 {
     const SpanPath path({{0, "a", "r", 0, 50, "", true}, {1, "b", "x", 5, 40, "CONSUMER", true}});
-    EXPECT_EQ(path.legs, "a 50");
+    EXPECT_EQ(path.segments, "a 50");
     EXPECT_EQ(path.failure, "“r” failed in a");
 }
 
@@ -201,7 +201,7 @@ TEST(SpanPaths, ATryThatWasRepeatedCostsTimeButIsNoCause)
     const SpanPath path({{0, "a", "r", 0, 60, "", true},
                          {1, "a", "select", 0, 10, "CLIENT", true},
                          {1, "a", "select", 40, 55, "CLIENT"}});
-    EXPECT_EQ(path.legs, "silence a>db 10!, retry a 30, db 15, a 5");
+    EXPECT_EQ(path.segments, "silence a>db 10!, retry a 30, db 15, a 5");
     EXPECT_EQ(path.failure, "“r” failed in a");
 }
 
@@ -212,7 +212,7 @@ TEST(SpanPaths, TheClockOfACalleeDoesNotMatter)
                             {1, "a", "x", 5, 35, "CLIENT"},
                             {2, "b", "x", 7 + skew, 33 + skew, "SERVER"},
                             {3, "b", "select", 10 + skew, 30 + skew, "CLIENT"}})
-                      .legs,
+                      .segments,
                   "a 5, a>b 2, b 3, db 20, b 3, b>a 2, a 5")
             << skew;
     }
@@ -233,7 +233,7 @@ TEST(SpanPaths, TheCauseIsTheDeepestFailureThatNobodyHandled)
 
 TEST(SpanPaths, ASpanWithoutALengthLeavesItsChildrenToItsParent)
 {
-    EXPECT_EQ(SpanPath({{0, "a", "r", 0, 50}, {1, "a", "x", 5, 0}, {2, "b", "y", 10, 40}}).legs,
+    EXPECT_EQ(SpanPath({{0, "a", "r", 0, 50}, {1, "a", "x", 5, 0}, {2, "b", "y", 10, 40}}).segments,
               "a 10, b 30, a 10");
 }
 
@@ -253,7 +253,7 @@ TEST(SpanPaths, TheLegsOfAnyTreeCoverItsRoot)
                              kinds.at(dice() % kinds.size()), below(3) == 0});
         }
         const SpanPath path(spans);
-        EXPECT_EQ(path.known, std::chrono::milliseconds(100)) << seed << ": " << path.legs;
+        EXPECT_EQ(path.known, std::chrono::milliseconds(100)) << seed << ": " << path.segments;
     }
 }
 

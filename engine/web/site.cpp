@@ -59,7 +59,7 @@ std::string coverOf(const Source& source)
     }
     std::string svg;
     auto moment = Moment::at(*story, story->steps[story->steps.size() / 2]);
-    moment.lit = {};
+    moment.highlight = {};
     std::ignore = forEachScene(
         *story, {&moment, 1}, render::SvgMeasure(), {}, [&](std::size_t, const Scene& scene) {
             const render::Rect place{0, 0, 590, 380};

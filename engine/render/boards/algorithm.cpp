@@ -15,7 +15,7 @@ public:
         : m_sheet(sheet)
         , m_view(view)
         , m_rows(algorithmOf(sheet.about))
-        , m_isLit(m_rows.size())
+        , m_isHighlighted(m_rows.size())
         , m_texts(m_rows.size())
         , m_columns(sheet.body.width >= 760 ? 2 : 1)
         , m_width((sheet.body.width + gutter) / m_columns - gutter)
@@ -80,7 +80,7 @@ private:
             return shownStep(trace, m_sheet.state, std::vector{options.selected});
         }
         if (!options.request) {
-            return shownStep(trace, m_sheet.state, options.lit.nodes);
+            return shownStep(trace, m_sheet.state, options.highlight.nodes);
         }
         const auto& events = options.request->events;
         for (auto next = std::ranges::upper_bound(events, m_sheet.state.event);
@@ -104,7 +104,7 @@ private:
         for (std::size_t row = 0; row < m_rows.size(); ++row) {
             for (const auto& each : rules) {
                 if (m_rows[row].rule != nullptr && m_rows[row].rule->name == each.row->name) {
-                    m_isLit[row] = true;
+                    m_isHighlighted[row] = true;
                     m_main = &each == main ? row : m_main;
                 }
             }
@@ -119,7 +119,7 @@ private:
         const auto show = [&](const auto& isOpen) {
             m_view.isShown.clear();
             for (std::size_t row = 0; row < m_rows.size(); ++row) {
-                m_view.isShown.push_back(m_rows[row].rule == nullptr || m_isLit[row]
+                m_view.isShown.push_back(m_rows[row].rule == nullptr || m_isHighlighted[row]
                                          || isOpen(*m_rows[row].group));
             }
             m_view.first = 0;
@@ -135,13 +135,13 @@ private:
         }
         const auto main = *m_main;
         m_view.focus = {main, Control::Rule};
-        if (showsAllLit()) {
+        if (showsAllHighlighted()) {
             return;
         }
         show([&](const auto& group) { return &group == m_rows[main].group; });
-        if (!scrollToLit()) {
+        if (!scrollToHighlighted()) {
             show([](const auto&) { return false; });
-            scrollToLit();
+            scrollToHighlighted();
             scrollTo(main);
         }
     }
@@ -159,7 +159,7 @@ private:
         }
         for (; !titles.empty() && !showsTheCore(); titles.pop_back()) {
             for (auto row = titles.back() + 1; row < endOf(titles.back()); ++row) {
-                m_view.isShown[row] = m_isLit[row];
+                m_view.isShown[row] = m_isHighlighted[row];
             }
         }
     }
@@ -175,25 +175,25 @@ private:
         return true;
     }
 
-    bool showsAllLit()
+    bool showsAllHighlighted()
     {
         const auto places = placesFrom(m_view.first);
         for (std::size_t row = 0; row < m_rows.size(); ++row) {
-            if (m_isLit[row] && (places[row].width == 0 || places[titleOf(row)].width == 0)) {
+            if (m_isHighlighted[row] && (places[row].width == 0 || places[titleOf(row)].width == 0)) {
                 return false;
             }
         }
         return true;
     }
 
-    bool scrollToLit()
+    bool scrollToHighlighted()
     {
         for (std::size_t row = 0; row < m_rows.size(); ++row) {
-            if (m_isLit[row]) {
+            if (m_isHighlighted[row]) {
                 scrollTo(row);
             }
         }
-        return showsAllLit();
+        return showsAllHighlighted();
     }
 
     void scrollTo(std::size_t row)
@@ -334,9 +334,9 @@ private:
         if (place.width == 0) {
             return;
         }
-        bool hidesLit = false;
+        bool hidesHighlighted = false;
         for (auto each = row + 1; each < endOf(row); ++each) {
-            hidesLit = hidesLit || (m_isLit[each] && !m_view.isShown[each]);
+            hidesHighlighted = hidesHighlighted || (m_isHighlighted[each] && !m_view.isShown[each]);
         }
         const double x = place.x + 6;
         const double y = place.y + 10.5;
@@ -346,7 +346,7 @@ private:
             {ColorRole::Muted, 1.3}});
         m_sheet.text({{place.x + indent, place.y + pitch},
                       title,
-                      hidesLit ? ColorRole::Calm : ColorRole::Text,
+                      hidesHighlighted ? ColorRole::Calm : ColorRole::Text,
                       type,
                       Typeface::UiBold},
                      m_width - indent);
@@ -360,7 +360,7 @@ private:
         if (place.width == 0) {
             return;
         }
-        if (m_isLit[row]) {
+        if (m_isHighlighted[row]) {
             m_sheet.drawing.add(RectItem{place, 5, {ColorRole::Calm, 0.15}});
             m_sheet.drawing.add(
                 RectItem{{place.x + 5, place.y + 4, 3, place.height - 8}, 1.5, {ColorRole::Calm}});
@@ -416,8 +416,8 @@ private:
         if (hasMarks()) {
             const auto& marks = m_sheet.trace->marks().rules();
             const auto passed =
-                marks.count(rule.name, m_isLit[row] ? m_view.step : m_sheet.state.event);
-            const auto previous = marks.use(rule.name, passed - (m_isLit[row] ? 2 : 1));
+                marks.count(rule.name, m_isHighlighted[row] ? m_view.step : m_sheet.state.event);
+            const auto previous = marks.use(rule.name, passed - (m_isHighlighted[row] ? 2 : 1));
             const auto next = marks.use(rule.name, passed);
             link(Control::Previous, "Previous use", bool(previous), previous);
             link(Control::Next, "Next use", next && next <= m_view.last, next);
@@ -488,7 +488,7 @@ private:
     Sheet& m_sheet;
     AlgorithmView& m_view;
     std::vector<AlgorithmRow> m_rows;
-    std::vector<bool> m_isLit;
+    std::vector<bool> m_isHighlighted;
     std::optional<std::size_t> m_main;
     std::vector<Lines> m_texts;
     Lines m_purpose;

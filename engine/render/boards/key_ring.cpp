@@ -292,22 +292,22 @@ private:
         }
     }
 
-    void drawPoint(const std::string& key, bool lit, const Subject& subject, ColorRole color = ColorRole::Text)
+    void drawPoint(const std::string& key, bool highlighted, const Subject& subject, ColorRole color = ColorRole::Text)
     {
         const auto place = hashedPlace(m_sheet, key);
         if (!place) {
             return;
         }
-        if (lit) {
+        if (highlighted) {
             drawWayToToken(*place);
         }
-        const double size = lit || m_map.total <= 12 ? 4.5 : m_map.total <= maxNamesOnRing ? 3 : 2;
-        const bool isNamed = lit || m_map.total <= maxNamesOnRing;
+        const double size = highlighted || m_map.total <= 12 ? 4.5 : m_map.total <= maxNamesOnRing ? 3 : 2;
+        const bool isNamed = highlighted || m_map.total <= maxNamesOnRing;
         const auto first = m_sheet.drawing.items.size();
         m_sheet.drawing.add(EllipseItem{at(*place, m_radius),
                                         size,
                                         size,
-                                        {lit ? ColorRole::Text : ColorRole::Panel},
+                                        {highlighted ? ColorRole::Text : ColorRole::Panel},
                                         true,
                                         {ColorRole::Text, size / 3},
                                         true},
@@ -322,7 +322,7 @@ private:
                         color == ColorRole::Text ? Typeface::Data : Typeface::UiBold},
                        subject);
         } else if (isNamed) {
-            writeBeside(*place, keyRingWidth / 2 + (lit ? 7 : 4),
+            writeBeside(*place, keyRingWidth / 2 + (highlighted ? 7 : 4),
                         {{}, key, ColorRole::Text, m_map.total <= 12 ? 11.0 : 10.0, Typeface::Data},
                         subject);
         }

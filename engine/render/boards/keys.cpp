@@ -83,7 +83,7 @@ std::size_t chipsOfHolder(const Sheet& sheet, const KeyMap& map, NodeId node,
             }
             if (coming) {
                 chip.look.style = CellLook::Style::Dashed;
-                chip.look.lit = false;
+                chip.look.highlighted = false;
                 chip.name += " comes";
             }
         }
@@ -167,9 +167,9 @@ KeyChip chipOf(const Sheet& sheet, const KeyMap& map, const HeldKey& key)
                   withValue ? key.name + "=" + key.value : key.name,
                   key.in.copyState == CopyState::Old ? ColorRole::Faint
                                                      : ownerColor(sheet.about, key.in.node)};
-    look.lit = key.in.isCurrent && map.touched.contains(key.name);
+    look.highlighted = key.in.isCurrent && map.touched.contains(key.name);
     const bool glides = key.in.isCurrent && key.in.part != 0;
-    const bool dimmed = !map.asked.empty() && !look.lit;
+    const bool dimmed = !map.asked.empty() && !look.highlighted;
     return {&key, std::move(look),
             fmt::format("{} at {}", key.name, glides ? 0 : key.in.node.value), dimmed};
 }

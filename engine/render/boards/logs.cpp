@@ -39,7 +39,7 @@ public:
         : m_sheet(sheet)
         , m_rows(sheet.rows(sheet.members("rows"), sheet.body.y + 17,
                             sheet.body.y + sheet.body.height - 14))
-        , m_light(sheet.options.lit, sheet.state, sheet.trace, sheet.about.names())
+        , m_light(sheet.options.highlight, sheet.state, sheet.trace, sheet.about.names())
     {
         for (const auto* node : m_rows.nodes) {
             m_logs.push_back(logOf(sheet, *node));
@@ -97,7 +97,7 @@ private:
         shortenKey(look.text);
         look.color = colorNamedBy(look.text).value_or(look.color);
         look.struck = log.node->life == trace::Life::Crashed && log.isUnwritten(index);
-        look.lit = m_asked.at(log.node->id) == index
+        look.highlighted = m_asked.at(log.node->id) == index
             || (m_light.isOn() && m_light.entry(entryText(entry, m_sheet.about.names()), epoch));
         return look;
     }

@@ -259,7 +259,7 @@ private:
             subject);
         m_sheet.text({{box.x + 8, box.centre().y - 3},
                       m_sheet.about.nameOf(node.id),
-                      m_sheet.isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                      m_sheet.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold},
                      box.width - 14, subject);

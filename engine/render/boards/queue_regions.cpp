@@ -148,7 +148,7 @@ private:
             const bool crashed = node->life == trace::Life::Crashed;
             const Subject subject{Subject::Kind::Node, node->lastStep, id};
             const Rect box{x, line.y, pitch - 4, line.height};
-            const auto color = crashed ? ColorRole::Bad : m_sheet.isLit(id) ? ColorRole::Cursor : ColorRole::Muted;
+            const auto color = crashed ? ColorRole::Bad : m_sheet.isHighlighted(id) ? ColorRole::Cursor : ColorRole::Muted;
             m_sheet.drawing.add(
                 RectItem{box, 5, {}, true, {color, 1, crashed ? Dash::Dashed : Dash::Solid}, true},
                 subject);
@@ -173,7 +173,7 @@ private:
         const double height = isTall ? 22 : 16;
         m_sheet.text({{room.x, room.y + 12},
                       m_sheet.about.nameOf(node.id),
-                      m_sheet.isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                      m_sheet.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       12.5,
                       Typeface::UiBold},
                      26, subject);

@@ -148,7 +148,7 @@ private:
         const double base = track.centre().y + 4.5;
         m_sheet.text({{x, base},
                       m_sheet.about.nameOf(node.id),
-                      m_sheet.isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                      m_sheet.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold},
                      track.x - x - 6, subject);

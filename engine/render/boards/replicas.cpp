@@ -186,7 +186,7 @@ private:
                      true});
         m_sheet.text({{box.centre().x, box.y + 18},
                       m_sheet.about.nameOf(node.id),
-                      m_sheet.isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                      m_sheet.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold,
                       Align::Centre},

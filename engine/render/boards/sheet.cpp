@@ -165,9 +165,9 @@ Sheet::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std:
     return nodes;
 }
 
-bool Sheet::isLit(NodeId node) const
+bool Sheet::isHighlighted(NodeId node) const
 {
-    return std::ranges::find(options.lit.nodes, node) != options.lit.nodes.end();
+    return std::ranges::find(options.highlight.nodes, node) != options.highlight.nodes.end();
 }
 
 void Sheet::text(TextItem item, double room, const Subject& subject)
@@ -235,7 +235,7 @@ Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double 
         const double base = twoLines && !role.text.empty() ? middle - 2 : middle + 4.5;
         text({{body.x, base},
               about.nameOf(node.id),
-              isLit(node.id) ? ColorRole::Cursor : ColorRole::Text,
+              isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
               12.5,
               Typeface::UiBold},
              names + 1, subject);
@@ -277,7 +277,7 @@ void Sheet::cell(const Rect& rect, const CellLook& look, std::string_view name, 
     }
     const auto subject = subjectOf(std::move(cell));
     const bool solid = look.style == Style::Solid;
-    if (look.lit) {
+    if (look.highlighted) {
         drawing.add(RectItem{
             rect.grown(2), radius + 2, {}, false, {ColorRole::Cursor, 3, Dash::Solid, 0.55}, true});
     }

@@ -27,7 +27,7 @@ struct CellLook
     ColorRole color = ColorRole::Calm;
     std::string number{}; ///< in bold before the text, such as a term
     bool struck = false;
-    bool lit = false;
+    bool highlighted = false;
 };
 
 /// The most that rows are apart.
@@ -108,7 +108,7 @@ public:
 
     /// Whether a question is open. The board then shows facts, but predicts and concludes nothing.
     [[nodiscard]] bool isAsking() const { return !options.covered.empty(); }
-    [[nodiscard]] bool isLit(NodeId) const;
+    [[nodiscard]] bool isHighlighted(NodeId) const;
 
     /// Calls visit(id, event) from the cursor backwards while it returns true, at most `most`
     /// times.

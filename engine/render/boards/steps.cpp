@@ -240,7 +240,7 @@ private:
                                    {name})
                             : name,
                     crashed                        ? ColorRole::Bad
-                        : m_sheet.isLit(step.node) ? ColorRole::Cursor
+                        : m_sheet.isHighlighted(step.node) ? ColorRole::Cursor
                                                    : ColorRole::Muted,
                     Typeface::Ui, {Subject::Kind::Node, node->lastStep, step.node});
         }
@@ -354,7 +354,7 @@ void drawNumbersOfService(Sheet& sheet, NodeId node, const std::vector<StepNumbe
     const auto more = numbers.size() > shown ? " +" + grouped(numbers.size() - shown) : "";
     sheet.text({{place.centre().x, place.y + 8},
                 sheet.about.nameOf(node) + more,
-                sheet.isLit(node) ? ColorRole::Cursor : ColorRole::Muted,
+                sheet.isHighlighted(node) ? ColorRole::Cursor : ColorRole::Muted,
                 10.5,
                 Typeface::Ui,
                 Align::Centre},

@@ -212,7 +212,7 @@ std::vector<LegendEntry> legend(const trace::About& about, const LegendWords& wo
     explainGuesses(samples, about, words);
     explainMessages(samples, about.card, words);
     explainFaults(samples, words);
-    samples.next(words.lit);
+    samples.next(words.highlighted);
     samples.add(RectItem{{9.5, 0.5, 65, 25}, 8, {}, false, {ColorRole::Cursor, 2.5}, true});
     samples.card({ColorRole::Faint, 1.1});
     samples.next(words.covered);

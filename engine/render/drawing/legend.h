@@ -37,7 +37,7 @@ struct LegendWords
     std::string inferred = "In the timeline: a message that is inferred, not logged";
     std::string guessed =
         "In the timeline: a message whose cause is a guess. In the causal cone it is dotted.";
-    std::string lit = "What the text is about";
+    std::string highlighted = "What the text is about";
     std::string covered = "Hidden until you have answered the question";
     Words terms{}; ///< name the protocol's roles and fields
 };

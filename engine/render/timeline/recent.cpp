@@ -11,7 +11,7 @@ Drawing recentSteps(const TimelineIndex& index, const RecentOptions& recent,
     options.selected = recent.last;
     options.cursor = recent.now;
     options.words = recent.words;
-    options.lit = recent.lit;
+    options.highlight = recent.highlight;
     options.linearization = recent.linearization;
     options.lesson = true;
     options.steps = true;

@@ -11,7 +11,7 @@ struct RecentOptions
     double height = 340;
     EventId last{}; ///< later events are not shown
     Instant now{}; ///< at or after `last`
-    Lit lit{};
+    Highlight highlight{};
     Words words{};
     std::shared_ptr<const Linearization> linearization{}; ///< for a lesson that shows the order
 };

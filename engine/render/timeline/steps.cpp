@@ -123,8 +123,8 @@ std::vector<EventId> messagesOfSteps(const Frame& frame)
             messages.emplace_back(number);
         }
     }
-    const auto& lit = frame.options.lit.messages;
-    std::ranges::copy(lit, std::back_inserter(messages));
+    const auto& highlighted = frame.options.highlight.messages;
+    std::ranges::copy(highlighted, std::back_inserter(messages));
     std::erase_if(messages, [&](EventId id) {
         if (!id || id > frame.known) {
             return true;
@@ -200,7 +200,7 @@ void drawEventsOfSteps(Frame& frame, const AxisLayout& layout)
             if (event.kind == Kind::Note && !lesson) {
                 frame.drawing.add(RectItem{{x - 1, *y - 5, 2, 10}, 0, {ColorRole::Strong, 0.9}},
                                   {Subject::Kind::Event, id, event.node, event.peer},
-                                  frame.dims() && !frame.lit(id));
+                                  frame.dims() && !frame.isHighlighted(id));
             } else if (std::ranges::binary_search(layout.timers, id) || (writes && !lesson)) {
                 double free = 0;
                 drawDot(frame, id, *y, free);
@@ -225,7 +225,7 @@ void drawCaptions(Frame& frame, const AxisLayout& layout)
         const auto id = caption.subject.event;
         const bool dimmed = caption.subject.kind == Subject::Kind::Message
             ? isDimmed(frame, id)
-            : frame.dims() && !frame.lit(id);
+            : frame.dims() && !frame.isHighlighted(id);
         frame.label(caption.at, caption.text, caption.color, layout.size, caption.face,
                     caption.subject, dimmed);
     }

@@ -103,10 +103,10 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
     const auto label = labelOf(m_frame.trace, id, m_frame.options.words);
     const bool refuses = label.voice == Voice::Refusal;
     const bool routine = label.voice == Voice::Routine;
-    const bool lit = std::ranges::count(m_frame.options.lit.messages, id) > 0;
+    const bool highlighted = std::ranges::count(m_frame.options.highlight.messages, id) > 0;
     // A refusal has the type of a consent, but is news unless it is repeated.
     const bool crowd =
-        m_crowd.has(id) && !lit && (!refuses || std::ranges::any_of(m_said, [&](const Said& said) {
+        m_crowd.has(id) && !highlighted && (!refuses || std::ranges::any_of(m_said, [&](const Said& said) {
             return said.text == label.text && event.at - said.at < std::chrono::milliseconds(50);
         }));
     look = routine ? ArrowLook{ColorRole::Faint, 1, 0.5}
@@ -114,7 +114,7 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
                    : ArrowLook{label.color, 1.5, 0.9};
     const bool answers = event.cause && m_frame.trace[event.cause].kind == Kind::Deliver
         && m_frame.trace[event.cause].peer == event.peer;
-    if (crowd || (routine && answers && !lit) || event.kind == Kind::Duplicate) {
+    if (crowd || (routine && answers && !highlighted) || event.kind == Kind::Duplicate) {
         return {};
     }
     // What a timer of a real system sends has no cause, and shares no step with other such
@@ -134,7 +134,7 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
         }
     }
     m_said.push_back({event.cause, event.node, label.text, event.at});
-    if (inStep >= 3 || (repeats && routine) || (continues && !refuses && !lit)) {
+    if (inStep >= 3 || (repeats && routine) || (continues && !refuses && !highlighted)) {
         return {};
     }
     AxisCaption caption{within(label, event.payload ? event.payload->name() : "",

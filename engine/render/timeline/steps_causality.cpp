@@ -51,13 +51,13 @@ Duration readingAt(const Frame& frame, EventId id)
 }
 
 /// The message that a lesson's text is about: one that is lit, or the last one over a lit link.
-EventId litMessage(const Frame& frame)
+EventId highlightedMessage(const Frame& frame)
 {
-    const auto& lit = frame.options.lit;
-    if (!lit.messages.empty() || lit.links.empty()) {
-        return lit.messages.empty() ? EventId{} : lit.messages.front();
+    const auto& highlighted = frame.options.highlight;
+    if (!highlighted.messages.empty() || highlighted.links.empty()) {
+        return highlighted.messages.empty() ? EventId{} : highlighted.messages.front();
     }
-    return frame.newestShown({lit.links.front().first, lit.links.front().second});
+    return frame.newestShown({highlighted.links.front().first, highlighted.links.front().second});
 }
 
 /// Where half of a cone ends on a lane: at its outermost event, or beyond the arrows of that half
@@ -178,7 +178,7 @@ void drawStamps(Frame& frame, const std::vector<AxisStamp>& stamps)
             continue;
         }
         const Subject subject{Subject::Kind::Event, stamp.event, event.node, event.peer};
-        const bool dimmed = frame.dims() && !frame.lit(stamp.event);
+        const bool dimmed = frame.dims() && !frame.isHighlighted(stamp.event);
         frame.labels.block(box);
         frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}}, subject, dimmed);
         frame.drawing.add(RectItem{box, 4, {ColorRole::Raised}, true, {ColorRole::Muted, 0.8}, true}, subject,
@@ -191,7 +191,7 @@ void drawStamps(Frame& frame, const std::vector<AxisStamp>& stamps)
 
 void drawLightCone(Frame& frame)
 {
-    const auto apex = frame.staging.shows("cone") ? litMessage(frame) : EventId{};
+    const auto apex = frame.staging.shows("cone") ? highlightedMessage(frame) : EventId{};
     if (!apex || apex > frame.known || !frame.yOf(frame.trace[apex].node)) {
         return;
     }

@@ -30,14 +30,14 @@ public:
         : m_frame(frame)
         , m_view(view)
     {
-        for (const auto id : frame.options.lit.messages) {
-            m_lit.push_back(static_cast<std::uint32_t>(id.value));
+        for (const auto id : frame.options.highlight.messages) {
+            m_highlighted.push_back(static_cast<std::uint32_t>(id.value));
         }
-        for (const auto& [one, other] : frame.options.lit.links) {
+        for (const auto& [one, other] : frame.options.highlight.links) {
             const auto id = frame.newestShownBetween(one, other);
-            m_lit.push_back(static_cast<std::uint32_t>(id.value));
+            m_highlighted.push_back(static_cast<std::uint32_t>(id.value));
         }
-        std::ranges::sort(m_lit);
+        std::ranges::sort(m_highlighted);
     }
 
     [[nodiscard]] EventId before(EventId id) const
@@ -61,7 +61,7 @@ private:
     {
         const EventId previous(id.value - 1);
         auto found = m_frame.index.notableBefore(id);
-        for (const auto* list : {&m_lit, m_frame.options.matches}) {
+        for (const auto* list : {&m_highlighted, m_frame.options.matches}) {
             const auto count =
                 list != nullptr ? TimelineIndex::between(*list, {}, previous).second : 0;
             found = count > 0 ? std::max(found, EventId((*list)[count - 1])) : found;
@@ -76,7 +76,7 @@ private:
     {
         const EventId next(id.value + 1);
         auto found = trace::newestEvent;
-        for (const auto* list : {&m_lit, m_frame.options.matches}) {
+        for (const auto* list : {&m_highlighted, m_frame.options.matches}) {
             if (list != nullptr) {
                 const auto [low, high] = TimelineIndex::between(*list, next, m_frame.known);
                 found = low < high ? std::min(found, EventId((*list)[low])) : found;
@@ -91,7 +91,7 @@ private:
 
     const Frame& m_frame;
     const StepAxisView& m_view;
-    std::vector<std::uint32_t> m_lit;
+    std::vector<std::uint32_t> m_highlighted;
 };
 
 bool isOfMessage(Kind kind)

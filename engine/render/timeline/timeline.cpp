@@ -370,7 +370,7 @@ bool Frame::among(EventId id) const
         || std::binary_search(options.matches->begin(), options.matches->end(), id.value);
 }
 
-bool Frame::lit(EventId id) const
+bool Frame::isHighlighted(EventId id) const
 {
     return (!options.lightCone || options.cone.contains(trace, id)) && among(id);
 }
@@ -572,13 +572,13 @@ void drawGutter(Frame& frame)
         const Subject subject{Subject::Kind::Lane, {}, node};
         const bool chosen = node == frame.laneOf(frame.options.selectedNode);
         const bool ofClients = isClient(node) || node == clientsLane;
-        const bool lit = std::ranges::any_of(
-            frame.options.lit.nodes, [&](NodeId each) { return frame.laneOf(each) == node; });
+        const bool highlighted = std::ranges::any_of(
+            frame.options.highlight.nodes, [&](NodeId each) { return frame.laneOf(each) == node; });
         const double half = std::min(12.0, frame.places.spacing / 2 - 1);
         frame.drawing.add(
             RectItem{{0, y - half, scale.gutter - 8, 2 * half},
                      3,
-                     lit ? Fill{ColorRole::Cursor, 0.2} : Fill{chosen ? ColorRole::Selected : ColorRole::Background},
+                     highlighted ? Fill{ColorRole::Cursor, 0.2} : Fill{chosen ? ColorRole::Selected : ColorRole::Background},
                      true},
             subject);
         const auto color = isDown(frame, node) && !frame.groupLanes.contains(node) ? ColorRole::Faint

@@ -128,7 +128,7 @@ struct TimelineOptions
     Words words{};
     /// Members that share the lane of the first of them; `lanes` has only that one.
     std::vector<std::vector<NodeId>> groups{};
-    Lit lit{};
+    Highlight highlight{};
     bool lesson = false; ///< leaves out narration, and what only the scenario says
     bool steps = false; ///< which axis is wanted; fewer clients have a lane of their own in steps
     /// Clients share a lane if their own ones would be more than these.

@@ -66,7 +66,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
     const auto& event = frame.trace[id];
     const double x = frame.scale.x(id, event.at);
     const Subject subject{Subject::Kind::Event, id, event.node, event.peer};
-    const bool dimmed = frame.dims() && !frame.lit(id);
+    const bool dimmed = frame.dims() && !frame.isHighlighted(id);
     if (!frame.shows(id)) {
         return;
     }

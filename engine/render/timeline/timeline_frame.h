@@ -107,7 +107,7 @@ struct Frame
     [[nodiscard]] bool showsHistory() const;
 
     /// Whether the event is highlighted: in the cone and among the matches.
-    [[nodiscard]] bool lit(EventId) const;
+    [[nodiscard]] bool isHighlighted(EventId) const;
     [[nodiscard]] bool dims() const { return options.lightCone || options.matches != nullptr; }
     [[nodiscard]] bool among(EventId) const;
 

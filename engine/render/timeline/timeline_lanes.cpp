@@ -459,7 +459,7 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
         subject.last = bar.reply;
     }
     const bool dimmed =
-        frame.dims() && !(frame.lit(bar.request) || (bar.reply && frame.lit(bar.reply)));
+        frame.dims() && !(frame.isHighlighted(bar.request) || (bar.reply && frame.isHighlighted(bar.reply)));
     const Rect rect{from, y - height / 2, to - from, height};
     if (frame.showsHistory()) { // the lane must not cross the words out
         frame.drawing.add(RectItem{rect, 4, {ColorRole::Background}}, subject);

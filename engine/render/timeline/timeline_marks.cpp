@@ -252,7 +252,7 @@ bool labelNote(Frame& frame, EventId id, double y, ColorRole color, Typeface fac
     const double x = frame.scale.x(event.at);
     const double width = frame.measure.width(text, face, size);
     const Subject subject{Subject::Kind::Event, id, event.node, event.peer};
-    const bool dimmed = frame.dims() && !frame.lit(id);
+    const bool dimmed = frame.dims() && !frame.isHighlighted(id);
     // Never left of its event, so that labels stand in the order of their events. Only the selected
     // note must be read at the right edge too.
     const double left =
@@ -322,7 +322,7 @@ void drawNotes(Frame& frame, EventId labelled)
         if (count > 1) {
             subject = {Subject::Kind::Bundle, id, event.node, event.peer, count, id};
         }
-        const bool dimmed = frame.dims() && !frame.lit(id);
+        const bool dimmed = frame.dims() && !frame.isHighlighted(id);
         const double half = std::min(8.0, frame.places.spacing / 2);
         frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {ColorRole::Strong, 0.9}}, subject,
                           dimmed);
@@ -353,7 +353,7 @@ void labelReasons(Frame& frame)
             const Subject subject{Subject::Kind::Event, id, frame.trace[id].node};
             const auto put = [&](const std::string& form, double down) {
                 return frame.label({frame.xOf(id) + 10, *y + down}, form, color, size, Typeface::Ui,
-                                   subject, frame.dims() && !frame.lit(id));
+                                   subject, frame.dims() && !frame.isHighlighted(id));
             };
             if (!put(text, -7) && !put(text, 15) && !put(shortForm(text), -7)) {
                 put(shortForm(text), 15);

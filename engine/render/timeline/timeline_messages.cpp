@@ -45,7 +45,7 @@ struct Arrow
     double x2 = 0;
     bool dead = false;
     bool arrives = false;
-    bool lit = true;
+    bool highlighted = true;
 };
 
 /// A log that lacks the arrival of a message does not say that it is still on its way.
@@ -68,11 +68,11 @@ Arrow arrowOf(const Frame& frame, EventId id)
     arrow.arrives = arrow.end && frame.trace[arrow.end].kind != Kind::Drop;
     arrow.x2 = leavesTheLog(frame, arrow) ? arrow.x1 + 24 : arrow.x2;
     if (frame.dims()) {
-        arrow.lit = frame.lit(id) || (arrow.end && frame.lit(arrow.end));
-        if (frame.options.lightCone && arrow.lit) {
+        arrow.highlighted = frame.isHighlighted(id) || (arrow.end && frame.isHighlighted(arrow.end));
+        if (frame.options.lightCone && arrow.highlighted) {
             // An arrow belongs to the cone if both its ends do.
             const auto& cone = frame.options.cone;
-            arrow.lit = cone.contains(frame.trace, id)
+            arrow.highlighted = cone.contains(frame.trace, id)
                 && (!arrow.arrives || cone.contains(frame.trace, arrow.end));
         }
     }
@@ -157,9 +157,9 @@ ArrowLook voicedLook(const Frame& frame, EventId message, double width, double o
 /// Whether a text is about the message, or it is the newest on a link that a text is about.
 bool isSpokenOf(const Frame& frame, const Arrow& arrow)
 {
-    const auto& lit = frame.options.lit;
-    return std::ranges::count(lit.messages, arrow.begin) > 0
-        || std::ranges::any_of(lit.links, [&](const auto& link) {
+    const auto& highlighted = frame.options.highlight;
+    return std::ranges::count(highlighted.messages, arrow.begin) > 0
+        || std::ranges::any_of(highlighted.links, [&](const auto& link) {
                // A cone belongs to one message, so there the direction counts.
                if (frame.staging.shows("cone")) {
                    return frame.newestShown({link.first, link.second}) == arrow.begin;
@@ -174,7 +174,7 @@ bool isSpokenOf(const Frame& frame, const Arrow& arrow)
 bool isGuessedInCone(const Frame& frame, const Arrow& arrow)
 {
     const auto apex = frame.options.cone.apex();
-    if (!frame.options.lightCone || !arrow.lit || !apex) {
+    if (!frame.options.lightCone || !arrow.highlighted || !apex) {
         return false;
     }
     return isClient(frame.trace[apex].node) ? trace::restsOnGuess(frame.trace, arrow.begin)
@@ -184,7 +184,7 @@ bool isGuessedInCone(const Frame& frame, const Arrow& arrow)
 void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
 {
     const auto color = style.color;
-    const bool dimmed = frame.dims() && !arrow.lit;
+    const bool dimmed = frame.dims() && !arrow.highlighted;
     const auto selected = frame.options.selected;
     const bool chosen = selected && !hasWholeStage(frame.options)
         && (selected == arrow.begin || selected == arrow.end);
@@ -194,7 +194,7 @@ void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
     if (trace::isInferred(frame.trace, arrow.begin) || isGuessedInCone(frame, arrow)) {
         stroke.dash = Dash::Dotted;
     }
-    if (chosen || (frame.dims() && arrow.lit)) {
+    if (chosen || (frame.dims() && arrow.highlighted)) {
         stroke.width = chosen ? 2.2 : style.width * 1.4;
         stroke.opacity = 1;
     }
@@ -226,7 +226,7 @@ void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
     std::map<std::string, double> labelled;
     for (const auto& arrow : arrows) {
         const auto& event = frame.trace[arrow.begin];
-        if (!event.payload || (frame.dims() && !arrow.lit)) {
+        if (!event.payload || (frame.dims() && !arrow.highlighted)) {
             continue;
         }
         const std::string type(event.payload->name());
@@ -271,7 +271,7 @@ struct Bundle
     std::uint64_t count = 0;
     double x1 = 0;
     double x2 = 0;
-    bool lit = false;
+    bool highlighted = false;
 };
 
 using Bundles = std::map<std::tuple<NodeId, NodeId, int, int, bool, bool>, Bundle>;
@@ -291,7 +291,7 @@ Bundles bundlesOf(const Frame& frame, const std::vector<Arrow>& arrows, double c
         bundle.last = arrow.begin;
         bundle.x1 += arrow.x1;
         bundle.x2 += arrow.x2;
-        bundle.lit = bundle.lit || arrow.lit;
+        bundle.highlighted = bundle.highlighted || arrow.highlighted;
         ++bundle.count;
     }
     return bundles;
@@ -315,7 +315,7 @@ void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
         const Subject subject{
             Subject::Kind::Bundle,   bundle.first.begin, frame.laneOf(middle.from),
             frame.laneOf(middle.to), bundle.count,       bundle.last};
-        const bool dimmed = frame.dims() && !bundle.lit;
+        const bool dimmed = frame.dims() && !bundle.highlighted;
         const Point tail{middle.x1, frame.laneAt(middle.from)};
         const Point head = headOf(frame, middle);
         // Thin lines are painted several times faster than thick ones, so the count changes the
@@ -464,7 +464,7 @@ void drawBands(Frame& frame)
         // Only eight opacities, so that a painter can draw many bands at once.
         const double opacity = 0.12 + 0.6 * std::ceil(share * 8) / 8;
         const bool dimmed =
-            frame.dims() && !(frame.lit(band.subject.event) || frame.lit(band.subject.last));
+            frame.dims() && !(frame.isHighlighted(band.subject.event) || frame.isHighlighted(band.subject.last));
         frame.drawing.add(RectItem{band.rect, 0, {band.color, opacity}}, band.subject, dimmed);
     }
     std::ranges::stable_sort(bands, std::ranges::greater{},
@@ -490,7 +490,7 @@ void drawMessage(Frame& frame, EventId message, ArrowLook look)
 
 bool isDimmed(const Frame& frame, EventId message)
 {
-    return frame.dims() && !arrowOf(frame, message).lit;
+    return frame.dims() && !arrowOf(frame, message).highlighted;
 }
 
 void drawMessages(Frame& frame)
@@ -509,9 +509,9 @@ void drawMessages(Frame& frame)
         drawBundles(frame, arrows);
     } else {
         const bool many = arrows.size() > 250;
-        for (const bool lit : {false, true}) {
+        for (const bool highlighted : {false, true}) {
             for (const auto& arrow : arrows) {
-                if (arrow.lit == lit) {
+                if (arrow.highlighted == highlighted) {
                     drawArrow(frame, arrow,
                               voicedLook(frame, arrow.begin, many ? 1 : 1.3, many ? 0.6 : 0.7));
                 }

@@ -140,11 +140,11 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     placed.layout.folded = shown.folded();
     const auto& layout = placed.layout;
     if (options.replay) {
-        placed.options.lit = {}; // it would dim the messages
+        placed.options.highlight = {}; // it would dim the messages
     }
     Drawing drawing;
     const CardContext context{
-        about, state, placed.options, measure, Light(placed.options.lit, state, trace, all.names()),
+        about, state, placed.options, measure, Light(placed.options.highlight, state, trace, all.names()),
         trace};
     const auto exchanges = exchangesAt(trace, state.event, layout);
     Wiring wiring(drawing, context, layout, trace);

@@ -62,7 +62,7 @@ struct TopologyOptions
     Subject hovered{};
     /// Cards that the user has moved: shares of the picture's width and height.
     std::map<NodeId, Point> positions{};
-    Lit lit{};
+    Highlight highlight{};
     /// The names of state fields that cards hide behind a "?" while a question about them is open.
     std::vector<std::string> covered{};
     /// Real nodes from which nothing is heard. Their states are old, and are drawn so.

@@ -529,9 +529,9 @@ void drawCover(Drawing& drawing, const Rect& rect, double size, const Subject& s
 void drawCardHalo(Drawing& drawing, const CardContext& context, NodeId node, const Rect& rect,
                   const Subject& subject)
 {
-    const bool lit = context.light.node(node);
-    if (lit || context.options.selected == node) {
-        const Stroke halo{lit ? ColorRole::Cursor : ColorRole::Calm, lit ? 2.5 : 1.6};
+    const bool highlighted = context.light.node(node);
+    if (highlighted || context.options.selected == node) {
+        const Stroke halo{highlighted ? ColorRole::Cursor : ColorRole::Calm, highlighted ? 2.5 : 1.6};
         drawing.add(RectItem{rect.grown(3), cardRadius + 3, {}, false, halo, true}, subject);
     }
 }

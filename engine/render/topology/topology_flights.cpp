@@ -220,7 +220,7 @@ private:
         const auto* trace = m_wiring.trace;
         const auto& state = m_wiring.context.state;
         const auto last = trace != nullptr ? std::min(state.event.value, trace->size()) : 0;
-        for (const auto id : m_options.lit.messages) {
+        for (const auto id : m_options.highlight.messages) {
             if (!id || id.value > last || (*trace)[id].kind != trace::Kind::Send
                 || m_ended.size() >= maxEnded
                 || !stagingOf(m_options.words).showsMessage(*trace, id)

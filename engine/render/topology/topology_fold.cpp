@@ -71,7 +71,7 @@ std::map<NodeId, std::string> likenessOf(const trace::About& about,
 bool isAlwaysDrawn(const trace::About& about, const trace::NodeState& node,
                    const TopologyOptions& options)
 {
-    return node.id == options.selected || std::ranges::count(options.lit.nodes, node.id) > 0
+    return node.id == options.selected || std::ranges::count(options.highlight.nodes, node.id) > 0
         || (node.life == trace::Life::Up && roleOf(about, node, {}).tone == describe::Tone::Strong);
 }
 

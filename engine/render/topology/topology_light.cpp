@@ -61,13 +61,13 @@ Pair pairOf(NodeId a, NodeId b)
     return a < b ? Pair{a, b} : Pair{b, a};
 }
 
-Light::Light(const Lit& lit, const trace::ClusterState& state, const trace::Trace* trace,
+Light::Light(const Highlight& highlight, const trace::ClusterState& state, const trace::Trace* trace,
              const describe::NodeNames& names)
-    : m_on(!lit.empty())
-    , m_nodes(lit.nodes.begin(), lit.nodes.end())
-    , m_messages(lit.messages.begin(), lit.messages.end())
+    : m_on(!highlight.empty())
+    , m_nodes(highlight.nodes.begin(), highlight.nodes.end())
+    , m_messages(highlight.messages.begin(), highlight.messages.end())
 {
-    for (const auto& [a, b] : lit.links) {
+    for (const auto& [a, b] : highlight.links) {
         m_links.insert(pairOf(a, b));
     }
     const auto shine = [&](NodeId from, NodeId to, const node::PayloadPtr& payload) {
@@ -76,7 +76,7 @@ Light::Light(const Lit& lit, const trace::ClusterState& state, const trace::Trac
             carry(payload->describe(), names, 4);
         }
     };
-    for (const auto id : lit.messages) {
+    for (const auto id : highlight.messages) {
         const auto flight = std::ranges::find(state.flights, id, &trace::Flight::message);
         if (flight != state.flights.end()) {
             shine(flight->from, flight->to, flight->payload);

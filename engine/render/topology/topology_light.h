@@ -23,7 +23,7 @@ class Light
 {
 public:
     Light() = default;
-    Light(const Lit&, const trace::ClusterState&, const trace::Trace*, const describe::NodeNames&);
+    Light(const Highlight&, const trace::ClusterState&, const trace::Trace*, const describe::NodeNames&);
 
     /// Whether anything lights up, so that the rest dims.
     [[nodiscard]] bool isOn() const { return m_on; }

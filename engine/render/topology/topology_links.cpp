@@ -229,8 +229,8 @@ public:
     void draw(bool amongMany)
     {
         const auto& hovered = m_wiring.context.options.hovered;
-        const bool lit = m_wiring.context.light.link(m_subject.node, m_subject.peer);
-        if (lit || hovered == m_subject) {
+        const bool highlighted = m_wiring.context.light.link(m_subject.node, m_subject.peer);
+        if (highlighted || hovered == m_subject) {
             line(m_wire, {ColorRole::Cursor, 5, Dash::Solid, 0.3});
         }
         const Stroke cut{ColorRole::Bad, 1.5, Dash::Dashed, m_isDead ? 0.5 : 1.0};

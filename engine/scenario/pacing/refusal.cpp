@@ -9,7 +9,7 @@ namespace lightcone::scenario::pacing {
 EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const Focus& focus)
 {
     constexpr std::uint64_t furthest = 2000; // events before the text
-    const auto lit = [&](NodeId node) {
+    const auto highlighted = [&](NodeId node) {
         return std::ranges::count(focus.nodes, node) > 0
             || std::ranges::any_of(focus.links, [&](const auto& link) {
                    return link.first == node || link.second == node;
@@ -35,8 +35,8 @@ EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const 
             bestRank = 0;
         }
         const int rank = std::ranges::count(focus.messages, EventId(id)) > 0 ? 3
-            : lit(event.node)                                                ? 2
-            : sends && lit(event.peer)                                       ? 1
+            : highlighted(event.node)                                                ? 2
+            : sends && highlighted(event.peer)                                       ? 1
                                                                              : 0;
         const auto reason = rank > bestRank ? render::reasonOf(trace, EventId(id)) : std::nullopt;
         if (reason && reason->kind == node::Reason::Kind::Refuses) {

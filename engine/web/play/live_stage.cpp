@@ -121,8 +121,8 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
     return {.event = cursor.event,
             .now = cursor.instant,
             .falling = moving - m_recent.front().second,
-            .lit = machine.isTelling() ? render::Lit{focus.nodes, focus.links, focus.messages}
-                                       : render::Lit{},
+            .highlight = machine.isTelling() ? render::Highlight{focus.nodes, focus.links, focus.messages}
+                                       : render::Highlight{},
             .covered = machine.covered(),
             .selected = choices.selected,
             .replay = replay};

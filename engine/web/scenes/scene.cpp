@@ -38,7 +38,7 @@ render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
     options.falling = m_moment.falling;
     options.replay = m_moment.replay;
     options.selected = m_moment.selected;
-    options.lit = m_moment.lit;
+    options.highlight = m_moment.highlight;
     options.covered = m_moment.covered;
     for (const auto& [node, changes] : m_index.lanes()) {
         const auto next =
@@ -90,7 +90,7 @@ render::Drawing Scene::timeline(const render::Rect& place) const
     options.height = place.height;
     options.last = m_moment.event;
     options.now = m_moment.now;
-    options.lit = m_moment.lit;
+    options.highlight = m_moment.highlight;
     options.words = m_words;
     if (render::stagingOf(m_words).shows("order")) {
         options.linearization = session::linearizabilityOf(m_trace, m_moment.event).places;

@@ -15,7 +15,7 @@ struct Moment
     EventId event{};
     Instant now{};
     Duration falling{}; ///< how long a lost message remains visible
-    render::Lit lit{};
+    render::Highlight highlight{};
     std::vector<std::string> covered{};
     bool isClosing = false; ///< the lesson's last text has been read
     NodeId selected{};

@@ -38,7 +38,7 @@ public:
         options.words = wordsAt(event);
         options.gauges = director.gaugesAt(state, state.now);
         if (text != nullptr) {
-            options.lit = {text->focus.nodes, text->focus.links, text->focus.messages};
+            options.highlight = {text->focus.nodes, text->focus.links, text->focus.messages};
             options.covered = text->covered;
         }
         const auto& staging = stagingOf(options.words);
@@ -53,7 +53,7 @@ public:
             pictures.push_back(recentSteps(
                 m_index,
                 {screen.width, staging.isAlone() ? whole - 50 : screen.timeline, event, state.now,
-                 options.lit, options.words,
+                 options.highlight, options.words,
                  staging.shows("order") ? session::linearizabilityOf(recording.trace, event).places
                                         : nullptr},
                 SvgMeasure()));

@@ -70,7 +70,7 @@ public:
         options.width = place.width;
         options.height = place.height;
         options.now = state(stop).now;
-        options.lit = {focus.nodes, focus.links, focus.messages};
+        options.highlight = {focus.nodes, focus.links, focus.messages};
         options.covered = text(stop).covered;
         options.scale = 0;
         options.words = words;
@@ -95,7 +95,7 @@ public:
         index.grow(text(stop).at);
         return recentSteps(index,
                            {screen.width, screen.timeline, text(stop).at, state(stop).now,
-                            options(stop, {}).lit, words},
+                            options(stop, {}).highlight, words},
                            SvgMeasure());
     }
 

@@ -184,12 +184,12 @@ TEST_F(TimelineOnSteps, AMessageIsUnderWayUntilItsEndIsShown)
 
 TEST_F(TimelineOnSteps, WhatIsLitOrMatchesIsNotFolded)
 {
-    options.lit.messages = {beats[3]};
+    options.highlight.messages = {beats[3]};
     EXPECT_GT(strokeOf(steps().drawing, beats[3]).width, 1.5);
-    options.lit = {.links = {{NodeId(2), NodeId(1)}}};
+    options.highlight = {.links = {{NodeId(2), NodeId(1)}}};
     const EventId newest(index->routes().at({NodeId(2), NodeId(1)}).back());
     EXPECT_GT(strokeOf(steps().drawing, newest).width, 1.5);
-    options.lit = {};
+    options.highlight = {};
     const std::vector matches{static_cast<std::uint32_t>(beats[7].value)};
     options.matches = &matches;
     const auto drawing = steps().drawing;

@@ -82,7 +82,7 @@ double contrast(Rgb text, Rgb ground, double opacity)
 TEST(TopologyLight, ALitNodeGlowsAndTheOthersStayReadable)
 {
     auto options = shown();
-    options.lit.nodes = {NodeId(3)};
+    options.highlight.nodes = {NodeId(3)};
     const auto drawing = drawn(options);
     EXPECT_TRUE(glows(drawing, NodeId(3)));
     EXPECT_FALSE(glows(drawing, NodeId(5)));
@@ -108,7 +108,7 @@ TEST(TopologyLight, WithoutFocusNothingIsDimmed)
 TEST(TopologyLight, ALitMessageIsBrightAndLightsItsLink)
 {
     auto options = shown();
-    options.lit.messages = {EventId(3)};
+    options.highlight.messages = {EventId(3)};
     const auto drawing = drawn(options);
     std::size_t bright = 0;
     std::size_t quiet = 0;
@@ -116,9 +116,9 @@ TEST(TopologyLight, ALitMessageIsBrightAndLightsItsLink)
     for (const auto& item : drawing.items) {
         if (const auto* text = std::get_if<TextItem>(&item.shape);
             text != nullptr && item.subject.kind == Subject::Kind::Flight) {
-            const bool lit = item.subject.event == EventId(3);
-            bright += lit && text->color == ColorRole::Panel ? 1 : 0;
-            quiet += !lit && text->color == ColorRole::Strong ? 1 : 0;
+            const bool highlighted = item.subject.event == EventId(3);
+            bright += highlighted && text->color == ColorRole::Panel ? 1 : 0;
+            quiet += !highlighted && text->color == ColorRole::Strong ? 1 : 0;
         }
         const auto* line = std::get_if<LineItem>(&item.shape);
         link = link
@@ -143,7 +143,7 @@ TEST(TopologyLight, ALitMessageStaysWhenItHasArrivedOrIsLost)
     state.flights.clear();
     state.event = author.put(3ms, NodeId(4), Kind::Drop, other, NodeId(5), 0, ask);
     auto options = shown();
-    options.lit.messages = {one, other, EventId(99)};
+    options.highlight.messages = {one, other, EventId(99)};
     std::vector<std::string> said;
     for (const auto& item :
          topology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
@@ -158,15 +158,15 @@ TEST(TopologyLight, ALitMessageStaysWhenItHasArrivedOrIsLost)
 TEST(TopologyLight, ALinkLightsInEitherDirection)
 {
     auto options = shown();
-    options.lit.links = {{NodeId(5), NodeId(3)}};
+    options.highlight.links = {{NodeId(5), NodeId(3)}};
     const auto drawing = drawn(options);
-    const bool lit = std::ranges::any_of(drawing.items, [](const Item& item) {
+    const bool highlighted = std::ranges::any_of(drawing.items, [](const Item& item) {
         const auto* line = std::get_if<LineItem>(&item.shape);
         return line != nullptr && item.subject.kind == Subject::Kind::Link
             && item.subject.node == NodeId(3) && item.subject.peer == NodeId(5)
             && line->stroke.color == ColorRole::Cursor;
     });
-    EXPECT_TRUE(lit);
+    EXPECT_TRUE(highlighted);
 }
 
 TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotTell)

@@ -603,7 +603,7 @@ TEST(Topology, MessagesHaveTheShortWordsAndTheInkOfTheirLabels)
     EXPECT_TRUE(hasText(drawing, "accept green"));
     EXPECT_TRUE(hasText(drawing, "refused"));
     EXPECT_FALSE(hasText(drawing, "heartbeat"));
-    options.lit.messages = {state.flights[2].message};
+    options.highlight.messages = {state.flights[2].message};
     EXPECT_TRUE(
         hasText(topology(about, state, nullptr, options, FixedMeasure()), "refused: too late"));
 }

@@ -121,7 +121,7 @@ TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
     openLossyRun();
     EXPECT_EQ(story().headline, "7 is missing on 1 of 3 nodes; it stopped between n2 and n3");
     EXPECT_EQ((*run().trace())[run().cursor().event()].kind, trace::Kind::Drop);
-    EXPECT_EQ(window().findChild<ProgramPanels*>()->lit().messages.size(), 3U);
+    EXPECT_EQ(window().findChild<ProgramPanels*>()->highlight().messages.size(), 3U);
     EXPECT_TRUE(says("messages per operation: 0.8"));
 
     auto* checks = window().findChild<panels::inspector::Checks*>()->findChild<QTreeView*>();

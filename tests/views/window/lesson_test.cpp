@@ -101,14 +101,14 @@ TEST_F(LessonWindow, NothingLightsUpOutsideOfTheLesson)
         const auto& items = window->findChild<panels::topology::Topology*>()->drawing().items;
         return std::ranges::count_if(items, [](const auto& item) { return item.dimmed; });
     };
-    const auto lit = dims();
+    const auto highlighted = dims();
     EXPECT_FALSE(player().focus().empty());
     window->actions()["lesson"]->trigger();
     settle();
     EXPECT_EQ(dims(), 0);
     window->actions()["lesson"]->trigger();
     settle();
-    EXPECT_EQ(dims(), lit);
+    EXPECT_EQ(dims(), highlighted);
 }
 
 TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)

@@ -194,8 +194,8 @@ TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
     const auto request = run().selection().request();
     const auto& trace = *run().trace();
     const auto rows = render::algorithmOf(trace.about());
-    const auto& lit = the<panels::topology::BoardView>().algorithm().opened;
-    EXPECT_TRUE(lit) << "at its end, the rule of its last step";
+    const auto& highlighted = the<panels::topology::BoardView>().algorithm().opened;
+    EXPECT_TRUE(highlighted) << "at its end, the rule of its last step";
     std::set<std::string> seen;
     while (run().cursor().event() > request->stops.front()) {
         window().actions()["stepBack"]->trigger();
@@ -203,8 +203,8 @@ TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
         const auto rules =
             render::rulesOfStep(trace, render::stepBehind(trace, run().cursor().event()));
         if (const auto* rule = render::mainRuleOf(rules)) {
-            ASSERT_TRUE(lit);
-            EXPECT_EQ(rows.at(*lit).rule->name, rule->row->name);
+            ASSERT_TRUE(highlighted);
+            EXPECT_EQ(rows.at(*highlighted).rule->name, rule->row->name);
             EXPECT_TRUE(the<panels::inspector::Inspector>().isVisible());
             seen.insert(rule->row->name);
         }

@@ -243,17 +243,17 @@ void FollowPanel::take(const Order& order, const Result<real::programs::Story>& 
     m_evidence->setText(story ? inOurWords(story->evidence) : QString());
     m_view->setStory(m_story->value_or(real::programs::Story{}), std::nullopt);
     listSteps();
-    render::Lit lit;
+    render::Highlight highlight;
     if (story) {
         m_value = story->subject;
         listValues();
         for (const auto& step : story->steps) {
             if (step.message) {
-                lit.messages.push_back(step.message);
+                highlight.messages.push_back(step.message);
             }
         }
     }
-    emit litChanged(lit);
+    emit highlightChanged(highlight);
     if (story && order.why != Why::Grown) {
         emit told();
         chooseStep(story->cause.value_or(0));

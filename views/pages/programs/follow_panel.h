@@ -69,7 +69,7 @@ public:
 signals:
     /// A story that follow() has asked for is shown.
     void told();
-    void litChanged(const render::Lit& lit);
+    void highlightChanged(const render::Highlight& highlight);
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -95,13 +95,13 @@ void CodeDialog::showPlace(int index)
 {
     const auto& place = m_places.at(static_cast<std::size_t>(index));
     m_code->setPlainText(q(place.text));
-    QTextEdit::ExtraSelection lit;
-    lit.cursor =
+    QTextEdit::ExtraSelection highlighted;
+    highlighted.cursor =
         QTextCursor(m_code->document()->findBlockByNumber(static_cast<int>(place.line) - 1));
-    lit.format.setBackground(m_theme.colour(render::ColorRole::Calm, 0.2));
-    lit.format.setProperty(QTextFormat::FullWidthSelection, true);
-    m_code->setExtraSelections({lit});
-    m_code->setTextCursor(lit.cursor);
+    highlighted.format.setBackground(m_theme.colour(render::ColorRole::Calm, 0.2));
+    highlighted.format.setProperty(QTextFormat::FullWidthSelection, true);
+    m_code->setExtraSelections({highlighted});
+    m_code->setTextCursor(highlighted.cursor);
     m_code->centerCursor();
 }
 

@@ -233,7 +233,7 @@ void Canvas::showPreview(trace::TracePtr trace,
 
 void Canvas::setLesson(bool lesson)
 {
-    m_content.setHighlights(lesson ? m_content.highlights() : render::Lit{});
+    m_content.setHighlights(lesson ? m_content.highlights() : render::Highlight{});
     m_mode.setLesson(lesson);
     if (m_mode.opensOnOverview()) { // the run that replaces a lesson opens before the lesson ends
         m_navigator.showOverview();
@@ -245,9 +245,9 @@ void Canvas::setLesson(bool lesson)
     m_navigator.refresh();
 }
 
-void Canvas::setLit(const render::Lit& lit)
+void Canvas::setHighlight(const render::Highlight& highlight)
 {
-    if (m_content.setHighlights(lit)) {
+    if (m_content.setHighlights(highlight)) {
         requestPictureNow(Transition::Glide);
     }
 }

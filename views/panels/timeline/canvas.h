@@ -72,7 +72,7 @@ public:
 
     /// In a lesson the picture ends where the lesson is, and has no narration.
     void setLesson(bool lesson);
-    void setLit(const render::Lit& lit);
+    void setHighlight(const render::Highlight& highlight);
 
     void zoom(double x, double factor) { m_navigator.zoom(x, factor); }
     void pan(double pixels) { m_navigator.pan(pixels); }

@@ -38,7 +38,7 @@ public:
     void showMessages(Instant from, Instant to);
 
     /// What the lesson's text is about.
-    void setLit(const render::Lit& lit) { m_canvas->setLit(lit); }
+    void setHighlight(const render::Highlight& highlight) { m_canvas->setHighlight(highlight); }
 
     /// Highlights the events that match the query; an empty one removes the filter.
     void filterBy(const QString& question);

@@ -118,7 +118,7 @@ render::LegendWords Legend::words()
     words.guessed =
         tr("In the timeline: a message whose cause is inferred. In the causal cone it is dotted.")
             .toStdString();
-    words.lit = tr("Highlighted by the lesson").toStdString();
+    words.highlighted = tr("Highlighted by the lesson").toStdString();
     words.covered = tr("Hidden until you have answered the question").toStdString();
     return words;
 }

@@ -148,7 +148,7 @@ render::TopologyOptions Topology::options() const
         ? Subject{Subject::Kind::Flight, m_cursor.message()}
         : *m_hovered;
     options.positions = m_positions;
-    options.lit = *m_lit;
+    options.highlight = *m_highlight;
     options.replay = *m_replay;
     options.covered = m_covered;
     options.unheard = common::run::unheardNodes(m_run);
@@ -163,7 +163,7 @@ render::TopologyOptions Topology::options() const
     if (m_board->showsPreview()) {
         options.now = m_board->shownState()->now;
         options.hovered = {};
-        options.lit = {};
+        options.highlight = {};
         options.replay.reset();
     } else if (const auto& state = m_run.state()) {
         options.now = std::max(options.now, state->now);
@@ -190,7 +190,7 @@ bool Topology::isShown(const render::TopologyOptions& wanted) const
     const auto moves = [](const render::Item& item) { return item.key != 0; };
     return *m_shownState == m_board->shownState() && wanted.width == shown.width
         && wanted.height == shown.height && wanted.selected == shown.selected
-        && wanted.hovered == shown.hovered && wanted.lit == shown.lit
+        && wanted.hovered == shown.hovered && wanted.highlight == shown.highlight
         && wanted.covered == shown.covered && wanted.unheard == shown.unheard
         && wanted.scale == shown.scale && wanted.zoom == shown.zoom && wanted.replay == shown.replay
         && wanted.falling == shown.falling && wanted.words.phrases == shown.words.phrases
@@ -602,10 +602,10 @@ void Topology::showPreview(trace::TracePtr trace, session::StatePtr state)
     refresh();
 }
 
-void Topology::setLit(const render::Lit& lit)
+void Topology::setHighlight(const render::Highlight& highlight)
 {
-    if (!(lit == *m_lit)) {
-        *m_lit = lit;
+    if (!(highlight == *m_highlight)) {
+        *m_highlight = highlight;
         refresh();
     }
 }

@@ -49,7 +49,7 @@ public:
     void showPreview(trace::TracePtr, session::StatePtr);
 
     /// What lights up while a text is read. An empty value ends it.
-    void setLit(const render::Lit& lit);
+    void setHighlight(const render::Highlight& highlight);
     void setReplay(const std::optional<render::Replay>& replay);
     /// The state fields that cards hide while a question is open. An empty list shows all again.
     void setCovered(const std::vector<std::string>& fields);
@@ -144,7 +144,7 @@ private:
     common::run::OfTrace<render::Drawing> m_drawing{m_run};
     common::run::OfTrace<render::TopologyLayout> m_layout{m_run};
     std::map<NodeId, render::Point> m_positions;
-    common::run::OfTrace<render::Lit> m_lit{m_run};
+    common::run::OfTrace<render::Highlight> m_highlight{m_run};
     common::run::OfTrace<std::optional<render::Replay>> m_replay{m_run};
     std::vector<std::string> m_covered;
     double m_scale = 0;

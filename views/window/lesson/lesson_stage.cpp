@@ -25,7 +25,7 @@ constexpr double legendScale = 1.2;
 constexpr int narrowestStage = 940; ///< the legend must leave that much to a lesson
 constexpr int largeColumn = 400; ///< from this width, texts are larger
 
-render::Lit litBy(const scenario::pacing::Focus& focus)
+render::Highlight highlightOf(const scenario::pacing::Focus& focus)
 {
     return {focus.nodes, focus.links, focus.messages};
 }
@@ -263,9 +263,9 @@ void LessonStage::light()
 {
     m_shared.run.staged().setTelling(
         m_player.isNarrating(), m_player.phase() == Player::Phase::Over || !m_player.isTelling());
-    const auto lit = m_player.isTelling() ? litBy(m_player.focus()) : render::Lit{};
-    m_topology.setLit(lit);
-    emit litChanged(lit);
+    const auto highlighted = m_player.isTelling() ? highlightOf(m_player.focus()) : render::Highlight{};
+    m_topology.setHighlight(highlighted);
+    emit highlightChanged(highlighted);
     const auto covered = m_player.covered();
     m_topology.setCovered(covered);
     emit coveredChanged(!covered.empty());

@@ -54,7 +54,7 @@ public:
 signals:
     /// Whether the nodes' states would reveal the answer to an open question.
     void coveredChanged(bool covered);
-    void litChanged(const lightcone::render::Lit& lit);
+    void highlightChanged(const lightcone::render::Highlight& highlight);
     void narratingChanged(bool telling);
     void eventWanted(lightcone::EventId event);
     void lessonWanted(const QString& path);

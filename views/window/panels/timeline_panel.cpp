@@ -27,9 +27,9 @@ void TimelinePanel::connectTo(WindowCommands& commands)
 {
     const auto* programs = &commands.programPanels();
     const auto* lesson = &m_panels.lesson();
-    connect(programs, &ProgramPanels::litChanged, m_view, &panels::timeline::Timeline::setLit);
-    connect(lesson, &LessonStage::litChanged, this, [this, programs](const render::Lit& lit) {
-        m_view->setLit(lit.empty() ? programs->lit() : lit);
+    connect(programs, &ProgramPanels::highlightChanged, m_view, &panels::timeline::Timeline::setHighlight);
+    connect(lesson, &LessonStage::highlightChanged, this, [this, programs](const render::Highlight& highlight) {
+        m_view->setHighlight(highlight.empty() ? programs->highlight() : highlight);
     });
     connect(lesson, &LessonStage::eventWanted, this, [this](EventId event) {
         m_stage.reveal(PanelId::Timeline);

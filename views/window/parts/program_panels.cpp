@@ -35,17 +35,17 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
     actions.add("follow", tr("Follow a &value"), {}, [this] { followSelected(); });
     actions.need(real::programs::Module::name, {"follow"});
     connect(m_follow, &pages::programs::FollowPanel::told, this, &ProgramPanels::showStory);
-    connect(m_follow, &pages::programs::FollowPanel::litChanged, this,
-            [this](const render::Lit& lit) {
-                *m_lit = lit;
+    connect(m_follow, &pages::programs::FollowPanel::highlightChanged, this,
+            [this](const render::Highlight& highlight) {
+                *m_highlight = highlight;
                 if (m_storyInFront) {
-                    emit litChanged(lit);
+                    emit highlightChanged(highlight);
                 }
             });
     connect(&stage, &Stage::arranged, this, [this] {
         const bool visible = m_stage.isInFront(PanelId::Follow);
         if (std::exchange(m_storyInFront, visible) != visible) {
-            emit litChanged(visible ? *m_lit : render::Lit{});
+            emit highlightChanged(visible ? *m_highlight : render::Highlight{});
         }
     });
     connect(m_strip, &pages::programs::ResultStrip::eventWanted, &shared.transport,

@@ -32,10 +32,10 @@ public:
     void followFinding(EventId violation);
 
     /// The messages of the story, while it is in front.
-    [[nodiscard]] render::Lit lit() const { return m_storyInFront ? *m_lit : render::Lit{}; }
+    [[nodiscard]] render::Highlight highlight() const { return m_storyInFront ? *m_highlight : render::Highlight{}; }
 
 signals:
-    void litChanged(const render::Lit& lit);
+    void highlightChanged(const render::Highlight& highlight);
 
 private:
     void adopt();
@@ -65,7 +65,7 @@ private:
     const real::programs::Challenge* m_challenge = nullptr;
     QAction m_back; ///< from a small run to its challenge
     const real::programs::Challenge* m_shrunkFrom = nullptr;
-    common::run::OfTrace<render::Lit> m_lit{m_shared.run}; ///< of the story
+    common::run::OfTrace<render::Highlight> m_highlight{m_shared.run}; ///< of the story
     bool m_storyInFront = false;
     QTimer m_watchTimer;
 };

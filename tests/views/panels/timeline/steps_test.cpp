@@ -150,14 +150,14 @@ TEST_F(StepsInTheWindow, PansAndUnfolds)
 TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
 {
     const auto send = refusal();
-    const render::Lit lit{.nodes = {NodeId(3)}, .messages = {send}};
+    const render::Highlight highlight{.nodes = {NodeId(3)}, .messages = {send}};
     timeline.setLesson(true);
-    timeline.setLit(lit);
+    timeline.setHighlight(highlight);
     goTo(send);
     render::TimelineIndex index(run.trace());
     index.grow();
     const render::RecentOptions recent{double(canvas.width()), double(canvas.height()), send,
-                                       cursor.instant(), lit};
+                                       cursor.instant(), highlight};
     const auto exported = render::recentSteps(index, recent, common::theme::FontMeasure(theme));
     EXPECT_EQ(allTexts(canvas.prepared()->drawing), allTexts(exported));
     EXPECT_FALSE(timeline.findChild<Minimap*>()->isVisible());

@@ -373,9 +373,9 @@ TEST_F(ShownTopology, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
         });
     };
     const auto items = view->drawing().items.size();
-    view->setLit({{NodeId(2)}, {}, {}});
+    view->setHighlight({{NodeId(2)}, {}, {}});
     EXPECT_GT(view->drawing().items.size(), items) << "the glow";
-    view->setLit({});
+    view->setHighlight({});
     EXPECT_EQ(view->drawing().items.size(), items);
     EXPECT_FALSE(has("?"));
     view->setCovered({"role"});

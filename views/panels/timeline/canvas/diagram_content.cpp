@@ -29,7 +29,7 @@ void DiagramContent::setFilter(std::optional<analysis::query::Query> filter)
     ++m_filterVersion;
 }
 
-bool DiagramContent::setHighlights(const render::Lit& highlights)
+bool DiagramContent::setHighlights(const render::Highlight& highlights)
 {
     return std::exchange(*m_highlights, highlights) != highlights;
 }
@@ -64,7 +64,7 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     options.lightCone = m_cursor.cone() || options.pastOnly;
     options.scroll = m_viewport.laneScroll();
     options.showCursor = false;
-    options.lit = *m_highlights;
+    options.highlight = *m_highlights;
     options.lesson = m_mode.isLesson();
     options.steps = m_mode.showsSteps();
     options.clocks = m_clocks;
@@ -95,7 +95,7 @@ render::OverviewOptions DiagramContent::overviewOptions() const
 render::SvgOptions DiagramContent::svgOptions() const
 {
     auto options = timelineOptions();
-    options.lit = {};
+    options.highlight = {};
     return {.look = std::move(options),
             .hidden = m_folding.hiddenTypes(),
             .folds = m_viewport.scale().folds,

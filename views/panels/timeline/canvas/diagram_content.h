@@ -23,10 +23,10 @@ public:
 
     void setFilter(std::optional<analysis::query::Query> filter);
 
-    [[nodiscard]] const render::Lit& highlights() const { return *m_highlights; }
+    [[nodiscard]] const render::Highlight& highlights() const { return *m_highlights; }
 
     /// Returns whether the highlights have changed.
-    bool setHighlights(const render::Lit& highlights);
+    bool setHighlights(const render::Highlight& highlights);
 
     [[nodiscard]] render::Clocks clocks() const { return m_clocks; }
     void setClocks(render::Clocks clocks) { m_clocks = clocks; }
@@ -62,7 +62,7 @@ private:
     const PictureStore& m_pictures;
     std::optional<analysis::query::Query> m_filter;
     std::uint64_t m_filterVersion = 0;
-    common::run::OfTrace<render::Lit> m_highlights{m_run};
+    common::run::OfTrace<render::Highlight> m_highlights{m_run};
     render::Clocks m_clocks = render::Clocks::None;
     bool m_isAboveStrip = false;
     trace::TracePtr m_previewTrace;

@@ -36,7 +36,7 @@ struct GuardedWork
     std::atomic<std::size_t> line = 0;
     std::atomic<bool> isScenario = false;
     std::atomic<bool> runsSeveral = false; ///< scenarios at once
-    std::atomic<std::uint64_t> nextLook = 32 * mebibyte; ///< at this resident size
+    std::atomic<std::uint64_t> nextCheckBytes = 32 * mebibyte; ///< at this resident size
     std::terminate_handler usualEnd = nullptr;
 };
 
@@ -97,7 +97,7 @@ void onUncaughtException()
 }
 
 /// Ends the run before the kernel does. The less memory is left, the more often it is read.
-void lookAtResidentMemory(std::size_t wanted)
+void checkResidentMemory(std::size_t wanted)
 {
     thread_local bool isLooking = false; // looking allocates
     if (!guarded.isScenario || std::exchange(isLooking, true)) {
@@ -105,13 +105,13 @@ void lookAtResidentMemory(std::size_t wanted)
     }
     const auto resident = numberAfter("/proc/self/status", "VmRSS:").value_or(0);
     const auto left =
-        resident + wanted >= guarded.nextLook ? session::residentMemoryLeft() : std::nullopt;
+        resident + wanted >= guarded.nextCheckBytes ? session::residentMemoryLeft() : std::nullopt;
     if (left) {
         const auto reserve = 16 * mebibyte + resident / 128; // for code and page tables
         if (*left < reserve || *left - reserve < wanted) {
             endAtLimit(resident + *left);
         }
-        guarded.nextLook = resident + std::min(*left / 16, 64 * mebibyte);
+        guarded.nextCheckBytes = resident + std::min(*left / 16, 64 * mebibyte);
     }
     isLooking = false;
 }
@@ -128,7 +128,7 @@ void noteRunningLine(const std::string& file, std::size_t line)
     }
     // The system's allocator, which a build without mimalloc has, calls no watcher.
     if (static unsigned steps = 0; ++steps % 8192 == 0) {
-        lookAtResidentMemory(0);
+        checkResidentMemory(0);
     }
 }
 
@@ -140,7 +140,7 @@ void guardMemory(std::string_view verb)
     noteInput({});
     std::set_new_handler(&onFailedAllocation);
     guarded.usualEnd = std::set_terminate(&onUncaughtException);
-    allocationWatcher = &lookAtResidentMemory;
+    allocationWatcher = &checkResidentMemory;
     session::followLines(&noteRunningLine);
 }
 

@@ -103,7 +103,7 @@ struct Options
         QStringLiteral("Run FILE to its end, save a screenshot of the window to OUT (.png, .pdf or "
                        ".svg), and quit. Needs no display."),
         QStringLiteral("OUT")};
-    const QCommandLineOption look{QStringLiteral("theme"),
+    const QCommandLineOption theme{QStringLiteral("theme"),
                                   QStringLiteral("Colour theme: light or dark."),
                                   QStringLiteral("NAME")};
     const QCommandLineOption size{
@@ -163,8 +163,8 @@ QString understand(const QCommandLineParser& parser, const Options& options,
         && commandLine.language != QStringLiteral("zh_CN")) {
         return QStringLiteral("--language must be en or zh_CN, not %1.").arg(commandLine.language);
     }
-    if (parser.isSet(options.look)) {
-        const auto name = parser.value(options.look);
+    if (parser.isSet(options.theme)) {
+        const auto name = parser.value(options.theme);
         if (name != QStringLiteral("light") && name != QStringLiteral("dark")) {
             return QStringLiteral("--theme must be light or dark, not %1.").arg(name);
         }
@@ -206,7 +206,7 @@ public:
             QStringLiteral("A .scenario or .lightcone file to open, a cluster.toml to connect to, "
                            "or log files or folders with an optional .mapping file."),
             QStringLiteral("[FILE...]"));
-        parser.addOptions({options.picture, options.look, options.size, options.at, options.request,
+        parser.addOptions({options.picture, options.theme, options.size, options.at, options.request,
                            options.episode, options.language, options.module});
     }
 

@@ -333,7 +333,7 @@ private:
     void leave();
     void setAside();
     void showVariant(std::string scenario, std::string name, Awaited);
-    void lookAside();
+    void updateWhileSuspended();
     void takeVariant();
     void comeBack();
     void land();

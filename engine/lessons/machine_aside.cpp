@@ -128,7 +128,7 @@ void LessonMachine::playOn(bool plays)
         // The story keeps its branch as it is.
         send({.kind = Command::Fork, .event = m_cursor.event, .text = m_words.explored});
     }
-    lookAside();
+    updateWhileSuspended();
 }
 
 void LessonMachine::showVariant(std::string scenario, std::string name, Awaited how)
@@ -143,7 +143,7 @@ void LessonMachine::showVariant(std::string scenario, std::string name, Awaited 
 }
 
 /// Follows the engine while the run goes on without its script.
-void LessonMachine::lookAside()
+void LessonMachine::updateWhileSuspended()
 {
     if (m_waits || m_way) {
         return;

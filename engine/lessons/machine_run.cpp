@@ -165,7 +165,7 @@ void LessonMachine::engineReported(bool hasExecutedAll)
     if (isReturning()) {
         land();
     } else if (hasLeftScript()) {
-        lookAside();
+        updateWhileSuspended();
     }
     if (m_way && !m_way->pacing) {
         await();

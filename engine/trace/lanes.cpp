@@ -77,7 +77,7 @@ LaneRecorder::LaneRecorder(LaneTrack& track, const describe::ShapePtr& state)
 void LaneRecorder::put(const LaneChange& change)
 {
     auto& newest = m_newest[change.node];
-    if (!newest.event || !newest.looksLike(change)) {
+    if (!newest.event || !newest.hasSameState(change)) {
         newest = change;
         m_track->append(change);
     }

@@ -29,7 +29,7 @@ struct LaneChange
     std::uint16_t role = 0; ///< the index of the enumerator
     std::uint64_t epoch = 0;
 
-    [[nodiscard]] bool looksLike(const LaneChange& other) const
+    [[nodiscard]] bool hasSameState(const LaneChange& other) const
     {
         return life == other.life && tone == other.tone && role == other.role
             && epoch == other.epoch;

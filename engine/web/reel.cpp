@@ -32,7 +32,7 @@ std::uint64_t hashOfText(std::string_view text)
 }
 
 /// All of an item but its place.
-struct Look
+struct ItemStyle
 {
     std::string_view tag;
     std::optional<Fill> fill{};
@@ -150,27 +150,27 @@ public:
 
 private:
     /// Each element of a drawing has a key of its own, and keeps its tag and its count of numbers.
-    std::size_t keyFor(const Look& look, std::size_t numbers)
+    std::size_t keyFor(const ItemStyle& style, std::size_t numbers)
     {
         if (m_key == 0) {
             return 0;
         }
-        const auto kind = hashOf(m_key, hashOfText(look.tag), numbers);
+        const auto kind = hashOf(m_key, hashOfText(style.tag), numbers);
         auto& keys = m_reel.m_keys;
         return keys.try_emplace(hashOf(kind, m_seen[kind]++), keys.size() + 1).first->second;
     }
 
-    void put(Look look, const std::vector<double>& place)
+    void put(ItemStyle style, const std::vector<double>& place)
     {
-        look.opacity = m_item->dimmed ? dimmedShare : 1;
+        style.opacity = m_item->dimmed ? dimmedShare : 1;
         if (m_item->subject.kind == Subject::Kind::Tab) {
-            look.role = fmt::format("tab{}", m_item->subject.count);
-        } else if (m_item->subject.kind == Subject::Kind::Cell && look.stroke
+            style.role = fmt::format("tab{}", m_item->subject.count);
+        } else if (m_item->subject.kind == Subject::Kind::Cell && style.stroke
                    && std::holds_alternative<RectItem>(m_item->shape)) {
-            look.role = "cell";
+            style.role = "cell";
         }
-        const auto key = keyFor(look, place.size());
-        const auto number = m_reel.m_looks.numberOf(look.hash(), [&] { return look.json(); });
+        const auto key = keyFor(style, place.size());
+        const auto number = m_reel.m_styles.numberOf(style.hash(), [&] { return style.json(); });
         auto hash = hashOf(key, number);
         for (const double value : place) {
             hash = hashOf(hash, scaled(value, 10));
@@ -212,7 +212,7 @@ std::size_t Reel::add(const Drawing& drawing)
 
 std::string Reel::json() const
 {
-    return fmt::format(R"("looks":[{}],"items":[{}],"drawings":[{}])", m_looks.json, m_items.json,
+    return fmt::format(R"("looks":[{}],"items":[{}],"drawings":[{}])", m_styles.json, m_items.json,
                        m_drawings.json);
 }
 

@@ -31,7 +31,7 @@ private:
     };
     class Writer;
 
-    Table m_looks;
+    Table m_styles;
     Table m_items;
     Table m_drawings;
     std::unordered_map<std::uint64_t, std::size_t> m_keys;

@@ -34,7 +34,7 @@ namespace {
 
 volatile std::sig_atomic_t interrupted = 0;
 
-constexpr int interruptLook = 250; ///< milliseconds between two checks for Ctrl+C
+constexpr int interruptPollMs = 250; ///< milliseconds between two checks for Ctrl+C
 constexpr int longestRun = 120'000; ///< the most real time for running a scenario for a picture, in
                                     ///< milliseconds
 constexpr int longestSettle = 10'000; ///< the most time for all views to draw the end, in
@@ -180,7 +180,7 @@ void Desktop::replaceWindow()
 {
     if (thread()->loopLevel() > 1 || QApplication::activeModalWidget() != nullptr
         || QApplication::activePopupWidget() != nullptr) {
-        m_replacement.start(interruptLook);
+        m_replacement.start(interruptPollMs);
         return;
     }
     m_replacement.stop();
@@ -216,7 +216,7 @@ int Desktop::run()
             QCoreApplication::exit(0);
         }
     });
-    look.start(interruptLook);
+    look.start(interruptPollMs);
     m_portal.connectToBus();
     start();
     return QApplication::exec();

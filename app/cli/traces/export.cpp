@@ -222,7 +222,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     }
     const auto wording = required(web::Wording::of(source, card.id));
     render::SvgOptions options;
-    options.look.words = wording.pictures;
+    options.timelineOptions.words = wording.pictures;
     options.palette = palette;
     options.first = excerpt.first.value > 1 ? excerpt.first : EventId{};
     options.last = excerpt.last;

@@ -77,7 +77,7 @@ public:
         }
     }
 
-    void look(const trace::MemberFields& members, Instant now, OfStates& all)
+    void sample(const trace::MemberFields& members, Instant now, OfStates& all)
     {
         for (std::size_t i = 0; i < m_lists.size(); ++i) {
             all.standings[i].time +=
@@ -146,7 +146,7 @@ OfStates ofStates(const trace::Trace& trace, const trace::StateSource& states, E
     Watching watching(lists, levels);
     states.visitFields(momentsBetween(first, last),
                        [&](EventId event, const trace::MemberFields& members) {
-                           watching.look(members, trace[event].at, all);
+                           watching.sample(members, trace[event].at, all);
                            return !progress.cancelled();
                        });
     return all;

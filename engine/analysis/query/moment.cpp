@@ -241,7 +241,7 @@ public:
     }
 
     /// The source reports no states if the query does not use them.
-    void look()
+    void scan()
     {
         if (m_filter && !m_query.asksPastStates()) {
             m_filter->pass(EventId(m_first.value - 1));
@@ -326,7 +326,7 @@ Result<std::vector<EventId>> momentsIn(const Query& query, const Past& past, Eve
         return fail("cancelled");
     }
     Stretch stretch(query, past, first, last);
-    stretch.look();
+    stretch.scan();
     if (stretch.problem()) {
         return *stretch.problem();
     }
@@ -420,7 +420,7 @@ Result<void> addPeriods(const Query& query, const Past& past, EventId after,
         return std::move(*why);
     }
     Stretch stretch(query, past, beginningOf(query, EventId(after.value + 1)), past.last);
-    stretch.look();
+    stretch.scan();
     if (stretch.problem()) {
         return *stretch.problem();
     }

@@ -198,7 +198,7 @@ void Monitor::decide(const Moment& moment, View next, Out& out)
     out.broadcast(allReplicas(), Lease{view(), std::nullopt});
 }
 
-void Monitor::look(const Moment& moment, Out& out)
+void Monitor::checkMembers(const Moment& moment, Out& out)
 {
     out.arm(Timer::Watch, parameters().heartbeat);
     if (moment.now - m_watch->upAt > parameters().suspectAfter) {

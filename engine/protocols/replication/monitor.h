@@ -15,7 +15,7 @@ public:
     void onMessage(const Moment&, NodeId from, const Alive&, Out&);
     void onMessage(const Moment&, NodeId from, const Admit&, Out&);
     void onProposal(const Moment&, NodeId from, const View& wanted, Out&);
-    void look(const Moment&, Out&);
+    void checkMembers(const Moment&, Out&);
     void onMessage(const Moment&, NodeId from, const Sealed&, Out&);
 
 private:

@@ -117,7 +117,7 @@ void Replication::onTimer(const Moment& moment, Timer timer, std::uint64_t about
         Membership(*this).updateRole(moment, out);
         break;
     case Timer::Watch:
-        Monitor(*this).look(moment, out);
+        Monitor(*this).checkMembers(moment, out);
         break;
     case Timer::Hint:
         QuorumCoordinator(*this).standIn(moment, about, out);

@@ -234,15 +234,15 @@ void Saga::request(const Moment& moment, RequestId id, const Cancel& cancel, Out
 
 void Saga::request(const Moment& moment, RequestId id, const Resume& resume, Out& out)
 {
-    lookAfter(moment, id, resume.saga, false, out);
+    resolveParked(moment, id, resume.saga, false, out);
 }
 
 void Saga::request(const Moment& moment, RequestId id, const Settle& settle, Out& out)
 {
-    lookAfter(moment, id, settle.saga, true, out);
+    resolveParked(moment, id, settle.saga, true, out);
 }
 
-void Saga::lookAfter(const Moment& moment, RequestId id, SagaId saga, bool byHand, Out& out)
+void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool byHand, Out& out)
 {
     if (m_plan->isOrchestrated() && !orchestrates()) {
         out.applies("redirects", Plan::orchestrator);

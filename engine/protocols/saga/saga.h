@@ -214,7 +214,7 @@ private:
     void request(const Moment&, RequestId, const Resume&, Out&);
     void request(const Moment&, RequestId, const Settle&, Out&);
     void request(const Moment&, RequestId, const Status&, Out&);
-    void lookAfter(const Moment&, RequestId, SagaId, bool byHand, Out&);
+    void resolveParked(const Moment&, RequestId, SagaId, bool byHand, Out&);
     bool acceptedBefore(RequestId, Out&) const;
     void accept(RequestId, SagaId, Out&);
     [[nodiscard]] std::optional<std::string> fill(const SagaPlan&, Values&) const;

@@ -21,7 +21,7 @@ bool isKeyword(std::string_view word)
 }
 
 /// "n1" and "c1" are the default names of nodes and clients.
-bool looksLikeNode(std::string_view word)
+bool resemblesNodeName(std::string_view word)
 {
     return word.size() > 1 && (word[0] == 'n' || word[0] == 'c')
         && word.find_first_not_of("0123456789", 1) == std::string_view::npos;
@@ -142,7 +142,7 @@ private:
     {
         keepRoom(m_script.services, maxServices, "services");
         const auto token = name("a service's name");
-        if (token.text == "orchestrator" || looksLikeNode(token.text)) {
+        if (token.text == "orchestrator" || resemblesNodeName(token.text)) {
             stop(token, "expected a service's name, found " + shown(token) + ", which is a node's");
         }
         for (const auto& each : m_script.services) {

@@ -205,7 +205,7 @@ private:
             } else if (m_quorums.accepts(node.id)) {
                 const bool unknown = round != nullptr && isUntold(node, ballot);
                 m_sheet.cell(cellAt(column, row),
-                             {unknown ? CellLook::Style::Unknown : CellLook::Style::Empty}, {}, {});
+                             {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty}, {}, {});
             }
         }
     }
@@ -240,11 +240,11 @@ private:
                        std::uint64_t ballot, const Rect& rect)
     {
         const bool accepted = action.is == AcceptorAction::Is::Accepted;
-        CellLook look{CellLook::Style::Dashed, m_sheet.words.said("promised"), ColorRole::Muted};
+        CellStyle look{CellStyle::Style::Dashed, m_sheet.words.said("promised"), ColorRole::Muted};
         if (accepted) {
-            look = {CellLook::Style::Solid, action.value, colorOfValue(action.value)};
+            look = {CellStyle::Style::Solid, action.value, colorOfValue(action.value)};
         } else if (action.is == AcceptorAction::Is::Refused) {
-            look = {CellLook::Style::Dashed, m_sheet.words.said("refused"), ColorRole::Bad};
+            look = {CellStyle::Style::Dashed, m_sheet.words.said("refused"), ColorRole::Bad};
         }
         const auto promised = numberIn(m_sheet.field(node, "epoch", Facet::Epoch));
         look.struck = action.disk == AcceptorAction::Disk::Lost
@@ -283,15 +283,15 @@ private:
         for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
             const auto& node = *m_rows.nodes[row];
             rect.y = m_rows.y(row);
-            CellLook look;
+            CellStyle look;
             if (const auto value = learnedBy(m_sheet, node, m_history.slot)) {
-                look = {CellLook::Style::Solid,
+                look = {CellStyle::Style::Solid,
                         value->empty() ? m_sheet.words.said("snapshot") : *value,
                         colorOfValue(*value)};
                 m_learned = value;
             } else if (node.life != trace::Life::NotStarted
                        && m_sheet.field(node, "committed", Facet::Committed) == nullptr) {
-                look.style = CellLook::Style::Unknown;
+                look.style = CellStyle::Style::Unknown;
             }
             m_sheet.cell(rect, look, fmt::format("{} learned", node.id.value),
                          sourceOf(node.id, "committed", Facet::Committed));

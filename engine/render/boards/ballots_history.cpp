@@ -227,7 +227,7 @@ BallotHistory ballotHistoryOf(const Sheet& sheet, const std::vector<NodeId>& acc
     }
     history.slot = asked != 0 ? asked : history.slot;
     BallotReader reader(sheet, acceptors, history);
-    sheet.lookBack(farthestBallotEvent,
+    sheet.visitEventsBackwards(farthestBallotEvent,
                    [&](EventId id, const trace::Event& event) { return reader.read(id, event); });
     const bool toldAll = history.complete && !sheet.path("accepts").empty();
     for (const auto& log : logs) {

@@ -15,7 +15,7 @@ constexpr double fieldsHead = 20;
 constexpr double minFieldColumn = 44;
 constexpr double minFieldRow = 17;
 
-CellLook lookOfField(const Sheet& sheet, const trace::NodeState& node,
+CellStyle styleOfField(const Sheet& sheet, const trace::NodeState& node,
                      const describe::FieldShape& field)
 {
     using describe::Facet;
@@ -29,9 +29,9 @@ CellLook lookOfField(const Sheet& sheet, const trace::NodeState& node,
     if (value == nullptr || !value->exists() || isUntold
         || (value->kind() == describe::ShapeKind::Optional && value->children().empty())
         || std::ranges::find(covered, field.name) != covered.end()) {
-        return {CellLook::Style::Unknown};
+        return {CellStyle::Style::Unknown};
     }
-    CellLook look{node.life == trace::Life::Up ? CellLook::Style::Solid : CellLook::Style::Dashed,
+    CellStyle look{node.life == trace::Life::Up ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
                   scope.text(field.name, sheet.words), ColorRole::Line};
     if (field.facet == Facet::Role) {
         const auto role = sheet.roleText(node);
@@ -105,7 +105,7 @@ void drawFields(Sheet& sheet)
         };
         for (std::size_t column = 0; column < nodes.size(); ++column) {
             const auto& node = *nodes[column];
-            const auto look = lookOfField(sheet, node, field);
+            const auto look = styleOfField(sheet, node, field);
             sheet.cell({xOf(column) + 2, y, width - 4, pitch - 4}, look,
                        fmt::format("{} {}", node.id.value, row), {node.id, read, {}, look.text});
         }

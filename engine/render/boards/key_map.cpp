@@ -205,7 +205,7 @@ void readKeyRequests(const Sheet& sheet, KeyMap& map)
     }
     std::vector<const trace::Event*> requests;
     const trace::Event* reply = nullptr;
-    sheet.lookBack(1500, [&](EventId, const trace::Event& event) {
+    sheet.visitEventsBackwards(1500, [&](EventId, const trace::Event& event) {
         if (event.kind == trace::Kind::Reply && reply == nullptr && requests.empty()) {
             reply = &event;
         } else if (event.kind == trace::Kind::Request) {

@@ -99,7 +99,7 @@ std::vector<std::string> movesInWords(const Sheet&, const KeyMap&);
 struct KeyChip
 {
     const HeldKey* key = nullptr;
-    CellLook look{};
+    CellStyle style{};
     std::string name{};
     bool dimmed = false; ///< the last request read other keys
 };

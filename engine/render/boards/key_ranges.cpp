@@ -133,7 +133,7 @@ private:
             room.height -= 12;
         }
         if (!node.state.exists() && owns) {
-            m_sheet.cell({room.x, room.y, 30, 18}, {CellLook::Style::Unknown}, {}, {});
+            m_sheet.cell({room.x, room.y, 30, 18}, {CellStyle::Style::Unknown}, {}, {});
         }
         std::vector<KeyChip> chips;
         for (const auto& key : m_map.keys) {

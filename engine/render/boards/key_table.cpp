@@ -101,7 +101,7 @@ public:
                     continue;
                 }
                 auto chip = chipOf(m_sheet, m_map, *found->second);
-                chip.look.text = shownData(found->second->value, m_sheet.words);
+                chip.style.text = shownData(found->second->value, m_sheet.words);
                 drawChip(m_sheet, box, chip);
                 ++shown;
             }

@@ -79,11 +79,11 @@ std::size_t chipsOfHolder(const Sheet& sheet, const KeyMap& map, NodeId node,
             }
             auto& chip = chips.emplace_back(chipOf(sheet, map, key));
             if (sheet.path("shape") == "slots") {
-                chip.look.number = std::to_string(key.in.part);
+                chip.style.number = std::to_string(key.in.part);
             }
             if (coming) {
-                chip.look.style = CellLook::Style::Dashed;
-                chip.look.highlighted = false;
+                chip.style.style = CellStyle::Style::Dashed;
+                chip.style.highlighted = false;
                 chip.name += " comes";
             }
         }
@@ -163,7 +163,7 @@ KeyChip chipOf(const Sheet& sheet, const KeyMap& map, const HeldKey& key)
     const bool isNarrow = sheet.path("shape") == "ranges" && map.parts.size() > 3;
     const bool withValue = !isNarrow && map.total <= maxKeysWithValues && key.value.size() <= 6;
     const bool settled = key.in.isCurrent || key.in.copyState == CopyState::Owned;
-    CellLook look{settled ? CellLook::Style::Solid : CellLook::Style::Dashed,
+    CellStyle look{settled ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
                   withValue ? key.name + "=" + key.value : key.name,
                   key.in.copyState == CopyState::Old ? ColorRole::Faint
                                                      : ownerColor(sheet.about, key.in.node)};
@@ -177,7 +177,7 @@ KeyChip chipOf(const Sheet& sheet, const KeyMap& map, const HeldKey& key)
 void drawChip(Sheet& sheet, const Rect& rect, const KeyChip& chip)
 {
     const auto first = sheet.drawing.items.size();
-    sheet.cell(rect, chip.look, chip.name, cellOfKey(sheet, *chip.key));
+    sheet.cell(rect, chip.style, chip.name, cellOfKey(sheet, *chip.key));
     if (chip.dimmed) {
         dimFrom(sheet.drawing, first);
     }
@@ -193,7 +193,7 @@ void flowKeys(Sheet& sheet, const Rect& room, std::span<const KeyChip> chips, st
     Point at{room.x, room.y};
     std::size_t shown = 0;
     for (; shown < chips.size(); ++shown) {
-        const auto& look = chips[shown].look;
+        const auto& look = chips[shown].style;
         const double number =
             look.number.empty() ? 0 : sheet.measure.width(look.number, Typeface::UiBold, 9.5) + 4;
         const double text = sheet.measure.width(look.text, Typeface::Data, isLarge ? 12 : 11);
@@ -272,7 +272,7 @@ void drawKeyRows(Sheet& sheet, const KeyMap& map, const Rect& room)
         const auto count = chipsOfHolder(sheet, map, node.id, chips);
         flowKeys(sheet, keys, chips, count);
         if (!node.state.exists()) {
-            sheet.cell({keys.x, y, 30, 18}, {CellLook::Style::Unknown}, {}, {});
+            sheet.cell({keys.x, y, 30, 18}, {CellStyle::Style::Unknown}, {}, {});
         } else if (map.total == 0 && busiest > 0) {
             const double share = loadOfHolder(sheet, map, node.id) / busiest;
             const auto first = sheet.drawing.items.size();

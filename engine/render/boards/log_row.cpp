@@ -25,7 +25,7 @@ void findUnwritten(const Sheet& sheet, LogRow& row)
         return;
     }
     EventId synced;
-    sheet.lookBack(farthestWrite, [&](EventId id, const trace::Event& event) {
+    sheet.visitEventsBackwards(farthestWrite, [&](EventId id, const trace::Event& event) {
         if (event.node == node.id && event.kind == Kind::Sync && !synced) {
             synced = event.cause;
         }

@@ -87,11 +87,11 @@ private:
         }
     }
 
-    [[nodiscard]] CellLook lookOf(const LogRow& log, std::uint64_t index, const Value& entry) const
+    [[nodiscard]] CellStyle styleOf(const LogRow& log, std::uint64_t index, const Value& entry) const
     {
         const auto epoch = entryEpoch(entry);
         const bool committed = !log.committed || !m_showsCommitted || log.isCommitted(index);
-        CellLook look{committed ? CellLook::Style::Solid : CellLook::Style::Dashed,
+        CellStyle look{committed ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
                       shownText(entry, m_sheet.about, m_sheet.words), colorOfEpoch(epoch),
                       epoch != 0 && m_showsEpochs ? std::to_string(epoch) : ""};
         shortenKey(look.text);
@@ -111,7 +111,7 @@ private:
         width = index == 1 && m_withTexts && endOfSnapshots() > 0 ? snapshotWidth : width;
         for (const auto& log : m_logs) {
             if (const auto* entry = log.at(index)) {
-                const auto look = lookOf(log, index, *entry);
+                const auto look = styleOf(log, index, *entry);
                 const double number = measure.width(look.number, Typeface::UiBold, 10.5);
                 const double text =
                     m_withTexts ? measure.width(look.text, Typeface::Data, 11.5) + 6 : 0;
@@ -289,7 +289,7 @@ private:
             const auto word = m_sheet.words.said(
                 !trace::capabilitiesOf(m_sheet.about).seesEachState ? "earlier" : "snapshot");
             const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
-            m_sheet.cell(rect, {CellLook::Style::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
+            m_sheet.cell(rect, {CellStyle::Style::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
                          fmt::format("{} snapshot {}", log.node->id.value, log.start),
                          sourceOf(log, log.start - 1, fmt::format("{} 1–{}", word, log.start - 1)));
         }
@@ -309,11 +309,11 @@ private:
             }
             if (entry == nullptr && !column.folded && column.first < log.last()) {
                 m_sheet.cell(
-                    rect, {CellLook::Style::Empty, m_withTexts ? m_sheet.words.said("hole") : ""},
+                    rect, {CellStyle::Style::Empty, m_withTexts ? m_sheet.words.said("hole") : ""},
                     {}, {});
             } else if (entry == nullptr) {
                 const bool unknown = !log.known && &column == &m_columns.front();
-                m_sheet.cell(rect, {unknown ? CellLook::Style::Unknown : CellLook::Style::Empty},
+                m_sheet.cell(rect, {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty},
                              {}, {});
             } else if (column.folded) {
                 m_sheet.drawing.add(RectItem{rect, 4, {colorOfEpoch(entryEpoch(*entry)), 0.26}});
@@ -339,7 +339,7 @@ private:
 
     void drawEntry(const LogRow& log, std::uint64_t index, const Rect& rect)
     {
-        auto look = lookOf(log, index, *log.at(index));
+        auto look = styleOf(log, index, *log.at(index));
         auto source = sourceOf(
             log, index, m_sheet.words.said(fmt::format("entry {}", index)) + ": " + look.text);
         m_hasEpochs = m_hasEpochs || !look.number.empty();

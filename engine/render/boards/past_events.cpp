@@ -92,7 +92,7 @@ PastEvents pastEventsOf(const Sheet& sheet, std::initializer_list<std::string_vi
     PastEvents past;
     std::map<NodeId, PastDisk> disks;
     const auto& request = sheet.options.request;
-    sheet.lookBack(maxEventsOfRequest, [&](EventId id, const trace::Event& event) {
+    sheet.visitEventsBackwards(maxEventsOfRequest, [&](EventId id, const trace::Event& event) {
         const bool isFar = sheet.state.event.value - id.value >= maxPastEvents
             || past.events.size() >= maxPastPayloads;
         if (isFar && (!request || id < request->events.front())) {

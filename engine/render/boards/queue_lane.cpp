@@ -147,7 +147,7 @@ void readLastSends(const Sheet& sheet, EventId last, Queues& queues)
         }
     }
     const auto later = sheet.state.event.value - std::min(last, sheet.state.event).value;
-    sheet.lookBack(names.empty() ? 0 : later + 1000, [&](EventId id, const trace::Event& event) {
+    sheet.visitEventsBackwards(names.empty() ? 0 : later + 1000, [&](EventId id, const trace::Event& event) {
         if (id <= last && event.kind == trace::Kind::Send && event.payload
             && std::ranges::find(names, event.payload->name()) != names.end()) {
             queues.sends.push_back(&event);
@@ -197,7 +197,7 @@ std::string timeOfLane(const QueueLane& lane)
 void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool withHealth)
 {
     if (!lane.length) {
-        sheet.cell(track, {CellLook::Style::Unknown}, {}, {});
+        sheet.cell(track, {CellStyle::Style::Unknown}, {}, {});
         return;
     }
     const auto length = *lane.length;

@@ -310,7 +310,7 @@ private:
         const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
         const auto maximum = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
         std::vector<std::tuple<EventId, NodeId, Duration>> answers;
-        m_sheet.lookBack(1000, [&](EventId id, const trace::Event& event) {
+        m_sheet.visitEventsBackwards(1000, [&](EventId id, const trace::Event& event) {
             if (event.kind == trace::Kind::Reply && event.payload && answers.size() < maximum) {
                 const auto reply = event.payload->describe();
                 const Scope scope(m_sheet.about, &reply);

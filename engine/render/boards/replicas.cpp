@@ -327,7 +327,7 @@ private:
         }
     }
 
-    [[nodiscard]] static CellLook lookOf(const HeldValue& held, bool crashed)
+    [[nodiscard]] static CellStyle styleOf(const HeldValue& held, bool crashed)
     {
         using Is = HeldValue::Is;
         const bool settled = held.is != Is::Coming && held.is != Is::Hint;
@@ -335,7 +335,7 @@ private:
             : held.is == Is::Stray          ? ColorRole::Bad
             : held.is == Is::Sibling        ? termColor(2 + held.sibling % 3)
                                             : ColorRole::Calm;
-        CellLook look{settled ? CellLook::Style::Solid : CellLook::Style::Dashed, held.text,
+        CellStyle look{settled ? CellStyle::Style::Solid : CellStyle::Style::Dashed, held.text,
                       colorNamedBy(held.text).value_or(color)};
         look.struck = crashed && held.unwritten;
         return look;
@@ -354,7 +354,7 @@ private:
             Rect rect{box.x + 5, top, box.width - 10, height};
             if (values.empty()) {
                 const bool known = m_copies.isKnown(log);
-                m_sheet.cell(rect, {known ? CellLook::Style::Empty : CellLook::Style::Unknown}, {},
+                m_sheet.cell(rect, {known ? CellStyle::Style::Empty : CellStyle::Style::Unknown}, {},
                              {});
             }
             for (std::size_t line = 0; line < std::min(values.size(), row.lines); ++line) {
@@ -374,7 +374,7 @@ private:
     {
         using Is = HeldValue::Is;
         const auto node = log.node->id;
-        auto look = lookOf(held, log.node->life == Life::Crashed);
+        auto look = styleOf(held, log.node->life == Life::Crashed);
         if (held.is == Is::Old) {
             // Colour alone does not say it.
             const auto word = m_sheet.words.said("stale");

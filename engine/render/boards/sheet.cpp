@@ -258,9 +258,9 @@ Subject Sheet::subjectOf(Cell cell)
     return {Subject::Kind::Cell, cells.back().event, cells.back().node, {}, cells.size() - 1};
 }
 
-void Sheet::cell(const Rect& rect, const CellLook& look, std::string_view name, Cell cell)
+void Sheet::cell(const Rect& rect, const CellStyle& look, std::string_view name, Cell cell)
 {
-    using Style = CellLook::Style;
+    using Style = CellStyle::Style;
     const double radius = std::min(5.0, rect.height / 4);
     const double size = std::clamp(std::floor(rect.height * 0.62), 9.5, 12.0);
     const double base = rect.centre().y + size * 0.36;

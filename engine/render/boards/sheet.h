@@ -14,7 +14,7 @@
 namespace lightcone::render {
 
 /// How a cell looks. Its meaning never rests on colour alone.
-struct CellLook
+struct CellStyle
 {
     enum class Style : std::uint8_t {
         Solid, ///< settled: committed, decided, done
@@ -113,7 +113,7 @@ public:
     /// Calls visit(id, event) from the cursor backwards while it returns true, at most `most`
     /// times.
     template <class Visit>
-    void lookBack(std::uint64_t maximum, Visit visit) const
+    void visitEventsBackwards(std::uint64_t maximum, Visit visit) const
     {
         auto id = trace != nullptr ? std::min(state.event.value, trace->size()) : 0;
         for (; id > 0 && maximum > 0 && visit(EventId(id), (*trace)[EventId(id)]); --id, --maximum) { }
@@ -130,7 +130,7 @@ public:
 
     /// Draws a cell. While `name` and the look stay the same, it is the same cell, and it glides
     /// when it moves; otherwise it is animated as a new one.
-    void cell(const Rect&, const CellLook&, std::string_view name, Cell);
+    void cell(const Rect&, const CellStyle&, std::string_view name, Cell);
 
     /// The subject of other items on which a click leads to an event.
     Subject subjectOf(Cell);

@@ -92,7 +92,7 @@ public:
 
 private:
     using Is = StepExecution::Is;
-    using Style = CellLook::Style;
+    using Style = CellStyle::Style;
 
     /// The step that was last undone, or else the last that has begun.
     [[nodiscard]] std::size_t busiestStep() const
@@ -210,7 +210,7 @@ private:
         return troubleOf(action);
     }
 
-    void cell(std::size_t index, bool undo, CellLook look)
+    void cell(std::size_t index, bool undo, CellStyle look)
     {
         const auto& step = m_chain.steps[index];
         const auto& action = undo ? step.undo : step.action;
@@ -245,7 +245,7 @@ private:
                     Typeface::Ui, {Subject::Kind::Node, node->lastStep, step.node});
         }
         const auto is = step.action.is;
-        CellLook look{is == Is::Unknown                         ? Style::Unknown
+        CellStyle look{is == Is::Unknown                         ? Style::Unknown
                           : is == Is::Done || is == Is::Refused ? Style::Solid
                                                                 : Style::Dashed,
                       shownData(step.name, m_sheet.words),
@@ -362,14 +362,14 @@ void drawNumbersOfService(Sheet& sheet, NodeId node, const std::vector<StepNumbe
     Rect rect{place.x, place.y + 12, place.width, shown > 1 ? 15.0 : 26.0};
     if (numbers.empty()) {
         const bool unknown = !state->state.exists() && state->life != trace::Life::NotStarted;
-        sheet.cell(rect, {unknown ? CellLook::Style::Unknown : CellLook::Style::Empty}, {}, {});
+        sheet.cell(rect, {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty}, {}, {});
     }
     for (std::size_t i = 0; i < shown; ++i, rect.y += rect.height + 2) {
         const auto& number = numbers[i];
         const auto path =
             fmt::format("{}.{}", sheet.path("store", describe::Facet::Store), number.key);
         sheet.cell(rect,
-                   {number.pending ? CellLook::Style::Dashed : CellLook::Style::Solid,
+                   {number.pending ? CellStyle::Style::Dashed : CellStyle::Style::Solid,
                     stepNumberText(sheet, number, rect.width - 6),
                     number.pending && locks                          ? warningColor(sheet.words)
                         : number.pending || number.values.size() > 1 ? ColorRole::Calm

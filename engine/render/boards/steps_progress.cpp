@@ -47,7 +47,7 @@ ProgressMark progressMarkOf(const Sheet& sheet, const describe::Value& step)
 void drawProgressRow(Sheet& sheet, const Rows& rows, std::size_t row, std::size_t columns)
 {
     using describe::Tone;
-    using Style = CellLook::Style;
+    using Style = CellStyle::Style;
     constexpr double gap = 14;
     const auto& node = *rows.nodes[row];
     const auto path = sheet.path("progress", describe::Facet::Progress);

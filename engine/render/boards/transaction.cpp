@@ -42,7 +42,7 @@ public:
 
 private:
     using Is = VoteOrDecision::Is;
-    using Style = CellLook::Style;
+    using Style = CellStyle::Style;
     enum Column : std::uint8_t { Vote, PreCommit, Decision, Locks, Data };
     enum Sign : std::uint8_t { Forced, Writing, Lost, ByHand };
 
@@ -145,7 +145,7 @@ private:
     }
 
     /// `meaning` names the field of the state that tells the event, if the board does not know it.
-    void cell(std::size_t row, std::size_t lane, Column column, const CellLook& look,
+    void cell(std::size_t row, std::size_t lane, Column column, const CellStyle& look,
               EventId event = {}, std::string_view meaning = {})
     {
         if (!shows(column)) {
@@ -213,8 +213,8 @@ private:
             if (m_threePhases) {
                 cell(row, lane, PreCommit,
                      part.preCommitted
-                         ? CellLook{Style::Solid, m_words.said("received"), ColorRole::Strong}
-                         : CellLook{},
+                         ? CellStyle{Style::Solid, m_words.said("received"), ColorRole::Strong}
+                         : CellStyle{},
                      part.preCommit, "branches");
             }
             drawVoteOrDecision(row, lane, Decision, part.decision,
@@ -243,7 +243,7 @@ private:
         const auto& [text, color] = looks.at(static_cast<std::size_t>(position.is));
         const bool unsettled = position.is == Is::InDoubt || position.writeStatus == WriteStatus::Lost
             || (position.writeStatus == WriteStatus::Writing && position.forced);
-        CellLook look{unsettled ? Style::Dashed : Style::Solid, m_words.said(text), color};
+        CellStyle look{unsettled ? Style::Dashed : Style::Solid, m_words.said(text), color};
         look.struck = position.writeStatus == WriteStatus::Lost;
         cell(row, lane, column, look, position.event, meaning);
         drawRecord(row, lane, column, position);
@@ -281,7 +281,7 @@ private:
         }
     }
 
-    [[nodiscard]] CellLook tally(std::size_t some, std::size_t all, ColorRole complete) const
+    [[nodiscard]] CellStyle tally(std::size_t some, std::size_t all, ColorRole complete) const
     {
         if (all == 0) {
             return {};
@@ -407,8 +407,8 @@ private:
         }
         const bool shows = lane == 0 && untouched && !texts.empty();
         cell(row, lane, Data,
-             shows ? CellLook{Style::Solid, folded(texts, store.size() / 2, Data), ColorRole::Faint}
-                   : CellLook{},
+             shows ? CellStyle{Style::Solid, folded(texts, store.size() / 2, Data), ColorRole::Faint}
+                   : CellStyle{},
              {}, "store");
     }
 

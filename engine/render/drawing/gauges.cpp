@@ -15,7 +15,7 @@ constexpr double bandScale = 1.7;
 constexpr double bandMargin = 8;
 
 /// Short of words, a value is a datum and has the type of data.
-bool looksLikeData(const std::string& text)
+bool resemblesData(const std::string& text)
 {
     return text.find('=') != std::string::npos && std::ranges::count(text, ' ') <= 2;
 }
@@ -30,7 +30,7 @@ void drawValueBox(Drawing& drawing, const Gauge& gauge, const Rect& row, const S
                      gauge.text,
                      gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color,
                      12.5,
-                     looksLikeData(gauge.text) ? Typeface::Data : Typeface::UiBold,
+                     resemblesData(gauge.text) ? Typeface::Data : Typeface::UiBold,
                      Align::Centre},
                     box.width - 8, 8);
     text.at = {box.centre().x, box.centre().y + 0.35 * text.size};

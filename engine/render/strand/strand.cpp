@@ -177,7 +177,7 @@ private:
         } else if (!text.empty()) {
             m_folds.clear();
             addNote(id, isOfOneNode(event) ? event.node : NodeId{}, std::move(text),
-                    signLookOf(event).color);
+                    landmarkStyleOf(event).color);
         }
     }
 
@@ -276,7 +276,7 @@ private:
                     && !m_events.contains(change.front()))) {
                 addNote(change.front(), isOfLife ? event.node : NodeId{},
                         landmarkWords(m_trace.about(), event, change.size(), m_words),
-                        signLookOf(event).color);
+                        landmarkStyleOf(event).color);
             }
         }
     }

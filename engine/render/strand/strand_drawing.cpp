@@ -16,7 +16,7 @@ class StrandLayout
 public:
     StrandLayout(const Strand& strand, const StrandLook& look, const TextMeasure& measure)
         : m_strand(strand)
-        , m_look(look)
+        , m_options(look)
         , m_measure(measure)
     {
         placeLanes();
@@ -29,7 +29,7 @@ public:
         constexpr double narrowest = 16;
         constexpr double widest = 130;
         double unit = widest;
-        while (placeKnots(unit) > m_look.width && unit > narrowest) {
+        while (placeKnots(unit) > m_options.width && unit > narrowest) {
             unit *= 0.97;
         }
         chooseWords(false);
@@ -77,9 +77,9 @@ private:
         const auto gaps = static_cast<double>(std::max<std::size_t>(lanes.size(), 2) - 1);
         const double top = 2 * line;
         const double around = top + line + halfBar + foot;
-        m_pitch = std::clamp(m_look.height > 0 ? (m_look.height - around) / gaps : 360 / gaps,
-                             2 * halfBar + line + 1, m_look.height > 0 ? 110.0 : 76.0);
-        m_drawing.height = std::max(m_look.height, std::round(around + gaps * m_pitch));
+        m_pitch = std::clamp(m_options.height > 0 ? (m_options.height - around) / gaps : 360 / gaps,
+                             2 * halfBar + line + 1, m_options.height > 0 ? 110.0 : 76.0);
+        m_drawing.height = std::max(m_options.height, std::round(around + gaps * m_pitch));
         for (std::size_t i = 0; i < lanes.size(); ++i) {
             m_y[lanes[i].node] = std::round(top + m_pitch * static_cast<double>(i));
             m_left = std::max(m_left, m_measure.width(lanes[i].name, Typeface::UiBold, 12.5) + 16);
@@ -167,7 +167,7 @@ private:
             (knot.isEnd ? place.to.x : place.from.x) = knot.x = x;
         }
         const double width = std::ceil(std::max(x, reach) + 28);
-        m_drawing.width = std::max(width, m_look.width);
+        m_drawing.width = std::max(width, m_options.width);
         return width;
     }
 
@@ -362,8 +362,8 @@ private:
                 }
             }
         }
-        if (m_look.cursor) {
-            const double x = xOf(m_look.cursor);
+        if (m_options.cursor) {
+            const double x = xOf(m_options.cursor);
             m_drawing.add(LineItem{{x, 2}, {x, m_drawing.height - foot}, {ColorRole::Cursor, 1.4}},
                           {Subject::Kind::Cursor});
         }
@@ -376,7 +376,7 @@ private:
             const auto& place = m_places[i];
             const bool isLost = row.outcome == Row::DeliveryOutcome::Lost;
             const bool isAtCursor =
-                m_look.cursor && (m_look.cursor == row.event || m_look.cursor == row.end);
+                m_options.cursor && (m_options.cursor == row.event || m_options.cursor == row.end);
             const auto dash = row.isGuess         ? Dash::Dotted
                 : row.outcome == Row::DeliveryOutcome::UnderWay ? Dash::Dashed
                                                   : Dash::Solid;
@@ -416,7 +416,7 @@ private:
     }
 
     const Strand& m_strand;
-    const StrandLook& m_look;
+    const StrandLook& m_options;
     const TextMeasure& m_measure;
     std::map<NodeId, double> m_y{};
     double m_pitch = 0;

@@ -134,7 +134,7 @@ public:
         for (const auto node : members) {
             const auto rank = folds ? rankOf(node) : 0;
             const auto place = folds && rank < Leads
-                ? places.try_emplace(lookOf(node), lanes.size()).first->second
+                ? places.try_emplace(signatureOf(node), lanes.size()).first->second
                 : lanes.size();
             if (place == lanes.size()) {
                 lanes.push_back({{}, rank});
@@ -180,7 +180,7 @@ private:
     }
 
     /// Equal for members whose lanes look the same, apart from short states.
-    [[nodiscard]] std::vector<double> lookOf(NodeId node) const
+    [[nodiscard]] std::vector<double> signatureOf(NodeId node) const
     {
         const auto& index = m_frame.index;
         const auto member = std::ranges::find(m_frame.about.members, node, &node::Member::id);

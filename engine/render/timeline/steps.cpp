@@ -95,7 +95,7 @@ void drawTimesOfSteps(Frame& frame)
             scale.steps->idle, [&](const auto& idle) { return idle.to.event == knot.event; });
         if (!afterIdle && !trace::capabilitiesOf(frame.trace.about()).readsLines
             && event.kind != Kind::Timer && event.kind != Kind::Request && event.kind != Kind::Start
-            && signLookOf(event).weight < 4) {
+            && landmarkStyleOf(event).weight < 4) {
             continue;
         }
         const auto time = knot.at.time_since_epoch();
@@ -157,7 +157,7 @@ void drawArrowsOfSteps(Frame& frame, const AxisLayout& layout)
 void drawSignOfStep(Frame& frame, EventId id, double x)
 {
     const auto& event = frame.trace[id];
-    const auto look = signLookOf(event);
+    const auto look = landmarkStyleOf(event);
     const Subject subject{Subject::Kind::Fault, id, event.node, event.peer};
     const auto from = frame.yOf(event.node);
     const auto to = frame.yOf(event.peer);

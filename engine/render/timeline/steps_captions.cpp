@@ -96,7 +96,7 @@ std::string AxisCaptions::within(const Label& label, std::string_view type, doub
     return wordsWithin(m_frame.measure, label, type, m_size, maximum);
 }
 
-AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
+AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
 {
     constexpr std::size_t remembered = 12;
     const auto& event = m_frame.trace[id];
@@ -109,9 +109,9 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
         m_crowd.has(id) && !highlighted && (!refuses || std::ranges::any_of(m_said, [&](const Said& said) {
             return said.text == label.text && event.at - said.at < std::chrono::milliseconds(50);
         }));
-    look = routine ? ArrowLook{ColorRole::Faint, 1, 0.5}
-        : crowd    ? ArrowLook{label.color, 1, refuses ? 0.5 : 0.22}
-                   : ArrowLook{label.color, 1.5, 0.9};
+    look = routine ? ArrowStyle{ColorRole::Faint, 1, 0.5}
+        : crowd    ? ArrowStyle{label.color, 1, refuses ? 0.5 : 0.22}
+                   : ArrowStyle{label.color, 1.5, 0.9};
     const bool answers = event.cause && m_frame.trace[event.cause].kind == Kind::Deliver
         && m_frame.trace[event.cause].peer == event.peer;
     if (crowd || (routine && answers && !highlighted) || event.kind == Kind::Duplicate) {
@@ -238,7 +238,7 @@ AxisCaption AxisCaptions::ofLandmark(EventId id) const
     }
     const auto text = landmarkWords(m_frame.about(), event, count, m_frame.options.words);
     return {within({text}, {}, widestReason),
-            signLookOf(event).color,
+            landmarkStyleOf(event).color,
             Typeface::UiBold,
             {Subject::Kind::Fault, id, event.node, event.peer},
             isOfOneNode(event) ? event.node : NodeId{}};
@@ -272,14 +272,14 @@ AxisCaption AxisCaptions::ofNote(EventId id) const
             event.node};
 }
 
-std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowLook& look)
+std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowStyle& look)
 {
     const auto& event = m_frame.trace[id];
     std::vector<AxisCaption> captions;
     if (!m_frame.shows(id) && !trace::isStep(event)) {
         return captions;
     }
-    if (signLookOf(event).weight > 1 && !isNarration(event) && m_frame.shows(id)) {
+    if (landmarkStyleOf(event).weight > 1 && !isNarration(event) && m_frame.shows(id)) {
         captions.push_back(ofLandmark(id));
     }
     const bool sends = event.kind == Kind::Send || event.kind == Kind::Duplicate;
@@ -288,7 +288,7 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowLook& look)
     } else if (trace::capabilitiesOf(m_frame.trace.about()).readsLines && !sends) {
         const auto reason = ofReason(id);
         captions.push_back(reason);
-        if (reason.text.empty() && signLookOf(event).weight <= 1) {
+        if (reason.text.empty() && landmarkStyleOf(event).weight <= 1) {
             captions.push_back(captionOfLogLine(m_frame, id, m_size));
         }
     } else if (trace::isStep(event)) {

@@ -55,7 +55,7 @@ public:
         const bool arrives = event.kind == Kind::Deliver || event.kind == Kind::Drop;
         const bool idles = !knots.empty() && isIdleUntil(id, event.at, arrives);
         double x = knots.empty() ? 0 : idles ? endOfIdle() : earliest(id, arrives);
-        ArrowLook look{ColorRole::Faint, 1, 0.5};
+        ArrowStyle look{ColorRole::Faint, 1, 0.5};
         auto captions = m_captions.of(id, look);
         auto stamp = m_stamps.next(id);
         if (const auto taken = m_stampX.find(event.node); stamp.event && taken != m_stampX.end()) {
@@ -77,7 +77,7 @@ public:
             m_layout.timers.push_back(id);
         }
         if (event.kind != Kind::Drop) {
-            m_laneX[m_frame.laneOf(event.node)] = x + (signLookOf(event).weight > 1 ? 8 : 0);
+            m_laneX[m_frame.laneOf(event.node)] = x + (landmarkStyleOf(event).weight > 1 ? 8 : 0);
         }
         add({id, event.at, x}, idles);
     }
@@ -211,7 +211,7 @@ private:
         x += begins ? 16 * room : 0;
         const bool isEffect = event.kind == Kind::Send || event.kind == Kind::Note
             || event.kind == Kind::Reply || event.kind == Kind::Drop;
-        const bool isSign = signLookOf(event).weight > 1;
+        const bool isSign = landmarkStyleOf(event).weight > 1;
         const auto lane = m_laneX.find(m_frame.laneOf(event.node));
         if (isSign && !isOfOneNode(event)) {
             x += countAtOnce(m_frame, id) > 0 ? 16 : 0;

@@ -58,7 +58,7 @@ struct AxisLayout
 {
     StepAxis axis{};
     std::vector<AxisCaption> captions{};
-    std::map<EventId, ArrowLook> arrows{}; ///< of the messages among the knots
+    std::map<EventId, ArrowStyle> arrows{}; ///< of the messages among the knots
     std::vector<AxisStamp> stamps{};
     std::vector<EventId> timers{}; ///< that get a dot
     double size = 11.5; ///< of the captions
@@ -115,10 +115,10 @@ public:
     }
 
     /// `look`: set for a message.
-    std::vector<AxisCaption> of(EventId, ArrowLook& look);
+    std::vector<AxisCaption> of(EventId, ArrowStyle& look);
 
 private:
-    [[nodiscard]] AxisCaption ofMessage(EventId, ArrowLook& look);
+    [[nodiscard]] AxisCaption ofMessage(EventId, ArrowStyle& look);
     [[nodiscard]] AxisCaption ofRole(EventId) const;
     [[nodiscard]] AxisCaption ofReason(EventId);
     [[nodiscard]] AxisCaption ofLandmark(EventId) const;

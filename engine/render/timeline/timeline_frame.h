@@ -146,7 +146,7 @@ void drawEvents(Frame&);
 void drawMatches(Frame&); ///< a strip below the ruler, and ticks on the lanes
 void drawDot(Frame&, EventId, double y, double& free); ///< `free`: where the lane's last dot ends
 
-struct ArrowLook
+struct ArrowStyle
 {
     ColorRole color = ColorRole::Calm;
     double width = 1.3;
@@ -154,17 +154,17 @@ struct ArrowLook
 };
 
 /// The arrow of a message, whose ends must have lanes.
-void drawMessage(Frame&, EventId message, ArrowLook);
+void drawMessage(Frame&, EventId message, ArrowStyle);
 bool isDimmed(const Frame&, EventId message);
 
 /// How a fault or another landmark is marked.
-struct SignLook
+struct LandmarkStyle
 {
     Mark mark = Mark::Star;
     ColorRole color = ColorRole::Muted;
     int weight = 0; ///< the mark with the largest weight is visible
 };
-SignLook signLookOf(const trace::Event&);
+LandmarkStyle landmarkStyleOf(const trace::Event&);
 
 /// A landmark in a few words that are no query: "crashes", "3 links cut". `count`: how many of its
 /// kind happened at once.

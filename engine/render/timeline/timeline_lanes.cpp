@@ -23,7 +23,7 @@ struct Stretch
 {
     double from = 0;
     double to = 0;
-    LaneChange look{};
+    LaneChange laneState{};
 };
 
 /// Narrower parts are combined and look like the last of them.
@@ -59,7 +59,7 @@ std::vector<Stretch> stretchesOf(const Frame& frame, const std::vector<LaneChang
         if (!stretches.empty()) {
             stretches.back().to = x;
             if (x - stretches.back().from < narrowest) {
-                stretches.back().look = *change;
+                stretches.back().laneState = *change;
                 continue;
             }
         }
@@ -81,11 +81,11 @@ void drawStretch(Frame& frame, NodeId node, double y, const Stretch& stretch,
 {
     const double half = std::clamp(frame.places.spacing * 0.12, 2.5, 4.5);
     const double width = stretch.to - stretch.from;
-    const Subject subject{Subject::Kind::Lane, stretch.look.event, node};
+    const Subject subject{Subject::Kind::Lane, stretch.laneState.event, node};
     const Point from{stretch.from, y};
     const Point to{stretch.to, y};
     auto& drawing = frame.drawing;
-    switch (stretch.look.life) {
+    switch (stretch.laneState.life) {
     case Life::NotStarted:
         return;
     case Life::Crashed:
@@ -95,19 +95,19 @@ void drawStretch(Frame& frame, NodeId node, double y, const Stretch& stretch,
     case Life::Up:
         break;
     }
-    const bool paused = stretch.look.life == Life::Paused;
-    if (standsOut(stretch.look) && showsRole(frame.about(), stretch.look, frame.options.words)) {
-        const bool leads = stretch.look.tone == describe::Tone::Strong;
+    const bool paused = stretch.laneState.life == Life::Paused;
+    if (standsOut(stretch.laneState) && showsRole(frame.about(), stretch.laneState, frame.options.words)) {
+        const bool leads = stretch.laneState.tone == describe::Tone::Strong;
         const double thick = leads ? half : half / 2;
         drawing.add(RectItem{{stretch.from, y - thick, width, 2 * thick},
                              width > 12 ? thick : 0.0,
-                             {roleColor(frame.about(), stretch.look, frame.options.words),
+                             {roleColor(frame.about(), stretch.laneState, frame.options.words),
                               paused ? 0.2 : 0.45}},
                     subject);
-    } else if (!frame.scale.steps && stretch.look.epoch > 0) {
+    } else if (!frame.scale.steps && stretch.laneState.epoch > 0) {
         drawing.add(RectItem{{stretch.from, y - half / 2, width, half},
                              0,
-                             {termColor(stretch.look.epoch), paused ? 0.06 : 0.14}},
+                             {termColor(stretch.laneState.epoch), paused ? 0.06 : 0.14}},
                     subject);
     }
     Stroke stroke{ColorRole::Faint, 1.2, Dash::Solid, paused ? 0.9 : 0.45};
@@ -165,7 +165,7 @@ struct RoleStretch
     double y = 0;
     [[nodiscard]] double rank() const
     {
-        return stretch.to - stretch.from + (stretch.look.tone == describe::Tone::Strong ? 1e6 : 0);
+        return stretch.to - stretch.from + (stretch.laneState.tone == describe::Tone::Strong ? 1e6 : 0);
     }
 };
 
@@ -205,9 +205,9 @@ void labelRoles(Frame& frame)
         for (const auto& stretch : stretches) {
             // Steps have labelled the roles that begin in the picture.
             const bool labelled =
-                frame.scale.steps && frame.xOf(stretch.look.event) >= frame.scale.gutter;
+                frame.scale.steps && frame.xOf(stretch.laneState.event) >= frame.scale.gutter;
             const double minimum = stretches.size() > maximum || frame.scale.steps ? 24 : 0;
-            if (standsOut(stretch.look) && !labelled && stretch.to - stretch.from >= minimum) {
+            if (standsOut(stretch.laneState) && !labelled && stretch.to - stretch.from >= minimum) {
                 roles.push_back({stretch, y->second});
             }
         }

@@ -72,7 +72,7 @@ struct MarkSign
     EventId first{};
     EventId last{};
     EventId shown{};
-    SignLook look{};
+    LandmarkStyle style{};
     std::uint64_t count = 0;
     double x = 0;
     double y = 0;
@@ -122,9 +122,9 @@ std::vector<MarkSign> signsInView(const Frame& frame)
                 TimelineIndex::between(landmarks, EventId(1), EventId(beyond.value - 1)).second);
         }
         auto& sign = cells[{static_cast<int>(std::lround(y)), column}];
-        const auto look = signLookOf(event);
-        if (sign.count == 0 || look.weight > sign.look.weight) {
-            sign.look = look;
+        const auto look = landmarkStyleOf(event);
+        if (sign.count == 0 || look.weight > sign.style.weight) {
+            sign.style = look;
             sign.shown = id;
             sign.x = x;
             sign.y = y;
@@ -141,7 +141,7 @@ std::vector<MarkSign> signsInView(const Frame& frame)
         }
     }
     std::ranges::stable_sort(signs, std::ranges::greater{},
-                             [](const MarkSign& sign) { return sign.look.weight; });
+                             [](const MarkSign& sign) { return sign.style.weight; });
     return signs;
 }
 
@@ -158,7 +158,7 @@ void drawSign(Frame& frame, const MarkSign& sign)
     if ((event.kind == Kind::Cut || event.kind == Kind::Heal) && from && to) {
         frame.drawing.add(
             LineItem{
-                {sign.x, *from}, {sign.x, *to}, {sign.look.color, 1.2, Dash::Dashed, 0.7}, false},
+                {sign.x, *from}, {sign.x, *to}, {sign.style.color, 1.2, Dash::Dashed, 0.7}, false},
             subject);
     }
     if (event.kind == Kind::Violation) {
@@ -169,7 +169,7 @@ void drawSign(Frame& frame, const MarkSign& sign)
                           subject);
     }
     const double size = std::min(event.kind == Kind::Crash ? 17.0 : 14.0, frame.places.spacing);
-    frame.drawing.add(MarkItem{sign.look.mark, {sign.x, sign.y}, size, sign.look.color}, subject);
+    frame.drawing.add(MarkItem{sign.style.mark, {sign.x, sign.y}, size, sign.style.color}, subject);
     frame.labels.block({sign.x - size / 2, sign.y - size / 2, size, size});
 }
 
@@ -219,15 +219,15 @@ void labelSign(Frame& frame, const MarkSign& sign, std::set<EventId>& labelled)
     } else if (sign.count > 1) {
         // The weightiest of them is named.
         const auto others = fill(frame.options.words.more, {grouped(sign.count - 1)});
-        text = sign.look.weight >= 5 ? text + " " + others
+        text = sign.style.weight >= 5 ? text + " " + others
                                      : fill(frame.options.words.times, {grouped(sign.count)});
     }
     if (text.empty()) {
         return;
     }
-    const bool strong = sign.look.weight >= 5;
+    const bool strong = sign.style.weight >= 5;
     const auto face = strong && sign.count == 1 ? Typeface::UiBold : Typeface::Ui;
-    const auto color = sign.y == flagRow && !strong ? ColorRole::Muted : sign.look.color;
+    const auto color = sign.y == flagRow && !strong ? ColorRole::Muted : sign.style.color;
     const double width = frame.measure.width(text, face, 10.5);
     const bool flag = sign.y == flagRow;
     for (const auto at : {Point{sign.x + 11, sign.y + (flag ? 4 : -9)},
@@ -374,7 +374,7 @@ void drawMarks(Frame& frame)
         int labels = 0;
         std::set<EventId> labelled;
         for (const auto& sign : signs) {
-            if ((sign.look.weight >= 4) == faults && ++labels <= 60) {
+            if ((sign.style.weight >= 4) == faults && ++labels <= 60) {
                 labelSign(frame, sign, labelled);
             }
         }

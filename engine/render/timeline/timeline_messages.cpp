@@ -139,7 +139,7 @@ Point headOf(const Frame& frame, const Arrow& arrow)
 }
 
 /// Refusals are red, and heartbeats faint.
-ArrowLook voicedLook(const Frame& frame, EventId message, double width, double opacity)
+ArrowStyle arrowStyleOfVoice(const Frame& frame, EventId message, double width, double opacity)
 {
     switch (voiceOf(frame.trace, message)) {
     case node::Voice::Refusal:
@@ -181,7 +181,7 @@ bool isGuessedInCone(const Frame& frame, const Arrow& arrow)
                                             : trace::isCauseGuessed(frame.trace, arrow.begin);
 }
 
-void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
+void drawArrow(Frame& frame, const Arrow& arrow, ArrowStyle style)
 {
     const auto color = style.color;
     const bool dimmed = frame.dims() && !arrow.highlighted;
@@ -307,7 +307,7 @@ void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
         auto middle = bundle.first;
         const auto count = static_cast<double>(bundle.count);
         if (bundle.count == 1) {
-            drawArrow(frame, middle, voicedLook(frame, middle.begin, 1, 0.6));
+            drawArrow(frame, middle, arrowStyleOfVoice(frame, middle.begin, 1, 0.6));
             continue;
         }
         middle.x1 = bundle.x1 / count;
@@ -321,7 +321,7 @@ void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
         // Thin lines are painted several times faster than thick ones, so the count changes the
         // opacity.
         const double opacity = std::min(0.4 + 0.12 * std::log2(count), 1.0);
-        const auto color = voicedLook(frame, bundle.first.begin, 1, 1).color;
+        const auto color = arrowStyleOfVoice(frame, bundle.first.begin, 1, 1).color;
         const auto dash = trace::isInferred(frame.trace, middle.begin) ? Dash::Dotted : Dash::Solid;
         if (!frame.line(tail, head, {color, 1, dash, opacity}, !middle.dead, subject, dimmed)) {
             continue;
@@ -483,7 +483,7 @@ void drawBands(Frame& frame)
 
 } // namespace
 
-void drawMessage(Frame& frame, EventId message, ArrowLook look)
+void drawMessage(Frame& frame, EventId message, ArrowStyle look)
 {
     drawArrow(frame, arrowOf(frame, message), look);
 }
@@ -513,7 +513,7 @@ void drawMessages(Frame& frame)
             for (const auto& arrow : arrows) {
                 if (arrow.highlighted == highlighted) {
                     drawArrow(frame, arrow,
-                              voicedLook(frame, arrow.begin, many ? 1 : 1.3, many ? 0.6 : 0.7));
+                              arrowStyleOfVoice(frame, arrow.begin, many ? 1 : 1.3, many ? 0.6 : 0.7));
                 }
             }
         }

@@ -43,7 +43,7 @@ Drawing wholeOverview(const trace::TracePtr& trace, const SvgOptions& wanted, Ev
                       const std::vector<std::uint32_t>* matches, const TextMeasure& measure)
 {
     auto options = *wanted.overview;
-    options.words = wanted.look.words;
+    options.words = wanted.timelineOptions.words;
     options.matches = matches;
     const auto lanes =
         static_cast<double>(std::min<std::size_t>(trace->about().members.size(), 30));
@@ -72,7 +72,7 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
         return fail("there is nothing to draw: the run has " + std::to_string(index.size())
                     + " events, but the range begins at event " + std::to_string(first.value));
     }
-    auto options = wanted.look;
+    auto options = wanted.timelineOptions;
     options.lanes = allLanes(index, options);
     options.scroll = 0;
     if (options.lightCone) {

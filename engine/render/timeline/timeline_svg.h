@@ -19,7 +19,7 @@ struct SvgOptions
     EventId last{}; ///< none: to the end
     /// Matching events are highlighted, the rest is dimmed; empty: no filter.
     std::function<bool(EventId, const trace::Event&)> where{};
-    TimelineOptions look{}; ///< its words, groups and selection; steps, if they fit
+    TimelineOptions timelineOptions{}; ///< its words, groups and selection; steps, if they fit
     MessageTypes hidden{};
     std::vector<Fold> folds{};
     std::optional<OverviewOptions> overview{}; ///< instead of the messages

@@ -13,7 +13,7 @@ namespace lightcone::render {
 
 using trace::Kind;
 
-SignLook signLookOf(const trace::Event& event)
+LandmarkStyle landmarkStyleOf(const trace::Event& event)
 {
     switch (event.kind) {
     case Kind::Violation:
@@ -24,8 +24,8 @@ SignLook signLookOf(const trace::Event& event)
         if (event.detail == trace::notCheckedDetail) {
             return {Mark::Ask, ColorRole::Muted, 3};
         }
-        return event.detail != 0 ? SignLook{Mark::Held, ColorRole::Good, 3}
-                                 : SignLook{Mark::Failed, ColorRole::Bad, 8};
+        return event.detail != 0 ? LandmarkStyle{Mark::Held, ColorRole::Good, 3}
+                                 : LandmarkStyle{Mark::Failed, ColorRole::Bad, 8};
     case Kind::Cut:
         return {Mark::Cut, ColorRole::Bad, 7};
     case Kind::Gap:

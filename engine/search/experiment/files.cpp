@@ -165,7 +165,7 @@ std::string csvFile(const Study& study)
     return text;
 }
 
-std::string chartFile(const Study& study, ChartKind kind, const FileLook& look,
+std::string chartFile(const Study& study, ChartKind kind, const ExportStyle& look,
                       const std::vector<std::string>& captions = {})
 {
     const auto chart = chartOf(study, kind, look.say);
@@ -182,7 +182,7 @@ std::string element(std::string_view tag, std::string_view text)
     return fmt::format("<{0}>{1}</{0}>\n", tag, escaped);
 }
 
-std::string reportFile(const Study& study, const FileLook& look)
+std::string reportFile(const Study& study, const ExportStyle& look)
 {
     const auto& say = look.say;
     const auto& design = study.experiment.design;
@@ -287,7 +287,7 @@ Result<void> mergeShard(std::optional<Study>& study, const json::value& shard)
 
 } // namespace
 
-std::string fileOf(const Study& study, std::string_view format, const FileLook& look)
+std::string fileOf(const Study& study, std::string_view format, const ExportStyle& look)
 {
     if (format == "svg") {
         const auto told = tellingOf(study, look.say);

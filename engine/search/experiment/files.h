@@ -7,7 +7,7 @@ namespace lightcone::search::experiment {
 
 constexpr std::array<std::string_view, 5> fileFormats{"html", "svg", "csv", "json", "scenario"};
 
-struct FileLook
+struct ExportStyle
 {
     render::Palette palette{};
     ChartKind chart = ChartKind::Curve;
@@ -15,7 +15,7 @@ struct FileLook
 };
 
 /// The content of a file in one of the fileFormats.
-std::string fileOf(const Study&, std::string_view format, const FileLook&);
+std::string fileOf(const Study&, std::string_view format, const ExportStyle&);
 
 /// Adds the runs in the JSON of a shard. The first one also brings the experiment. Any input is
 /// safe.

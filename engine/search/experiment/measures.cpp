@@ -145,7 +145,7 @@ public:
         }
     }
 
-    Result<void> look()
+    Result<void> update()
     {
         const auto now = m_run.runner.now();
         const auto* nodes = m_query.asksCluster() ? &m_run.runner.cluster() : nullptr;
@@ -223,11 +223,11 @@ public:
     explicit FaultWatch(const MeasuredRun& run)
         : m_run(run)
     {
-        look({});
+        update({});
     }
 
     /// Call it after each advance. before: the newest event until then.
-    void look(EventId before)
+    void update(EventId before)
     {
         using Is = scenario::interpreter::LineState::Is;
         const auto& runner = m_run.runner;
@@ -403,8 +403,8 @@ Result<Sample> sampleOf(const scenario::parser::PlanPtr& plan, const MeasureCard
     FaultWatch faults(run);
     EventId before;
     for (std::uint64_t steps = 1; !runner.over() && runner.advance(output); ++steps) {
-        faults.look(std::exchange(before, runner.last()));
-        if (const auto seen = watch ? watch->look() : Result<void>(); !seen) {
+        faults.update(std::exchange(before, runner.last()));
+        if (const auto seen = watch ? watch->update() : Result<void>(); !seen) {
             return seen.error();
         }
         if (runner.last() > session::lastMarkedEvent) {

@@ -37,7 +37,7 @@ public:
         }
     }
 
-    void look(const session::Runner& run)
+    void update(const session::Runner& run)
     {
         for (const auto& sight : run.world().sights()) {
             if (m_field.empty() || sight.node == nullptr
@@ -166,7 +166,7 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
                             messageNamedIn(statement, *trace)},
                            won ? *won : roles.news()});
         }
-        roles.look(run);
+        roles.update(run);
     }
     all.resize(lines.size());
     return all;

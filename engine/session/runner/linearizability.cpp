@@ -123,7 +123,7 @@ LinearizabilityChecker::~LinearizabilityChecker()
     m_thread.join();
 }
 
-void LinearizabilityChecker::look(const trace::TracePtr& trace, std::uint64_t events)
+void LinearizabilityChecker::setTrace(const trace::TracePtr& trace, std::uint64_t events)
 {
     {
         const std::scoped_lock lock(m_mutex);

@@ -58,7 +58,7 @@ public:
 
     /// Sets the run to judge and how much of it may be read. Another trace starts over; nullptr
     /// stops. Returns at once.
-    void look(const trace::TracePtr&, std::uint64_t events);
+    void setTrace(const trace::TracePtr&, std::uint64_t events);
 
     /// The newest result for the current trace; never nullptr. Another pointer means a new result.
     [[nodiscard]] LinearizabilityPtr newest() const;

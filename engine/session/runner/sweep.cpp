@@ -34,7 +34,7 @@ public:
     {
     }
 
-    void look(const Runner& run)
+    void sample(const Runner& run)
     {
         for (std::size_t i = 0; i < m_held.size(); ++i) {
             m_lasted[i] += m_held[i] ? run.now() - m_since : Duration{};
@@ -158,7 +158,7 @@ private:
             if (!simulation.advance()) {
                 break;
             }
-            gauge.look(simulation.run());
+            gauge.sample(simulation.run());
             if (early) {
                 if (!simulation.run().booting()) {
                     add(moments, simulation.run(), early->event, early->victim);
@@ -223,13 +223,13 @@ private:
         Simulation simulation(m_plan);
         Gauge gauge(*m_request);
         while (simulation.run().last() < row.after && simulation.advance()) {
-            gauge.look(simulation.run());
+            gauge.sample(simulation.run());
         }
         const auto name = m_plan->about.nameOf(row.victim);
         if (auto done = act(simulation, "crash " + name); !done) {
             return done;
         }
-        gauge.look(simulation.run());
+        gauge.sample(simulation.run());
         if (m_request->down > Duration::zero()) {
             goOn(simulation, gauge, simulation.run().now() + m_request->down);
             const auto restart = readAct(*m_plan, "restart " + name);
@@ -237,11 +237,11 @@ private:
                 if (auto done = act(simulation, "restart " + name); !done) {
                     return done;
                 }
-                gauge.look(simulation.run());
+                gauge.sample(simulation.run());
             }
         }
         while (!simulation.run().over() && simulation.advance()) {
-            gauge.look(simulation.run());
+            gauge.sample(simulation.run());
         }
         return finish(simulation, gauge, row);
     }
@@ -258,7 +258,7 @@ private:
             if (!simulation.advance()) {
                 break;
             }
-            gauge.look(simulation.run());
+            gauge.sample(simulation.run());
         }
         simulation.waitUntil(until);
     }
@@ -266,7 +266,7 @@ private:
     Result<void> finish(Simulation& simulation, Gauge& gauge, SweepRow& row) const
     {
         goOn(simulation, gauge, simulation.run().now() + m_request->settle);
-        gauge.look(simulation.run());
+        gauge.sample(simulation.run());
         row.whiles = gauge.lasted();
         for (const auto& column : m_request->ends) {
             row.ends.push_back(gauge.holds(column, simulation.run()));

@@ -64,7 +64,7 @@ protected:
     [[nodiscard]] Drawing drawn(bool steps) const
     {
         auto wanted = options;
-        wanted.look.steps = steps;
+        wanted.timelineOptions.steps = steps;
         return timelinePicture(author.trace(), wanted, sample::FixedMeasure()).value();
     }
 
@@ -200,8 +200,8 @@ TEST_F(GuessedCauses, OnlyAnAnswerOfAProgramNamesItsCause)
 TEST_F(GuessedCauses, TheConeDotsWhatAGuessLinksToIt)
 {
     play("foreign");
-    options.look.lightCone = true;
-    options.look.selected = first;
+    options.timelineOptions.lightCone = true;
+    options.timelineOptions.selected = first;
     const auto drawing = drawn(false);
     EXPECT_EQ(dashOf(drawing, answer), Dash::Solid);
     EXPECT_EQ(dashOf(drawing, other), Dash::Dotted);

@@ -239,7 +239,7 @@ TEST_F(TimelineOnSteps, TimeHasRefusalsRolesAndFaultsToo)
 
 TEST_F(TimelineOnSteps, AnExportIsAsWideAsItsSteps)
 {
-    const auto drawing = timelinePicture(author.trace(), {.look = options}, measure).value();
+    const auto drawing = timelinePicture(author.trace(), {.timelineOptions = options}, measure).value();
     EXPECT_THAT(allTexts(drawing),
                 testing::IsSupersetOf({"asks for votes", "crashes", "1.05 s", "150 ms"}));
     EXPECT_LT(drawing.width, 1200);

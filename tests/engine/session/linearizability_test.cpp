@@ -53,7 +53,7 @@ trace::TracePtr healthyRun()
 LinearizabilityPtr checkedBy(LinearizabilityChecker& desk, const trace::TracePtr& trace,
                             std::uint64_t events)
 {
-    desk.look(trace, events);
+    desk.setTrace(trace, events);
     EXPECT_TRUE(test::comesTrue([&] { return desk.settled(); }));
     return desk.newest();
 }
@@ -159,11 +159,11 @@ TEST(Linearizability, CanBeDestroyedDuringAJudgement)
 {
     LinearizabilityChecker desk({.longest = 24h, .rest = 1ms});
     const auto trace = hardRun();
-    desk.look(trace, trace->size());
+    desk.setTrace(trace, trace->size());
     const auto healthy = healthyRun();
     EXPECT_EQ(checkedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds)
         << "another run comes first";
-    desk.look(trace, trace->size());
+    desk.setTrace(trace, trace->size());
 }
 
 } // namespace

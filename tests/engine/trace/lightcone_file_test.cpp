@@ -334,7 +334,7 @@ TEST(LightconeFile, KeepsTheLanes)
     ASSERT_EQ(read.size(), 2U);
     EXPECT_EQ(read[1].event, EventId(30));
     EXPECT_EQ(read[1].node, NodeId(2));
-    EXPECT_TRUE(read[1].looksLike(lanes[1]));
+    EXPECT_TRUE(read[1].hasSameState(lanes[1]));
 }
 
 TEST(LightconeFile, APayloadOutlivesItsTrace)

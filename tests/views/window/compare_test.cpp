@@ -120,7 +120,7 @@ TEST_F(CompareTest, SidesShareOneMoment)
 {
     open(recordingOf("seed=4"), recordingOf("seed=5"));
     const Instant moment(std::chrono::milliseconds(700));
-    compared->lookAt(moment);
+    compared->goTo(moment);
     for (std::size_t i = 0; i < 2; ++i) {
         auto& side = compared->side(i);
         EXPECT_EQ(side.at(), trace::eventAt(*side.trace(), moment));
@@ -129,7 +129,7 @@ TEST_F(CompareTest, SidesShareOneMoment)
     }
     EXPECT_NE(compared->side(0).at(), compared->side(1).at()) << "other dice";
     compared->setAlign(pages::compare::ComparePage::Align::Event);
-    compared->lookAt(EventId(50));
+    compared->goTo(EventId(50));
     EXPECT_EQ(compared->side(0).at(), EventId(50));
     EXPECT_EQ(compared->side(1).at(), EventId(50));
     QTest::keyClick(compared.get(), Qt::Key_Right);
@@ -175,7 +175,7 @@ TEST_F(CompareTest, HasBothBoardsOnALaptop)
 TEST_F(CompareTest, TheMessagesOfBothRunsHaveOneScale)
 {
     open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareView::Messages);
-    compared->lookAt(Instant(std::chrono::milliseconds(700)));
+    compared->goTo(Instant(std::chrono::milliseconds(700)));
     auto& upper = compared->side(0).timeline();
     auto& lower = compared->side(1).timeline();
     ASSERT_TRUE(waitUntil([&] { return upper.settled() && lower.settled(); }));
@@ -224,7 +224,7 @@ TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
     EXPECT_NE(row(QStringLiteral("RequestPreVote messages")), nullptr)
         << "only the left one has any";
     EXPECT_EQ(row(QStringLiteral("RequestPreVote messages"))->right, QStringLiteral("–"));
-    compared->lookAt(Instant(std::chrono::milliseconds(700)));
+    compared->goTo(Instant(std::chrono::milliseconds(700)));
     EXPECT_TRUE(waitUntil([&] { return row(QStringLiteral("n1 commitIndex")) != nullptr; }));
     open(recordingOf("seed=4"), recordingOf("seed=5 latency=9ms"));
     EXPECT_THAT(remarks(), testing::StartsWith("Settings that differ: seed, latency\n"));

@@ -191,7 +191,7 @@ TEST_F(Showing, AComparisonLeadsToTheFirstDifferentLeader)
         EXPECT_EQ((*run.trace())[both.side(0).at()].node, NodeId(1));
         EXPECT_EQ((*other.trace)[both.side(1).at()].node, NodeId(2));
         EXPECT_LT(both.side(1).at(), EventId(60));
-        both.lookAt(EventId(200));
+        both.goTo(EventId(200));
     }
 }
 

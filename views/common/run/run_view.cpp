@@ -51,7 +51,7 @@ RunView::RunView(QObject* parent)
     connect(&m_cursor, &theme::Cursor::changed, this, [this] {
         m_staged->announce();
         m_selection->followCursor();
-        lookAt(m_cursor.event());
+        requestState(m_cursor.event());
     });
 }
 
@@ -104,7 +104,7 @@ void RunView::open(std::unique_ptr<session::Session> session)
 void RunView::show(Shown next, bool anotherRun)
 {
     if (m_desk) {
-        m_desk->look(next.trace, next.events);
+        m_desk->setTrace(next.trace, next.events);
         next.linearizability = m_desk->newest();
     }
     m_shown = std::move(next);
@@ -293,7 +293,7 @@ void RunView::updateLinearizability()
     if (!m_desk) {
         return;
     }
-    m_desk->look(m_shown.trace, m_shown.events);
+    m_desk->setTrace(m_shown.trace, m_shown.events);
     auto newest = m_desk->newest();
     if (newest != m_shown.linearizability) {
         m_shown.linearizability = std::move(newest);
@@ -306,7 +306,7 @@ void RunView::updateLinearizability()
     auto branch = m_snapshot.branch();
     branch.events = m_shown.events;
     branch.now = m_shown.now;
-    m_storyWorker->look(branch);
+    m_storyWorker->setBranch(branch);
     if (auto [story, outline] = m_storyWorker->newest(); story != m_shown.happened) {
         m_shown.happened = std::move(story);
         m_shown.outline = std::move(outline);
@@ -326,7 +326,7 @@ bool RunView::isFullyChecked() const
     return isTold && m_desk->settled() && m_shown.linearizability == m_desk->newest();
 }
 
-void RunView::lookAt(EventId event)
+void RunView::requestState(EventId event)
 {
     event = std::min(event, EventId(m_shown.events));
     if (event == m_shown.wanted && (m_shown.haveState || m_asking)) {

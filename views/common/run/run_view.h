@@ -106,7 +106,7 @@ public:
 
     /// Requests the state after an event of the current branch; stateChanged() announces it.
     /// EventId{} is before the first.
-    void lookAt(EventId event);
+    void requestState(EventId event);
 
     /// Requests another state for comparison; the one of lookAt() comes first.
     void compareWith(EventId event);

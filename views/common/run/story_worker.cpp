@@ -9,7 +9,7 @@ StoryWorker::StoryWorker()
 {
 }
 
-void StoryWorker::look(const session::Branch& branch)
+void StoryWorker::setBranch(const session::Branch& branch)
 {
     if (branch.trace
         && (branch.trace != m_asked.branch.trace || branch.events != m_asked.branch.events

@@ -19,7 +19,7 @@ public:
     StoryWorker();
 
     /// The branch has the events and the time that are shown.
-    void look(const session::Branch& branch);
+    void setBranch(const session::Branch& branch);
 
     struct Told
     {

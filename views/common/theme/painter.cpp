@@ -216,7 +216,7 @@ void Painter::paintLines(QPainter& painter, const Drawing& drawing, std::size_t 
         QVector<QLineF> lines;
         QVector<QPointF> heads; ///< three corners for each
     };
-    std::map<LineLook, Batch> batches;
+    std::map<LineStyleKey, Batch> batches;
     for (auto i = from; i < to; ++i) {
         if (!liesIn(region, drawing.items[i])) {
             continue;

@@ -42,9 +42,9 @@ public:
 
 private:
     /// Lines with the same appearance are drawn at once.
-    using LineLook = std::tuple<render::ColorRole, double, render::Dash, double>;
+    using LineStyleKey = std::tuple<render::ColorRole, double, render::Dash, double>;
     /// The key of a cached disc: fill, opacity, radius, stroke, stroke width, scale.
-    using DiscLook = std::tuple<int, double, double, int, double, double>;
+    using DiscCacheKey = std::tuple<int, double, double, int, double, double>;
 
     void paintLines(QPainter& painter, const render::Drawing& drawing, std::size_t from,
                     std::size_t to, const QRegion* region);
@@ -66,12 +66,12 @@ private:
     double m_pointsPerPixel = 0.75;
     std::map<std::pair<render::Typeface, double>, QFont> m_fonts;
     /// The key of a cached symbol: mark, ink, size, opacity, scale.
-    using MarkLook = std::tuple<render::Mark, render::ColorRole, double, double, double>;
+    using SymbolCacheKey = std::tuple<render::Mark, render::ColorRole, double, double, double>;
     /// The key of a cached rounded box: the colours of fill and stroke, width, radius, scale.
-    using BoxLook = std::tuple<QRgb, QRgb, double, double, double>;
-    std::map<BoxLook, QImage> m_boxes;
-    std::map<DiscLook, QImage> m_discs;
-    std::map<MarkLook, QImage> m_marks;
+    using BoxCacheKey = std::tuple<QRgb, QRgb, double, double, double>;
+    std::map<BoxCacheKey, QImage> m_boxes;
+    std::map<DiscCacheKey, QImage> m_discs;
+    std::map<SymbolCacheKey, QImage> m_marks;
 };
 
 /// Frames a widget that has the focus. The frame is faint until somebody uses Tab in its window.

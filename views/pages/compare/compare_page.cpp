@@ -118,7 +118,7 @@ void ComparePage::connectSides()
     connect(m_column, &CompareColumn::momentChosen, this, &ComparePage::choose);
     connect(m_column, &CompareColumn::divergenceChosen, this, [this](const auto& found) {
         setView(CompareView::Nodes);
-        lookAt(found);
+        goTo(found);
     });
     connect(m_charts, &CompareCharts::picked, this, &ComparePage::choose);
     connect(m_charts, &CompareCharts::told, m_status, &QLabel::setText);
@@ -134,9 +134,9 @@ void ComparePage::begin()
             side->timeline().chooseSteps(false); // steps have no common scale
         }
         setView(CompareView::Overview);
-        lookAt(runs.aligned.fork || m_compared->whatIf ? runs.aligned.from : end());
+        goTo(runs.aligned.fork || m_compared->whatIf ? runs.aligned.from : end());
         if (!runs.aligned.fork && !m_compared->whatIf && !runs.divergences.empty()) {
-            lookAt(runs.divergences.front());
+            goTo(runs.divergences.front());
         }
         return;
     }
@@ -149,7 +149,7 @@ void ComparePage::begin()
                     broken.empty() ? trace::eventAt(*trace, runs.aligned.endedAt.at(paced))
                                    : broken.front().recorded);
     setView(CompareView::Nodes);
-    lookAt(storyEnd());
+    goTo(storyEnd());
     for (auto* side : m_sides) {
         side->timeline().setLesson(true); // what has just happened, and nothing that will
     }
@@ -213,12 +213,12 @@ void ComparePage::matchScales()
 }
 
 /// Each run shows its own event, although they happen at different times.
-void ComparePage::lookAt(const analysis::metrics::Divergence& found)
+void ComparePage::goTo(const analysis::metrics::Divergence& found)
 {
     choose(found.at);
     if (found.events[0] && found.events[1]) {
-        m_sides[0]->lookAt(found.events[0]);
-        m_sides[1]->lookAt(found.events[1]);
+        m_sides[0]->goTo(found.events[0]);
+        m_sides[1]->goTo(found.events[1]);
         m_event = found.events[0];
     }
     QStringList sides;

@@ -34,8 +34,8 @@ public:
 
     void setView(CompareView view);
     void setAlign(Align align);
-    void lookAt(Instant moment);
-    void lookAt(EventId event);
+    void goTo(Instant moment);
+    void goTo(EventId event);
 
     /// Plays both runs from the moment that is shown; at their end, from the fork or the start.
     void play();
@@ -70,7 +70,7 @@ private:
     void begin();
     void frameMessages();
     void matchScales();
-    void lookAt(const analysis::metrics::Divergence& found);
+    void goTo(const analysis::metrics::Divergence& found);
 
     // The moment: compare_play.cpp
     void addTransport();

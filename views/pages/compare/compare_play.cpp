@@ -123,7 +123,7 @@ void ComparePage::play()
 {
     setAlign(Align::Time);
     if (m_moment == storyEnd() || m_moment == end()) {
-        lookAt(m_compared->runs.aligned.from);
+        goTo(m_compared->runs.aligned.from);
     }
     m_sinceFrame.start();
     m_frames.start();
@@ -145,7 +145,7 @@ void ComparePage::pass(Duration wall)
     const bool inStory = m_story && m_moment < storyEnd();
     const auto goal = inStory ? storyEnd() : end();
     // A story takes seconds however long its run is.
-    lookAt(inStory && m_pace == common::run::Transport::defaultPace
+    goTo(inStory && m_pace == common::run::Transport::defaultPace
                ? std::max(m_story->instantAt(m_story->elapsedAt(m_moment) + wall),
                           m_moment + Duration(1))
                : common::run::Transport::replayed(
@@ -159,7 +159,7 @@ void ComparePage::choose(Instant moment)
 {
     pause();
     setAlign(Align::Time);
-    lookAt(moment);
+    goTo(moment);
     if (!m_story && m_sides[0]->timeline().isVisible()) {
         frameMessages();
     }
@@ -170,11 +170,11 @@ void ComparePage::follow(std::size_t side, Instant moment)
 {
     pause();
     if (m_alignment == Align::Event) {
-        lookAt(m_sides.at(side)->at());
+        goTo(m_sides.at(side)->at());
         return;
     }
     m_moment = std::clamp(moment, Instant{}, end());
-    m_sides.at(1 - side)->lookAt(m_moment);
+    m_sides.at(1 - side)->goTo(m_moment);
     m_event = m_sides[0]->at();
     refresh();
 }
@@ -189,27 +189,27 @@ void ComparePage::setAlign(Align align)
     const QSignalBlocker quiet(m_align);
     m_align->setCurrentIndex(align == Align::Time ? 0 : 1);
     if (align == Align::Time) {
-        lookAt(m_moment);
+        goTo(m_moment);
     } else {
-        lookAt(m_sides[0]->at());
+        goTo(m_sides[0]->at());
     }
 }
 
-void ComparePage::lookAt(Instant moment)
+void ComparePage::goTo(Instant moment)
 {
     m_moment = std::clamp(moment, Instant{}, end());
     for (auto* side : m_sides) {
-        side->lookAt(m_moment);
+        side->goTo(m_moment);
     }
     m_event = m_sides[0]->at();
     refresh();
 }
 
-void ComparePage::lookAt(EventId event)
+void ComparePage::goTo(EventId event)
 {
     m_event = std::min(event, EventId(events()));
     for (auto* side : m_sides) {
-        side->lookAt(m_event);
+        side->goTo(m_event);
     }
     m_moment = m_sides[0]->run().cursor().instant();
     refresh();
@@ -221,9 +221,9 @@ void ComparePage::move(int place)
     const auto share = static_cast<double>(place) / sliderSteps;
     if (m_alignment == Align::Time) {
         const auto all = static_cast<double>(end().time_since_epoch().count());
-        lookAt(Instant(Duration(static_cast<std::int64_t>(all * share))));
+        goTo(Instant(Duration(static_cast<std::int64_t>(all * share))));
     } else {
-        lookAt(EventId(static_cast<std::uint64_t>(static_cast<double>(events()) * share)));
+        goTo(EventId(static_cast<std::uint64_t>(static_cast<double>(events()) * share)));
     }
 }
 
@@ -233,7 +233,7 @@ void ComparePage::step(int by)
 {
     pause();
     if (m_alignment == Align::Event) {
-        lookAt(EventId(by > 0 ? m_event.value + 1 : std::max<std::uint64_t>(m_event.value, 1) - 1));
+        goTo(EventId(by > 0 ? m_event.value + 1 : std::max<std::uint64_t>(m_event.value, 1) - 1));
         return;
     }
     auto next = by > 0 ? end() : Instant{};
@@ -245,7 +245,7 @@ void ComparePage::step(int by)
             next = by > 0 ? std::min(next, trace[event].at) : std::max(next, trace[event].at);
         }
     }
-    lookAt(next);
+    goTo(next);
 }
 
 void ComparePage::refresh()

@@ -58,14 +58,14 @@ void CompareSide::resizeEvent(QResizeEvent* /*event*/)
     setView(m_view);
 }
 
-void CompareSide::lookAt(Instant moment)
+void CompareSide::goTo(Instant moment)
 {
     // Between two events there may be messages under way.
     m_requestedMoment = moment;
     m_run.cursor().setInstant(trace::eventAt(*trace(), moment), moment);
 }
 
-void CompareSide::lookAt(EventId event)
+void CompareSide::goTo(EventId event)
 {
     event = std::min(event, EventId(trace()->size()));
     m_requestedMoment = m_run.timeOf(event);

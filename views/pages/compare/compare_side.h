@@ -32,10 +32,10 @@ public:
     void setView(CompareView view);
 
     /// Shows the cluster after the last event at or before that instant.
-    void lookAt(Instant moment);
+    void goTo(Instant moment);
 
     /// Shows the cluster right after an event.
-    void lookAt(EventId event);
+    void goTo(EventId event);
 
 signals:
     /// The user has chosen another moment in this side's nodes or messages.

@@ -35,21 +35,21 @@ Player::Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
         input(&Machine::advance, passed);
         emit ticked();
     });
-    connect(&run, &common::run::RunView::opened, this, &Player::look);
-    connect(&run, &common::run::RunView::branchChanged, this, &Player::look);
-    connect(&cursor, &common::theme::Cursor::changed, this, &Player::look);
+    connect(&run, &common::run::RunView::opened, this, &Player::syncWithRun);
+    connect(&run, &common::run::RunView::branchChanged, this, &Player::syncWithRun);
+    connect(&cursor, &common::theme::Cursor::changed, this, &Player::syncWithRun);
     connect(&run, &common::run::RunView::stagingChanged, this,
             [this] { setShowsEverything(m_run.staged().showsEverything()); });
     connect(&run, &common::run::RunView::acted, this, [this] { input(&Machine::acted); });
     connect(&run, &common::run::RunView::changed, this, [this] {
-        look();
+        syncWithRun();
         if (!m_executes && m_run.isOpen()) {
             input(&Machine::engineReported,
                   m_run.snapshot().commands >= m_run.session().commandsQueued());
         }
     });
     setTranslate([](const std::string& text) { return q(text); });
-    look();
+    syncWithRun();
 }
 
 Player::~Player()
@@ -111,7 +111,7 @@ void Player::takeOver(const Player& old)
     input(&Machine::jobsLost);
 }
 
-void Player::look()
+void Player::syncWithRun()
 {
     if (m_executes) {
         return;

@@ -111,7 +111,7 @@ private:
         executeOutput();
     }
 
-    void look();
+    void syncWithRun();
     void executeOutput();
     void execute(const lessons::LessonCommand& command);
     void start(lessons::LessonJob job);

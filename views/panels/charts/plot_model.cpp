@@ -59,13 +59,13 @@ void PlotModel::show(const Topic& topic, const MeasurementsPtr& left, const Meas
 void PlotModel::addLines(const Figure& figure, const Measurements& survey, const QString& side)
 {
     if (m_columns.empty()) {
-        Column times{tr("time"), Look::Time};
+        Column times{tr("time"), CellFormat::Time};
         for (std::size_t i = 0; i < survey.cut.count; ++i) {
             times.cells.emplace_back(seconds(survey.cut.middle(i)));
         }
         m_columns.push_back(std::move(times));
     }
-    const auto look = m_scale == Scale::Time ? Look::Latency : Look::Value;
+    const auto look = m_scale == Scale::Time ? CellFormat::Latency : CellFormat::Value;
     for (const auto& line : figure.lines) {
         Column column{TopicWords::column(figure.topic, line.name, survey.protocol) + side, look};
         std::ranges::transform(line.values, std::back_inserter(column.cells), numberOf);
@@ -75,8 +75,8 @@ void PlotModel::addLines(const Figure& figure, const Measurements& survey, const
 
 void PlotModel::addDistribution(const Figure& figure, const QString& side)
 {
-    Column upTo{tr("latency up to") + side, Look::Latency};
-    Column share{tr("of all") + side, Look::Percent};
+    Column upTo{tr("latency up to") + side, CellFormat::Latency};
+    Column share{tr("of all") + side, CellFormat::Percent};
     std::uint64_t seen = 0;
     for (const auto& bucket : figure.latency.buckets()) {
         seen += bucket.count;
@@ -91,7 +91,7 @@ void PlotModel::addDistribution(const Figure& figure, const QString& side)
 
 void PlotModel::addShares(const Figure& figure, const trace::About& about, const QString& side)
 {
-    Column names{tr("node") + side, Look::Word};
+    Column names{tr("node") + side, CellFormat::Word};
     Column taken{tr("messages and requests") + side};
     Column answered{tr("answered") + side};
     Column steps{tr("steps") + side};
@@ -128,15 +128,15 @@ QVariant PlotModel::data(const QModelIndex& index, int role) const
     const auto& column = m_columns[static_cast<std::size_t>(index.column())];
     const auto row = static_cast<std::size_t>(index.row());
     const auto value = row < column.cells.size() ? column.cells[row] : QVariant();
-    if (role == Qt::EditRole || !value.isValid() || column.look == Look::Word) {
+    if (role == Qt::EditRole || !value.isValid() || column.format == CellFormat::Word) {
         return value;
     }
-    switch (column.look) {
-    case Look::Time:
+    switch (column.format) {
+    case CellFormat::Time:
         return TopicWords::value(Scale::Time, value.toDouble() * 1e9);
-    case Look::Latency:
+    case CellFormat::Latency:
         return TopicWords::value(Scale::Time, value.toDouble());
-    case Look::Percent:
+    case CellFormat::Percent:
         return QStringLiteral("%1 %").arg(value.toDouble(), 0, 'f', 3);
     default:
         return TopicWords::value(m_scale, value.toDouble());
@@ -155,16 +155,16 @@ QVariant PlotModel::headerData(int section, Qt::Orientation orientation, int rol
 /// The unit of a column's numbers.
 QString PlotModel::unitOf(int column) const
 {
-    switch (m_columns[static_cast<std::size_t>(column)].look) {
-    case Look::Time:
+    switch (m_columns[static_cast<std::size_t>(column)].format) {
+    case CellFormat::Time:
         return QStringLiteral(" [s]");
-    case Look::Latency:
+    case CellFormat::Latency:
         return QStringLiteral(" [ns]");
-    case Look::Percent:
+    case CellFormat::Percent:
         return QStringLiteral(" [%]");
-    case Look::Word:
+    case CellFormat::Word:
         return {};
-    case Look::Value:
+    case CellFormat::Value:
         break;
     }
     return m_scale == Scale::PerSecond     ? QStringLiteral(" [1/s]")

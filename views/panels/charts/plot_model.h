@@ -33,11 +33,11 @@ public:
     [[nodiscard]] QString csv() const;
 
 private:
-    enum class Look : std::uint8_t { Time, Value, Latency, Percent, Word };
+    enum class CellFormat : std::uint8_t { Time, Value, Latency, Percent, Word };
     struct Column
     {
         QString title;
-        Look look = Look::Value;
+        CellFormat format = CellFormat::Value;
         std::vector<QVariant> cells{};
     };
 

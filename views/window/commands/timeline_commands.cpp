@@ -183,7 +183,7 @@ void TimelineCommands::askTypes()
 void TimelineCommands::askNodes()
 {
     const auto trace = m_shared.run.trace();
-    const auto shown = m_canvas.pictureOptions().look;
+    const auto shown = m_canvas.pictureOptions().timelineOptions;
     QStringList names;
     std::vector<NodeId> members;
     for (const auto& member : trace->about().members) {

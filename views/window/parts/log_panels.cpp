@@ -37,7 +37,7 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
                .area = PanelArea::LowerOrSide,
                .title = tr("Lines"),
                .content = m_lines});
-    connect(m_findings, &panels::logs::Findings::eventWanted, this, &LogPanels::look);
+    connect(m_findings, &panels::logs::Findings::eventWanted, this, &LogPanels::showEventInTimeline);
     connect(m_findings, &panels::logs::Findings::filterWanted, &timeline,
             &panels::timeline::Timeline::filterBy);
     connect(&timeline, &panels::timeline::Timeline::filtered, m_findings,
@@ -48,8 +48,8 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
     });
     connect(&shared.run, &common::run::RunView::opened, this, &LogPanels::place);
     connect(&m_digester, &panels::logs::Digester::changed, this, [this] {
-        if (m_digester.digest() && std::exchange(m_looksFirst, false)) {
-            look(m_findings->firstSight());
+        if (m_digester.digest() && std::exchange(m_needsInitialEvent, false)) {
+            showEventInTimeline(m_findings->firstSight());
             if (hasOnlyElections(*m_digester.digest())) {
                 m_stage.bringForward(PanelId::Happened);
             }
@@ -69,7 +69,7 @@ void LogPanels::connectTo(const LogCommands& commands, FileCommands& files, cons
     connect(&m_digester, &panels::logs::Digester::changed, this, offer);
     connect(&files, &FileCommands::opened, this, offer);
     connect(&files, &FileCommands::replacing, this, [this] {
-        m_looksFirst = true;
+        m_needsInitialEvent = true;
         if (m_shown) {
             m_timeline.filterBy({}); // its topics mean nothing in another run
         }
@@ -102,7 +102,7 @@ void LogPanels::place()
     }
 }
 
-void LogPanels::look(EventId event)
+void LogPanels::showEventInTimeline(EventId event)
 {
     if (event) {
         m_shared.transport.goTo(event);

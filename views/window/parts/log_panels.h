@@ -26,7 +26,7 @@ public:
     [[nodiscard]] bool areShown() const;
 
 private:
-    void look(EventId event);
+    void showEventInTimeline(EventId event);
 
     WindowContext m_shared;
     Stage& m_stage;
@@ -37,7 +37,7 @@ private:
 
     bool m_shown = false;
 
-    bool m_looksFirst = false; ///< the run is new, and nobody has chosen a place in it
+    bool m_needsInitialEvent = false; ///< the run is new, and nobody has chosen a place in it
 };
 
 } // namespace lightcone::window

@@ -28,7 +28,7 @@ Autosave::Autosave(QString folder, const common::run::RunView& run, QObject* par
 {
     m_writer.setMaxThreadCount(1);
     m_timer.setInterval(autosaveInterval);
-    connect(&m_timer, &QTimer::timeout, this, &Autosave::look);
+    connect(&m_timer, &QTimer::timeout, this, &Autosave::saveIfChanged);
 }
 
 Autosave::~Autosave()
@@ -45,7 +45,7 @@ void Autosave::watch(FileCommands& files)
     connect(&files, &FileCommands::replacing, this, &Autosave::discard);
     connect(&files, &FileCommands::closing, this, &Autosave::discard);
     connect(&files, &FileCommands::pathChanged, &m_timer, qOverload<>(&QTimer::start));
-    connect(&files, &FileCommands::saved, this, &Autosave::look);
+    connect(&files, &FileCommands::saved, this, &Autosave::saveIfChanged);
 }
 
 void Autosave::adopt(std::shared_ptr<UnsavedCopy> copy)
@@ -107,7 +107,7 @@ Autosave::Order Autosave::order() const
     return order;
 }
 
-void Autosave::look()
+void Autosave::saveIfChanged()
 {
     if (m_pending > 0 || !m_timer.isActive() || !m_files || !m_run.trace()) {
         return;

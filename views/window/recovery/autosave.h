@@ -65,7 +65,7 @@ private:
     };
 
     [[nodiscard]] Order order() const;
-    void look();
+    void saveIfChanged();
     void start(Order);
     void report(const Result<void>&);
     void discard();

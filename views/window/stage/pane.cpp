@@ -50,10 +50,10 @@ QToolButton* makeFillButton(const common::theme::Theme& theme, QWidget* parent)
     return button;
 }
 
-Pane::Pane(const common::theme::Theme& theme, Look look, QWidget* parent)
+Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
-    , m_look(look)
+    , m_style(style)
     , m_head(new QWidget(this))
     , m_tabs(new QTabBar(m_head))
     , m_tools(new QWidget(m_head))
@@ -68,9 +68,9 @@ Pane::Pane(const common::theme::Theme& theme, Look look, QWidget* parent)
     m_tabs->setUsesScrollButtons(true);
     m_tabs->setAccessibleName(tr("Panels"));
     (new QHBoxLayout(m_tools))->setContentsMargins(0, 0, 0, 0);
-    m_fill->setVisible(look != Look::Plain);
+    m_fill->setVisible(style != PaneStyle::Plain);
 
-    const bool plain = look == Look::Plain;
+    const bool plain = style == PaneStyle::Plain;
     m_row->setContentsMargins(plain ? Space::medium - 2 : Space::medium, plain ? 0 : 6,
                               plain ? 0 : Space::small, 0);
     m_row->setSpacing(plain ? 0 : 6);
@@ -79,7 +79,7 @@ Pane::Pane(const common::theme::Theme& theme, Look look, QWidget* parent)
     m_row->addWidget(m_fill);
 
     // A card's content must not paint over its border and its round corners.
-    const int border = look == Look::Card ? 1 : 0;
+    const int border = style == PaneStyle::Card ? 1 : 0;
     m_column->setContentsMargins(border, 0, border, border * Space::tight);
     m_column->setSpacing(0);
     m_column->addWidget(m_head);
@@ -107,7 +107,7 @@ void Pane::hold(const std::vector<const StagePanel*>& panels, const StagePanel* 
         place(*front, true);
     }
     listTabs(panels, front);
-    m_head->setVisible(m_look != Look::Picture || m_listed.size() > 1);
+    m_head->setVisible(m_style != PaneStyle::Picture || m_listed.size() > 1);
     const auto* content = front != nullptr ? front->content : nullptr;
     if (std::exchange(m_front, content) != content) {
         update();
@@ -164,7 +164,7 @@ void Pane::addBar(QWidget& bar)
 
 void Pane::paintEvent(QPaintEvent* /*event*/)
 {
-    if (m_look != Look::Card) {
+    if (m_style != PaneStyle::Card) {
         return;
     }
     // A view with a background of its own lends it to the whole card.

@@ -61,13 +61,13 @@ class Pane final : public QWidget
     Q_OBJECT
 
 public:
-    enum class Look : std::uint8_t {
+    enum class PaneStyle : std::uint8_t {
         Plain,
         Card,
         Picture, ///< the panel draws its own cards, and needs no tab while it is alone
     };
 
-    Pane(const common::theme::Theme& theme, Look look, QWidget* parent);
+    Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent);
 
     /// Takes these panels from wherever they are. `front` is one of them, or nullptr.
     void hold(const std::vector<const StagePanel*>& panels, const StagePanel* front);
@@ -92,7 +92,7 @@ private:
     void listTabs(const std::vector<const StagePanel*>& panels, const StagePanel* front);
 
     const common::theme::Theme& m_theme;
-    Look m_look;
+    PaneStyle m_style;
     QWidget* m_head;
     QTabBar* m_tabs;
     QWidget* m_tools;

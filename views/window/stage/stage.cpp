@@ -69,13 +69,13 @@ void Stage::build()
     m_body->addWidget(m_columns, 1);
     fillWithRows(*this)->addLayout(m_body, 1);
 
-    const auto makePane = [this](Place place, Pane::Look look, QWidget* parent) {
-        return m_panes.at(static_cast<std::size_t>(place)) = new Pane(m_theme, look, parent);
+    const auto makePane = [this](Place place, Pane::PaneStyle style, QWidget* parent) {
+        return m_panes.at(static_cast<std::size_t>(place)) = new Pane(m_theme, style, parent);
     };
     m_column = new QFrame(m_columns);
     m_column->setProperty("kind", "column");
     m_column->setMinimumWidth(narrowestColumn);
-    fillWithRows(*m_column)->addWidget(makePane(Place::Column, Pane::Look::Plain, m_column), 1);
+    fillWithRows(*m_column)->addWidget(makePane(Place::Column, Pane::PaneStyle::Plain, m_column), 1);
 
     // The nodes and the board bring their own margins.
     m_middle = new QWidget(m_columns);
@@ -84,16 +84,16 @@ void Stage::build()
     middle->addWidget(m_narrationBand);
     m_rows = makeSplitter(Qt::Vertical, Space::tight, m_middle);
     middle->addWidget(m_rows, 1);
-    makePane(Place::Upper, Pane::Look::Picture, m_rows);
+    makePane(Place::Upper, Pane::PaneStyle::Picture, m_rows);
     m_below = new QWidget(m_rows);
     m_halves = makeSplitter(Qt::Horizontal, Space::small, m_below);
     fillWithRows(*m_below, {Space::small, 0, Space::small, Space::small})->addWidget(m_halves);
-    makePane(Place::Lower, Pane::Look::Card, m_halves);
-    makePane(Place::Side, Pane::Look::Card, m_halves);
+    makePane(Place::Lower, Pane::PaneStyle::Card, m_halves);
+    makePane(Place::Side, Pane::PaneStyle::Card, m_halves);
 
     m_aside = new QWidget(m_columns);
     fillWithRows(*m_aside, {0, Space::medium, Space::medium, Space::medium})
-        ->addWidget(makePane(Place::Aside, Pane::Look::Card, m_aside));
+        ->addWidget(makePane(Place::Aside, Pane::PaneStyle::Card, m_aside));
     m_columns->setStretchFactor(1, 1);
 
     m_narration = &(new Overlay(m_theme, *m_narrationBand, Qt::TopEdge))->rows();

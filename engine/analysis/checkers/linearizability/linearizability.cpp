@@ -39,7 +39,7 @@ public:
 
     KeyResult run()
     {
-        switch (look(Subject::everything)) {
+        switch (searchUpTo(Subject::everything)) {
         case Found::Order:
             m_result.standing = Standing::Holds;
             break;
@@ -61,9 +61,9 @@ private:
         return m_history.operations()[place];
     }
 
-    Found look(std::uint64_t place)
+    Found searchUpTo(std::uint64_t place)
     {
-        const auto found = m_subject.look(place);
+        const auto found = m_subject.findOrder(place);
         if (found == Found::Order) {
             m_result.order = m_subject.order();
         }
@@ -82,7 +82,7 @@ private:
         std::size_t impossible = ends.size();
         while (impossible - possible > 1) {
             const auto middle = possible + (impossible - possible) / 2;
-            const auto found = look(of(ends[middle - 1]).closed);
+            const auto found = searchUpTo(of(ends[middle - 1]).closed);
             if (found == Found::GaveUp) {
                 break;
             }
@@ -92,7 +92,7 @@ private:
         m_result.culprit = culprit;
         m_result.order.clear();
         if (impossible - possible == 1) {
-            (void)look(of(culprit).closed - 1);
+            (void)searchUpTo(of(culprit).closed - 1);
         }
         m_result.couldHold = m_subject.couldHold(culprit);
     }

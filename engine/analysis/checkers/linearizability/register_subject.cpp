@@ -55,7 +55,7 @@ public:
         }
     }
 
-    Found look(std::uint64_t place) override { return search(movesUpTo(place), m_initial); }
+    Found findOrder(std::uint64_t place) override { return search(movesUpTo(place), m_initial); }
 
     /// Tries the values that were written recently.
     std::vector<Datum> couldHold(std::size_t operation) override

@@ -77,7 +77,7 @@ public:
         }
     }
 
-    Found look(std::uint64_t place) override { return search(place, m_initial); }
+    Found findOrder(std::uint64_t place) override { return search(place, m_initial); }
 
     std::vector<Datum> couldHold(std::size_t) override { return {}; }
 

@@ -27,7 +27,7 @@ public:
 
     /// Searches an order that explains the answers up to that position of the history. Operations
     /// that were running there count as unknown, except those that failed later.
-    virtual Found look(std::uint64_t place) = 0;
+    virtual Found findOrder(std::uint64_t place) = 0;
 
     /// The result of look(), as indexes in the history's operations.
     [[nodiscard]] const std::vector<std::size_t>& order() const { return m_order; }

@@ -63,7 +63,7 @@ public:
         m_initial = contentOf(history.initialOf(m_key));
     }
 
-    Found look(std::uint64_t place) override { return search(place, m_initial); }
+    Found findOrder(std::uint64_t place) override { return search(place, m_initial); }
 
     std::vector<Datum> couldHold(std::size_t) override { return {}; }
 

@@ -167,7 +167,7 @@ Result<void> Reader::enter()
             return filled.error();
         }
     }
-    m_json = looksLikeJson();
+    m_json = startsWithJson();
     return {};
 }
 
@@ -188,7 +188,7 @@ Result<void> Reader::stepIn()
 
 /// Whether a JSON object follows: its first key is a string, followed by a colon. A colon that
 /// begins a keyword, as in {"a" :b}, does not count.
-bool Reader::looksLikeJson() const
+bool Reader::startsWithJson() const
 {
     constexpr std::string_view blanks = " \t\r\n";
     const auto rest = m_text.substr(std::min(m_place.at, m_text.size()));

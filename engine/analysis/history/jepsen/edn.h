@@ -98,7 +98,7 @@ private:
     auto whole(Step step) -> decltype(step());
     [[nodiscard]] Result<void> fill();
     Result<void> stepIn();
-    [[nodiscard]] bool looksLikeJson() const;
+    [[nodiscard]] bool startsWithJson() const;
     Result<std::optional<Value>> readNext();
     Read read(int depth);
     Read readMarked(int depth);

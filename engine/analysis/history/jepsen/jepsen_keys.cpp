@@ -65,13 +65,13 @@ Datum datumOf(const Value* value)
     return edn::toText(hasList(*value) ? withVectors(*value) : *value);
 }
 
-JepsenKeys::Look JepsenKeys::lookOf(Action action, const Value* value)
+JepsenKeys::ValueForm JepsenKeys::formOf(Action action, const Value* value)
 {
     if (value == nullptr || value->kind == Kind::Nil) {
-        return Look::Nothing;
+        return ValueForm::Nothing;
     }
     if (!isPairOf(value)) {
-        return Look::Plain;
+        return ValueForm::Plain;
     }
     const auto& first = value->children[0];
     const auto& second = value->children[1];
@@ -79,9 +79,9 @@ JepsenKeys::Look JepsenKeys::lookOf(Action action, const Value* value)
     // and [key [[:r x nil]]].
     if ((action == Action::Cas && !isPairOf(&second))
         || (action == Action::Transaction && (isSequence(first) || !isSequence(second)))) {
-        return Look::Plain;
+        return ValueForm::Plain;
     }
-    return second.kind == Kind::Nil ? Look::Key : Look::Pair;
+    return second.kind == Kind::Nil ? ValueForm::Key : ValueForm::Pair;
 }
 
 Result<void> JepsenKeys::ask(Operation& operation, const Value& map)
@@ -89,10 +89,10 @@ Result<void> JepsenKeys::ask(Operation& operation, const Value& map)
     const auto* given = map.find("value");
     const auto* key = map.find("key");
     const auto* value = untagged(given);
-    auto look = lookOf(operation.action, value);
+    auto look = formOf(operation.action, value);
     if (key != nullptr) {
         operation.key = edn::toText(*key);
-        look = Look::Apart;
+        look = ValueForm::Apart;
         m_apart = true;
     } else if (isPair(look)) {
         operation.key = edn::toText(value->children[0]);
@@ -108,7 +108,7 @@ Result<void> JepsenKeys::ask(Operation& operation, const Value& map)
     } else if (!onlyNamesKey(operation.action)) {
         operation.value = datumOf(value);
     }
-    m_looks.push_back({look, Look::Nothing, static_cast<std::uint32_t>(map.column)});
+    m_forms.push_back({look, ValueForm::Nothing, static_cast<std::uint32_t>(map.column)});
     return {};
 }
 
@@ -118,11 +118,11 @@ Datum JepsenKeys::answer(Operation& operation, std::size_t place, const Value* v
         return std::nullopt;
     }
     value = untagged(value);
-    auto& looks = m_looks[place];
-    if (looks.asked == Look::Apart) {
+    auto& looks = m_forms[place];
+    if (looks.asked == ValueForm::Apart) {
         return datumOf(value);
     }
-    looks.answered = lookOf(operation.action, value);
+    looks.answered = formOf(operation.action, value);
     if (!isPair(looks.answered)) {
         return datumOf(value);
     }
@@ -144,13 +144,13 @@ bool JepsenKeys::haveKeys(const History& history) const
     std::size_t withKey = 0;
     std::size_t without = 0;
     bool asksWithout = false;
-    for (std::size_t place = 0; place < m_looks.size(); ++place) {
+    for (std::size_t place = 0; place < m_forms.size(); ++place) {
         const auto& operation = history.operations()[place];
-        const auto asked = m_looks[place].asked;
-        if (operation.action == Action::Other || asked == Look::Apart) {
+        const auto asked = m_forms[place].asked;
+        if (operation.action == Action::Other || asked == ValueForm::Apart) {
             continue;
         }
-        if (asked == Look::Key && onlyNamesKey(operation.action)) {
+        if (asked == ValueForm::Key && onlyNamesKey(operation.action)) {
             return true;
         }
         if (isPair(asked)) {
@@ -164,32 +164,32 @@ bool JepsenKeys::haveKeys(const History& history) const
 }
 
 /// Splits the value into key and value; returns false if it names no key.
-bool JepsenKeys::takeKey(Operation& operation, Looks looks)
+bool JepsenKeys::takeKey(Operation& operation, ValueForms forms)
 {
-    if (!isPair(looks.answered)) {
-        return isPair(looks.asked);
+    if (!isPair(forms.answered)) {
+        return isPair(forms.asked);
     }
     const auto named = std::exchange(operation.found, {});
-    if (!isPair(looks.asked)) {
+    if (!isPair(forms.asked)) {
         operation.key = *named;
     }
     return true;
 }
 
 /// Joins key and value again if the history has no keys.
-void JepsenKeys::join(Operation& operation, Looks looks)
+void JepsenKeys::join(Operation& operation, ValueForms forms)
 {
-    if (isPair(looks.asked)) {
+    if (isPair(forms.asked)) {
         const auto key = std::exchange(operation.key, {});
         if (operation.action == Action::Cas) {
             operation.value =
                 joined(operation.expected ? operation.expected->view() : "nil", operation.value);
             operation.expected = key;
-        } else if (!onlyNamesKey(operation.action) && looks.answered == Look::Nothing) {
+        } else if (!onlyNamesKey(operation.action) && forms.answered == ValueForm::Nothing) {
             operation.value = joined(key, operation.value);
         }
     }
-    if (isPair(looks.answered)) {
+    if (isPair(forms.answered)) {
         const auto first = std::exchange(operation.found, {});
         operation.value = joined(*first, operation.value);
     }
@@ -199,10 +199,10 @@ Result<void> JepsenKeys::settle(History& history) const
 {
     const bool keyed = m_apart || haveKeys(history);
     history.setKeyed(keyed);
-    for (std::size_t place = 0; place < m_looks.size(); ++place) {
-        const auto looks = m_looks[place];
+    for (std::size_t place = 0; place < m_forms.size(); ++place) {
+        const auto looks = m_forms[place];
         auto& operation = history.operation(place);
-        if (looks.asked == Look::Apart) {
+        if (looks.asked == ValueForm::Apart) {
             continue;
         }
         if (!keyed || operation.action == Action::Other) {

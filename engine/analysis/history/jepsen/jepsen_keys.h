@@ -38,12 +38,12 @@ public:
     /// Whether the value has the form [key value].
     [[nodiscard]] static bool mayHaveKey(Action action, const edn::Value& value)
     {
-        return isPair(lookOf(action, &value));
+        return isPair(formOf(action, &value));
     }
 
 private:
     /// The form of a `:value`.
-    enum class Look : std::uint8_t {
+    enum class ValueForm : std::uint8_t {
         Nothing,
         Plain,
         Key, ///< [key nil]
@@ -51,21 +51,21 @@ private:
         Apart, ///< the key is in its own field
     };
 
-    struct Looks
+    struct ValueForms
     {
-        Look asked = Look::Nothing;
-        Look answered = Look::Nothing;
+        ValueForm asked = ValueForm::Nothing;
+        ValueForm answered = ValueForm::Nothing;
         std::uint32_t column = 0; ///< of the invocation
     };
 
-    [[nodiscard]] static Look lookOf(Action, const edn::Value*);
+    [[nodiscard]] static ValueForm formOf(Action, const edn::Value*);
     [[nodiscard]] bool haveKeys(const History&) const;
-    [[nodiscard]] static bool isPair(Look look) { return look >= Look::Key && look <= Look::Pair; }
+    [[nodiscard]] static bool isPair(ValueForm form) { return form >= ValueForm::Key && form <= ValueForm::Pair; }
     [[nodiscard]] static bool saysNothing(const Operation&);
-    [[nodiscard]] static bool takeKey(Operation&, Looks);
-    static void join(Operation&, Looks);
+    [[nodiscard]] static bool takeKey(Operation&, ValueForms);
+    static void join(Operation&, ValueForms);
 
-    std::vector<Looks> m_looks; ///< by operation
+    std::vector<ValueForms> m_forms; ///< by operation
     bool m_apart = false;
 };
 

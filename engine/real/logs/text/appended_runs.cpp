@@ -9,8 +9,8 @@ namespace {
 constexpr Duration silenceBetweenRuns = std::chrono::seconds(2);
 
 constexpr std::size_t linesAhead = 60;
-constexpr std::size_t eventsForALook = 30;
-constexpr std::size_t maxCredit = 5 * eventsForALook;
+constexpr std::size_t lookAheadCost = 30;
+constexpr std::size_t maxCredit = 5 * lookAheadCost;
 
 /// A node that has written this many lines since the first leader has heard of its term.
 constexpr std::size_t linesToSettle = 5;
@@ -108,9 +108,9 @@ AppendedRuns::Boundary AppendedRuns::before(const Reading& reading, const Lines&
     // A column of roles says "candidate" in many lines, which must not each cost a look.
     if (m_hasLeader
         && (followsSilence
-            || (m_credit >= eventsForALook
+            || (m_credit >= lookAheadCost
                 && (showsCampaign(reading) || isBackInTermZero(reading))))) {
-        m_credit -= std::min(m_credit, eventsForALook);
+        m_credit -= std::min(m_credit, lookAheadCost);
         boundary = lookAhead(from, followsSilence);
     }
     if (boundary != Boundary::None) {

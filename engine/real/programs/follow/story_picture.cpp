@@ -13,7 +13,7 @@ class StoryPainter
 public:
     StoryPainter(const Story& story, const StoryLook& look, const render::TextMeasure& measure)
         : m_story(&story)
-        , m_look(&look)
+        , m_style(&look)
         , m_measure(&measure)
         , m_across(story.steps.size())
     {
@@ -110,7 +110,7 @@ private:
     [[nodiscard]] double widthOf(const StoryStep& step, double scale) const
     {
         return scale
-            * (m_measure->width(m_look->translate(step.label), render::Typeface::UiBold, type)
+            * (m_measure->width(m_style->translate(step.label), render::Typeface::UiBold, type)
                + 12);
     }
 
@@ -186,7 +186,7 @@ private:
         const auto box = boxOf(place);
         const auto color = colorOf(step.is);
         const bool behind = step.way == Way::Never && !step.stop;
-        if (m_look->chosen == place) {
+        if (m_style->chosen == place) {
             m_drawing.add(render::RectItem{box.grown(3), 8, {}, false, {ColorRole::Cursor, 2}, true});
         }
         m_drawing.add(render::RectItem{box,
@@ -198,7 +198,7 @@ private:
                       subjectOf(place));
         const auto size = type * m_scale;
         m_drawing.add(render::TextItem{{box.centre().x, box.centre().y + size * 0.36},
-                                       m_look->translate(step.label),
+                                       m_style->translate(step.label),
                                        behind ? ColorRole::Muted : ColorRole::Text,
                                        size,
                                        render::Typeface::UiBold,
@@ -224,7 +224,7 @@ private:
                 return;
             }
             sample();
-            const auto words = m_look->translate(text);
+            const auto words = m_style->translate(text);
             m_drawing.add(render::TextItem{{at.x + 26, at.y + 4}, words, ColorRole::Muted, type});
             at.x += 42 + m_measure->width(words, render::Typeface::Ui, type);
         };
@@ -259,7 +259,7 @@ private:
     }
 
     const Story* m_story;
-    const StoryLook* m_look;
+    const StoryLook* m_style;
     const render::TextMeasure* m_measure;
     std::vector<double> m_across; ///< by step, in leaves
     double m_leaves = 0;

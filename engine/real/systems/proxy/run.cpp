@@ -508,7 +508,7 @@ std::optional<analysis::checkers::Verdict> Run::checkHistory(EventId last)
             return std::nullopt;
         }
         m_checker = std::make_unique<session::LinearizabilityChecker>();
-        m_checker->look(m_recorder.trace(), std::max(last, m_recorder.lastOutsideWrite()).value);
+        m_checker->setTrace(m_recorder.trace(), std::max(last, m_recorder.lastOutsideWrite()).value);
     }
     if (!m_checker->settled()) {
         return std::nullopt;

@@ -240,7 +240,7 @@ WalkResult Walk::run(Kind kind)
         awaitRecovery();
     }
     if (m_context.anomaly != Anomaly::None && !m_result.violation) {
-        lookForAnomaly();
+        detectAnomaly();
     }
     m_result.events = m_at.world.last().value - first.value;
     return finish();
@@ -437,7 +437,7 @@ void Walk::notePauses()
     }
 }
 
-void Walk::lookForAnomaly()
+void Walk::detectAnomaly()
 {
     const bool isLoss = m_context.anomaly == Anomaly::LostWrite;
     auto verdict = checkAnomaly(m_context.anomaly, m_at.world, m_at.monitor, m_trace);

@@ -141,7 +141,7 @@ private:
     WalkResult finish();
     bool perform(const sim::Action&, const std::string& text);
     void notePauses();
-    void lookForAnomaly();
+    void detectAnomaly();
     bool checkLastStep();
     bool ask(NodeId stepped);
     void beginLoad();

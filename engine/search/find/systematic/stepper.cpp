@@ -178,7 +178,7 @@ void Stepper::tick(State& state) const
     state.waiting = 0;
 }
 
-void Stepper::look(const State& state)
+void Stepper::updateSights(const State& state)
 {
     for (std::size_t place = 0; place < m_sights.size(); ++place) {
         m_sights[place] = state.sites[place]->sight;
@@ -188,7 +188,7 @@ void Stepper::look(const State& state)
 /// Returns whether any memory has changed.
 bool Stepper::observe(State& state, sim::Slot place, const SiteStep& step)
 {
-    look(state);
+    updateSights(state);
     ++m_event.value;
     const node::Observation seen{
         m_event,  state.now, m_sights[place].id, step.restarted, &*step.effects,
@@ -216,7 +216,7 @@ bool Stepper::observe(State& state, sim::Slot place, const SiteStep& step)
 
 void Stepper::ask(const State& state)
 {
-    look(state);
+    updateSights(state);
     std::array<bool, maxSlots> paused{};
     for (std::size_t place = 0; place < m_sights.size(); ++place) {
         paused[place] = state.sites[place]->life == trace::Life::Paused;

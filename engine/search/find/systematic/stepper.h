@@ -41,7 +41,7 @@ private:
     void tick(State&) const;
     bool observe(State&, sim::Slot, const SiteStep&);
     void ask(const State&);
-    void look(const State&);
+    void updateSights(const State&);
 
     const Space& m_space;
     EventId m_event; ///< each observation gets a new number

@@ -89,7 +89,7 @@ TEST(OutsideWrites, ThatAreFoundLateCorrectTheVerdictOfAGrowingRun)
     auto run = storeThatLosesX();
     session::LinearizabilityChecker checker({.rest = {}, .restFactor = 0});
     const auto standing = [&] {
-        checker.look(run.trace, run.last().value);
+        checker.setTrace(run.trace, run.last().value);
         while (!checker.settled()) {
             std::this_thread::yield();
         }

@@ -62,7 +62,7 @@ TEST(RunView, HasATimeForAnEventThatIsGone)
 TEST(RunView, FetchesTheStateBeforeTheComparedOne)
 {
     Opened run;
-    run.view.lookAt(EventId(11));
+    run.view.requestState(EventId(11));
     run.view.compareWith(EventId(10));
     run.settle();
     ASSERT_TRUE(run.view.state());
@@ -74,9 +74,9 @@ TEST(RunView, FetchesTheStateBeforeTheComparedOne)
 TEST(RunView, NewerRequestsReplaceOlderOnes)
 {
     Opened run;
-    run.view.lookAt(EventId(3));
-    run.view.lookAt(EventId(4));
-    run.view.lookAt(EventId(9));
+    run.view.requestState(EventId(3));
+    run.view.requestState(EventId(4));
+    run.view.requestState(EventId(9));
     run.settle();
     EXPECT_EQ(run.view.state()->event, EventId(9));
 }
@@ -150,7 +150,7 @@ TEST(RunView, ActsAtTheEndByDefault)
 TEST(RunView, CanBeClosedDuringARequest)
 {
     Opened run;
-    run.view.lookAt(EventId(5));
+    run.view.requestState(EventId(5));
     run.view.open(nullptr);
     run.settle();
     EXPECT_FALSE(run.view.isOpen());

@@ -96,7 +96,7 @@ render::SvgOptions DiagramContent::svgOptions() const
 {
     auto options = timelineOptions();
     options.highlight = {};
-    return {.look = std::move(options),
+    return {.timelineOptions = std::move(options),
             .hidden = m_folding.hiddenTypes(),
             .folds = m_viewport.scale().folds,
             .overview = m_mode.showsOverview() ? std::optional(overviewOptions()) : std::nullopt};

@@ -202,9 +202,9 @@ private:
     [[nodiscard]] EventId shownAt(const explain::episodes::Episode& episode) const
     {
         const auto focus = explain::episodes::focusOf(episode, m_run.trace()).event;
-        const bool isMended = episode.kind == explain::episodes::Kind::Fault && !episode.open
+        const bool isRepaired = episode.kind == explain::episodes::Kind::Fault && !episode.open
             && episode.to > episode.from;
-        return isMended ? std::min(focus, eventAt(m_run.trace(), episode.to - Duration(1))) : focus;
+        return isRepaired ? std::min(focus, eventAt(m_run.trace(), episode.to - Duration(1))) : focus;
     }
 
     [[nodiscard]] Topic opening() const

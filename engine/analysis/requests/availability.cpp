@@ -19,13 +19,13 @@ void Availability::seeFault(Instant at)
 {
     m_faultAt = m_faultAt.value_or(at);
     m_hadFault = true;
-    m_mendedAt.reset();
+    m_repairedAt.reset();
 }
 
 void Availability::seeRecovery(Instant at)
 {
     if (m_hadFault) {
-        m_mendedAt = at;
+        m_repairedAt = at;
     }
 }
 
@@ -112,7 +112,7 @@ void Availability::end(const Request& request)
         m_firstTries.add(request.ended - request.triedAt);
     }
     // A try that has waited for a recovery does not show how long answers take now.
-    if (request.triedAt >= m_mendedAt.value_or(request.triedAt)) {
+    if (request.triedAt >= m_repairedAt.value_or(request.triedAt)) {
         m_lastTries.add(request.ended - request.triedAt);
     }
     // The quickest answers come first, so they say little while others are under way.

@@ -111,7 +111,7 @@ private:
     RecentMedian<9> m_firstTries;
     RecentMedian<5> m_lastTries;
     bool m_hadFault = false;
-    std::optional<Instant> m_mendedAt; ///< the newest recovery since the newest fault
+    std::optional<Instant> m_repairedAt; ///< the newest recovery since the newest fault
     Instant m_knownSince = Instant::min(); ///< earlier successes may be missing
     std::uint64_t m_open = 0;
     std::optional<Stretch> m_stretch;

@@ -30,7 +30,7 @@ bool mayBeFault(trace::Kind kind)
     return kind == Kind::Crash || kind == Kind::Pause || kind == Kind::Cut || kind == Kind::Rule;
 }
 
-bool mayMend(trace::Kind kind)
+bool mayBeRepair(trace::Kind kind)
 {
     using trace::Kind;
     return kind == Kind::Restart || kind == Kind::Resume || kind == Kind::Heal;
@@ -123,7 +123,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         && (event.at - m_sweptAt > Availability::minOutageThreshold || beginsLateRecord(event))) {
         abandonSilent(event.at);
     }
-    if ((mayBeFault(event.kind) || mayMend(event.kind) || !m_source.seesStart) && tellChange(event)) {
+    if ((mayBeFault(event.kind) || mayBeRepair(event.kind) || !m_source.seesStart) && tellChange(event)) {
         return nullptr;
     }
     const bool isOfClient = isClient(event.node);
@@ -205,7 +205,7 @@ void Requests::seeWait(const Request& request, Instant from, Instant now)
 /// Returns whether the event begins or ends a fault, or hides the clients of real nodes.
 bool Requests::tellChange(const trace::Event& event)
 {
-    if (mayMend(event.kind)) {
+    if (mayBeRepair(event.kind)) {
         m_availability.seeRecovery(event.at);
     } else if (mayBeFault(event.kind)) {
         m_availability.seeFault(event.at);

@@ -279,10 +279,10 @@ void FaultTracker::seeCondition(EventId id, const trace::Event& event)
     const auto act = faults::actions::actOf(trace.about(), trace[m_conditions->faultOf(id)]);
     auto text = render::conditionOf(event);
     auto type = Type::Rule;
-    bool mends = event.detail == 0;
+    bool repairs = event.detail == 0;
     if (event.kind == trace::Kind::Link) {
         type = event.node ? Type::Link : Type::Network;
-        mends = act.verb == faults::actions::Verb::ResetLink
+        repairs = act.verb == faults::actions::Verb::ResetLink
             || act.verb == faults::actions::Verb::ResetNetwork
             || act.verb == faults::actions::Verb::Heal || m_conditions->restores(event);
         text = act.settings.empty() ? text : act.settings;
@@ -290,10 +290,10 @@ void FaultTracker::seeCondition(EventId id, const trace::Event& event)
         type = event.kind == trace::Kind::Clock ? Type::Clock
             : event.kind == trace::Kind::Cpu    ? Type::Cpu
                                                 : Type::Disk;
-        mends = render::restoresCondition(event);
+        repairs = render::restoresCondition(event);
         text = event.kind == trace::Kind::Clock && !act.settings.empty() ? act.settings : text;
     }
-    auto& episode = current(mends ? Kind::Recovery : Kind::Fault, type, id, event);
+    auto& episode = current(repairs ? Kind::Recovery : Kind::Fault, type, id, event);
     if (episode.type != type) {
         return;
     }
@@ -471,7 +471,7 @@ bool FaultTracker::lasts(const Episode& fault) const
     return std::ranges::any_of(fault.parts, [&](EventId id) { return m_conditions->lasts(id); });
 }
 
-void FaultTracker::mend(Episode& change)
+void FaultTracker::closeRepairedFaults(Episode& change)
 {
     std::vector<Episode> left;
     for (auto& fault : m_open) {
@@ -501,11 +501,11 @@ void FaultTracker::finish()
     }
     auto episode = completed(std::move(*m_current));
     m_current.reset();
-    mend(episode);
+    closeRepairedFaults(episode);
     m_cluster->review(episode.from);
-    const bool mendsNothing = episode.kind == Kind::Recovery && episode.faults.empty()
+    const bool repairsNothing = episode.kind == Kind::Recovery && episode.faults.empty()
         && episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk, Type::Cpu);
-    if (mendsNothing) {
+    if (repairsNothing) {
         return;
     }
     m_findings->noteChange();

@@ -47,7 +47,7 @@ private:
     Episode& current(Kind, Type, EventId, const trace::Event&);
     [[nodiscard]] Episode completed(Episode) const;
     void finish();
-    void mend(Episode& change);
+    void closeRepairedFaults(Episode& change);
     void setSilent(NodeId, EventId, bool);
     [[nodiscard]] bool lasts(const Episode& fault) const;
 

@@ -271,7 +271,7 @@ std::string textOf(const Design& design)
     return text;
 }
 
-bool mends(const faults::actions::Act& act)
+bool isRepairAct(const faults::actions::Act& act)
 {
     using faults::actions::Verb;
     const auto verb = faults::actions::verbOf(act);

@@ -106,7 +106,7 @@ auto* formOf(AnyLine& line)
 }
 
 /// Whether an act ends a fault.
-bool mends(const faults::actions::Act&);
+bool isRepairAct(const faults::actions::Act&);
 
 inline bool isAtEvent(const scenario::parser::Line& line)
 {

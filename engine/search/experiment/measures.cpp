@@ -247,7 +247,7 @@ public:
             if (act != nullptr && !isPast && states[m_next].is == Is::Done && before < runner.last()
                 && isFault(runner.plan().about, (*m_run.trace)[EventId(before.value + 1)])) {
                 m_lateFault = m_lateFault.empty() ? m_delay : m_lateFault;
-                if (!mends(*act)) {
+                if (!isRepairAct(*act)) {
                     m_newest = &line;
                     m_newestAt = runner.now();
                 }

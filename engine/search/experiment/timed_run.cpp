@@ -95,7 +95,7 @@ public:
         const auto references = scenario::parser::referencesIn(act);
         for (auto* who : references) {
             const auto original = who->words.text;
-            if (mends(act)) {
+            if (isRepairAct(act)) {
                 std::erase(m_victims, Victim(original, verb));
             } else {
                 if (step.roles.contains(original)) {
@@ -317,7 +317,7 @@ Result<Rerun> rerun(const TimedRun& timed, const scenario::parser::Plan& cluster
         }
         // A repair can be needless: a full disk crashes a node only if it writes.
         if (const auto done = driver.perform(nodes.apply(step, act, driver.run()));
-            !done && !mends(act)) {
+            !done && !isRepairAct(act)) {
             return done.error();
         }
     }

@@ -266,32 +266,32 @@ private:
         const auto first = m_design.lines.size();
         const auto references = scenario::parser::referencesIn(act);
         for (auto* who : references) {
-            if (auto* alias = aliasOf(*who, mends(act), m_past.before(id))) {
+            if (auto* alias = aliasOf(*who, isRepairAct(act), m_past.before(id))) {
                 *who = {{alias->name}};
-                alias->isHarmed = isTraffic ? alias->isHarmed : !mends(act);
+                alias->isHarmed = isTraffic ? alias->isHarmed : !isRepairAct(act);
             }
         }
         for (auto& each : m_aliases) {
-            each.second.isHarmed = each.second.isHarmed && !(mends(act) && references.empty());
+            each.second.isHarmed = each.second.isHarmed && !(isRepairAct(act) && references.empty());
         }
         add(act);
         m_design.lines[first].line.when = when;
     }
 
     /// Adds a `let` line if the node needs a new name. nullptr: the reference can stay.
-    Alias* aliasOf(const faults::actions::NodeReference& who, bool isMended,
+    Alias* aliasOf(const faults::actions::NodeReference& who, bool isRepaired,
                    const session::Runner& run)
     {
         const bool isName = !who.query && m_plan.about.names().find(who.words.text);
         const auto hit = scenario::parser::nodeOf(who, {&m_plan, &run.cluster()});
-        if (!hit || m_keepsNames || (isMended && !isName)) {
+        if (!hit || m_keepsNames || (isRepaired && !isName)) {
             return nullptr;
         }
         const auto roles = changingRoles(run);
         const auto role = roles.contains(*hit) ? roles.at(*hit) : "";
         const auto known = m_aliases.find(*hit);
         if (isName && known != m_aliases.end()
-            && (isMended || role.empty()
+            && (isRepaired || role.empty()
                 || (known->second.isHarmed && known->second.role == role))) {
             return &known->second;
         }

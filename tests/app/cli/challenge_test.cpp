@@ -92,10 +92,10 @@ TEST_F(ChallengeTest, FindsAndShrinksOnlyWithLeaveToStartTheProgram)
     const auto failing = cli(again);
     EXPECT_EQ(failing.status, 1);
     EXPECT_THAT(failing.out, testing::ContainsRegex("failed [12] of 2 runs"));
-    const auto mended = cli(again + " --set settle=3s --set timeout=60s --set 'command="
+    const auto repaired = cli(again + " --set settle=3s --set timeout=60s --set 'command="
                             + sample("broadcast.py") + "'");
-    EXPECT_EQ(mended.status, 0) << mended.out;
-    EXPECT_THAT(mended.out, testing::EndsWith("passed 2 of 2 runs\n"));
+    EXPECT_EQ(repaired.status, 0) << repaired.out;
+    EXPECT_THAT(repaired.out, testing::EndsWith("passed 2 of 2 runs\n"));
 }
 
 } // namespace

@@ -86,9 +86,9 @@ TEST(ReplicasBoard, ShowsAChainInItsOrder)
     EXPECT_THAT(replicaBox(broken, 1), ElementsAre("1 → 2"));
     EXPECT_THAT(allTexts(broken.drawing), IsSupersetOf({"waits for n2", "lost in the crash"}));
     EXPECT_EQ(replicaArrows(replicasSaying("a_dead_middle", "two nodes now")), 1);
-    const auto mended = replicasSaying("a_dead_middle", "three nodes again");
-    EXPECT_THAT(replicaOrder(mended), ElementsAre("n1", "n3", "n2"));
-    EXPECT_EQ(replicaArrows(mended), 2);
+    const auto repaired = replicasSaying("a_dead_middle", "three nodes again");
+    EXPECT_THAT(replicaOrder(repaired), ElementsAre("n1", "n3", "n2"));
+    EXPECT_EQ(replicaArrows(repaired), 2);
 }
 
 TEST(ReplicasBoard, ShowsSiblingsWithTheirVersions)

@@ -208,7 +208,7 @@ void followVectorClocks(Draft&);
 void placeInTime(Draft&);
 
 /// Keeps stamps that do not fit the lines around them from moving those.
-void mendOddStamps(Draft&);
+void repairOutlierTimestamps(Draft&);
 
 /// Lets terms order what stamps cannot. Without stamps it adds `waits`. With them it returns, by
 /// mark, what decides between events of one time: the lowest comes first. Empty if all are zero.

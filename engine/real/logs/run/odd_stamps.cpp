@@ -99,7 +99,7 @@ void reportOddStamps(Draft& draft, const StampedEntries& odd, std::string_view w
 
 } // namespace
 
-void mendOddStamps(Draft& draft)
+void repairOutlierTimestamps(Draft& draft)
 {
     std::map<std::uint32_t, StampedEntries> files;
     for (auto& entry : draft.archive->entries) {

@@ -128,7 +128,7 @@ void placeInTime(Draft& draft)
     }
     draft.archive->hasTimes = true;
     if (completeStamps(draft, Entry(*fullest))) {
-        mendOddStamps(draft);
+        repairOutlierTimestamps(draft);
     }
     auto first = Duration::max();
     for (const auto& entry : entries) {

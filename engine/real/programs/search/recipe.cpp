@@ -251,7 +251,7 @@ std::optional<scenario::parser::Act> Recipe::Line::fault() const
     return to ? std::nullopt : faults::actions::parseAct(words);
 }
 
-bool Recipe::Line::mends() const
+bool Recipe::Line::endsFault() const
 {
     const auto act = fault();
     const auto verb = act ? faults::actions::verbOf(*act) : faults::actions::Verb::Other;
@@ -265,7 +265,7 @@ RunSize Recipe::size() const
                  static_cast<std::size_t>(rate * std::chrono::duration<double>(end).count())};
     for (const auto& line : lines) {
         size.requests += line.to ? 1 : 0;
-        size.faults += line.to || line.mends() ? 0 : 1;
+        size.faults += line.to || line.endsFault() ? 0 : 1;
     }
     size.faults += (network.loss > 0 ? 1 : 0) + (network.duplicate > 0 ? 1 : 0)
         + (network.reorder > 0 ? 1 : 0);

@@ -40,7 +40,7 @@ struct Recipe
         [[nodiscard]] std::optional<scenario::parser::Act> fault() const;
 
         /// Whether it ends a fault.
-        [[nodiscard]] bool mends() const;
+        [[nodiscard]] bool endsFault() const;
     };
 
     std::uint32_t nodes = 0;

@@ -28,7 +28,7 @@ bool changesCuts(const scenario::parser::Act& act)
 }
 
 /// Removes the faults that later ones have ended.
-void dropMendedFaults(std::vector<Recipe::Line>& faults)
+void dropRepairedFaults(std::vector<Recipe::Line>& faults)
 {
     std::vector<Recipe::Line> left;
     for (auto& line : faults) {
@@ -37,7 +37,7 @@ void dropMendedFaults(std::vector<Recipe::Line>& faults)
         if (act
             == scenario::parser::Act(faults::actions::LinkAction{faults::actions::Verb::Heal})) {
             std::erase_if(left, [](const auto& each) { return changesCuts(each.fault().value()); });
-        } else if (onNode != nullptr && line.mends()) {
+        } else if (onNode != nullptr && line.endsFault()) {
             using enum faults::actions::Verb;
             const scenario::parser::Act ended =
                 scenario::parser::NodeAction{onNode->verb == Restart ? Crash : Pause, onNode->node};
@@ -63,7 +63,7 @@ Recipe excerptOf(const Recipe& whole, Duration from, Duration until, const Wante
             part.lines.push_back({{}, line.words});
         }
     }
-    dropMendedFaults(part.lines);
+    dropRepairedFaults(part.lines);
     for (const auto& line : whole.lines) {
         if (line.at >= from && line.at - from <= part.end && (!line.to || wanted(line))) {
             part.lines.push_back({line.at - from, line.words, line.to});
@@ -142,7 +142,7 @@ void addWithout(std::vector<Recipe>& recipes, const Recipe& whole, const Goes& g
 Recipe withOpenEnd(Recipe recipe)
 {
     auto& lines = recipe.lines;
-    while (!lines.empty() && lines.back().mends() && lines.back().at >= recipe.end) {
+    while (!lines.empty() && lines.back().endsFault() && lines.back().at >= recipe.end) {
         lines.pop_back();
     }
     if (!lines.empty()) {

@@ -76,7 +76,7 @@ void Nemesis::serve()
         if (each.active) {
             strike(each);
         } else {
-            mend(each);
+            repair(each);
         }
     }
 }
@@ -85,17 +85,17 @@ void Nemesis::end()
 {
     for (auto& each : std::exchange(m_schedules, {})) {
         if (!each.fault) {
-            mend(each);
+            repair(each);
         }
     }
 }
 
-void Nemesis::mend(Schedule& schedule)
+void Nemesis::repair(Schedule& schedule)
 {
     if (schedule.fault == NemesisFault::Partition && m_cluster->network().hasCuts()) {
         m_cause(faults::network::HealAll{});
     }
-    for (const auto& action : std::exchange(schedule.mends, {})) {
+    for (const auto& action : std::exchange(schedule.repairs, {})) {
         if (!m_cluster->whyNot(action)) { // another schedule may have done it
             m_cause(action);
         }
@@ -131,7 +131,7 @@ void Nemesis::strike(Schedule& schedule, const PeriodicFault& fault)
             std::ranges::sort(group);
         }
         m_cause(faults::network::Partition{groups});
-        schedule.mends.emplace_back(faults::network::HealAll{});
+        schedule.repairs.emplace_back(faults::network::HealAll{});
         return;
     }
     std::erase_if(nodes, [&](NodeId node) {
@@ -148,7 +148,7 @@ void Nemesis::stopNode(Schedule& schedule, NodeId node, bool kills)
     const auto fault = kills ? sim::Action(sim::Crash{node}) : sim::Action(sim::Pause{node});
     if (!m_cluster->whyNot(fault)) {
         m_cause(fault);
-        schedule.mends.push_back(kills ? sim::Action(sim::Restart{node})
+        schedule.repairs.push_back(kills ? sim::Action(sim::Restart{node})
                                        : sim::Action(sim::Resume{node}));
     }
 }

@@ -47,13 +47,13 @@ private:
         Dice dice;
         Instant due = Instant::max();
         bool active = false;
-        std::vector<sim::Action> mends{};
+        std::vector<sim::Action> repairs{};
     };
 
     void strike(Schedule&);
     void strike(Schedule&, const PeriodicFault&);
     void stopNode(Schedule&, NodeId, bool kills);
-    void mend(Schedule&);
+    void repair(Schedule&);
 
     const Settings* m_settings;
     const Cluster* m_cluster;

@@ -313,20 +313,20 @@ void World::stopAsking()
     m_script.skip();
     m_clients.stop();
     m_nemesis.end();
-    const auto mend = [this](bool needed, const sim::Action& action) {
+    const auto repair = [this](bool needed, const sim::Action& action) {
         if (needed) {
             causeOwn(action);
         }
     };
     const auto& network = m_cluster.network();
-    mend(network.hasCuts(), sim::HealAll{});
-    mend(network.isChanged(), sim::ResetNetwork{});
+    repair(network.hasCuts(), sim::HealAll{});
+    repair(network.isChanged(), sim::ResetNetwork{});
     const auto rules = network.rules();
-    mend(!rules.empty(), sim::ClearRules{});
+    repair(!rules.empty(), sim::ClearRules{});
     m_script.script().rulesRemoved(rules, network);
     for (const auto node : m_cluster.nodes()) {
-        mend(m_cluster.lifeOf(node) == trace::Life::Paused, sim::Resume{node});
-        mend(m_cluster.lifeOf(node) == trace::Life::Crashed, sim::Restart{node});
+        repair(m_cluster.lifeOf(node) == trace::Life::Paused, sim::Resume{node});
+        repair(m_cluster.lifeOf(node) == trace::Life::Crashed, sim::Restart{node});
     }
 }
 

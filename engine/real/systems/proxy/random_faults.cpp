@@ -31,20 +31,20 @@ void FaultDrawer::begin()
 void FaultDrawer::end()
 {
     m_alarm.cancel();
-    mend();
+    repair();
 }
 
 void FaultDrawer::wait()
 {
     const auto time = m_dice.between(m_plan.interval / 2, m_plan.interval * 3 / 2);
     if (const auto left = m_end - m_loop->now(); time >= left) {
-        m_alarm.set(left, [this] { mend(); });
+        m_alarm.set(left, [this] { repair(); });
         return;
     }
     m_alarm.set(time, [this] {
         const auto& kinds = m_plan.kinds;
         if (m_struck) {
-            mend();
+            repair();
         } else if (const auto drawn = m_dice.below(kinds.size() + m_plan.procedures.size());
                    drawn < kinds.size()) {
             strike(kinds[drawn]);
@@ -94,7 +94,7 @@ void FaultDrawer::strike(RandomFaults::Kind kind)
     }
 }
 
-void FaultDrawer::mend()
+void FaultDrawer::repair()
 {
     m_struck = false;
     for (const auto& remedy : std::exchange(m_remedies, {})) {

@@ -27,7 +27,7 @@ public:
 private:
     void wait();
     void strike(RandomFaults::Kind);
-    void mend();
+    void repair();
     void cause(const sim::Action& fault, sim::Action remedy);
 
     Loop* m_loop;

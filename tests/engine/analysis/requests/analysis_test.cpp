@@ -67,9 +67,9 @@ TEST(Conditions, EachLastsFromItsActUntilItIsMended)
         {"link n1 n2 loss=9%", "link n1 n2 loss=0", Is::LossyLink, NodeId(2)},
         {"link n1 -> n2 latency=9ms", "link n1 n2 reset", Is::SlowLink, NodeId(2)},
     };
-    for (const auto& [fault, mend, kind, peer] : rows) {
+    for (const auto& [fault, repair, kind, peer] : rows) {
         SCOPED_TRACE(fault);
-        const AnalysedRun run(fmt::format("cluster raft\nat 1s {}\nat 2s {}\n", fault, mend));
+        const AnalysedRun run(fmt::format("cluster raft\nat 1s {}\nat 2s {}\n", fault, repair));
         const auto& conditions = run.analysis.conditions();
         const auto found = conditions.during({}, Instant(3s), kind, NodeId(1), peer);
         ASSERT_EQ(found.size(), 1U);

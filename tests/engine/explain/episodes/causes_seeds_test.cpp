@@ -34,8 +34,8 @@ std::string randomFaults(const Subject& subject, std::uint64_t seed)
                                                 "rule drop any from " + node,
                                                 node == other ? "heal"
                                                               : "cut " + node + " -> " + other};
-        if (const auto mend = harmed.extract(node)) {
-            text += mend.mapped() + " " + node;
+        if (const auto repair = harmed.extract(node)) {
+            text += repair.mapped() + " " + node;
         } else if (dice.chance(0.4)) {
             const bool crashes = dice.chance(0.6);
             text += (crashes ? "crash " : "pause ") + node;

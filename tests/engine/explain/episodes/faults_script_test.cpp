@@ -28,7 +28,7 @@ TEST_P(SingleFaults, AHealthyRunHasOnlyItsStart)
 struct SingleFault
 {
     std::string fault; ///< {0} is the node that is harmed, and {1} another one
-    std::string mending;
+    std::string repairing;
     std::string name;
     std::string recovery;
 };
@@ -54,7 +54,7 @@ TEST_P(SingleFaults, EachIsToldWithWhatFollowed)
     const auto& subject = GetParam();
     std::string told;
     for (const auto& each : faults) {
-        const auto lines = fmt::format(fmt::runtime(each.fault + "\nrun 2s\n" + each.mending),
+        const auto lines = fmt::format(fmt::runtime(each.fault + "\nrun 2s\n" + each.repairing),
                                        subject.main, subject.other);
         const ExplainedRun run(subject.opening(1) + "run 2s\n" + lines + "\nrun 2s\n");
         auto changes = run.story.episodes;

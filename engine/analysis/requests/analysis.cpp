@@ -32,7 +32,7 @@ Analysis::Analysis(const trace::Trace& trace)
     , m_source(trace::capabilitiesOf(trace.about()))
     , m_requests(trace)
     , m_conditions(trace)
-    , m_mishaps(trace, m_conditions)
+    , m_disruptions(trace, m_conditions)
     , m_stale(trace)
     , m_marks(trace)
 {
@@ -47,7 +47,7 @@ void Analysis::grow(EventId last)
 const Request* Analysis::see(EventId id, const trace::Event& event)
 {
     m_conditions.see(id, event);
-    m_mishaps.see(id, event);
+    m_disruptions.see(id, event);
     m_stale.see(id, event);
     const auto* request = m_requests.see(id, event);
     if (request == nullptr) {
@@ -152,7 +152,7 @@ Walk Analysis::walk() const
 {
     m_marks.grow(size());
     return {
-        {*m_trace, m_requests, m_conditions, m_mishaps, m_marks, m_source.seesCauses, hasMarks()},
+        {*m_trace, m_requests, m_conditions, m_disruptions, m_marks, m_source.seesCauses, hasMarks()},
         m_reasonCache};
 }
 

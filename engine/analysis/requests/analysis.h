@@ -48,7 +48,7 @@ public:
     [[nodiscard]] const Requests& requests() const { return m_requests; }
     [[nodiscard]] const Conditions& conditions() const { return m_conditions; }
     [[nodiscard]] Conditions& conditions() { return m_conditions; }
-    [[nodiscard]] const Mishaps& mishaps() const { return m_mishaps; }
+    [[nodiscard]] const DisruptionLog& disruptions() const { return m_disruptions; }
     [[nodiscard]] std::uint64_t staleReads() const { return m_staleCount; }
 
     /// Whether the protocol says what its nodes wait for.
@@ -102,7 +102,7 @@ private:
     trace::Capabilities m_source;
     Requests m_requests;
     Conditions m_conditions;
-    Mishaps m_mishaps;
+    DisruptionLog m_disruptions;
     StaleReads m_stale;
     std::uint64_t m_staleCount = 0;
     mutable MarkIndex m_marks; ///< read only when a path is needed

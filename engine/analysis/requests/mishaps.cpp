@@ -15,12 +15,12 @@ bool isBetweenMembers(const trace::Event& event)
     return !isClient(event.node) && !isClient(event.peer);
 }
 
-void addTouching(std::vector<Mishap>& found, const std::vector<Mishap>& all, Instant from,
+void addTouching(std::vector<Disruption>& found, const std::vector<Disruption>& all, Instant from,
                  Instant to)
 {
     constexpr std::ptrdiff_t few = 6;
-    auto first = std::ranges::lower_bound(all, from, {}, &Mishap::to);
-    const auto end = std::max(first, std::ranges::upper_bound(all, to, {}, &Mishap::from));
+    auto first = std::ranges::lower_bound(all, from, {}, &Disruption::to);
+    const auto end = std::max(first, std::ranges::upper_bound(all, to, {}, &Disruption::from));
     if (end - first > 2 * few) {
         found.insert(found.end(), first, first + few);
         first = end - few;
@@ -29,25 +29,25 @@ void addTouching(std::vector<Mishap>& found, const std::vector<Mishap>& all, Ins
 }
 
 /// Keeps the list in the order of both `from` and `to`.
-void addMishap(std::vector<Mishap>& all, Mishap mishap)
+void addDisruption(std::vector<Disruption>& all, Disruption disruption)
 {
     if (all.empty()) {
-        all.push_back(mishap);
+        all.push_back(disruption);
         return;
     }
     auto& newest = all.back();
-    if (newest.obstacle.isLike(mishap.obstacle) && mishap.from < newest.to) {
-        newest.from = std::max(std::min(newest.from, mishap.from),
+    if (newest.obstacle.isLike(disruption.obstacle) && disruption.from < newest.to) {
+        newest.from = std::max(std::min(newest.from, disruption.from),
                                all.size() > 1 ? all[all.size() - 2].from : Instant::min());
-        newest.last = std::max(newest.last, mishap.last);
-        newest.to = std::max(newest.to, mishap.to);
-        newest.delay = std::max(newest.delay, mishap.delay);
+        newest.last = std::max(newest.last, disruption.last);
+        newest.to = std::max(newest.to, disruption.to);
+        newest.delay = std::max(newest.delay, disruption.delay);
         return;
     }
-    mishap.from = std::max(mishap.from, newest.from);
-    newest.to = std::min(newest.to, std::max(mishap.from, newest.last + newest.delay));
-    mishap.to = std::max(mishap.to, newest.to);
-    all.push_back(mishap);
+    disruption.from = std::max(disruption.from, newest.from);
+    newest.to = std::min(newest.to, std::max(disruption.from, newest.last + newest.delay));
+    disruption.to = std::max(disruption.to, newest.to);
+    all.push_back(disruption);
 }
 
 } // namespace
@@ -61,14 +61,14 @@ EventId sendOf(const trace::Trace& trace, EventId arrival)
     return id && trace[id].kind == trace::Kind::Send ? id : EventId{};
 }
 
-Mishaps::Mishaps(const trace::Trace& trace, const Conditions& conditions)
+DisruptionLog::DisruptionLog(const trace::Trace& trace, const Conditions& conditions)
     : m_trace(&trace)
     , m_conditions(&conditions)
     , m_hasRealDisks(trace.about().origin == trace::realNodesOrigin)
 {
 }
 
-void Mishaps::see(EventId id, const trace::Event& event)
+void DisruptionLog::see(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     if (m_hasRealDisks && !isClient(event.node)) {
@@ -94,7 +94,7 @@ void Mishaps::see(EventId id, const trace::Event& event)
     }
 }
 
-bool Mishaps::mayDelay(const trace::Event& send) const
+bool DisruptionLog::mayDelay(const trace::Event& send) const
 {
     const auto delays = [](const faults::network::Rule& rule, const Condition&) {
         return rule.action == faults::network::RuleAction::Hold
@@ -107,7 +107,7 @@ bool Mishaps::mayDelay(const trace::Event& send) const
         || (m_conditions->hasRules() && m_conditions->ruleFor(send, delays) != nullptr);
 }
 
-void Mishaps::seeSend(EventId id, const trace::Event& event)
+void DisruptionLog::seeSend(EventId id, const trace::Event& event)
 {
     if (!m_conditions->empty() && mayDelay(event)) {
         auto& underWay = m_links[{event.node, event.peer}][event.tag].underWay;
@@ -115,7 +115,7 @@ void Mishaps::seeSend(EventId id, const trace::Event& event)
     }
 }
 
-void Mishaps::seeDeliver(const trace::Event& event)
+void DisruptionLog::seeDeliver(const trace::Event& event)
 {
     constexpr std::int64_t enough = 1000;
     if (m_travels < enough && m_delayed.empty() && event.node != event.peer) {
@@ -136,13 +136,13 @@ void Mishaps::seeDeliver(const trace::Event& event)
     }
     if (underWay.erase(event.cause) > 0) {
         if (const auto obstacle = whyLate(event.cause, event.at)) {
-            addMishap(late, {*obstacle, sent, sent, event.at, event.at - sent});
+            addDisruption(late, {*obstacle, sent, sent, event.at, event.at - sent});
             m_hits[obstacle->fault].push_back(event.cause);
         }
     }
 }
 
-void Mishaps::seeDrop(EventId id, const trace::Event& event)
+void DisruptionLog::seeDrop(EventId id, const trace::Event& event)
 {
     const auto obstacle = whyDropped(id);
     m_hits[obstacle.fault].push_back(id);
@@ -151,14 +151,14 @@ void Mishaps::seeDrop(EventId id, const trace::Event& event)
         const auto sent = (*m_trace)[event.cause].at;
         const bool wasHeld = ofType.underWay.erase(event.cause) > 0;
         if (const auto late = wasHeld ? whyLate(event.cause, event.at) : std::nullopt) {
-            addMishap(ofType.late, {*late, sent, sent, event.at, event.at - sent});
+            addDisruption(ofType.late, {*late, sent, sent, event.at, event.at - sent});
         }
-        addMishap(ofType.dropped, {obstacle, sent, sent, sent + reach});
+        addDisruption(ofType.dropped, {obstacle, sent, sent, sent + reach});
     }
 }
 
 /// A mishap lasts from a forced write until all of them are durable.
-void Mishaps::seeDisk(EventId id, const trace::Event& event)
+void DisruptionLog::seeDisk(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     const auto forced = m_forced.find(event.node);
@@ -174,21 +174,21 @@ void Mishaps::seeDisk(EventId id, const trace::Event& event)
         }
     } else if (forced != m_forced.end()
                && (event.kind == Kind::Sync || event.kind == Kind::Crash)) {
-        auto& mishap = m_disks[event.node].back();
-        if (m_conditions->during(mishap.last, event.at, Condition::Kind::Paused, event.node)
+        auto& disruption = m_disks[event.node].back();
+        if (m_conditions->during(disruption.last, event.at, Condition::Kind::Paused, event.node)
                 .empty()) {
-            mishap.delay = std::max(mishap.delay, event.at - mishap.last);
+            disruption.delay = std::max(disruption.delay, event.at - disruption.last);
         }
-        mishap.last = event.at;
+        disruption.last = event.at;
         if (event.kind == Kind::Crash || event.cause >= forced->second) {
-            mishap.to = event.at;
+            disruption.to = event.at;
             m_forced.erase(forced);
         }
     }
 }
 
 /// The sync of a frozen process takes long too. So the longest time without a step does not count.
-void Mishaps::seeRealDisk(EventId id, const trace::Event& event)
+void DisruptionLog::seeRealDisk(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     constexpr Duration slowSync = std::chrono::milliseconds(100);
@@ -236,7 +236,7 @@ void Mishaps::seeRealDisk(EventId id, const trace::Event& event)
     }
 }
 
-EventId Mishaps::faultOfLoss(const trace::Event& send, Instant dropped) const
+EventId DisruptionLog::faultOfLoss(const trace::Event& send, Instant dropped) const
 {
     for (const auto node : {send.node, send.peer, NodeId{}}) {
         const auto closed = m_conditions->during(send.at, dropped, Condition::Kind::Closed, node);
@@ -249,7 +249,7 @@ EventId Mishaps::faultOfLoss(const trace::Event& send, Instant dropped) const
     return lossy != nullptr ? lossy->fault : EventId{};
 }
 
-Obstacle Mishaps::whyDropped(EventId id) const
+Obstacle DisruptionLog::whyDropped(EventId id) const
 {
     const auto& drop = (*m_trace)[id];
     const auto& send = drop.cause ? (*m_trace)[drop.cause] : drop;
@@ -319,7 +319,7 @@ Obstacle Mishaps::whyDropped(EventId id) const
     return found;
 }
 
-std::optional<Obstacle> Mishaps::whyLate(EventId id, Instant until) const
+std::optional<Obstacle> DisruptionLog::whyLate(EventId id, Instant until) const
 {
     const auto& send = (*m_trace)[id];
     const auto link = m_links.find({send.node, send.peer});
@@ -356,17 +356,17 @@ std::optional<Obstacle> Mishaps::whyLate(EventId id, Instant until) const
         return Obstacle{Obstacle::Kind::SlowCpu, send.peer, {}, slow.back().fault, id};
     }
     // A link keeps its order, so a message also waits for those that were sent while it was slow.
-    std::vector<Mishap> ahead;
+    std::vector<Disruption> ahead;
     for (const auto& [tag, ofType] : link->second) {
         addTouching(ahead, ofType.late, send.at + travel / 2, send.at);
     }
     return ahead.empty() ? std::nullopt : std::optional(by(ahead.back().obstacle.fault));
 }
 
-std::vector<Mishap> Mishaps::onLink(NodeId sender, NodeId receiver, const MessageTypes& types,
+std::vector<Disruption> DisruptionLog::onLink(NodeId sender, NodeId receiver, const MessageTypes& types,
                                     Instant from, Instant to) const
 {
-    std::vector<Mishap> found;
+    std::vector<Disruption> found;
     const auto link = m_links.find({sender, receiver});
     if (link == m_links.end()) {
         return found;
@@ -386,9 +386,9 @@ std::vector<Mishap> Mishaps::onLink(NodeId sender, NodeId receiver, const Messag
     return found;
 }
 
-std::vector<Mishap> Mishaps::onDisk(NodeId node, Instant from, Instant to) const
+std::vector<Disruption> DisruptionLog::onDisk(NodeId node, Instant from, Instant to) const
 {
-    std::vector<Mishap> found;
+    std::vector<Disruption> found;
     if (const auto disk = m_disks.find(node); disk != m_disks.end()) {
         addTouching(found, disk->second, from, to);
     }
@@ -401,7 +401,7 @@ std::vector<Mishap> Mishaps::onDisk(NodeId node, Instant from, Instant to) const
     return found;
 }
 
-bool Mishaps::haveOvertaken(const Mishap& sync, NodeId receiver, const MessageTypes& types) const
+bool DisruptionLog::haveOvertaken(const Disruption& sync, NodeId receiver, const MessageTypes& types) const
 {
     const auto disk = m_realDisks.find(sync.obstacle.node);
     if (disk == m_realDisks.end() || !disk->second.overtaking.contains(sync.from)) {
@@ -413,7 +413,7 @@ bool Mishaps::haveOvertaken(const Mishap& sync, NodeId receiver, const MessageTy
     });
 }
 
-std::uint64_t Mishaps::hitsOf(EventId fault) const
+std::uint64_t DisruptionLog::hitsOf(EventId fault) const
 {
     const auto found = m_hits.find(fault);
     return found != m_hits.end() ? found->second.size() : 0;

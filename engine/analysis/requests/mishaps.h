@@ -8,7 +8,7 @@
 namespace lightcone::analysis::requests {
 
 /// Messages of one type on one link that the same obstacle has hit in a row, or slow syncs.
-struct Mishap
+struct Disruption
 {
     Obstacle obstacle{};
     Instant from{}; ///< when the first was sent
@@ -21,10 +21,10 @@ struct Mishap
 using MessageTypes = std::vector<std::uint16_t>;
 
 /// What faults have really done to messages and writes.
-class Mishaps
+class DisruptionLog
 {
 public:
-    Mishaps(const trace::Trace&, const Conditions&);
+    DisruptionLog(const trace::Trace&, const Conditions&);
 
     void see(EventId, const trace::Event&);
 
@@ -34,12 +34,12 @@ public:
     [[nodiscard]] std::optional<Obstacle> whyLate(EventId send, Instant until) const;
 
     /// Those between two members that touch this time. Of very many, the first and the last few.
-    [[nodiscard]] std::vector<Mishap> onLink(NodeId sender, NodeId receiver, const MessageTypes&,
+    [[nodiscard]] std::vector<Disruption> onLink(NodeId sender, NodeId receiver, const MessageTypes&,
                                              Instant from, Instant to) const;
-    [[nodiscard]] std::vector<Mishap> onDisk(NodeId, Instant from, Instant to) const;
+    [[nodiscard]] std::vector<Disruption> onDisk(NodeId, Instant from, Instant to) const;
 
     /// Whether messages of these types have left a real node during that slow sync.
-    [[nodiscard]] bool haveOvertaken(const Mishap& sync, NodeId receiver,
+    [[nodiscard]] bool haveOvertaken(const Disruption& sync, NodeId receiver,
                                      const MessageTypes&) const;
 
     /// How many messages a fault has dropped or delayed.
@@ -51,8 +51,8 @@ public:
 private:
     struct OfType
     {
-        std::vector<Mishap> dropped{};
-        std::vector<Mishap> late{};
+        std::vector<Disruption> dropped{};
+        std::vector<Disruption> late{};
         std::set<EventId> underWay{}; ///< that a fault may hold up
     };
     using Link = std::map<std::uint16_t, OfType>;
@@ -64,7 +64,7 @@ private:
         Instant since{}; ///< when the present sync began
         Instant stepped{};
         Duration longestGap{}; ///< between the node's steps since then
-        std::vector<Mishap> slow{};
+        std::vector<Disruption> slow{};
         /// By the beginning of a slow or the present sync: the receivers and types of messages that
         /// did not wait for it.
         std::map<Instant, std::set<std::pair<NodeId, std::uint16_t>>> overtaking{};
@@ -82,7 +82,7 @@ private:
     const Conditions* m_conditions;
     bool m_hasRealDisks;
     std::map<std::pair<NodeId, NodeId>, Link> m_links;
-    std::map<NodeId, std::vector<Mishap>> m_disks;
+    std::map<NodeId, std::vector<Disruption>> m_disks;
     std::map<NodeId, RealDisk> m_realDisks;
     std::map<NodeId, EventId> m_forced; ///< the newest forced write on a slow disk
     std::map<EventId, EventId> m_delayed; ///< the act, by the message that it has delayed

@@ -108,21 +108,21 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
 {
     const auto self = stall.wait.node;
     const auto notable = std::min((to - stall.since) / 5, 2 * lead);
-    const auto add = [&](const Mishap& mishap) {
-        const auto& obstacle = mishap.obstacle;
+    const auto add = [&](const Disruption& disruption) {
+        const auto& obstacle = disruption.obstacle;
         if (obstacle.delays()) {
-            if (mishap.delay >= notable) {
-                const bool isEnough = (stall.hasFailed || mishap.delay > 10 * lead)
-                    && mishap.delay >= (to - stall.since) / 2;
+            if (disruption.delay >= notable) {
+                const bool isEnough = (stall.hasFailed || disruption.delay > 10 * lead)
+                    && disruption.delay >= (to - stall.since) / 2;
                 blocks.emplace_back(peer, isEnough ? Strength::Waiting : Strength::Delayed,
-                                    mishap.from, mishap.to, obstacle);
+                                    disruption.from, disruption.to, obstacle);
             }
             return;
         }
-        if (mishap.last >= stall.since) {
-            blocks.emplace_back(peer, Strength::Dropped, mishap.from, mishap.to, obstacle);
-        } else if (mishap.to > stall.since) {
-            blocks.emplace_back(peer, Strength::Earlier, mishap.from, mishap.to, obstacle);
+        if (disruption.last >= stall.since) {
+            blocks.emplace_back(peer, Strength::Dropped, disruption.from, disruption.to, obstacle);
+        } else if (disruption.to > stall.since) {
+            blocks.emplace_back(peer, Strength::Earlier, disruption.from, disruption.to, obstacle);
         }
         for (const auto& cut : m_in.conditions.during(stall.since, to, Condition::Kind::Cut,
                                                       obstacle.node, obstacle.peer)) {
@@ -133,12 +133,12 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
     };
     const auto addFrom = [&](NodeId sender, NodeId receiver) {
         std::ranges::for_each(
-            m_in.mishaps.onLink(sender, receiver, stall.messages, stall.since, to), add);
-        for (const auto& sync : m_in.mishaps.onDisk(sender, stall.since, to)) {
+            m_in.disruptions.onLink(sender, receiver, stall.messages, stall.since, to), add);
+        for (const auto& sync : m_in.disruptions.onDisk(sender, stall.since, to)) {
             // A node that waits for one peer, as for its leader, may have nothing to send.
             const bool mayOnlyListen = sender != peer && stall.wait.peers.size() == 1;
             if (!isMeasuredDisk(sync.obstacle)
-                || !(mayOnlyListen || m_in.mishaps.haveOvertaken(sync, receiver, stall.messages))) {
+                || !(mayOnlyListen || m_in.disruptions.haveOvertaken(sync, receiver, stall.messages))) {
                 add(sync);
             }
         }
@@ -156,7 +156,7 @@ void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, Node
     if (isVisiting(topic) || m_in.marks.before(topic, way.reached).empty()) {
         return;
     }
-    Way theirs{std::max(stall.since, way.earliest - Mishaps::reach), way.reached};
+    Way theirs{std::max(stall.since, way.earliest - DisruptionLog::reach), way.reached};
     spend(theirs, topic, {});
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
     // is not why it lacks a quorum.

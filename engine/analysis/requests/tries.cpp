@@ -182,7 +182,7 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
     const auto silence = [&](EventId send, EventId drop) {
         way.add(trace[send].at,
                 {PathSegment::Kind::Silence, client, each.asked(), send,
-                 causeOf(m_in.mishaps.whyDropped(drop))});
+                 causeOf(m_in.disruptions.whyDropped(drop))});
     };
     const auto arrival = each.deliveryOutcomeOf(each.sent, Kind::Deliver);
     const auto sent = each.answer ? sendOf(trace, each.answer)

@@ -162,7 +162,7 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
     }
     if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
         // Its answer may wait for the disk.
-        const auto syncs = m_in.mishaps.onDisk(topic.node, way.earliest, way.reached);
+        const auto syncs = m_in.disruptions.onDisk(topic.node, way.earliest, way.reached);
         if (!syncs.empty() && syncs.back().from <= way.earliest && syncs.back().to >= way.reached
             && 4 * syncs.back().delay >= way.reached - way.earliest) {
             way.add(way.earliest,
@@ -318,7 +318,7 @@ void Walk::travel(Way& way, EventId id, EventId delivery)
 {
     const auto& send = m_in.trace[id];
     const auto lateOnLink = [&] {
-        const auto why = m_in.mishaps.whyLate(id, way.reached);
+        const auto why = m_in.disruptions.whyLate(id, way.reached);
         return why && why->kind == Obstacle::Kind::Late ? why : std::nullopt;
     };
     const auto marked = delivery ? delivery : id;
@@ -354,7 +354,7 @@ void Walk::waitForDisk(Way& way, EventId id)
     if (part.isDone()) {
         return;
     }
-    const auto syncs = m_in.mishaps.onDisk(send.node, part.earliest, part.reached);
+    const auto syncs = m_in.disruptions.onDisk(send.node, part.earliest, part.reached);
     part.add(part.earliest,
              {PathSegment::Kind::Disk,
               send.node,

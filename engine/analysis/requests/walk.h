@@ -28,7 +28,7 @@ struct Evidence
     const trace::Trace& trace;
     const Requests& requests;
     const Conditions& conditions;
-    const Mishaps& mishaps;
+    const DisruptionLog& disruptions;
     const MarkIndex& marks;
     bool seesCauses = true;
     bool hasMarks = true;

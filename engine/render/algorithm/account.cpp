@@ -369,7 +369,7 @@ private:
             add({Part::Trigger, triggerOf(step),
                  say("The timer was set {time} earlier.",
                      {{"time", timeBetween(event.cause, step)}})});
-            addMishaps(event.cause, step, hasGround);
+            addDisruptions(event.cause, step, hasGround);
         } else {
             add({Part::Trigger, triggerOf(step)});
         }
@@ -378,7 +378,7 @@ private:
     /// What went wrong while a timer ran, between its node and those with which the step that set
     /// it dealt. These are facts beside the timer; none is claimed as its cause. A ground names the
     /// losses that mattered, so the others are then left out.
-    void addMishaps(EventId set, EventId fired, bool hasGround)
+    void addDisruptions(EventId set, EventId fired, bool hasGround)
     {
         constexpr std::size_t maxReported = 3;
         const auto own = m_trace[fired].node;

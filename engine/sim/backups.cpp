@@ -140,7 +140,7 @@ void Backups::boot(const MemberView& view, Slot slot, std::int64_t disk)
     member.version = ++m_lastNumber;
     member.stored.guard.boot(disk, {m_lastNumber, recordsOf(view, slot)});
     std::ranges::fill(member.links, Link{});
-    m_hasNews = true;
+    m_hasUpdates = true;
 }
 
 bool Backups::start(const RecoveryPort& port, Slot slot)
@@ -197,8 +197,8 @@ void Backups::report(const MemberView& view)
 
 void Backups::connect(const RecoveryPort& port, bool afterAct)
 {
-    m_hasNews = m_hasNews || afterAct;
-    while (std::exchange(m_hasNews, false)) {
+    m_hasUpdates = m_hasUpdates || afterAct;
+    while (std::exchange(m_hasUpdates, false)) {
         for (Slot from = 0; from < m_members.size(); ++from) {
             for (Slot to = 0; to < m_members.size(); ++to) {
                 if (port.processRuns(from) && port.processRuns(to)
@@ -218,7 +218,7 @@ void Backups::disconnect(Slot from, Slot to)
 {
     if (std::exchange(m_members[to].links[from].heard, 0) != 0) {
         m_members[to].version = ++m_lastNumber;
-        m_hasNews = true;
+        m_hasUpdates = true;
     }
 }
 
@@ -260,7 +260,7 @@ NodeId Backups::learn(const MemberView& view, Slot from, Slot to)
     const auto heard = receiver.stored.guard.hear(sender.knowledge());
     if (heard.hasNewBoots) {
         receiver.version = ++m_lastNumber;
-        m_hasNews = true;
+        m_hasUpdates = true;
     }
     return heard.forked;
 }

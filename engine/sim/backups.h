@@ -140,7 +140,7 @@ private:
     std::vector<Swap> m_swaps;
     std::uint64_t m_lastNumber = 0; ///< of boots, versions and disks
     Instant m_nextReports;
-    bool m_hasNews = false;
+    bool m_hasUpdates = false;
 };
 
 } // namespace lightcone::sim

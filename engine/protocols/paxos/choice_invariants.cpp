@@ -20,15 +20,15 @@ public:
         if (!step.there()) {
             return verdict;
         }
-        m_news[step.place()].observe(
+        m_learned[step.place()].observe(
             step,
-            [&](const News::Item& item) {
+            [&](const LearnedSlots::Item& item) {
                 const auto* known = m_known.at(item.slot);
                 if (!verdict && (known == nullptr || !*known)) {
                     verdict = checkLearned(step, item);
                 }
             },
-            [&](const News::Item& item) {
+            [&](const LearnedSlots::Item& item) {
                 if (auto* known = m_known.make(item.slot)) {
                     *known = true;
                 }
@@ -38,10 +38,10 @@ public:
     }
 
     /// The plan never changes.
-    void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_news, m_known); }
+    void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_learned, m_known); }
 
 private:
-    Verdict checkLearned(const Step& step, const News::Item& item)
+    Verdict checkLearned(const Step& step, const LearnedSlots::Item& item)
     {
         if (!m_plan) {
             auto parameters = step.machine().parameters();
@@ -75,7 +75,7 @@ private:
     }
 
     std::shared_ptr<const Plan> m_plan;
-    PerPlace<News> m_news;
+    PerPlace<LearnedSlots> m_learned;
     BySlot<bool> m_known;
 };
 
@@ -93,9 +93,9 @@ public:
         if (step.restarted()) {
             forgetUnsent(step);
         }
-        m_news[step.place()].observe(
-            step, [](const News::Item&) {},
-            [&](const News::Item& item) {
+        m_learned[step.place()].observe(
+            step, [](const LearnedSlots::Item&) {},
+            [&](const LearnedSlots::Item& item) {
                 auto* slot = m_slots.make(item.slot);
                 if (slot == nullptr || slot->chosen.ballot != 0) {
                     return;
@@ -117,7 +117,7 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_news, m_slots); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_learned, m_slots); }
 
 private:
     struct State
@@ -181,7 +181,7 @@ private:
                            state.chosen.ballot);
     }
 
-    PerPlace<News> m_news;
+    PerPlace<LearnedSlots> m_learned;
     BySlot<State> m_slots;
 };
 
@@ -195,9 +195,9 @@ public:
         if (!step.there()) {
             return verdict;
         }
-        m_news[step.place()].observe(
-            step, [](const News::Item&) {},
-            [&](const News::Item& item) {
+        m_learned[step.place()].observe(
+            step, [](const LearnedSlots::Item&) {},
+            [&](const LearnedSlots::Item& item) {
                 auto* known = m_slots.make(item.slot);
                 if (known == nullptr) {
                     return;
@@ -214,8 +214,8 @@ public:
         return verdict;
     }
 
-    void afterGap() { m_news = {}; }
-    [[nodiscard]] auto remembered() const { return std::tie(m_news, m_slots); }
+    void afterGap() { m_learned = {}; }
+    [[nodiscard]] auto remembered() const { return std::tie(m_learned, m_slots); }
 
 private:
     struct Known
@@ -224,7 +224,7 @@ private:
         Entry entry{};
     };
 
-    PerPlace<News> m_news;
+    PerPlace<LearnedSlots> m_learned;
     BySlot<Known> m_slots;
 };
 

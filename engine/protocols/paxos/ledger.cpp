@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::paxos {
 
-bool News::isOnDisk(const Step& step, const Item& item)
+bool LearnedSlots::isOnDisk(const Step& step, const Item& item)
 {
     const auto& disk = step.disk();
     const auto* entry = disk.at(item.slot);

@@ -77,7 +77,7 @@ private:
 /// The slots that a node learned in a step, and those that are now settled: on its disk as in its
 /// memory. A node may count its own vote before its disk has it, because nothing leaves the node
 /// earlier. A crash then undoes that knowledge.
-class News
+class LearnedSlots
 {
 public:
     struct Item

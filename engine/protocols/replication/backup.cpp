@@ -149,7 +149,7 @@ bool Backup::take(const Moment& moment, NodeId from, const Ship& ship, Out& out)
             first, fresh,
             makes(Mistake::AcknowledgesOnReceipt) ? node::Sync::Lazy : node::Sync::Forced, out);
         if (isMember(self())) {
-            Shipper(m_node).shipNewsToAll(moment, out);
+            Shipper(m_node).shipUpdatesToAll(moment, out);
         }
     }
     return true;

@@ -57,7 +57,7 @@ void Acknowledgements::learnPlaces(const Step& step)
 }
 
 /// A retry may be in the log twice. The last copy that this step executed is the acknowledged one.
-Acknowledgements::News Acknowledgements::observe(const Step& step)
+Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
 {
     const auto& machine = step.machine();
     auto& applied = m_applied[step.place()];
@@ -66,14 +66,14 @@ Acknowledgements::News Acknowledgements::observe(const Step& step)
         std::erase_if(m_waiting, [&](const Write& each) { return each.by == step.node(); });
     }
     learnPlaces(step);
-    News news;
+    StepResponses responses;
     step.forEachDone([&](RequestId request, const Reply& reply) {
         const auto asked = m_asked.find(request);
         if (asked == m_asked.end()) {
             // The store keeps a session for writes, also for those whose position was never seen.
             // It also recognises requests that arrive too late.
             if (isAnswerToRead(reply) && !machine.store().isPast(request)) {
-                news.reads.push_back(request);
+                responses.reads.push_back(request);
             }
             return;
         }
@@ -85,7 +85,7 @@ Acknowledgements::News Acknowledgements::observe(const Step& step)
                 const auto& command = asked->second.command;
                 const auto first = std::ranges::find_if(
                     places, [&](const Token& copy) { return machine.holds(copy); });
-                news.said.push_back({request, place, step.at(), step.node(), keyOf(command),
+                responses.said.push_back({request, place, step.at(), step.node(), keyOf(command),
                                      valueAfter(command), outcomeOf(reply) == kv::Outcome::Done,
                                      *first, places.size() > 1});
                 return;
@@ -93,7 +93,7 @@ Acknowledgements::News Acknowledgements::observe(const Step& step)
         }
     });
     applied = machine.applied();
-    m_waiting.insert(m_waiting.end(), news.said.begin(), news.said.end());
+    m_waiting.insert(m_waiting.end(), responses.said.begin(), responses.said.end());
     std::erase_if(m_waiting, [&](const Write& each) {
         const auto* disk = step.diskOf(each.by);
         const auto* entry = disk != nullptr ? disk->at(each.place.index) : nullptr;
@@ -101,11 +101,11 @@ Acknowledgements::News Acknowledgements::observe(const Step& step)
             && (each.place.index < disk->logStart
                 || (entry != nullptr && entry->epoch == each.place.epoch));
         if (settled) {
-            news.settled.push_back(each);
+            responses.settled.push_back(each);
         }
         return settled;
     });
-    return news;
+    return responses;
 }
 
 std::string nameOf(NodeId node)

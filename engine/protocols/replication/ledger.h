@@ -59,13 +59,13 @@ public:
         bool isRetry = false; ///< some log has had another copy
     };
 
-    struct News
+    struct StepResponses
     {
         std::vector<Write> said{}; ///< writes that this step answers
         std::vector<Write> settled{}; ///< writes whose replies have left by now
         std::vector<RequestId> reads{}; ///< reads that this step answers
     };
-    News observe(const Step& step);
+    StepResponses observe(const Step& step);
 
     [[nodiscard]] auto remembered() const { return std::tie(m_asked, m_waiting, m_applied); }
 

@@ -59,7 +59,7 @@ void Primary::accept(const Moment& moment, RequestId id, Command command, Out& o
                               node::Sync::Forced, out);
     out.applies("ordersWrite", last(), m_epoch);
     m_writes.push_back({id, last()});
-    Shipper(m_node).shipNewsToAll(moment, out);
+    Shipper(m_node).shipUpdatesToAll(moment, out);
     Committer(m_node).advance(moment, out);
     WaitMarks(m_node).markWait(moment, id, last(), out);
 }

@@ -35,15 +35,15 @@ void Shipper::shipToAll(const Moment& moment, Out& out)
     }
 }
 
-void Shipper::shipNewsToAll(const Moment& moment, Out& out)
+void Shipper::shipUpdatesToAll(const Moment& moment, Out& out)
 {
     for (auto& [node, follower] : m_followers) {
-        shipNews(moment, node, follower, out);
+        shipUpdates(moment, node, follower, out);
     }
 }
 
 /// A follower that is busy catching up gets no empty message for each write.
-void Shipper::shipNews(const Moment& moment, NodeId to, Follower& follower, Out& out)
+void Shipper::shipUpdates(const Moment& moment, NodeId to, Follower& follower, Out& out)
 {
     const auto* feed = m_feeds.find(to);
     if (feed == nullptr || !feed->isBusy() || nextPortion(to, follower).count != 0) {
@@ -125,7 +125,7 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     // A repeated acknowledgement gets no answer. Otherwise, where messages are duplicated, their
     // number would keep growing.
     if (ack.match > before && follower.next <= last()) {
-        shipNews(moment, from, follower, out);
+        shipUpdates(moment, from, follower, out);
     }
 }
 

@@ -12,12 +12,12 @@ public:
 
     void beginShipping(const Moment&);
     void shipToAll(const Moment&, Out&);
-    void shipNewsToAll(const Moment&, Out&);
+    void shipUpdatesToAll(const Moment&, Out&);
     void onMessage(const Moment&, NodeId from, const Ack&, Out&);
     void onMessage(const Moment&, NodeId from, const Missing&, Out&);
 
 private:
-    void shipNews(const Moment&, NodeId to, Follower&, Out&);
+    void shipUpdates(const Moment&, NodeId to, Follower&, Out&);
     [[nodiscard]] kv::Portion nextPortion(NodeId to, Follower&);
     void ship(const Moment&, NodeId to, Follower&, Out&);
     void watchCongestion(const Moment&, const Follower&, Out&);

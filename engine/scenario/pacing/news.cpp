@@ -6,21 +6,21 @@
 namespace lightcone::scenario::pacing {
 namespace {
 
-constexpr std::string_view electedNews = " is elected";
-constexpr std::string_view failoverNews = " takes over";
-constexpr std::string_view epochNews = "It leads in ";
+constexpr std::string_view electedPhrase = " is elected";
+constexpr std::string_view failoverPhrase = " takes over";
+constexpr std::string_view epochPhrase = "It leads in ";
 constexpr std::string_view beforeRole = " is ";
 constexpr std::string_view afterRole = " now";
 constexpr std::string_view afterRoleWithFields = " now, with "; // only earlier releases write it
-constexpr std::string_view endOfNews = ". ";
+constexpr std::string_view sentenceEnd = ". ";
 
-bool isNewsSentence(std::string_view sentence)
+bool isAnnouncement(std::string_view sentence)
 {
     const auto afterWord = [](std::string_view text) {
         return text.substr(std::min(text.find(' '), text.size()));
     };
     const auto said = afterWord(sentence);
-    if (said == electedNews || said == failoverNews || sentence.starts_with(epochNews)) {
+    if (said == electedPhrase || said == failoverPhrase || sentence.starts_with(epochPhrase)) {
         return true;
     }
     if (!said.starts_with(beforeRole)) {
@@ -32,27 +32,27 @@ bool isNewsSentence(std::string_view sentence)
 
 } // namespace
 
-std::string roleNews(std::string_view node, std::string_view role)
+std::string roleAnnouncement(std::string_view node, std::string_view role)
 {
-    return fmt::format("{}{}{}{}{}", node, beforeRole, role, afterRole, endOfNews);
+    return fmt::format("{}{}{}{}{}", node, beforeRole, role, afterRole, sentenceEnd);
 }
 
-std::string leaderNews(std::string_view node, bool isElected, std::string_view epochName,
+std::string leaderAnnouncement(std::string_view node, bool isElected, std::string_view epochName,
                        std::uint64_t epoch)
 {
-    const auto win = fmt::format("{}{}{}", node, isElected ? electedNews : failoverNews, endOfNews);
+    const auto win = fmt::format("{}{}{}", node, isElected ? electedPhrase : failoverPhrase, sentenceEnd);
     return epoch == 0 ? win
-                      : fmt::format("{}{}{} {}{}", win, epochNews, epochName, epoch, endOfNews);
+                      : fmt::format("{}{}{} {}{}", win, epochPhrase, epochName, epoch, sentenceEnd);
 }
 
-std::vector<std::string_view> splitNews(std::string_view text)
+std::vector<std::string_view> splitAnnouncements(std::string_view text)
 {
     std::vector<std::string_view> parts;
-    for (auto end = text.find(endOfNews);
-         end != std::string_view::npos && isNewsSentence(text.substr(0, end));
-         end = text.find(endOfNews)) {
+    for (auto end = text.find(sentenceEnd);
+         end != std::string_view::npos && isAnnouncement(text.substr(0, end));
+         end = text.find(sentenceEnd)) {
         parts.push_back(text.substr(0, end + 1));
-        text.remove_prefix(end + endOfNews.size());
+        text.remove_prefix(end + sentenceEnd.size());
     }
     parts.push_back(text);
     return parts;

@@ -21,7 +21,7 @@ namespace {
 /// What is true right after a line.
 struct StateAfterLine : faults::actions::Aftermath
 {
-    std::string news{}; ///< the new leaders before the line, or else the changes of roles
+    std::string changesText{}; ///< the new leaders before the line, or else the changes of roles
 };
 
 /// The nodes' roles during a run.
@@ -52,12 +52,12 @@ public:
     }
 
     /// What has changed since the last call: "p1 is prepared now. ".
-    std::string news()
+    std::string takeChangesText()
     {
         std::string text;
         for (const auto& [node, role] : m_now) {
             if (m_told[node] != role) {
-                text += scenario::pacing::roleNews(m_plan.about.nameOf(node), role);
+                text += scenario::pacing::roleAnnouncement(m_plan.about.nameOf(node), role);
                 m_told[node] = role;
             }
         }
@@ -72,10 +72,10 @@ private:
 };
 
 /// The leaders of a run, as its episodes know them.
-class LeaderNews
+class LeaderTracker
 {
 public:
-    explicit LeaderNews(const trace::TracePtr& trace)
+    explicit LeaderTracker(const trace::TracePtr& trace)
         : m_trace(*trace)
         , m_finder(trace, nullptr)
     {
@@ -96,7 +96,7 @@ public:
                 const auto field = state->fieldWith(describe::Facet::Epoch);
                 const auto epochName =
                     render::Words().named(field ? state->fields[*field].name : "term");
-                text += scenario::pacing::leaderNews(
+                text += scenario::pacing::leaderAnnouncement(
                     about.nameOf(leader), state->fieldWith(describe::Facet::Votes).has_value(),
                     epochName, epoch);
             }
@@ -151,7 +151,7 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
     session::Runner run(plan);
     Roles roles(*plan);
     const auto recorded = session::recordScenario(plan).value();
-    LeaderNews leaders(recorded.trace);
+    LeaderTracker leaders(recorded.trace);
     const auto& lines = run.lines();
     while (!run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
         while (all.size() < lines.size()
@@ -164,7 +164,7 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
             all.push_back({{network.hasCuts(), disturbsMessages(network),
                             run.last() && (*trace)[run.last()].kind == trace::Kind::Drop,
                             messageNamedIn(statement, *trace)},
-                           won ? *won : roles.news()});
+                           won ? *won : roles.takeChangesText()});
         }
         roles.update(run);
     }
@@ -205,7 +205,7 @@ std::string narrated(const Draft& draft, const Symptom& violation, bool explaine
         }
         if (!sentence.empty()) {
             // At the time of the act, so that nothing is told before it happens.
-            const scenario::parser::Say say{after[i].news + sentence};
+            const scenario::parser::Say say{after[i].changesText + sentence};
             text += toText(scenario::parser::Line{{}, 1, line.when, say}) + "\n";
             if (line.when && line.when->kind == scenario::parser::When::Kind::After) {
                 line.when.reset(); // The sentence has waited already.

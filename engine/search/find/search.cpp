@@ -176,7 +176,7 @@ private:
         const auto plan = written.question ? watchingFor(wanted.what, *written.plan)
                                            : Result<scenario::parser::PlanPtr>(written.plan);
         const auto trial = plan ? tryOut(*plan, &wanted) : Trial{};
-        if (trial.violation && isNews(*trial.violation)) {
+        if (trial.violation && isNewViolation(*trial.violation)) {
             add(true, [&] {
                 return m_goal.shrinks ? shrink(*plan, trial, m_work)
                                       : Lesson{(*plan)->about.scenario, *trial.violation};
@@ -353,7 +353,7 @@ private:
         }
     }
 
-    [[nodiscard]] bool isNews(const Symptom& violation) const
+    [[nodiscard]] bool isNewViolation(const Symptom& violation) const
     {
         const auto isKnown = [&](const Counterexample& each) { return each.violation.isLike(violation); };
         return std::ranges::none_of(m_findings.list, isKnown)
@@ -363,7 +363,7 @@ private:
     void keep(const SearchContext& context, const WalkResult& result, bool asWritten = false)
     {
         m_problem = result.problem;
-        if (!result.violation || !isNews(*result.violation)) {
+        if (!result.violation || !isNewViolation(*result.violation)) {
             return;
         }
         add(asWritten, [&] {

@@ -223,7 +223,7 @@ void SessionCore::advanceVariant(const std::function<bool()>& mustYield)
     }
     m_variant = m_branches.current().id;
     m_variantName = m_branches.current().name;
-    takeNews();
+    applySourceUpdate();
     source().invalidate();
 }
 

@@ -23,7 +23,7 @@ void SessionCore::close()
 void SessionCore::endCommand()
 {
     ++m_commands;
-    takeNews();
+    applySourceUpdate();
     source().invalidate();
 }
 
@@ -52,7 +52,7 @@ Duration SessionCore::runSlice(const std::function<bool()>& mustYield)
     if (wasRunning != m_playback.running()) {
         source().invalidate();
     }
-    takeNews();
+    applySourceUpdate();
     return std::min(rest, due);
 }
 
@@ -119,9 +119,9 @@ bool SessionCore::prepare()
 }
 
 /// Of the current branch. The news of another one wait until the user is there again.
-void SessionCore::takeNews()
+void SessionCore::applySourceUpdate()
 {
-    auto news = source().takeNews();
+    auto news = source().takeUpdate();
     if (news.problem) {
         m_problem = std::move(*news.problem);
     }
@@ -162,7 +162,7 @@ void SessionCore::halt(Source::Halt why)
     source().halt(m_playback, why);
     m_playback.stop(why == Source::Halt::ByHand ? Status::Kind::ByHand : Status::Kind::Paused);
     source().invalidate();
-    takeNews();
+    applySourceUpdate();
 }
 
 /// Pauses around a change of the current branch or of its source.

@@ -85,7 +85,7 @@ private:
     void advanceVariant(const std::function<bool()>& mustYield);
     void addStory(SourcePtr, const std::string& name, const Track& parent);
     [[nodiscard]] bool holdsWork(const Track&) const;
-    void takeNews();
+    void applySourceUpdate();
     bool prepare();
     void halt(Source::Halt);
     void changeBranch(const std::function<void()>& change);

@@ -95,7 +95,7 @@ public:
     };
 
     /// What has happened since the session asked last.
-    struct News
+    struct Update
     {
         std::optional<std::string> problem{}; ///< replaces Snapshot::problem
         bool acted = false; ///< an act was done
@@ -193,18 +193,18 @@ public:
     /// The last view is out of date.
     void invalidate() { m_outdated = true; }
     bool takeOutdated() { return std::exchange(m_outdated, false); }
-    News takeNews() { return std::exchange(m_news, {}); }
+    Update takeUpdate() { return std::exchange(m_update, {}); }
 
 protected:
-    News& news()
+    Update& pendingUpdate()
     {
         invalidate();
-        return m_news;
+        return m_update;
     }
 
 private:
     Abilities m_can;
-    News m_news;
+    Update m_update;
     bool m_outdated = true;
 };
 

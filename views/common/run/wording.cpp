@@ -118,7 +118,7 @@ QString Wording::narration(const trace::About& about, const std::string& text)
         return q(text);
     }
     QString told;
-    for (const auto part : scenario::pacing::splitNews(text)) {
+    for (const auto part : scenario::pacing::splitAnnouncements(text)) {
         told += said(about, std::string(part));
     }
     return told;

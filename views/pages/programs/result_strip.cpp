@@ -13,20 +13,20 @@ ResultStrip::ResultStrip(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_title(new QLabel(this))
-    , m_news(new QLabel(this))
+    , m_status(new QLabel(this))
 {
     setObjectName(QStringLiteral("result"));
     setProperty("kind", "header");
     setAccessibleName(tr("Result"));
     m_title->setProperty("kind", "title");
-    m_news->setProperty("kind", "muted");
-    m_news->setObjectName(QStringLiteral("resultNews"));
-    m_news->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_status->setProperty("kind", "muted");
+    m_status->setObjectName(QStringLiteral("resultNews"));
+    m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* head = new QHBoxLayout;
     head->setSpacing(common::theme::Space::medium);
-    for (auto* label : {m_title, m_news}) {
+    for (auto* label : {m_title, m_status}) {
         label->setTextFormat(Qt::PlainText);
-        head->addWidget(label, label == m_news ? 1 : 0);
+        head->addWidget(label, label == m_status ? 1 : 0);
     }
     m_targets->setSpacing(common::theme::Space::small);
     auto* words = new QVBoxLayout;
@@ -47,12 +47,12 @@ void ResultStrip::setContent(Content content)
     // Many targets fill their line.
     if (content.targets.size() > 2) {
         for (const auto& each : std::exchange(content.figures, {})) {
-            content.news += QStringLiteral("  ·  ") + common::run::Glossary::text("program", each);
+            content.statusText += QStringLiteral("  ·  ") + common::run::Glossary::text("program", each);
         }
     }
     m_title->setText(content.title);
-    m_news->setText(content.news);
-    m_news->setToolTip(plainTip(content.news));
+    m_status->setText(content.statusText);
+    m_status->setToolTip(plainTip(content.statusText));
     const bool same = content.targets == m_content.targets && content.figures == m_content.figures
         && content.offers == m_content.offers;
     m_content = std::move(content);

@@ -23,7 +23,7 @@ public:
     struct Content
     {
         QString title{};
-        QString news{};
+        QString statusText{};
         std::vector<real::programs::TargetOutcome> targets{};
         std::vector<std::string> figures{};
         std::vector<std::pair<QString, QAction*>> offers{};
@@ -43,7 +43,7 @@ private:
     const common::theme::Theme& m_theme;
     Content m_content;
     QLabel* m_title;
-    QLabel* m_news;
+    QLabel* m_status;
     QHBoxLayout* m_targets = new QHBoxLayout;
     QHBoxLayout* m_offers = new QHBoxLayout;
 };

@@ -21,7 +21,7 @@ SeedDialog::SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr fail
     , m_failed(std::move(failed))
     , m_seeds(new QSpinBox(this))
     , m_partitions(new QCheckBox(tr("Add random partitions"), this))
-    , m_news(new QLabel(this))
+    , m_status(new QLabel(this))
     , m_bar(new QProgressBar(this))
     , m_text(new QPlainTextEdit(this))
 {
@@ -35,9 +35,9 @@ SeedDialog::SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr fail
                    this);
     about->setWordWrap(true);
     about->setProperty("kind", "muted");
-    m_news->setObjectName(QStringLiteral("news"));
-    m_news->setTextFormat(Qt::PlainText);
-    m_news->setWordWrap(true);
+    m_status->setObjectName(QStringLiteral("news"));
+    m_status->setTextFormat(Qt::PlainText);
+    m_status->setWordWrap(true);
     m_bar->setRange(0, 0);
     m_bar->setTextVisible(false);
     m_text->setReadOnly(true);
@@ -51,7 +51,7 @@ SeedDialog::SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr fail
     auto* layout = new QVBoxLayout(this);
     layout->setSpacing(common::theme::Space::medium);
     for (auto* part :
-         std::initializer_list<QWidget*>{about, m_choices, m_news, m_bar, m_text, buttons}) {
+         std::initializer_list<QWidget*>{about, m_choices, m_status, m_bar, m_text, buttons}) {
         layout->addWidget(part);
     }
     connect(m_begin, &QPushButton::clicked, this, &SeedDialog::begin);
@@ -118,7 +118,7 @@ void SeedDialog::begin()
         progress.describe = [this](const std::string& text) {
             QMetaObject::invokeMethod(
                 this,
-                [this, text] { m_news->setText(common::run::Glossary::text("program", text)); },
+                [this, text] { m_status->setText(common::run::Glossary::text("program", text)); },
                 Qt::QueuedConnection);
         };
         const auto plan = module.planPrograms(scenario);
@@ -175,7 +175,7 @@ void SeedDialog::end(const Result<real::programs::SeedsTried>& result)
         news << tr("No check failed with %n seeds. Another seed may still fail.", nullptr,
                    static_cast<int>(result->tried));
     }
-    m_news->setText(news.join(QLatin1Char('\n')));
+    m_status->setText(news.join(QLatin1Char('\n')));
     showButtons();
 }
 

@@ -45,7 +45,7 @@ private:
     QSpinBox* m_seeds;
     QCheckBox* m_partitions;
     QWidget* m_choices = nullptr;
-    QLabel* m_news;
+    QLabel* m_status;
     QProgressBar* m_bar;
     QPlainTextEdit* m_text;
     QPushButton* m_begin = nullptr;

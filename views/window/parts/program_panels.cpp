@@ -117,7 +117,7 @@ void ProgramPanels::adopt()
     refresh();
 }
 
-QString ProgramPanels::newsOfChallenge(const pages::programs::ResultStrip::Content& content,
+QString ProgramPanels::challengeStatusText(const pages::programs::ResultStrip::Content& content,
                                        bool otherSettings) const
 {
     if (m_challenge != nullptr && !m_shared.run.snapshot().finished) {
@@ -175,11 +175,11 @@ pages::programs::ResultStrip::Content ProgramPanels::content() const
                 .arg(q(challenge->id), common::run::Glossary::text("program", challenge->title));
         content.targets = modules::loaded<real::programs::Module>().targetsIn(
             *challenge, *run.trace(), EventId(run.events()));
-        content.news = newsOfChallenge(content, ended.otherSettings);
+        content.statusText = challengeStatusText(content, ended.otherSettings);
     } else if (m_scenario && shrunk) {
         content.figures.clear();
         content.title = titleOfSmallRun();
-        content.news =
+        content.statusText =
             pages::programs::SeedDialog::summaryOf(*shrunk, m_shared.settings.repeated.has_value());
         content.offers.emplace_back(tr("Save…"), m_actions["saveScenarioAs"]);
     } else if (over && m_shared.settings.repeated) {
@@ -188,7 +188,7 @@ pages::programs::ResultStrip::Content ProgramPanels::content() const
         content.title = isBroken() ? tr("A check failed") : tr("Metrics of this run");
     }
     if (over && !shrunk && m_shared.settings.programWatch) {
-        content.news = tr("%1 The run restarts when the program changes.").arg(content.news);
+        content.statusText = tr("%1 The run restarts when the program changes.").arg(content.statusText);
     }
     if (!m_scenario && !content.title.isEmpty() && canFollow()) {
         content.offers.emplace_back(tr("Follow a value"), m_actions["follow"]);

@@ -48,7 +48,7 @@ private:
     [[nodiscard]] bool canFollow() const;
     [[nodiscard]] bool isBroken() const;
     [[nodiscard]] real::programs::RunResult result() const;
-    [[nodiscard]] QString newsOfChallenge(const pages::programs::ResultStrip::Content& content,
+    [[nodiscard]] QString challengeStatusText(const pages::programs::ResultStrip::Content& content,
                                           bool otherSettings) const;
     [[nodiscard]] QString titleOfSmallRun() const;
     [[nodiscard]] pages::programs::ResultStrip::Content content() const;

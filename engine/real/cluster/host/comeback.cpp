@@ -18,13 +18,13 @@ const node::Rescue* watchfulRescue(const node::Protocol& protocol, const node::S
     return errs ? nullptr : &node::rescueOf(protocol);
 }
 
-RejoinCoordinator::RejoinCoordinator(Filesystem& files, const Storage& storage, PeerNews news, Log log)
+RejoinCoordinator::RejoinCoordinator(Filesystem& files, const Storage& storage, PeerGossip news, Log log)
     : m_files(&files)
     , m_directory(storage.directory())
     , m_rescue(&node::rescueOf(storage.protocol()))
     , m_declared(storage.folder().replaced)
     , m_log(std::move(log))
-    , m_news(std::move(news))
+    , m_gossip(std::move(news))
 {
 }
 
@@ -32,12 +32,12 @@ Result<std::unique_ptr<RejoinCoordinator>> RejoinCoordinator::open(Filesystem& f
                                                  const node::Setup& setup, NodeId self,
                                                  std::uint64_t boot, Log log)
 {
-    const auto disks = storedNews(files, storage.directory());
+    const auto disks = storedDiskUpdates(files, storage.directory());
     const auto stored = disks ? storedFooting(files, storage.directory()) : disks.error();
     if (!stored) {
         return stored.error();
     }
-    PeerNews news(self, storage.folder().replaced, *disks,
+    PeerGossip news(self, storage.folder().replaced, *disks,
                   fixedParametersOf(storage.protocol(), setup));
     std::unique_ptr<RejoinCoordinator> coordinator(
         new RejoinCoordinator(files, storage, std::move(news), std::move(log)));
@@ -95,7 +95,7 @@ Bytes RejoinCoordinator::dataReport(Bytes digests) const
         m_peers.byNode, [](const auto& each) { return !each.second.isWhole(); });
     DataReport dataReport{m_footing.lineage, m_rescue->positionOf(m_host->node(), withDetail)};
     dataReport.position.footing = m_host->isAside() ? node::Footing::CatchingUp : m_footing.footing;
-    return describe::toBytes(dataReport) + m_news.after(std::move(digests));
+    return describe::toBytes(dataReport) + m_gossip.after(std::move(digests));
 }
 
 PeerStatus RejoinCoordinator::presence() const
@@ -128,7 +128,7 @@ void RejoinCoordinator::meet(const Hello& hello)
 {
     m_peers.byNode.erase(hello.from); // What it told before may be of another disk.
     m_guard->meet(nameOf(hello.from), hello);
-    passOn(m_news.meet(hello));
+    passOn(m_gossip.meet(hello));
     if (!hello.origin && m_footing.lineage == 0) {
         m_peers.byNode[hello.from].known = false;
         advance();
@@ -144,7 +144,7 @@ void RejoinCoordinator::hearDurable(NodeId peer, std::uint64_t durable)
     if (durable != 0) {
         m_heardPeers.insert(peer);
     } else if (m_heardPeers.erase(peer) != 0) {
-        onNews();
+        onReportChanged();
     }
 }
 
@@ -201,7 +201,7 @@ Result<BytesView> RejoinCoordinator::hear(NodeId peer, BytesView dataReport)
     }
     const auto rest = dataReport.substr(reader.position());
     // What a blank peer knows of another lineage is void as soon as it joins this one.
-    const auto disks = lineage == m_footing.lineage ? PeerNews::beyond(rest) : BytesView();
+    const auto disks = lineage == m_footing.lineage ? PeerGossip::beyond(rest) : BytesView();
     if (const auto heard = hearDisks(peer, disks, position); !heard) {
         return heard.error();
     }
@@ -210,7 +210,7 @@ Result<BytesView> RejoinCoordinator::hear(NodeId peer, BytesView dataReport)
         passOn({});
         return BytesView();
     }
-    const auto replaced = m_news.hear(peer, rest);
+    const auto replaced = m_gossip.hear(peer, rest);
     if (!replaced) {
         return replaced.error();
     }
@@ -219,7 +219,7 @@ Result<BytesView> RejoinCoordinator::hear(NodeId peer, BytesView dataReport)
     m_peers.byNode[peer] = std::move(position);
     advance();
     if (beginsToWait) {
-        onNews();
+        onReportChanged();
     }
     return rest;
 }
@@ -232,7 +232,7 @@ Result<void> RejoinCoordinator::hearDisks(NodeId peer, BytesView disks, const no
     }
     if (*hasNewBoots) {
         storeBoots();
-        onNews();
+        onReportChanged();
     }
     return {};
 }
@@ -247,7 +247,7 @@ void RejoinCoordinator::storeBoots()
 
 void RejoinCoordinator::passOn(const std::vector<NodeId>& replaced)
 {
-    auto distrusted = m_news.distrusted();
+    auto distrusted = m_gossip.distrusted();
     for (const auto& member : m_membership->members) {
         if (m_guard->forkOf(member.id)) {
             distrusted[member.id] = Host::Distrust::Messages;
@@ -257,25 +257,25 @@ void RejoinCoordinator::passOn(const std::vector<NodeId>& replaced)
     for (const auto peer : replaced) {
         m_host->peerReplaced(peer);
     }
-    storeNews();
+    storeDiskUpdates();
     if (!replaced.empty()) {
-        onNews();
+        onReportChanged();
     }
 }
 
 /// A full disk has its own alarm. Until the news is stored, this node is no witness.
-bool RejoinCoordinator::storeNews()
+bool RejoinCoordinator::storeDiskUpdates()
 {
-    const auto* disks = m_news.unstored();
-    if (disks != nullptr && m_host->checkFiles() && keepNews(*m_files, m_directory, *disks)) {
-        m_news.markStored();
+    const auto* disks = m_gossip.unstored();
+    if (disks != nullptr && m_host->checkFiles() && saveDiskUpdates(*m_files, m_directory, *disks)) {
+        m_gossip.markStored();
     }
-    return m_news.unstored() == nullptr;
+    return m_gossip.unstored() == nullptr;
 }
 
 void RejoinCoordinator::retry()
 {
-    storeNews();
+    storeDiskUpdates();
     storeBoots();
     advance();
 }
@@ -290,12 +290,12 @@ void RejoinCoordinator::advance()
         ? m_rescue->isFounded(m_host->node(), m_peers)
         : footing != node::Footing::Whole && m_hasCaughtUp;
     // The old disk may have been a witness of another replacement.
-    if (isOver && storeNews() && keep(node::Footing::Whole)) {
+    if (isOver && storeDiskUpdates() && keep(node::Footing::Whole)) {
         m_host->endRejoin();
         m_log(LogLevel::Info,
               footing == node::Footing::Founder ? "the cluster has recovered its data"
                                                 : "has caught up, and takes part");
-        onNews();
+        onReportChanged();
     }
 }
 
@@ -303,7 +303,7 @@ void RejoinCoordinator::tryToBoot()
 {
     m_peers.uninformed.clear();
     for (const auto& member : m_membership->members) {
-        if (m_news.isUninformed(member.id)) {
+        if (m_gossip.isUninformed(member.id)) {
             m_peers.uninformed.insert(member.id);
         }
     }
@@ -407,7 +407,7 @@ void RejoinCoordinator::addPeerAlarms(NodeStatus& status) const
                 fmt::format(", which has worked with another copy of the data of {}, so {}: stop "
                             "all nodes, and choose one",
                             nameOf(fork), twoHistories));
-        } else if (const auto why = m_news.whyIgnored(member.id); !why.empty()) {
+        } else if (const auto why = m_gossip.whyIgnored(member.id); !why.empty()) {
             add("ignores", ", which " + why);
         }
     }

@@ -41,7 +41,7 @@ public:
                                                   NodeId self, std::uint64_t boot, Log);
 
     /// Called when dataReport() has news that must reach each peer before the next message.
-    std::function<void()> onNews;
+    std::function<void()> onReportChanged;
 
     /// Called when a blank node has joined a later lineage. It has accepted peers of any until now.
     std::function<void()> onLineage;
@@ -87,11 +87,11 @@ public:
     void addTo(NodeStatus&) const;
 
 private:
-    RejoinCoordinator(Filesystem&, const Storage&, PeerNews, Log);
+    RejoinCoordinator(Filesystem&, const Storage&, PeerGossip, Log);
 
     void advance();
     void passOn(const std::vector<NodeId>& replaced);
-    bool storeNews();
+    bool storeDiskUpdates();
     void storeBoots();
     Result<void> hearDisks(NodeId peer, BytesView, const node::Position&);
     void addPeerAlarms(NodeStatus&) const;
@@ -106,7 +106,7 @@ private:
     const node::Rescue* m_rescue;
     std::int64_t m_declared; ///< FolderIdentity::replaced
     Log m_log;
-    PeerNews m_news;
+    PeerGossip m_gossip;
     std::unique_ptr<DiskGuard> m_guard;
     std::set<NodeId> m_heardPeers; ///< whose connection has reported records
     FolderFooting m_footing;

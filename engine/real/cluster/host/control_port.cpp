@@ -132,15 +132,15 @@ public:
         if (!m_watching || !m_checkpoints.empty()) {
             return;
         }
-        const bool news = tellNews();
+        const bool news = sendNewEntries();
         if (news) {
-            m_newsAt = now;
+            m_entriesSentAt = now;
         }
         // A busy node sends a few watermarks too, because they carry its clock.
         const auto interval = m_limits.watermarkInterval;
         const bool due = news
             ? now - m_watermarkAt >= 5 * interval
-            : !m_sentWatermark || now - std::max(m_watermarkAt, m_newsAt) >= interval;
+            : !m_sentWatermark || now - std::max(m_watermarkAt, m_entriesSentAt) >= interval;
         if (open() && due && m_next > m_watched->feed().last()) {
             m_watermarkAt = now;
             m_sentWatermark = true;
@@ -302,7 +302,7 @@ private:
     }
 
     /// Sends new entries. Returns whether there were any.
-    bool tellNews()
+    bool sendNewEntries()
     {
         const auto& feed = m_watched->feed();
         bool news = false;
@@ -390,7 +390,7 @@ private:
     std::size_t m_waiting = 0; ///< queued bytes at the last flush
     Now m_movedAt{};
     Now m_watermarkAt{};
-    Now m_newsAt{};
+    Now m_entriesSentAt{};
     bool m_sentWatermark = false;
 };
 

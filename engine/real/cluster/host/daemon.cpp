@@ -196,7 +196,7 @@ public:
         m_controlGatekeeper.onExplorer = [this] { flushSoon(); };
         m_peers->start();
         adopt(Roster(m_stored));
-        m_rejoinCoordinator->onNews = [this] { m_peers->announce(); };
+        m_rejoinCoordinator->onReportChanged = [this] { m_peers->announce(); };
         m_rejoinCoordinator->onLineage = [this] {
             boost::asio::post(m_executor, [weak = weak_from_this()] {
                 if (const auto self = weak.lock()) {

@@ -30,7 +30,7 @@ std::int64_t replacedIn(const FolderNews& disks, NodeId member)
 
 } // namespace
 
-PeerNews::PeerNews(NodeId self, std::int64_t replaced, FolderNews stored,
+PeerGossip::PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored,
                    FolderParameters parameters)
     : m_self(self)
     , m_replaced(replaced)
@@ -47,13 +47,13 @@ PeerNews::PeerNews(NodeId self, std::int64_t replaced, FolderNews stored,
 }
 
 /// Each release ignores Digests of the method 0.
-Bytes PeerNews::after(Bytes digests) const
+Bytes PeerGossip::after(Bytes digests) const
 {
     return (digests.empty() ? describe::toBytes(Digests{0}) : std::move(digests))
         + describe::toBytes(m_own);
 }
 
-std::vector<NodeId> PeerNews::meet(const Hello& hello)
+std::vector<NodeId> PeerGossip::meet(const Hello& hello)
 {
     m_peers.erase(hello.from);
     if (!hello.origin) {
@@ -66,11 +66,11 @@ std::vector<NodeId> PeerNews::meet(const Hello& hello)
     return learn({{hello.from, hello.belongs.replaced}});
 }
 
-Result<std::vector<NodeId>> PeerNews::hear(NodeId peer, BytesView bytes)
+Result<std::vector<NodeId>> PeerGossip::hear(NodeId peer, BytesView bytes)
 {
     ByteReader reader(bytes);
     static_cast<void>(describe::decode<Digests>(reader));
-    auto& news = m_peers[peer].news;
+    auto& news = m_peers[peer].update;
     news.reset();
     if (reader.ok() && !reader.atEnd()) {
         auto heard = describe::decode<News>(reader);
@@ -85,7 +85,7 @@ Result<std::vector<NodeId>> PeerNews::hear(NodeId peer, BytesView bytes)
     return news ? learn(news->disks.replaced) : std::vector<NodeId>();
 }
 
-BytesView PeerNews::beyond(BytesView bytes)
+BytesView PeerGossip::beyond(BytesView bytes)
 {
     ByteReader reader(bytes);
     static_cast<void>(describe::decode<Digests>(reader));
@@ -93,7 +93,7 @@ BytesView PeerNews::beyond(BytesView bytes)
     return reader.ok() ? bytes.substr(reader.position()) : BytesView();
 }
 
-std::vector<NodeId> PeerNews::learn(const std::map<NodeId, std::int64_t>& replaced)
+std::vector<NodeId> PeerGossip::learn(const std::map<NodeId, std::int64_t>& replaced)
 {
     std::vector<NodeId> members;
     for (const auto& [member, when] : replaced) {
@@ -108,7 +108,7 @@ std::vector<NodeId> PeerNews::learn(const std::map<NodeId, std::int64_t>& replac
     return members;
 }
 
-void PeerNews::setListener(NodeId peer, bool listens)
+void PeerGossip::setListener(NodeId peer, bool listens)
 {
     auto& listeners = m_own.disks.listeners;
     if (listens ? listeners.insert(peer).second : listeners.erase(peer) != 0) {
@@ -116,36 +116,36 @@ void PeerNews::setListener(NodeId peer, bool listens)
     }
 }
 
-bool PeerNews::knowsThisDisk(const News& news) const
+bool PeerGossip::knowsThisDisk(const News& news) const
 {
     return replacedIn(news.disks, m_self) >= m_replaced;
 }
 
-bool PeerNews::isUninformed(NodeId peer) const
+bool PeerGossip::isUninformed(NodeId peer) const
 {
     if (const auto found = m_peers.find(peer); found != m_peers.end()) {
-        const auto& news = found->second.news;
+        const auto& news = found->second.update;
         return !news || !news->isStored || !knowsThisDisk(*news);
     }
     return std::ranges::none_of(m_peers, [&](const auto& each) {
-        return each.second.news && each.second.news->disks.listeners.contains(peer);
+        return each.second.update && each.second.update->disks.listeners.contains(peer);
     });
 }
 
-std::map<NodeId, Host::Distrust> PeerNews::distrusted() const
+std::map<NodeId, Host::Distrust> PeerGossip::distrusted() const
 {
     std::map<NodeId, Host::Distrust> peers;
     for (const auto& [id, peer] : m_peers) {
         if (!whyIgnored(id).empty()) {
             peers[id] = Host::Distrust::Messages;
-        } else if (peer.news && !knowsThisDisk(*peer.news)) {
+        } else if (peer.update && !knowsThisDisk(*peer.update)) {
             peers[id] = Host::Distrust::Votes; // They are meant for the old disk.
         }
     }
     return peers;
 }
 
-std::string PeerNews::whyIgnored(NodeId id) const
+std::string PeerGossip::whyIgnored(NodeId id) const
 {
     const auto found = m_peers.find(id);
     if (found == m_peers.end()) {

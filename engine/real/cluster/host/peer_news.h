@@ -28,11 +28,11 @@ BOOST_DESCRIBE_STRUCT(News, (), (disks, isStored, parameters))
 
 /// What a node and its peers tell each other about replaced disks and fixed parameters, and what
 /// follows from that. It does no input or output.
-class PeerNews
+class PeerGossip
 {
 public:
     /// `replaced` is this node's FolderIdentity::replaced.
-    PeerNews(NodeId self, std::int64_t replaced, FolderNews stored, FolderParameters);
+    PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored, FolderParameters);
 
     /// The encoded Digests, which may be empty, and then the News.
     [[nodiscard]] Bytes after(Bytes digests) const;
@@ -64,7 +64,7 @@ private:
     struct Peer
     {
         std::int64_t replaced = 0; ///< of the disk that it has connected with
-        std::optional<News> news{};
+        std::optional<News> update{};
     };
 
     std::vector<NodeId> learn(const std::map<NodeId, std::int64_t>& replaced);

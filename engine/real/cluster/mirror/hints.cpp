@@ -85,7 +85,7 @@ Result<void> World::seat(Member& member, const std::string& settings)
     return {};
 }
 
-bool World::isNews(const std::string& line) const
+bool World::isNewFault(const std::string& line) const
 {
     return std::ranges::count(m_faults, line) == 0;
 }

@@ -453,7 +453,7 @@ std::optional<Input> InputMerge::choose(const World& world, Duration now)
     for (auto& log : m_logs) {
         log.live = log.live && now - log.lastHeard <= m_settings.silence;
     }
-    if (!mayBegin(now) || hasReturns() || (now < m_awaitsNewsUntil && !isRebuilding())
+    if (!mayBegin(now) || hasReturns() || (now < m_awaitsUpdateUntil && !isRebuilding())
         || !std::ranges::all_of(m_logs, [&](NodeLog& log) { return placeEnd(log, world, now); })) {
         m_heldUntil = now;
         return std::nullopt;

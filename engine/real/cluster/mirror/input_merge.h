@@ -202,7 +202,7 @@ private:
     std::optional<Instant> m_rebuildsUntil;
     std::optional<std::int64_t> m_began; ///< for the next input
     bool m_repeatsJoin = false;
-    Duration m_awaitsNewsUntil = Duration::min(); ///< of a node that has just been lost
+    Duration m_awaitsUpdateUntil = Duration::min(); ///< of a node that has just been lost
     RunClock m_clock;
     Duration m_created; ///< or when a part of a checkpoint came last
     bool m_begun = false;

@@ -57,7 +57,7 @@ void InputMerge::closed(NodeId node, std::string why, Duration now)
 {
     if (auto* log = find(node)) {
         if (log->isHeard() && !log->whyAbsent) {
-            m_awaitsNewsUntil = now + m_settings.hold;
+            m_awaitsUpdateUntil = now + m_settings.hold;
         }
         m_clock.forget(node);
         log->expected = false;
@@ -77,7 +77,7 @@ void InputMerge::setSilent(NodeId node, bool isSilent, Duration now)
     }
     if (isSilent) {
         // The nodes behind one tunnel fall silent together.
-        m_awaitsNewsUntil = std::max(m_awaitsNewsUntil, now + m_settings.lastMessages);
+        m_awaitsUpdateUntil = std::max(m_awaitsUpdateUntil, now + m_settings.lastMessages);
         lose(*log, std::string(trace::sendsNothing), now);
     } else {
         expectReturn(*log, now);
@@ -89,7 +89,7 @@ void InputMerge::gone(NodeId node, std::string why, Duration now)
     if (auto* log = find(node); log != nullptr && !std::exchange(log->hasEnded, true)) {
         log->hasGap = true;
         log->returnedAt = m_dated ? std::optional(log->returnedAt.value_or(now)) : std::nullopt;
-        m_awaitsNewsUntil = std::min(m_awaitsNewsUntil, now);
+        m_awaitsUpdateUntil = std::min(m_awaitsUpdateUntil, now);
         remark(*log, now, ProcessEnded{std::move(why)});
     }
 }

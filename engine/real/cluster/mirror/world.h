@@ -98,7 +98,7 @@ public:
     [[nodiscard]] std::size_t largestState() const;
 
     /// Whether this act on links, clocks or disks is none that the world has seen.
-    [[nodiscard]] bool isNews(const std::string& line) const;
+    [[nodiscard]] bool isNewFault(const std::string& line) const;
 
     [[nodiscard]] trace::NodeState conditionOf(NodeId) const;
 

@@ -14,7 +14,7 @@ namespace lightcone::real::cluster {
 
 void LiveSource::complain(const std::string& line, const std::string& why)
 {
-    news().problem = "Cannot " + line + ": " + why;
+    pendingUpdate().problem = "Cannot " + line + ": " + why;
 }
 
 LiveSource::NodeConnection* LiveSource::connectionOf(NodeId id)

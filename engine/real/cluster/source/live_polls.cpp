@@ -240,7 +240,7 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint
         m_record.take(input);
     };
     for (const auto& fault : member->status.faults) {
-        if (std::cmp_less_equal(fault.entry, checkpoint.entry) && newest.isNews(fault.line)) {
+        if (std::cmp_less_equal(fault.entry, checkpoint.entry) && newest.isNewFault(fault.line)) {
             repeat(fault.line);
         }
     }

@@ -14,7 +14,7 @@ namespace {
 constexpr const char* footingName = "footing";
 constexpr const char* membersName = "fixed-members";
 constexpr const char* parametersName = "fixed-parameters";
-constexpr const char* newsName = "replaced-disks";
+constexpr const char* diskUpdatesName = "replaced-disks";
 constexpr const char* ancestryName = "ancestry";
 
 /// Nothing if the directory has no such file.
@@ -107,18 +107,18 @@ Result<void> keepParameters(Filesystem& files, const std::string& directory,
     return replaceFile(files, directory, parametersName, encodeFolderParameters(parameters));
 }
 
-Result<FolderNews> storedNews(Filesystem& files, const std::string& directory)
+Result<FolderNews> storedDiskUpdates(Filesystem& files, const std::string& directory)
 {
-    const auto stored = readIfThere(files, directory, newsName, decodeFolderNews);
+    const auto stored = readIfThere(files, directory, diskUpdatesName, decodeDiskUpdates);
     if (!stored) {
         return stored.error();
     }
     return stored->value_or(FolderNews{});
 }
 
-Result<void> keepNews(Filesystem& files, const std::string& directory, const FolderNews& news)
+Result<void> saveDiskUpdates(Filesystem& files, const std::string& directory, const FolderNews& news)
 {
-    return replaceFile(files, directory, newsName, encodeFolderNews(news));
+    return replaceFile(files, directory, diskUpdatesName, encodeDiskUpdates(news));
 }
 
 Result<FolderAncestry> storedAncestry(Filesystem& files, const std::string& directory)

@@ -100,8 +100,8 @@ struct FolderNews
 BOOST_DESCRIBE_STRUCT(FolderNews, (), (replaced, listeners))
 
 /// Empty if the directory has none.
-Result<FolderNews> storedNews(Filesystem&, const std::string& directory);
-Result<void> keepNews(Filesystem&, const std::string& directory, const FolderNews&);
+Result<FolderNews> storedDiskUpdates(Filesystem&, const std::string& directory);
+Result<void> saveDiskUpdates(Filesystem&, const std::string& directory, const FolderNews&);
 
 /// What a node knows of the boots of all disks, its own included. Earlier builds ignore its file.
 struct FolderAncestry

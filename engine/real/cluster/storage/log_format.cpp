@@ -23,7 +23,7 @@ constexpr BytesView identityMagic{"LCIDN\r\n\x1A", 8};
 constexpr BytesView footingMagic{"LCFTG\r\n\x1A", 8};
 constexpr BytesView membersMagic{"LCFIX\r\n\x1A", 8};
 constexpr BytesView parametersMagic{"LCPAR\r\n\x1A", 8};
-constexpr BytesView newsMagic{"LCREP\r\n\x1A", 8};
+constexpr BytesView diskUpdatesMagic{"LCREP\r\n\x1A", 8};
 constexpr BytesView ancestryMagic{"LCANC\r\n\x1A", 8};
 constexpr BytesView peerMagic{"LCPER\r\n\x1A", 8};
 constexpr BytesView rosterMagic{"LCMEM\r\n\x1A", 8};
@@ -307,14 +307,14 @@ Result<FolderParameters> decodeFolderParameters(BytesView file)
     return decodeFramed<FolderParameters>(parametersMagic, file);
 }
 
-Bytes encodeFolderNews(const FolderNews& news)
+Bytes encodeDiskUpdates(const FolderNews& news)
 {
-    return framed(newsMagic, describe::toBytes(news));
+    return framed(diskUpdatesMagic, describe::toBytes(news));
 }
 
-Result<FolderNews> decodeFolderNews(BytesView file)
+Result<FolderNews> decodeDiskUpdates(BytesView file)
 {
-    return decodeFramed<FolderNews>(newsMagic, file);
+    return decodeFramed<FolderNews>(diskUpdatesMagic, file);
 }
 
 Bytes encodeFolderAncestry(const FolderAncestry& ancestry)

@@ -137,8 +137,8 @@ Bytes encodeFolderParameters(const FolderParameters&);
 Result<FolderParameters> decodeFolderParameters(BytesView file);
 
 struct FolderNews;
-Bytes encodeFolderNews(const FolderNews&);
-Result<FolderNews> decodeFolderNews(BytesView file);
+Bytes encodeDiskUpdates(const FolderNews&);
+Result<FolderNews> decodeDiskUpdates(BytesView file);
 
 struct FolderAncestry;
 Bytes encodeFolderAncestry(const FolderAncestry&);

@@ -176,7 +176,7 @@ private:
     {
         auto revision = m_import.get();
         if (revision.problem != m_recorder.newest()->problem) {
-            news().problem = revision.problem;
+            pendingUpdate().problem = revision.problem;
         }
         m_recorder.take(std::move(revision));
     }

@@ -112,7 +112,7 @@ private:
     struct Flight
     {
         std::size_t hop = 0;
-        std::vector<std::size_t> news{}; ///< the values that its receiver did not know
+        std::vector<std::size_t> newValues{}; ///< the values that its receiver did not know
     };
 
     std::vector<bool>& knownTo(NodeId node)
@@ -153,7 +153,7 @@ private:
         hop.arrived = event.kind == Kind::Deliver;
         if (hop.arrived) {
             auto& known = knownTo(hop.to);
-            for (const auto place : flight->second.news) {
+            for (const auto place : flight->second.newValues) {
                 known[place] = true;
             }
         }
@@ -201,7 +201,7 @@ private:
         }
         m_varied = m_varied || use.varies;
         if (!(*m_receiver)[place->second]) {
-            m_flight->news.push_back(place->second);
+            m_flight->newValues.push_back(place->second);
         }
         if (auto* hits = m_hits[place->second]) {
             hits->push_back({static_cast<std::uint32_t>(m_flight->hop), field});

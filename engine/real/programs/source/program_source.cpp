@@ -87,7 +87,7 @@ void ProgramSource::halt(const session::Playback&, Halt why)
 void ProgramSource::giveUp()
 {
     if (!m_acts.empty()) {
-        news().problem =
+        pendingUpdate().problem =
             "'" + m_acts.front() + "' was not performed, because the replay was stopped";
     }
     m_acts.clear();
@@ -157,16 +157,16 @@ void ProgramSource::revive(session::Playback& playback)
     if (!repetition) {
         m_programs->renew();
         repetition.emplace(host(), m_past.tape, m_past.inputs, m_programs->settings->patience);
-        news().problem = "";
+        pendingUpdate().problem = "";
     }
     const auto done = repetition->advance(session::sliceTime);
     invalidate();
     if (!done) {
         giveUp();
         playback.stop(session::Status::Kind::Paused);
-        news().problem = "the run cannot be replayed: " + done.error().message;
+        pendingUpdate().problem = "the run cannot be replayed: " + done.error().message;
     } else if (*done) {
-        news().problem = repetition->differences();
+        pendingUpdate().problem = repetition->differences();
         m_past.differed = !repetition->differences().empty();
         const auto notes = m_past.states->trace()->annotations().upTo(m_past.last);
         host().world().states()->trace()->annotations().put(notes);
@@ -186,8 +186,8 @@ void ProgramSource::doActs(session::Playback& playback)
 {
     if (m_past.result && !m_acts.empty()) {
         m_acts.clear();
-        if (news().problem.value_or("").empty()) {
-            news().problem = "the run is over: step back to continue from an earlier event";
+        if (pendingUpdate().problem.value_or("").empty()) {
+            pendingUpdate().problem = "the run is over: step back to continue from an earlier event";
         }
     }
     if (!hasPrograms()) {
@@ -197,10 +197,10 @@ void ProgramSource::doActs(session::Playback& playback)
         host().setMode(Host::Mode::Listening);
         if (const auto done = host().give({Input::Kind::Act, {}, std::move(line)})) {
             m_past.acts.push_back(host().tape()->size() - 1);
-            news().acted = true;
+            pendingUpdate().acted = true;
             m_listensUntil = Clock::now() + timeToAnswer;
         } else {
-            news().problem = done.error().message;
+            pendingUpdate().problem = done.error().message;
         }
         remember(playback);
     }
@@ -224,7 +224,7 @@ void ProgramSource::remember(session::Playback& playback)
     if (world.over() && !m_past.result) {
         m_past.result = std::make_shared<const Finished>(world.result());
         const auto& violations = m_past.result->verdict.violations;
-        news().problem = violations.empty() ? m_past.result->problem : violations.front().text;
+        pendingUpdate().problem = violations.empty() ? m_past.result->problem : violations.front().text;
         playback.stop(session::Status::Kind::Paused);
     }
     invalidate();

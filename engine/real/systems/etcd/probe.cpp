@@ -17,7 +17,7 @@ namespace {
 namespace json = boost::json;
 
 /// Members, alarms and the size of the database are asked for less often than Raft's status.
-constexpr Duration slowNewsTime = std::chrono::seconds(1);
+constexpr Duration slowPollInterval = std::chrono::seconds(1);
 constexpr std::size_t maxEtcdMembers = 64;
 
 /// A login that cannot be committed takes the whole patience of its poll.
@@ -98,7 +98,7 @@ public:
                 return;
             }
             m_raft = jsonAt(jsonIn(answer.body), "raft.status");
-            if (knowsRaft() && m_slowNewsAt && m_loop->now() < *m_slowNewsAt + slowNewsTime) {
+            if (knowsRaft() && m_slowPollAt && m_loop->now() < *m_slowPollAt + slowPollInterval) {
                 conclude();
             } else {
                 call(Call::Status);
@@ -173,7 +173,7 @@ private:
         }
         m_knowsMembers = !said.is_null();
         m_members = m_knowsMembers ? jsonAt(said, "members") : m_members;
-        m_slowNewsAt = m_loop->now();
+        m_slowPollAt = m_loop->now();
         conclude();
     }
 
@@ -341,7 +341,7 @@ private:
     void finish(Result<Reading> result)
     {
         if (!result) {
-            m_slowNewsAt.reset();
+            m_slowPollAt.reset();
         }
         std::exchange(m_done, {})(std::move(result));
     }
@@ -360,7 +360,7 @@ private:
     bool m_knowsMembers = false; ///< it is the answer to the newest call
     Instant m_logsInFrom{};
     StoreReader m_store;
-    std::optional<Instant> m_slowNewsAt;
+    std::optional<Instant> m_slowPollAt;
 };
 
 } // namespace

@@ -77,14 +77,14 @@ void SystemSource::listen()
         invalidate();
     }
     if (report.problem != before->problem) {
-        news().problem = report.problem;
+        pendingUpdate().problem = report.problem;
     }
     for (auto& refusal : refusals) {
         if (refusal.empty()) {
-            news().acted = m_acted = true;
+            pendingUpdate().acted = m_acted = true;
             show(m_known.last);
         } else {
-            news().problem = std::move(refusal);
+            pendingUpdate().problem = std::move(refusal);
         }
     }
 }
@@ -176,7 +176,7 @@ Duration SystemSource::walk(session::Playback& playback)
 void SystemSource::act(const session::UserAct& act, session::Playback&)
 {
     if (m_known.report->over) {
-        news().problem = "Cannot " + act.name + ": the cluster has ended";
+        pendingUpdate().problem = "Cannot " + act.name + ": the cluster has ended";
         return;
     }
     m_run.loop().post([this, name = act.name] {

@@ -9,7 +9,7 @@ namespace lightcone::real::systems {
 namespace {
 
 /// "NOSPACE, CORRUPT"; "none" if there is nothing to tell.
-std::string newsWords(const describe::Value& value, const describe::NodeNames& names)
+std::string changedValueText(const describe::Value& value, const describe::NodeNames& names)
 {
     using describe::ShapeKind;
     if (value.isEmptyOptional()) {
@@ -21,7 +21,7 @@ std::string newsWords(const describe::Value& value, const describe::NodeNames& n
     case ShapeKind::List:
     case ShapeKind::Set:
         for (const auto& each : held.children()) {
-            text += (text.empty() ? "" : ", ") + newsWords(each, names);
+            text += (text.empty() ? "" : ", ") + changedValueText(each, names);
         }
         break;
     case ShapeKind::Text:
@@ -41,7 +41,7 @@ std::string newsWords(const describe::Value& value, const describe::NodeNames& n
 
 } // namespace
 
-std::vector<std::string> newsBetween(const trace::About& about, const describe::Value& before,
+std::vector<std::string> describeStateChanges(const trace::About& about, const describe::Value& before,
                                      const describe::Value& after)
 {
     using describe::Facet;
@@ -59,7 +59,7 @@ std::vector<std::string> newsBetween(const trace::About& about, const describe::
             && value.kind() != ShapeKind::Node) {
             continue;
         }
-        const auto words = newsWords(value, names);
+        const auto words = changedValueText(value, names);
         if (before.exists() ? before.children()[i] != value : isBadge && words != "none") {
             notes.push_back(fmt::format("reports {}: {}", fields[i].name, words));
         }

@@ -144,7 +144,7 @@ private:
         switch (sighting.kind) {
         case PollResult::Kind::Answer: {
             auto state = m_system.among(sighting.state, sighting.member.id, m_newest);
-            poll.notes = newsBetween(run().trace()->about(), newest, state);
+            poll.notes = describeStateChanges(run().trace()->about(), newest, state);
             if (!newest.exists()) {
                 poll.notes.insert(poll.notes.begin(),
                                   sighting.reporter.empty()

@@ -167,9 +167,9 @@ void SimulatedSource::act(const UserAct& act, Playback& playback)
     waitForRoundTime(*m_simulation);
     const auto done = planned ? m_simulation->intervene(*planned) : planned.error();
     if (done) {
-        news().acted = true;
+        pendingUpdate().acted = true;
     } else {
-        news().problem = "Cannot " + act.name + ": " + done.error().message;
+        pendingUpdate().problem = "Cannot " + act.name + ": " + done.error().message;
     }
 }
 

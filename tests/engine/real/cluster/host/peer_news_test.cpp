@@ -23,9 +23,9 @@ protected:
     const NodeId n1{1};
     const NodeId n2{2};
     const NodeId n3{3};
-    PeerNews fresh{n1, 7, {}, {}};
-    PeerNews witness{n2, 0, {}, {}};
-    PeerNews candidate{n3, 0, {}, {}};
+    PeerGossip fresh{n1, 7, {}, {}};
+    PeerGossip witness{n2, 0, {}, {}};
+    PeerGossip candidate{n3, 0, {}, {}};
 };
 
 TEST_F(NewsOfADisk, MakesAWitnessOnlyWhenItIsStored)
@@ -36,7 +36,7 @@ TEST_F(NewsOfADisk, MakesAWitnessOnlyWhenItIsStored)
     ASSERT_TRUE(fresh.hear(n2, witness.after({})));
     EXPECT_THAT(fresh.distrusted(), IsEmpty());
     EXPECT_TRUE(fresh.isUninformed(n2));
-    const PeerNews restarted(n2, 0, *witness.unstored(), {});
+    const PeerGossip restarted(n2, 0, *witness.unstored(), {});
     ASSERT_TRUE(fresh.hear(n2, restarted.after({})));
     EXPECT_FALSE(fresh.isUninformed(n2));
 }

@@ -203,13 +203,13 @@ TEST_F(PolledForLong, ARecorderThatCannotWriteSaysSoAndTriesAgain)
 TEST_F(PolledForLong, OnlyRolesEpochsAndAlarmsAreNews)
 {
     const auto news = [&](const State& before, const State& after) {
-        return newsBetween(about, describe::toValue(before), describe::toValue(after));
+        return describeStateChanges(about, describe::toValue(before), describe::toValue(after));
     };
     EXPECT_THAT(news({Role::Follower, 1, 1}, {Role::Follower, 1, 9}), testing::IsEmpty());
     EXPECT_THAT(
         news({Role::Follower, 1, 1, {"full"}}, {Role::Leader, 2, 1}),
         testing::ElementsAre("reports role: leader", "reports term: 2", "reports alarms: none"));
-    EXPECT_THAT(newsBetween(about, {}, describe::toValue(State{Role::Leader, 2, 1, {"a", "b"}})),
+    EXPECT_THAT(describeStateChanges(about, {}, describe::toValue(State{Role::Leader, 2, 1, {"a", "b"}})),
                 testing::ElementsAre("reports alarms: a, b"));
 }
 

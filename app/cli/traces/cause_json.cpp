@@ -54,17 +54,17 @@ boost::json::value causeJson(const analysis::requests::Cause& cause, const trace
             {"needed", wait.needed},
             {"event", eventNumberJson(wait.step)}});
     }
-    boost::json::array obstacles;
-    for (const auto& obstacle : cause.obstacles) {
-        obstacles.push_back(boost::json::object{{"kind", toText(obstacle.kind)},
-                                                {"node", nodeNameJson(obstacle.node, about)},
-                                                {"peer", nodeNameJson(obstacle.peer, about)},
-                                                {"fault", eventNumberJson(obstacle.fault)},
-                                                {"evidence", eventNumberJson(obstacle.evidence)}});
+    boost::json::array rootCauses;
+    for (const auto& rootCause : cause.rootCauses) {
+        rootCauses.push_back(boost::json::object{{"kind", toText(rootCause.kind)},
+                                                {"node", nodeNameJson(rootCause.node, about)},
+                                                {"peer", nodeNameJson(rootCause.peer, about)},
+                                                {"fault", eventNumberJson(rootCause.fault)},
+                                                {"evidence", eventNumberJson(rootCause.evidence)}});
     }
     return boost::json::object{{"text", explain::episodes::causeText(cause, about, {})},
                                {"waits", std::move(waits)},
-                               {"obstacles", std::move(obstacles)},
+                               {"obstacles", std::move(rootCauses)},
                                {"faults", eventNumbersJson(cause.faults)}};
 }
 

@@ -13,8 +13,8 @@ using LatencyPart = Duration LatencyBreakdown::*;
 
 bool isAfterLoss(const PathSegment& segment)
 {
-    using Is = requests::Obstacle::Kind;
-    return segment.cause && std::ranges::any_of(segment.cause->obstacles, [](const auto& each) {
+    using Is = requests::RootCause::Kind;
+    return segment.cause && std::ranges::any_of(segment.cause->rootCauses, [](const auto& each) {
                return each.kind == Is::Down || each.kind == Is::Cut || each.kind == Is::Lost;
            });
 }

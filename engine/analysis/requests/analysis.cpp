@@ -18,7 +18,7 @@ void addOwnShares(std::vector<Share>& shares, const Path& path)
 {
     constexpr std::size_t maximum = 8;
     for (const auto& segment : path.segments) {
-        if (segment.kind != PathSegment::Kind::Line && hasObstacles(segment.cause)) {
+        if (segment.kind != PathSegment::Kind::Line && hasRootCauses(segment.cause)) {
             addShare(shares, segment.share());
         }
     }
@@ -272,13 +272,13 @@ CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Insta
     for (const auto& pause : pauses) {
         if (2 * (std::min(pause.to, to) - std::max(pause.from, from)) >= to - from) {
             return within(
-                wait, causeOf({Obstacle::Kind::Paused, receiver, {}, pause.fault, pause.event}));
+                wait, causeOf({RootCause::Kind::Paused, receiver, {}, pause.fault, pause.event}));
         }
     }
     Way way{from, to};
     walk().explain(way, {wait, from, {}, {}, true});
     const auto cause = mainCauseOf(way.segments);
-    return hasObstacles(cause) ? cause : nullptr;
+    return hasRootCauses(cause) ? cause : nullptr;
 }
 
 CausePtr Analysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const

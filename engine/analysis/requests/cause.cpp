@@ -43,7 +43,7 @@ void addFaults(Faults& into, const Faults& faults)
     }
 }
 
-std::string_view toText(Obstacle::Kind kind)
+std::string_view toText(RootCause::Kind kind)
 {
     constexpr std::array<std::string_view, 12> names{"down",  "paused",   "rejoining", "slowDisk",
                                                      "clock", "operator", "closed",    "cut",
@@ -51,26 +51,26 @@ std::string_view toText(Obstacle::Kind kind)
     return names.at(static_cast<std::size_t>(kind));
 }
 
-void Cause::add(const Obstacle& obstacle)
+void Cause::add(const RootCause& rootCause)
 {
-    if (std::ranges::none_of(obstacles, [&](const auto& each) { return each.isLike(obstacle); })) {
-        obstacles.push_back(obstacle);
-        addFaults(faults, {obstacle.fault});
+    if (std::ranges::none_of(rootCauses, [&](const auto& each) { return each.isLike(rootCause); })) {
+        rootCauses.push_back(rootCause);
+        addFaults(faults, {rootCause.fault});
     }
 }
 
 bool Cause::isDeed(const Wait& wait) const
 {
     return wait.kind == node::MarkKind::Learns
-        && std::ranges::any_of(obstacles, [&](const Obstacle& each) {
-               return each.kind == Obstacle::Kind::Operator && each.evidence == wait.step;
+        && std::ranges::any_of(rootCauses, [&](const RootCause& each) {
+               return each.kind == RootCause::Kind::Operator && each.evidence == wait.step;
            });
 }
 
-CausePtr causeOf(const Obstacle& obstacle)
+CausePtr causeOf(const RootCause& rootCause)
 {
     auto cause = std::make_shared<Cause>();
-    cause->add(obstacle);
+    cause->add(rootCause);
     return cause;
 }
 
@@ -90,7 +90,7 @@ CausePtr believing(const Wait& belief, const CausePtr& inner)
 {
     auto cause = std::make_shared<Cause>(Cause{.beside = {belief}});
     if (inner) {
-        cause->obstacles = inner->obstacles;
+        cause->rootCauses = inner->rootCauses;
         cause->faults = inner->faults;
         addDeeds(*cause, *inner);
     }
@@ -100,12 +100,12 @@ CausePtr believing(const Wait& belief, const CausePtr& inner)
 CausePtr joined(const CausePtr& one, const CausePtr& other)
 {
     const bool haveBeliefs = one && other && !one->beside.empty() && !other->beside.empty();
-    if (!haveBeliefs && (!hasObstacles(one) || !hasObstacles(other))) {
-        return hasObstacles(other) || !one ? other : one;
+    if (!haveBeliefs && (!hasRootCauses(one) || !hasRootCauses(other))) {
+        return hasRootCauses(other) || !one ? other : one;
     }
     auto cause = std::make_shared<Cause>(*one);
-    for (const auto& obstacle : other->obstacles) {
-        cause->add(obstacle);
+    for (const auto& rootCause : other->rootCauses) {
+        cause->add(rootCause);
     }
     addDeeds(*cause, *other);
     for (const auto& belief : other->beside) {
@@ -128,14 +128,14 @@ CausePtr joined(const CausePtr& one, const CausePtr& other)
 
 CausePtr besides(const CausePtr& cause, const CausePtr& other)
 {
-    if (!hasObstacles(cause) || !hasObstacles(other)) {
+    if (!hasRootCauses(cause) || !hasRootCauses(other)) {
         return cause;
     }
     auto both = std::make_shared<Cause>(*cause);
-    for (auto obstacle : other->obstacles) {
-        obstacle.isAside = true;
-        if (obstacle.fault && std::ranges::count(cause->faults, obstacle.fault) == 0) {
-            both->add(obstacle);
+    for (auto rootCause : other->rootCauses) {
+        rootCause.isAside = true;
+        if (rootCause.fault && std::ranges::count(cause->faults, rootCause.fault) == 0) {
+            both->add(rootCause);
         }
     }
     addDeeds(*both, *other);
@@ -144,8 +144,8 @@ CausePtr besides(const CausePtr& cause, const CausePtr& other)
 
 CausePtr withoutWaits(const CausePtr& cause)
 {
-    return hasObstacles(cause)
-        ? std::make_shared<const Cause>(Cause{{}, cause->obstacles, cause->faults})
+    return hasRootCauses(cause)
+        ? std::make_shared<const Cause>(Cause{{}, cause->rootCauses, cause->faults})
         : nullptr;
 }
 

@@ -15,7 +15,7 @@ using Faults = std::vector<EventId>;
 void addFaults(Faults& into, const Faults&);
 
 /// Why something did not come, or came late.
-struct Obstacle
+struct RootCause
 {
     enum class Kind : std::uint8_t {
         // Of `node`.
@@ -48,16 +48,16 @@ struct Obstacle
         return kind == Kind::Late || kind == Kind::SlowDisk || kind == Kind::SlowCpu;
     }
 
-    [[nodiscard]] bool isLike(const Obstacle& other) const
+    [[nodiscard]] bool isLike(const RootCause& other) const
     {
         return kind == other.kind && node == other.node && peer == other.peer
             && fault == other.fault;
     }
-    friend bool operator==(const Obstacle&, const Obstacle&) = default;
+    friend bool operator==(const RootCause&, const RootCause&) = default;
 };
 
 /// The words of JSON: "slowDisk".
-std::string_view toText(Obstacle::Kind);
+std::string_view toText(RootCause::Kind);
 
 /// What a node or client waited for, or believed.
 struct Wait
@@ -81,13 +81,13 @@ struct Wait
 struct Cause
 {
     std::vector<Wait> waits{}; ///< the outermost first; the middle of a long chain is left out
-    std::vector<Obstacle> obstacles{}; ///< none: nothing is known to have gone wrong
+    std::vector<RootCause> rootCauses{}; ///< none: nothing is known to have gone wrong
     Faults faults{}; ///< those of the obstacles
     /// What was believed of other nodes at the end of the chain, one entry for each row. Also the
     /// words for what operators did in chains that are left out.
     std::vector<Wait> beside{};
 
-    void add(const Obstacle&);
+    void add(const RootCause&);
     /// Whether it is the card's word for what an operator did.
     [[nodiscard]] bool isDeed(const Wait&) const;
     friend bool operator==(const Cause&, const Cause&) = default;
@@ -96,7 +96,7 @@ struct Cause
 /// nullptr: not known.
 using CausePtr = std::shared_ptr<const Cause>;
 
-CausePtr causeOf(const Obstacle&);
+CausePtr causeOf(const RootCause&);
 
 /// The inner cause, which may be nullptr, with one more wait in front.
 CausePtr within(const Wait&, const CausePtr& inner);
@@ -113,9 +113,9 @@ CausePtr besides(const CausePtr&, const CausePtr& other);
 /// Only its obstacles; nullptr if it has none.
 CausePtr withoutWaits(const CausePtr&);
 
-inline bool hasObstacles(const CausePtr& cause)
+inline bool hasRootCauses(const CausePtr& cause)
 {
-    return cause && !cause->obstacles.empty();
+    return cause && !cause->rootCauses.empty();
 }
 
 /// The time that one set of faults has taken.

@@ -56,7 +56,7 @@ CausePtr Walk::why(const Topic& topic, Entries entries, Instant now)
             isWait ? whyWaiting(topic, entries, now, false) : causeOfReason(topic, entries.first(place));
         const bool isDecision =
             mark.kind == MarkKind::Infers && m_in.marks.otherOf(topic, mark) == topic;
-        if (hasObstacles(cause) || isDecision) {
+        if (hasRootCauses(cause) || isDecision) {
             return cause;
         }
         plain = plain ? plain : cause;
@@ -101,7 +101,7 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
     const auto pause = std::ranges::find_if(way.segments, [&](const PathSegment& segment) {
         return segment.kind == PathSegment::Kind::Stopped && segment.node == topic.node && segment.cause == cause;
     });
-    const bool wasStuck = hasFailed && way.segments.end() - pause > 1 && hasObstacles(pause[1].cause)
+    const bool wasStuck = hasFailed && way.segments.end() - pause > 1 && hasRootCauses(pause[1].cause)
         && pause[1].length() >= shortest;
     return wasStuck ? besides(pause[1].cause, cause) : cause;
 }
@@ -161,7 +161,7 @@ CausePtr Walk::computeCauseOfReason(const Topic& topic, Entries entries)
     }
     if (mark.kind == MarkKind::GivesUp) {
         const auto cause = whyWaiting(topic, earlier, at, true);
-        return hasObstacles(cause) ? cause : joined(cause, why(topic, earlier, at));
+        return hasRootCauses(cause) ? cause : joined(cause, why(topic, earlier, at));
     }
     if (mark.kind == MarkKind::Misses) {
         const Visit visit(*this, topic);
@@ -177,7 +177,7 @@ CausePtr Walk::computeCauseOfReason(const Topic& topic, Entries entries)
         const auto note = m_in.trace[step].cause;
         const auto fault = note ? m_in.conditions.faultOf(note) : note;
         if (fault != note && m_in.trace[note].peer) {
-            return within(wait, causeOf({Obstacle::Kind::Closed, topic.node, {}, fault, note}));
+            return within(wait, causeOf({RootCause::Kind::Closed, topic.node, {}, fault, note}));
         }
     }
     const auto inner = mark.kind == MarkKind::Learns ? whyTriggered(other, step)
@@ -214,13 +214,13 @@ CausePtr Walk::whyTriggered(const Topic& theirs, EventId step)
     const auto byAct = [&](EventId act, faults::actions::Verb verb) {
         const bool fits = act && trace[act].kind == trace::Kind::Act
             && faults::actions::actOf(trace.about(), trace[act]).verb == verb;
-        return fits ? causeOf({Obstacle::Kind::Operator, event.node, {}, act, step}) : nullptr;
+        return fits ? causeOf({RootCause::Kind::Operator, event.node, {}, act, step}) : nullptr;
     };
     if (event.kind == trace::Kind::Restart) {
         const auto crashes =
             m_in.conditions.during(event.at, event.at, Condition::Kind::Down, event.node);
         return crashes.empty() ? nullptr
-                               : causeOf({Obstacle::Kind::Down,
+                               : causeOf({RootCause::Kind::Down,
                                           event.node,
                                           {},
                                           crashes.front().fault,

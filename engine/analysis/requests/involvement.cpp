@@ -95,8 +95,8 @@ bool isLostByCrash(const Analysis& analysis, EventId step, const Request& reques
 
 CausePtr stopOf(NodeId node, Instant at, const Conditions& conditions)
 {
-    for (const auto& [state, kind] : {std::pair(Condition::Kind::Down, Obstacle::Kind::Down),
-                                      std::pair(Condition::Kind::Paused, Obstacle::Kind::Paused)}) {
+    for (const auto& [state, kind] : {std::pair(Condition::Kind::Down, RootCause::Kind::Down),
+                                      std::pair(Condition::Kind::Paused, RootCause::Kind::Paused)}) {
         if (const auto stops = conditions.during(at, at, state, node); !stops.empty()) {
             return causeOf({kind, node, {}, stops.back().fault, stops.back().event});
         }
@@ -106,9 +106,9 @@ CausePtr stopOf(NodeId node, Instant at, const Conditions& conditions)
 
 CausePtr withAllMet(const CausePtr& cause, Instant at, const Conditions& conditions)
 {
-    const bool waitsForOne = hasObstacles(cause) && !cause->waits.empty()
+    const bool waitsForOne = hasRootCauses(cause) && !cause->waits.empty()
         && cause->waits.back().peers.size() == 1
-        && conditions.lastsAt(cause->obstacles.front().fault, at);
+        && conditions.lastsAt(cause->rootCauses.front().fault, at);
     return waitsForOne ? besides(cause, stopOf(cause->waits.back().peers.front(), at, conditions))
                        : cause;
 }

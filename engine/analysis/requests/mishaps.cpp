@@ -36,7 +36,7 @@ void addDisruption(std::vector<Disruption>& all, Disruption disruption)
         return;
     }
     auto& newest = all.back();
-    if (newest.obstacle.isLike(disruption.obstacle) && disruption.from < newest.to) {
+    if (newest.rootCause.isLike(disruption.rootCause) && disruption.from < newest.to) {
         newest.from = std::max(std::min(newest.from, disruption.from),
                                all.size() > 1 ? all[all.size() - 2].from : Instant::min());
         newest.last = std::max(newest.last, disruption.last);
@@ -135,17 +135,17 @@ void DisruptionLog::seeDeliver(const trace::Event& event)
         dropped.back().to = std::min(dropped.back().to, sent);
     }
     if (underWay.erase(event.cause) > 0) {
-        if (const auto obstacle = whyLate(event.cause, event.at)) {
-            addDisruption(late, {*obstacle, sent, sent, event.at, event.at - sent});
-            m_hits[obstacle->fault].push_back(event.cause);
+        if (const auto rootCause = whyLate(event.cause, event.at)) {
+            addDisruption(late, {*rootCause, sent, sent, event.at, event.at - sent});
+            m_hits[rootCause->fault].push_back(event.cause);
         }
     }
 }
 
 void DisruptionLog::seeDrop(EventId id, const trace::Event& event)
 {
-    const auto obstacle = whyDropped(id);
-    m_hits[obstacle.fault].push_back(id);
+    const auto rootCause = whyDropped(id);
+    m_hits[rootCause.fault].push_back(id);
     if (isBetweenMembers(event) || m_links.contains({event.node, event.peer})) {
         auto& ofType = m_links[{event.node, event.peer}][event.tag];
         const auto sent = (*m_trace)[event.cause].at;
@@ -153,7 +153,7 @@ void DisruptionLog::seeDrop(EventId id, const trace::Event& event)
         if (const auto late = wasHeld ? whyLate(event.cause, event.at) : std::nullopt) {
             addDisruption(ofType.late, {*late, sent, sent, event.at, event.at - sent});
         }
-        addDisruption(ofType.dropped, {obstacle, sent, sent, sent + reach});
+        addDisruption(ofType.dropped, {rootCause, sent, sent, sent + reach});
     }
 }
 
@@ -166,7 +166,7 @@ void DisruptionLog::seeDisk(EventId id, const trace::Event& event)
         if (const auto* slow = m_conditions->find(Condition::Kind::SlowDisk, event.node)) {
             if (forced == m_forced.end()) {
                 m_disks[event.node].push_back(
-                    {{Obstacle::Kind::SlowDisk, event.node, {}, slow->fault, id},
+                    {{RootCause::Kind::SlowDisk, event.node, {}, slow->fault, id},
                      event.at,
                      event.at});
             }
@@ -222,7 +222,7 @@ void DisruptionLog::seeRealDisk(EventId id, const trace::Event& event)
     if (!isSlow() && disk.stepped - disk.since - disk.longestGap >= slowSync
         && !wasInjected(Condition::Kind::SlowDisk) && !wasInjected(Condition::Kind::BadDisk)) {
         disk.slow.push_back(
-            {{Obstacle::Kind::SlowDisk, event.node, {}, {}, disk.newest}, disk.since, disk.since});
+            {{RootCause::Kind::SlowDisk, event.node, {}, {}, disk.newest}, disk.since, disk.since});
     }
     if (ends || breaksOff) {
         if (isSlow()) {
@@ -249,7 +249,7 @@ EventId DisruptionLog::faultOfLoss(const trace::Event& send, Instant dropped) co
     return lossy != nullptr ? lossy->fault : EventId{};
 }
 
-Obstacle DisruptionLog::whyDropped(EventId id) const
+RootCause DisruptionLog::whyDropped(EventId id) const
 {
     const auto& drop = (*m_trace)[id];
     const auto& send = drop.cause ? (*m_trace)[drop.cause] : drop;
@@ -258,17 +258,17 @@ Obstacle DisruptionLog::whyDropped(EventId id) const
         return found.empty() ? EventId{} : found.back().fault;
     };
     if (drop.detail == trace::droppedUnsent) {
-        return {Obstacle::Kind::Down, drop.node, {}, faultOf(Condition::Kind::Down, drop.node), id};
+        return {RootCause::Kind::Down, drop.node, {}, faultOf(Condition::Kind::Down, drop.node), id};
     }
     if (drop.detail == trace::droppedByOverflow) {
         const auto pause = faultOf(Condition::Kind::Paused, drop.peer);
-        return {Obstacle::Kind::FullQueue,
+        return {RootCause::Kind::FullQueue,
                 drop.peer,
                 {},
                 pause ? pause : faultOf(Condition::Kind::SlowCpu, drop.peer),
                 id};
     }
-    Obstacle found{Obstacle::Kind::Lost, drop.node, drop.peer, {}, id};
+    RootCause found{RootCause::Kind::Lost, drop.node, drop.peer, {}, id};
     // A message that chance drops would not have passed a cut, or reached a dead node. A proxy
     // reports a cut as a peer that is down.
     const auto cut = faultOf(Condition::Kind::Cut, drop.node, drop.peer);
@@ -279,23 +279,23 @@ Obstacle DisruptionLog::whyDropped(EventId id) const
     }
     switch (reason) {
     case trace::DropReason::Cut:
-        found.kind = Obstacle::Kind::Cut;
+        found.kind = RootCause::Kind::Cut;
         found.fault = cut;
         break;
     case trace::DropReason::Down:
         if (crash) {
-            return {Obstacle::Kind::Down, drop.peer, {}, crash, id};
+            return {RootCause::Kind::Down, drop.peer, {}, crash, id};
         }
         for (const auto node : {drop.peer, drop.node}) {
             if (const auto fault = faultOf(Condition::Kind::Rejoining, node)) {
-                return {Obstacle::Kind::Rejoining, node, {}, fault, id};
+                return {RootCause::Kind::Rejoining, node, {}, fault, id};
             }
         }
         // A real node needs a moment to connect to one that is back.
         if (const auto crashes =
                 m_conditions->during(send.at - reach, drop.at, Condition::Kind::Down, drop.peer);
             !crashes.empty()) {
-            return {Obstacle::Kind::Down, drop.peer, {}, crashes.back().fault, id};
+            return {RootCause::Kind::Down, drop.peer, {}, crashes.back().fault, id};
         }
         break;
     case trace::DropReason::Rule: {
@@ -319,7 +319,7 @@ Obstacle DisruptionLog::whyDropped(EventId id) const
     return found;
 }
 
-std::optional<Obstacle> DisruptionLog::whyLate(EventId id, Instant until) const
+std::optional<RootCause> DisruptionLog::whyLate(EventId id, Instant until) const
 {
     const auto& send = (*m_trace)[id];
     const auto link = m_links.find({send.node, send.peer});
@@ -335,7 +335,7 @@ std::optional<Obstacle> DisruptionLog::whyLate(EventId id, Instant until) const
         return std::nullopt;
     }
     const auto by = [&](EventId fault) {
-        return Obstacle{Obstacle::Kind::Late, send.node, send.peer, fault, id};
+        return RootCause{RootCause::Kind::Late, send.node, send.peer, fault, id};
     };
     if (const auto act = m_delayed.find(id); act != m_delayed.end()) {
         return by(act->second);
@@ -353,14 +353,14 @@ std::optional<Obstacle> DisruptionLog::whyLate(EventId id, Instant until) const
     }
     if (const auto slow = m_conditions->during(send.at, until, Condition::Kind::SlowCpu, send.peer);
         !slow.empty()) {
-        return Obstacle{Obstacle::Kind::SlowCpu, send.peer, {}, slow.back().fault, id};
+        return RootCause{RootCause::Kind::SlowCpu, send.peer, {}, slow.back().fault, id};
     }
     // A link keeps its order, so a message also waits for those that were sent while it was slow.
     std::vector<Disruption> ahead;
     for (const auto& [tag, ofType] : link->second) {
         addTouching(ahead, ofType.late, send.at + travel / 2, send.at);
     }
-    return ahead.empty() ? std::nullopt : std::optional(by(ahead.back().obstacle.fault));
+    return ahead.empty() ? std::nullopt : std::optional(by(ahead.back().rootCause.fault));
 }
 
 std::vector<Disruption> DisruptionLog::onLink(NodeId sender, NodeId receiver, const MessageTypes& types,
@@ -378,9 +378,9 @@ std::vector<Disruption> DisruptionLog::onLink(NodeId sender, NodeId receiver, co
         addTouching(found, ofType.dropped, from, to);
         addTouching(found, ofType.late, from, to);
         const auto oldest = ofType.underWay.empty() ? EventId{} : *ofType.underWay.begin();
-        if (const auto obstacle = oldest ? whyLate(oldest, to) : std::nullopt) {
+        if (const auto rootCause = oldest ? whyLate(oldest, to) : std::nullopt) {
             const auto sent = (*m_trace)[oldest].at;
-            found.push_back({*obstacle, sent, sent, to, to - sent});
+            found.push_back({*rootCause, sent, sent, to, to - sent});
         }
     }
     return found;
@@ -403,7 +403,7 @@ std::vector<Disruption> DisruptionLog::onDisk(NodeId node, Instant from, Instant
 
 bool DisruptionLog::haveOvertaken(const Disruption& sync, NodeId receiver, const MessageTypes& types) const
 {
-    const auto disk = m_realDisks.find(sync.obstacle.node);
+    const auto disk = m_realDisks.find(sync.rootCause.node);
     if (disk == m_realDisks.end() || !disk->second.overtaking.contains(sync.from)) {
         return false;
     }

@@ -10,7 +10,7 @@ namespace lightcone::analysis::requests {
 /// Messages of one type on one link that the same obstacle has hit in a row, or slow syncs.
 struct Disruption
 {
-    Obstacle obstacle{};
+    RootCause rootCause{};
     Instant from{}; ///< when the first was sent
     Instant last{}; ///< when the last was sent
     Instant to = Instant::max(); ///< when one arrived after that
@@ -28,10 +28,10 @@ public:
 
     void see(EventId, const trace::Event&);
 
-    [[nodiscard]] Obstacle whyDropped(EventId drop) const;
+    [[nodiscard]] RootCause whyDropped(EventId drop) const;
 
     /// Why a message was still under way at that instant; nothing if no fault held it up.
-    [[nodiscard]] std::optional<Obstacle> whyLate(EventId send, Instant until) const;
+    [[nodiscard]] std::optional<RootCause> whyLate(EventId send, Instant until) const;
 
     /// Those between two members that touch this time. Of very many, the first and the last few.
     [[nodiscard]] std::vector<Disruption> onLink(NodeId sender, NodeId receiver, const MessageTypes&,

@@ -29,7 +29,7 @@ std::vector<Share> sharesOf(std::span<const PathSegment> segments)
 {
     std::vector<Share> shares;
     for (const auto& segment : segments) {
-        if (hasObstacles(segment.cause)) {
+        if (hasRootCauses(segment.cause)) {
             addShare(shares, segment.share());
         }
     }
@@ -43,7 +43,7 @@ CausePtr mainCauseOf(std::span<const PathSegment> segments)
     const PathSegment* longest = nullptr;
     for (const auto& segment : segments) {
         whole += segment.length();
-        if (hasObstacles(segment.cause)) {
+        if (hasRootCauses(segment.cause)) {
             hindered += segment.length();
         } else if (segment.cause && (longest == nullptr || segment.length() > longest->length())) {
             longest = &segment;

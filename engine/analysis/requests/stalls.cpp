@@ -24,9 +24,9 @@ constexpr Duration lead = std::chrono::milliseconds(20);
 namespace {
 
 /// Of a real node, without any act.
-bool isMeasuredDisk(const Obstacle& obstacle)
+bool isMeasuredDisk(const RootCause& rootCause)
 {
-    return obstacle.kind == Obstacle::Kind::SlowDisk && !obstacle.fault;
+    return rootCause.kind == RootCause::Kind::SlowDisk && !rootCause.fault;
 }
 
 } // namespace
@@ -48,14 +48,14 @@ struct Walk::Block
         , segment(std::move(part))
     {
     }
-    Block(NodeId whom, Strength how, Instant begin, Instant end, const Obstacle& obstacle)
-        : Block(whom, how, {PathSegment::Kind::Silence, {}, {}, {}, causeOf(obstacle), begin, end})
+    Block(NodeId whom, Strength how, Instant begin, Instant end, const RootCause& rootCause)
+        : Block(whom, how, {PathSegment::Kind::Silence, {}, {}, {}, causeOf(rootCause), begin, end})
     {
     }
 
     [[nodiscard]] Strength strengthAt(Instant at) const
     {
-        if (at < from || (at >= to && !hasObstacles(segment.cause))) {
+        if (at < from || (at >= to && !hasRootCauses(segment.cause))) {
             return Strength::None;
         }
         return at < to ? strength : std::max(strength, Strength::Past);
@@ -66,14 +66,14 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
                            Instant to) const
 {
     using Is = Condition::Kind;
-    using By = Obstacle::Kind;
+    using By = RootCause::Kind;
     const auto self = stall.wait.node;
     const auto since = stall.since + Duration(1);
     const auto add = [&](Is is, By by, Strength strength, NodeId node, NodeId other = {}) {
         const auto all = m_in.conditions.during(since, to, is, node, other);
         for (const auto& each : all.last(std::min<std::size_t>(all.size(), 8))) {
             blocks.emplace_back(peer, strength, each.from, each.to,
-                                Obstacle{by, node, other, each.fault, each.event});
+                                RootCause{by, node, other, each.fault, each.event});
         }
     };
     add(Is::Down, By::Down, Strength::Certain, peer);
@@ -97,7 +97,7 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
                 && std::chrono::abs(each.clock.offset) >= (to - since) / 4;
             if (rate >= 1.5 || jumps) {
                 blocks.emplace_back(peer, Strength::Clock, stall.since, to,
-                                    Obstacle{By::Clock, node, {}, each.fault, each.event});
+                                    RootCause{By::Clock, node, {}, each.fault, each.event});
             }
         }
     }
@@ -109,25 +109,25 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
     const auto self = stall.wait.node;
     const auto notable = std::min((to - stall.since) / 5, 2 * lead);
     const auto add = [&](const Disruption& disruption) {
-        const auto& obstacle = disruption.obstacle;
-        if (obstacle.delays()) {
+        const auto& rootCause = disruption.rootCause;
+        if (rootCause.delays()) {
             if (disruption.delay >= notable) {
                 const bool isEnough = (stall.hasFailed || disruption.delay > 10 * lead)
                     && disruption.delay >= (to - stall.since) / 2;
                 blocks.emplace_back(peer, isEnough ? Strength::Waiting : Strength::Delayed,
-                                    disruption.from, disruption.to, obstacle);
+                                    disruption.from, disruption.to, rootCause);
             }
             return;
         }
         if (disruption.last >= stall.since) {
-            blocks.emplace_back(peer, Strength::Dropped, disruption.from, disruption.to, obstacle);
+            blocks.emplace_back(peer, Strength::Dropped, disruption.from, disruption.to, rootCause);
         } else if (disruption.to > stall.since) {
-            blocks.emplace_back(peer, Strength::Earlier, disruption.from, disruption.to, obstacle);
+            blocks.emplace_back(peer, Strength::Earlier, disruption.from, disruption.to, rootCause);
         }
         for (const auto& cut : m_in.conditions.during(stall.since, to, Condition::Kind::Cut,
-                                                      obstacle.node, obstacle.peer)) {
-            if (cut.fault == obstacle.fault) {
-                blocks.emplace_back(peer, Strength::Certain, cut.from, cut.to, obstacle);
+                                                      rootCause.node, rootCause.peer)) {
+            if (cut.fault == rootCause.fault) {
+                blocks.emplace_back(peer, Strength::Certain, cut.from, cut.to, rootCause);
             }
         }
     };
@@ -137,7 +137,7 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
         for (const auto& sync : m_in.disruptions.onDisk(sender, stall.since, to)) {
             // A node that waits for one peer, as for its leader, may have nothing to send.
             const bool mayOnlyListen = sender != peer && stall.wait.peers.size() == 1;
-            if (!isMeasuredDisk(sync.obstacle)
+            if (!isMeasuredDisk(sync.rootCause)
                 || !(mayOnlyListen || m_in.disruptions.haveOvertaken(sync, receiver, stall.messages))) {
                 add(sync);
             }
@@ -160,18 +160,18 @@ void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, Node
     spend(theirs, topic, {});
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
     // is not why it lacks a quorum.
-    const auto isOthersDisk = [&](const Obstacle& each) {
+    const auto isOthersDisk = [&](const RootCause& each) {
         return isMeasuredDisk(each) && each.node != peer;
     };
     for (auto& segment : theirs.segments) {
         if (segment.cause && stall.wait.peers.size() > stall.wait.needed
-            && std::ranges::any_of(segment.cause->obstacles, isOthersDisk)) {
+            && std::ranges::any_of(segment.cause->rootCauses, isOthersDisk)) {
             continue;
         }
         const bool isBusy = segment.kind >= PathSegment::Kind::Work && segment.kind <= PathSegment::Kind::Lock;
         if (segment.cause && segment.kind != PathSegment::Kind::Stopped) {
             const auto strength = isBusy                                ? Strength::Waiting
-                : !hasObstacles(segment.cause)                              ? Strength::Routine
+                : !hasRootCauses(segment.cause)                              ? Strength::Routine
                 : segment.kind == PathSegment::Kind::Unknown || segment.length() < lead ? Strength::Earlier
                                                                         : Strength::Waiting;
             blocks.emplace_back(peer, strength, std::move(segment));
@@ -209,7 +209,7 @@ PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, 
     }
     std::set<NodeId> hindered;
     for (const auto* block : usable) {
-        if (hasObstacles(block->segment.cause)) {
+        if (hasRootCauses(block->segment.cause)) {
             hindered.insert(block->peer);
         }
     }
@@ -221,7 +221,7 @@ PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, 
         const auto* best = *std::ranges::max_element(usable, {}, [&](const Block* block) {
             return std::pair(
                 std::min(reach[block->segment.cause->faults].size(), tooMany - blocked.size()),
-                hasObstacles(block->segment.cause));
+                hasRootCauses(block->segment.cause));
         });
         if (blocked.empty() && best->segment.node && at < best->to) {
             segment = best->segment;
@@ -235,8 +235,8 @@ PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, 
         std::erase_if(usable, [&](const Block* block) { return blocked.contains(block->peer); });
     }
     // Real disks are often slow. If they stop too few peers, the cause is one that was not seen.
-    if (hindered.size() < tooMany && hasObstacles(segment.cause)
-        && std::ranges::all_of(segment.cause->obstacles, isMeasuredDisk)) {
+    if (hindered.size() < tooMany && hasRootCauses(segment.cause)
+        && std::ranges::all_of(segment.cause->rootCauses, isMeasuredDisk)) {
         return {PathSegment::Kind::Silence, wait.node, {}, wait.step};
     }
     return segment;
@@ -278,8 +278,8 @@ void Walk::explain(Way& way, const Stall& stall)
         auto* later = slices.segments.empty() ? nullptr : &slices.segments.back();
         const bool isSame = later != nullptr && later->kind == pathSegment.kind && later->node == pathSegment.node
             && (pathSegment.cause && later->cause
-                    ? std::ranges::is_permutation(pathSegment.cause->obstacles, later->cause->obstacles,
-                                                  &Obstacle::isLike)
+                    ? std::ranges::is_permutation(pathSegment.cause->rootCauses, later->cause->rootCauses,
+                                                  &RootCause::isLike)
                     : !pathSegment.cause && (!later->cause || slices.reached - stall.since < lead));
         if (isSame) {
             slices.reached = later->from = *edge;

@@ -13,7 +13,7 @@ CausePtr whyUnanswered(std::span<const PathSegment> segments)
     auto cause = mainCauseOf(segments);
     // A node's wait for the same faults says more than that a client waited for a node.
     const auto ofNode = std::ranges::find_if(segments, [&](const PathSegment& segment) {
-        return hasObstacles(cause) && hasObstacles(segment.cause) && !segment.cause->waits.empty()
+        return hasRootCauses(cause) && hasRootCauses(segment.cause) && !segment.cause->waits.empty()
             && !isClient(segment.cause->waits.front().node)
             && std::ranges::includes(segment.cause->faults, cause->faults);
     });
@@ -30,7 +30,7 @@ CausePtr whyTimedOut(std::span<const PathSegment> segments, const Conditions& co
     const auto last = std::find_if(segments.rbegin(), segments.rend(),
                                    [](const PathSegment& segment) { return segment.kind != PathSegment::Kind::Travel; });
     const auto lasts = [&](EventId fault) { return conditions.lastsAt(fault, segments.back().to); };
-    return last != segments.rend() && hasObstacles(last->cause)
+    return last != segments.rend() && hasRootCauses(last->cause)
             && std::ranges::all_of(last->cause->faults, lasts)
         ? last->cause
         : nullptr;
@@ -136,7 +136,7 @@ Path Walk::pathOf(const Request& request, Instant now)
             holder = each.asked();
         }
         for (auto& newSegment : way.segments) {
-            if (hasObstacles(newSegment.cause) && newSegment.cause->waits.empty()) {
+            if (hasRootCauses(newSegment.cause) && newSegment.cause->waits.empty()) {
                 newSegment.cause = within({.node = request.id.client,
                                     .needed = 1,
                                     .peers = {each.asked()},
@@ -146,10 +146,10 @@ Path Walk::pathOf(const Request& request, Instant now)
         }
         if (over) {
             const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.segments);
-            cause = hasObstacles(own) || !hasObstacles(cause) ? own : cause;
+            cause = hasRootCauses(own) || !hasRootCauses(cause) ? own : cause;
             for (auto& segment : way.segments) { // The way to a node that says no is wasted.
                 segment.cause =
-                    each.answer && hasObstacles(own) && !hasObstacles(segment.cause) ? own : segment.cause;
+                    each.answer && hasRootCauses(own) && !hasRootCauses(segment.cause) ? own : segment.cause;
             }
         }
         if (paused < until) {
@@ -167,7 +167,7 @@ Path Walk::pathOf(const Request& request, Instant now)
     }
     if (!request.isOpen() && request.outcome != Outcome::Succeeded && !path.failure) {
         path.failure = whyAnswered(tries.back(), true);
-        if (!m_in.hasMarks && !hasObstacles(path.failure) && request.outcome == Outcome::Refused) {
+        if (!m_in.hasMarks && !hasRootCauses(path.failure) && request.outcome == Outcome::Refused) {
             path.failure = whyTimedOut(path.segments, m_in.conditions);
         }
     }
@@ -220,7 +220,7 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
 void Walk::followHolder(Way& way, const Try& each, NodeId holder)
 {
     const auto own = mainCauseOf(way.segments);
-    if (!hasObstacles(own) || !own->waits.empty()) {
+    if (!hasRootCauses(own) || !own->waits.empty()) {
         return;
     }
     const auto& trace = m_in.trace;
@@ -237,7 +237,7 @@ void Walk::followHolder(Way& way, const Try& each, NodeId holder)
         spend(there, each.topicOn(holder), {});
     }
     const auto theirs = mainCauseOf(there.segments);
-    if (hasObstacles(theirs) && !theirs->waits.empty()) {
+    if (hasRootCauses(theirs) && !theirs->waits.empty()) {
         Way both{way.earliest, end};
         for (const auto& segment : way.segments) {
             both.add(std::max(segment.from, until), segment);
@@ -314,7 +314,7 @@ void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
         }
         Way part{segment.from, segment.to};
         explain(part, stall);
-        if (const auto cause = mainCauseOf(part.segments); hasObstacles(cause)) {
+        if (const auto cause = mainCauseOf(part.segments); hasRootCauses(cause)) {
             segment.kind = PathSegment::Kind::Silence;
             segment.cause = asked.empty() ? withoutWaits(cause) : cause;
         }
@@ -335,7 +335,7 @@ CausePtr Walk::whyAnswered(const Try& each, bool needsGround)
     const auto absent = m_in.conditions.during(
         at, at, step ? Condition::Kind::Rejoining : Condition::Kind::Down, node);
     if (!absent.empty()) {
-        return causeOf({step ? Obstacle::Kind::Rejoining : Obstacle::Kind::Down,
+        return causeOf({step ? RootCause::Kind::Rejoining : RootCause::Kind::Down,
                         node,
                         {},
                         absent.back().fault,

@@ -108,7 +108,7 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
     if (mark == nullptr || isForPeers) {
         followTriggers(way, isForPeers ? m_in.marks.otherOf(topic, *mark) : topic, closing);
     }
-    if (isForPeers && std::ranges::any_of(way.segments, hasObstacles, &PathSegment::cause)) {
+    if (isForPeers && std::ranges::any_of(way.segments, hasRootCauses, &PathSegment::cause)) {
         addJointCauses(way, stallOf(topic, entries));
     }
     if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
@@ -136,14 +136,14 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
             && std::ranges::any_of(segment.cause->beside, namesNodes);
     };
     const auto needsGround = [&](const PathSegment& pathSegment) {
-        return !hasObstacles(pathSegment.cause) || isDated(pathSegment);
+        return !hasRootCauses(pathSegment.cause) || isDated(pathSegment);
     };
     if (ground == 0 || std::ranges::none_of(way.segments, needsGround)) {
         return;
     }
     const auto cause = causeOfReason(topic, entries.first(ground));
     for (auto& newSegment : way.segments) {
-        if (hasObstacles(cause) && needsGround(newSegment)) {
+        if (hasRootCauses(cause) && needsGround(newSegment)) {
             newSegment.cause = cause;
         } else if (isDated(newSegment)) {
             auto plain = *newSegment.cause;
@@ -166,7 +166,7 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
         if (!syncs.empty() && syncs.back().from <= way.earliest && syncs.back().to >= way.reached
             && 4 * syncs.back().delay >= way.reached - way.earliest) {
             way.add(way.earliest,
-                    {PathSegment::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().obstacle)});
+                    {PathSegment::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().rootCause)});
         }
         way.add(way.earliest, {PathSegment::Kind::Unknown, topic.node});
     } else if (mark->kind == MarkKind::Waits) {
@@ -184,9 +184,9 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
         }
         const auto clocks =
             m_in.conditions.during(way.earliest, way.earliest, Condition::Kind::Clock, topic.node);
-        if (!hasObstacles(segment.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
+        if (!hasRootCauses(segment.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
             segment.cause = causeOf(
-                {Obstacle::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
+                {RootCause::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
         }
         if (segment.kind != PathSegment::Kind::Retry || !segment.cause) {
             segment.cause = within(waitOf(topic, *mark), segment.cause);
@@ -210,7 +210,7 @@ void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId cl
         spend(theirs, other, closing);
     }
     for (const auto& segment : theirs.segments) {
-        if (hasObstacles(segment.cause)) {
+        if (hasRootCauses(segment.cause)) {
             way.add(segment.to, own);
             way.add(segment.from, {own.kind, own.node, {}, own.event, within(wait, segment.cause)});
         }
@@ -274,17 +274,17 @@ void Walk::followTriggers(Way& way, const Topic& topic, EventId step)
 void Walk::addJointCauses(Way& way, const Stall& stall)
 {
     for (auto& segment : way.segments) {
-        if (!hasObstacles(segment.cause)) {
+        if (!hasRootCauses(segment.cause)) {
             continue;
         }
         Way others{segment.from, segment.to};
-        const auto& obstacle = segment.cause->obstacles.front();
-        const bool isOwn = obstacle.node == stall.wait.node && !obstacle.peer;
+        const auto& rootCause = segment.cause->rootCauses.front();
+        const bool isOwn = rootCause.node == stall.wait.node && !rootCause.peer;
         if (!isOwn && stall.wait.peers.size() > stall.wait.needed) {
             explain(others, stall);
         }
         const auto joint = mainCauseOf(others.segments);
-        segment.cause = hasObstacles(joint) && std::ranges::includes(joint->faults, segment.cause->faults)
+        segment.cause = hasRootCauses(joint) && std::ranges::includes(joint->faults, segment.cause->faults)
             ? joint
             : within(stall.wait, segment.cause);
     }
@@ -303,7 +303,7 @@ void Walk::waitForCpu(Way& way, NodeId node, EventId marked)
             m_in.conditions.during(wait.from, part.reached, Condition::Kind::SlowCpu, node);
         if (!slow.empty()) {
             segment.cause =
-                causeOf({Obstacle::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event});
+                causeOf({RootCause::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event});
         }
         part.add(wait.to, segment);
         segment.kind = PathSegment::Kind::Queue;
@@ -319,7 +319,7 @@ void Walk::travel(Way& way, EventId id, EventId delivery)
     const auto& send = m_in.trace[id];
     const auto lateOnLink = [&] {
         const auto why = m_in.disruptions.whyLate(id, way.reached);
-        return why && why->kind == Obstacle::Kind::Late ? why : std::nullopt;
+        return why && why->kind == RootCause::Kind::Late ? why : std::nullopt;
     };
     const auto marked = delivery ? delivery : id;
     if (delivery || !lateOnLink()) { // A late message may not have arrived when it was expected.
@@ -335,7 +335,7 @@ void Walk::travel(Way& way, EventId id, EventId delivery)
                  send.peer,
                  {},
                  id,
-                 causeOf({Obstacle::Kind::Paused, send.peer, {}, pause.fault, pause.event})});
+                 causeOf({RootCause::Kind::Paused, send.peer, {}, pause.fault, pause.event})});
     }
     for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
         if (wait.resource != trace::Resource::Cpu) {
@@ -360,7 +360,7 @@ void Walk::waitForDisk(Way& way, EventId id)
               send.node,
               {},
               send.cause,
-              syncs.empty() ? nullptr : causeOf(syncs.front().obstacle)});
+              syncs.empty() ? nullptr : causeOf(syncs.front().rootCause)});
     addPauses(part, send.node);
     way.add(std::move(part));
 }
@@ -386,7 +386,7 @@ void Walk::addPauses(Way& way, NodeId node) const
                         node,
                         {},
                         pause->event,
-                        causeOf({Obstacle::Kind::Paused, node, {}, pause->fault, pause->event})});
+                        causeOf({RootCause::Kind::Paused, node, {}, pause->fault, pause->event})});
         }
         result.add(segment.from, segment);
     }
@@ -404,7 +404,7 @@ void Walk::addCrash(Way& way, NodeId node, Instant since, EventId after) const
                      node,
                      {},
                      crash->event,
-                     causeOf({Obstacle::Kind::Down, node, {}, crash->fault, crash->event})});
+                     causeOf({RootCause::Kind::Down, node, {}, crash->fault, crash->event})});
         }
     }
 }

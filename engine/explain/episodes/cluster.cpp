@@ -245,7 +245,7 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     if (!link) {
         return {};
     }
-    using By = analysis::requests::Obstacle::Kind;
+    using By = analysis::requests::RootCause::Kind;
     using Why = Trigger::Kind;
     constexpr Duration usualGap = std::chrono::milliseconds(100); // between two messages
     const auto heard = m_heard[*link];
@@ -259,27 +259,27 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     if (!cause) {
         return {};
     }
-    const auto& obstacle = cause->obstacles.front();
-    const auto why = obstacle.kind == By::Down ? Why::Down
-        : obstacle.kind == By::Paused          ? Why::Paused
-        : obstacle.kind == By::Cut             ? Why::Cut
-        : obstacle.kind == By::Lost            ? Why::Lost
-        : obstacle.kind == By::Late            ? Why::Late
+    const auto& rootCause = cause->rootCauses.front();
+    const auto why = rootCause.kind == By::Down ? Why::Down
+        : rootCause.kind == By::Paused          ? Why::Paused
+        : rootCause.kind == By::Cut             ? Why::Cut
+        : rootCause.kind == By::Lost            ? Why::Lost
+        : rootCause.kind == By::Late            ? Why::Late
                                                : Why::Unknown;
     if (why != Why::Down && why != Why::Paused && why != Why::Cut && now - since < usualGap) {
         return {};
     }
     // An earlier part of the silence has another cause.
-    const auto began = obstacle.fault ? trace()[obstacle.fault].at : since;
+    const auto began = rootCause.fault ? trace()[rootCause.fault].at : since;
     const auto from = began - since > (now - since) / 4 + usualGap ? began : since;
     const auto evidence = why == Why::Late
         ? firstUnderWay(trace(), sender, receiver, from, m_facts->size())
-        : obstacle.evidence;
+        : rootCause.evidence;
     if (!evidence) {
         return {{}, cause, heard};
     }
     return {
-        {why, obstacle.peer ? NodeId{} : obstacle.node, sender, receiver, from, now, 0, evidence},
+        {why, rootCause.peer ? NodeId{} : rootCause.node, sender, receiver, from, now, 0, evidence},
         cause,
         heard};
 }
@@ -302,13 +302,13 @@ analysis::requests::CausePtr Cluster::whyLeaderless(NodeId node, EventId event, 
     const auto cause = m_facts->hasMarks() && (leader || !m_facts->conditions().empty())
         ? m_facts->why(node, {"leader", 0}, event, now)
         : nullptr;
-    return analysis::requests::hasObstacles(cause) ? cause : nullptr;
+    return analysis::requests::hasRootCauses(cause) ? cause : nullptr;
 }
 
 Explained Cluster::presentShortage() const
 {
     using Wrong = analysis::requests::Condition::Kind;
-    using By = analysis::requests::Obstacle::Kind;
+    using By = analysis::requests::RootCause::Kind;
     const auto groups = quorum > 0 ? components(true) : std::vector<std::vector<NodeId>>();
     const auto largest = groups.empty() ? std::vector<NodeId>() : groups.back();
     const bool lacksQuorum = largest.size() < quorum;

@@ -56,7 +56,7 @@ void ElectionTracker::noteHindrance(NodeId node, Series& series, EventId id, Ins
     const auto unheard = m_cluster->leads(m_cluster->leader)
         ? m_cluster->silence(m_cluster->leader, node, at).cause
         : nullptr;
-    if (unheard || analysis::requests::hasObstacles(cause)) {
+    if (unheard || analysis::requests::hasRootCauses(cause)) {
         series.hindrance = unheard ? unheard : cause;
     }
 }

@@ -14,7 +14,7 @@ void addReason(Episode& episode, const analysis::requests::Cause& cause, Duratio
     auto& all = episode.reasons;
     auto same = std::ranges::find_if(all, [&](const Reason& each) {
         return each.cause.faults == cause.faults && rowOf(each.cause) == rowOf(cause)
-            && each.cause.obstacles.empty() == cause.obstacles.empty();
+            && each.cause.rootCauses.empty() == cause.rootCauses.empty();
     });
     same = same != all.end() ? same : all.insert(same, {cause});
     same->weight += weight;

@@ -17,8 +17,8 @@ analysis::requests::CausePtr whyGone(const Cluster& cluster,
         for (const auto& each : conditions.during(write.triedAt, event.at, kind, write.by)) {
             if (each.from >= write.triedAt && (kind == Wrong::Rejoining || each.to >= event.at)) {
                 return analysis::requests::causeOf(
-                    {kind == Wrong::Down ? analysis::requests::Obstacle::Kind::Down
-                                         : analysis::requests::Obstacle::Kind::Rejoining,
+                    {kind == Wrong::Down ? analysis::requests::RootCause::Kind::Down
+                                         : analysis::requests::RootCause::Kind::Rejoining,
                      write.by,
                      {},
                      each.fault,

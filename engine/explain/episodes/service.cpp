@@ -191,7 +191,7 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
         const auto soon =
             std::min(to, request->begun + analysis::requests::Availability::minOutageThreshold);
         atArrival = atArrival ? atArrival : cluster.shortage(soon, soon).cause;
-        if (analysis::requests::hasObstacles(atArrival)) {
+        if (analysis::requests::hasRootCauses(atArrival)) {
             found.cause = analysis::requests::within(
                 {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
                 atArrival);
@@ -203,7 +203,7 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
              analysis::requests::Condition::Kind::Cut, asked, cluster.leader)) {
         found.cause = analysis::requests::within(
             {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
-            analysis::requests::causeOf({analysis::requests::Obstacle::Kind::Cut, asked,
+            analysis::requests::causeOf({analysis::requests::RootCause::Kind::Cut, asked,
                                          cluster.leader, cut.fault, cut.event}));
     }
     return found;
@@ -213,12 +213,12 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request,
                               const analysis::requests::RequestImpact& impact,
                               analysis::requests::CausePtr cause) const
 {
-    if (!analysis::requests::hasObstacles(cause) && request.outcome != Outcome::Failed
+    if (!analysis::requests::hasRootCauses(cause) && request.outcome != Outcome::Failed
         && episode.text.empty() && !impact.isStale) {
         const auto other =
             whyUnmarked(episode.is(Type::Refused) ? nullptr : &request, request.wanted, episode.to)
                 .cause;
-        cause = analysis::requests::hasObstacles(other) ? other : cause;
+        cause = analysis::requests::hasRootCauses(other) ? other : cause;
     }
     // A request that only waited in line says nothing of its own key or client.
     const bool isHit = request.begin
@@ -286,7 +286,7 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
         addNode(episode.nodes, request.by);
     } else {
         // A conflict between healthy transactions is routine.
-        m_failedAt = type != Type::Failed || analysis::requests::hasObstacles(harm.failure)
+        m_failedAt = type != Type::Failed || analysis::requests::hasRootCauses(harm.failure)
                 || !m_cluster->facts().hasMarks()
             ? request.ended
             : m_failedAt;
@@ -324,13 +324,13 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
         const auto& path = known->second;
         const auto segment = std::ranges::upper_bound(path.segments, at, {}, &analysis::requests::PathSegment::to);
         auto cause = segment != path.segments.end() && at >= request.begun ? segment->cause : nullptr;
-        if (!analysis::requests::hasObstacles(cause) && request.isAnswered()
+        if (!analysis::requests::hasRootCauses(cause) && request.isAnswered()
             && request.outcome != Outcome::Succeeded) {
             cause = path.failure;
         }
         const auto other =
-            analysis::requests::hasObstacles(cause) ? nullptr : whyUnmarked(&request, at, at).cause;
-        return analysis::requests::hasObstacles(other) ? other : cause;
+            analysis::requests::hasRootCauses(cause) ? nullptr : whyUnmarked(&request, at, at).cause;
+        return analysis::requests::hasRootCauses(other) ? other : cause;
     };
     const auto step = (outage.to - outage.from) / instants;
     std::vector<analysis::requests::PathSegment> segments;
@@ -355,7 +355,7 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
         analysis::requests::CausePtr cause;
         for (const auto number : witnesses) {
             const bool isTooLate = !m_cluster->source().seesStart && all[number].begun > at + 1s;
-            cause = analysis::requests::hasObstacles(cause) || isTooLate
+            cause = analysis::requests::hasRootCauses(cause) || isTooLate
                 ? cause
                 : analysis::requests::joined(cause, causeAt(all[number], at));
         }
@@ -378,9 +378,9 @@ Episode ServiceTracker::episodeOf(const Outage& outage) const
     }
     episode.trigger = m_cluster->shortage(outage.from, outage.to).trigger;
     const auto segments = segmentsIn(outage);
-    const bool isHindered = analysis::requests::hasObstacles(analysis::requests::mainCauseOf(segments));
+    const bool isHindered = analysis::requests::hasRootCauses(analysis::requests::mainCauseOf(segments));
     for (const auto& segment : segments) {
-        if (analysis::requests::hasObstacles(segment.cause) == isHindered) {
+        if (analysis::requests::hasRootCauses(segment.cause) == isHindered) {
             blame(episode, segment.cause, segment.length());
         }
     }

@@ -45,8 +45,8 @@ render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, Event
             }
             auto cause = ofGrounds ? known.why(run[step].node, subject, step, run[step].at)
                                    : known.whyBefore(step, subject);
-            if (analysis::requests::hasObstacles(cause) && faultOf(cause) < step
-                && cause->obstacles.front().evidence != step
+            if (analysis::requests::hasRootCauses(cause) && faultOf(cause) < step
+                && cause->rootCauses.front().evidence != step
                 && (!newest || rankOf(cause) > rankOf(newest))) {
                 newest = std::move(cause);
             }
@@ -61,7 +61,7 @@ render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, Event
         && std::ranges::any_of(newest->faults, [&](EventId fault) {
                             return known.conditions().endOf(fault) < run[step].at;
                         });
-    return {causeText(*newest, run.about(), words), newest->obstacles.front().evidence, isPast};
+    return {causeText(*newest, run.about(), words), newest->rootCauses.front().evidence, isPast};
 }
 
 } // namespace lightcone::explain::episodes

@@ -83,7 +83,7 @@ bool isHarmfulError(const analysis::requests::Analysis& facts,
 {
     if (request.outcome == Outcome::Failed) { // healthy transactions conflict too
         return !facts.hasMarks()
-            || analysis::requests::hasObstacles(facts.impactOf(request, {}).failure);
+            || analysis::requests::hasRootCauses(facts.impactOf(request, {}).failure);
     }
     return request.outcome == Outcome::Unknown
         || (request.outcome == Outcome::Refused

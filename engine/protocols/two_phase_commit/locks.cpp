@@ -135,7 +135,7 @@ std::vector<TransactionId> Locks::grantNext(const std::string& key, Instant now)
     }
 }
 
-std::vector<TransactionId> Locks::obstacles(TransactionId transaction) const
+std::vector<TransactionId> Locks::waitsFor(TransactionId transaction) const
 {
     std::vector<TransactionId> found;
     for (const auto& lock : *m_list) {

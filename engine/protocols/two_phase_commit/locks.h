@@ -40,7 +40,7 @@ public:
     std::vector<TransactionId> release(TransactionId transaction, Instant now) const;
 
     /// The transactions that this one waits for.
-    [[nodiscard]] std::vector<TransactionId> obstacles(TransactionId transaction) const;
+    [[nodiscard]] std::vector<TransactionId> waitsFor(TransactionId transaction) const;
 
     [[nodiscard]] bool isWaiting(const LockRequest& wanted) const;
 

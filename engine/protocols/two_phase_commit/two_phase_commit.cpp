@@ -214,7 +214,7 @@ void TwoPhaseCommit::summariseParticipant()
     m_phase = m_terminations.contains(id) ? Phase::Terminating : branch.phase;
     m_transaction = id;
     if (m_phase == Phase::Blocked) {
-        for (const auto holder : locking().obstacles(id)) {
+        for (const auto holder : locking().waitsFor(id)) {
             m_waitingFor.insert(m_placement->coordinatorOf(holder));
         }
     }

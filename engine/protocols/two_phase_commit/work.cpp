@@ -211,8 +211,8 @@ void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
             branch.phase = Phase::Blocked;
             branch.since = moment.now;
             std::string whom;
-            for (const auto obstacle : locking().obstacles(id)) {
-                whom += fmt::format("{}{}", whom.empty() ? "" : ", ", obstacle);
+            for (const auto rootCause : locking().waitsFor(id)) {
+                whom += fmt::format("{}{}", whom.empty() ? "" : ", ", rootCause);
             }
             out.note("transaction {} waits for {}, which {} has locked", id, wanted.key, whom);
         }

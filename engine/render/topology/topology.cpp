@@ -65,7 +65,7 @@ void drawMarks(Wiring& wiring)
         text.at = {tag.centre().x, tag.centre().y + 0.35 * text.size};
         wiring.drawing.add(RectItem{tag, 7.5, {mark.color}}, subject);
         wiring.drawing.add(std::move(text), subject);
-        wiring.obstacles.push_back(tag);
+        wiring.occupied.push_back(tag);
     }
 }
 
@@ -107,7 +107,7 @@ Drawing drawRegions(Wiring& wiring, std::vector<Rect>& frames)
                          Align::Right},
                         frame.width - 14);
         const auto plate = boxOf(context.measure, name).grown(3);
-        wiring.obstacles.push_back(plate);
+        wiring.occupied.push_back(plate);
         names.add(RectItem{plate, 4, {isHovered ? ColorRole::Selected : ColorRole::Panel}}, subject);
         names.add(std::move(name), subject);
     }

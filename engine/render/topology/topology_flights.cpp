@@ -392,7 +392,7 @@ private:
                 labels.push_back({sight.at, sight.wire.points.back(), sight.width, pillHeight});
             }
         }
-        return pushedApart(labels, m_wiring.obstacles, m_options.width, m_options.height);
+        return pushedApart(labels, m_wiring.occupied, m_options.width, m_options.height);
     }
 
     /// Finds a free place for a label: the wanted one if possible. Nothing if there is no room.

@@ -38,7 +38,7 @@ void move(Rect& rect, Point by, double share)
 } // namespace
 
 std::vector<Rect> pushedApart(const std::vector<MovingLabel>& labels,
-                              const std::vector<Rect>& obstacles, double width, double height)
+                              const std::vector<Rect>& rootCauses, double width, double height)
 {
     std::vector<Rect> rects;
     for (const auto& label : labels) {
@@ -59,9 +59,9 @@ std::vector<Rect> pushedApart(const std::vector<MovingLabel>& labels,
         }
         for (std::size_t i = 0; i < rects.size(); ++i) {
             auto& rect = rects[i];
-            for (const auto& obstacle : obstacles) {
-                const auto centre = obstacle.centre();
-                const auto out = wayOut(obstacle, rect, 0,
+            for (const auto& rootCause : rootCauses) {
+                const auto centre = rootCause.centre();
+                const auto out = wayOut(rootCause, rect, 0,
                                         {labels[i].goal.x - centre.x, labels[i].goal.y - centre.y});
                 moved = moved || out.x != 0 || out.y != 0;
                 move(rect, out, 1);

@@ -121,12 +121,12 @@ Wiring::Wiring(Drawing& theDrawing, const CardContext& theContext, const Topolog
     // A label may touch the border of a card.
     for (const auto& [id, rect] : layout.nodes) {
         const auto* node = context.state.node(id);
-        obstacles.push_back(rect.grown(-2));
-        obstacles.back().height += node != nullptr ? faultsBelowCard(*node) : 0;
+        occupied.push_back(rect.grown(-2));
+        occupied.back().height += node != nullptr ? faultsBelowCard(*node) : 0;
     }
     for (const auto& [id, rect] : layout.clients) {
-        obstacles.push_back(rect.grown(-2));
-        obstacles.back().height += sides.contains(id) ? 15 : 0;
+        occupied.push_back(rect.grown(-2));
+        occupied.back().height += sides.contains(id) ? 15 : 0;
         if (layout.crowdCount > 0) {
             break;
         }
@@ -192,11 +192,11 @@ bool Wiring::take(const Rect& rect)
     const auto& options = context.options;
     const bool isFree = rect.x >= 0 && rect.y >= 0 && rect.x + rect.width <= options.width
         && rect.y + rect.height <= options.height
-        && std::ranges::none_of(obstacles, [inner = rect.grown(-0.01)](const Rect& other) {
+        && std::ranges::none_of(occupied, [inner = rect.grown(-0.01)](const Rect& other) {
                             return other.overlaps(inner);
                         });
     if (isFree) {
-        obstacles.push_back(rect);
+        occupied.push_back(rect);
     }
     return isFree;
 }

@@ -33,7 +33,7 @@ struct Wiring
     const TopologyLayout& layout;
     const trace::Trace* trace; ///< may be nullptr
     Sides sides;
-    std::vector<Rect> obstacles{}; ///< cards, and the labels that have a place
+    std::vector<Rect> occupied{}; ///< cards, and the labels that have a place
 
     Wiring(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*);
 

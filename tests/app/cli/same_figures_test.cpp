@@ -91,9 +91,9 @@ TEST_F(SameFiguresTest, AnAbortIsAnsweredButNoSuccess)
     EXPECT_THAT(textOf("stats"),
                 testing::AllOf(HasSubstr("0 succeeded, 1 aborted"), HasSubstr("100 % errors")));
     EXPECT_THAT(textOf("operations"), testing::ContainsRegex("aborted: .*p2"));
-    const auto obstacle = jsonOf("operations").at(0).at("whyFailed").at("obstacles").at(0);
-    EXPECT_EQ(obstacle.at("kind"), "down");
-    EXPECT_EQ(obstacle.at("node"), "p2");
+    const auto rootCause = jsonOf("operations").at(0).at("whyFailed").at("obstacles").at(0);
+    EXPECT_EQ(rootCause.at("kind"), "down");
+    EXPECT_EQ(rootCause.at("node"), "p2");
     const auto report = jsonOf("run").at(0);
     EXPECT_TRUE(report.at("unserved").as_array().empty());
     EXPECT_EQ(report.at("failedRequests").at(0).at("failure"), "aborted");

@@ -520,7 +520,7 @@ TEST_F(Recovery, ADiskThatRefusesIsSaidOnceAndTriedAgain)
     start(write("own.scenario", "cluster raft nodes=3\n"));
     int said = 0;
     QObject::connect(&desktop->autosave(), &Autosave::failed, &window(), [&said] { ++said; });
-    const auto obstacle = write("data", "not a folder");
+    const auto rootCause = write("data", "not a folder");
     for (const auto* line : {"crash n1", "crash n2"}) {
         act(line);
         desktop->autosave().flush();
@@ -528,7 +528,7 @@ TEST_F(Recovery, ADiskThatRefusesIsSaidOnceAndTriedAgain)
     EXPECT_EQ(said, 1);
     EXPECT_THAT(window().findChild<Notice*>()->findChild<QLabel*>()->text().toStdString(),
                 HasSubstr(services.unsaved.toStdString() + ": cannot be written"));
-    QFile::remove(obstacle);
+    QFile::remove(rootCause);
     ASSERT_TRUE(copyComesWith("crash n2")) << "without a further change";
 
     // A write that stops halfway, as on a full disk, leaves the old copy whole.

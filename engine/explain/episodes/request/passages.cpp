@@ -9,7 +9,7 @@ namespace lightcone::explain::episodes {
 namespace {
 
 using analysis::requests::PathSegment;
-using analysis::requests::Obstacle;
+using analysis::requests::RootCause;
 
 bool isUnderWay(const PathSegment& segment)
 {
@@ -61,9 +61,9 @@ auto topicOfPassage(const Passage& passage)
 Passage passageOfLeg(const PathSegment& segment)
 {
     // The messages that undo a saga have the cause of its failure, but nothing holds them up.
-    const bool isHindered = hasObstacles(segment.cause)
+    const bool isHindered = hasRootCauses(segment.cause)
         && ((!isUnderWay(segment) && !isInQueue(segment)) || segment.isOfFailedTry
-            || std::ranges::any_of(segment.cause->obstacles, &Obstacle::delays));
+            || std::ranges::any_of(segment.cause->rootCauses, &RootCause::delays));
     const auto kind = isHindered ? Passage::Kind::Hindered
         : isUnderWay(segment)        ? Passage::Kind::Routine
                                  : Passage::Kind::Waiting;
@@ -72,15 +72,15 @@ Passage passageOfLeg(const PathSegment& segment)
 }
 
 /// When the last of its crashes, pauses and cuts was over. Never, if it has other obstacles.
-Instant endOfObstacles(const PathSegment& segment, const analysis::requests::Conditions& conditions)
+Instant endOfRootCauses(const PathSegment& segment, const analysis::requests::Conditions& conditions)
 {
-    if (!hasObstacles(segment.cause) || segment.kind == PathSegment::Kind::Line) {
+    if (!hasRootCauses(segment.cause) || segment.kind == PathSegment::Kind::Line) {
         return Instant::max();
     }
     auto end = segment.from;
-    for (const auto& each : segment.cause->obstacles) {
-        const bool stops = each.kind == Obstacle::Kind::Down || each.kind == Obstacle::Kind::Paused
-            || each.kind == Obstacle::Kind::Cut;
+    for (const auto& each : segment.cause->rootCauses) {
+        const bool stops = each.kind == RootCause::Kind::Down || each.kind == RootCause::Kind::Paused
+            || each.kind == RootCause::Kind::Cut;
         end = std::max(end, stops ? conditions.endOf(each.fault) : Instant::max());
     }
     return end;
@@ -90,10 +90,10 @@ void addPassagesOfLeg(std::vector<Passage>& all, PathSegment segment,
                       const analysis::requests::Conditions& conditions)
 {
     if (segment.kind == PathSegment::Kind::Work && segment.cause && !segment.cause->beside.empty()
-        && std::ranges::count(segment.cause->obstacles, segment.node, &Obstacle::node) == 0) {
+        && std::ranges::count(segment.cause->rootCauses, segment.node, &RootCause::node) == 0) {
         segment.cause = nullptr; // What is wrong with other nodes fills its queue, and slows no work.
     }
-    const auto over = std::min(endOfObstacles(segment, conditions), segment.to);
+    const auto over = std::min(endOfRootCauses(segment, conditions), segment.to);
     auto rest = segment;
     segment.to = rest.from = over;
     if (segment.from < segment.to) {
@@ -249,7 +249,7 @@ void reviseRoutines(std::vector<Passage>& all, std::span<const PathSegment> segm
         const bool addsUp = waited > longestRoutine / 2 && waited > each->length() / 4;
         const auto beside = each == all.begin() ? each + 1 : each - 1;
         const bool belongsBeside = beside != all.end()
-            && (addsUp ? hasObstacles(longest.cause)
+            && (addsUp ? hasRootCauses(longest.cause)
                         && std::ranges::includes(beside->faults, longest.cause->faults)
                        : waited == each->length());
         if (addsUp && !belongsBeside) {
@@ -293,16 +293,16 @@ void addQueue(Passage& passage, std::span<const PathSegment> segments)
     for (const auto& segment : segments) {
         // A moment in a queue is beside the point of a passage that tells another wait.
         const bool isTold = isInQueue(passage.main)
-            || (hasObstacles(segment.cause)
-                && std::ranges::any_of(segment.cause->obstacles, &Obstacle::delays));
+            || (hasRootCauses(segment.cause)
+                && std::ranges::any_of(segment.cause->rootCauses, &RootCause::delays));
         if (isTold && isInQueue(segment) && segment.to > passage.from && segment.from < passage.to
             && segment.length() > queue.to - queue.from) {
             queue = {segment.resource, segment.node, segment.peer, segment.from, segment.to, segment.event};
         }
     }
     if (queue.resource == trace::Resource::None && passage.main.cause) {
-        for (const auto& each : passage.main.cause->obstacles) {
-            if (each.kind == Obstacle::Kind::FullQueue) {
+        for (const auto& each : passage.main.cause->rootCauses) {
+            if (each.kind == RootCause::Kind::FullQueue) {
                 queue = {
                     .resource = trace::Resource::Cpu, .node = each.node, .overflow = each.evidence};
             }

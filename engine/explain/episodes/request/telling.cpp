@@ -13,20 +13,20 @@ void addUnmarkedCauses(RequestStory& story, analysis::requests::Path& path,
 {
     const auto& request = story.request;
     for (auto& segment : path.segments) {
-        if (story.isSlow && !analysis::requests::hasObstacles(segment.cause)
+        if (story.isSlow && !analysis::requests::hasRootCauses(segment.cause)
             && segment.length() > story.latency / 8) {
             const auto cause = service.whyUnmarked(&request, segment.from, segment.to).cause;
-            segment.cause = analysis::requests::hasObstacles(cause) ? cause : segment.cause;
+            segment.cause = analysis::requests::hasRootCauses(cause) ? cause : segment.cause;
         }
     }
     const bool isRefused = request.outcome == analysis::requests::Outcome::Refused;
-    if (!analysis::requests::hasObstacles(story.failure)
+    if (!analysis::requests::hasRootCauses(story.failure)
         && (isRefused ? reasonOfRefusal(trace[request.end]).empty()
                       : request.outcome == analysis::requests::Outcome::Unknown)) {
         const auto cause =
             service.whyUnmarked(isRefused ? nullptr : &request, request.wanted, request.ended)
                 .cause;
-        story.failure = analysis::requests::hasObstacles(cause) ? cause : story.failure;
+        story.failure = analysis::requests::hasRootCauses(cause) ? cause : story.failure;
     }
 }
 
@@ -267,8 +267,8 @@ render::StrandEvents strandOfRequest(const RequestStory& story,
             strand.waits.push_back({passage.from, passage.to, colorOf(passage)});
         }
         if (passage.kind == Passage::Kind::Hindered) {
-            for (const auto& obstacle : cause->obstacles) {
-                addNode(strand.nodes, obstacle.peer ? NodeId{} : obstacle.node);
+            for (const auto& rootCause : cause->rootCauses) {
+                addNode(strand.nodes, rootCause.peer ? NodeId{} : rootCause.node);
             }
         }
     }

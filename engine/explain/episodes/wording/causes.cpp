@@ -9,7 +9,7 @@
 
 namespace lightcone::explain::episodes {
 
-using analysis::requests::Obstacle;
+using analysis::requests::RootCause;
 
 namespace {
 
@@ -19,9 +19,9 @@ std::vector<analysis::requests::Wait> tellingWaitsOf(const analysis::requests::C
     using node::MarkKind;
     auto waits = cause.waits;
     std::erase_if(waits, [&](const analysis::requests::Wait& wait) {
-        const bool isMoot = wait.kind == MarkKind::Waits && cause.obstacles.size() == 1
-            && cause.obstacles.front().kind == Obstacle::Kind::Down
-            && cause.obstacles.front().node == wait.node;
+        const bool isMoot = wait.kind == MarkKind::Waits && cause.rootCauses.size() == 1
+            && cause.rootCauses.front().kind == RootCause::Kind::Down
+            && cause.rootCauses.front().node == wait.node;
         return isMoot || cause.isDeed(wait) || (wait.row == 0 && wait.peers.empty());
     });
     while (
@@ -60,12 +60,12 @@ std::string Narrator::clause(const analysis::requests::Wait& wait) const
 }
 
 /// All are of one kind.
-std::string Narrator::clauseOfLinks(std::span<const Obstacle> all) const
+std::string Narrator::clauseOfLinks(std::span<const RootCause> all) const
 {
     const auto& first = all.front();
     const auto touchesAll = [&](NodeId node) {
         return std::ranges::all_of(
-            all, [&](const Obstacle& each) { return each.node == node || each.peer == node; });
+            all, [&](const RootCause& each) { return each.node == node || each.peer == node; });
     };
     const auto hub = touchesAll(first.node) ? first.node
         : touchesAll(first.peer)            ? first.peer
@@ -83,17 +83,17 @@ std::string Narrator::clauseOfLinks(std::span<const Obstacle> all) const
                    : hub  ? say("to and from {hub}", places)
                           : say("between several nodes")}};
     // From outside, a frozen peer looks like a cut, and so does a drop in the other direction.
-    if (first.kind == Obstacle::Kind::Lost && !trace::capabilitiesOf(m_about).seesStart) {
+    if (first.kind == RootCause::Kind::Lost && !trace::capabilitiesOf(m_about).seesStart) {
         return say("messages {where} did not arrive", places);
     }
-    return say(first.kind == Obstacle::Kind::Lost           ? "messages {where} were lost"
-                   : first.kind == Obstacle::Kind::Late     ? "messages {where} were delayed"
+    return say(first.kind == RootCause::Kind::Lost           ? "messages {where} were lost"
+                   : first.kind == RootCause::Kind::Late     ? "messages {where} were delayed"
                    : senders.size() + receivers.size() == 2 ? "the link {where} was cut"
                                                             : "links {where} were cut",
                places);
 }
 
-std::string Narrator::clause(std::span<const Obstacle> obstacles) const
+std::string Narrator::clause(std::span<const RootCause> rootCauses) const
 {
     // By Obstacle::Kind: of one node, and of several. Those of links are empty.
     constexpr std::array<std::pair<const char*, const char*>, 12> patterns{
@@ -109,10 +109,10 @@ std::string Narrator::clause(std::span<const Obstacle> obstacles) const
          {},
          {"the CPU of {who} was slow", "the CPUs of {who} were slow"},
          {"the queue of {who} was full", "the queues of {who} were full"}}};
-    std::map<Obstacle::Kind, std::vector<Obstacle>> byKind;
-    for (auto each : obstacles) {
-        if (each.kind == Obstacle::Kind::Cut && !trace::capabilitiesOf(m_about).seesStart) {
-            each.kind = Obstacle::Kind::Lost;
+    std::map<RootCause::Kind, std::vector<RootCause>> byKind;
+    for (auto each : rootCauses) {
+        if (each.kind == RootCause::Kind::Cut && !trace::capabilitiesOf(m_about).seesStart) {
+            each.kind = RootCause::Kind::Lost;
         }
         byKind[each.kind].push_back(each);
     }
@@ -145,15 +145,15 @@ std::string Narrator::clause(const analysis::requests::Cause& cause) const
     for (const auto& wait : waits) {
         extend(text, "{one}; {other}", clause(wait));
     }
-    auto obstacles = cause.obstacles;
+    auto rootCauses = cause.rootCauses;
     std::string beliefs;
     std::string lastBelief;
     std::string why;
     for (const auto* list : {&cause.waits, &cause.beside}) {
         for (auto each : *list) {
             std::erase(each.peers, waits.empty() ? NodeId{} : waits.back().node);
-            const auto isSaid = [&](const Obstacle& one) { return one.evidence == each.step; };
-            if (cause.isDeed(each) && std::erase_if(obstacles, isSaid) > 0) {
+            const auto isSaid = [&](const RootCause& one) { return one.evidence == each.step; };
+            if (cause.isDeed(each) && std::erase_if(rootCauses, isSaid) > 0) {
                 extend(why, "{one}, and {other}", clause(each));
             } else if (list == &cause.beside && !each.peers.empty()) {
                 extend(beliefs, "{one}, {other}", std::exchange(lastBelief, clause(each)));
@@ -162,10 +162,10 @@ std::string Narrator::clause(const analysis::requests::Cause& cause) const
     }
     extend(beliefs, "{one}, and {other}", lastBelief);
     const auto aside =
-        std::stable_partition(obstacles.begin(), obstacles.end(), std::not_fn(&Obstacle::isAside));
-    extend(why, "{one}, and {other}", clause(std::span<const Obstacle>(obstacles.begin(), aside)));
+        std::stable_partition(rootCauses.begin(), rootCauses.end(), std::not_fn(&RootCause::isAside));
+    extend(why, "{one}, and {other}", clause(std::span<const RootCause>(rootCauses.begin(), aside)));
     extend(why, "{one}; in addition, {other}",
-           clause(std::span<const Obstacle>(aside, obstacles.end())));
+           clause(std::span<const RootCause>(aside, rootCauses.end())));
     if (!beliefs.empty() && !text.empty()) {
         extend(text, "{one}, while {other}", beliefs);
         extend(text, "{one}. This happened because {other}", why);

@@ -55,8 +55,8 @@ private:
 
     // causes.cpp
     [[nodiscard]] std::string clause(const analysis::requests::Wait&) const;
-    [[nodiscard]] std::string clause(std::span<const analysis::requests::Obstacle>) const;
-    [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::requests::Obstacle>) const;
+    [[nodiscard]] std::string clause(std::span<const analysis::requests::RootCause>) const;
+    [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::requests::RootCause>) const;
     [[nodiscard]] std::string spent() const;
 
     // faults.cpp

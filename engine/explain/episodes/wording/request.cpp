@@ -305,19 +305,19 @@ private:
 
     [[nodiscard]] std::string aftermath(const Passage& passage) const
     {
-        using analysis::requests::Obstacle;
+        using analysis::requests::RootCause;
         auto cause = *passage.main.cause;
-        const auto first = cause.obstacles.front();
-        const bool isOfNode = cause.obstacles.size() == 1 && first.kind != Obstacle::Kind::Cut;
+        const auto first = cause.rootCauses.front();
+        const bool isOfNode = cause.rootCauses.size() == 1 && first.kind != RootCause::Kind::Cut;
         const auto over = sayOf(first.node,
                                 isOfNode                                ? "{who} was back"
                                     : cause.faults.size() > 1           ? "the faults were over"
-                                    : first.kind == Obstacle::Kind::Cut ? "the cut had healed"
+                                    : first.kind == RootCause::Kind::Cut ? "the cut had healed"
                                                                         : "the fault was over");
-        cause.obstacles.clear();
+        cause.rootCauses.clear();
         const auto& segment = passage.main;
         const auto waiter = segment.kind == Is::Retry ? segment.node : passage.triedAgain;
-        const bool wasLost = segment.kind == Is::Silence && first.kind != Obstacle::Kind::Paused
+        const bool wasLost = segment.kind == Is::Silence && first.kind != RootCause::Kind::Paused
             && cause.waits.size() == 1 && cause.waits.front().kind == node::MarkKind::Waits;
         const auto rest = waiter ? sayOf(waiter, "{who} waited to retry")
             : wasLost

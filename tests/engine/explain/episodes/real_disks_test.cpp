@@ -35,7 +35,7 @@ protected:
         analysis::requests::Analysis facts(*run.trace);
         facts.grow(EventId(run.trace->size()));
         const auto cause = facts.whySilent(NodeId(2), {NodeId(1)}, Instant(from), Instant(to));
-        return cause ? toText(cause->obstacles.front().kind) : "unknown";
+        return cause ? toText(cause->rootCauses.front().kind) : "unknown";
     }
 
     WrittenRun run{trace::realNodesOrigin};

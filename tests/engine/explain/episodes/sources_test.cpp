@@ -380,8 +380,8 @@ TEST(EpisodeSources, OfRealNodesItIsOnlyKnownThatMessagesDidNotArrive)
 {
     const WrittenRun run(trace::realNodesOrigin);
     const analysis::requests::Cause cause{
-        .obstacles = {{analysis::requests::Obstacle::Kind::Cut, NodeId(1), NodeId(2)},
-                      {analysis::requests::Obstacle::Kind::Lost, NodeId(1), NodeId(3)}}};
+        .rootCauses = {{analysis::requests::RootCause::Kind::Cut, NodeId(1), NodeId(2)},
+                      {analysis::requests::RootCause::Kind::Lost, NodeId(1), NodeId(3)}}};
     EXPECT_EQ(causeText(cause, run.trace->about(), {}),
               "messages from n1 to n2 and n3 did not arrive");
 }

@@ -26,9 +26,9 @@ public:
         return m_locks.request({id, id, key, true}, {});
     }
     std::vector<TransactionId> release(TransactionId id) { return m_locks.release(id, {}); }
-    [[nodiscard]] std::vector<TransactionId> obstacles(TransactionId id) const
+    [[nodiscard]] std::vector<TransactionId> rootCauses(TransactionId id) const
     {
-        return m_locks.obstacles(id);
+        return m_locks.waitsFor(id);
     }
     [[nodiscard]] const std::vector<Lock>& list() const { return m_list; }
 
@@ -44,7 +44,7 @@ TEST(Locks, SharedLocksAreCompatibleExclusiveOnesAreNot)
     EXPECT_EQ(table.shared(2), Grant::Granted);
     EXPECT_EQ(table.exclusive(3), Grant::Waits);
     EXPECT_EQ(table.exclusive(3, "b"), Grant::Granted) << "another key";
-    EXPECT_THAT(table.obstacles(3), ElementsAre(1, 2));
+    EXPECT_THAT(table.rootCauses(3), ElementsAre(1, 2));
     EXPECT_THAT(table.release(1), IsEmpty());
     EXPECT_THAT(table.release(2), ElementsAre(3));
     EXPECT_EQ(table.shared(4), Grant::Waits);
@@ -68,7 +68,7 @@ TEST(Locks, SharedRequestDoesNotOvertakeWaiters)
     EXPECT_EQ(table.shared(1), Grant::Granted);
     EXPECT_EQ(table.exclusive(2), Grant::Waits);
     EXPECT_EQ(table.shared(3), Grant::Waits);
-    EXPECT_THAT(table.obstacles(3), ElementsAre(2));
+    EXPECT_THAT(table.rootCauses(3), ElementsAre(2));
     EXPECT_THAT(table.release(1), ElementsAre(2));
     EXPECT_THAT(table.release(2), ElementsAre(3));
 }
@@ -116,8 +116,8 @@ TEST(Locks, YoungestWaiterGoesFirst)
     table.exclusive(9);
     EXPECT_EQ(table.exclusive(5), Grant::Waits);
     EXPECT_EQ(table.exclusive(3), Grant::Waits);
-    EXPECT_THAT(table.obstacles(3), ElementsAre(9, 5));
-    EXPECT_THAT(table.obstacles(5), ElementsAre(9));
+    EXPECT_THAT(table.rootCauses(3), ElementsAre(9, 5));
+    EXPECT_THAT(table.rootCauses(5), ElementsAre(9));
     EXPECT_THAT(table.release(9), ElementsAre(5));
     EXPECT_THAT(table.release(5), ElementsAre(3));
 }

@@ -83,15 +83,15 @@ boost::json::object requestStoryJson(const explain::episodes::RequestStory& stor
                                      const explain::episodes::RequestWording& wording,
                                      const trace::About& about)
 {
-    boost::json::array passages;
-    for (std::size_t i = 0; i < story.passages.size(); ++i) {
-        const auto& each = story.passages[i];
-        const bool isRoutine = each.kind == explain::episodes::Passage::Kind::Routine;
-        passages.emplace_back(
+    boost::json::array stages;
+    for (std::size_t i = 0; i < story.segmentGroups.size(); ++i) {
+        const auto& each = story.segmentGroups[i];
+        const bool isRoutine = each.kind == explain::episodes::SegmentGroup::Kind::Routine;
+        stages.emplace_back(
             boost::json::object{{"kind", explain::episodes::toText(each.kind)},
                                 {"from", each.from.time_since_epoch().count()},
                                 {"to", each.to.time_since_epoch().count()},
-                                {"text", wording.passages[i].text},
+                                {"text", wording.segmentGroups[i].text},
                                 {"cause", causeJson(isRoutine ? nullptr : each.main.cause, about)},
                                 {"faults", eventNumbersJson(each.faults)}});
     }
@@ -104,7 +104,7 @@ boost::json::object requestStoryJson(const explain::episodes::RequestStory& stor
             {"slow", story.isSlow},
             {"stale", story.isStale},
             {"whyFailed", causeJson(story.failure, about)},
-            {"passages", std::move(passages)},
+            {"passages", std::move(stages)},
             {"alike", story.alike},
             {"events", eventNumbersJson(story.shown.events)}};
 }

@@ -19,10 +19,10 @@ using render::ColorRole;
 namespace {
 
 /// The passages side by side, each as wide as its share of the latency.
-class PassageBar final : public QWidget
+class SegmentBar final : public QWidget
 {
 public:
-    PassageBar(const common::theme::Theme& theme, const common::run::RunView& run)
+    SegmentBar(const common::theme::Theme& theme, const common::run::RunView& run)
         : m_theme(theme)
         , m_run(run)
     {
@@ -41,11 +41,11 @@ protected:
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(Qt::NoPen);
-        const double room = width() - minimum * static_cast<double>(story->passages.size());
+        const double room = width() - minimum * static_cast<double>(story->segmentGroups.size());
         double x = 0;
-        for (const auto& passage : story->passages) {
-            const double part = minimum + room * passage.length() / story->latency;
-            painter.setBrush(m_theme.colour(explain::episodes::colorOf(passage), 0.6));
+        for (const auto& stage : story->segmentGroups) {
+            const double part = minimum + room * stage.length() / story->latency;
+            painter.setBrush(m_theme.colour(explain::episodes::colorOf(stage), 0.6));
             painter.drawRoundedRect(QRectF(x, 0, part - 1, height()), 2, 2);
             x += part;
         }
@@ -70,7 +70,7 @@ RequestDetails::RequestDetails(const common::theme::Theme& theme, common::run::R
     , m_scroll(new QScrollArea(this))
     , m_title(new QLabel)
     , m_head(new QLabel)
-    , m_passages(new QLabel)
+    , m_segments(new QLabel)
     , m_offers(new QLabel)
 {
     m_back->setObjectName(QStringLiteral("backToRequest"));
@@ -99,7 +99,7 @@ RequestDetails::RequestDetails(const common::theme::Theme& theme, common::run::R
 
 QWidget* RequestDetails::makePage()
 {
-    for (auto* label : {m_title, m_head, m_passages, m_offers}) {
+    for (auto* label : {m_title, m_head, m_segments, m_offers}) {
         label->setTextFormat(label == m_title ? Qt::PlainText : Qt::RichText);
         label->setWordWrap(true);
         label->setMinimumSize(1, 1);
@@ -118,8 +118,8 @@ QWidget* RequestDetails::makePage()
     column->setContentsMargins(Space::wide, Space::small, Space::medium, Space::small);
     column->addWidget(m_title);
     column->addWidget(m_head);
-    column->addWidget(new PassageBar(m_theme, m_run));
-    column->addWidget(m_passages);
+    column->addWidget(new SegmentBar(m_theme, m_run));
+    column->addWidget(m_segments);
     column->addWidget(rule);
     column->addWidget(m_offers);
     column->addStretch(1);
@@ -143,19 +143,19 @@ QString RequestDetails::htmlOf(const explain::episodes::RequestWording::Part& pa
 }
 
 /// The passage in which the cursor stands is shaded.
-QString RequestDetails::passagesHtml() const
+QString RequestDetails::segmentsHtml() const
 {
     const auto now = m_run.cursor().instant();
     QString rows;
-    for (std::size_t i = 0; i < m_story->passages.size(); ++i) {
-        const auto& passage = m_story->passages[i];
-        const auto& part = m_wording.passages[i];
-        const double shade = now >= passage.from && now < passage.to ? 0.12 : 0;
+    for (std::size_t i = 0; i < m_story->segmentGroups.size(); ++i) {
+        const auto& stage = m_story->segmentGroups[i];
+        const auto& part = m_wording.segmentGroups[i];
+        const double shade = now >= stage.from && now < stage.to ? 0.12 : 0;
         rows += QStringLiteral("<tr bgcolor=\"%1\"><td align=right style=\"white-space:nowrap\">%2"
                                "</td><td width=\"100%\">%3</td></tr>")
                     .arg(m_theme.colour(ColorRole::Calm, shade).name(QColor::HexArgb),
                          link(QStringLiteral("passage:%1").arg(i), q(part.time),
-                              explain::episodes::colorOf(passage)),
+                              explain::episodes::colorOf(stage)),
                          htmlOf(part));
     }
     return QStringLiteral("<table cellspacing=0 cellpadding=4>%1</table>").arg(rows);
@@ -206,7 +206,7 @@ void RequestDetails::present()
     const bool tells = m_story && !cursor.message()
         && (!cursor.node() || cursor.node() == m_story->request.id.client);
     if (tells) {
-        m_passages->setText(passagesHtml());
+        m_segments->setText(segmentsHtml());
     }
     m_others.setVisible(!tells);
     m_scroll->setVisible(tells);
@@ -224,8 +224,8 @@ void RequestDetails::follow(const QString& link)
     auto& cursor = m_run.cursor();
     if (verb == u"fault" && m_run.has(EventId(number))) {
         emit faultWanted(EventId(number));
-    } else if (verb == u"passage" && number < story->passages.size()) {
-        const auto from = story->passages[number].from;
+    } else if (verb == u"passage" && number < story->segmentGroups.size()) {
+        const auto from = story->segmentGroups[number].from;
         cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->strand.last), from);
         m_run.selection().showAlone(true);
     } else if (verb == u"alike") {

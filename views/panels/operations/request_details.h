@@ -40,7 +40,7 @@ private:
     [[nodiscard]] QString link(const QString& target, const QString& text,
                                render::ColorRole color = render::ColorRole::Calm) const;
     [[nodiscard]] QString htmlOf(const explain::episodes::RequestWording::Part& part) const;
-    [[nodiscard]] QString passagesHtml() const;
+    [[nodiscard]] QString segmentsHtml() const;
     [[nodiscard]] QString offersHtml() const;
 
     const common::theme::Theme& m_theme;
@@ -53,7 +53,7 @@ private:
     QScrollArea* m_scroll;
     QLabel* m_title;
     QLabel* m_head;
-    QLabel* m_passages;
+    QLabel* m_segments;
     QLabel* m_offers;
 };
 

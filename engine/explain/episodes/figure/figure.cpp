@@ -86,8 +86,8 @@ Figure figureOf(const RequestStory& story, const trace::Trace& trace, const rend
     };
     addFaultsOfProtocol(figure.strand, story, trace, words);
     add(wording.failure, render::ColorRole::Text);
-    for (std::size_t i = 0; i < wording.passages.size(); ++i) {
-        add(wording.passages[i], colorOf(story.passages.at(i)));
+    for (std::size_t i = 0; i < wording.segmentGroups.size(); ++i) {
+        add(wording.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
     }
     figure.lines.push_back({wording.alike});
     return withKeyOfGuesses(std::move(figure), words);

@@ -40,17 +40,17 @@ bool hasWordsOfCard(const PathSegment& segment)
 }
 
 /// Passages with the same topic would get much the same sentence.
-auto topicOfPassage(const Passage& passage)
+auto topicOfGroup(const SegmentGroup& group)
 {
-    const auto& segment = passage.main;
-    const bool isRoutine = passage.kind == Passage::Kind::Routine;
-    const bool isWaiting = passage.kind == Passage::Kind::Waiting;
-    const bool hasRow = (isWaiting || passage.kind == Passage::Kind::Hindered) && segment.cause
+    const auto& segment = group.main;
+    const bool isRoutine = group.kind == SegmentGroup::Kind::Routine;
+    const bool isWaiting = group.kind == SegmentGroup::Kind::Waiting;
+    const bool hasRow = (isWaiting || group.kind == SegmentGroup::Kind::Hindered) && segment.cause
         && !segment.cause->waits.empty();
     const auto* wait = hasRow ? &segment.cause->waits.back() : nullptr;
     // The queues of two nodes are two waits.
     const bool isOfNode = wait != nullptr && !segment.cause->beside.empty();
-    return std::tuple(passage.kind, isOfNode ? wait->node : NodeId{},
+    return std::tuple(group.kind, isOfNode ? wait->node : NodeId{},
                       !isRoutine && segment.kind == PathSegment::Kind::Line,
                       !isRoutine && segment.cause ? segment.cause->faults : analysis::requests::Faults{},
                       wait != nullptr ? wait->row : 0,
@@ -58,15 +58,15 @@ auto topicOfPassage(const Passage& passage)
                                            : std::pair(PathSegment::Kind::Unknown, NodeId{}));
 }
 
-Passage passageOfLeg(const PathSegment& segment)
+SegmentGroup groupOfSegment(const PathSegment& segment)
 {
     // The messages that undo a saga have the cause of its failure, but nothing holds them up.
     const bool isHindered = hasRootCauses(segment.cause)
         && ((!isUnderWay(segment) && !isInQueue(segment)) || segment.isOfFailedTry
             || std::ranges::any_of(segment.cause->rootCauses, &RootCause::delays));
-    const auto kind = isHindered ? Passage::Kind::Hindered
-        : isUnderWay(segment)        ? Passage::Kind::Routine
-                                 : Passage::Kind::Waiting;
+    const auto kind = isHindered ? SegmentGroup::Kind::Hindered
+        : isUnderWay(segment)        ? SegmentGroup::Kind::Routine
+                                 : SegmentGroup::Kind::Waiting;
     return {kind, segment.from,     segment.to,
             segment,  segment.length(), segment.cause ? segment.cause->faults : analysis::requests::Faults{}};
 }
@@ -86,7 +86,7 @@ Instant endOfRootCauses(const PathSegment& segment, const analysis::requests::Co
     return end;
 }
 
-void addPassagesOfLeg(std::vector<Passage>& all, PathSegment segment,
+void addGroupsOfSegment(std::vector<SegmentGroup>& all, PathSegment segment,
                       const analysis::requests::Conditions& conditions)
 {
     if (segment.kind == PathSegment::Kind::Work && segment.cause && !segment.cause->beside.empty()
@@ -98,55 +98,55 @@ void addPassagesOfLeg(std::vector<Passage>& all, PathSegment segment,
     segment.to = rest.from = over;
     if (segment.from < segment.to) {
         segment.cause = withAllMet(segment.cause, segment.from + segment.length() / 2, conditions);
-        all.push_back(passageOfLeg(segment));
+        all.push_back(groupOfSegment(segment));
     }
     if (rest.from < rest.to) {
         const auto stop = rest.kind == PathSegment::Kind::Stopped
             ? stopOf(rest.node, rest.from + rest.length() / 2, conditions)
             : nullptr;
         rest.cause = stop ? stop : rest.cause;
-        all.push_back(passageOfLeg(rest));
-        if (!stop && all.back().kind == Passage::Kind::Hindered) {
-            all.back().kind = Passage::Kind::Aftermath;
+        all.push_back(groupOfSegment(rest));
+        if (!stop && all.back().kind == SegmentGroup::Kind::Hindered) {
+            all.back().kind = SegmentGroup::Kind::Aftermath;
         }
     }
 }
 
-void absorbPassage(Passage& into, const Passage& other)
+void absorbGroup(SegmentGroup& into, const SegmentGroup& other)
 {
     into.from = std::min(into.from, other.from);
     into.to = std::max(into.to, other.to);
 }
 
 /// A client that goes from node to node meets the same faults in many ways.
-bool continuesPassage(const Passage& before, const Passage& next)
+bool continuesGroup(const SegmentGroup& before, const SegmentGroup& next)
 {
-    const auto isOfClient = [](const Passage& each) {
-        return each.kind == Passage::Kind::Hindered && isClient(each.main.node)
+    const auto isOfClient = [](const SegmentGroup& each) {
+        return each.kind == SegmentGroup::Kind::Hindered && isClient(each.main.node)
             && each.main.kind != PathSegment::Kind::Line;
     };
-    const auto covers = [](const Passage& one, const Passage& other) {
+    const auto covers = [](const SegmentGroup& one, const SegmentGroup& other) {
         return one.faults == other.faults
             || (hasWordsOfCard(one.main) && one.told > other.told / 3
                 && std::ranges::includes(one.faults, other.faults));
     };
-    return topicOfPassage(before) == topicOfPassage(next)
+    return topicOfGroup(before) == topicOfGroup(next)
         || (isOfClient(before) && isOfClient(next)
             && (covers(before, next) || covers(next, before)));
 }
 
-void joinEqualPassages(std::vector<Passage>& all)
+void joinEqualGroups(std::vector<SegmentGroup>& all)
 {
     // The card's words say most, and a wait says more than the pause after it.
     const auto rankOf = [](const PathSegment& segment) {
         return std::tuple(hasWordsOfCard(segment), segment.cause ? segment.cause->faults.size() : 0,
                           isPauseOfClient(segment) ? segment.length() / 4 : segment.length());
     };
-    std::vector<Passage> joined;
+    std::vector<SegmentGroup> joined;
     for (auto& each : all) {
-        while (!joined.empty() && continuesPassage(joined.back(), each)) {
+        while (!joined.empty() && continuesGroup(joined.back(), each)) {
             const auto& last = joined.back();
-            absorbPassage(each, last);
+            absorbGroup(each, last);
             each.told += last.told;
             analysis::requests::addFaults(each.faults, last.faults);
             if (rankOf(last.main) >= rankOf(each.main)) {
@@ -161,44 +161,44 @@ void joinEqualPassages(std::vector<Passage>& all)
 
 /// What is too short to matter goes into its neighbour. So does a client's pause while the same
 /// wait goes on. The routine at both ends stays.
-void dropShortPassages(std::vector<Passage>& all, Duration minimum)
+void dropShortGroups(std::vector<SegmentGroup>& all, Duration minimum)
 {
     for (auto& each : all) {
         if (each.length() < minimum) {
-            each.kind = Passage::Kind::Routine;
+            each.kind = SegmentGroup::Kind::Routine;
             each.faults.clear();
         }
     }
-    joinEqualPassages(all);
+    joinEqualGroups(all);
     const auto drop = [&all](auto goes) {
-        std::vector<Passage> kept;
+        std::vector<SegmentGroup> kept;
         for (std::size_t i = 0; i < all.size(); ++i) {
             if (i > 0 && i + 1 < all.size() && goes(kept.back(), all[i], all[i + 1])) {
-                absorbPassage(kept.back(), all[i]);
+                absorbGroup(kept.back(), all[i]);
                 kept.back().told += all[i].length();
             } else {
                 kept.push_back(all[i]);
             }
         }
         all = std::move(kept);
-        joinEqualPassages(all);
+        joinEqualGroups(all);
     };
     drop(
-        [&](const Passage&, const Passage& each, const Passage&) { return each.length() < minimum; });
-    drop([](const Passage& before, const Passage& each, const Passage& after) {
-        return each.kind == Passage::Kind::Routine && isPauseOfClient(before.main)
-            && each.length() < before.length() && topicOfPassage(before) == topicOfPassage(after);
+        [&](const SegmentGroup&, const SegmentGroup& each, const SegmentGroup&) { return each.length() < minimum; });
+    drop([](const SegmentGroup& before, const SegmentGroup& each, const SegmentGroup& after) {
+        return each.kind == SegmentGroup::Kind::Routine && isPauseOfClient(before.main)
+            && each.length() < before.length() && topicOfGroup(before) == topicOfGroup(after);
     });
-    drop([](const Passage& before, const Passage& each, const Passage& after) {
-        return isPauseOfClient(each.main) && before.kind == Passage::Kind::Hindered
-            && ((each.kind == Passage::Kind::Aftermath && before.main.node == after.main.node)
+    drop([](const SegmentGroup& before, const SegmentGroup& each, const SegmentGroup& after) {
+        return isPauseOfClient(each.main) && before.kind == SegmentGroup::Kind::Hindered
+            && ((each.kind == SegmentGroup::Kind::Aftermath && before.main.node == after.main.node)
                 || (isWaitOfNode(before.main) && isWaitOfNode(after.main)))
-            && topicOfPassage(before) == topicOfPassage(after);
+            && topicOfGroup(before) == topicOfGroup(after);
     });
 }
 
 /// Joins the two neighbours that lose least by it. Those with the same faults lose little.
-void joinClosestPassages(std::vector<Passage>& all)
+void joinClosestGroups(std::vector<SegmentGroup>& all)
 {
     const auto lossAt = [&](std::size_t i) {
         const auto shorter = std::min(all[i].length(), all[i + 1].length());
@@ -211,34 +211,34 @@ void joinClosestPassages(std::vector<Passage>& all)
     if (all[best + 1].told > all[best].told) {
         std::swap(all[best], all[best + 1]);
     }
-    absorbPassage(all[best], all[best + 1]);
+    absorbGroup(all[best], all[best + 1]);
     analysis::requests::addFaults(all[best].faults, all[best + 1].faults);
     all.erase(all.begin() + static_cast<std::ptrdiff_t>(best + 1));
-    joinEqualPassages(all);
+    joinEqualGroups(all);
 }
 
 /// A real node that is waited for may be silent to its observer too. Nobody knows why.
-void addSilences(Passage& passage, const analysis::requests::Conditions& conditions)
+void addSilences(SegmentGroup& group, const analysis::requests::Conditions& conditions)
 {
-    const auto& segment = passage.main;
+    const auto& segment = group.main;
     const bool waits = segment.cause && !segment.cause->waits.empty();
     const auto peers = waits ? segment.cause->waits.back().peers : std::vector{segment.peer};
     if (peers.size() == 1) {
         for (const auto& silence :
-             conditions.during(passage.from, passage.to,
+             conditions.during(group.from, group.to,
                                analysis::requests::Condition::Kind::Silent, peers.front())) {
-            analysis::requests::addFaults(passage.faults, {silence.event});
+            analysis::requests::addFaults(group.faults, {silence.event});
         }
     }
 }
 
 /// What was too short for a passage of its own is no routine if it adds up, or if nothing travels.
-void reviseRoutines(std::vector<Passage>& all, std::span<const PathSegment> segments, Duration longestRoutine)
+void reviseRoutines(std::vector<SegmentGroup>& all, std::span<const PathSegment> segments, Duration longestRoutine)
 {
     for (auto each = all.begin(); each != all.end();) {
         Duration waited{};
         PathSegment longest;
-        for (auto segment : each->kind == Passage::Kind::Routine ? segments : segments.first(0)) {
+        for (auto segment : each->kind == SegmentGroup::Kind::Routine ? segments : segments.first(0)) {
             segment.from = std::max(segment.from, each->from);
             segment.to = std::min(segment.to, each->to);
             if (segment.from < segment.to && !isUnderWay(segment)) {
@@ -253,11 +253,11 @@ void reviseRoutines(std::vector<Passage>& all, std::span<const PathSegment> segm
                         && std::ranges::includes(beside->faults, longest.cause->faults)
                        : waited == each->length());
         if (addsUp && !belongsBeside) {
-            auto waiting = passageOfLeg(longest);
-            absorbPassage(waiting, *each);
+            auto waiting = groupOfSegment(longest);
+            absorbGroup(waiting, *each);
             *each = std::move(waiting);
         } else if (belongsBeside) {
-            absorbPassage(*beside, *each);
+            absorbGroup(*beside, *each);
             each = all.erase(each);
             continue;
         } else if (waited > each->length() / 2) {
@@ -267,41 +267,41 @@ void reviseRoutines(std::vector<Passage>& all, std::span<const PathSegment> segm
     }
 }
 
-void addRoute(Passage& passage, std::span<const PathSegment> segments)
+void addRoute(SegmentGroup& group, std::span<const PathSegment> segments)
 {
     for (const auto& segment : segments) {
-        if (segment.to <= passage.from || segment.from >= passage.to) {
+        if (segment.to <= group.from || segment.from >= group.to) {
             continue;
         }
-        passage.disks += segment.kind == PathSegment::Kind::Disk ? segment.length() : Duration::zero();
+        group.disks += segment.kind == PathSegment::Kind::Disk ? segment.length() : Duration::zero();
         for (const auto node : {segment.node, segment.peer}) {
             if (node && isUnderWay(segment)
-                && (passage.route.empty() || passage.route.back() != node)) {
-                passage.route.push_back(node);
+                && (group.route.empty() || group.route.back() != node)) {
+                group.route.push_back(node);
             }
         }
     }
-    if (passage.route.empty()) {
-        passage.route = {passage.main.node};
+    if (group.route.empty()) {
+        group.route = {group.main.node};
     }
 }
 
 /// The longest wait in a queue, or else a queue that had no room.
-void addQueue(Passage& passage, std::span<const PathSegment> segments)
+void addQueue(SegmentGroup& group, std::span<const PathSegment> segments)
 {
-    auto& queue = passage.queue;
+    auto& queue = group.queue;
     for (const auto& segment : segments) {
         // A moment in a queue is beside the point of a passage that tells another wait.
-        const bool isTold = isInQueue(passage.main)
+        const bool isTold = isInQueue(group.main)
             || (hasRootCauses(segment.cause)
                 && std::ranges::any_of(segment.cause->rootCauses, &RootCause::delays));
-        if (isTold && isInQueue(segment) && segment.to > passage.from && segment.from < passage.to
+        if (isTold && isInQueue(segment) && segment.to > group.from && segment.from < group.to
             && segment.length() > queue.to - queue.from) {
             queue = {segment.resource, segment.node, segment.peer, segment.from, segment.to, segment.event};
         }
     }
-    if (queue.resource == trace::Resource::None && passage.main.cause) {
-        for (const auto& each : passage.main.cause->rootCauses) {
+    if (queue.resource == trace::Resource::None && group.main.cause) {
+        for (const auto& each : group.main.cause->rootCauses) {
             if (each.kind == RootCause::Kind::FullQueue) {
                 queue = {
                     .resource = trace::Resource::Cpu, .node = each.node, .overflow = each.evidence};
@@ -312,41 +312,41 @@ void addQueue(Passage& passage, std::span<const PathSegment> segments)
 
 } // namespace
 
-std::string_view toText(Passage::Kind kind)
+std::string_view toText(SegmentGroup::Kind kind)
 {
     constexpr std::array<std::string_view, 4> names{"routine", "waiting", "hindered", "aftermath"};
     return names.at(static_cast<std::size_t>(kind));
 }
 
-std::vector<Passage> passagesOf(std::span<const PathSegment> segments,
+std::vector<SegmentGroup> groupSegments(std::span<const PathSegment> segments,
                                 const analysis::requests::Conditions& conditions,
                                 Duration longestRoutine)
 {
-    std::vector<Passage> all;
+    std::vector<SegmentGroup> all;
     for (const auto& segment : segments) {
-        addPassagesOfLeg(all, segment, conditions);
-        if (segment.length() > longestRoutine && all.back().kind == Passage::Kind::Routine) {
-            all.back().kind = Passage::Kind::Waiting;
+        addGroupsOfSegment(all, segment, conditions);
+        if (segment.length() > longestRoutine && all.back().kind == SegmentGroup::Kind::Routine) {
+            all.back().kind = SegmentGroup::Kind::Waiting;
         }
     }
     if (all.empty()) {
         return all;
     }
-    joinEqualPassages(all);
+    joinEqualGroups(all);
     // Many short tries are no routine, so the limit also follows the longest part.
-    const auto longest = std::ranges::max_element(all, {}, &Passage::length)->length();
-    dropShortPassages(all, std::min((all.back().to - all.front().from) / 40, longest / 8));
+    const auto longest = std::ranges::max_element(all, {}, &SegmentGroup::length)->length();
+    dropShortGroups(all, std::min((all.back().to - all.front().from) / 40, longest / 8));
     reviseRoutines(all, segments, longestRoutine);
     while (all.size() > maxSegmentGroups) {
-        joinClosestPassages(all);
+        joinClosestGroups(all);
     }
     for (auto& each : all) {
-        if (each.kind == Passage::Kind::Routine) {
+        if (each.kind == SegmentGroup::Kind::Routine) {
             addRoute(each, segments);
             continue;
         }
         addQueue(each, segments);
-        if (each.kind == Passage::Kind::Waiting) {
+        if (each.kind == SegmentGroup::Kind::Waiting) {
             addSilences(each, conditions);
         }
     }

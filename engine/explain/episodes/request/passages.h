@@ -28,7 +28,7 @@ struct QueueStay
 };
 
 /// Neighbouring legs of a request's path that one sentence tells.
-struct Passage
+struct SegmentGroup
 {
     enum class Kind : std::uint8_t {
         Routine, ///< messages and disks, with nothing in their way
@@ -54,13 +54,13 @@ struct Passage
 };
 
 /// The words of JSON: "hindered".
-std::string_view toText(Passage::Kind);
+std::string_view toText(SegmentGroup::Kind);
 
 constexpr std::size_t maxSegmentGroups = 7;
 
 /// They cover the same time as the legs, without gaps. A message or a write that takes more
 /// than `longestRoutine` is told by itself.
-std::vector<Passage> passagesOf(std::span<const analysis::requests::PathSegment>,
+std::vector<SegmentGroup> groupSegments(std::span<const analysis::requests::PathSegment>,
                                 const analysis::requests::Conditions&, Duration longestRoutine);
 
 } // namespace lightcone::explain::episodes

@@ -34,7 +34,7 @@ struct RequestStory
     bool isSlow = false;
     bool isStale = false;
     analysis::requests::CausePtr failure{};
-    std::vector<Passage> passages{}; ///< they add up to its latency; none if the run has no times
+    std::vector<SegmentGroup> segmentGroups{}; ///< they add up to its latency; none if the run has no times
 
     /// All that it names, the weightiest first. One that no episode tells has only its `event`.
     std::vector<std::pair<EventId, Episode>> faults{};
@@ -63,7 +63,7 @@ struct RequestStory
 Result<RequestStory> requestStoryOf(const trace::TracePtr&, std::string_view name, EventId last,
                                     Instant now);
 
-render::ColorRole colorOf(const Passage&);
+render::ColorRole colorOf(const SegmentGroup&);
 
 struct RequestWording
 {
@@ -84,7 +84,7 @@ struct RequestWording
     render::ColorRole color = render::ColorRole::Good;
     std::string remarks{}; ///< its answer and tries, and the usual latency
     Part failure{}; ///< why it went wrong; without a text if it did not
-    std::vector<Part> passages{};
+    std::vector<Part> segmentGroups{};
     std::string alike{}; ///< "3 more requests ended like this."
     std::string mainFault{}; ///< "You crashed hotels"
 

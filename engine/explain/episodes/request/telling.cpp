@@ -31,40 +31,40 @@ void addUnmarkedCauses(RequestStory& story, analysis::requests::Path& path,
 }
 
 /// How often the node asked, and how its wait ended.
-void addTries(Passage& passage, Instant toldUntil, const analysis::requests::Involvement& involved,
+void addTries(SegmentGroup& group, Instant toldUntil, const analysis::requests::Involvement& involved,
               const trace::Trace& trace)
 {
-    const auto& cause = passage.main.cause;
+    const auto& cause = group.main.cause;
     const auto* wait = cause && !cause->waits.empty() ? &cause->waits.back() : nullptr;
-    const auto nearItsEnd = passage.to - passage.length() / 8;
+    const auto nearItsEnd = group.to - group.length() / 8;
     std::map<std::pair<NodeId, std::uint16_t>, std::uint64_t> asks;
     for (const auto id : involved.events) {
         const auto& event = trace[id];
-        if (event.kind != trace::Kind::Send || event.at < passage.from || event.at > passage.to) {
+        if (event.kind != trace::Kind::Send || event.at < group.from || event.at > group.to) {
             continue;
         }
         const bool isWaiter = wait != nullptr && wait->kind == node::MarkKind::Waits
             && event.node == wait->node && std::ranges::count(wait->peers, event.peer) > 0;
-        if (isWaiter && event.at < passage.to && involved.isWhole) {
-            passage.asks = std::max(passage.asks, ++asks[{event.peer, event.tag}]);
+        if (isWaiter && event.at < group.to && involved.isWhole) {
+            group.asks = std::max(group.asks, ++asks[{event.peer, event.tag}]);
         }
-        if (isClient(event.node) && event.at < passage.to
-            && passage.kind != Passage::Kind::Routine) {
-            addNode(passage.route, event.peer);
+        if (isClient(event.node) && event.at < group.to
+            && group.kind != SegmentGroup::Kind::Routine) {
+            addNode(group.route, event.peer);
         }
-        const bool needsClient = isClient(passage.main.node)
-            || passage.main.kind == analysis::requests::PathSegment::Kind::Stopped;
+        const bool needsClient = isClient(group.main.node)
+            || group.main.kind == analysis::requests::PathSegment::Kind::Stopped;
         if (event.at > nearItsEnd
             && (isClient(event.node)
                     ? needsClient
                     : isWaiter && event.cause && trace[event.cause].kind == trace::Kind::Timer)) {
-            passage.triedAgain = event.node;
+            group.triedAgain = event.node;
         }
     }
     for (const auto step : involved.abandonedWaits) {
         if (trace[step].at <= toldUntil && trace[step].at > nearItsEnd) {
-            passage.gaveUp = trace[step].node;
-            passage.triedAgain = {};
+            group.gaveUp = trace[step].node;
+            group.triedAgain = {};
         }
     }
 }
@@ -142,9 +142,9 @@ void addAhead(QueueStay& stay, const trace::Trace& trace, EventId last)
 void nameFaults(RequestStory& story, const std::vector<Episode>& findings)
 {
     std::map<EventId, Duration> weights;
-    for (const auto& passage : story.passages) {
-        for (const auto fault : passage.faults) {
-            weights[fault] += passage.length();
+    for (const auto& stage : story.segmentGroups) {
+        for (const auto fault : stage.faults) {
+            weights[fault] += stage.length();
         }
     }
     for (const auto fault : story.failure ? story.failure->faults : analysis::requests::Faults{}) {
@@ -239,8 +239,8 @@ void setIdleTriesAside(render::StrandEvents& strand, const RequestStory& story,
         }
     }
     // A try that the story blames is no idle one.
-    for (const auto& passage : story.passages) {
-        if (const auto& cause = passage.main.cause; cause && !cause->waits.empty()) {
+    for (const auto& stage : story.segmentGroups) {
+        if (const auto& cause = stage.main.cause; cause && !cause->waits.empty()) {
             idle.erase(cause->waits.front().step);
         }
     }
@@ -261,12 +261,12 @@ render::StrandEvents strandOfRequest(const RequestStory& story,
         return trace[id].kind == Is::Note || trace[id].kind == Is::Deliver;
     });
     setIdleTriesAside(strand, story, trace);
-    for (const auto& passage : story.passages) {
-        const auto& cause = passage.main.cause;
-        if (passage.kind != Passage::Kind::Routine) {
-            strand.waits.push_back({passage.from, passage.to, colorOf(passage)});
+    for (const auto& stage : story.segmentGroups) {
+        const auto& cause = stage.main.cause;
+        if (stage.kind != SegmentGroup::Kind::Routine) {
+            strand.waits.push_back({stage.from, stage.to, colorOf(stage)});
         }
-        if (passage.kind == Passage::Kind::Hindered) {
+        if (stage.kind == SegmentGroup::Kind::Hindered) {
             for (const auto& rootCause : cause->rootCauses) {
                 addNode(strand.nodes, rootCause.peer ? NodeId{} : rootCause.node);
             }
@@ -337,14 +337,14 @@ RequestStory tellRequest(const analysis::requests::Analysis& facts, const Servic
     addUnmarkedCauses(story, path, service, trace);
     auto involved = analysis::requests::involvementOf(facts, request, path);
     if (trace::capabilitiesOf(trace.about()).seesTimes) {
-        story.passages =
-            passagesOf(path.segments, facts.conditions(),
+        story.segmentGroups =
+            groupSegments(path.segments, facts.conditions(),
                        std::max(story.usual, analysis::requests::Availability::minOutageThreshold));
     }
-    for (auto each = story.passages.begin(); each != story.passages.end(); ++each) {
+    for (auto each = story.segmentGroups.begin(); each != story.segmentGroups.end(); ++each) {
         // A routine tells no time-out, so the wait before it does.
         const bool routineFollows =
-            each + 1 != story.passages.end() && each[1].kind == Passage::Kind::Routine;
+            each + 1 != story.segmentGroups.end() && each[1].kind == SegmentGroup::Kind::Routine;
         addTries(*each, each[routineFollows ? 1 : 0].to, involved, trace);
         if (each->queue.resource != trace::Resource::None) {
             addAhead(each->queue, trace, facts.size());

@@ -57,13 +57,13 @@ public:
             addRefusal(wording.failure);
         }
         analysis::requests::Faults linked;
-        for (const auto& passage : m_story.passages) {
-            auto faults = passage.faults;
+        for (const auto& stage : m_story.segmentGroups) {
+            auto faults = stage.faults;
             std::erase_if(faults,
                           [&](EventId each) { return std::ranges::count(linked, each) > 0; });
             analysis::requests::addFaults(linked, faults);
-            wording.passages.push_back(
-                {trace::durationText(passage.length()), textOf(passage), linksTo(faults)});
+            wording.segmentGroups.push_back(
+                {trace::durationText(stage.length()), textOf(stage), linksTo(faults)});
         }
         if (m_story.alike > 0) {
             wording.alike =
@@ -230,17 +230,17 @@ private:
         return links;
     }
 
-    [[nodiscard]] std::string routine(const Passage& passage) const
+    [[nodiscard]] std::string routine(const SegmentGroup& group) const
     {
         constexpr std::size_t longest = 12;
         std::string route;
         std::vector<NodeId> nodes;
-        for (const auto node : passage.route) {
+        for (const auto node : group.route) {
             route += (route.empty() ? "" : " → ") + m_about.nameOf(node);
             addNode(nodes, node);
         }
         return say(nodes.size() < 2                     ? "the request was at {who}"
-                       : passage.route.size() > longest ? "messages passed between {who}"
+                       : group.route.size() > longest ? "messages passed between {who}"
                                                         : "the request went {route}",
                    {{"route", route}, {"who", m_narrator.names(nodes)}});
     }
@@ -303,10 +303,10 @@ private:
         }
     }
 
-    [[nodiscard]] std::string aftermath(const Passage& passage) const
+    [[nodiscard]] std::string aftermath(const SegmentGroup& group) const
     {
         using analysis::requests::RootCause;
-        auto cause = *passage.main.cause;
+        auto cause = *group.main.cause;
         const auto first = cause.rootCauses.front();
         const bool isOfNode = cause.rootCauses.size() == 1 && first.kind != RootCause::Kind::Cut;
         const auto over = sayOf(first.node,
@@ -315,8 +315,8 @@ private:
                                     : first.kind == RootCause::Kind::Cut ? "the cut had healed"
                                                                         : "the fault was over");
         cause.rootCauses.clear();
-        const auto& segment = passage.main;
-        const auto waiter = segment.kind == Is::Retry ? segment.node : passage.triedAgain;
+        const auto& segment = group.main;
+        const auto waiter = segment.kind == Is::Retry ? segment.node : group.triedAgain;
         const bool wasLost = segment.kind == Is::Silence && first.kind != RootCause::Kind::Paused
             && cause.waits.size() == 1 && cause.waits.front().kind == node::MarkKind::Waits;
         const auto rest = waiter ? sayOf(waiter, "{who} waited to retry")
@@ -327,48 +327,48 @@ private:
     }
 
     /// A node is not named again if the sentence has begun with it.
-    void appendTries(std::string& text, const Passage& passage) const
+    void appendTries(std::string& text, const SegmentGroup& group) const
     {
         const auto add = [&](NodeId node, const char* unnamed, const char* named) {
             const auto who = m_about.nameOf(node);
             append(text,
                    say(text.starts_with(who + " ") ? unnamed : named,
-                       {{"who", who}, {"number", render::grouped(passage.asks)}}));
+                       {{"who", who}, {"number", render::grouped(group.asks)}}));
         };
-        if (passage.asks > 2) {
-            add(passage.main.cause->waits.back().node, "It made {number} attempts.",
+        if (group.asks > 2) {
+            add(group.main.cause->waits.back().node, "It made {number} attempts.",
                 "{who} made {number} attempts.");
         }
-        if (passage.gaveUp) {
-            add(passage.gaveUp, "Then it gave up.", "Then {who} gave up.");
+        if (group.gaveUp) {
+            add(group.gaveUp, "Then it gave up.", "Then {who} gave up.");
         }
     }
 
     /// A long cause is told once.
-    [[nodiscard]] std::string newPartOf(const Passage& passage) const
+    [[nodiscard]] std::string newPartOf(const SegmentGroup& group) const
     {
-        const auto& cause = passage.main.cause;
+        const auto& cause = group.main.cause;
         const auto tellsIt = [&](const analysis::requests::CausePtr& told) {
             return cause && told && !cause->beside.empty() && !told->beside.empty()
                 && !cause->waits.empty() && cause->faults == told->faults;
         };
         if (!tellsIt(m_story.failure)
-            && std::none_of(m_story.passages.data(), &passage, [&](const Passage& each) {
-                   return each.kind != Passage::Kind::Routine && tellsIt(each.main.cause);
+            && std::none_of(m_story.segmentGroups.data(), &group, [&](const SegmentGroup& each) {
+                   return each.kind != SegmentGroup::Kind::Routine && tellsIt(each.main.cause);
                })) {
             return clause(cause);
         }
-        return passage.main.kind == Is::Retry
+        return group.main.kind == Is::Retry
             ? ""
             : m_narrator.clause(analysis::requests::Cause{cause->waits});
     }
 
-    [[nodiscard]] std::string textOf(const Passage& passage) const
+    [[nodiscard]] std::string textOf(const SegmentGroup& group) const
     {
-        const auto& segment = passage.main;
-        const bool isRoutine = passage.kind == Passage::Kind::Routine;
-        const bool isOver = passage.kind == Passage::Kind::Aftermath;
-        auto text = isRoutine ? routine(passage) : isOver ? aftermath(passage) : newPartOf(passage);
+        const auto& segment = group.main;
+        const bool isRoutine = group.kind == SegmentGroup::Kind::Routine;
+        const bool isOver = group.kind == SegmentGroup::Kind::Aftermath;
+        auto text = isRoutine ? routine(group) : isOver ? aftermath(group) : newPartOf(group);
         if (!isRoutine && segment.kind == Is::Line) {
             return say(text.empty() ? "The request waited for a free client."
                                     : "The request waited for a free client, because earlier "
@@ -376,32 +376,32 @@ private:
                        {{"text", text}});
         }
         const bool pauses = !isRoutine && !isOver && !text.empty() && segment.kind == Is::Retry;
-        if (passage.queue.resource != trace::Resource::None && !passage.queue.overflow) {
+        if (group.queue.resource != trace::Resource::None && !group.queue.overflow) {
             text = text.empty()
-                ? queueClause(passage.queue)
-                : say("{one}; {other}", {{"one", text}, {"other", queueClause(passage.queue)}});
+                ? queueClause(group.queue)
+                : say("{one}; {other}", {{"one", text}, {"other", queueClause(group.queue)}});
         }
         text = text.empty() ? plain(segment) : text;
-        text = passage.told < passage.length() / 4 * 3
-            ? say(passage.told < passage.length() / 2 ? "Among other things, {text}."
+        text = group.told < group.length() / 4 * 3
+            ? say(group.told < group.length() / 2 ? "Among other things, {text}."
                                                       : "Mainly, {text}.",
                   {{"text", text}})
             : m_narrator.sentence(m_words.phrases ? text : capitalised(text));
-        appendAhead(text, passage.queue);
-        if (isRoutine && passage.disks > passage.length() / 10) {
-            append(text, say("Disks took {time}.", {{"time", trace::durationText(passage.disks)}}));
+        appendAhead(text, group.queue);
+        if (isRoutine && group.disks > group.length() / 10) {
+            append(text, say("Disks took {time}.", {{"time", trace::durationText(group.disks)}}));
         }
-        if (pauses && isClient(segment.node) && passage.route.size() > 1) {
+        if (pauses && isClient(segment.node) && group.route.size() > 1) {
             append(text,
-                   say(passage.route.size() > 4 ? "The client tried {number} nodes."
+                   say(group.route.size() > 4 ? "The client tried {number} nodes."
                                                 : "The client tried {who}.",
-                       {{"number", render::grouped(passage.route.size())},
-                        {"who", m_narrator.names(passage.route)}}));
-        } else if (pauses && isClient(segment.node) && segment.length() > passage.length() / 2) {
+                       {{"number", render::grouped(group.route.size())},
+                        {"who", m_narrator.names(group.route)}}));
+        } else if (pauses && isClient(segment.node) && segment.length() > group.length() / 2) {
             append(text, m_narrator.sentence(plain(segment)));
         }
         if (!isRoutine) {
-            appendTries(text, passage);
+            appendTries(text, group);
         }
         return text;
     }
@@ -417,11 +417,11 @@ private:
 
 } // namespace
 
-render::ColorRole colorOf(const Passage& passage)
+render::ColorRole colorOf(const SegmentGroup& group)
 {
     using render::ColorRole;
     constexpr std::array colors{ColorRole::Good, ColorRole::Muted, ColorRole::Bad, ColorRole::Cursor};
-    return colors.at(static_cast<std::size_t>(passage.kind));
+    return colors.at(static_cast<std::size_t>(group.kind));
 }
 
 std::vector<std::string> RequestWording::lines() const
@@ -430,7 +430,7 @@ std::vector<std::string> RequestWording::lines() const
     for (const auto& link : failure.links) {
         all.push_back("→ " + link.text);
     }
-    for (const auto& part : passages) {
+    for (const auto& part : segmentGroups) {
         all.push_back(fmt::format("{:>9}  {}", part.time, part.text));
         for (const auto& link : part.links) {
             all.push_back(fmt::format("{:11}→ {}", "", link.text));

@@ -91,10 +91,10 @@ TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
         }
         const auto story = run.tell({request.begin});
         SCOPED_TRACE(run.text(story));
-        EXPECT_LE(story.passages.size(), maxSegmentGroups);
+        EXPECT_LE(story.segmentGroups.size(), maxSegmentGroups);
         auto reached = request.wanted;
-        for (const auto& passage : story.passages) {
-            EXPECT_EQ(passage.from, std::exchange(reached, passage.to));
+        for (const auto& stage : story.segmentGroups) {
+            EXPECT_EQ(stage.from, std::exchange(reached, stage.to));
         }
         EXPECT_EQ(reached, request.ended);
         for (const auto fault : facts.impactOf(request, {}).faults()) {
@@ -224,9 +224,9 @@ TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
                                       .node = NodeId(1),
                                       .peer = NodeId(2),
                                       .to = Instant(3s)};
-    const auto passage = passagesOf({&segment, 1}, conditions, 100ms).at(0);
-    EXPECT_EQ(passage.kind, Passage::Kind::Waiting);
-    EXPECT_EQ(passage.faults, analysis::requests::Faults{EventId(7)});
+    const auto stage = groupSegments({&segment, 1}, conditions, 100ms).at(0);
+    EXPECT_EQ(stage.kind, SegmentGroup::Kind::Waiting);
+    EXPECT_EQ(stage.faults, analysis::requests::Faults{EventId(7)});
 }
 
 TEST(ARequestsStory, IsToldWhileItWaitsAndWhenItsClientGivesUp)
@@ -392,7 +392,7 @@ TEST(AStoryOfNewRun, NamesBothFaultsThatTookTheMajorityAndTellsTheSearchOnce)
         }
     }
     EXPECT_GT(unanswered, 5U);
-    EXPECT_LE(run.tell({.name = "c4#3"}).passages.size(), 3U);
+    EXPECT_LE(run.tell({.name = "c4#3"}).segmentGroups.size(), 3U);
     EXPECT_THAT(run.textOf("c2#3"), HasSubstr("n5 executed the request"));
 }
 
@@ -404,7 +404,7 @@ TEST(AStoryOfNewRun, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
         EXPECT_THAT(run.textOf(name),
                     ContainsRegex("(The cause:|Meanwhile,) [^.]*n3 had gone down"));
     }
-    EXPECT_LE(run.tell({.name = "c3#1"}).passages.size(), 3U) << "three equal refusals are one";
+    EXPECT_LE(run.tell({.name = "c3#1"}).segmentGroups.size(), 3U) << "three equal refusals are one";
 }
 
 TEST(AStoryOfNewRun, NamesEjectedBackendsBesideADrainedOne)
@@ -438,9 +438,9 @@ TEST(AStoryOfNewRun, TellsWhatWasBelievedWhenItJoinedAnOldQueue)
 {
     const NewRunStories run("load_balancer", {"cut lb1 b4", "crash b1", "heal", "restart b1"});
     const auto story = run.tell({.name = "c37#2"});
-    for (const auto& passage : story.passages) {
-        if (passage.kind == Passage::Kind::Hindered) {
-            EXPECT_THAT(causeText(*passage.main.cause, run.trace->about(), {}),
+    for (const auto& stage : story.segmentGroups) {
+        if (stage.kind == SegmentGroup::Kind::Hindered) {
+            EXPECT_THAT(causeText(*stage.main.cause, run.trace->about(), {}),
                         HasSubstr("b1 and b4 had been marked down"));
         }
     }

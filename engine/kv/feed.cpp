@@ -102,10 +102,10 @@ bool Feed::admitQuestion(Instant now, const FeedLimits& limits)
     }
     constexpr std::uint32_t maxDoublings = 3;
     const auto minimum = isBusy() ? limits.timeout : limits.heartbeat / 2;
-    const auto patience =
+    const auto timeout =
         std::max(minimum, 2 * quickest.value_or(Duration::zero())) * (std::int64_t{1} << repeats);
     const auto waited = now - unanswered.front().sentAt;
-    if (waited >= Duration::zero() && waited < patience) {
+    if (waited >= Duration::zero() && waited < timeout) {
         return false;
     }
     repeats = std::min(repeats + 1, maxDoublings);

@@ -98,7 +98,7 @@ real::cluster::ClientPlan clusterOf(const Options& given, const std::string& whe
     plan.settings.timeout = durationOf(given, "answer-timeout");
     plan.settings.patience = durationOf(given, "timeout");
     plan.fitsTimeout = given.isDefault("answer-timeout");
-    plan.fitsPatience = given.isDefault("timeout");
+    plan.adaptsDeadline = given.isDefault("timeout");
     return plan;
 }
 
@@ -107,7 +107,7 @@ real::cluster::AdminPlan adminOf(const Options& given, const std::string& where,
 {
     real::cluster::AdminPlan plan;
     plan.tls = client.tls;
-    plan.patience = 4 * client.settings.timeout; // connection, TLS, greeting and question
+    plan.timeout = 4 * client.settings.timeout; // connection, TLS, greeting and question
     plan.hello = real::cluster::explorersHello(client.software, client.cluster, {});
     plan.hello.protocol = client.protocol;
     plan.hello.belongs.clusterId = client.clusterId;

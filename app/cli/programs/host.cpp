@@ -90,7 +90,7 @@ void readTimes(const Options& given, real::programs::Settings& settings)
         {{"time", &settings.time},
          {"timeout", &settings.load.timeout},
          {"settle", &settings.settle},
-         {"start-timeout", &settings.patience},
+         {"start-timeout", &settings.startTimeout},
          {"latency", &settings.network.latency.typical}}};
     for (const auto& [name, time] : times) {
         *time = durationOf(given, name);

@@ -344,7 +344,7 @@ Side openSide(const Options& given, const std::string& file, const std::string& 
 }
 
 void printComparison(const Side& left, const Side& right, const Options& given,
-                     std::optional<Duration> patience)
+                     std::optional<Duration> timeout)
 {
     // Only a cancellation is an error.
     auto aligned = explain::compare::alignRuns(session::RunSoFar::of(left.recording),
@@ -361,7 +361,7 @@ void printComparison(const Side& left, const Side& right, const Options& given,
         }
         return;
     }
-    const auto comparison = explain::compare::compareRuns(std::move(aligned), {patience}).value();
+    const auto comparison = explain::compare::compareRuns(std::move(aligned), {timeout}).value();
     if (given.has("json")) {
         std::cout << readable(toJson(left, right, comparison));
     } else {
@@ -394,13 +394,13 @@ int compare(const Words& arguments)
         && (files.size() != 1 || !(given.has("set") || given.has("left") || given.has("right")))) {
         refuse("expected two files (.lightcone traces or .scenarios), or one scenario with --set");
     }
-    const auto patience =
+    const auto timeout =
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
     const auto left = openSide(given, files.front(), "left");
     const auto right = openSide(given, files.back(), "right");
     warnOfFile(left.file, left.recording.damage);
     warnOfFile(right.file, right.recording.damage);
-    printComparison(left, right, given, patience);
+    printComparison(left, right, given, timeout);
     return report.finish(std::max(statusOf(left.recording), statusOf(right.recording)));
 }
 

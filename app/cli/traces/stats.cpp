@@ -59,9 +59,9 @@ void printOperations(const Totals& totals)
     }
     // The patience follows the latency, so earlier outages can be shorter than it is now.
     const bool fitsAll = std::ranges::all_of(totals.unavailable, [&](const auto& stretch) {
-        return stretch.to - stretch.from > totals.patience;
+        return stretch.to - stretch.from > totals.outageThreshold;
     });
-    const auto rule = fmt::format(" (threshold: {})", trace::durationText(totals.patience));
+    const auto rule = fmt::format(" (threshold: {})", trace::durationText(totals.outageThreshold));
     std::cout << fmt::format("  outage: {}{}\n", trace::durationText(totals.unavailableTime),
                              fitsAll ? rule : "");
     for (const auto& stretch : totals.unavailable) {
@@ -192,7 +192,7 @@ boost::json::object operationsJson(const Totals& totals)
             {"kinds", std::move(kinds)},
             {"buckets", bucketsOf(totals.latency)},
             {"unavailable",
-             {{"patience", totals.patience.count()},
+             {{"patience", totals.outageThreshold.count()},
               {"nanoseconds", totals.unavailableTime.count()},
               {"stretches", std::move(stretches)}}}};
 }
@@ -280,7 +280,7 @@ int stats(const Words& arguments)
     given.word("file");
     given.read(arguments);
     ReportFile report(given, arguments);
-    const auto patience =
+    const auto timeout =
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
     const auto recording = withRightClocks(loadOne(given), given);
     const auto& trace = recording.trace;
@@ -294,9 +294,9 @@ int stats(const Words& arguments)
         after = trace::eventAt(*trace, range->from - Duration(1));
         last = trace::eventAt(*trace, range->to);
         totals =
-            analysis::metrics::totalsBetween(trace, after, range->from, range->to, patience, end);
+            analysis::metrics::totalsBetween(trace, after, range->from, range->to, timeout, end);
     } else {
-        analysis::metrics::Meter meter(trace, patience);
+        analysis::metrics::Meter meter(trace, timeout);
         meter.grow(last);
         totals = analysis::metrics::totalsOf(meter, end);
     }

@@ -121,9 +121,9 @@ private:
         }
         if (!left.end || !right.end) {
             // A run that ends a moment before an answer is no difference.
-            constexpr int patience = 10;
-            if ((left.end && m_right.waited(right) / patience > m_left.waited(left))
-                || (right.end && m_left.waited(left) / patience > m_right.waited(right))) {
+            constexpr int timeout = 10;
+            if ((left.end && m_right.waited(right) / timeout > m_left.waited(left))
+                || (right.end && m_left.waited(left) / timeout > m_right.waited(right))) {
                 offer(Kind::Outcome, left.end, right.end);
             }
             return;

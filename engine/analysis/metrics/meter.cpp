@@ -75,9 +75,9 @@ std::uint32_t hopsBetween(const trace::Trace& trace, EventId request, EventId an
 
 } // namespace
 
-Meter::Meter(trace::TracePtr trace, std::optional<Duration> patience, EventId after)
+Meter::Meter(trace::TracePtr trace, std::optional<Duration> timeout, EventId after)
     : m_trace(std::move(trace))
-    , m_model(*m_trace, after, patience)
+    , m_model(*m_trace, after, timeout)
 {
 }
 
@@ -211,10 +211,10 @@ Totals requestTotalsOf(const requests::Model& model, EventId after, Instant from
 {
     Totals totals{.time = to - from, .events = model.size().value - after.value};
     countEnded(model.endedAfter(after), model.trace().about(), totals);
-    totals.patience = model.patience();
+    totals.outageThreshold = model.outageThreshold();
     for (const auto& request : model.open()) {
         ++totals.open;
-        if (request.latency(to) > totals.patience) {
+        if (request.latency(to) > totals.outageThreshold) {
             totals.hanging.record(request.latency(to));
         }
     }
@@ -240,9 +240,9 @@ Totals totalsOf(const Meter& meter, Instant end)
 }
 
 Totals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, Instant to,
-                     std::optional<Duration> patience, Instant end)
+                     std::optional<Duration> timeout, Instant end)
 {
-    Meter meter(trace, patience, after);
+    Meter meter(trace, timeout, after);
     meter.grow(trace::eventAt(*trace, to));
     auto totals = requestTotalsOf(meter.model(), after, from, to, end);
     countTraffic(meter, totals);

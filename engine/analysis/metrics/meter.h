@@ -37,7 +37,7 @@ class Meter
 {
 public:
     /// `patience`: see requests::Availability. It leaves out the events up to `after`.
-    explicit Meter(trace::TracePtr, std::optional<Duration> patience = {}, EventId after = {});
+    explicit Meter(trace::TracePtr, std::optional<Duration> timeout = {}, EventId after = {});
 
     /// Adds the events up to that one.
     void grow(EventId last);
@@ -99,7 +99,7 @@ struct Totals
     std::vector<KindTotals> kinds{}; ///< in the order of the card
     std::vector<Window> unavailable{};
     Duration unavailableTime{};
-    Duration patience{}; ///< at the end
+    Duration outageThreshold{}; ///< at the end
 
     std::uint64_t messages = 0; ///< of all types
     std::uint64_t bytes = 0;
@@ -139,7 +139,7 @@ Totals totalsOf(const Meter&, Instant end = {});
 /// The totals of the events after `after`, over the time from `from` to `to`. An operation counts
 /// if it had not ended by then.
 Totals totalsBetween(const trace::TracePtr&, EventId after, Instant from, Instant to,
-                     std::optional<Duration> patience = {}, Instant end = {});
+                     std::optional<Duration> timeout = {}, Instant end = {});
 
 /// The same for a model that ends at `to`, without traffic and round trips. It reads no events.
 Totals requestTotalsOf(const requests::Model&, EventId after, Instant from, Instant to,

@@ -145,7 +145,7 @@ Duration Analysis::slowAfter() const
     if (usual > Duration::zero()) {
         return usual + std::max(usual, margin);
     }
-    return m_conditions.empty() ? 10 * m_requests.availability().patience() : 2 * margin;
+    return m_conditions.empty() ? 10 * m_requests.availability().outageThreshold() : 2 * margin;
 }
 
 Walk Analysis::walk() const

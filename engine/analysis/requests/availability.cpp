@@ -2,16 +2,16 @@
 
 namespace lightcone::analysis::requests {
 
-Availability::Availability(const trace::Capabilities& source, std::optional<Duration> patience)
+Availability::Availability(const trace::Capabilities& source, std::optional<Duration> timeout)
     : m_source(source)
-    , m_patience(patience)
+    , m_fixedThreshold(timeout)
 {
 }
 
-Duration Availability::patience() const
+Duration Availability::outageThreshold() const
 {
     constexpr Duration longest = std::chrono::hours(1);
-    return m_patience.value_or(std::max({minOutageThreshold, 4 * std::min(m_firstTries.value(), longest),
+    return m_fixedThreshold.value_or(std::max({minOutageThreshold, 4 * std::min(m_firstTries.value(), longest),
                                          2 * std::min(m_lastTries.shortest(), longest)}));
 }
 
@@ -104,7 +104,7 @@ void Availability::end(const Request& request)
     outage.last = request.end;
     // Some requests hang, and the other clients had merely not asked.
     if (m_stretch->failures == 0 && request.wanted >= m_stretch->askedAt
-        && request.ended - m_stretch->askedAt <= patience()) {
+        && request.ended - m_stretch->askedAt <= outageThreshold()) {
         m_stretch.reset();
     }
     close();
@@ -135,10 +135,10 @@ void Availability::abandon()
 bool Availability::isOutage(const Stretch& stretch) const
 {
     const auto& outage = stretch.outage;
-    const auto minimum = patience();
+    const auto minimum = outageThreshold();
     // Before the first successes, nobody knows how long one usually takes.
     const bool mayBeUsual =
-        !m_patience && !m_servedAt && (!m_faultAt || outage.to - *m_faultAt <= minimum);
+        !m_fixedThreshold && !m_servedAt && (!m_faultAt || outage.to - *m_faultAt <= minimum);
     return m_source.seesTimes && outage.to - outage.from > (mayBeUsual ? 10 : 1) * minimum
         && (stretch.longest > minimum || stretch.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
 }

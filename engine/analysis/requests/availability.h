@@ -59,7 +59,7 @@ class Availability
 {
 public:
     /// Without a `patience`, that follows the latency.
-    Availability(const trace::Capabilities&, std::optional<Duration> patience);
+    Availability(const trace::Capabilities&, std::optional<Duration> timeout);
 
     void want(const Request&);
     void end(const Request&);
@@ -76,7 +76,7 @@ public:
     void seeUnrecordedNode(Instant);
 
     /// A wait that is longer than this is no routine.
-    [[nodiscard]] Duration patience() const;
+    [[nodiscard]] Duration outageThreshold() const;
 
     [[nodiscard]] const std::vector<Outage>& ended() const { return m_ended; }
     /// The one that no success has ended yet. `oldest`: when the oldest open request was wanted.
@@ -107,7 +107,7 @@ private:
     void close();
 
     trace::Capabilities m_source;
-    std::optional<Duration> m_patience;
+    std::optional<Duration> m_fixedThreshold;
     RecentMedian<9> m_firstTries;
     RecentMedian<5> m_lastTries;
     bool m_hadFault = false;

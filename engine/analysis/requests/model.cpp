@@ -34,9 +34,9 @@ struct Model::Shared
         }
     };
 
-    Shared(const trace::Trace& read, std::optional<Duration> patience)
+    Shared(const trace::Trace& read, std::optional<Duration> timeout)
         : trace(read)
-        , requests(read, patience)
+        , requests(read, timeout)
     {
     }
 
@@ -77,13 +77,13 @@ struct Model::Shared
     Log<EndedRequest> ended;
 };
 
-Model::Model(const trace::Trace& trace, EventId last, std::optional<Duration> patience)
+Model::Model(const trace::Trace& trace, EventId last, std::optional<Duration> timeout)
     : m_trace(&trace)
 {
     const auto make = [](const trace::Trace& owner) -> std::shared_ptr<void> {
         return std::make_shared<Shared>(owner, std::nullopt);
     };
-    m_shared = patience ? std::make_shared<Shared>(trace, patience)
+    m_shared = timeout ? std::make_shared<Shared>(trace, timeout)
                         : std::static_pointer_cast<Shared>(trace.model(make));
     grow(last);
 }
@@ -191,10 +191,10 @@ std::vector<Outage> Model::outages(Instant end) const
     return requests.outages(requests.size() ? std::max(end, trace()[requests.size()].at) : end);
 }
 
-Duration Model::patience() const
+Duration Model::outageThreshold() const
 {
     const std::lock_guard lock(m_shared->mutex);
-    return m_shared->requests.availability().patience();
+    return m_shared->requests.availability().outageThreshold();
 }
 
 } // namespace lightcone::analysis::requests

@@ -27,7 +27,7 @@ class Model
 public:
     /// The trace must outlive it. With a `patience` (see Availability) it shares nothing.
     explicit Model(const trace::Trace&, EventId last = trace::newestEvent,
-                   std::optional<Duration> patience = {});
+                   std::optional<Duration> timeout = {});
 
     /// Takes in the published events, at most up to `last`.
     void grow(EventId last = trace::newestEvent);
@@ -63,7 +63,7 @@ public:
     // Later events can prove an outage, so these two are judged by all that has been published.
     /// An open one lasts until `end` or the newest event, whichever is later.
     [[nodiscard]] std::vector<Outage> outages(Instant end) const;
-    [[nodiscard]] Duration patience() const;
+    [[nodiscard]] Duration outageThreshold() const;
 
 private:
     struct Shared;

@@ -99,10 +99,10 @@ std::string nameOf(RequestId id, const trace::About& about)
     return fmt::format("{}#{}", about.nameOf(id.client), id.sequence);
 }
 
-Requests::Requests(const trace::Trace& trace, std::optional<Duration> patience)
+Requests::Requests(const trace::Trace& trace, std::optional<Duration> timeout)
     : m_trace(&trace)
     , m_source(trace::capabilitiesOf(trace.about()))
-    , m_availability(m_source, patience)
+    , m_availability(m_source, timeout)
 {
 }
 

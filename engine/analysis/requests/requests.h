@@ -20,7 +20,7 @@ class Requests
 {
 public:
     /// The trace must outlive it. `patience`: see Availability.
-    explicit Requests(const trace::Trace&, std::optional<Duration> patience = {});
+    explicit Requests(const trace::Trace&, std::optional<Duration> timeout = {});
 
     /// Pass the events in order. Returns the request that this one queues, begins or ends, which is
     /// valid until the next call.

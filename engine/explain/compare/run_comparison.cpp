@@ -33,13 +33,13 @@ episodes::Story storyOfSide(const session::RunSoFar& run, const Progress& progre
 }
 
 RunComparison::Side sideOf(const AlignedRuns& aligned, std::size_t which,
-                           std::optional<Duration> patience, const Progress& progress)
+                           std::optional<Duration> timeout, const Progress& progress)
 {
     const auto& run = aligned.runs.at(which);
     const auto from = aligned.overlap ? aligned.from : run.begin();
     RunComparison::Side side{storyOfSide(run, progress), analysis::checkers::checksOf(run.trace())};
     side.totals = analysis::metrics::totalsBetween(run.recording.trace, aligned.before(which), from,
-                                                   run.end, patience);
+                                                   run.end, timeout);
     if (!progress.cancelled()) {
         side.totals.staleReads =
             analysis::metrics::countStaleReads(run.trace(), aligned.before(which), run.last());
@@ -55,7 +55,7 @@ Result<RunComparison> compareRuns(AlignedRuns aligned, const ComparisonOptions& 
 {
     RunComparison comparison{std::move(aligned)};
     for (std::size_t i = 0; i < 2; ++i) {
-        comparison.sides.at(i) = sideOf(comparison.aligned, i, options.patience, progress);
+        comparison.sides.at(i) = sideOf(comparison.aligned, i, options.timeout, progress);
         if (progress.cancelled()) {
             return fail("cancelled");
         }

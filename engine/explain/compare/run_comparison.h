@@ -35,7 +35,7 @@ struct RunComparison
 
 struct ComparisonOptions
 {
-    std::optional<Duration> patience{}; ///< see analysis::requests::Availability
+    std::optional<Duration> timeout{}; ///< see analysis::requests::Availability
     analysis::metrics::Expectations expectations = analysis::metrics::Expectations::Compared;
 };
 

@@ -453,11 +453,11 @@ void RowTracker::seeLane(const trace::LaneChange& before, const trace::LaneChang
     }
 }
 
-void RowTracker::tick(Instant now, Duration patience)
+void RowTracker::tick(Instant now, Duration timeout)
 {
-    m_patience = patience;
+    m_timeout = timeout;
     for (auto& [key, running] : m_running) {
-        if (!running.isTold && now - running.episode.from > patience) {
+        if (!running.isTold && now - running.episode.from > timeout) {
             running.isTold = true;
             explain(running, std::get<1>(key), now);
         }
@@ -566,7 +566,7 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
 void RowTracker::report(Instant now, std::vector<Episode>& episodes) const
 {
     for (const auto& [key, running] : m_running) {
-        if (running.isTold || now - running.episode.from > m_patience) {
+        if (running.isTold || now - running.episode.from > m_timeout) {
             auto told = running;
             if (!told.isTold) {
                 explain(told, std::get<1>(key), now);

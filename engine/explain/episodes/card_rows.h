@@ -35,7 +35,7 @@ public:
     std::optional<Episode> see(EventId, const trace::Event&, const trace::StateSource* states);
     void seeLane(const trace::LaneChange& before, const trace::LaneChange& after);
     void sample(EventId, Instant, const trace::MemberFields&);
-    void tick(Instant now, Duration patience);
+    void tick(Instant now, Duration timeout);
 
     void report(Instant now, std::vector<Episode>&) const;
 
@@ -92,7 +92,7 @@ private:
     bool m_hasWaitRows = false;
     std::uint64_t m_marks = 0; ///< that were read
     std::map<Key, Running> m_running;
-    Duration m_patience{};
+    Duration m_timeout{};
     std::uint64_t m_statesRead = 0;
 };
 

@@ -263,7 +263,7 @@ private:
             m_nextTick = m_now + tickInterval;
             m_elections.tick(m_now);
             m_rows.tick(m_now,
-                        std::max(m_analysis.requests().availability().patience(),
+                        std::max(m_analysis.requests().availability().outageThreshold(),
                                  m_cluster.seesSilenceLate() ? longestHiccup : Duration::zero()));
         }
         if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask) {

@@ -151,7 +151,7 @@ std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
         longest = first.latency(now) > episode.cost.latency ? first.number : longest;
         episode.cost.latency = std::max(episode.cost.latency, first.latency(now));
     }
-    if (episode.cost.latency <= patience()) {
+    if (episode.cost.latency <= outageTimeout()) {
         return std::nullopt;
     }
     const auto& request = m_requests->all()[longest];
@@ -345,7 +345,7 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
                     std::back_inserter(witnesses));
         // Old requests may hang for a fault that spares others. A young one shows what stops all.
         const auto young =
-            std::ranges::upper_bound(all, at - patience() / 2, {}, [&](const Request& each) {
+            std::ranges::upper_bound(all, at - outageTimeout() / 2, {}, [&](const Request& each) {
                 return m_cluster->trace()[each.first].at;
             });
         if (const auto* each = young != all.begin() ? &*std::prev(young) : nullptr; each != nullptr
@@ -437,14 +437,14 @@ void ServiceTracker::describe(Instant now, Story& story) const
     auto& present = story.present;
     using Service = Present::Service;
     const auto isRecent = [&](std::optional<Instant> at) {
-        return at && now - *at <= std::max<Duration>(1s, patience());
+        return at && now - *at <= std::max<Duration>(1s, outageTimeout());
     };
     const auto& running = m_requests->running();
     const auto outage = m_requests->currentOutage(now);
     const auto& source = m_cluster->source();
     // The clients of real nodes may just ask seldom.
     const bool isBrief = !source.seesStart && isRecent(m_servedAt);
-    if (outage && !isBrief && (outage->open || now - outage->to <= patience())) {
+    if (outage && !isBrief && (outage->open || now - outage->to <= outageTimeout())) {
         present.service = source.seesStart || !running.empty() || outage->answers > 0
             ? Service::Unserved
             : Service::NoneSeen;
@@ -454,9 +454,9 @@ void ServiceTracker::describe(Instant now, Story& story) const
     } else if (!source.seesRequests || source.readsLines) {
         present.service = Service::Unknown;
     } else if (isRecent(m_servedAt)) {
-        const bool queues = m_line && m_line->episode.cost.latency > patience();
+        const bool queues = m_line && m_line->episode.cost.latency > outageTimeout();
         const bool hangs =
-            !running.empty() && m_requests->all()[*running.begin()].latency(now) > 10 * patience();
+            !running.empty() && m_requests->all()[*running.begin()].latency(now) > 10 * outageTimeout();
         present.service = queues || hangs || isRecent(m_failedAt) ? Service::Partly
             : m_untestedFault                                     ? Service::Unknown
                                                                   : Service::Served;

@@ -45,7 +45,7 @@ private:
     [[nodiscard]] Episode episodeOf(const Outage&) const;
     [[nodiscard]] std::vector<analysis::requests::PathSegment> segmentsIn(const Outage&) const;
     [[nodiscard]] std::optional<Episode> episodeOfLine(Instant now) const;
-    [[nodiscard]] Duration patience() const { return m_requests->availability().patience(); }
+    [[nodiscard]] Duration outageTimeout() const { return m_requests->availability().outageThreshold(); }
 
     static constexpr std::size_t maxKeys = 1000;
 

@@ -156,13 +156,13 @@ void Raft::markSilence(const Moment& moment, node::Subject subject, const NodeSe
     if (!out.isMarking() || voters.empty()) {
         return;
     }
-    const auto patience = parameters().electionTimeoutHigh;
+    const auto timeout = parameters().electionTimeoutHigh;
     const auto lack = lackAmong(voters, [&](NodeId voter) {
         const auto found = m_progress.find(voter);
-        return found == m_progress.end() || moment.now <= found->second.heardAt + patience;
+        return found == m_progress.end() || moment.now <= found->second.heardAt + timeout;
     });
     if (lack.needed > 0) {
-        out.misses(subject, "majority", lack.peers, lack.needed, patience);
+        out.misses(subject, "majority", lack.peers, lack.needed, timeout);
     }
 }
 

@@ -291,8 +291,8 @@ void Raft::abandonSilent(const Moment& moment, Out& out)
         return;
     }
     for (const auto& [node, each] : m_change->catchUp) {
-        const auto patience = silentTimeouts * parameters().electionTimeoutHigh;
-        if (!each.done && moment.now > m_progress[node].heardAt + patience) {
+        const auto timeout = silentTimeouts * parameters().electionTimeoutHigh;
+        if (!each.done && moment.now > m_progress[node].heardAt + timeout) {
             out.givesUp(m_change->request);
             abandonChange(moment, fmt::format("n{} does not answer", node.value), out);
             return;

@@ -437,10 +437,10 @@ bool Monitor::hasSuccessor(const Moment& moment, NodeId member) const
 /// again at any time, so it is removed only when its leases have ended, like one that has failed.
 void Monitor::dropDeafMember(const Moment& moment, Out& out)
 {
-    const auto patience = stallTime(parameters()) + parameters().suspectAfter;
+    const auto timeout = stallTime(parameters()) + parameters().suspectAfter;
     for (const auto member : m_members) {
         const auto idle = m_idleSince.find(member);
-        if (idle == m_idleSince.end() || moment.now - idle->second <= patience
+        if (idle == m_idleSince.end() || moment.now - idle->second <= timeout
             || !hasSuccessor(moment, member)) {
             continue;
         }
@@ -454,7 +454,7 @@ void Monitor::dropDeafMember(const Moment& moment, Out& out)
         }
         out.applies("dropsDeaf", member);
         out.note("hears n{}, which does not serve: renews its lease no more", member.value);
-        out.misses(subject::service(member), "service", member, patience);
+        out.misses(subject::service(member), "service", member, timeout);
         out.sleeps(subject::lease(member), "withheld");
         out.infers(subject::lease(member), "", subject::service(member));
         return;

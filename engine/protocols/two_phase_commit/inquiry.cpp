@@ -35,7 +35,7 @@ void TwoPhaseCommit::inquire(const Moment& moment, TransactionId id, Out& out)
             }
         }
     }
-    out.arm(Timer::Inquiry, patienceOf(branch), id);
+    out.arm(Timer::Inquiry, decisionTimeoutOf(branch), id);
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const AskDecision& message,

@@ -82,7 +82,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
     out.note("votes yes on transaction {}, and may no longer abort it alone", id);
     out.waits(subjectOf(id), "decision", from);
     out.send(from, VoteYes{id});
-    out.arm(Timer::Inquiry, patienceOf(branch), id);
+    out.arm(Timer::Inquiry, decisionTimeoutOf(branch), id);
     if (makes(Mistake::ReleasesAtPrepare)) {
         release(moment, id, out);
     }

@@ -101,7 +101,7 @@ void TwoPhaseCommit::recoverParticipant(const Moment& moment, const Durable& dis
         if (!makes(Mistake::AbortsAloneAfterYes)) {
             inquire(moment, id, out);
         } else {
-            out.arm(Timer::Inquiry, patienceOf(branch), id);
+            out.arm(Timer::Inquiry, decisionTimeoutOf(branch), id);
         }
     }
 }

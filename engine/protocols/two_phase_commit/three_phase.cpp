@@ -49,7 +49,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
     }
     out.applies("becomesCommittable");
     out.send(from, PreCommitted{message.transaction});
-    out.arm(Timer::Inquiry, patienceOf(branch), message.transaction);
+    out.arm(Timer::Inquiry, decisionTimeoutOf(branch), message.transaction);
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommitted& message,
@@ -82,7 +82,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
 
 /// How long a participant waits for the decision. In a three-phase commit the times differ, so that
 /// one participant starts the termination protocol first.
-Duration TwoPhaseCommit::patienceOf(const Branch& branch) const
+Duration TwoPhaseCommit::decisionTimeoutOf(const Branch& branch) const
 {
     const auto& parameters = this->parameters();
     if (!is(Variant::ThreePhase)) {
@@ -109,7 +109,7 @@ Standing TwoPhaseCommit::standingOf(TransactionId id) const
 void TwoPhaseCommit::terminate(const Moment& moment, TransactionId id, Out& out)
 {
     auto& branch = m_branches.at(id);
-    out.arm(Timer::Inquiry, patienceOf(branch), id);
+    out.arm(Timer::Inquiry, decisionTimeoutOf(branch), id);
     const auto coordinator = m_placement->coordinatorOf(id);
     markTermination(id, branch, out);
     if (branch.recovered && *branch.participants.begin() != self()) {
@@ -175,7 +175,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const AskState
     out.applies("reportsState", id);
     out.send(from, StateReport{id, message.round, standingOf(id)});
     if (from < self() && !message.recovered) { // A node with a lower id is about to decide.
-        out.arm(Timer::Inquiry, patienceOf(found->second), id);
+        out.arm(Timer::Inquiry, decisionTimeoutOf(found->second), id);
     }
 }
 

@@ -151,7 +151,7 @@ private:
     void applyTerminationRules(const Moment&, TransactionId, bool waitedLongEnough, Out&);
     void settle(const Moment&, TransactionId, Outcome, Out&);
     void hearFromParticipant(const Moment&, TransactionId, Outcome, Out&);
-    [[nodiscard]] Duration patienceOf(const Branch&) const;
+    [[nodiscard]] Duration decisionTimeoutOf(const Branch&) const;
     [[nodiscard]] Standing standingOf(TransactionId) const;
 
     // recovery.cpp

@@ -111,10 +111,10 @@ bool Repetition::compare(const Input& input)
         output.bytes -= found->line.size() + sizeof(Written);
         lines.erase(found);
     } else {
-        const auto patience = output.missed ? Duration::zero()
+        const auto timeout = output.missed ? Duration::zero()
             : output.spoke                  ? extraTime
                                             : m_startTimeout;
-        if (late < m_lag + patience && !m_host->world().cluster().processOf(input.node)->ended()) {
+        if (late < m_lag + timeout && !m_host->world().cluster().processOf(input.node)->ended()) {
             return false;
         }
         differ(input.node, sent, fmt::format("it did not send {} to {}", bodyText(old), old.to));

@@ -25,7 +25,7 @@ struct Settings
     std::uint64_t seed = 1;
     Duration time = std::chrono::seconds(10); ///< how long clients send requests
     Duration settle = std::chrono::seconds(10); ///< the quiet wait before the last reads
-    Duration patience = std::chrono::seconds(20); ///< how long a node may take to start
+    Duration startTimeout = std::chrono::seconds(20); ///< how long a node may take to start
     ClientLoad load{};
     sim::LinkModel network{sim::LatencyModel{}};
     std::vector<PeriodicFault> faults{};

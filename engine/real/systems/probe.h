@@ -69,7 +69,7 @@ public:
 
     /// Calls `done` once, in a later turn of the loop and within `patience`, unless the probe is
     /// destroyed. One poll at a time; `done` may begin the next.
-    virtual void poll(Duration patience, std::function<void(Result<Reading>)> done) = 0;
+    virtual void poll(Duration timeout, std::function<void(Result<Reading>)> done) = 0;
 };
 
 } // namespace lightcone::real::systems

@@ -139,7 +139,7 @@ public:
     /// request: for node::payloadAs<Request>(); it lives until the answer. Sends it at most once.
     /// Calls `done` once, in a later turn of the loop and within `patience`, unless the client is
     /// destroyed. One request at a time; `done` may begin the next.
-    virtual void ask(const node::Payload& request, Duration patience, Done done) = 0;
+    virtual void ask(const node::Payload& request, Duration timeout, Done done) = 0;
 
     /// Names the request of the next ask().
     virtual void identify(RequestId) { }

@@ -224,11 +224,11 @@ private:
         const bool isFine = lane.health.empty();
         drawCard(node, card, isFine ? ColorRole::Faint : lane.healthColor,
                  {{}, lane.health, lane.healthColor, 10.5, Typeface::UiBold}, lane.briefHealth);
-        const auto patience = patienceOf(m_sheet.about);
+        const auto timeout = requestTimeoutOf(m_sheet.about);
         for (std::uint64_t i = 0; i < atWork; ++i) {
             const auto color = lane.arrivals.empty()
                 ? ColorRole::Faint
-                : waitColor(m_sheet.options.now + node.clockOffset - lane.arrivals.front(), patience);
+                : waitColor(m_sheet.options.now + node.clockOffset - lane.arrivals.front(), timeout);
             dot({card.x + card.width - 13 - (2 * flowDot + 2) * static_cast<double>(i), middle - 8},
                 color);
             lane.length = *lane.length - 1;

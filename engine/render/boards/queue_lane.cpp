@@ -234,7 +234,7 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
         pitch = std::max(step, minimum);
     }
     const auto fitting = static_cast<std::uint64_t>(room() / step + 0.01);
-    const auto patience = patienceOf(sheet.about);
+    const auto timeout = requestTimeoutOf(sheet.about);
     for (std::uint64_t i = 0; i < std::min(length, fitting); ++i) {
         const bool known = i < lane.arrivals.size();
         // Where dots are left out, those that remain stand for all ages.
@@ -254,7 +254,7 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
         sheet.drawing.add(EllipseItem{centre,
                                       pitch * 0.38,
                                       pitch * 0.38,
-                                      {known ? waitColor(waited, patience) : ColorRole::Faint},
+                                      {known ? waitColor(waited, timeout) : ColorRole::Faint},
                                       true,
                                       {ColorRole::Text, pitch / 9},
                                       i < lane.atWork},

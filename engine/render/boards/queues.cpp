@@ -177,7 +177,7 @@ private:
         auto& column = m_columns.emplace_back(QueueColumn{title});
         column.width =
             std::max(width, std::min(70.0, m_sheet.measure.width(title, Typeface::Ui, 10.5) + 9));
-        const auto patience = patienceOf(m_sheet.about);
+        const auto timeout = requestTimeoutOf(m_sheet.about);
         for (std::size_t i = 0; i < m_shown; ++i) {
             const auto& lane = m_lanes[i];
             const bool isKnown = chooser != nullptr && chooser->state.exists();
@@ -185,7 +185,7 @@ private:
             column.texts.push_back(isChooser ? "" : isKnown ? textOf(lane) : "?");
             column.cells.push_back(cellAbout(lane, chooser, meaning));
             column.alarms.push_back(meaning == "time" && lane.time
-                                    && waitColor(*lane.time, patience) == ColorRole::Bad);
+                                    && waitColor(*lane.time, timeout) == ColorRole::Bad);
         }
     }
 
@@ -498,7 +498,7 @@ void drawQueues(Sheet& sheet)
     }
     if (sheet.showsAges || !parts.empty()) {
         const auto late =
-            std::chrono::round<std::chrono::milliseconds>(patienceOf(sheet.about) * 2 / 3);
+            std::chrono::round<std::chrono::milliseconds>(requestTimeoutOf(sheet.about) * 2 / 3);
         parts.push_back(sheet.words.said("red: over " + trace::millisecondsText(late)));
     }
     sheet.explain(parts);

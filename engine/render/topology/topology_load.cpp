@@ -25,7 +25,7 @@ constexpr int maxHops = 3; ///< between a message and the one that named its req
 
 } // namespace
 
-Duration patienceOf(const trace::About& about)
+Duration requestTimeoutOf(const trace::About& about)
 {
     const auto* timeout = about.parameters.exists() ? about.parameters.find("timeout") : nullptr;
     const bool known = timeout != nullptr && timeout->held().exists()
@@ -34,9 +34,9 @@ Duration patienceOf(const trace::About& about)
     return known ? timeout->held().asDuration() : Duration(250ms);
 }
 
-ColorRole waitColor(Duration waited, Duration patience)
+ColorRole waitColor(Duration waited, Duration timeout)
 {
-    return waited * 4 < patience ? ColorRole::Calm : waited * 3 < patience * 2 ? ColorRole::Cursor : ColorRole::Bad;
+    return waited * 4 < timeout ? ColorRole::Calm : waited * 3 < timeout * 2 ? ColorRole::Cursor : ColorRole::Bad;
 }
 
 RequestStatuses::RequestStatuses(const trace::About& about, const trace::Trace* trace,
@@ -44,7 +44,7 @@ RequestStatuses::RequestStatuses(const trace::About& about, const trace::Trace* 
     : m_trace(trace)
     , m_event(event)
     , m_now(now)
-    , m_patience(patienceOf(about))
+    , m_timeout(requestTimeoutOf(about))
 {
 }
 
@@ -101,7 +101,7 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
     // A request that began before the searched events has waited for long.
     return RequestStatus{RequestStatus::Kind::Waits,
                          begun == m_begun.end() ? ColorRole::Bad
-                                                : waitColor(m_now - begun->second, m_patience)};
+                                                : waitColor(m_now - begun->second, m_timeout)};
 }
 
 bool RequestStatuses::isUnderLoad() const

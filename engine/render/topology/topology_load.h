@@ -15,10 +15,10 @@ namespace lightcone::render {
 
 /// How long a request can wait before somebody gives up: the protocol's parameter `timeout`, or a
 /// quarter of a second.
-Duration patienceOf(const trace::About&);
+Duration requestTimeoutOf(const trace::About&);
 
 /// The colour of a request that has waited that long: the longer, the warmer.
-ColorRole waitColor(Duration waited, Duration patience);
+ColorRole waitColor(Duration waited, Duration timeout);
 
 /// The status of the request that a message belongs to.
 struct RequestStatus
@@ -57,7 +57,7 @@ private:
     const trace::Trace* m_trace;
     EventId m_event;
     Instant m_now;
-    Duration m_patience;
+    Duration m_timeout;
     bool m_searched = false;
     std::map<RequestId, Instant> m_begun{};
     std::map<std::pair<const describe::Shape*, std::uint16_t>, Fields> m_fields{};

@@ -95,7 +95,7 @@ std::vector<Setting> proposedParameters(const trace::About& about, bool isFar)
 
 std::uint32_t Proposal::clientsFor(std::uint32_t requestsASecond) const
 {
-    const double hanging = requestsASecond * std::chrono::duration<double>(patience).count();
+    const double hanging = requestsASecond * std::chrono::duration<double>(timeout).count();
     return static_cast<std::uint32_t>(std::clamp(hanging + 2, 1.0, 1000.0));
 }
 
@@ -128,7 +128,7 @@ Proposal proposalFor(const Cluster& cluster)
         return std::ranges::max(region.latencies) >= 20ms;
     });
     Proposal proposal{.parameters = proposedParameters(about, isFar),
-                      .patience = plan->settings.clientPatience};
+                      .timeout = plan->settings.clientPatience};
     const auto& rows = about.card.pictures.traffic;
     const auto row = std::ranges::find_if(rows, [&](const node::TrafficCard& each) {
         return trace::CardScope(about, &about.parameters).holds(each.when);
@@ -148,12 +148,12 @@ Proposal proposalFor(const Cluster& cluster)
         });
     }
     for (auto& setting : proposal.world) {
-        const bool isPatience = setting.key == "clientPatience";
+        const bool isTimeout = setting.key == "clientPatience";
         if (const auto near = parseDuration(setting.value);
-            near && (isPatience || setting.key == "clientTimeout")) {
-            const auto time = *near + (!isFar ? 0ms : isPatience ? 3000ms : 700ms);
+            near && (isTimeout || setting.key == "clientTimeout")) {
+            const auto time = *near + (!isFar ? 0ms : isTimeout ? 3000ms : 700ms);
             setting = {setting.key, toScenarioText(time)};
-            proposal.patience = isPatience ? time : proposal.patience;
+            proposal.timeout = isTimeout ? time : proposal.timeout;
         }
     }
     return proposal;

@@ -19,7 +19,7 @@ struct Proposal
     std::string words{}; ///< what the clients do, not translated
     std::string load = "keys=5";
     std::uint32_t rate = 20;
-    Duration patience{};
+    Duration timeout{};
 
     /// So many that no request waits for a free one, even if all others hang.
     [[nodiscard]] std::uint32_t clientsFor(std::uint32_t requestsASecond) const;

@@ -358,8 +358,8 @@ private:
         const auto* run = std::get_if<scenario::parser::RunFor>(&next->line.statement);
         const Duration due = std::accumulate(lines.begin(), next + 1, Duration(), timeAfter)
             + (run != nullptr ? run->time : Duration());
-        const Duration patience = due - timeAfter({}, lines.front());
-        if (patience < 1s) {
+        const Duration timeout = due - timeAfter({}, lines.front());
+        if (timeout < 1s) {
             return;
         }
         const auto calm = PastRun::of(
@@ -374,7 +374,7 @@ private:
         }
         const auto when = std::exchange(lines.front().line.when, std::nullopt);
         lines.insert(lines.begin(),
-                     RunLine{{.when = when, .statement = untilRole(*field, *role, patience)}});
+                     RunLine{{.when = when, .statement = untilRole(*field, *role, timeout)}});
     }
 
     /// Leaves time to recover from the last fault. A run without one gets a proposal.

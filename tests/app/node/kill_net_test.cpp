@@ -100,10 +100,10 @@ protected:
             ASSERT_EQ(valueOf(key), value) << key << " was acknowledged\n" << cluster->said();
         }
         const auto begun = std::chrono::steady_clock::now();
-        analysis::checkers::SearchLimits patience;
-        patience.stop = [&] { return std::chrono::steady_clock::now() - begun > 20s; };
+        analysis::checkers::SearchLimits timeout;
+        timeout.stop = [&] { return std::chrono::steady_clock::now() - begun > 20s; };
         const auto result = analysis::checkers::checkLinearizability(
-            history.history(), analysis::checkers::Model::Kv, patience);
+            history.history(), analysis::checkers::Model::Kv, timeout);
         ASSERT_TRUE(result) << result.error().text();
         ASSERT_NE(result->standing, analysis::checkers::Standing::NotChecked);
         const auto* worst = result->worst(history.history());

@@ -132,7 +132,7 @@ protected:
         }
         auto plan = real::cluster::readConnectPlan(at("c/operator/cluster.toml"));
         ASSERT_TRUE(plan) << plan.error().text();
-        plan->patience = 30s;
+        plan->timeout = 30s;
         auto connected = real::cluster::connect(*plan, {});
         ASSERT_TRUE(connected) << connected.error().text() << said();
         watched = std::move(*connected);

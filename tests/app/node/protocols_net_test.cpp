@@ -29,7 +29,7 @@ protected:
         cluster->startAll();
         auto plan = real::cluster::readConnectPlan(cluster->path("cluster/operator/cluster.toml"));
         ASSERT_TRUE(plan) << plan.error().text();
-        plan->patience = 30s;
+        plan->timeout = 30s;
         auto connected = real::cluster::connect(*plan, {});
         ASSERT_TRUE(connected) << connected.error().text() << cluster->said();
         watched = std::move(*connected);

@@ -80,10 +80,10 @@ TEST(Feed, LearnsALongerRoundTrip)
 TEST(Feed, RepeatsOnlyWhatIsOverdueAndEachTimeLater)
 {
     FedLink link;
-    for (const auto patience : {150ms, 300ms, 600ms}) {
+    for (const auto timeout : {150ms, 300ms, 600ms}) {
         link.feed.sendPiece(link.now, 7, 0, 1000, false);
-        EXPECT_FALSE(link.feed.admitQuestion(link.now + patience - 1ms, link.limits));
-        link.now += patience;
+        EXPECT_FALSE(link.feed.admitQuestion(link.now + timeout - 1ms, link.limits));
+        link.now += timeout;
         EXPECT_TRUE(link.feed.admitQuestion(link.now, link.limits));
     }
     link.feed.sendPiece(link.now, 7, 0, 1000, false);

@@ -178,11 +178,11 @@ TEST(CirclingClient, FindsANodeThatServesOnlyAfterItsTurn)
 // With 1070 ms, each operation waits for two silent nodes and leaves the third 10 ms.
 TEST(CirclingClient, FindsTheServingNodeHoweverShortItsPatienceIs)
 {
-    for (const Duration patience : {30ms, 100ms, 530ms, 560ms, 1070ms, 1650ms}) {
+    for (const Duration timeout : {30ms, 100ms, 530ms, 560ms, 1070ms, 1650ms}) {
         forEachCluster(3, [&](const std::vector<int>& reactions) {
-            Wanderer client(reactions, {.patience = patience}, 20ms);
+            Wanderer client(reactions, {.patience = timeout}, 20ms);
             EXPECT_TRUE(client.isServedWithin(20))
-                << toText(patience) << testing::PrintToString(reactions);
+                << toText(timeout) << testing::PrintToString(reactions);
         });
     }
 }

@@ -58,8 +58,8 @@ trace::About about()
 
 TEST(Queue, ColourGetsWarmerWithTime)
 {
-    EXPECT_EQ(patienceOf(about()), 100ms);
-    EXPECT_EQ(patienceOf(sample::about(3)), 250ms);
+    EXPECT_EQ(requestTimeoutOf(about()), 100ms);
+    EXPECT_EQ(requestTimeoutOf(sample::about(3)), 250ms);
     EXPECT_EQ(waitColor(5ms, 100ms), ColorRole::Calm);
     EXPECT_EQ(waitColor(40ms, 100ms), ColorRole::Cursor);
     EXPECT_EQ(waitColor(90ms, 100ms), ColorRole::Bad);

@@ -91,7 +91,7 @@ void NewRunDialog::refreshMainFields()
 {
     // Settings are remembered, so a folded one must not change the run unnoticed.
     auto changed = m_typed.size() + (m_seed->value() != 1 ? 1 : 0);
-    for (const auto* field : {m_latency, m_timeout, m_patience}) {
+    for (const auto* field : {m_latency, m_timeout, m_clientDeadline}) {
         changed += field->text().isEmpty() ? 0 : 1;
     }
     for (const auto& [row, field] : m_mainFields) {

@@ -123,7 +123,7 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
     , m_needs(new QLabel(this))
     , m_regions(new QComboBox(this))
     , m_timeout(new QLineEdit(this))
-    , m_patience(new QLineEdit(this))
+    , m_clientDeadline(new QLineEdit(this))
     , m_doings(new QLabel(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -168,7 +168,7 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
         clearErrors();
         propose();
     });
-    for (auto* field : {m_latency, m_timeout, m_patience}) {
+    for (auto* field : {m_latency, m_timeout, m_clientDeadline}) {
         connect(field, &QLineEdit::textEdited, this, &NewRunDialog::clearErrors);
     }
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -230,12 +230,12 @@ void NewRunDialog::makeFolded()
     m_timeout->setObjectName(QStringLiteral("clientTimeout"));
     m_timeout->setToolTip(tr("How long a client waits for one node before it tries the next"));
     form->addRow(tr("Client &timeout"), m_timeout);
-    m_patience->setObjectName(QStringLiteral("clientPatience"));
-    form->addRow(tr("Req&uest deadline"), m_patience);
+    m_clientDeadline->setObjectName(QStringLiteral("clientPatience"));
+    form->addRow(tr("Req&uest deadline"), m_clientDeadline);
     QWidget* previous = m_protocol;
     for (auto* next :
          std::initializer_list<QWidget*>{m_regions, m_mistake, m_traffic, m_rate, m_unfold, m_seed,
-                                         m_latency, m_timeout, m_patience, m_settings}) {
+                                         m_latency, m_timeout, m_clientDeadline, m_settings}) {
         setTabOrder(std::exchange(previous, next), next);
     }
 }
@@ -287,7 +287,7 @@ void NewRunDialog::showProtocol()
     const QSignalBlocker quietSettings(m_settings);
     const QSignalBlocker quietRegions(m_regions);
     m_timeout->clear();
-    m_patience->clear();
+    m_clientDeadline->clear();
     m_hasOwnRate = false;
     m_typed.clear();
     m_added.clear();
@@ -408,7 +408,7 @@ void NewRunDialog::propose()
     m_doings->setEnabled(m_traffic->isChecked());
     const auto usual = scenario::parser::Plan().settings;
     for (const auto& [field, time] :
-         {std::pair(m_timeout, usual.clientTimeout), std::pair(m_patience, usual.clientPatience)}) {
+         {std::pair(m_timeout, usual.clientTimeout), std::pair(m_clientDeadline, usual.clientPatience)}) {
         const auto text = q(toScenarioText(time));
         field->setPlaceholderText(
             m_traffic->isChecked() ? valueIn(proposal.world, field->objectName(), text) : text);
@@ -458,7 +458,7 @@ QStringList NewRunDialog::typedSettings() const
             settings << name + u'=' + asWord(value);
         }
     };
-    for (const auto* field : {m_latency, m_timeout, m_patience}) {
+    for (const auto* field : {m_latency, m_timeout, m_clientDeadline}) {
         add(field->objectName(), field->text());
     }
     for (int row = 0; row < m_settings->rowCount(); ++row) {
@@ -481,7 +481,7 @@ QString NewRunDialog::written(bool withRegions) const
     const auto add = [&words](const QString& name, const QString& value) {
         words << name + QLatin1Char('=') + asWord(value);
     };
-    for (const auto* field : {m_latency, m_timeout, m_patience}) {
+    for (const auto* field : {m_latency, m_timeout, m_clientDeadline}) {
         if (!field->text().trimmed().isEmpty()) {
             add(field->objectName(), field->text());
         }

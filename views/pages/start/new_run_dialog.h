@@ -125,7 +125,7 @@ private:
     QStringList m_earlier; ///< see Remembered::clusters
     QComboBox* m_regions;
     QLineEdit* m_timeout;
-    QLineEdit* m_patience;
+    QLineEdit* m_clientDeadline;
     QLabel* m_doings; ///< of the clients
     QFormLayout* m_form = nullptr;
     std::map<int, QWidget*> m_mainFields; ///< by their row in m_settings

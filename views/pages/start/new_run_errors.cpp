@@ -42,7 +42,7 @@ bool NewRunDialog::showFirstError()
 bool NewRunDialog::showError(const QString& name, const QString& message)
 {
     QWidget* field = findChild<QWidget*>(QStringLiteral("main.") + name);
-    for (auto* each : {m_latency, m_timeout, m_patience}) {
+    for (auto* each : {m_latency, m_timeout, m_clientDeadline}) {
         field = each->objectName() == name ? each : field;
     }
     int row = 0;

@@ -110,7 +110,7 @@ Admin::~Admin()
 }
 
 std::vector<AdminAnswer> Admin::ask(const std::vector<std::string>& addresses,
-                                    const ExplorerMessage& message, Duration patience)
+                                    const ExplorerMessage& message, Duration timeout)
 {
     // Notices the connections that have ended since the last call.
     m_io.restart();
@@ -125,7 +125,7 @@ std::vector<AdminAnswer> Admin::ask(const std::vector<std::string>& addresses,
     }
     const auto waits = [](const auto& each) { return each.second->waits(); };
     // A node that has greeted us from far away gets the time that its answer needs on top.
-    const auto end = [this, near = std::chrono::steady_clock::now() + patience] {
+    const auto end = [this, near = std::chrono::steady_clock::now() + timeout] {
         constexpr int roundTripsToAnswer = 3;
         Duration longest{};
         for (const auto& each : m_lines) {
@@ -140,7 +140,7 @@ std::vector<AdminAnswer> Admin::ask(const std::vector<std::string>& addresses,
     for (const auto& address : addresses) {
         auto& line = *m_lines[address];
         if (line.waits()) {
-            line.close("no answer within " + toText(patience));
+            line.close("no answer within " + toText(timeout));
         }
         answers.push_back(line.answer());
     }
@@ -155,7 +155,7 @@ void Admin::askConfigurations(std::map<std::string, AdminAnswer>& byAddress)
         addresses.push_back(controlOf(member));
     }
     std::erase_if(addresses, [&](const auto& each) { return byAddress.contains(each); });
-    const auto answers = ask(addresses, Inspect{1, Topic::Configuration}, m_plan.patience);
+    const auto answers = ask(addresses, Inspect{1, Topic::Configuration}, m_plan.timeout);
     for (std::size_t i = 0; i < answers.size(); ++i) {
         const auto& answer = byAddress[addresses[i]] = answers[i];
         if (answer.whyNot.empty() && std::ranges::count(m_plan.addresses, addresses[i]) > 0) {

@@ -19,7 +19,7 @@ struct AdminPlan
     std::vector<std::string> addresses{}; ///< control ports of some members
     TlsPtr tls{};
     Hello hello{};
-    Duration patience = std::chrono::seconds(2); ///< for a node's status
+    Duration timeout = std::chrono::seconds(2); ///< for a node's status
     std::vector<Address> peers{}; ///< the peer ports that were given too
 };
 
@@ -44,7 +44,7 @@ public:
 
     /// Sends a message to several nodes at once. The answers have the order of the addresses.
     std::vector<AdminAnswer> ask(const std::vector<std::string>& addresses, const ExplorerMessage&,
-                                 Duration patience);
+                                 Duration timeout);
 
     /// Asks all members. Fails if none answers.
     Result<ClusterHealth> health();
@@ -56,7 +56,7 @@ public:
     /// wins over the one that it names.
     [[nodiscard]] std::string controlOf(const std::string& member) const;
 
-    void setPatience(Duration patience) { m_plan.patience = patience; }
+    void setTimeout(Duration timeout) { m_plan.timeout = timeout; }
 
     /// No call waits any longer. Safe on any thread.
     void interrupt();

@@ -63,7 +63,7 @@ Result<void> endFaults(Admin& admin, const ClusterHealth& health,
         const auto line = keepsCuts && cuts(fault) ? std::string() : fault.ending;
         const auto answers = admin.ask(
             addresses, InjectFault{1, faults::network::RemoveRule{nameOfFault(fault)}, line},
-            admin.plan().patience);
+            admin.plan().timeout);
         for (std::size_t i = 0; i < answers.size(); ++i) {
             reasons[addresses[i]] = answers[i].whyNot;
         }

@@ -202,7 +202,7 @@ private:
         const auto fitting = clientSettingsFor(welcome.roundTrip, connection->roundTrip());
         auto& settings = m_plan.settings;
         settings.timeout = m_plan.fitsTimeout ? fitting.timeout : settings.timeout;
-        settings.patience = m_plan.fitsPatience ? fitting.patience : settings.patience;
+        settings.patience = m_plan.adaptsDeadline ? fitting.patience : settings.patience;
         if (auto known = learn(); !known) {
             // Posted, because the callback may destroy this object.
             boost::asio::post(m_executor, [self = weak_from_this(), error = known.error()] {
@@ -221,8 +221,8 @@ private:
             m_plan.clusterId = welcome.belongs.clusterId;
         }
         m_seedAddresses = std::make_unique<SeedAddresses>(m_executor, seedDialPlans(), welcome.members);
-        const auto patience = std::chrono::milliseconds(300) + 4 * connection->roundTrip();
-        m_seedAddresses->ask(patience, [self = weak_from_this()] {
+        const auto timeout = std::chrono::milliseconds(300) + 4 * connection->roundTrip();
+        m_seedAddresses->ask(timeout, [self = weak_from_this()] {
             if (const auto inside = self.lock(); inside && !inside->m_over) {
                 inside->opened({});
             }

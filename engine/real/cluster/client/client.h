@@ -45,7 +45,7 @@ struct ClientPlan
 
     // Whether these times of `settings` give way to those that fit the cluster and its distance.
     bool fitsTimeout = false;
-    bool fitsPatience = false;
+    bool adaptsDeadline = false;
 };
 
 /// How an operation ended. It is Unknown also if a node has refused it, but an earlier attempt may

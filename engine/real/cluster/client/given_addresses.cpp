@@ -33,9 +33,9 @@ void SeedAddresses::ask()
     }
 }
 
-void SeedAddresses::ask(Duration patience, std::function<void()> done)
+void SeedAddresses::ask(Duration timeout, std::function<void()> done)
 {
-    m_timer.expires_after(m_strangers.empty() ? Duration::zero() : patience);
+    m_timer.expires_after(m_strangers.empty() ? Duration::zero() : timeout);
     m_timer.async_wait([done = std::move(done)](const boost::system::error_code&) { done(); });
     ask();
 }

@@ -23,7 +23,7 @@ public:
 
     /// Also calls `done` from the executor, when all have answered or after `patience`, and even
     /// if this object is gone.
-    void ask(Duration patience, std::function<void()> done);
+    void ask(Duration timeout, std::function<void()> done);
 
     /// Where that member has answered; otherwise the address that it names.
     [[nodiscard]] Address of(NodeId, const Address& named) const;

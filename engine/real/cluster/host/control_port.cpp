@@ -116,7 +116,7 @@ public:
             m_movedAt = now;
         }
         m_waiting = waiting;
-        if (waiting != 0 && now - m_movedAt > m_limits.patience) {
+        if (waiting != 0 && now - m_movedAt > m_limits.stallTimeout) {
             end(fmt::format("too slow: it has read none of {} bytes for {}", waiting,
                             trace::millisecondsText(now - m_movedAt)));
             return;

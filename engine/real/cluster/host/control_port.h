@@ -72,7 +72,7 @@ struct ControlLimits
     std::size_t window = std::size_t{4} << 20;
 
     /// An explorer that reads nothing for this long is disconnected.
-    std::chrono::milliseconds patience{10'000};
+    std::chrono::milliseconds stallTimeout{10'000};
 
     /// The interval between watermarks.
     std::chrono::milliseconds watermarkInterval{50};

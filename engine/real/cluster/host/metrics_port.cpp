@@ -50,7 +50,7 @@ public:
 private:
     static constexpr std::size_t maxConnections = 16;
     static constexpr std::size_t maxRequestBytes = 8192;
-    static constexpr auto patience = std::chrono::seconds(5);
+    static constexpr auto requestTimeout = std::chrono::seconds(5);
 
     struct Exchange
     {
@@ -65,7 +65,7 @@ private:
         ++m_open;
         const auto self = shared_from_this();
         const auto exchange = std::make_shared<Exchange>(Exchange{
-            std::move(socket), boost::asio::steady_timer(m_acceptor.get_executor(), patience)});
+            std::move(socket), boost::asio::steady_timer(m_acceptor.get_executor(), requestTimeout)});
         exchange->deadline.async_wait([self, exchange](const Code&) {
             Code ignored;
             exchange->socket.close(ignored);

@@ -29,7 +29,7 @@ std::string askAsClient(const Admin& admin, const std::string& words)
     plan.cluster = admin.known().welcome.cluster;
     plan.clusterId = admin.known().welcome.belongs.clusterId;
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
-    plan.fitsTimeout = plan.fitsPatience = true;
+    plan.fitsTimeout = plan.adaptsDeadline = true;
     boost::asio::io_context io(1);
     const auto cluster = openCluster(io, plan);
     if (!cluster) {
@@ -157,12 +157,12 @@ void ThreadedMonitor::publish(ClusterHealth health)
 
 void ThreadedMonitor::work()
 {
-    m_admin.setPatience(m_plan.patience / 2); // a silent member must not hold up the first picture
+    m_admin.setTimeout(m_plan.timeout / 2); // a silent member must not hold up the first picture
     while (true) {
         const auto next = std::chrono::steady_clock::now() + std::chrono::seconds(1);
         publish(m_tls ? m_admin.survey() : ClusterHealth{.problems = {m_tls.error().text()}});
         // On a slow network, not even the greeting may have come.
-        m_admin.setPatience(m_plan.patience * (m_admin.known().welcome.members.empty() ? 4 : 1));
+        m_admin.setTimeout(m_plan.timeout * (m_admin.known().welcome.members.empty() ? 4 : 1));
         std::unique_lock lock(m_mutex);
         m_wake.wait_until(lock, next,
                           [this] { return m_stopping || m_report.asking || m_hurries; });

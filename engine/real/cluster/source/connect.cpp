@@ -109,12 +109,12 @@ Result<Found> findCluster(const ConnectPlan& plan, const TlsPtr& tls, const Prog
     }
     constexpr Duration slice = milliseconds(20);
     const auto hopeless = [&] { return std::ranges::all_of(probes, &ClusterProbe::unwanted); };
-    for (Duration waited{}; !found && !hopeless() && waited < plan.patience; waited += slice) {
+    for (Duration waited{}; !found && !hopeless() && waited < plan.timeout; waited += slice) {
         if (progress.cancelled()) {
             return fail("cancelled");
         }
         progress.report(static_cast<double>(waited.count())
-                        / static_cast<double>(plan.patience.count()));
+                        / static_cast<double>(plan.timeout.count()));
         io.run_for(slice);
     }
     for (auto& each : explorers) {
@@ -132,9 +132,9 @@ Result<Found> findCluster(const ConnectPlan& plan, const TlsPtr& tls, const Prog
 }
 
 /// The status says where the members are reached, and whether subscribing would do harm.
-Result<void> awaitStatus(const ClusterMonitor& monitor, Duration patience, const Progress& progress)
+Result<void> awaitStatus(const ClusterMonitor& monitor, Duration timeout, const Progress& progress)
 {
-    for (const auto end = steadyNow() + patience; !progress.cancelled();) {
+    for (const auto end = steadyNow() + timeout; !progress.cancelled();) {
         const auto health = monitor.report().health;
         if (health && !health->members.empty()) {
             return {};
@@ -255,7 +255,7 @@ Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const
     same.cluster = cluster.name;
     same.clusterId = found->welcome.belongs.clusterId;
     cluster.monitor = monitorCluster(same);
-    if (const auto known = awaitStatus(*cluster.monitor, plan.patience, progress); !known) {
+    if (const auto known = awaitStatus(*cluster.monitor, plan.timeout, progress); !known) {
         return known.error();
     }
     if (const auto left = session::memoryLeft()) {

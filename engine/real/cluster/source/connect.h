@@ -45,7 +45,7 @@ struct ConnectPlan
     bool fromOldest = true; ///< start with the oldest inputs that the nodes have, otherwise with
                             ///< their current state
     std::shared_ptr<ProcessSupervisor> keeper{}; ///< nullptr: other programs manage the processes
-    Duration patience = std::chrono::seconds(10); ///< time for the first node to answer
+    Duration timeout = std::chrono::seconds(10); ///< time for the first node to answer
     std::string software = "lightcone";
     std::string clusterId{}; ///< of the expected cluster; empty: any
     std::string passphrase{}; ///< of an encrypted key

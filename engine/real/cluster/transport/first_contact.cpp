@@ -25,9 +25,9 @@ FirstContact::FirstContact(const boost::asio::any_io_executor& executor,
     }
 }
 
-void FirstContact::start(Duration patience)
+void FirstContact::start(Duration timeout)
 {
-    m_deadline = steadyNow() + patience;
+    m_deadline = steadyNow() + timeout;
     advance();
 }
 

@@ -22,7 +22,7 @@ public:
                  OnFailed);
 
     /// Retries until `patience` has elapsed or every node has failed with a permanent error.
-    void start(Duration patience);
+    void start(Duration timeout);
 
 private:
     struct Candidate

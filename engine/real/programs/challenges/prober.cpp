@@ -11,10 +11,10 @@ constexpr Duration probePause = std::chrono::milliseconds(250);
 
 } // namespace
 
-Prober::Prober(std::unique_ptr<TargetChecker> checker, Duration patience, Clients& clients,
+Prober::Prober(std::unique_ptr<TargetChecker> checker, Duration timeout, Clients& clients,
                Cluster& cluster, Journal& journal)
     : m_checker(std::move(checker))
-    , m_patience(patience)
+    , m_timeout(timeout)
     , m_clients(&clients)
     , m_cluster(&cluster)
     , m_journal(&journal)
@@ -44,7 +44,7 @@ bool Prober::advance()
         return false;
     }
     if (m_rounds++ == 0) {
-        m_end = now + m_patience;
+        m_end = now + m_timeout;
         m_note = m_journal->say(trace::Kind::Note, {}, {},
                                 isolates ? "probes for the challenge's targets begin, while "
                                            "messages between nodes wait"

@@ -13,7 +13,7 @@ class Prober
 {
 public:
     /// patience: how long the rounds may go on.
-    Prober(std::unique_ptr<TargetChecker>, Duration patience, Clients&, Cluster&, Journal&);
+    Prober(std::unique_ptr<TargetChecker>, Duration timeout, Clients&, Cluster&, Journal&);
 
     /// Begins the probes, or goes on with them. Returns whether they are over.
     bool advance();
@@ -25,7 +25,7 @@ public:
 
 private:
     std::unique_ptr<TargetChecker> m_checker;
-    Duration m_patience;
+    Duration m_timeout;
     Clients* m_clients;
     Cluster* m_cluster;
     Journal* m_journal;

@@ -131,7 +131,7 @@ scenario::parser::Cluster clusterLineOf(const Settings& settings, const Recipe& 
     add(settings.workload->readsAtEnd, "settle", toScenarioText(recipe.settle));
     add(true, "timeout", toScenarioText(settings.load.timeout));
     add(settings.load.asMaelstrom, "asMaelstrom", "true");
-    add(settings.patience != usual.patience, "startTimeout", toScenarioText(settings.patience));
+    add(settings.startTimeout != usual.startTimeout, "startTimeout", toScenarioText(settings.startTimeout));
     addNetworkSettings(recipe.network, cluster.settings);
     add(settings.topology != usual.topology, "topology", settings.topology);
     add(settings.load.availability.has_value(), "availability",

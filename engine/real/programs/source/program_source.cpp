@@ -156,7 +156,7 @@ void ProgramSource::revive(session::Playback& playback)
     auto& repetition = m_programs->repetition;
     if (!repetition) {
         m_programs->renew();
-        repetition.emplace(host(), m_past.tape, m_past.inputs, m_programs->settings->patience);
+        repetition.emplace(host(), m_past.tape, m_past.inputs, m_programs->settings->startTimeout);
         pendingUpdate().problem = "";
     }
     const auto done = repetition->advance(session::sliceTime);

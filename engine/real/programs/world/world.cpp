@@ -169,9 +169,9 @@ void World::send(NodeId node, json::object body)
 {
     body["msg_id"] = ++m_sent;
     const std::string type(body["type"].as_string());
-    const auto patience =
-        m_settings.load.asMaelstrom && type == "topology" ? maelstromTimeout : m_settings.patience;
-    m_greetings[node] = {m_sent, type, patience, m_journal.played() + patience};
+    const auto timeout =
+        m_settings.load.asMaelstrom && type == "topology" ? maelstromTimeout : m_settings.startTimeout;
+    m_greetings[node] = {m_sent, type, timeout, m_journal.played() + timeout};
     m_cluster.ask(setupClient, node, std::move(body), {}, {});
 }
 
@@ -221,13 +221,13 @@ void World::checkGreetings()
             continue;
         }
         if (m_cluster.lifeOf(node) != trace::Life::Up) {
-            greeting.deadline = m_journal.played() + greeting.patience;
+            greeting.deadline = m_journal.played() + greeting.timeout;
             continue;
         }
         m_cluster.fail(fmt::format("{} did not answer {} within {}: expected a line with "
                                    "in_reply_to, and a flush of stdout",
                                    m_cluster.nameOf(node), greeting.type,
-                                   toText(greeting.patience)),
+                                   toText(greeting.timeout)),
                        m_cluster.stepOf(node));
     }
 }
@@ -294,7 +294,7 @@ void World::cause(const sim::Action& action, EventId act)
     if (const auto* resume = std::get_if<sim::Resume>(&action);
         resume != nullptr && m_greetings.contains(resume->node)) {
         auto& greeting = m_greetings.at(resume->node);
-        greeting.deadline = m_journal.played() + greeting.patience;
+        greeting.deadline = m_journal.played() + greeting.timeout;
     }
 }
 

@@ -133,7 +133,7 @@ private:
     {
         std::int64_t id = 0;
         std::string type{};
-        Duration patience{};
+        Duration timeout{};
         Instant deadline{};
     };
 

@@ -119,10 +119,10 @@ public:
     {
     }
 
-    void ask(const node::Payload& payload, Duration patience, Done done) override
+    void ask(const node::Payload& payload, Duration timeout, Done done) override
     {
         const auto& request = node::payloadAs<Request>(payload);
-        m_http.send(std::visit(GatewayCall{}, request), patience,
+        m_http.send(std::visit(GatewayCall{}, request), timeout,
                     [&request, done = std::move(done)](const HttpClient::Answer& answer) {
                         answerWith(done, request, answer);
                     });

@@ -87,12 +87,12 @@ public:
     {
     }
 
-    void poll(Duration patience, std::function<void(Result<Reading>)> done) override
+    void poll(Duration timeout, std::function<void(Result<Reading>)> done) override
     {
         m_done = std::move(done);
-        m_deadline = m_loop->now() + patience;
+        m_deadline = m_loop->now() + timeout;
         m_triedPassword = false;
-        m_http.send({"/debug/vars"}, patience, [this](const HttpClient::Answer& answer) {
+        m_http.send({"/debug/vars"}, timeout, [this](const HttpClient::Answer& answer) {
             if (answer.status == 0) {
                 finish(answer.failure);
                 return;

@@ -52,9 +52,9 @@ public:
 
     void identify(RequestId request) override { m_request = request; }
 
-    void ask(const node::Payload& payload, Duration patience, Done done) override
+    void ask(const node::Payload& payload, Duration timeout, Done done) override
     {
-        m_patience = patience;
+        m_timeout = timeout;
         m_done = std::move(done);
         std::visit([this](const auto& request) { begin(request); },
                    node::payloadAs<Request>(payload));
@@ -87,7 +87,7 @@ private:
     void begin(const Balance& balance)
     {
         m_change = fmt::format("balance {}", balanceOf(balance.algorithm));
-        m_end = m_loop->now() + m_patience;
+        m_end = m_loop->now() + m_timeout;
         askProcess([this, balance](std::uint64_t before) {
             if (before == 0 || !configure(balance.algorithm)) {
                 finish(Answer::Refused, refusal("HAProxy cannot be reloaded"));
@@ -169,7 +169,7 @@ private:
                        refusal(text.substr(begin, text.find('\n', begin) - begin)));
             }
         };
-        m_socket.send(fmt::format("{}", fmt::join(commands, ";")), m_patience, ended);
+        m_socket.send(fmt::format("{}", fmt::join(commands, ";")), m_timeout, ended);
     }
 
     void request(const std::string& key, bool writes)
@@ -182,7 +182,7 @@ private:
         m_http.send({.target = std::move(target),
                      .method = writes ? "POST" : "GET",
                      .headers = requestHeader(m_request)},
-                    m_patience,
+                    m_timeout,
                     [this, writes](const HttpClient::Answer& answer) { take(answer, writes); });
     }
 
@@ -234,7 +234,7 @@ private:
     bool m_repeatsWrites = true; ///< HAProxy may send a write again that has reached a backend
     RequestId m_request{};
     std::string m_change; ///< that an operator's request asks for
-    Duration m_patience{};
+    Duration m_timeout{};
     Instant m_end{}; ///< of the patience, for a request with several steps
     Done m_done;
 };

@@ -37,17 +37,17 @@ public:
     {
     }
 
-    void poll(Duration patience, std::function<void(Result<Reading>)> done) override
+    void poll(Duration timeout, std::function<void(Result<Reading>)> done) override
     {
         if (contact().address.isPath() || contact().scheme == "tcp") {
-            m_socket.send("show stat", patience,
+            m_socket.send("show stat", timeout,
                           [this, done](const StatsSocket::Answer& answer) { done(read(answer)); });
             return;
         }
         const auto& page = contact().resource;
         m_page.send({.target = "/" + page + (page.find(";csv") == std::string::npos ? ";csv" : ""),
                      .authorization = basicAuthorization(contact())},
-                    patience,
+                    timeout,
                     [this, done](const HttpClient::Answer& answer) { done(read(answer)); });
     }
 

@@ -12,7 +12,7 @@ StatsSocket::StatsSocket(Loop& loop, Contact contact)
 {
 }
 
-void StatsSocket::send(const std::string& line, Duration patience, Done done)
+void StatsSocket::send(const std::string& line, Duration timeout, Done done)
 {
     const auto receive = [this](BytesView bytes) {
         m_text += bytes;
@@ -26,7 +26,7 @@ void StatsSocket::send(const std::string& line, Duration patience, Done done)
         *m_loop, m_contact,
         Connection::Handlers{receive, [this](const Error& why) { finish(why); }});
     m_connection->send(line + "\n");
-    m_connection->expect(patience);
+    m_connection->expect(timeout);
 }
 
 void StatsSocket::finish(const Error& why)

@@ -20,7 +20,7 @@ public:
 
     /// Calls `done` once, in a later turn of the loop and within `patience`, unless this object is
     /// gone. `done` may send the next line, or destroy this object.
-    void send(const std::string& line, Duration patience, Done done);
+    void send(const std::string& line, Duration timeout, Done done);
 
 private:
     void finish(const Error& why);

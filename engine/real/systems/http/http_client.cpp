@@ -37,7 +37,7 @@ HttpClient::HttpClient(Loop& loop, Contact contact, std::string expected)
 
 HttpClient::~HttpClient() = default;
 
-void HttpClient::send(const Request& request, Duration patience, Done done)
+void HttpClient::send(const Request& request, Duration timeout, Done done)
 {
     check(!m_exchange, "one request at a time");
     m_exchange = std::make_unique<Exchange>();
@@ -61,7 +61,7 @@ void HttpClient::send(const Request& request, Duration patience, Done done)
                             request.body.size());
     }
     m_connection->send(text + "\r\n" + request.body);
-    m_connection->expect(patience);
+    m_connection->expect(timeout);
 }
 
 void HttpClient::receive(BytesView bytes)

@@ -43,7 +43,7 @@ public:
 
     /// Calls `done` once, in a later turn of the loop and within `patience`, unless this object is
     /// gone. `done` may send the next request, or destroy this object.
-    void send(const Request&, Duration patience, Done);
+    void send(const Request&, Duration timeout, Done);
 
     [[nodiscard]] const Contact& contact() const { return m_contact; }
 

@@ -36,7 +36,7 @@ public:
     {
     }
 
-    void ask(const node::Payload& payload, Duration patience, Done done) override
+    void ask(const node::Payload& payload, Duration timeout, Done done) override
     {
         m_isAcknowledged = false;
         if (!m_connection.isOpen()) {
@@ -52,7 +52,7 @@ public:
             return;
         }
         m_connection.call(
-            std::move(sql), patience,
+            std::move(sql), timeout,
             [this, done = std::move(done)](const SqlAnswer& answer) { conclude(answer, done); });
     }
 
@@ -135,12 +135,12 @@ public:
     {
     }
 
-    void ask(const node::Payload& payload, Duration patience, Done done) override
+    void ask(const node::Payload& payload, Duration timeout, Done done) override
     {
         const auto& request = node::payloadAs<Request>(payload);
         const std::string isStandby = "SELECT 1 WHERE pg_is_in_recovery()";
         forgetReceipt();
-        m_end = m_loop.now() + patience;
+        m_end = m_loop.now() + timeout;
         if (std::holds_alternative<Promote>(request)) {
             operate(isStandby, "it is no standby", std::move(done), [](const std::string&) {
                 return std::vector<std::string>{"SELECT pg_promote(true, 86400)"};
@@ -171,7 +171,7 @@ public:
                         return std::vector{fmt::format("{} PREPARED {}", verb, literalOf(gid))};
                     });
         } else {
-            DataClient::ask(payload, patience, std::move(done));
+            DataClient::ask(payload, timeout, std::move(done));
         }
     }
 

@@ -191,10 +191,10 @@ private:
         return std::make_unique<SqlConnection>(m_host.loop(), contactOfShard(shard));
     }
 
-    void call(SqlConnection& connection, std::string sql, Duration patience,
+    void call(SqlConnection& connection, std::string sql, Duration timeout,
               std::function<void(const SqlAnswer&)> step)
     {
-        connection.call(std::move(sql), patience, [this, step = std::move(step)](SqlAnswer answer) {
+        connection.call(std::move(sql), timeout, [this, step = std::move(step)](SqlAnswer answer) {
             m_host.after({}, [step, answer = std::move(answer)] { step(answer); });
         });
     }

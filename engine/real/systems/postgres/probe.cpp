@@ -97,12 +97,12 @@ public:
     {
     }
 
-    void poll(Duration patience, std::function<void(Result<Reading>)> done) override
+    void poll(Duration timeout, std::function<void(Result<Reading>)> done) override
     {
         if (!m_denied.empty() && m_loop.now() - m_rightsAt > std::chrono::seconds(10)) {
-            askRights(patience, std::move(done));
+            askRights(timeout, std::move(done));
         } else {
-            askStatus(patience, std::move(done), m_probed == Probed::Foreign);
+            askStatus(timeout, std::move(done), m_probed == Probed::Foreign);
         }
     }
 
@@ -125,12 +125,12 @@ private:
         return std::max<Duration>(end - m_loop.now(), std::chrono::milliseconds(1));
     }
 
-    void askRights(Duration patience, Done done)
+    void askRights(Duration timeout, Done done)
     {
         m_rightsAt = m_loop.now();
         m_connection.call(
-            deniedSql(), patience,
-            [this, end = m_rightsAt + patience, done = std::move(done)](const SqlAnswer& answer) {
+            deniedSql(), timeout,
+            [this, end = m_rightsAt + timeout, done = std::move(done)](const SqlAnswer& answer) {
                 if (answer.results.size() != 1) {
                     done(readingOf(answer));
                     return;
@@ -140,7 +140,7 @@ private:
             });
     }
 
-    void askStatus(Duration patience, Done done, bool mayAskRights)
+    void askStatus(Duration timeout, Done done, bool mayAskRights)
     {
         // The checker needs all prepared transactions of a shard.
         auto sql = statusSql(m_denied, m_probed == Probed::Shard);
@@ -152,10 +152,10 @@ private:
         // A new session costs far more than a poll. On a busy machine, the usual patience would
         // end each one before its first answer.
         if (!m_connection.isOpen() && m_probed != Probed::Foreign) {
-            patience *= 10;
+            timeout *= 10;
         }
-        m_connection.call(std::move(sql), patience,
-                          [this, mayAskRights, end = m_loop.now() + patience,
+        m_connection.call(std::move(sql), timeout,
+                          [this, mayAskRights, end = m_loop.now() + timeout,
                            done = std::move(done)](const SqlAnswer& answer) {
                               constexpr std::string_view insufficientPrivilege = "42501";
                               if (mayAskRights && answer.code == insufficientPrivilege) {

@@ -60,15 +60,15 @@ bool SqlConnection::isInTransaction() const
     return status == Libpq::inTransaction || status == Libpq::inFailedTransaction;
 }
 
-void SqlConnection::call(std::string sql, Duration patience, Done done)
+void SqlConnection::call(std::string sql, Duration timeout, Done done)
 {
     m_sql = std::move(sql);
     m_done = std::move(done);
     m_answer = {};
     m_sent = false;
-    m_alarm.set(patience, [this, patience] {
+    m_alarm.set(timeout, [this, timeout] {
         fail((m_sent ? "has not answered within " : "cannot be reached within ")
-             + toText(patience));
+             + toText(timeout));
     });
     m_session != nullptr ? send() : connect();
 }

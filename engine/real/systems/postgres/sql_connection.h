@@ -41,7 +41,7 @@ public:
 
     /// Sends statements as one simple query, at most once. Calls `done` in a later turn and within
     /// `patience`; `done` may begin the next call, or destroy this object.
-    void call(std::string sql, Duration patience, Done done);
+    void call(std::string sql, Duration timeout, Done done);
 
     /// Whether the next call goes to the session of the last one, as far as is known now.
     [[nodiscard]] bool isOpen();

@@ -16,14 +16,14 @@ public:
     }
     ~Caller() override { m_runner.m_callers.erase(this); }
 
-    void ask(const node::Payload& request, Duration patience, Done done) override
+    void ask(const node::Payload& request, Duration timeout, Done done) override
     {
         m_open = std::make_shared<Done>(std::move(done));
         if (!m_runner.m_service) {
             giveUp({}, node::Answer::Refused, "is down");
             return;
         }
-        giveUp(patience, node::Answer::Unknown, "has not answered within " + toText(patience));
+        giveUp(timeout, node::Answer::Unknown, "has not answered within " + toText(timeout));
         auto reply = [this, open = std::weak_ptr(m_open)](node::Answer how, node::PayloadPtr what) {
             if (!open.expired()) {
                 end(how, std::move(what));

@@ -68,11 +68,11 @@ public:
     {
     }
 
-    void ask(const node::Payload& payload, Duration patience, Done done) override
+    void ask(const node::Payload& payload, Duration timeout, Done done) override
     {
         const auto& request = node::payloadAs<Request>(payload);
         m_connection.call(
-            commandFor(request), 1, patience,
+            commandFor(request), 1, timeout,
             [this, &request, done = std::move(done)](Result<CommandConnection::Answers> answers) {
                 conclude(request, std::move(answers), done);
             });

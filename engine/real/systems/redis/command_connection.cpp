@@ -10,14 +10,14 @@ CommandConnection::CommandConnection(Loop& loop, Contact contact)
 {
 }
 
-void CommandConnection::call(BytesView commands, std::size_t count, Duration patience, Done done)
+void CommandConnection::call(BytesView commands, std::size_t count, Duration timeout, Done done)
 {
     if (!m_connection) {
         connect();
     }
     m_count = count;
     m_done = std::move(done);
-    m_connection->expect(patience);
+    m_connection->expect(timeout);
     m_connection->send(commands);
 }
 

@@ -22,7 +22,7 @@ public:
     CommandConnection(Loop&, Contact);
 
     /// `commands` are `count` commands in RESP. One call at a time.
-    void call(BytesView commands, std::size_t count, Duration patience, Done);
+    void call(BytesView commands, std::size_t count, Duration timeout, Done);
 
     /// After an error: whether the server may have got the commands.
     [[nodiscard]] bool mayHaveArrived() const { return m_mayHaveArrived; }

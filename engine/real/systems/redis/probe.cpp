@@ -48,13 +48,13 @@ public:
     {
     }
 
-    void poll(Duration patience, std::function<void(Result<Reading>)> done) override
+    void poll(Duration timeout, std::function<void(Result<Reading>)> done) override
     {
         m_done = std::move(done);
-        m_deadline = m_loop.now() + patience;
+        m_deadline = m_loop.now() + timeout;
         // A Sentinel runs no script, and says so.
         const auto data = m_readsData ? commandOf({"EVAL", storeScript, "0"}) : Bytes();
-        m_connection.call(commandOf({"INFO"}) + data, data.empty() ? 1 : 2, patience,
+        m_connection.call(commandOf({"INFO"}) + data, data.empty() ? 1 : 2, timeout,
                           [this](const Result<CommandConnection::Answers>& answers) {
                               if (answers) {
                                   informed(*answers);

@@ -32,7 +32,7 @@ Poller::Poller(Loop& loop, const WatchPlan& plan, Contact contact, std::vector<C
                MakeProbe makeProbe, Handlers handlers)
     : m_loop(loop)
     , m_interval(plan.interval)
-    , m_patience(plan.patience)
+    , m_timeout(plan.timeout)
     , m_contact(std::move(contact))
     , m_tries(std::move(tries))
     , m_makeProbe(std::move(makeProbe))
@@ -68,7 +68,7 @@ void Poller::poll()
         m_contact.password = credentials().password;
         m_probe = m_makeProbe(m_contact);
     }
-    m_probe->poll(m_patience, [this, asked = m_loop.now()](Result<Reading> reading) {
+    m_probe->poll(m_timeout, [this, asked = m_loop.now()](Result<Reading> reading) {
         take(std::move(reading), asked);
     });
 }

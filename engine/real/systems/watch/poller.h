@@ -46,7 +46,7 @@ private:
 
     Loop& m_loop;
     Duration m_interval;
-    Duration m_patience;
+    Duration m_timeout;
     Contact m_contact;
     std::vector<Credentials> m_tries;
     MakeProbe m_makeProbe;

@@ -53,7 +53,7 @@ struct WatchPlan
     bool findsMembers = true; ///< it also asks those that the members name
 
     Duration interval = std::chrono::milliseconds(500);
-    Duration patience = std::chrono::seconds(3); ///< for each answer
+    Duration timeout = std::chrono::seconds(3); ///< for each answer
 
     /// Each event has a state, so fewer are held than of real nodes.
     session::WatchSettings watch{.maxEvents = 200'000, .partEvents = 20'000};

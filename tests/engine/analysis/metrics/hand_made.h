@@ -84,9 +84,9 @@ public:
         reply(to, id, begun, answer);
     }
 
-    [[nodiscard]] Meter meter(Duration patience = 100ms) const
+    [[nodiscard]] Meter meter(Duration timeout = 100ms) const
     {
-        Meter made(m_trace, patience);
+        Meter made(m_trace, timeout);
         made.grow(EventId(m_trace->size()));
         return made;
     }

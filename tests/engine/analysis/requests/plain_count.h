@@ -181,7 +181,7 @@ using Spans = std::vector<Asking>;
 
 /// The outages between two successes. `before` and `next` may be nullptr.
 inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked* before,
-                       const Asked* next, Duration patience, bool isStart)
+                       const Asked* next, Duration timeout, bool isStart)
 {
     Spans times;
     const auto last = next != nullptr ? next->end : Asked::never;
@@ -196,7 +196,7 @@ inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked*
             times.push_back({from, to});
         }
         times.back().to = std::max(times.back().to, to);
-        times.back().hasWaited |= to - from > patience;
+        times.back().hasWaited |= to - from > timeout;
         times.back().failures += asked.end < last && !asked.succeeded() ? 1 : 0;
         if (before == nullptr || asked.first > before->end) {
             times.back().firstNew = times.back().firstNew.value_or(asked.wanted);
@@ -205,12 +205,12 @@ inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked*
     // Old requests hang, but whoever asked anew was served in time.
     if (next != nullptr && times.back().failures == 0 && times.back().firstNew
         && next->wanted >= *times.back().firstNew
-        && next->ended - *times.back().firstNew <= patience) {
+        && next->ended - *times.back().firstNew <= timeout) {
         times.pop_back();
     }
     for (const auto& time : times) {
-        const bool mayBeUsual = isStart && time.to - patience <= all.front().firstFault;
-        if (time.to - time.from > patience * (mayBeUsual ? 10 : 1)
+        const bool mayBeUsual = isStart && time.to - timeout <= all.front().firstFault;
+        if (time.to - time.from > timeout * (mayBeUsual ? 10 : 1)
             && (time.hasWaited || time.failures >= 5)) {
             found.push_back(time);
         }

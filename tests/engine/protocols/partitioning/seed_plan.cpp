@@ -200,10 +200,10 @@ analysis::history::History historyOf(const test::History& seen)
 std::optional<std::string> linearizable(const test::History& seen)
 {
     const auto history = historyOf(seen);
-    analysis::checkers::SearchLimits patience;
-    patience.steps = 3'000'000;
+    analysis::checkers::SearchLimits timeout;
+    timeout.steps = 3'000'000;
     const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, patience);
+        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, timeout);
     if (!result) {
         return result.error().text();
     }

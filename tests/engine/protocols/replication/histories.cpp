@@ -197,10 +197,10 @@ Problem hasWhatWasReplaced(const Reading& read, const std::vector<Written>& writ
 Problem whyNotLinearizable(const test::History& operations)
 {
     const auto history = historyOf(operations);
-    analysis::checkers::SearchLimits patience;
-    patience.steps = 300'000;
+    analysis::checkers::SearchLimits timeout;
+    timeout.steps = 300'000;
     const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, patience);
+        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, timeout);
     if (!result) {
         return result.error().message;
     }

@@ -276,7 +276,7 @@ public:
 
     /// One attempt.
     Reply once(const std::string& address, const std::string& words, std::string& redirected,
-               std::chrono::milliseconds patience = std::chrono::seconds(2))
+               std::chrono::milliseconds timeout = std::chrono::seconds(2))
     {
         struct Inbox final : Receiver
         {
@@ -318,7 +318,7 @@ public:
             },
             [&](const std::string& why, std::optional<Rejection>) { ear->onClosed(why); });
         testing::runUntil(
-            m_io, [&] { return ear->over; }, patience);
+            m_io, [&] { return ear->over; }, timeout);
         if (open) {
             open->close("done");
         }

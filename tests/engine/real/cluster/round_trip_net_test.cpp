@@ -75,7 +75,7 @@ TEST_P(FarApartProtocols, ServeAClientThatFitsItsTimes)
     plan.addresses = {parseAddress(nodes.cluster.members.front().peer).value()};
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
     plan.settings.timeout = 1ms;
-    plan.fitsTimeout = plan.fitsPatience = true;
+    plan.fitsTimeout = plan.adaptsDeadline = true;
     boost::asio::io_context io;
     const auto client = openCluster(io, plan).value();
     EXPECT_EQ(client->welcome().roundTrip, 500ms);

@@ -441,7 +441,7 @@ TEST(LiveSession, SaysWhyItCannotConnect)
     EXPECT_THAT(real::cluster::connect(plan, {}).error().message,
                 testing::HasSubstr("expected the address"));
     plan.addresses = {"127.0.0.1:1"};
-    plan.patience = std::chrono::milliseconds(100);
+    plan.timeout = std::chrono::milliseconds(100);
     EXPECT_THAT(real::cluster::connect(plan, {}).error().message,
                 testing::HasSubstr("127.0.0.1:1: "));
     plan.addresses = {"nonsense"};

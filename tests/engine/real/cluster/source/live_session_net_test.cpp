@@ -655,7 +655,7 @@ TEST(LiveSession, StopsWaitingForNodesThatRejectIt)
     Nodes nodes(three());
     auto plan = nodes.plan();
     plan.cluster = "elsewhere";
-    plan.patience = std::chrono::hours(24);
+    plan.timeout = std::chrono::hours(24);
     const auto session = real::cluster::connect(plan, {});
     ASSERT_FALSE(session);
     EXPECT_THAT(session.error().message, HasSubstr("elsewhere"));

@@ -35,7 +35,7 @@ TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
     plan.addresses = {*parseAddress(nodes.cluster.members[0].peer)};
     plan.findProtocol = [&](std::string_view) { return &protocol; };
     plan.settings.patience = 60s;
-    plan.fitsPatience = false;
+    plan.adaptsDeadline = false;
     ClusterClient client(io.get_executor(), plan);
     bool isDone = false;
     const auto finish = [&] {

@@ -392,7 +392,7 @@ TEST(ControlPort, DisconnectsAnExplorerThatReadsNothing)
     FakeNode node;
     ControlLimits limits;
     limits.window = 1000;
-    limits.patience = milliseconds(100);
+    limits.stallTimeout = milliseconds(100);
     ControlPort port(node, limits);
     Visit slow(port, Role::Observer);
     Visit quick(port, Role::Observer);

@@ -19,7 +19,7 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
-constexpr Duration etcdPatience = std::chrono::seconds(60);
+constexpr Duration etcdTimeout = std::chrono::seconds(60);
 
 /// A key and a certificate for 127.0.0.1 that is its own authority. It has no common name, because
 /// etcd's gateway refuses one where users need passwords.
@@ -91,7 +91,7 @@ protected:
             support::process::Process::wait(std::array{member.get()},
                                             std::chrono::milliseconds(20));
             ASSERT_FALSE(member->ended()) << member->nextNote().value_or("");
-            ASSERT_LT(loop.now(), Instant(etcdPatience));
+            ASSERT_LT(loop.now(), Instant(etcdTimeout));
         }
     }
 
@@ -99,28 +99,28 @@ protected:
     T await(std::optional<T>& result)
     {
         while (!result) {
-            loop.turn(etcdPatience);
+            loop.turn(etcdTimeout);
         }
         return std::move(*result);
     }
 
-    Result<Reading> poll(Duration patience = etcdPatience)
+    Result<Reading> poll(Duration timeout = etcdTimeout)
     {
         std::optional<Result<Reading>> result;
         const auto probe = etcdSystem().probe(
             loop, contact, [this](std::string_view id) { return NodeId(id == identity ? 1 : 0); });
-        probe->poll(patience, [&result](Result<Reading> read) { result = std::move(read); });
+        probe->poll(timeout, [&result](Result<Reading> read) { result = std::move(read); });
         return await(result);
     }
 
     State polled() { return describe::fromValue<State>(poll().value().state).value(); }
 
-    std::string ask(Request request, Duration patience = etcdPatience)
+    std::string ask(Request request, Duration timeout = etcdTimeout)
     {
         client = client ? std::move(client) : etcdSystem().client(loop, contact);
         const auto payload = node::makePayload(std::move(request));
         std::optional<std::string> said;
-        client->ask(*payload, patience, [&said](node::Answer answer, const node::PayloadPtr& body) {
+        client->ask(*payload, timeout, [&said](node::Answer answer, const node::PayloadPtr& body) {
             said = describe::toText(describe::toValue(answer)) + " "
                 + describe::brief(body->describe());
         });
@@ -131,7 +131,7 @@ protected:
     {
         HttpClient http(loop, contact);
         std::optional<unsigned> status;
-        http.send({target, body}, etcdPatience, [&](const auto& it) { status = it.status; });
+        http.send({target, body}, etcdTimeout, [&](const auto& it) { status = it.status; });
         return await(status);
     }
 
@@ -193,7 +193,7 @@ TEST_F(EtcdMember, TellsItsStatusAndItsAlarmWithoutAWrite)
     EXPECT_EQ(polled().alarms, "");
     EXPECT_THAT(ask(kv::Put{"x", "1"}), testing::StartsWith("unknown Refusal etcdserver: mvcc"));
     while (polled().alarms != "NOSPACE" || polled().version.empty()) {
-        ASSERT_LT(loop.now(), Instant(etcdPatience));
+        ASSERT_LT(loop.now(), Instant(etcdTimeout));
     }
     const auto state = polled();
     EXPECT_EQ(std::tuple(state.role, state.term, state.leader, state.quorum),
@@ -308,13 +308,13 @@ TEST_F(EtcdMember, AWithheldStatusEndsNoAlarm)
     const auto same = etcdSystem().probe(loop, contact, [](std::string_view) { return NodeId(); });
     for (bool isWithheld = false; !isWithheld;) {
         std::optional<Result<Reading>> read;
-        same->poll(etcdPatience, [&](Result<Reading> result) { read = std::move(result); });
+        same->poll(etcdTimeout, [&](Result<Reading> result) { read = std::move(result); });
         while (!read) {
             loop.turn(std::chrono::milliseconds(10));
         }
         ASSERT_THAT(read->value().symptoms,
                     testing::ElementsAre(testing::Field(&trace::Symptom::text, "NOSPACE")));
-        ASSERT_LT(loop.now(), Instant(etcdPatience));
+        ASSERT_LT(loop.now(), Instant(etcdTimeout));
         isWithheld = !read->value().state.find("withheld")->asText().empty();
         status = httpAnswer(403, R"({"message":"etcdserver: permission denied"})");
     }

@@ -172,7 +172,7 @@ protected:
         plan.addresses = address.empty() ? plan.addresses : filled(address);
         plan.findsMembers = findsMembers;
         plan.interval = std::chrono::milliseconds(100);
-        plan.patience = std::chrono::minutes(1);
+        plan.timeout = std::chrono::minutes(1);
         return watchSystem(plan, {});
     }
 

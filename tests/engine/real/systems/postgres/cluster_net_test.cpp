@@ -251,7 +251,7 @@ TEST_F(PostgresCluster, IsWatchedOverTlsAndTellsItsSlotsAndPreparedTransactions)
     WatchPlan watch;
     watch.system = "postgres";
     watch.interval = std::chrono::milliseconds(50);
-    watch.patience = std::chrono::seconds(60);
+    watch.timeout = std::chrono::seconds(60);
     const auto urlWith = [&](const char* password) {
         return fmt::format("postgresql://watcher:{}@127.0.0.1:{}/postgres?connect_timeout=3&"
                            "target_session_attrs=standby",
@@ -285,7 +285,7 @@ TEST_F(PostgresCluster, AWatchFollowsTheStreamsThatServersReport)
     DirectCluster other(plan("cluster postgres standbys=0\n"));
     WatchPlan watch{.system = "postgres"};
     watch.interval = std::chrono::milliseconds(100);
-    watch.patience = std::chrono::seconds(60);
+    watch.timeout = std::chrono::seconds(60);
     std::vector<std::uint16_t> ports;
     for (auto* each : {&cluster, &other}) {
         each->awaitServers();

@@ -78,12 +78,12 @@ protected:
         return std::move(*outcome);
     }
 
-    Result<Reading> poll(const Contact& contact, Duration patience = 60s)
+    Result<Reading> poll(const Contact& contact, Duration timeout = 60s)
     {
         const auto probe =
             redisSystem().probe(loop, contact, [](std::string_view) { return NodeId(1); });
         std::optional<Result<Reading>> outcome;
-        probe->poll(patience, [&](Result<Reading> reading) { outcome = std::move(reading); });
+        probe->poll(timeout, [&](Result<Reading> reading) { outcome = std::move(reading); });
         return awaited(outcome);
     }
 
@@ -92,12 +92,12 @@ protected:
         return describe::fromValue<State>(poll(contact).value().state).value();
     }
 
-    std::string ask(const Contact& contact, const Request& request, Duration patience = 60s)
+    std::string ask(const Contact& contact, const Request& request, Duration timeout = 60s)
     {
         const auto client = redisSystem().client(loop, contact);
         const auto payload = node::makePayload(request);
         std::optional<std::string> outcome;
-        client->ask(*payload, patience, [&](node::Answer answer, const node::PayloadPtr& reply) {
+        client->ask(*payload, timeout, [&](node::Answer answer, const node::PayloadPtr& reply) {
             outcome = describe::toText(describe::toValue(answer)) + ": "
                 + describe::toText(reply->describe());
         });

@@ -28,7 +28,7 @@ protected:
             GTEST_SKIP() << "etcd or Redis is not installed";
         }
         plan.interval = 50ms;
-        plan.patience = 60s;
+        plan.timeout = 60s;
         plan.watch.folder = foreign.folder / "flights";
     }
 
@@ -518,7 +518,7 @@ TEST_F(WatchedElsewhere, AStoppedServerHoldsUpNothing)
     plan.system = "redis";
     plan.addresses = fmt::format("rediss://127.0.0.1:{}", ports[0]);
     plan.authority = foreign.path("own.pem");
-    plan.patience = 24h;
+    plan.timeout = 24h;
     foreign.servers[ports[1]]->pause();
     connect();
     ASSERT_TRUE(sees("count(role == primary) == 1"));

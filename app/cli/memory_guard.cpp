@@ -32,7 +32,7 @@ struct GuardedWork
     std::string verb;
     std::string file; ///< only for the main thread
     std::mutex mutex;
-    std::string place; ///< program, verb and file, under the mutex
+    std::string messagePrefix; ///< program, verb and file, under the mutex
     std::atomic<std::size_t> line = 0;
     std::atomic<bool> isScenario = false;
     std::atomic<bool> runsSeveral = false; ///< scenarios at once
@@ -61,7 +61,7 @@ std::uint64_t allocationLimit()
     guarded.mutex.lock(); // a second thread waits here for the end
     std::fflush(stdout);
     std::fprintf(stderr, "%s%s", ::isatty(STDERR_FILENO) != 0 ? "\r\033[K" : "",
-                 guarded.place.c_str());
+                 guarded.messagePrefix.c_str());
     if (const std::size_t line = guarded.line; line != 0) {
         std::fprintf(stderr, ":%zu", line);
     }
@@ -150,7 +150,7 @@ void noteInput(const std::string& file)
         + describe::printableLine(withoutPassword(file));
     guarded.file = file;
     const std::lock_guard lock(guarded.mutex);
-    guarded.place.swap(place);
+    guarded.messagePrefix.swap(place);
     guarded.line = 0;
     guarded.isScenario = file.ends_with(".scenario");
 }

@@ -244,10 +244,10 @@ MadeCluster makeCluster(const NewCluster& asked)
     const auto roundTrip = wanted.roundTrip.value_or(
         areRemote(wanted.hosts) ? roundTripBeside(protocol, wanted.parameters) : Duration());
     const auto setup = required(setupAt(protocol, wanted.parameters, roundTrip));
-    const auto machines = placeMembers(wanted, *setup, followsHosts);
+    const auto machines = assignMachines(wanted, *setup, followsHosts);
     wanted.parameters = completed(card, wanted.parameters, roundTrip);
     MadeCluster made{Maker(wanted, membersOn(machines, *setup)).make(),
-                     placeWarnings(*setup, machines)};
+                     placementWarnings(*setup, machines)};
     if (wanted.hosts.size() > setup->members.size()) {
         made.warnings.push_back(
             fmt::format("there are {} hosts for {}, so the extra hosts are unused",

@@ -174,7 +174,7 @@ bool areRemote(const std::vector<std::string>& hosts)
     });
 }
 
-std::vector<Machine> placeMembers(const NewCluster& wanted, const node::Setup& setup, bool spread)
+std::vector<Machine> assignMachines(const NewCluster& wanted, const node::Setup& setup, bool spread)
 {
     using real::cluster::controlOffset;
     const auto count = setup.members.size();
@@ -214,7 +214,7 @@ std::vector<Machine> placeMembers(const NewCluster& wanted, const node::Setup& s
     return machines;
 }
 
-std::vector<std::string> placeWarnings(const node::Setup& setup,
+std::vector<std::string> placementWarnings(const node::Setup& setup,
                                        const std::vector<Machine>& machines)
 {
     const auto counted = countedMembers(setup);

@@ -28,10 +28,10 @@ bool areRemote(const std::vector<std::string>& hosts);
 
 /// Gives each member its host and ports. The members beyond the hosts go to the last host; with
 /// `spread` they go round the hosts, beginning at the last.
-std::vector<Machine> placeMembers(const NewCluster&, const node::Setup&, bool spread);
+std::vector<Machine> assignMachines(const NewCluster&, const node::Setup&, bool spread);
 
 /// What is unwise about these places, one sentence each.
-std::vector<std::string> placeWarnings(const node::Setup&, const std::vector<Machine>&);
+std::vector<std::string> placementWarnings(const node::Setup&, const std::vector<Machine>&);
 
 /// Lines for a shell that copy and start the nodes. Comments name the ports to open.
 std::vector<std::string> startCommands(const NewCluster&, const std::vector<Machine>&);

@@ -130,7 +130,7 @@ void understandLog(const WantedSettings& wanted, Settings& settings)
 
 /// Determines this node's id and its listening addresses; by default those that the other members
 /// use.
-void understandPlace(const WantedSettings& wanted, Settings& settings)
+void resolveIdAndAddresses(const WantedSettings& wanted, Settings& settings)
 {
     if (!wanted.id) {
         refuse("expected the member's name: id = \"n1\" in the file, or --id n1");
@@ -240,7 +240,7 @@ Settings understand(const WantedSettings& wanted)
     settings.directory = wanted.data->text;
     settings.tlsFiles = wanted.tls;
     settings.allowFaults = wanted.allowFaults.value_or(false);
-    understandPlace(wanted, settings);
+    resolveIdAndAddresses(wanted, settings);
     understandLog(wanted, settings);
     if (wanted.tokenFile) {
         if (settings.tlsFiles.isConfigured()) {

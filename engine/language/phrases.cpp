@@ -13,7 +13,7 @@ constexpr std::string_view singleWord = "{_}";
 constexpr int deepest = 8; ///< the maximum nesting depth of templates
 
 /// Where the first place of a text begins.
-std::size_t findPlace(std::string_view text)
+std::size_t findWildcard(std::string_view text)
 {
     return std::min(text.find(anyText), text.find(singleWord));
 }
@@ -27,7 +27,7 @@ struct Placeholder
     bool translated = false;
 };
 
-std::optional<Placeholder> nextPlace(std::string_view text, std::size_t from)
+std::optional<Placeholder> nextPlaceholder(std::string_view text, std::size_t from)
 {
     for (auto at = text.find('{', from); at != std::string_view::npos;
          at = text.find('{', at + 1)) {
@@ -60,11 +60,11 @@ Result<Phrases::Template> Phrases::templateOf(const Pair& pair, const std::strin
     Template phrase;
     phrase.text = pair.text;
     std::string_view rest = pair.text;
-    for (auto at = findPlace(rest); at != std::string_view::npos; at = findPlace(rest)) {
+    for (auto at = findWildcard(rest); at != std::string_view::npos; at = findWildcard(rest)) {
         phrase.fixed.emplace_back(rest.substr(0, at));
         phrase.single.push_back(rest.substr(at).starts_with(singleWord));
         rest.remove_prefix(at + (phrase.single.back() ? singleWord : anyText).size());
-        if (findPlace(rest) == 0) {
+        if (findWildcard(rest) == 0) {
             return Error{"expected text between two placeholders", file, pair.line, 1};
         }
     }
@@ -78,7 +78,7 @@ Result<Phrases::Template> Phrases::templateOf(const Pair& pair, const std::strin
     std::vector<bool> used(phrase.fixed.size() - 1, false);
     std::size_t from = 0;
     std::size_t next = 0;
-    while (const auto place = nextPlace(pair.translation, from)) {
+    while (const auto place = nextPlaceholder(pair.translation, from)) {
         const auto number = place->number == 0 ? next : place->number - 1;
         if (number >= used.size()) {
             return Error{"the translation uses placeholder " + std::to_string(number + 1)
@@ -107,7 +107,7 @@ Result<void> Phrases::add(std::string_view text, const std::string& file)
         return pairs.error();
     }
     for (auto& pair : *pairs) {
-        if (findPlace(pair.text) == std::string::npos) {
+        if (findWildcard(pair.text) == std::string::npos) {
             m_texts.emplace(std::move(pair.text), std::move(pair.translation));
             continue;
         }

@@ -104,8 +104,8 @@ private:
 
     void tellText(const LineResult& line)
     {
-        if (m_machine.place() > 0) {
-            const auto& before = m_machine.story().stops()[m_machine.place() - 1];
+        if (m_machine.stopIndex() > 0) {
+            const auto& before = m_machine.story().stops()[m_machine.stopIndex() - 1];
             const auto& earlier = m_machine.lines()[before.line];
             add(Kind::Earlier,
                 told(before.kind == Stop::Kind::Verdict ? earlier.because : earlier.text));

@@ -57,7 +57,7 @@ void LessonMachine::setAutomatic(bool automatic)
 
 const Stop* LessonMachine::stop() const
 {
-    return m_place < m_story.stops().size() ? &m_story.stops()[m_place] : nullptr;
+    return m_stopIndex < m_story.stops().size() ? &m_story.stops()[m_stopIndex] : nullptr;
 }
 
 const session::LineResult* LessonMachine::line() const
@@ -119,10 +119,10 @@ void LessonMachine::tell()
         send({Command::Pause});
     }
     if (!branch().can.grow) {
-        m_place = 0;
+        m_stopIndex = 0;
     }
     setPhase(Phase::Standing);
-    stop() != nullptr ? stand(m_place) : goOn();
+    stop() != nullptr ? stand(m_stopIndex) : goOn();
 }
 
 Bookmark LessonMachine::bookmark() const
@@ -194,7 +194,7 @@ void LessonMachine::leaveWay()
     m_skip.reset();
     if (std::exchange(m_way, {})) {
         hideNothing();
-        m_place = m_story.placeAt(m_cursor.event);
+        m_stopIndex = m_story.stopIndexAt(m_cursor.event);
     }
 }
 
@@ -217,7 +217,7 @@ void LessonMachine::goOn()
         return;
     }
     const auto& stops = m_story.stops();
-    const auto next = stop() != nullptr ? m_place + 1 : std::size_t{0};
+    const auto next = stop() != nullptr ? m_stopIndex + 1 : std::size_t{0};
     if (next < stops.size() && stops[next].at <= shownAt(here())) {
         stand(next);
     } else if (next < stops.size()) {
@@ -251,14 +251,14 @@ void LessonMachine::move(Way way)
 void LessonMachine::await()
 {
     auto& way = *m_way;
-    if (!way.place) {
+    if (!way.targetStop) {
         const Story all(lines(), branch().events);
         const auto next = std::ranges::upper_bound(all.stops(), way.from, {}, &Stop::at);
         if (next == all.stops().end() && !hasFinished()) {
             return;
         }
         way.to = next != all.stops().end() ? next->at : EventId(branch().events);
-        way.place = static_cast<std::size_t>(next - all.stops().begin());
+        way.targetStop = static_cast<std::size_t>(next - all.stops().begin());
     }
     // What prepares the first text is not shown: nothing would explain it.
     const bool opens = !way.from && m_phase != Phase::Trying;
@@ -279,10 +279,10 @@ scenario::pacing::Pacing LessonMachine::pacingOf(EventId from, EventId to) const
 /// A question is about the present state, so its picture stands.
 void LessonMachine::prepareRepeat()
 {
-    if (!m_repeats || m_automatic || m_phase != Phase::Standing || m_place == 0 || !m_moves) {
+    if (!m_repeats || m_automatic || m_phase != Phase::Standing || m_stopIndex == 0 || !m_moves) {
         return;
     }
-    const auto from = shownAt(m_story.stops()[m_place - 1].at);
+    const auto from = shownAt(m_story.stops()[m_stopIndex - 1].at);
     if (from >= here() || here().value - from.value > maxRepeated) {
         return;
     }
@@ -368,7 +368,7 @@ void LessonMachine::advance(Duration time)
 
 void LessonMachine::arrive()
 {
-    const auto place = m_way->place.value_or(0);
+    const auto place = m_way->targetStop.value_or(0);
     m_way.reset();
     hideNothing();
     if (m_phase == Phase::Trying) {
@@ -382,7 +382,7 @@ void LessonMachine::arrive()
 
 void LessonMachine::end()
 {
-    m_place = m_story.stops().empty() ? 0 : m_story.stops().size() - 1;
+    m_stopIndex = m_story.stops().empty() ? 0 : m_story.stops().size() - 1;
     m_shown = {};
     putCursor(last());
     setPhase(Phase::Over);
@@ -391,7 +391,7 @@ void LessonMachine::end()
 /// Shows a stop that the lesson has already reached.
 void LessonMachine::stand(std::size_t place)
 {
-    m_place = place;
+    m_stopIndex = place;
     // A recording has no open question, so each is asked like one that is asked again.
     const auto asked = stop()->line;
     if (!branch().can.grow && isTelling() && !m_asked && stop()->kind == Stop::Kind::Question
@@ -401,7 +401,7 @@ void LessonMachine::stand(std::size_t place)
         readStory();
     }
     putCursor(shownAt(here()));
-    showPlace();
+    showCurrentStop();
     prepareRepeat();
     startNodes();
 }
@@ -450,7 +450,7 @@ void LessonMachine::peek(EventId event)
         return;
     }
     if (!event) {
-        stand(m_place);
+        stand(m_stopIndex);
         return;
     }
     m_shown.repeat.reset();
@@ -461,13 +461,13 @@ void LessonMachine::peek(EventId event)
     m_output.changed = true;
 }
 
-void LessonMachine::showPlace()
+void LessonMachine::showCurrentStop()
 {
     m_shown = {};
     if (const auto* told = line()) {
         const auto& trace = *branch().trace;
         const auto at = here();
-        const auto before = m_place > 0 ? m_story.stops()[m_place - 1].at : EventId{};
+        const auto before = m_stopIndex > 0 ? m_story.stops()[m_stopIndex - 1].at : EventId{};
         m_shown.focus = stop()->kind == Stop::Kind::Verdict
             ? scenario::pacing::focusOn(trace, {&at, 1}, at)
             : told->about.empty() ? scenario::pacing::focusOf(trace, before, at)
@@ -491,12 +491,12 @@ void LessonMachine::goBack()
     if (m_way) {
         const auto from = m_way->from; // the text that was just left
         leaveWay();
-        m_place = m_story.placeAt(from);
-    } else if (m_phase != Phase::Over && stop() != nullptr && m_place > 0) {
-        --m_place;
+        m_stopIndex = m_story.stopIndexAt(from);
+    } else if (m_phase != Phase::Over && stop() != nullptr && m_stopIndex > 0) {
+        --m_stopIndex;
     }
     if (stop() != nullptr) {
-        stand(m_place);
+        stand(m_stopIndex);
     }
 }
 
@@ -513,7 +513,7 @@ void LessonMachine::goTo(std::size_t stop)
     if (isNarrating()) {
         stand(stop);
     } else {
-        m_place = stop;
+        m_stopIndex = stop;
         putCursor(here());
         m_output.changed = true;
     }
@@ -559,7 +559,7 @@ void LessonMachine::askAgain(std::size_t line)
     m_asked = line;
     hideAfter(at, timeOf(at)); // later events would reveal the answer
     readStory();
-    stand(m_story.placeAt(at));
+    stand(m_story.stopIndexAt(at));
 }
 
 Duration LessonMachine::readingTime() const

@@ -196,7 +196,7 @@ public:
     [[nodiscard]] const Story& story() const { return m_story; }
     [[nodiscard]] const Story::Lines& lines() const { return m_snapshot.lessons; }
     /// The present place as an index of Story::stops(); its size before the first.
-    [[nodiscard]] std::size_t place() const { return m_place; }
+    [[nodiscard]] std::size_t stopIndex() const { return m_stopIndex; }
     [[nodiscard]] const Stop* stop() const;
     /// The line of the present place; nullptr before the first.
     [[nodiscard]] const session::LineResult* line() const;
@@ -250,7 +250,7 @@ private:
     {
         EventId from{};
         EventId to{};
-        std::optional<std::size_t> place{}; ///< the target stop; none: a new stop
+        std::optional<std::size_t> targetStop{}; ///< the target stop; none: a new stop
         bool hidden = false; ///< views do not see the events ahead
         std::optional<scenario::pacing::Pacing> pacing{}; ///< none while the engine still runs
     };
@@ -303,7 +303,7 @@ private:
     void stand(std::size_t place);
     void startNodes();
     void end();
-    void showPlace();
+    void showCurrentStop();
     void prepareRepeat();
     void repeatOn(Duration);
     [[nodiscard]] scenario::pacing::Pacing pacingOf(EventId from, EventId to) const;
@@ -363,7 +363,7 @@ private:
     std::shared_ptr<const scenario::parser::Scenario> m_lesson =
         std::make_shared<scenario::parser::Scenario>();
     Story m_story;
-    std::size_t m_place = 0;
+    std::size_t m_stopIndex = 0;
     Phase m_phase = Phase::Exploring;
     Shown m_shown;
     EventId m_put{}; ///< where the cursor was put for this place

@@ -45,7 +45,7 @@ LessonEnd LessonMachine::storyEnd() const
         return {last(), now()};
     }
     // A verdict's lines are not known, so the last text or question before it counts.
-    auto place = m_place;
+    auto place = m_stopIndex;
     while (place > 0 && m_story.stops()[place].kind == Stop::Kind::Verdict) {
         --place;
     }
@@ -216,12 +216,12 @@ void LessonMachine::land()
     }
     const auto left = *std::exchange(m_left, {});
     readStory();
-    m_place = m_story.placeAt(left.at);
+    m_stopIndex = m_story.stopIndexAt(left.at);
     setPhase(Phase::Standing);
     if (left.bookmark.isEnd) {
         end();
     } else {
-        stop() != nullptr ? stand(m_place) : goOn();
+        stop() != nullptr ? stand(m_stopIndex) : goOn();
     }
 }
 

@@ -77,7 +77,7 @@ void LessonMachine::followEnd()
 /// At the end of the run the cursor follows new events, so that acts continue this branch.
 void LessonMachine::putCursor(EventId event)
 {
-    const bool nothingAfter = m_place + 1 >= m_story.stops().size();
+    const bool nothingAfter = m_stopIndex + 1 >= m_story.stops().size();
     if (!event || event > last() || (nothingAfter && timeOf(last()) == timeOf(event))) {
         followEnd();
     } else {
@@ -96,7 +96,7 @@ void LessonMachine::open(const session::Snapshot& snapshot)
     m_cursor = {};
     m_snapshot = snapshot;
     startOver();
-    m_place = m_story.placeAt({});
+    m_stopIndex = m_story.stopIndexAt({});
 }
 
 void LessonMachine::startOver()
@@ -112,7 +112,7 @@ void LessonMachine::startOver()
     m_starting = m_plays = m_wantsPlay = false;
     m_variant = Awaited::Nothing;
     hideNothing();
-    m_place = 0;
+    m_stopIndex = 0;
     m_shown = {};
     m_stepped = m_put = {};
     const auto text = branch().trace ? branch().trace->about().scenario : std::string();
@@ -188,7 +188,7 @@ void LessonMachine::followStory()
     if (m_starting && stop() != nullptr) {
         // The steps that start the nodes may pass further texts. The reader stays at this one.
         m_starting = !hasFinished();
-        stand(m_place);
+        stand(m_stopIndex);
         return;
     }
     if (before != m_story.stops() || (m_phase == Phase::Asking) != asksNow()) {
@@ -220,8 +220,8 @@ void LessonMachine::takeBranch()
     }
     m_again.clear();
     if (isNarrating() && branch().trace) {
-        m_place = m_story.placeAt(m_cursor.event);
-        moved ? runOn() : showPlace();
+        m_stopIndex = m_story.stopIndexAt(m_cursor.event);
+        moved ? runOn() : showCurrentStop();
     }
 }
 
@@ -232,16 +232,16 @@ void LessonMachine::settleOnCursor()
     if (m_shown.peeked && m_cursor.event == m_shown.peeked) {
         return;
     }
-    const auto place = m_story.placeAt(m_cursor.event);
+    const auto place = m_story.stopIndexAt(m_cursor.event);
     const bool stays = isNarrating() && stop() != nullptr && m_cursor.event == m_put;
     const bool same =
         stop() != nullptr && place < m_story.stops().size() && m_story.stops()[place].at == here();
     if (!same && !stays) {
         m_put = {};
-        m_place = place;
+        m_stopIndex = place;
     }
     if (isNarrating() && m_phase != Phase::Over) {
-        showPlace();
+        showCurrentStop();
     }
     m_output.changed = true;
 }

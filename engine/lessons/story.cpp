@@ -35,7 +35,7 @@ Story::Story(const Lines& lines, std::uint64_t events)
     std::ranges::stable_sort(m_stops, {}, &Stop::at);
 }
 
-std::size_t Story::placeAt(EventId event) const
+std::size_t Story::stopIndexAt(EventId event) const
 {
     const auto after = std::ranges::upper_bound(m_stops, event, {}, &Stop::at);
     return after == m_stops.begin() ? m_stops.size()

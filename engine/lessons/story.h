@@ -64,7 +64,7 @@ public:
 
     /// The last place at or before an event, as an index of stops(); stops().size() if there is
     /// none.
-    [[nodiscard]] std::size_t placeAt(EventId event) const;
+    [[nodiscard]] std::size_t stopIndexAt(EventId event) const;
 
 private:
     std::vector<Stop> m_stops;

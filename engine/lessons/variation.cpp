@@ -67,9 +67,9 @@ std::string lessonUpTo(const scenario::parser::Scenario& lesson, const LessonEnd
     std::size_t texts = 0;
     for (const auto& line : lesson.lines) {
         if (isIntervention(line)) {
-            replace(line.place.line, line.lastLine, {});
+            replace(line.position.line, line.lastLine, {});
         } else if (!settings.empty()) {
-            replace(line.place.line, line.lastLine,
+            replace(line.position.line, line.lastLine,
                     withOtherSettings(line, end.at.time_since_epoch() + longerWait));
         }
         if (isText(line) && ++texts == end.texts) {

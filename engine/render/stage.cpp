@@ -7,7 +7,7 @@
 
 namespace lightcone::render {
 
-StagePlaces placePictures(const trace::About& about, double width, double height,
+StageLayout layOutPictures(const trace::About& about, double width, double height,
                           const Staging* staging)
 {
     constexpr double margin = 8;
@@ -31,11 +31,11 @@ StagePlaces placePictures(const trace::About& about, double width, double height
     return {{0, 0, width, nodes}, {margin, nodes, width - 2 * margin, height - nodes - margin}};
 }
 
-StagePlaces placeStage(const trace::About& about, double width, double height,
+StageLayout layOutStage(const trace::About& about, double width, double height,
                        const Staging* staging)
 {
     const double band = staging != nullptr ? std::min(gaugeBandHeight(*staging), height) : 0;
-    auto places = placePictures(about, width, height - band, staging);
+    auto places = layOutPictures(about, width, height - band, staging);
     if (band > 0) {
         places.gauges = {0, height - band, width, band};
     }
@@ -46,7 +46,7 @@ Drawing stage(const trace::About& about, const trace::ClusterState& state,
               const trace::Trace* trace, const TopologyOptions& options, const TextMeasure& measure)
 {
     const auto places =
-        placeStage(about, options.width, options.height, options.words.staging.get());
+        layOutStage(about, options.width, options.height, options.words.staging.get());
     auto part = options;
     part.width = places.nodes.width;
     part.height = places.nodes.height;
@@ -55,9 +55,9 @@ Drawing stage(const trace::About& about, const trace::ClusterState& state,
         : Drawing{};
     part.width = places.board.width;
     part.height = places.board.height;
-    drawing.place(board(about, state, trace, part, measure).drawing,
+    drawing.addDrawing(board(about, state, trace, part, measure).drawing,
                   {places.board.x, places.board.y});
-    drawing.place(gaugeBand(options.gauges, stagingOf(options.words), options.width, measure),
+    drawing.addDrawing(gaugeBand(options.gauges, stagingOf(options.words), options.width, measure),
                   {places.gauges.x, places.gauges.y});
     drawing.width = options.width;
     drawing.height = options.height;

@@ -5,7 +5,7 @@
 namespace lightcone::render {
 
 /// The stage has the nodes and their board: side by side, or above each other where it is narrow.
-struct StagePlaces
+struct StageLayout
 {
     Rect nodes; ///< begins at the stage's upper left corner
     Rect board; ///< empty if the run has no board, or if there is no room for one
@@ -14,11 +14,11 @@ struct StagePlaces
 
 /// The places depend on the run and the size alone, so they stay while it plays. A lesson's
 /// staging may leave `nodes` or `board` empty.
-StagePlaces placeStage(const trace::About&, double width, double height,
+StageLayout layOutStage(const trace::About&, double width, double height,
                        const Staging* staging = nullptr);
 
 /// The same for a window, which has a place of its own for the gauges.
-StagePlaces placePictures(const trace::About&, double width, double height, const Staging*);
+StageLayout layOutPictures(const trace::About&, double width, double height, const Staging*);
 
 /// The nodes, their main board and a lesson's gauges in one drawing.
 Drawing stage(const trace::About&, const trace::ClusterState&, const trace::Trace*,

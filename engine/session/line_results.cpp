@@ -11,7 +11,7 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
 {
     using State = LineResult::State;
     const auto& state = run.lines()[line];
-    LineResult result{run.plan().lines[line].line.place.line, ask.text};
+    LineResult result{run.plan().lines[line].line.position.line, ask.text};
     result.kind = LineResult::Kind::Ask;
     result.at = state.at;
     result.about = state.about ? *state.about : scenario::pacing::Focus{};

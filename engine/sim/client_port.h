@@ -24,7 +24,7 @@ public:
     ClientPort& operator=(const ClientPort&) = delete;
 
     [[nodiscard]] Instant now() const { return m_world.instant(); }
-    [[nodiscard]] Slot slotOf(NodeId id) const { return m_world.placeOf(id); }
+    [[nodiscard]] Slot slotOf(NodeId id) const { return m_world.slotOf(id); }
     [[nodiscard]] std::string nameOf(NodeId id) const { return m_world.nameOf(id); }
     [[nodiscard]] std::span<const trace::Region> regions() const { return m_world.m_plan->regions; }
 

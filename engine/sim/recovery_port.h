@@ -27,7 +27,7 @@ public:
 
     [[nodiscard]] Slot memberCount() const { return static_cast<Slot>(m_world.m_machines.size()); }
     [[nodiscard]] NodeId idOf(Slot member) const { return machine(member).id; }
-    [[nodiscard]] Slot slotOf(NodeId id) const { return m_world.placeOf(id); }
+    [[nodiscard]] Slot slotOf(NodeId id) const { return m_world.slotOf(id); }
     [[nodiscard]] std::string nameOf(NodeId id) const { return m_world.nameOf(id); }
 
     [[nodiscard]] trace::Life lifeOf(Slot member) const { return machine(member).life; }

@@ -13,7 +13,7 @@ std::uint64_t fingerprintOf(const Packet& packet)
 }
 
 Site::Site(const World& world, Slot place)
-    : m_place(place)
+    : m_slot(place)
 {
     if (!world.isMember(place)) {
         m_client = world.m_clients.at(place);
@@ -60,11 +60,11 @@ std::vector<Site::Wake> Site::wakes() const
 std::uint64_t Site::fingerprint() const
 {
     if (!m_machine) {
-        return node::fingerprintOf(m_place, m_client->client);
+        return node::fingerprintOf(m_slot, m_client->client);
     }
     const auto& machine = *m_machine;
     Hasher hasher;
-    node::addFingerprint(hasher, m_place, machine.life, machine.storage, machine.dice,
+    node::addFingerprint(hasher, m_slot, machine.life, machine.storage, machine.dice,
                          machine.clock.condition({}), machine.outbox.size(), m_timers.size());
     if (machine.node) {
         const auto state = machine.node->object();
@@ -92,7 +92,7 @@ std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now
                                                    const Action& action)
 {
     install(site, now);
-    return perform(site.m_place, action);
+    return perform(site.m_slot, action);
 }
 
 std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now, Packet arriving)
@@ -100,7 +100,7 @@ std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now
     install(site, now);
     const auto name = arriving.name;
     m_world.m_packets.push_back(std::move(arriving));
-    return perform(site.m_place, DeliverMessage{name});
+    return perform(site.m_slot, DeliverMessage{name});
 }
 
 void SiteRunner::install(const Site& site, Instant now)
@@ -112,10 +112,10 @@ void SiteRunner::install(const Site& site, Instant now)
     m_world.m_timers = site.m_timers;
     m_world.m_freeTimers.clear();
     if (site.m_machine) {
-        m_world.m_machines[site.m_place] = *site.m_machine;
-        m_world.m_recovery.install(site.m_place, site.m_recovery);
+        m_world.m_machines[site.m_slot] = *site.m_machine;
+        m_world.m_recovery.install(site.m_slot, site.m_recovery);
     } else {
-        m_world.m_clients.install(site.m_place, *site.m_client);
+        m_world.m_clients.install(site.m_slot, *site.m_client);
     }
 }
 

@@ -39,7 +39,7 @@ public:
 private:
     friend class SiteRunner;
 
-    Slot m_place;
+    Slot m_slot;
     std::optional<World::Machine> m_machine; ///< its timers are indexes in m_timers
     std::vector<World::Timer> m_timers;
     RecoveryState m_recovery;

@@ -23,7 +23,7 @@ Dice diceFor(const Settings& settings, Purpose purpose, std::uint64_t which = 0)
 
 constexpr Slot nowhere = 0xFFFFFFFF;
 
-std::vector<Slot> placesOf(const std::vector<node::Member>& members)
+std::vector<Slot> memberSlotsOf(const std::vector<node::Member>& members)
 {
     std::vector<Slot> places;
     for (Slot place = 0; place < members.size(); ++place) {
@@ -68,14 +68,14 @@ std::vector<trace::Region> checkedRegions(const node::Setup& setup, const Settin
 } // namespace
 
 World::World(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings)
-    : m_plan(std::make_shared<const Plan>(Plan{&protocol, setup, settings, placesOf(setup->members),
+    : m_plan(std::make_shared<const Plan>(Plan{&protocol, setup, settings, memberSlotsOf(setup->members),
                                                unstartedNodes(protocol, setup),
                                                checkedRegions(*setup, settings)}))
     , m_clients(protocol, *setup, settings)
     , m_network(endsOf(*setup, settings.clients), settings.link(),
                 diceFor(settings, Purpose::Network))
 {
-    m_network.place(m_plan->regions);
+    m_network.setRegions(m_plan->regions);
     for (const auto& member : setup->members) {
         const auto number = member.id.value;
         m_machines.push_back(
@@ -108,7 +108,7 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
     m_instant = now;
     m_nextReport = trace::startOfPeriod(now) + trace::utilisationPeriod;
     for (auto& survivor : survivors) {
-        const auto place = placeOf(survivor.id);
+        const auto place = slotOf(survivor.id);
         auto& machine = m_machines[place];
         machine.life = survivor.life;
         machine.lastStep = survivor.lastStep;
@@ -298,7 +298,7 @@ std::optional<node::Observation> World::observation() const
     node::Observation seen;
     seen.event = m_step->event;
     seen.at = m_step->at;
-    seen.node = m_machines[m_step->place].id;
+    seen.node = m_machines[m_step->slot].id;
     seen.restarted = m_step->boots;
     seen.effects = &m_effects;
     seen.nodes = m_sights;
@@ -312,23 +312,23 @@ std::size_t World::openRequests() const
     return m_clients.openRequests() + m_loads.queuedOperations();
 }
 
-std::optional<Slot> World::findPlace(NodeId id) const
+std::optional<Slot> World::findSlot(NodeId id) const
 {
     if (isClient(id)) {
         return m_clients.find(id);
     }
-    const auto& places = m_plan->places;
+    const auto& places = m_plan->memberSlots;
     return id.value < places.size() && places[id.value] != nowhere ? std::optional(places[id.value])
                                                                    : std::nullopt;
 }
 
-Slot World::placeOf(NodeId id) const
+Slot World::slotOf(NodeId id) const
 {
-    if (const auto& places = m_plan->places;
+    if (const auto& places = m_plan->memberSlots;
         id.value < places.size() && places[id.value] != nowhere) {
         return places[id.value]; // Every message comes here, so members take the short way.
     }
-    const auto place = findPlace(id);
+    const auto place = findSlot(id);
     check(place.has_value(), "a node or client that there is");
     return *place;
 }
@@ -338,7 +338,7 @@ NodeId World::idOf(Slot place) const
     return isMember(place) ? m_machines[place].id : m_clients.idOf(place);
 }
 
-Slot World::placeCount() const
+Slot World::slotCount() const
 {
     return static_cast<Slot>(m_machines.size() + m_clients.size());
 }

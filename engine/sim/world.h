@@ -150,12 +150,12 @@ public:
     [[nodiscard]] trace::NodeState conditionOf(NodeId) const;
     [[nodiscard]] trace::Life lifeOf(NodeId member) const
     {
-        return m_machines[placeOf(member)].life;
+        return m_machines[slotOf(member)].life;
     }
 
     [[nodiscard]] const DiskCondition& diskOf(NodeId member) const
     {
-        return m_machines[placeOf(member)].storage.condition();
+        return m_machines[slotOf(member)].storage.condition();
     }
 
     [[nodiscard]] faults::network::CpuCondition cpuOf(NodeId member) const;
@@ -163,7 +163,7 @@ public:
     /// Whether the member's disk was replaced, and the member has not caught up yet.
     [[nodiscard]] bool isRejoining(NodeId member) const
     {
-        return m_recovery.isRejoining(placeOf(member));
+        return m_recovery.isRejoining(slotOf(member));
     }
 
     /// Encodes the state of a member or client and returns its shape; nullptr if it never started.
@@ -193,7 +193,7 @@ private:
         const node::Protocol* protocol;
         node::SetupPtr setup;
         Settings settings;
-        std::vector<Slot> places; ///< of members, by node number
+        std::vector<Slot> memberSlots; ///< of members, by node number
         std::vector<Shared<node::Node>> unstarted; ///< copied at each boot, which is quicker
         std::vector<trace::Region> regions;
     };
@@ -323,11 +323,11 @@ private:
     struct ActionHandler;
 
     [[nodiscard]] trace::NodeState conditionOf(const Machine&) const;
-    [[nodiscard]] std::optional<Slot> findPlace(NodeId) const;
-    [[nodiscard]] Slot placeOf(NodeId) const;
+    [[nodiscard]] std::optional<Slot> findSlot(NodeId) const;
+    [[nodiscard]] Slot slotOf(NodeId) const;
     [[nodiscard]] NodeId idOf(Slot) const;
     [[nodiscard]] bool isMember(Slot place) const { return place < m_machines.size(); }
-    [[nodiscard]] Slot placeCount() const;
+    [[nodiscard]] Slot slotCount() const;
 
     std::shared_ptr<const Plan> m_plan;
     Instant m_instant{};
@@ -352,7 +352,7 @@ private:
     struct Step
     {
         EventId event{};
-        Slot place = 0;
+        Slot slot = 0;
         bool boots = false;
         Instant at{};
         std::optional<node::TimerId> timer{};

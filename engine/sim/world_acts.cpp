@@ -55,7 +55,7 @@ void World::ActionHandler::tell(Kind kind, const T& payload, NodeId node, NodeId
 
 void World::ActionHandler::operator()(const Request& request) const
 {
-    world.m_clients.submit({world, sink}, world.placeOf(request.client), request.body, request.to,
+    world.m_clients.submit({world, sink}, world.slotOf(request.client), request.body, request.to,
                            act);
 }
 
@@ -71,7 +71,7 @@ void World::ActionHandler::operator()(const StopLoad&) const
 
 void World::ActionHandler::operator()(const Crash& crash) const
 {
-    const auto place = world.placeOf(crash.node);
+    const auto place = world.slotOf(crash.node);
     if (world.m_recovery.waitsToBoot(place)) {
         world.m_recovery.cancelBoot({world, sink}, place, act);
     } else {
@@ -82,25 +82,25 @@ void World::ActionHandler::operator()(const Crash& crash) const
 void World::ActionHandler::operator()(const Restart& restart) const
 {
     if (world.isRejoining(restart.node)) {
-        world.m_recovery.startRejoin({world, sink}, world.placeOf(restart.node), act);
+        world.m_recovery.startRejoin({world, sink}, world.slotOf(restart.node), act);
     } else {
-        world.boot(world.placeOf(restart.node), act, sink);
+        world.boot(world.slotOf(restart.node), act, sink);
     }
 }
 
 void World::ActionHandler::operator()(const StartNode& start) const
 {
-    world.boot(world.placeOf(start.node), act, sink);
+    world.boot(world.slotOf(start.node), act, sink);
 }
 
 void World::ActionHandler::operator()(const Pause& pause) const
 {
-    world.pause(world.placeOf(pause.node), act, sink);
+    world.pause(world.slotOf(pause.node), act, sink);
 }
 
 void World::ActionHandler::operator()(const Resume& resume) const
 {
-    world.resume(world.placeOf(resume.node), act, sink);
+    world.resume(world.slotOf(resume.node), act, sink);
 }
 
 void World::ActionHandler::operator()(const faults::network::NetworkFault& fault) const
@@ -116,9 +116,9 @@ void World::ActionHandler::operator()(const faults::network::NetworkFault& fault
 
 void World::ActionHandler::operator()(const Close& close) const
 {
-    const auto from = world.placeOf(close.from);
-    for (Slot to = 0; to < world.placeCount(); ++to) {
-        const bool isMeant = close.to ? to == world.placeOf(close.to) : to != from;
+    const auto from = world.slotOf(close.from);
+    for (Slot to = 0; to < world.slotCount(); ++to) {
+        const bool isMeant = close.to ? to == world.slotOf(close.to) : to != from;
         if (isMeant) {
             world.close(from, to, act, sink);
             if (close.direction == Direction::Both) {
@@ -135,7 +135,7 @@ void World::ActionHandler::operator()(const SetClock& set) const
 
 void World::ActionHandler::operator()(const SetDisk& set) const
 {
-    world.m_machines[world.placeOf(set.node)].storage.setCondition(set.condition);
+    world.m_machines[world.slotOf(set.node)].storage.setCondition(set.condition);
     tell(Kind::Disk, set.condition, set.node, {}, 0);
 }
 
@@ -150,17 +150,17 @@ void World::ActionHandler::operator()(const ReplaceDisk& replace) const
     if (world.diskOf(replace.node).kind != DiskKind::Healthy) {
         (*this)(SetDisk{replace.node, {}});
     }
-    world.m_recovery.replaceDisk({world, sink}, world.placeOf(replace.node), act);
+    world.m_recovery.replaceDisk({world, sink}, world.slotOf(replace.node), act);
 }
 
 void World::ActionHandler::operator()(const SaveDisk& save) const
 {
-    world.m_recovery.saveDisk({world, sink}, world.placeOf(save.node), act);
+    world.m_recovery.saveDisk({world, sink}, world.slotOf(save.node), act);
 }
 
 void World::ActionHandler::operator()(const RestoreDisk& restore) const
 {
-    const bool ran = world.m_recovery.restoreDisk({world, sink}, world.placeOf(restore.node), act);
+    const bool ran = world.m_recovery.restoreDisk({world, sink}, world.slotOf(restore.node), act);
     if (ran && !world.whyNot(Restart{restore.node})) {
         (*this)(Restart{restore.node});
     }
@@ -216,21 +216,21 @@ void World::ActionHandler::operator()(const FireTimer& fire) const
 
 void World::ActionHandler::operator()(const FinishSync& finish) const
 {
-    const auto place = world.placeOf(finish.node);
+    const auto place = world.slotOf(finish.node);
     come(finish.when, world.m_machines[place].storage.syncDue());
     world.finishSync(place, sink);
 }
 
 void World::ActionHandler::operator()(const WakeClient& wake) const
 {
-    const auto client = world.placeOf(wake.client);
+    const auto client = world.slotOf(wake.client);
     come(wake.when, world.m_clients.at(client).alarm.due);
     world.m_clients.wake({world, sink}, client);
 }
 
 void World::ActionHandler::operator()(const Arrive& arrive) const
 {
-    const auto loop = *world.m_loads.findOpenLoop(world.placeOf(arrive.client));
+    const auto loop = *world.m_loads.findOpenLoop(world.slotOf(arrive.client));
     come(arrive.when, world.m_loads.nextArrival(loop).due);
     world.m_loads.arrive({world, sink}, world.m_clients, loop);
 }

@@ -58,7 +58,7 @@ struct World::Checking
 private:
     friend class World;
     [[nodiscard]] Reason member(NodeId) const;
-    [[nodiscard]] Reason place(NodeId) const;
+    [[nodiscard]] Reason checkNodeExists(NodeId) const;
     [[nodiscard]] Reason client(NodeId) const;
     [[nodiscard]] Reason body(const node::PayloadPtr&) const;
     [[nodiscard]] Reason life(NodeId, std::initializer_list<trace::Life> allowed,

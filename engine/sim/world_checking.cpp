@@ -44,16 +44,16 @@ Reason whyNotChange(const LinkChange& change)
 
 Reason World::Checking::member(NodeId node) const
 {
-    const auto place = world.findPlace(node);
+    const auto place = world.findSlot(node);
     if (place && world.isMember(*place)) {
         return std::nullopt;
     }
     return world.nameOf(node) + " is not a member of this cluster";
 }
 
-Reason World::Checking::place(NodeId node) const
+Reason World::Checking::checkNodeExists(NodeId node) const
 {
-    if (world.findPlace(node)) {
+    if (world.findSlot(node)) {
         return std::nullopt;
     }
     return isClient(node)
@@ -68,7 +68,7 @@ Reason World::Checking::life(NodeId node, std::initializer_list<Life> allowed,
     if (auto reason = member(node)) {
         return reason;
     }
-    const auto now = world.m_machines[world.placeOf(node)].life;
+    const auto now = world.m_machines[world.slotOf(node)].life;
     return std::find(allowed.begin(), allowed.end(), now) != allowed.end()
         ? std::nullopt
         : Reason(world.nameOf(node) + " " + std::string(otherwise));
@@ -76,15 +76,15 @@ Reason World::Checking::life(NodeId node, std::initializer_list<Life> allowed,
 
 bool World::Checking::waits(NodeId node) const
 {
-    return !member(node) && world.m_recovery.waitsToBoot(world.placeOf(node));
+    return !member(node) && world.m_recovery.waitsToBoot(world.slotOf(node));
 }
 
 Reason World::Checking::ends(NodeId from, NodeId to) const
 {
-    if (auto reason = place(from)) {
+    if (auto reason = checkNodeExists(from)) {
         return reason;
     }
-    if (auto reason = place(to)) {
+    if (auto reason = checkNodeExists(to)) {
         return reason;
     }
     return from == to ? Reason("expected two different ends of a link") : std::nullopt;
@@ -98,7 +98,7 @@ Reason World::Checking::message(EventId name) const
 
 Reason World::Checking::client(NodeId node) const
 {
-    return isClient(node) ? place(node) : Reason(world.nameOf(node) + " is not a client");
+    return isClient(node) ? checkNodeExists(node) : Reason(world.nameOf(node) + " is not a client");
 }
 
 Reason World::Checking::body(const node::PayloadPtr& asked) const
@@ -149,7 +149,7 @@ Reason World::Checking::operator()(const Crash& act) const
 Reason World::Checking::operator()(const Restart& act) const
 {
     if (const auto* backups = world.m_recovery.backups(); backups != nullptr && !member(act.node)
-        && !backups->markOf(world.placeOf(act.node)).empty()) {
+        && !backups->markOf(world.slotOf(act.node)).empty()) {
         return fmt::format(
             "{} has marked its disk as unusable and cannot start on it: replace the disk",
             world.nameOf(act.node));
@@ -186,7 +186,7 @@ Reason World::Checking::operator()(const Heal& act) const
 
 Reason World::Checking::operator()(const Close& act) const
 {
-    return act.to ? ends(act.from, act.to) : place(act.from);
+    return act.to ? ends(act.from, act.to) : checkNodeExists(act.from);
 }
 
 Reason World::Checking::operator()(const Partition& act) const
@@ -197,7 +197,7 @@ Reason World::Checking::operator()(const Partition& act) const
     std::vector<NodeId> seen;
     for (const auto& group : act.groups) {
         for (const auto node : group) {
-            if (auto reason = place(node)) {
+            if (auto reason = checkNodeExists(node)) {
                 return reason;
             }
             if (std::find(seen.begin(), seen.end(), node) != seen.end()) {
@@ -216,7 +216,7 @@ Reason World::Checking::operator()(const Isolate& act) const
 
 Reason World::Checking::operator()(const Rejoin& act) const
 {
-    return place(act.node);
+    return checkNodeExists(act.node);
 }
 
 Reason World::Checking::operator()(const ChangeNetwork& act) const
@@ -239,7 +239,7 @@ Reason World::Checking::operator()(const AddRule& act) const
 {
     const auto& rule = act.rule;
     for (const auto& end : {rule.from, rule.to}) {
-        if (auto reason = end ? place(*end) : std::nullopt) {
+        if (auto reason = end ? checkNodeExists(*end) : std::nullopt) {
             return reason;
         }
     }
@@ -353,7 +353,7 @@ Reason World::Checking::operator()(const RestoreDisk& act) const
         return reason;
     }
     const auto* backups = world.m_recovery.backups();
-    return backups != nullptr && backups->hasCopy(world.placeOf(act.node))
+    return backups != nullptr && backups->hasCopy(world.slotOf(act.node))
         ? std::nullopt
         : Reason(fmt::format("the disk of {} has not been saved", world.nameOf(act.node)));
 }
@@ -406,7 +406,7 @@ Reason World::Checking::operator()(const FinishSync& act) const
     if (auto reason = life(act.node, {Life::Up}, "is not running")) {
         return reason;
     }
-    return world.m_machines[world.placeOf(act.node)].storage.syncing()
+    return world.m_machines[world.slotOf(act.node)].storage.syncing()
         ? std::nullopt
         : Reason("the disk of " + world.nameOf(act.node) + " has no sync in progress");
 }
@@ -416,7 +416,7 @@ Reason World::Checking::operator()(const WakeClient& act) const
     if (auto reason = client(act.client)) {
         return reason;
     }
-    return world.m_clients.at(world.placeOf(act.client)).alarm.armed()
+    return world.m_clients.at(world.slotOf(act.client)).alarm.armed()
         ? std::nullopt
         : Reason(world.nameOf(act.client) + " has no pending request");
 }
@@ -426,7 +426,7 @@ Reason World::Checking::operator()(const Arrive& act) const
     if (auto reason = client(act.client)) {
         return reason;
     }
-    return world.m_loads.findOpenLoop(world.placeOf(act.client))
+    return world.m_loads.findOpenLoop(world.slotOf(act.client))
         ? std::nullopt
         : Reason(world.nameOf(act.client) + " is not part of an open-loop load");
 }

@@ -17,19 +17,19 @@ void World::addProcessors()
 faults::network::CpuCondition World::cpuOf(NodeId member) const
 {
     return m_processors.empty() ? faults::network::CpuCondition{}
-                                : m_processors[placeOf(member)].condition;
+                                : m_processors[slotOf(member)].condition;
 }
 
 void World::setCpu(const SetCpu& set)
 {
     addProcessors();
     const auto& [factor, time] = set.condition;
-    auto& cpu = m_processors[placeOf(set.node)];
+    auto& cpu = m_processors[slotOf(set.node)];
     cpu.condition = set.condition;
     cpu.stepTime = time > Duration::zero()
         ? time
         : faults::network::queueTime(static_cast<double>(settings().cpuTime.count()) * factor);
-    planCpu(placeOf(set.node));
+    planCpu(slotOf(set.node));
 }
 
 /// Whether this entry of the agenda has to pass the processor of its owner.

@@ -53,7 +53,7 @@ void World::occupy(Slot from, Slot to, Instant until)
 /// After a crash. The links are then free for the member's next life.
 void World::dropUnsent(Slot from, trace::Sink* sink)
 {
-    std::vector<Instant> lastArrivals(placeCount(), m_instant);
+    std::vector<Instant> lastArrivals(slotCount(), m_instant);
     std::map<EventId, std::uint32_t> unsent;
     for (std::uint32_t slot = 0; slot < m_packets.size(); ++slot) {
         const auto& packet = m_packets[slot];
@@ -69,7 +69,7 @@ void World::dropUnsent(Slot from, trace::Sink* sink)
     for (const auto& [name, slot] : unsent) {
         drop(slot, static_cast<trace::DropReason>(trace::droppedUnsent), sink);
     }
-    for (Slot to = 0; to < placeCount(); ++to) {
+    for (Slot to = 0; to < slotCount(); ++to) {
         m_network.dropQueue(idOf(from), idOf(to), m_instant, lastArrivals[to]);
         occupy(from, to, m_instant);
     }
@@ -94,14 +94,14 @@ std::vector<std::uint32_t> World::packetsOn(Slot from, Slot to) const
 void World::requeue()
 {
     for (const auto& link : m_network.requeue(m_instant)) {
-        for (const auto slot : packetsOn(placeOf(link.from), placeOf(link.to))) {
+        for (const auto slot : packetsOn(slotOf(link.from), slotOf(link.to))) {
             if (auto& packet = m_packets[slot]; packet.due > m_instant) {
                 packet.firstByte = link.moved(packet.firstByte);
                 packet.lastByte = std::max(link.moved(packet.lastByte), packet.uplinkDone);
                 schedule(slot, std::max(link.moved(packet.due), packet.uplinkDone));
             }
         }
-        occupy(placeOf(link.from), placeOf(link.to), link.end);
+        occupy(slotOf(link.from), slotOf(link.to), link.end);
     }
 }
 

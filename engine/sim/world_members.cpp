@@ -126,7 +126,7 @@ void World::performEffects(Slot place, EventId step, trace::Sink* sink)
     for (const auto& effect : m_effects) {
         if (const auto* send = std::get_if<node::Send>(&effect)) {
             Packet packet;
-            packet.to = placeOf(send->to);
+            packet.to = slotOf(send->to);
             packet.payload = send->message;
             packet.timeLeft = send->timeLeft;
             performSend(place, std::move(packet), step, {barrier, send->leaves}, sink);
@@ -233,7 +233,7 @@ void World::finishSync(Slot place, trace::Sink* sink)
 namespace {
 
 template <class Timers>
-auto placeFor(Timers& timers, node::TimerId id)
+auto timerLowerBound(Timers& timers, node::TimerId id)
 {
     return std::lower_bound(
         timers.begin(), timers.end(), id,
@@ -245,7 +245,7 @@ auto placeFor(Timers& timers, node::TimerId id)
 void World::arm(Slot place, node::TimerId id, Duration after, EventId cause)
 {
     auto& machine = m_machines[place];
-    auto found = placeFor(machine.timers, id);
+    auto found = timerLowerBound(machine.timers, id);
     if (found == machine.timers.end() || found->first != id) {
         found = machine.timers.insert(found, {id, takeTimerSlot()});
     }
@@ -261,7 +261,7 @@ void World::arm(Slot place, node::TimerId id, Duration after, EventId cause)
 void World::disarm(Slot place, node::TimerId id)
 {
     auto& timers = m_machines[place].timers;
-    const auto found = placeFor(timers, id);
+    const auto found = timerLowerBound(timers, id);
     if (found != timers.end() && found->first == id) {
         m_timers[found->second].alarm.disarm();
         m_freeTimers.push_back(found->second);
@@ -292,7 +292,7 @@ void World::fireTimer(std::uint32_t slot, trace::Sink* sink)
 /// Timers run on the node's own clock, so the new rate changes their remaining time.
 void World::setClock(const SetClock& set, EventId cause, trace::Sink* sink)
 {
-    const auto place = placeOf(set.node);
+    const auto place = slotOf(set.node);
     auto& machine = m_machines[place];
     const auto before = machine.clock.condition(m_instant);
     const ClockCondition after{set.offset.value_or(before.offset), set.rate.value_or(before.rate)};
@@ -327,12 +327,12 @@ std::uint32_t World::takeTimerSlot()
 
 std::optional<std::uint32_t> World::findTimer(NodeId node, node::TimerId id) const
 {
-    const auto place = findPlace(node);
+    const auto place = findSlot(node);
     if (!place || !isMember(*place)) {
         return std::nullopt;
     }
     const auto& timers = m_machines[*place].timers;
-    const auto found = placeFor(timers, id);
+    const auto found = timerLowerBound(timers, id);
     return found != timers.end() && found->first == id ? std::optional(found->second)
                                                        : std::nullopt;
 }

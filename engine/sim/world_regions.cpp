@@ -80,7 +80,7 @@ void World::ActionHandler::operator()(const OnRegion& whole) const
             continue;
         }
         // Each boot is a step of its own, so that the invariants see it.
-        const auto place = world.placeOf(restart->node);
+        const auto place = world.slotOf(restart->node);
         world.m_machines[place].bootCause = act;
         world.m_agenda.push({world.m_instant, world.nextOrder(), place, DueKind::Boot});
     }

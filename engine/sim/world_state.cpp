@@ -34,7 +34,7 @@ NodeState World::conditionOf(const Machine& machine) const
 
 NodeState World::conditionOf(NodeId id) const
 {
-    if (const auto place = findPlace(id); place && isMember(*place)) {
+    if (const auto place = findSlot(id); place && isMember(*place)) {
         return conditionOf(m_machines[*place]);
     }
     NodeState client{id};
@@ -81,7 +81,7 @@ ClusterState World::state() const
 std::vector<NodeId> World::everyone() const
 {
     std::vector<NodeId> nodes;
-    for (Slot place = 0; place < placeCount(); ++place) {
+    for (Slot place = 0; place < slotCount(); ++place) {
         nodes.push_back(idOf(place));
     }
     return nodes;
@@ -115,7 +115,7 @@ std::vector<Pending> World::pending() const
     using Row = std::tuple<bool, Instant, std::uint64_t, Pending>;
     std::vector<Row> rows;
     const auto add = [&](Pending item, std::uint64_t order) {
-        const auto place = placeOf(item.node);
+        const auto place = slotOf(item.node);
         item.waits = isMember(place) && m_machines[place].life == Life::Paused;
         item.due = std::max(item.due, m_instant);
         rows.emplace_back(item.held || item.waits, item.due, order, item);

@@ -5,16 +5,16 @@ namespace lightcone::trace {
 void DrawnClients::add(NodeId client)
 {
     const std::lock_guard lock(m_mutex);
-    if (m_places.emplace(client, m_clients.size() + 1).second) {
+    if (m_numbers.emplace(client, m_clients.size() + 1).second) {
         m_clients.push_back(client);
     }
 }
 
-std::uint32_t DrawnClients::placeOf(NodeId client) const
+std::uint32_t DrawnClients::numberOf(NodeId client) const
 {
     const std::lock_guard lock(m_mutex);
-    const auto found = m_places.find(client);
-    return found == m_places.end() ? 0 : found->second;
+    const auto found = m_numbers.find(client);
+    return found == m_numbers.end() ? 0 : found->second;
 }
 
 NodeId DrawnClients::at(std::uint32_t place) const

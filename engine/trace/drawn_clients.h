@@ -26,7 +26,7 @@ public:
     void add(NodeId);
 
     /// Its number from 1; 0 if it has no event yet.
-    [[nodiscard]] std::uint32_t placeOf(NodeId) const;
+    [[nodiscard]] std::uint32_t numberOf(NodeId) const;
 
     /// none if there are not so many.
     [[nodiscard]] NodeId at(std::uint32_t place) const;
@@ -35,7 +35,7 @@ public:
 
 private:
     mutable std::mutex m_mutex;
-    std::map<NodeId, std::uint32_t> m_places;
+    std::map<NodeId, std::uint32_t> m_numbers;
     std::vector<NodeId> m_clients;
 };
 

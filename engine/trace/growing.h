@@ -30,8 +30,8 @@ public:
 
     [[nodiscard]] std::uint64_t size() const { return m_size.load(std::memory_order_acquire); }
 
-    [[nodiscard]] const T& operator[](std::uint64_t index) const { return *place(index); }
-    [[nodiscard]] T& operator[](std::uint64_t index) { return *place(index); }
+    [[nodiscard]] const T& operator[](std::uint64_t index) const { return *addressOf(index); }
+    [[nodiscard]] T& operator[](std::uint64_t index) { return *addressOf(index); }
 
     /// The next element. Fill it, then call publish().
     T& next()
@@ -42,7 +42,7 @@ public:
             check(chunk < m_chunks.size(), "an array of at most 2^36 elements");
             m_chunks[chunk].store(new T[firstChunk << chunk](), std::memory_order_release);
         }
-        return *place(index);
+        return *addressOf(index);
     }
 
     void publish()
@@ -65,7 +65,7 @@ private:
                                      - std::bit_width(firstChunk));
     }
 
-    T* place(std::uint64_t index) const
+    T* addressOf(std::uint64_t index) const
     {
         const auto chunk = chunkOf(index);
         return m_chunks[chunk].load(std::memory_order_acquire)

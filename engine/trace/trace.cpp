@@ -17,7 +17,7 @@ namespace lightcone::trace {
 namespace {
 
 /// "c3" → 3; 0 for other names.
-std::uint32_t drawnPlace(std::string_view name)
+std::uint32_t clientNumberIn(std::string_view name)
 {
     std::uint32_t place = 0;
     const auto* end = name.data() + name.size();
@@ -37,7 +37,7 @@ std::string About::nameOf(NodeId id) const
         if (number >= 1 && number <= clients.size()) {
             return clients[number - 1];
         }
-        const auto place = isDrawn(id) ? drawn->placeOf(id) : 0;
+        const auto place = isDrawn(id) ? drawn->numberOf(id) : 0;
         return "c" + std::to_string(place != 0 ? place : number);
     }
     for (const auto& member : members) {
@@ -53,7 +53,7 @@ bool About::precedes(NodeId client, NodeId other) const
     // A simulation that continues a live run has both kinds; its own clients are numbered after the
     // others.
     const auto order = [this](NodeId id) {
-        const auto place = isDrawn(id) ? drawn->placeOf(id) : 0;
+        const auto place = isDrawn(id) ? drawn->numberOf(id) : 0;
         return std::pair(place == 0, place != 0 ? place : id.value);
     };
     return order(client) < order(other);
@@ -72,7 +72,7 @@ describe::NodeNames About::names() const
                 return clientId(static_cast<std::uint32_t>(i + 1));
             }
         }
-        if (const auto client = drawn->at(drawnPlace(name))) {
+        if (const auto client = drawn->at(clientNumberIn(name))) {
             return client;
         }
         return std::nullopt;

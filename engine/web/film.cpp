@@ -34,7 +34,7 @@ struct Track
     std::size_t which = 0; ///< of the boards
     std::vector<boost::json::array> steps{}; ///< the drawings on the way to each step
     boost::json::array sizes{}; ///< each change: step, drawing of that step, width, height
-    render::Rect place{}; ///< empty while the lesson does not show this picture
+    render::Rect rect{}; ///< empty while the lesson does not show this picture
     std::size_t newest = 0;
     bool ages = false; ///< the newest drawing changes with the time alone
 };
@@ -60,7 +60,7 @@ std::vector<Track> tracksOf(const Story& story)
 }
 
 /// The room of a track's picture. One that a lesson shows alone gets that of the others too.
-render::Rect placeOf(const Track& track, const Story& story, const render::Staging* staged)
+render::Rect trackRectOf(const Track& track, const Story& story, const render::Staging* staged)
 {
     const render::Staging everything;
     const auto& staging = staged != nullptr ? *staged : everything;
@@ -79,7 +79,7 @@ render::Rect placeOf(const Track& track, const Story& story, const render::Stagi
         : staging.timelinePicture                 ? 340
         : track.narrow                            ? 420
                                                   : 670;
-    const auto places = render::placeStage(about, width, height, staged);
+    const auto places = render::layOutStage(about, width, height, staged);
     return track.kind == Track::Kind::Nodes ? places.nodes
         : track.kind == Track::Kind::Board  ? places.board
                                             : places.gauges;
@@ -145,24 +145,24 @@ Script scriptOf(const Story& story, bool onlyStills)
 
 render::Drawing drawingOf(const Scene& scene, Track& track)
 {
-    track.ages = track.kind != Track::Kind::Timeline && track.place.height > 0;
-    if (track.place.height <= 0) {
+    track.ages = track.kind != Track::Kind::Timeline && track.rect.height > 0;
+    if (track.rect.height <= 0) {
         return {};
     }
     if (track.kind == Track::Kind::Board) {
-        auto board = scene.board(track.place, track.which);
+        auto board = scene.board(track.rect, track.which);
         track.ages = board.showsAges;
         return std::move(board.drawing);
     }
-    return track.kind == Track::Kind::Nodes ? scene.nodes(track.place)
-        : track.kind == Track::Kind::Gauges ? scene.gauges(track.place)
-                                            : scene.timeline(track.place);
+    return track.kind == Track::Kind::Nodes ? scene.nodes(track.rect)
+        : track.kind == Track::Kind::Gauges ? scene.gauges(track.rect)
+                                            : scene.timeline(track.rect);
 }
 
 /// Notes the size of the track's next drawing, if it is another.
 void resize(Track& track, std::size_t step, const render::Rect& place)
 {
-    const auto before = std::exchange(track.place, place);
+    const auto before = std::exchange(track.rect, place);
     if (track.sizes.empty() || before.width != place.width || before.height != place.height) {
         track.sizes.push_back(boost::json::array{step, track.steps[step].size(),
                                                  static_cast<int>(place.width),
@@ -188,7 +188,7 @@ Result<std::string> filmOf(const Story& story, const Progress& progress, bool on
                                  continue;
                              }
                              if (!same || track.ages) {
-                                 resize(track, beat.step, placeOf(track, story, scene.staging()));
+                                 resize(track, beat.step, trackRectOf(track, story, scene.staging()));
                                  track.newest = reel.add(drawingOf(scene, track));
                              }
                              track.steps[beat.step].push_back(track.newest);
@@ -200,7 +200,7 @@ Result<std::string> filmOf(const Story& story, const Progress& progress, bool on
     boost::json::array all;
     for (const auto& track : tracks) {
         constexpr std::array kinds{"nodes", "board", "gauges", "timeline"};
-        if (track.sizes.size() == 1 && track.place.height <= 0) {
+        if (track.sizes.size() == 1 && track.rect.height <= 0) {
             continue; // it is never shown
         }
         all.push_back(boost::json::object{

@@ -80,7 +80,7 @@ std::string bodyOf(const Story& story, const Neighbours& neighbours, const std::
     const auto& card = story.trace().about().card;
     const auto place = neighbours.index.empty()
         ? element("span", story.wording.told(card.title), R"( class="place")")
-        : element("a", "‹ " + neighbours.place,
+        : element("a", "‹ " + neighbours.positionLabel,
                   fmt::format(R"( class="place" href="{}")", address(neighbours.index)));
     const auto picture = [&](std::string_view id, std::string_view name) {
         return fmt::format(R"(<svg id="{}" role="img" aria-label="{}"></svg>)", id,

@@ -13,7 +13,7 @@ Result<std::string> page(const Source&, const Progress&);
 struct Neighbours
 {
     std::string index{};
-    std::string place{}; ///< "Raft · 2 of 12"
+    std::string positionLabel{}; ///< "Raft · 2 of 12"
     std::string next{};
     std::string nextTitle{};
     std::string root{}; ///< the way to the site's folder: "../"

@@ -142,7 +142,7 @@ public:
             m_key = vague ? 0 : keys[i];
             for (const auto& each : primitivesOf(m_item->shape)) {
                 put({each.tag, each.fill, each.stroke, each.text ? &*each.text : nullptr},
-                    each.place);
+                    each.coordinates);
             }
         }
         return std::move(m_numbers);

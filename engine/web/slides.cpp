@@ -98,7 +98,7 @@ void addTexts(Drawing& slide, const std::vector<Paragraph>& paragraphs, std::siz
          percent -= 5) {
         column = columnOf(paragraphs, percent / 100.0, measure);
     }
-    slide.place(std::move(column), {columnInset, top});
+    slide.addDrawing(std::move(column), {columnInset, top});
 }
 
 /// Fills the slide to the right of `left`.
@@ -118,9 +118,9 @@ void addPictures(Drawing& slide, const Story& story, const Scene& scene, double 
         place.height -= place.y;
     }
     if (hasTimeline) {
-        both.place(scene.timeline(place), {0, place.y});
+        both.addDrawing(scene.timeline(place), {0, place.y});
     }
-    slide.place(std::move(both), {left + slideMargin, slideMargin});
+    slide.addDrawing(std::move(both), {left + slideMargin, slideMargin});
 }
 
 /// The slides of a run without texts: its overview, each episode, and how it ends.
@@ -194,7 +194,7 @@ private:
         {
             const double factor = std::min(1.0, room.height / picture.height);
             picture.enlarge(factor, {0, (room.height - factor * picture.height) / 2});
-            addSlide().place(std::move(picture), {room.x, room.y});
+            addSlide().addDrawing(std::move(picture), {room.x, room.y});
         }
     };
 
@@ -236,7 +236,7 @@ private:
         const double above = room.height - bands.front().height - slideMargin;
         if (m_run.recording.states && above >= minStage) {
             auto both = scene.stage({0, 0, room.width, above});
-            both.place(std::move(bands.front()), {0, above + slideMargin});
+            both.addDrawing(std::move(bands.front()), {0, above + slideMargin});
             both.height = room.height;
             bands.front() = std::move(both);
         } else if (m_run.recording.states) {

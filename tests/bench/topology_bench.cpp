@@ -101,7 +101,7 @@ struct Load
     [[nodiscard]] std::array<render::Drawing, 2> drawings() const
     {
         const auto& about = trace->about();
-        const auto places = render::placeStage(about, options.width, options.height);
+        const auto places = render::layOutStage(about, options.width, options.height);
         auto nodes = options;
         nodes.width = places.nodes.width;
         nodes.height = places.nodes.height;
@@ -109,7 +109,7 @@ struct Load
         board.width = places.board.width;
         board.height = places.board.height;
         check(board.width > 0, "a board beside the nodes");
-        benchmark::DoNotOptimize(render::placeNodes(about, state, nodes));
+        benchmark::DoNotOptimize(render::layOutNodes(about, state, nodes));
         return {render::topology(about, state, trace.get(), nodes, measure),
                 render::board(about, state, trace.get(), board, measure).drawing};
     }

@@ -50,7 +50,7 @@ TEST(ToldLessons, AnEventDecidesEachQuestion)
             const auto* ask = std::get_if<scenario::parser::Ask>(&line.statement);
             if (ask != nullptr && !ask->when) {
                 missing +=
-                    name + ".scenario:" + std::to_string(line.place.line) + ": " + ask->text + "\n";
+                    name + ".scenario:" + std::to_string(line.position.line) + ": " + ask->text + "\n";
             }
         }
     }

@@ -72,7 +72,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
 
     takeFirstSize(*this, m_shared.settings.geometry());
     m_stage->restore(m_shared.settings.layout());
-    m_panels->logPanels().place();
+    m_panels->logPanels().updateVisibility();
     m_panels->refreshLibrary();
     m_panels->refreshTabs();
     showTitle();
@@ -277,7 +277,7 @@ void MainWindow::resetLayout()
     m_stage->setOffered(PanelId::Library, false);
     m_stage->restore({});
     m_stage->startOver();
-    m_panels->logPanels().place();
+    m_panels->logPanels().updateVisibility();
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event)

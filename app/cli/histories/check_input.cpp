@@ -227,7 +227,7 @@ std::string CheckInput::process(const Operation& operation) const
         : "before the run";
 }
 
-std::string CheckInput::place(const Operation& operation) const
+std::string CheckInput::locationText(const Operation& operation) const
 {
     if (trace == nullptr) {
         return operation.lineEnded != 0

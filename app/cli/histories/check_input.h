@@ -30,7 +30,7 @@ struct CheckInput
     [[nodiscard]] std::string process(const analysis::history::Operation&) const;
 
     /// "lines 10 to 11", "events #10 to #19".
-    [[nodiscard]] std::string place(const analysis::history::Operation&) const;
+    [[nodiscard]] std::string locationText(const analysis::history::Operation&) const;
 };
 
 /// Reads a trace, runs a scenario or reads a history; "-" is the standard input.

@@ -105,7 +105,7 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
     printAssumption(report);
     std::cout << fmt::format("  cannot be linearized: {} by {}, {} ({} to {})\n",
                              analysis::history::describe(culprit), input.process(culprit),
-                             input.place(culprit), toText(culprit.at), toText(culprit.until));
+                             input.locationText(culprit), toText(culprit.at), toText(culprit.until));
     if (worst.outside != analysis::checkers::OutsideWrite::OfTheValue) {
         printOrder(report, worst);
     }
@@ -113,7 +113,7 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
         if (&key != &worst && key.standing == Standing::Broken) {
             std::cout << fmt::format("  also not linearizable on {}: {}, {}\n", nameOf(report, key),
                                      analysis::checkers::sentence(history, key),
-                                     input.place(history.operations()[*key.culprit]));
+                                     input.locationText(history.operations()[*key.culprit]));
         }
     }
 }

@@ -236,7 +236,7 @@ void print(const real::programs::Settings& settings, const Reported& reported,
         const auto& violation = violations[i];
         const bool named = !violation.explanation.anomaly.empty(); // in its text
         std::cout << fmt::format("  {}{}{}\n{}", named ? "" : violation.rule + ": ", violation.text,
-                                 placeText(*run.trace, violation.event),
+                                 eventLocationText(*run.trace, violation.event),
                                  explanationText(violation.explanation));
     }
     if (violations.size() > maxViolationsShown) {
@@ -252,7 +252,7 @@ void print(const real::programs::Settings& settings, const Reported& reported,
     }
     for (const auto& remark : run.verdict.remarks) {
         std::cout << fmt::format("  note: {}{}\n", remark.text,
-                                 placeText(*run.trace, remark.event));
+                                 eventLocationText(*run.trace, remark.event));
     }
     printFigures(run);
     std::cout << fmt::format("  seed {}, {}\n", settings.seed,

@@ -17,7 +17,7 @@ std::string fileAndLine(const std::string& file, std::size_t line)
 
 } // namespace
 
-std::string placeText(const trace::Trace& trace, EventId event)
+std::string eventLocationText(const trace::Trace& trace, EventId event)
 {
     return event ? fmt::format(" (#{} at {})", event.value, toText(trace[event].at)) : "";
 }
@@ -47,7 +47,7 @@ void printRemarks(const std::string& file, const trace::Trace& trace,
 {
     for (const auto& remark : remarks) {
         std::cout << fmt::format("  note: {}: {}{}\n", fileAndLine(file, remark.line), remark.text,
-                                 placeText(trace, remark.at));
+                                 eventLocationText(trace, remark.at));
     }
 }
 

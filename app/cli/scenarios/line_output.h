@@ -14,7 +14,7 @@
 namespace lightcone::cli {
 
 /// " (#12 at 3 ms)"; empty for no event.
-std::string placeText(const trace::Trace&, EventId);
+std::string eventLocationText(const trace::Trace&, EventId);
 
 /// Returns the verdict as users read it. nameOf(Standing) is the JSON value.
 std::string_view verdictLabel(analysis::checkers::Standing);

@@ -37,7 +37,7 @@ void checkHasNoEnd(const std::string& text, const std::string& file)
         if (std::holds_alternative<scenario::parser::Stop>(line.statement)) {
             refuse(
                 Error{"this line ends the run: expected either this line or --duration, not both",
-                      file, line.place.line, line.place.column});
+                      file, line.position.line, line.position.column});
         }
     }
 }

@@ -247,7 +247,7 @@ int statusOfStudy(const Study& study, const Options& given)
     for (std::size_t i = 0; i < outcome.held.size(); ++i) {
         if (const auto& line = design.expectations[i]; !outcome.held[i]) {
             given.warn(Error{"'" + line.text + "' does not hold: " + foundText(study, line, {}),
-                             design.file, design.file.empty() ? 0 : line.place.line}
+                             design.file, design.file.empty() ? 0 : line.location.line}
                            .text());
         }
     }

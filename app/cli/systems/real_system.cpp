@@ -36,7 +36,7 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
         std::cout << fmt::format("  {}: {}{}{}{}\n", verdictLabel(verdict.standing()),
                                  plan.about.card.invariants[i].name,
                                  verdict.text.empty() ? "" : ": ", verdict.text,
-                                 placeText(trace, verdict.event));
+                                 eventLocationText(trace, verdict.event));
     }
     const auto& counts = report.requests;
     if (counts.asked > 0) {
@@ -47,7 +47,7 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
             "  {}: {} completed, {} refused, {} with unknown outcome\n  the history is {}{}{}{}\n",
             language::counted(counts.asked, "request"), counts.answered, counts.refused,
             counts.unknown, isUnchecked ? "not checked" : standingOfHistory(report),
-            history.text.empty() ? "" : ": ", history.text, placeText(trace, history.event));
+            history.text.empty() ? "" : ": ", history.text, eventLocationText(trace, history.event));
     }
     const auto& traffic = report.traffic;
     std::cout << fmt::format("  {} between nodes, {} lost; {} of {} bytes not decoded\n",

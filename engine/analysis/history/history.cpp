@@ -31,7 +31,7 @@ bool needsQuotes(const std::string& text)
 
 std::size_t History::invoke(Operation operation)
 {
-    operation.invoked = m_places++;
+    operation.invoked = m_positionCount++;
     operation.closed = Operation::never;
     operation.ending = Ending::Unknown;
     operation.until = operation.at;
@@ -60,7 +60,7 @@ void History::end(std::size_t place, Ending ending, Instant at, Datum value)
     if (ending == Ending::Ok && reads) {
         operation.value = std::move(value);
     }
-    operation.closed = m_places++;
+    operation.closed = m_positionCount++;
 }
 
 void History::miss(std::size_t place, Instant at, Datum found)
@@ -72,7 +72,7 @@ void History::miss(std::size_t place, Instant at, Datum found)
 
 void History::mark(Instant at, std::string text)
 {
-    m_marks.push_back({m_places++, at, std::move(text)});
+    m_marks.push_back({m_positionCount++, at, std::move(text)});
 }
 
 const Datum& History::initialOf(std::string_view key) const

@@ -75,7 +75,7 @@ struct Operation
 /// Another event between the operations: a line of the nemesis.
 struct Mark
 {
-    std::uint64_t place = 0;
+    std::uint64_t position = 0;
     Instant at{};
     std::string text; ///< as it was written, one line
 };
@@ -133,7 +133,7 @@ public:
     [[nodiscard]] std::string nameOf(std::uint64_t process) const;
 
     /// The number of invocations, endings and marks.
-    [[nodiscard]] std::uint64_t places() const { return m_places; }
+    [[nodiscard]] std::uint64_t positionCount() const { return m_positionCount; }
 
 private:
     Operations m_operations;
@@ -141,7 +141,7 @@ private:
     std::map<std::uint64_t, std::string> m_processNames;
     Datum m_initial;
     std::map<std::string, Datum, std::less<>> m_initialByKey;
-    std::uint64_t m_places = 1; ///< 0 is before all others
+    std::uint64_t m_positionCount = 1; ///< 0 is before all others
     bool m_keyed = true;
     bool m_beganBefore = false;
     bool m_incomplete = false;

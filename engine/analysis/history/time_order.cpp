@@ -23,7 +23,7 @@ struct OperationEdge
 
 std::vector<OperationEdge> edgesByLine(const History& history)
 {
-    std::vector<OperationEdge> edges(history.places());
+    std::vector<OperationEdge> edges(history.positionCount());
     std::uint32_t index = 0;
     for (const auto& operation : history.operations()) {
         edges[operation.invoked] = {index, true, true};

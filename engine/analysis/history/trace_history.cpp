@@ -128,7 +128,7 @@ TraceHistory::TraceHistory(trace::TracePtr trace)
 
 bool TraceHistory::grow(EventId last)
 {
-    const auto places = m_history.places();
+    const auto places = m_history.positionCount();
     trace::forEach(*m_trace, EventId(m_size.value + 1), last, [&](EventId id, const Event& event) {
         if (event.kind == trace::Kind::Request) {
             request(id, event);
@@ -143,7 +143,7 @@ bool TraceHistory::grow(EventId last)
         }
     });
     m_size = std::max(m_size, last);
-    return m_history.places() != places;
+    return m_history.positionCount() != places;
 }
 
 void TraceHistory::request(EventId id, const Event& event)
@@ -169,18 +169,18 @@ void TraceHistory::reply(EventId id, const Event& event)
     }
     const auto known = open->second;
     m_open.erase(open);
-    m_history.operation(known.place).reply = id;
+    m_history.operation(known.index).reply = id;
     const auto ending = static_cast<node::Answer>(event.detail);
     if (ending == node::Answer::Done && event.payload) {
-        endAnswered(m_history, known.place, event.at, event.payload->describe());
+        endAnswered(m_history, known.index, event.at, event.payload->describe());
         return;
     }
     // The node that refused did nothing, but an earlier attempt of the same operation may have
     // reached another node. A deposed leader of Raft also redirects what it has appended already.
     const bool refused = ending == node::Answer::Refused || ending == node::Answer::Redirected;
-    m_history.operation(known.place).error = refused ? ":refused" : ":timeout";
+    m_history.operation(known.index).error = refused ? ":refused" : ":timeout";
     const bool failed = ending == node::Answer::Refused && known.sent <= 1;
-    m_history.end(known.place, failed ? Ending::Failed : Ending::Unknown, event.at);
+    m_history.end(known.index, failed ? Ending::Failed : Ending::Unknown, event.at);
 }
 
 History TraceHistory::history() const

@@ -46,7 +46,7 @@ public:
 private:
     struct Known
     {
-        std::size_t place = 0;
+        std::size_t index = 0;
         std::uint32_t sent = 0; ///< how often the client sent it
     };
 

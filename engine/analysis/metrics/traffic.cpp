@@ -33,7 +33,7 @@ Traffic::Traffic(Instant origin, unsigned k)
 }
 
 /// Finds the bucket of that time; returns false if it lies before all buckets.
-bool Traffic::place(Instant at)
+bool Traffic::selectBucket(Instant at)
 {
     auto bucket = (at.time_since_epoch().count() >> m_width) - m_first;
     while (bucket >= static_cast<std::int64_t>(maxBuckets)) {
@@ -80,7 +80,7 @@ void Traffic::count(Counts& counts, std::uint64_t times) const
 
 void Traffic::add(const Event& event)
 {
-    if (!place(event.at)) {
+    if (!selectBucket(event.at)) {
         return;
     }
     if (trace::isStep(event)) {

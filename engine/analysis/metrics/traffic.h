@@ -79,7 +79,7 @@ private:
         std::uint64_t bytes = 0;
     };
 
-    [[nodiscard]] bool place(Instant);
+    [[nodiscard]] bool selectBucket(Instant);
     void count(Counts&, std::uint64_t times = 1) const;
     void widen();
     void sent(const trace::Event&);

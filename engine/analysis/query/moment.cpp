@@ -35,11 +35,11 @@ public:
 
     void tell(const trace::NodeState& node, const describe::ShapePtr& shape, describe::Object state)
     {
-        state.layout->places(state.address, m_places.data());
+        state.layout->places(state.address, m_fieldAddresses.data());
         for (auto& field : rowOf(node, shape).fields) {
             m_bytes.clear();
             ByteWriter writer(m_bytes);
-            describe::encode(*state.layout->parts[field.index].layout, m_places[field.index],
+            describe::encode(*state.layout->parts[field.index].layout, m_fieldAddresses[field.index],
                              writer);
             m_changed |= field.set(m_bytes);
         }
@@ -134,7 +134,7 @@ private:
     describe::Value m_missing;
     bool m_changed = false;
     mutable bool m_readsTime = false;
-    std::array<const void*, describe::Layout::mostMembers> m_places{};
+    std::array<const void*, describe::Layout::mostMembers> m_fieldAddresses{};
     Bytes m_bytes;
     std::vector<Row> m_rows;
     Instant m_now{};

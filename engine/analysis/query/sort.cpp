@@ -92,7 +92,7 @@ std::pair<std::string_view, std::string_view> parted(std::string_view path)
             dot == std::string_view::npos ? std::string_view{} : path.substr(dot + 1)};
 }
 
-bool isPlace(std::string_view step)
+bool isIndexStep(std::string_view step)
 {
     return !step.empty() && step.find_first_not_of("0123456789") == std::string_view::npos;
 }
@@ -145,7 +145,7 @@ void forEachAt(const ShapePtr& shape, std::string_view path, const Function& fun
         return;
     case ShapeKind::List:
     case ShapeKind::Set:
-        if (isPlace(step)) {
+        if (isIndexStep(step)) {
             forEachAt(shape->of, rest, function);
         }
         return;

@@ -63,8 +63,8 @@ Cluster::Cluster(const analysis::requests::Analysis& facts)
     for (const auto& member : about().members) {
         if (member.id && !isClient(member.id) && find(member.id) == nullptr) {
             m_members.push_back({member.id});
-            m_places.resize(std::max<std::size_t>(m_places.size(), member.id.value + 1));
-            m_places[member.id.value] = static_cast<std::uint32_t>(m_members.size());
+            m_memberIndices.resize(std::max<std::size_t>(m_memberIndices.size(), member.id.value + 1));
+            m_memberIndices[member.id.value] = static_cast<std::uint32_t>(m_members.size());
         }
     }
     const auto& state = about().card.state;
@@ -89,13 +89,13 @@ bool Cluster::hasFacet(describe::Facet facet) const
 
 const Cluster::Member* Cluster::find(NodeId node) const
 {
-    const auto place = node.value < m_places.size() ? m_places[node.value] : 0;
+    const auto place = node.value < m_memberIndices.size() ? m_memberIndices[node.value] : 0;
     return place != 0 ? &m_members[place - 1] : nullptr;
 }
 
 Cluster::Member* Cluster::find(NodeId node)
 {
-    const auto place = node.value < m_places.size() ? m_places[node.value] : 0;
+    const auto place = node.value < m_memberIndices.size() ? m_memberIndices[node.value] : 0;
     return place != 0 ? &m_members[place - 1] : nullptr;
 }
 
@@ -121,7 +121,7 @@ std::optional<std::size_t> Cluster::linkOf(NodeId from, NodeId to) const
     if (m_heard.empty() || find(from) == nullptr || find(to) == nullptr) {
         return std::nullopt;
     }
-    return (m_places[from.value] - 1) * m_members.size() + m_places[to.value] - 1;
+    return (m_memberIndices[from.value] - 1) * m_members.size() + m_memberIndices[to.value] - 1;
 }
 
 void Cluster::see(EventId id, const trace::Event& event)

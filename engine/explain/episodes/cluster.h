@@ -119,7 +119,7 @@ private:
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
     std::vector<Member> m_members;
-    std::vector<std::uint32_t> m_places; ///< by id: the place in m_members, plus 1
+    std::vector<std::uint32_t> m_memberIndices; ///< by id: the place in m_members, plus 1
     std::vector<Rank> m_ranks; ///< by role
     /// By link: the newest Deliver. Empty if the source does not see every message.
     std::vector<EventId> m_heard;

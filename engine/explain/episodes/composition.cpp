@@ -99,7 +99,7 @@ public:
         foldSimultaneous();
         for (std::size_t i = 0; i < m_changes.size(); ++i) {
             for (const auto part : m_changes[i].parts) {
-                m_places.emplace(part, i);
+                m_changeIndices.emplace(part, i);
             }
         }
     }
@@ -210,7 +210,7 @@ private:
                 ? found->second.second
                 : follows;
         }
-        if (const auto place = m_places.find(follows); place != m_places.end()) {
+        if (const auto place = m_changeIndices.find(follows); place != m_changeIndices.end()) {
             auto& fault = m_changes[place->second];
             if (episode.kind == Kind::Election && m_cluster.seesSilenceLate()
                 && fault.to > fault.from && episode.from > fault.to + 30s) {
@@ -267,8 +267,8 @@ private:
     {
         std::vector met{&parent};
         for (const auto id : cost.faults) {
-            const auto found = m_places.find(id);
-            if (found != m_places.end()
+            const auto found = m_changeIndices.find(id);
+            if (found != m_changeIndices.end()
                 && std::ranges::count(met, &m_changes[found->second]) == 0) {
                 met.push_back(&m_changes[found->second]);
             }
@@ -399,7 +399,7 @@ private:
     const Cluster& m_cluster;
     std::vector<Episode> m_changes;
     std::vector<Episode> m_others;
-    std::map<EventId, std::size_t> m_places; ///< in m_changes
+    std::map<EventId, std::size_t> m_changeIndices; ///< in m_changes
     std::map<NodeId, std::pair<Instant, EventId>>
         m_catchUps; ///< the newest: its end and its recovery
     bool m_hasFailures = false; ///< under a fault; then all are told, so that they add up

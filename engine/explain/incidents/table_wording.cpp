@@ -93,7 +93,7 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
                            const std::vector<std::string>& names, const Narrator& narrator)
 {
     using Kind = Conclusion::Kind;
-    const Narrator::Places places{{"what", names.front()},
+    const Narrator::Placeholders places{{"what", names.front()},
                                   {"number", render::grouped(names.size())}};
     if (conclusion.kind == Kind::NoWorse) {
         return narrator.say(names.size() == 1 ? "The run is no better without {what}"

@@ -69,7 +69,7 @@ public:
 
 private:
     [[nodiscard]] std::string say(std::string_view pattern,
-                                  const Narrator::Places& places = {}) const
+                                  const Narrator::Placeholders& places = {}) const
     {
         return m_narrator.say(pattern, places);
     }

@@ -62,7 +62,7 @@ try {
     network::LinkChange change;
     const auto take = [](const Setting& setting, auto parsed, auto& into) {
         if (!parsed) {
-            throw failAt(setting.valuePlace, setting.key + ": " + parsed.error().message);
+            throw failAt(setting.valuePosition, setting.key + ": " + parsed.error().message);
         }
         into = *parsed;
     };
@@ -80,7 +80,7 @@ try {
         } else if (setting.key == "bandwidth") {
             take(setting, network::parseBandwidth(setting.value), change.bandwidth);
         } else {
-            throw failAt(setting.place,
+            throw failAt(setting.position,
                          "'" + setting.key + "' is not a link setting: "
                              + suggestion(setting.key,
                                           {"latency", "loss", "duplicate", "reorder", "reorderBy",

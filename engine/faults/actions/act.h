@@ -116,7 +116,7 @@ struct Fire
     std::string timer;
     std::uint64_t about = 0;
     bool picked = false;
-    SourcePosition timerPlace{};
+    SourcePosition timerPosition{};
     friend bool operator==(const Fire& a, const Fire& b)
     {
         return a.node == b.node && a.timer == b.timer && a.about == b.about && a.picked == b.picked;
@@ -133,7 +133,7 @@ struct AddRule
     std::optional<std::uint32_t> times{};
     std::optional<double> chance{};
     std::string name{}; ///< the name for RemoveRule; empty: the run assigns a number
-    SourcePosition typePlace{};
+    SourcePosition typePosition{};
     friend bool operator==(const AddRule& a, const AddRule& b)
     {
         return a.verb == b.verb && a.by == b.by && a.type == b.type && a.from == b.from

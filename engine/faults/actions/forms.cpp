@@ -20,7 +20,7 @@ T parseNumber(const WordReader& words, const Setting& setting, std::string_view 
     if (error != std::errc{} || last != end) {
         words.wrong("expected " + std::string(expected) + " for '" + setting.key + "', found '"
                         + setting.value.substr(0, 40) + "'",
-                    setting.valuePlace);
+                    setting.valuePosition);
     }
     return value;
 }
@@ -37,7 +37,7 @@ double parseChance(const WordReader& words, Setting setting)
     if (!(value >= 0 && value <= 1)) {
         words.wrong("expected " + std::string(expected) + ", found '" + setting.value
                         + (percent ? "%'" : "'"),
-                    setting.valuePlace);
+                    setting.valuePosition);
     }
     return value;
 }
@@ -49,7 +49,7 @@ double parseReal(const WordReader& words, const Setting& setting, double minimum
     if (!std::isfinite(value) || value < minimum || value > maximum) {
         words.wrong("expected " + std::string(expected) + " for '" + setting.key + "', found '"
                         + setting.value.substr(0, 40) + "'",
-                    setting.valuePlace);
+                    setting.valuePosition);
     }
     return value;
 }
@@ -73,7 +73,7 @@ MessageName messageName(WordReader& words)
     }
     name.to = words.who();
     if (words.takeIf("number")) {
-        const auto where = words.place();
+        const auto where = words.sourcePosition();
         const Setting number{"number", std::string(words.take("a number")), where, where};
         name.number =
             parseNumber<std::uint32_t>(words, number, "a whole number from 1 to 4294967295");
@@ -86,10 +86,10 @@ MessageName messageName(WordReader& words)
 
 void ruleOption(WordReader& words, AddRule& rule)
 {
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     const auto word = words.take("from, to, times, chance or as");
     const auto value = [&](std::string_view expected) {
-        const auto at = words.place();
+        const auto at = words.sourcePosition();
         return Setting{std::string(word), std::string(words.take(expected)), where, at};
     };
     if (word == "from") {
@@ -108,7 +108,7 @@ void ruleOption(WordReader& words, AddRule& rule)
         const auto name = value("a name");
         if (!isName(name.value)) {
             words.wrong("expected a name, found '" + name.value.substr(0, 40) + "'",
-                        name.valuePlace);
+                        name.valuePosition);
         }
         rule.name = name.value;
     } else {
@@ -246,16 +246,16 @@ Act pickOrFire(WordReader& words, Verb verb)
     Fire fire;
     fire.picked = picked;
     fire.node = words.who();
-    fire.timerPlace = words.place();
+    fire.timerPosition = words.sourcePosition();
     fire.timer = words.take("a timer name");
     if (!isName(fire.timer)) {
         words.wrong("expected a timer name, found '" + fire.timer.substr(0, 40) + "'",
-                    fire.timerPlace);
+                    fire.timerPosition);
     }
     if (!words.atEnd()) {
         const auto about = words.setting("about=NUMBER");
         if (about.key != "about") {
-            words.wrong("expected about=NUMBER, found '" + about.key + "'", about.place);
+            words.wrong("expected about=NUMBER, found '" + about.key + "'", about.position);
         }
         fire.about = parseNumber<std::uint64_t>(words, about, "a whole number of zero or more");
     }
@@ -272,7 +272,7 @@ Act onMessage(WordReader& words, Verb verb)
         act.message = words.number("a message number such as #812");
     }
     if (verb == Verb::DelayMessage) {
-        const auto where = words.place();
+        const auto where = words.sourcePosition();
         act.by = words.duration("a duration such as 20ms");
         if (act.by <= Duration::zero()) {
             words.wrong("expected a delay greater than 0", where);
@@ -286,7 +286,7 @@ Act addRule(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "hold, drop, delay or duplicate";
     AddRule rule{};
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     const auto verb = words.take(expected);
     if (verb == "hold") {
         rule.verb = network::RuleAction::Hold;
@@ -302,11 +302,11 @@ Act addRule(WordReader& words, Verb)
                         + std::string(verb.substr(0, 40)) + "'",
                     where);
     }
-    rule.typePlace = words.place();
+    rule.typePosition = words.sourcePosition();
     rule.type = words.take("a message type or 'any'");
     if (!isName(rule.type)) {
         words.wrong("expected a message type or 'any', found '" + rule.type.substr(0, 40) + "'",
-                    rule.typePlace);
+                    rule.typePosition);
     }
     while (!words.atEnd()) {
         ruleOption(words, rule);
@@ -319,7 +319,7 @@ Act removeRule(WordReader& words, Verb)
     if (words.atEnd()) {
         return RemoveRule{};
     }
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     RemoveRule act{std::string(words.take("a rule name"))};
     if (!isName(act.name) && !std::ranges::all_of(act.name, isDigit)) {
         words.wrong("expected a rule name, found '" + act.name.substr(0, 40) + "'", where);
@@ -334,12 +334,12 @@ Act setClock(WordReader& words, Verb)
     SetClock act{words.who()};
     for (const auto& setting : words.settings(expected)) {
         if (setting.key == "skew") {
-            act.skew = words.durationOf(setting.value, setting.valuePlace);
+            act.skew = words.durationOf(setting.value, setting.valuePosition);
         } else if (setting.key == "drift") {
             act.drift = parseReal(words, setting, 0.01, 100.0, "a factor from 0.01 to 100");
         } else {
             words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                        setting.place);
+                        setting.position);
         }
     }
     if (!act.skew && !act.drift) {
@@ -356,7 +356,7 @@ Act setCpu(WordReader& words, Verb)
         const auto setting = words.setting(expected);
         if (setting.key != "slow") {
             words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                        setting.place);
+                        setting.position);
         } else if (const auto time = parseDuration(setting.value);
                    time && *time > Duration::zero()) {
             act.condition.time = *time;
@@ -392,7 +392,7 @@ Act setDisk(WordReader& words, Verb)
                 parseNumber<std::uint32_t>(words, setting, "a number of writes from 0 to 100000");
         } else if (setting.key != "slow") {
             words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                        setting.place);
+                        setting.position);
         } else if (const auto latency = parseDuration(setting.value);
                    latency && *latency > Duration::zero()) {
             act.state = DiskState::Slow;
@@ -418,7 +418,7 @@ Act request(WordReader& words, Verb)
     }
     act.words = words.upTo(std::min(end, words.count()), expected);
     while (!words.atEnd()) {
-        const auto where = words.place();
+        const auto where = words.sourcePosition();
         const bool from = words.take("from") == "from";
         auto& side = from ? act.from : act.to;
         if (side) {
@@ -431,7 +431,7 @@ Act request(WordReader& words, Verb)
 
 Act reseed(WordReader& words, Verb)
 {
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     const Setting seed{"reseed", std::string(words.take("a seed such as 7")), where, where};
     const Reseed act{parseNumber<std::uint64_t>(words, seed, "a whole number of zero or more")};
     words.end();
@@ -458,7 +458,7 @@ Act load(WordReader& words, Verb)
         if (std::ranges::find(known, setting.key) == known.end()) {
             words.wrong("'" + setting.key
                             + "' is not a load setting: " + suggestion(setting.key, known),
-                        setting.place);
+                        setting.position);
         }
     }
     return act;

@@ -69,7 +69,7 @@ public:
             comment(line.substr(first + 1));
             return std::nullopt;
         }
-        if (auto wrong = place(first)) {
+        if (auto wrong = attachLine(first)) {
             return wrong;
         }
         return scan(first);
@@ -106,7 +106,7 @@ private:
     }
 
     /// Adds the physical line that begins at this byte to a logical line.
-    std::optional<Error> place(std::size_t first)
+    std::optional<Error> attachLine(std::size_t first)
     {
         const bool goesOn = first > 0 || !m_open.empty();
         if (m_quote && first == 0) {
@@ -281,7 +281,7 @@ std::size_t firstBad(std::string_view line)
 
 } // namespace
 
-SourcePosition SourceText::placeOf(std::size_t offset) const
+SourcePosition SourceText::positionAt(std::size_t offset) const
 {
     const Mark* before = nullptr;
     for (const auto& mark : marks) {
@@ -294,8 +294,8 @@ SourcePosition SourceText::placeOf(std::size_t offset) const
     }
     const auto end = std::min(offset, text.size());
     const auto begin = std::min(before->offset, end);
-    return {before->place.line,
-            before->place.column + codePoints(std::string_view(text).substr(begin, end - begin))};
+    return {before->position.line,
+            before->position.column + codePoints(std::string_view(text).substr(begin, end - begin))};
 }
 
 bool LogicalLine::beginsContinuation(std::size_t index) const
@@ -308,10 +308,10 @@ bool LogicalLine::beginsContinuation(std::size_t index) const
 
 SourceText LogicalLine::part(std::size_t begin, std::size_t end) const
 {
-    SourceText result{piece.text.substr(begin, end - begin), {{0, piece.placeOf(begin)}}};
+    SourceText result{piece.text.substr(begin, end - begin), {{0, piece.positionAt(begin)}}};
     for (const auto& mark : piece.marks) {
         if (mark.offset > begin && mark.offset < end) {
-            result.marks.push_back({mark.offset - begin, mark.place});
+            result.marks.push_back({mark.offset - begin, mark.position});
         }
     }
     return result;

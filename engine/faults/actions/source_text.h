@@ -28,14 +28,14 @@ struct SourceText
     struct Mark
     {
         std::size_t offset; ///< offset in `text`
-        SourcePosition place;
+        SourcePosition position;
     };
     std::string text;
     std::vector<Mark> marks{};
 
     /// The source position of the byte at this offset.
-    [[nodiscard]] SourcePosition placeOf(std::size_t offset) const;
-    [[nodiscard]] SourcePosition place() const { return placeOf(0); }
+    [[nodiscard]] SourcePosition positionAt(std::size_t offset) const;
+    [[nodiscard]] SourcePosition position() const { return positionAt(0); }
     friend bool operator==(const SourceText& a, const SourceText& b) { return a.text == b.text; }
 };
 
@@ -53,12 +53,12 @@ struct Setting
 {
     std::string key;
     std::string value; ///< without quotes
-    SourcePosition place{};
-    SourcePosition valuePlace{};
+    SourcePosition position{};
+    SourcePosition valuePosition{};
     SourceText written{}; ///< the value as written, with its quotes
 
     /// The source position of the byte at this offset of the value.
-    [[nodiscard]] SourcePosition placeOf(std::size_t offset) const;
+    [[nodiscard]] SourcePosition positionAt(std::size_t offset) const;
     friend bool operator==(const Setting& a, const Setting& b)
     {
         return a.key == b.key && a.value == b.value;

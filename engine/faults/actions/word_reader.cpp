@@ -38,7 +38,7 @@ bool isName(std::string_view word)
         && std::ranges::all_of(word, fits);
 }
 
-SourcePosition Setting::placeOf(std::size_t offset) const
+SourcePosition Setting::positionAt(std::size_t offset) const
 {
     const std::string_view text = written.text;
     std::size_t at = 0;
@@ -51,13 +51,13 @@ SourcePosition Setting::placeOf(std::size_t offset) const
     } else {
         at = offset;
     }
-    return written.placeOf(at);
+    return written.positionAt(at);
 }
 
-SourcePosition WordReader::place(std::size_t back) const
+SourcePosition WordReader::sourcePosition(std::size_t back) const
 {
     const auto at = m_next - back;
-    return m_sentence->piece.placeOf(at < m_sentence->words.size() ? m_sentence->words[at].begin
+    return m_sentence->piece.positionAt(at < m_sentence->words.size() ? m_sentence->words[at].begin
                                                                    : m_sentence->piece.text.size());
 }
 
@@ -70,7 +70,7 @@ void WordReader::expect(std::string_view what) const
 {
     const auto found = atEnd() ? std::string("the end of the line")
                                : "'" + std::string(peek().substr(0, 40)) + "'" + whyHere(m_next);
-    wrong("expected " + std::string(what) + ", found " + found, place());
+    wrong("expected " + std::string(what) + ", found " + found, sourcePosition());
 }
 
 /// Adds a hint, because users may indent a line for layout and not mean a continuation.
@@ -100,7 +100,7 @@ SourceText WordReader::upTo(std::size_t last, std::string_view expected)
 
 Duration WordReader::duration(std::string_view example)
 {
-    const auto where = place();
+    const auto where = sourcePosition();
     const auto word = take(example);
     if (isNumber(word) && isTimeUnit(peek())) {
         return durationOf(std::string(word) + std::string(take(example)), where);
@@ -119,7 +119,7 @@ Duration WordReader::durationOf(std::string_view word, SourcePosition where) con
 
 std::string WordReader::text(std::string_view expected)
 {
-    const auto where = place();
+    const auto where = sourcePosition();
     const auto word = take(expected);
     if (!word.starts_with('"')) {
         wrong("expected " + std::string(expected) + " in quotes, found '"
@@ -146,7 +146,7 @@ std::string WordReader::unquoted(std::string_view word, SourcePosition where) co
 
 EventId WordReader::number(std::string_view expected)
 {
-    const auto where = place();
+    const auto where = sourcePosition();
     const auto word = take(expected);
     std::uint64_t value = 0;
     const auto* end = word.data() + word.size();
@@ -161,7 +161,7 @@ EventId WordReader::number(std::string_view expected)
 
 NodeReference WordReader::who()
 {
-    const auto where = place();
+    const auto where = sourcePosition();
     constexpr std::string_view expected = "a node, a role or a query in parentheses";
     const auto index = m_next;
     const auto word = take(expected);
@@ -183,7 +183,7 @@ NodeReference WordReader::who()
 
 Setting WordReader::setting(std::string_view expected)
 {
-    const auto where = place();
+    const auto where = sourcePosition();
     const auto& bounds = m_sentence->words[std::min(m_next, m_sentence->words.size() - 1)];
     const auto word = take(expected);
     const auto equals = word.find('=');
@@ -201,10 +201,10 @@ Setting WordReader::setting(std::string_view expected)
     };
     const auto value = word.substr(equals + 1);
     if (value.empty()) {
-        wrong("expected a value after '='", setting.valuePlace);
+        wrong("expected a value after '='", setting.valuePosition);
     }
     setting.value =
-        value.starts_with('"') ? unquoted(value, setting.valuePlace) : std::string(value);
+        value.starts_with('"') ? unquoted(value, setting.valuePosition) : std::string(value);
     if (isNumber(value) && isTimeUnit(peek())) {
         const auto unit = m_next;
         setting.value += take(expected); // latency=5 ms
@@ -220,7 +220,7 @@ std::vector<Setting> WordReader::settings(std::string_view expected)
         all.push_back(setting(expected));
         for (std::size_t i = 0; i + 1 < all.size(); ++i) {
             if (all[i].key == all.back().key) {
-                wrong("'" + all.back().key + "' is given twice", all.back().place);
+                wrong("'" + all.back().key + "' is given twice", all.back().position);
             }
         }
     }

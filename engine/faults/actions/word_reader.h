@@ -54,7 +54,7 @@ public:
     }
 
     /// The position of the next word, or the end of the line.
-    [[nodiscard]] SourcePosition place(std::size_t back = 0) const;
+    [[nodiscard]] SourcePosition sourcePosition(std::size_t back = 0) const;
 
     [[noreturn]] void wrong(std::string message, SourcePosition where) const;
 

@@ -85,7 +85,7 @@ struct Network::Applier
 
     [[nodiscard]] bool isListed(NodeId end) const
     {
-        return network.placeOf(end) < network.m_ends->size();
+        return network.indexOf(end) < network.m_ends->size();
     }
 
     [[nodiscard]] bool exists(NodeId from, NodeId to) const
@@ -193,7 +193,7 @@ std::vector<Network::Change> Network::apply(const NetworkFault& fault)
 }
 
 /// The index of an end; for an unknown one, the count of all ends.
-std::size_t Network::placeOf(NodeId end) const
+std::size_t Network::indexOf(NodeId end) const
 {
     // Every message comes here. Members count up from the first place, clients up to the last.
     const auto& ends = *m_ends;
@@ -208,15 +208,15 @@ std::size_t Network::placeOf(NodeId end) const
 /// The purpose of a link's dice is part of every run.
 Network::Traffic Network::unusedTraffic(NodeId from, NodeId to) const
 {
-    return {m_dice.fork(m_kind == Kind::Closed ? placeOf(from) * m_ends->size() + placeOf(to) + 1
+    return {m_dice.fork(m_kind == Kind::Closed ? indexOf(from) * m_ends->size() + indexOf(to) + 1
                                                : std::uint64_t{from.value} << 32 | to.value)};
 }
 
 Network::Traffic& Network::trafficOn(NodeId from, NodeId to)
 {
     if (m_kind == Kind::Closed) {
-        const auto row = placeOf(from);
-        const auto column = placeOf(to);
+        const auto row = indexOf(from);
+        const auto column = indexOf(to);
         if (std::max(row, column) < m_tabledEnds) {
             return m_table[row * m_tabledEnds + column];
         }
@@ -332,7 +332,7 @@ std::vector<Network::Requeued> Network::requeue(Instant now)
         }
     }
     std::ranges::sort(queued, {}, [this](const Link& link) {
-        return std::pair(placeOf(link.first), placeOf(link.second));
+        return std::pair(indexOf(link.first), indexOf(link.second));
     });
     std::vector<Requeued> changed;
     for (const auto& [from, to] : queued) {
@@ -385,10 +385,10 @@ Duration Network::distance(NodeId from, NodeId to) const
         return {};
     }
     const auto& [regions, regionOfEnd] = *m_placement;
-    return regions[regionOfEnd[placeOf(from)]].latencies[regionOfEnd[placeOf(to)]];
+    return regions[regionOfEnd[indexOf(from)]].latencies[regionOfEnd[indexOf(to)]];
 }
 
-void Network::place(const std::vector<trace::Region>& regions)
+void Network::setRegions(const std::vector<trace::Region>& regions)
 {
     if (regions.empty()) {
         return;
@@ -396,7 +396,7 @@ void Network::place(const std::vector<trace::Region>& regions)
     Placement placement{regions, std::vector<std::size_t>(m_ends->size() + 1)};
     for (std::size_t i = 0; i < regions.size(); ++i) {
         for (const auto node : regions[i].nodes) {
-            placement.regionOfEnd[placeOf(node)] = i;
+            placement.regionOfEnd[indexOf(node)] = i;
         }
     }
     m_placement = std::make_shared<const Placement>(std::move(placement));
@@ -445,7 +445,7 @@ std::vector<trace::LinkState> Network::links() const
         }
     }
     const auto places = [this](const Link& link) {
-        return std::tuple(placeOf(link.first), placeOf(link.second), link);
+        return std::tuple(indexOf(link.first), indexOf(link.second), link);
     };
     std::ranges::sort(all, {}, places);
     all.erase(std::unique(all.begin(), all.end()), all.end());

@@ -115,7 +115,7 @@ public:
     void inherit(const Network& other);
 
     /// Messages between regions take longer by their latency. Only for a closed network.
-    void place(const std::vector<trace::Region>&);
+    void setRegions(const std::vector<trace::Region>&);
 
     /// All further chance comes from these dice.
     void reseed(const Dice&);
@@ -164,7 +164,7 @@ private:
     };
     struct Applier;
 
-    [[nodiscard]] std::size_t placeOf(NodeId) const;
+    [[nodiscard]] std::size_t indexOf(NodeId) const;
     [[nodiscard]] Duration distance(NodeId from, NodeId to) const;
     [[nodiscard]] bool isPerfect(NodeId from, NodeId to) const;
     [[nodiscard]] Traffic unusedTraffic(NodeId from, NodeId to) const;

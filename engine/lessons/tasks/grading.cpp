@@ -109,14 +109,14 @@ Result<void> gradeBranch(LessonDriver& driver, const scenario::parser::Scenario&
             grade->is = TaskGrade::Is::OtherRun;
         }
         grade->branch = branch.name;
-        grade->place = place;
-        const auto placeOfSolution = isShown ? place : grades[i].placeOfSolution;
+        grade->branchIndex = place;
+        const auto placeOfSolution = isShown ? place : grades[i].solutionBranchIndex;
         const bool sawSolution = grades[i].sawSolution || isShown;
         if (isBetterGrade(*grade, grades[i], i)) {
             grades[i] = std::move(*grade);
         }
         grades[i].sawSolution = sawSolution;
-        grades[i].placeOfSolution = placeOfSolution;
+        grades[i].solutionBranchIndex = placeOfSolution;
     }
     return {};
 }
@@ -227,8 +227,8 @@ std::string begunAgain(const scenario::parser::Plan& lesson, std::string_view se
     const auto all = session::readBranches(session, {});
     for (std::size_t i = 0; all && i < all->size(); ++i) {
         const auto decides = [i](const TaskGrade& each) {
-            return (each.is != TaskGrade::Is::NotTried && each.place == i)
-                || (each.sawSolution && each.placeOfSolution == i);
+            return (each.is != TaskGrade::Is::NotTried && each.branchIndex == i)
+                || (each.sawSolution && each.solutionBranchIndex == i);
         };
         if (std::ranges::any_of(grades.tasks, decides)) {
             kept.push_back({(*all)[i].name, 1, {}, false, (*all)[i].scenario});

@@ -22,8 +22,8 @@ struct TaskGrade
     TaskStatus status{}; ///< in the teacher's run
     Instant at{}; ///< of the event of the status
     bool sawSolution = false; ///< in any branch
-    std::size_t place = 0; ///< of the branch in the session
-    std::size_t placeOfSolution = 0;
+    std::size_t branchIndex = 0; ///< of the branch in the session
+    std::size_t solutionBranchIndex = 0;
 };
 
 struct AnswerGrade

@@ -110,7 +110,7 @@ void Configurator::change(const Moment& moment, Configuration configuration, Out
 std::uint64_t Configurator::nextVersion() const
 {
     const auto count = m_plan.balancers.size();
-    const auto own = m_plan.placeOf(self()) + 1;
+    const auto own = m_plan.indexInTier(self()) + 1;
     const auto rounds =
         m_configuration.version < own ? 0 : (m_configuration.version - own) / count + 1;
     return rounds * count + own;

@@ -59,15 +59,15 @@ MaglevTable::MaglevTable(const std::vector<NodeId>& backends, std::uint32_t size
         permutations.push_back({hashOfNumbers(2, backend.value) % size,
                                 hashOfNumbers(3, backend.value) % (size - 1) + 1});
     }
-    m_places.assign(size, NodeId{});
+    m_entries.assign(size, NodeId{});
     std::uint32_t filled = 0;
     while (true) {
         for (std::size_t i = 0; i < backends.size(); ++i) {
             auto& [at, skip] = permutations[i];
-            while (m_places[at]) {
+            while (m_entries[at]) {
                 at = (at + skip) % size;
             }
-            m_places[at] = backends[i];
+            m_entries[at] = backends[i];
             if (++filled == size) {
                 return;
             }

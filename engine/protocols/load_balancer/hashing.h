@@ -50,15 +50,15 @@ public:
     /// The size is a prime number that is not below the number of backends.
     MaglevTable(const std::vector<NodeId>& backends, std::uint32_t size);
 
-    [[nodiscard]] const std::vector<NodeId>& places() const { return m_places; }
+    [[nodiscard]] const std::vector<NodeId>& entries() const { return m_entries; }
 
     /// The backend at the hash's entry, or the first accepting one after it; none if no backend
     /// accepts.
     template <class Accepts>
     [[nodiscard]] NodeId find(std::uint64_t hash, Accepts accepts) const
     {
-        for (std::size_t i = 0; i < m_places.size(); ++i) {
-            const auto backend = m_places[(hash % m_places.size() + i) % m_places.size()];
+        for (std::size_t i = 0; i < m_entries.size(); ++i) {
+            const auto backend = m_entries[(hash % m_entries.size() + i) % m_entries.size()];
             if (accepts(backend)) {
                 return backend;
             }
@@ -67,7 +67,7 @@ public:
     }
 
 private:
-    std::vector<NodeId> m_places;
+    std::vector<NodeId> m_entries;
 };
 
 } // namespace lightcone::protocols::load_balancer

@@ -89,7 +89,7 @@ public:
     [[nodiscard]] const Configuration& configuration() const { return m_configuration; }
     [[nodiscard]] std::uint32_t weightOf(NodeId backend) const
     {
-        return m_configuration.weights[m_plan->placeOf(backend)];
+        return m_configuration.weights[m_plan->indexInTier(backend)];
     }
 
     /// Whether the balancer may use the backend at all, full or not.

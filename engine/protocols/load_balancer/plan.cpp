@@ -24,10 +24,10 @@ Plan::Plan(const Parameters& parameters)
     if (parameters.algorithm == Algorithm::BoundedHash) {
         ring = Ring(backends, parameters.virtualNodes);
     }
-    placeRegions(parameters);
+    assignRegions(parameters);
 }
 
-void Plan::placeRegions(const Parameters& parameters)
+void Plan::assignRegions(const Parameters& parameters)
 {
     for (const auto& region : wordsOf(parameters.regions)) {
         const auto known = std::find(regions.begin(), regions.end(), region);
@@ -73,7 +73,7 @@ Tier Plan::tierOf(NodeId node) const
                                                      : Tier::Backends;
 }
 
-std::size_t Plan::placeOf(NodeId node) const
+std::size_t Plan::indexInTier(NodeId node) const
 {
     switch (tierOf(node)) {
     case Tier::Agents:
@@ -90,7 +90,7 @@ std::string Plan::nameOf(NodeId node) const
 {
     const auto tier = tierOf(node);
     const auto* prefix = tier == Tier::Agents ? "a" : tier == Tier::Balancers ? "lb" : "b";
-    return fmt::format("{}{}", prefix, placeOf(node) + 1);
+    return fmt::format("{}{}", prefix, indexInTier(node) + 1);
 }
 
 NodeId Plan::homeOf(NodeId client) const
@@ -104,8 +104,8 @@ std::size_t Plan::regionOf(NodeId node) const
     if (regions.empty()) {
         return 0;
     }
-    return tierOf(node) == Tier::Backends ? m_backendRegions[placeOf(node)]
-                                          : placeOf(node) % regions.size();
+    return tierOf(node) == Tier::Backends ? m_backendRegions[indexInTier(node)]
+                                          : indexInTier(node) % regions.size();
 }
 
 } // namespace lightcone::protocols::load_balancer

@@ -30,7 +30,7 @@ struct Plan
     [[nodiscard]] Tier tierOf(NodeId node) const;
 
     /// Its index within its tier, from 0.
-    [[nodiscard]] std::size_t placeOf(NodeId node) const;
+    [[nodiscard]] std::size_t indexInTier(NodeId node) const;
 
     /// "a1", "lb1", "b1".
     [[nodiscard]] std::string nameOf(NodeId node) const;
@@ -48,7 +48,7 @@ struct Plan
     }
 
 private:
-    void placeRegions(const Parameters&);
+    void assignRegions(const Parameters&);
 
     std::vector<std::size_t> m_backendRegions;
     std::vector<std::vector<std::size_t>> m_nearest;

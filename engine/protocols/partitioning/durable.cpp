@@ -8,7 +8,7 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-Place* placeOf(Directory& map, ShardId shard)
+Place* findMapEntry(Directory& map, ShardId shard)
 {
     const auto found = std::ranges::find(map.places, shard, &Place::shard);
     return found == map.places.end() ? nullptr : &*found;
@@ -174,7 +174,7 @@ void perform(Directory& map, const SetStore& write)
 void perform(Directory& map, const SetWishes& write)
 {
     for (const auto& wish : write.wishes) {
-        const auto* place = map.place(wish.shard);
+        const auto* place = map.findShard(wish.shard);
         const auto* change = map.changeOf(wish.shard);
         const auto goes = change != nullptr && change->to ? change->to
             : place != nullptr                            ? place->owner
@@ -210,7 +210,7 @@ void perform(Directory& map, const BeginChange& write)
         if (wish != map.wishes.end() && wish->second == change.to) {
             map.wishes.erase(wish); // The node that takes over a shard may not be its final owner.
         }
-        placeOf(map, change.shard)->movesTo = change.to;
+        findMapEntry(map, change.shard)->movesTo = change.to;
     }
 }
 
@@ -221,7 +221,7 @@ void perform(Directory& map, const HandOver& write)
         return;
     }
     auto& change = found->second;
-    auto* place = placeOf(map, change.shard);
+    auto* place = findMapEntry(map, change.shard);
     place->owner = change.to;
     place->movesTo = {};
     place->epoch = change.number;
@@ -242,7 +242,7 @@ void perform(Directory& map, const EndChange& write)
     }
     const auto change = found->second;
     map.changes.erase(found);
-    auto* place = placeOf(map, change.shard);
+    auto* place = findMapEntry(map, change.shard);
     if (change.kind == ChangeKind::Move || change.kind == ChangeKind::Grant) {
         place->movesTo = {};
         return;
@@ -263,7 +263,7 @@ void perform(Directory& map, const EndChange& write)
             map.wishes[change.other] = wish->second;
         }
     } else {
-        auto* right = placeOf(map, change.other);
+        auto* right = findMapEntry(map, change.other);
         place->end = right->end;
         map.wishes.erase(change.other);
         map.joins.erase(change.other);
@@ -284,7 +284,7 @@ constexpr bool isOfMap =
 
 } // namespace
 
-const Place* Directory::place(ShardId shard) const
+const Place* Directory::findShard(ShardId shard) const
 {
     const auto found = std::ranges::find(places, shard, &Place::shard);
     return found == places.end() ? nullptr : &*found;

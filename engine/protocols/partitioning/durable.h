@@ -92,7 +92,7 @@ struct Directory
     Resize resize{};
     std::map<NodeId, Answered> answered{}; ///< by client
 
-    [[nodiscard]] const Place* place(ShardId shard) const;
+    [[nodiscard]] const Place* findShard(ShardId shard) const;
     [[nodiscard]] const Change* changeOf(ShardId shard) const;
 };
 BOOST_DESCRIBE_STRUCT(Directory, (),

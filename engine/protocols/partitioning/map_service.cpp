@@ -11,7 +11,7 @@ namespace lightcone::protocols::partitioning {
 void MapService::start(const Moment& moment, Out& out)
 {
     if (m_directory.version == 0) {
-        commit(FoundMap{m_placement.initialPlaces(), m_placement.initialStores()}, out);
+        commit(FoundMap{m_placement.initialShardMap(), m_placement.initialStores()}, out);
     }
     m_version = m_directory.version;
     m_load = m_directory.changes.size() + m_directory.wishes.size();
@@ -91,7 +91,7 @@ void MapService::pump(Out& out)
         if (movesUnderWay() >= parameters().concurrentMoves) {
             break;
         }
-        const auto* place = m_directory.place(shard);
+        const auto* place = m_directory.findShard(shard);
         if (place == nullptr || place->owner == to) {
             commit(SetWishes{{{shard, to, to}}}, out);
             continue;
@@ -117,7 +117,7 @@ void MapService::pumpJoins(Out& out)
 {
     const auto joins = m_directory.joins;
     for (const auto shard : joins) {
-        const auto* left = m_directory.place(shard);
+        const auto* left = m_directory.findShard(shard);
         const auto* right =
             left != nullptr && !left->end.empty() ? find(m_directory.places, left->end) : nullptr;
         if (right == nullptr) {
@@ -191,7 +191,7 @@ void MapService::drive(const Change& change, Out& out)
         }
         break;
     case ChangeKind::Grant:
-        if (const auto* place = m_directory.place(change.shard)) {
+        if (const auto* place = m_directory.findShard(change.shard)) {
             out.send(change.to, Grant{number, change.shard, place->begin, place->end});
         }
         break;
@@ -316,7 +316,7 @@ void MapService::replaceLost(NodeId lost, Out& out)
         commit(EndChange{number, false, {}}, out);
         if (change.kind == ChangeKind::Move && change.step == ChangeStep::Working) {
             // The shard goes to the remaining one of the two nodes.
-            const auto* place = m_directory.place(change.shard);
+            const auto* place = m_directory.findShard(change.shard);
             grant(*place, lost, takes ? change.from : change.to, out);
         }
     }

@@ -76,7 +76,7 @@ void Operators::resize(RequestId id, NodeId node, Store store, Out& out)
     news.joins = store.membership == Membership::Active;
     news.shards = wishes.size();
     for (const auto& wish : wishes) {
-        news.share += planner().measureOf(*m_directory.place(wish.shard));
+        news.share += planner().measureOf(*m_directory.findShard(wish.shard));
     }
     news.least = planner().minShareToMove(after, node);
     news.monotone = parameters().strategy != Strategy::Modulo || makes(Mistake::ModuloSoldAsCheap);
@@ -166,7 +166,7 @@ void Operators::plan(RequestId id, const std::vector<Wish>& wishes, Out& out)
 {
     double share = 0;
     for (const auto& wish : wishes) {
-        share += planner().measureOf(*m_directory.place(wish.shard));
+        share += planner().measureOf(*m_directory.findShard(wish.shard));
     }
     out.applies("plansMoves", wishes.size());
     recordWishes(wishes, out);
@@ -176,7 +176,7 @@ void Operators::plan(RequestId id, const std::vector<Wish>& wishes, Out& out)
 
 void Operators::operate(const Moment&, RequestId id, const Move& order, Out& out)
 {
-    const auto* place = m_directory.place(order.shard);
+    const auto* place = m_directory.findShard(order.shard);
     if (place == nullptr) {
         out.applies("refusesShard");
         out.refuse(
@@ -204,7 +204,7 @@ void Operators::operate(const Moment&, RequestId id, const Move& order, Out& out
 
 void Operators::operate(const Moment&, RequestId id, const Split& order, Out& out)
 {
-    const auto* place = m_directory.place(order.shard);
+    const auto* place = m_directory.findShard(order.shard);
     if (parameters().strategy != Strategy::Range || place == nullptr) {
         out.applies("refusesShard");
         out.refuse(id,
@@ -240,7 +240,7 @@ void Operators::operate(const Moment&, RequestId id, const Split& order, Out& ou
 
 void Operators::operate(const Moment&, RequestId id, const Merge& order, Out& out)
 {
-    const auto* place = m_directory.place(order.shard);
+    const auto* place = m_directory.findShard(order.shard);
     if (parameters().strategy != Strategy::Range) {
         out.applies("refusesShard");
         out.refuse(id, "only ranges are merged (strategy=range)");

@@ -58,7 +58,7 @@ public:
 
     /// The newest known version of the map.
     [[nodiscard]] Epoch version() const { return m_version; }
-    [[nodiscard]] const Places& places() const { return m_places; }
+    [[nodiscard]] const Places& shardMap() const { return m_places; }
     [[nodiscard]] const std::map<RequestId, Ask>& asks() const { return m_asks; }
     [[nodiscard]] const Touching& touching() const { return m_touching; }
     [[nodiscard]] const Directory& directory() const { return m_directory; }

@@ -131,7 +131,7 @@ Stores Placement::initialStores() const
     return stores;
 }
 
-Places Placement::initialPlaces() const
+Places Placement::initialShardMap() const
 {
     std::vector<Point> begins{""};
     const auto add = [&](const Point& point) {

@@ -56,7 +56,7 @@ public:
     [[nodiscard]] Stores initialStores() const;
 
     /// The initial map, epoch 1.
-    [[nodiscard]] Places initialPlaces() const;
+    [[nodiscard]] Places initialShardMap() const;
 
     /// The owner of the place for these stores. Only for hashes; none if there is no active store.
     [[nodiscard]] NodeId ownerOf(const Place& place, const Stores& stores) const;

@@ -35,7 +35,7 @@ bool Planner::isStalled(const Change& change) const
 /// Whether the shard cannot go to its destination before a silent node is back.
 bool Planner::isPostponed(ShardId shard) const
 {
-    const auto* place = m_directory.place(shard);
+    const auto* place = m_directory.findShard(shard);
     const auto* change = m_directory.changeOf(shard);
     return (change != nullptr && isStalled(*change))
         || (place != nullptr && (isSilent(place->owner) || isSilent(goesTo(*place))));

@@ -170,7 +170,7 @@ Ownership ownershipKnownTo(const Partitioning& member)
     const auto& directory = member.directory();
     const auto self = member.self();
     Ownership known{std::max(member.version(), directory.version), directory.newest,
-                    member.role() == Role::Router ? member.places() : directory.places};
+                    member.role() == Role::Router ? member.shardMap() : directory.places};
     for (const auto& [id, shard] : member.holdings().shards) {
         known.maxEpoch = std::max({known.maxEpoch, shard.epoch, shard.handed, shard.asked});
         known.maxShard = std::max(known.maxShard, id);

@@ -128,7 +128,7 @@ void Router::dispatch(const Moment& moment, RequestId id, Ask& ask, Out& out)
         return;
     }
     const auto point = *m_placement.pointOf(kv::keyOf(*ask.operation));
-    const auto* place = find(m_places, point);
+    const auto* place = find(m_shardMap, point);
     if (place == nullptr) {
         ask.waits = true;
         out.waits(id, "map", mapService());
@@ -149,7 +149,7 @@ void Router::sendGathers(const Moment& moment, RequestId id, Ask& ask, Out& out)
     PerNode<Places> parts;
     auto unknown = ask.missing;
     for (const auto& span : ask.missing) {
-        for (const auto& place : m_places) {
+        for (const auto& place : m_shardMap) {
             if (place.view().overlaps(span.view())) {
                 const auto common = place.view().with(span.view());
                 auto& part = parts[place.owner];
@@ -202,7 +202,7 @@ void Router::armRetry(const Ask& ask, Out& out) const
 bool Router::admitRetry(const Moment& moment, const Ask& ask)
 {
     const auto* place =
-        ask.operation ? find(m_places, *m_placement.pointOf(kv::keyOf(*ask.operation))) : nullptr;
+        ask.operation ? find(m_shardMap, *m_placement.pointOf(kv::keyOf(*ask.operation))) : nullptr;
     if (place != nullptr) {
         const auto sent = m_repeats.to.find(place->owner);
         if (sent == m_repeats.to.end() || !sent->second.open.contains(ask.number)) {
@@ -248,7 +248,7 @@ void Router::onMessage(const Moment& moment, NodeId, const NewMap& map, Out& out
     const bool newer = map.version > m_version;
     bool learned = false;
     for (const auto& place : map.places) {
-        learned = learn(m_places, place) || learned;
+        learned = learn(m_shardMap, place) || learned;
     }
     if (newer) {
         out.note("has the map of version {}", map.version);
@@ -346,7 +346,7 @@ void Router::onMessage(const Moment& moment, NodeId from, const Moved& moved, Ou
     m_repeats.hear(from, moment.now);
     bool learned = false;
     for (const auto& place : moved.places) {
-        learned = learn(m_places, place) || learned;
+        learned = learn(m_shardMap, place) || learned;
     }
     if (learned) {
         out.applies("followsHint");

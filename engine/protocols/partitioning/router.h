@@ -35,7 +35,7 @@ private:
 
     Epoch& m_version = m_node.m_version;
     std::uint64_t& m_load = m_node.m_load;
-    Places& m_places = m_node.m_places;
+    Places& m_shardMap = m_node.m_places;
     std::map<RequestId, Ask>& m_asks = m_node.m_asks;
     std::uint64_t& m_asksBegun = m_node.m_asksBegun;
     Touching& m_touching = m_node.m_touching;

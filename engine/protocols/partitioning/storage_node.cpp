@@ -30,7 +30,7 @@ void StorageNode::foundStore(Out& out)
 {
     if (!m_holdings.founded) {
         Places mine;
-        for (auto& place : m_placement.initialPlaces()) {
+        for (auto& place : m_placement.initialShardMap()) {
             if (place.owner == self()) {
                 mine.push_back(std::move(place));
             }

@@ -109,7 +109,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, 
 void Paxos::accept(Slot first, const Slots& entries, Out& out)
 {
     for (std::size_t i = 0; i < entries.size(); ++i) {
-        place().put(first + i, entries[i]);
+        logRef().put(first + i, entries[i]);
     }
     out.write(Vote{first, entries, m_chosenIndex}, syncOfVotes());
     m_onRecord = m_onRecord || syncOfVotes() == node::Sync::Forced;

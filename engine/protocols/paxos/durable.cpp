@@ -15,7 +15,7 @@ void perform(Durable& disk, const Pledge& write)
 
 void perform(Durable& disk, const Vote& write)
 {
-    const LogPlace place{disk.log, disk.logStart};
+    const LogRef place{disk.log, disk.logStart};
     for (std::size_t i = 0; i < write.entries.size(); ++i) {
         disk.ballot = std::max(disk.ballot, write.entries[i].ballot);
         place.put(write.first + i, write.entries[i]);
@@ -25,7 +25,7 @@ void perform(Durable& disk, const Vote& write)
 
 void perform(Durable& disk, const Lesson& write)
 {
-    const LogPlace place{disk.log, disk.logStart};
+    const LogRef place{disk.log, disk.logStart};
     for (std::size_t i = 0; i < write.entries.size(); ++i) {
         place.putChosen(write.first + i, write.entries[i]);
     }
@@ -35,7 +35,7 @@ void perform(Durable& disk, const Lesson& write)
 void perform(Durable& disk, const SaveSnapshot& write)
 {
     disk.snapshot = write.snapshot;
-    LogPlace{disk.log, disk.logStart}.discardUpTo(write.keepAfter);
+    LogRef{disk.log, disk.logStart}.discardUpTo(write.keepAfter);
     disk.chosen = std::max(disk.chosen, write.snapshot->last);
 }
 
@@ -55,7 +55,7 @@ bool Durable::isLargeCompaction(const Write& write)
         && kv::isLarge(save->snapshot->store);
 }
 
-void LogPlace::put(Slot slot, const Entry& entry) const
+void LogRef::put(Slot slot, const Entry& entry) const
 {
     if (slot < logStart) {
         return;
@@ -70,7 +70,7 @@ void LogPlace::put(Slot slot, const Entry& entry) const
     }
 }
 
-void LogPlace::putChosen(Slot slot, const Entry& entry) const
+void LogRef::putChosen(Slot slot, const Entry& entry) const
 {
     const auto* mine = at(slot);
     const bool same = mine != nullptr && sameValue(*mine, entry);
@@ -79,7 +79,7 @@ void LogPlace::putChosen(Slot slot, const Entry& entry) const
     }
 }
 
-void LogPlace::discardUpTo(Slot slot) const
+void LogRef::discardUpTo(Slot slot) const
 {
     if (slot < logStart) {
         return;

@@ -8,7 +8,7 @@ namespace lightcone::protocols::paxos {
 
 /// Proposals by slot, without those up to logStart. A disk and a node change their logs by the same
 /// rules.
-struct LogPlace
+struct LogRef
 {
     Slots& log;
     Slot& logStart;

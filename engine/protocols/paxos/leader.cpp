@@ -47,7 +47,7 @@ void Paxos::finishOpenSlots(const Moment& moment, Slot last, Out& out)
         for (auto slot = first; slot <= last; ++slot) {
             if (!knows(slot)) {
                 const Entry empty{m_ballot, {}, NoOp{}};
-                place().put(slot, empty);
+                logRef().put(slot, empty);
                 markChosen(slot);
                 out.write(Lesson{slot, {empty}, m_chosenIndex}, node::Sync::Lazy);
             }

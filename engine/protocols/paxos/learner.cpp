@@ -63,7 +63,7 @@ void Paxos::count(const Moment& moment, NodeId acceptor, const Accepted& message
         }
         if (!here) {
             const auto value = tally.value;
-            place().putChosen(slot, value);
+            logRef().putChosen(slot, value);
             out.write(Lesson{slot, {value}, m_chosenIndex}, node::Sync::Lazy);
         }
         if (own && here) {
@@ -332,7 +332,7 @@ void Paxos::adopt(const Moment& moment, Slot first, const Slots& entries, Slot u
     for (auto slot = begin; slot <= upTo && slot - first < entries.size(); ++slot) {
         const auto& entry = entries[slot - first];
         if (!knows(slot)) {
-            place().putChosen(slot, entry);
+            logRef().putChosen(slot, entry);
         }
         fresh.push_back(entry);
         newest = std::max(newest, entry.ballot);

@@ -231,7 +231,7 @@ private:
     [[nodiscard]] NodeSet otherAcceptors() const;
     [[nodiscard]] NodeSet otherLearners() const;
     [[nodiscard]] NodeSet others() const;
-    [[nodiscard]] LogPlace place() { return {m_log, m_logStart}; }
+    [[nodiscard]] LogRef logRef() { return {m_log, m_logStart}; }
 
     node::Seat<Paxos> m_seat;
     kv::ImageReader m_imageReader{};

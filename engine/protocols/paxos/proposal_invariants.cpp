@@ -275,7 +275,7 @@ private:
             }
             const bool own = node == step.node();
             const auto* entry =
-                own ? LogPlace{proposer.log, proposer.logStart}.at(slot) : machine->entryAt(slot);
+                own ? LogRef{proposer.log, proposer.logStart}.at(slot) : machine->entryAt(slot);
             const bool unclear = !own
                 && (machine->knows(slot) || (entry != nullptr && entry->ballot >= issued.ballot));
             if (unclear) {

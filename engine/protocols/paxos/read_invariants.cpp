@@ -33,7 +33,7 @@ public:
             return std::nullopt;
         }
         settle(step);
-        auto& place = m_places[step.place()];
+        auto& place = m_replicas[step.place()];
         if (step.restarted() || !std::exchange(place.looked, true)) {
             place.waiting.clear();
             place.applied = machine.lastApplied();
@@ -57,7 +57,7 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_places, m_asks, m_newest, m_told); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_replicas, m_asks, m_newest, m_told); }
 
 private:
     /// An answer that a client received: from that slot on the key had this value, or a newer one.
@@ -141,7 +141,7 @@ private:
     void settle(const Step& step)
     {
         for (std::size_t number = 0; number < step.nodes().size(); ++number) {
-            auto& waiting = m_places[number].waiting;
+            auto& waiting = m_replicas[number].waiting;
             std::erase_if(waiting, [&](const Waiting& each) {
                 if (!hasLeft(step, step.nodes()[number].id, each.executed)) {
                     return false;
@@ -188,7 +188,7 @@ private:
                            told.value.value_or("not there"));
     }
 
-    PerPlace<ReplicaProgress> m_places;
+    PerPlace<ReplicaProgress> m_replicas;
     std::map<NodeId, std::uint32_t> m_asks; ///< the newest request of each client
     std::map<NodeId, Executed> m_newest;
     std::map<std::string, SeenValue> m_told;
@@ -202,15 +202,15 @@ public:
     Verdict observe(const Step& step)
     {
         for (std::size_t number = 0; number < step.nodes().size() && !m_isTold; ++number) {
-            m_isTold = m_places[number].tells && hasLeft(step, step.nodes()[number].id, 1);
+            m_isTold = m_replicas[number].tells && hasLeft(step, step.nodes()[number].id, 1);
         }
         if (step.restarted()) {
-            m_places[step.place()].tells = false;
+            m_replicas[step.place()].tells = false;
         }
         Verdict verdict;
         step.forEachReply<Decision>([&](RequestId request, const Decision& decision) {
             if (decision.value) {
-                m_places[step.place()].tells = true;
+                m_replicas[step.place()].tells = true;
             } else if (m_isTold && !m_early.contains(request) && !verdict) {
                 verdict = fmt::format("{} answers c{} that nothing was chosen, and somebody was "
                                       "told of a value before",
@@ -225,7 +225,7 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_places, m_isTold, m_early); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_replicas, m_isTold, m_early); }
 
 private:
     struct AnswerProgress
@@ -233,7 +233,7 @@ private:
         bool tells = false; ///< has answered with a value, which may not have left yet
     };
 
-    PerPlace<AnswerProgress> m_places;
+    PerPlace<AnswerProgress> m_replicas;
     bool m_isTold = false;
     std::set<RequestId> m_early; ///< requests from before the first answer
 };

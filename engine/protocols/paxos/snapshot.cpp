@@ -26,7 +26,7 @@ void Paxos::considerSnapshot(const Moment& moment, Out& out)
         return;
     }
     m_snapshot = std::make_shared<const Snapshot>(Snapshot{m_lastApplied, m_store});
-    place().discardUpTo(keepAfter);
+    logRef().discardUpTo(keepAfter);
     out.applies("takesSnapshot", m_lastApplied, m_logStart);
     out.note("takes a snapshot up to slot {}", m_lastApplied);
     // No message waits for this write: the slots stay on disk until the snapshot is durable.
@@ -103,7 +103,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const SnapshotPiece& me
     m_snapshot = std::make_shared<const Snapshot>(Snapshot{message.last, m_store});
     m_lastApplied = message.last;
     m_chosenIndex = message.last;
-    place().discardUpTo(message.last);
+    logRef().discardUpTo(message.last);
     m_chosenAhead.erase(m_chosenAhead.begin(), m_chosenAhead.upper_bound(message.last));
     while (m_chosenAhead.contains(m_chosenIndex + 1)) {
         m_chosenAhead.erase(++m_chosenIndex);

@@ -74,7 +74,7 @@ bool Durable::isLargeCompaction(const Write& write)
     return save != nullptr && save->snapshot && kv::isLarge(save->snapshot->store);
 }
 
-void replaceBeginning(LogPlace place, Index lastIndex, Term lastTerm)
+void replaceBeginning(LogRef place, Index lastIndex, Term lastTerm)
 {
     const auto last = place.logStart - 1 + place.log.size();
     const bool covered = lastIndex < place.logStart;
@@ -107,7 +107,7 @@ std::size_t firstFrom(const Entries& log, Term term)
     return low;
 }
 
-void discardUpTo(LogPlace place, Index index)
+void discardUpTo(LogRef place, Index index)
 {
     if (index < place.logStart) {
         return;

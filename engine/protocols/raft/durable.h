@@ -46,19 +46,19 @@ constexpr auto facets(Tag<Durable>)
 
 /// Discards the start of a log that a snapshot up to lastIndex replaces. Entries after an entry
 /// with the snapshot's index and term stay; all others are discarded (figure 5.3, rules 6 and 7).
-struct LogPlace
+struct LogRef
 {
     Entries& log;
     Index& logStart;
     Term& discardedTerm;
 };
-void replaceBeginning(LogPlace place, Index lastIndex, Term lastTerm);
+void replaceBeginning(LogRef place, Index lastIndex, Term lastTerm);
 
 /// The position of the first entry of that term or a later one; size() if there is none. Terms
 /// never decrease along a log.
 std::size_t firstFrom(const Entries& log, Term term);
 
 /// Discards the entries up to an index.
-void discardUpTo(LogPlace place, Index index);
+void discardUpTo(LogRef place, Index index);
 
 } // namespace lightcone::protocols::raft

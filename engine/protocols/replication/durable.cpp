@@ -7,7 +7,7 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-LogPlace logOf(Durable& disk)
+LogRef logOf(Durable& disk)
 {
     return {disk.log, disk.logStart};
 }
@@ -85,7 +85,7 @@ void perform(Durable& disk, const Issue& write)
 
 } // namespace
 
-void LogPlace::append(Index first, const Log& entries) const
+void LogRef::append(Index first, const Log& entries) const
 {
     cut(first);
     const auto known = last() + 1 - std::min(first, last() + 1);
@@ -94,12 +94,12 @@ void LogPlace::append(Index first, const Log& entries) const
     }
 }
 
-void LogPlace::cut(Index first) const
+void LogRef::cut(Index first) const
 {
     log.truncate(std::min<std::size_t>(log.size(), first <= logStart ? 0 : first - logStart));
 }
 
-void LogPlace::forgetUpTo(Index index) const
+void LogRef::forgetUpTo(Index index) const
 {
     if (index < logStart || index > last()) {
         return;
@@ -108,7 +108,7 @@ void LogPlace::forgetUpTo(Index index) const
     logStart = index + 1;
 }
 
-void LogPlace::restartAfter(Index index) const
+void LogRef::restartAfter(Index index) const
 {
     log.clear();
     logStart = index + 1;

@@ -7,7 +7,7 @@
 namespace lightcone::protocols::replication {
 
 /// A log without the entries before logStart. A disk and a node change it by the same rules.
-struct LogPlace
+struct LogRef
 {
     Log& log;
     Index& logStart;

@@ -25,7 +25,7 @@ private:
     struct Write
     {
         RequestId request{};
-        Token place{};
+        Token position{};
         std::string key{};
     };
 

@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::replication {
 
-std::uint64_t placeOf(std::string_view key)
+std::uint64_t ringPositionOf(std::string_view key)
 {
     Hasher hasher;
     hasher.add(key);
@@ -13,7 +13,7 @@ std::uint64_t placeOf(std::string_view key)
 
 std::uint32_t HashRing::rangeOf(std::string_view key) const
 {
-    return static_cast<std::uint32_t>(placeOf(key) % m_nodes);
+    return static_cast<std::uint32_t>(ringPositionOf(key) % m_nodes);
 }
 
 std::vector<NodeId> HashRing::walk(std::uint32_t range) const

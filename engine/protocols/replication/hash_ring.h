@@ -37,6 +37,6 @@ private:
 };
 
 /// The hash that gives a key its position on the ring; the same on all platforms.
-std::uint64_t placeOf(std::string_view key);
+std::uint64_t ringPositionOf(std::string_view key);
 
 } // namespace lightcone::protocols::replication

@@ -31,7 +31,7 @@ std::optional<std::string> valueAfter(const Command& command)
 
 } // namespace
 
-void Acknowledgements::learnPlaces(const Step& step)
+void Acknowledgements::recordPositions(const Step& step)
 {
     constexpr std::ptrdiff_t remembered = 32; // of each client
     step.forEachWritten<Append>([&](const Append& write) {
@@ -65,7 +65,7 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
         applied = std::min(applied, machine.applied());
         std::erase_if(m_waiting, [&](const Write& each) { return each.by == step.node(); });
     }
-    learnPlaces(step);
+    recordPositions(step);
     StepResponses responses;
     step.forEachDone([&](RequestId request, const Reply& reply) {
         const auto asked = m_asked.find(request);
@@ -77,7 +77,7 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
             }
             return;
         }
-        const auto& places = asked->second.places;
+        const auto& places = asked->second.positions;
         for (auto each = places.rbegin(); each != places.rend(); ++each) {
             const auto& place = *each;
             const bool isNew = place.index > applied && place.index <= machine.applied();
@@ -96,10 +96,10 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
     m_waiting.insert(m_waiting.end(), responses.said.begin(), responses.said.end());
     std::erase_if(m_waiting, [&](const Write& each) {
         const auto* disk = step.diskOf(each.by);
-        const auto* entry = disk != nullptr ? disk->at(each.place.index) : nullptr;
+        const auto* entry = disk != nullptr ? disk->at(each.position.index) : nullptr;
         const bool settled = disk != nullptr
-            && (each.place.index < disk->logStart
-                || (entry != nullptr && entry->epoch == each.place.epoch));
+            && (each.position.index < disk->logStart
+                || (entry != nullptr && entry->epoch == each.position.epoch));
         if (settled) {
             responses.settled.push_back(each);
         }

@@ -49,7 +49,7 @@ public:
     struct Write
     {
         RequestId request{};
-        Token place{}; ///< its position in the log
+        Token position{}; ///< its position in the log
         Instant at{}; ///< when the client was told
         NodeId by{};
         std::string key{};
@@ -73,10 +73,10 @@ private:
     struct Asked
     {
         Command command{};
-        std::vector<Token> places{}; ///< its positions: a retry is in the log twice
+        std::vector<Token> positions{}; ///< its positions: a retry is in the log twice
     };
 
-    void learnPlaces(const Step& step);
+    void recordPositions(const Step& step);
 
     std::map<RequestId, Asked> m_asked;
     std::vector<Write> m_waiting; ///< answered, but the reply may not have left

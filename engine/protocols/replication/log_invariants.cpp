@@ -142,7 +142,7 @@ public:
             verdict = verdict ? verdict : checkLoss(step, 1, write.lost);
         });
         for (const auto& write : m_acknowledgements.observe(step).settled) {
-            m_acknowledged.insert(write.place);
+            m_acknowledged.insert(write.position);
         }
         return verdict;
     }

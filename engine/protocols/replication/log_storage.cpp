@@ -34,7 +34,7 @@ void LogStorage::restore(const Durable& disk)
 
 void LogStorage::append(Index first, const Log& entries, node::Sync sync, Out& out)
 {
-    place().append(first, entries);
+    logRef().append(first, entries);
     for (std::size_t i = 0; i < entries.size(); ++i) {
         m_starts.emplace(entries[i].epoch, first + i);
     }
@@ -56,7 +56,7 @@ void LogStorage::discardFrom(Index first, Out& out)
     for (const auto& [epoch, range] : lost) {
         addLost(m_lost, epoch, range);
     }
-    place().cut(first);
+    logRef().cut(first);
     for (auto start = m_starts.begin(); start != m_starts.end();) {
         start = start->second >= first ? m_starts.erase(start) : start + 1;
     }
@@ -113,7 +113,7 @@ void LogStorage::takeSnapshot(Out& out)
     m_snapshot = std::move(snapshot);
     const auto keepAfter = lastToDiscard();
     out.write(SaveSnapshot{m_snapshot, keepAfter});
-    place().forgetUpTo(keepAfter);
+    logRef().forgetUpTo(keepAfter);
 }
 
 /// Replaces this node's state with the other node's. Entries of this log after the point where the
@@ -149,7 +149,7 @@ void LogStorage::rebuildFrom(const PartialSnapshot& received, Out& out)
     m_store = snapshot->store;
     m_starts = snapshot->starts;
     m_applied = m_commit = snapshot->last;
-    place().restartAfter(snapshot->last);
+    logRef().restartAfter(snapshot->last);
     out.write(Rebuild{snapshot, std::move(lost)});
 }
 

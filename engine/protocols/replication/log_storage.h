@@ -21,7 +21,7 @@ private:
     [[nodiscard]] LostRanges lostFrom(Index first) const;
     [[nodiscard]] Index lastToDiscard() const;
     void rollBackTo(Index index);
-    [[nodiscard]] LogPlace place() { return {m_log, m_logStart}; }
+    [[nodiscard]] LogRef logRef() { return {m_log, m_logStart}; }
 
     Log& m_log = m_node.m_log;
     Index& m_commit = m_node.m_commit;

@@ -11,7 +11,7 @@ namespace lightcone::protocols::replication {
 std::uint64_t MerkleTrees::leafOf(std::string_view key) const
 {
     // Uses other bits of the hash than the ones that chose the range.
-    const auto bits = placeOf(key) >> 32U;
+    const auto bits = ringPositionOf(key) >> 32U;
     return (std::uint64_t{1} << m_depth) + (bits & ((std::uint64_t{1} << m_depth) - 1));
 }
 

@@ -22,7 +22,7 @@ std::uint64_t answerTagOf(const Message& message)
             } else if constexpr (std::same_as<Body, Fetch> || std::same_as<Body, Fetched>) {
                 return ~body.operation;
             } else if constexpr (std::same_as<Body, HandOff> || std::same_as<Body, HandedOff>) {
-                return placeOf(body.key);
+                return ringPositionOf(body.key);
             } else {
                 return 0;
             }

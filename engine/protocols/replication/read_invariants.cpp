@@ -45,8 +45,8 @@ public:
         }
         for (const auto& write : news.settled) {
             auto& newest = m_newest[write.key];
-            if (write.changed && write.place > newest.place) {
-                newest = {write.place, write.value};
+            if (write.changed && write.position > newest.position) {
+                newest = {write.position, write.value};
             }
         }
         for (const auto& [client, read] : step.machine().pendingReads()) {
@@ -64,7 +64,7 @@ private:
     /// The newest acknowledged write of a key, and the key's value since then.
     struct Newest
     {
-        Token place{};
+        Token position{};
         std::optional<std::string> value{};
     };
 
@@ -96,7 +96,7 @@ private:
     static Verdict checkRead(const Step& step, const PendingRead& read, const Newest& newest)
     {
         const auto& machine = step.machine();
-        const auto& needed = newest.place;
+        const auto& needed = newest.position;
         if ((machine.applied() >= needed.index && machine.holds(needed))
             || machine.store().get(read.key).value == newest.value) {
             return std::nullopt;
@@ -173,7 +173,7 @@ public:
             // Writes that the new primary does not have are lost, so no node can be behind because
             // of them.
             m_epoch = view.epoch;
-            std::erase_if(m_writes, [&](const auto& each) { return !machine.holds(each.place); });
+            std::erase_if(m_writes, [&](const auto& each) { return !machine.holds(each.position); });
         }
         Verdict verdict;
         if (view.front() != step.node() && !news.reads.empty()) {
@@ -183,12 +183,12 @@ public:
             for (const auto& write : m_writes) {
                 const auto age = static_cast<double>(Duration(step.at() - write.at).count());
                 // The answer of a deposed primary can leave after the new one has taken over.
-                const bool lost = write.place.epoch < view.epoch && primary != nullptr
-                    && !primary->holds(write.place);
-                if (write.place.index > machine.applied() && age > bound && !lost && !verdict) {
+                const bool lost = write.position.epoch < view.epoch && primary != nullptr
+                    && !primary->holds(write.position);
+                if (write.position.index > machine.applied() && age > bound && !lost && !verdict) {
                     verdict = fmt::format("{} answers a read without write {}, which was "
                                           "acknowledged {} before",
-                                          nameOf(step.node()), write.place.index,
+                                          nameOf(step.node()), write.position.index,
                                           toText(Duration(step.at() - write.at)));
                 }
             }

@@ -111,7 +111,7 @@ public:
             m_view = std::max(m_view, view.epoch);
         }
         for (const auto& write : news.settled) {
-            m_newest = std::max(m_newest, write.place);
+            m_newest = std::max(m_newest, write.position);
         }
         return verdict;
     }
@@ -158,10 +158,10 @@ private:
             }
             ++others;
             const auto* disk = step.diskOf(node);
-            const auto* entry = disk != nullptr ? disk->at(write.place.index) : nullptr;
+            const auto* entry = disk != nullptr ? disk->at(write.position.index) : nullptr;
             const bool has = disk != nullptr
-                && (write.place.index < disk->logStart
-                    || (entry != nullptr && entry->epoch == write.place.epoch));
+                && (write.position.index < disk->logStart
+                    || (entry != nullptr && entry->epoch == write.position.epoch));
             have += has || step.isReplaced(node) ? 1 : 0; // The lost disk may have had it.
             lacking = has ? lacking : node;
         }
@@ -178,7 +178,7 @@ private:
         }
         return fmt::format("{} acknowledges write {} of view {} when it is on {} other disks, and "
                            "{} were promised: {}",
-                           nameOf(step.node()), write.place.index, write.place.epoch, have, needed,
+                           nameOf(step.node()), write.position.index, write.position.epoch, have, needed,
                            lacking ? nameOf(lacking) + " has not written it down"
                                    : "its view has too few backups");
     }

@@ -302,7 +302,7 @@ public:
         if (!step.there() || step.machine().coordinates()) {
             return verdict;
         }
-        auto& place = m_places[step.node()];
+        auto& place = m_times[step.node()];
         const auto& parameters = step.machine().parameters();
         // The node may have been paused, so the time counts only in part.
         const auto gap = std::min(step.at() - place.last, parameters.inquiry / 4);
@@ -336,7 +336,7 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_places); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_times); }
 
 private:
     struct DoubtTimes
@@ -345,7 +345,7 @@ private:
         PerTransaction<Duration> waits{};
     };
 
-    PerNode<DoubtTimes> m_places;
+    PerNode<DoubtTimes> m_times;
 };
 
 } // namespace

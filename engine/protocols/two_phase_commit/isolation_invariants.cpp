@@ -169,7 +169,7 @@ private:
     };
     struct Access
     {
-        KeyAtNode place{};
+        KeyAtNode location{};
         TransactionId version = 0;
     };
     struct Known
@@ -188,7 +188,7 @@ private:
         for (auto& [id, known] : m_all) {
             if (!known.votedAt.contains(step.node())) {
                 std::erase_if(known.reads,
-                              [&](const Access& each) { return each.place.node == step.node(); });
+                              [&](const Access& each) { return each.location.node == step.node(); });
             }
         }
     }
@@ -246,7 +246,7 @@ private:
             const KeyAtNode place{step.node(), key};
             const bool before =
                 std::any_of(known.reads.begin(), known.reads.end(),
-                            [&](const Access& each) { return each.place == place; });
+                            [&](const Access& each) { return each.location == place; });
             if (!before) {
                 known.reads.push_back({place, versionsOf(place).back().writer});
             }

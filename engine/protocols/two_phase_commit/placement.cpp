@@ -32,7 +32,7 @@ Result<Placement> Placement::of(const Parameters& parameters)
         if (line.find_first_not_of(blanks) == std::string_view::npos) {
             continue;
         }
-        if (auto placed = placement.place(line); !placed) {
+        if (auto placed = placement.parseDataLine(line); !placed) {
             return placed.error();
         }
     }
@@ -40,7 +40,7 @@ Result<Placement> Placement::of(const Parameters& parameters)
 }
 
 /// "p1: a=100 b"
-Result<void> Placement::place(std::string_view line)
+Result<void> Placement::parseDataLine(std::string_view line)
 {
     const auto colon = line.find(':');
     auto name = line.substr(0, colon);

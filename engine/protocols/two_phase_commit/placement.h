@@ -48,7 +48,7 @@ private:
     };
 
     [[nodiscard]] std::optional<NodeId> participantNamed(std::string_view name) const;
-    Result<void> place(std::string_view line);
+    Result<void> parseDataLine(std::string_view line);
 
     std::uint32_t m_coordinators = 1;
     std::uint32_t m_participants = 1;

@@ -202,7 +202,7 @@ std::vector<scenario::parser::Setting> withChallenge(std::vector<scenario::parse
 {
     const auto named = std::ranges::find(given, "challenge", &scenario::parser::Setting::key);
     if (const auto challenge = named != given.end() ? findChallenge(named->value) : fail({})) {
-        const auto place = named->valuePlace;
+        const auto place = named->valuePosition;
         for (const auto& each : (*challenge)->settings) {
             if (std::ranges::count(given, each.key, &scenario::parser::Setting::key) == 0) {
                 given.push_back({each.key, each.value, place, place});
@@ -229,16 +229,16 @@ Result<void> readClusterLine(Settings& settings)
             for (const auto& each : readers) {
                 names.push_back(each.first);
             }
-            return failAt(setting.place,
+            return failAt(setting.position,
                           "'" + setting.key + "' is not a setting of a program: "
                               + scenario::parser::suggestion(setting.key, names));
         }
         if (const auto read = reader->second(setting.value); !read) {
-            return failAt(setting.valuePlace, setting.key + ": " + read.error().message);
+            return failAt(setting.valuePosition, setting.key + ": " + read.error().message);
         }
     }
     if (command.empty() || settings.workload == nullptr) {
-        return failAt(cluster.place,
+        return failAt(cluster.position,
                       "expected a command and a workload, such as: cluster program "
                       "command=\"python3 node.py\" workload=echo");
     }
@@ -247,7 +247,7 @@ Result<void> readClusterLine(Settings& settings)
     }
     auto program = support::process::findProgram(command, settings.program.folder);
     if (!program) {
-        return failAt(cluster.place, program.error().message);
+        return failAt(cluster.position, program.error().message);
     }
     settings.program = std::move(*program);
     return {};

@@ -7,7 +7,7 @@ namespace lightcone::render {
 std::optional<RuleControl> AlgorithmView::controlAt(Point point) const
 {
     const auto found = std::find_if(controls.rbegin(), controls.rend(), [&](const auto& each) {
-        return each.place.width > 0 && each.place.contains(point);
+        return each.rect.width > 0 && each.rect.contains(point);
     });
     return found != controls.rend() ? std::optional(*found) : std::nullopt;
 }

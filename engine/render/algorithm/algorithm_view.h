@@ -21,7 +21,7 @@ struct RuleControl
     };
 
     Key key{};
-    Rect place{}; ///< empty while it is scrolled away
+    Rect rect{}; ///< empty while it is scrolled away
     std::string text{};
     EventId event{}; ///< where Previous and Next lead
 };

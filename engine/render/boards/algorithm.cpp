@@ -43,7 +43,7 @@ public:
         m_view.awaited = hasMoved ? EventId() : m_view.awaited;
         m_view.step = step;
         follow();
-        const auto places = placesFrom(m_view.first);
+        const auto places = rowRectsFrom(m_view.first);
         for (std::size_t row = 0; row < m_rows.size(); ++row) {
             if (m_view.isShown[row]) {
                 m_rows[row].rule != nullptr ? addRule(row, places[row])
@@ -166,7 +166,7 @@ private:
 
     bool showsTheCore()
     {
-        const auto places = placesFrom(0);
+        const auto places = rowRectsFrom(0);
         for (std::size_t row = 0; row < m_rows.size(); ++row) {
             if (m_view.isShown[row] && !m_rows[row].group->isFolded && places[row].width == 0) {
                 return false;
@@ -177,7 +177,7 @@ private:
 
     bool showsAllHighlighted()
     {
-        const auto places = placesFrom(m_view.first);
+        const auto places = rowRectsFrom(m_view.first);
         for (std::size_t row = 0; row < m_rows.size(); ++row) {
             if (m_isHighlighted[row] && (places[row].width == 0 || places[titleOf(row)].width == 0)) {
                 return false;
@@ -199,7 +199,7 @@ private:
     void scrollTo(std::size_t row)
     {
         m_view.first = std::min(m_view.first, row);
-        while (m_view.first < row && placesFrom(m_view.first)[row].width == 0) {
+        while (m_view.first < row && rowRectsFrom(m_view.first)[row].width == 0) {
             ++m_view.first;
         }
     }
@@ -225,7 +225,7 @@ private:
             --last;
         }
         m_view.first = std::min(m_view.first, last);
-        while (m_view.first > 0 && placesFrom(m_view.first - 1)[last].width > 0) {
+        while (m_view.first > 0 && rowRectsFrom(m_view.first - 1)[last].width > 0) {
             --m_view.first;
         }
         while (m_view.first < last && !shown[m_view.first]) {
@@ -304,7 +304,7 @@ private:
     }
 
     /// By row; empty for those that are folded or do not fit.
-    std::vector<Rect> placesFrom(std::size_t first)
+    std::vector<Rect> rowRectsFrom(std::size_t first)
     {
         const auto& body = m_sheet.body;
         std::vector<Rect> places(m_rows.size());
@@ -454,7 +454,7 @@ private:
         auto above = m_view.first;
         while (above > 0
                && (above == m_view.first || !m_view.isShown[above]
-                   || placesFrom(above - 1)[m_view.first].width > 0)) {
+                   || rowRectsFrom(above - 1)[m_view.first].width > 0)) {
             --above;
         }
         auto below = m_view.first;
@@ -480,8 +480,8 @@ private:
     void addFocus()
     {
         const auto focused = m_view.focused();
-        if (m_view.showsFocus && focused && focused->place.width > 0) {
-            m_sheet.drawing.add(RectItem{focused->place, 5, {}, false, {ColorRole::Calm, 1.5}, true});
+        if (m_view.showsFocus && focused && focused->rect.width > 0) {
+            m_sheet.drawing.add(RectItem{focused->rect, 5, {}, false, {ColorRole::Calm, 1.5}, true});
         }
     }
 

@@ -110,7 +110,7 @@ public:
 
     void draw()
     {
-        placeColumns();
+        layOutColumns();
         for (std::size_t column = 0; column < m_room; ++column) {
             drawColumn(column);
         }
@@ -138,7 +138,7 @@ private:
     }
 
     /// Takes the newest ballot, those that chose, the newest proposal, and then the newer ones.
-    void placeColumns()
+    void layOutColumns()
     {
         const double width = m_rows.right - m_rows.left - learnedWidth - 4;
         m_room = static_cast<std::size_t>(std::max(1.0, width / (minBallotWidth + ballotGap)));

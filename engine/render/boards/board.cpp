@@ -219,7 +219,7 @@ Board board(const trace::About& about, const trace::ClusterState& state, const t
     sheet.algorithm = view;
     kind.draw(sheet);
     for (std::size_t i = 0; view != nullptr && i < view->controls.size(); ++i) {
-        auto& place = view->controls[i].place;
+        auto& place = view->controls[i].rect;
         place = {place.x * factor, place.y * factor, place.width * factor, place.height * factor};
     }
     sheet.drawing.enlarge(factor, {});

@@ -318,7 +318,7 @@ std::string_view rowOfKey(const Sheet& sheet, std::string_view key)
     return separator.empty() ? key : key.substr(0, key.find(separator));
 }
 
-std::optional<double> hashedPlace(const Sheet& sheet, std::string_view key)
+std::optional<double> hashPosition(const Sheet& sheet, std::string_view key)
 {
     if (sheet.path("hash") != "Hasher") {
         return std::nullopt;

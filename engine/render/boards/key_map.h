@@ -70,7 +70,7 @@ std::vector<MapPart> partsAt(const Sheet&, const trace::NodeState&, std::string_
 std::string_view rowOfKey(const Sheet&, std::string_view key);
 
 /// From 0 to 1; nothing if the card names no hash that the board knows.
-std::optional<double> hashedPlace(const Sheet&, std::string_view key);
+std::optional<double> hashPosition(const Sheet&, std::string_view key);
 
 /// The part that has this point, if parts are ordered by their beginnings.
 const MapPart& partWith(const KeyMap&, std::string_view point);

@@ -294,7 +294,7 @@ private:
 
     void drawPoint(const std::string& key, bool highlighted, const Subject& subject, ColorRole color = ColorRole::Text)
     {
-        const auto place = hashedPlace(m_sheet, key);
+        const auto place = hashPosition(m_sheet, key);
         if (!place) {
             return;
         }
@@ -402,7 +402,7 @@ void drawKeyRing(Sheet& sheet, const KeyMap& map)
     std::vector parts{sheet.words.said("colour: owner")};
     if (moves) {
         parts.push_back(sheet.words.said("dashed: incoming"));
-    } else if (map.total > 0 && hashedPlace(sheet, "")) {
+    } else if (map.total > 0 && hashPosition(sheet, "")) {
         parts.push_back(sheet.words.said("dot: the hash of a key"));
     }
     sheet.explain(parts);

@@ -69,7 +69,7 @@ public:
 
     void draw()
     {
-        placeColumns();
+        layOutColumns();
         for (std::size_t first = 0, end = 0; first < m_columns.size(); first = end) {
             while (end < m_columns.size() && m_columns[end].group == m_columns[first].group) {
                 ++end;
@@ -117,7 +117,7 @@ public:
 
 private:
     /// Each column gets the same least width, and the rest goes to those with long values.
-    void placeColumns()
+    void layOutColumns()
     {
         const auto& body = m_sheet.body;
         const auto& measure = m_sheet.measure;

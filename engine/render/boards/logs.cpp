@@ -51,7 +51,7 @@ public:
 
     void draw()
     {
-        placeColumns();
+        layOutColumns();
         drawIndexes();
         for (std::size_t row = 0; row < m_logs.size(); ++row) {
             drawRow(row);
@@ -215,7 +215,7 @@ private:
         return epochs.size() > 1 && !hasData;
     }
 
-    void placeColumns()
+    void layOutColumns()
     {
         foldColumns();
         if (m_showsEpochs && std::ranges::any_of(m_columns, &LogColumn::folded)

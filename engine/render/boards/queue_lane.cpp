@@ -73,7 +73,7 @@ void readOpinions(const Sheet& sheet, const Queues& queues, QueueLane& lane)
     double timed = 0;
     for (const auto* chooser : queues.choosers) {
         const auto about = [&](std::string_view meaning) {
-            return valueAbout(chooser->state, sheet.path(meaning), lane.node->id, lane.place);
+            return valueAbout(chooser->state, sheet.path(meaning), lane.node->id, lane.rowIndex);
         };
         const auto sent = std::ranges::count(queues.sends, chooser->id, &trace::Event::node);
         const double share =
@@ -262,7 +262,7 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
                                 : whole);
         if (isOwn && (i == 0 || lane.arrivals[i - 1] != arrived)) {
             sheet.drawing.name(
-                first, fmt::format("request {} {}", lane.place, (arrived - Instant{}).count()));
+                first, fmt::format("request {} {}", lane.rowIndex, (arrived - Instant{}).count()));
         }
         sheet.showsAges = sheet.showsAges || known;
     }

@@ -13,7 +13,7 @@ namespace lightcone::render {
 struct QueueLane
 {
     const trace::NodeState* node = nullptr;
-    std::size_t place = 0; ///< among the rows
+    std::size_t rowIndex = 0; ///< among the rows
     std::optional<std::uint64_t> length{}; ///< nothing: unknown
     std::uint64_t atWork = 0; ///< so many of the oldest are being served
     std::vector<Instant> arrivals{}; ///< by the node's clock, the oldest first; empty if unknown

@@ -163,7 +163,7 @@ private:
                                  std::string_view meaning) const
     {
         auto read = [path = std::string(m_sheet.path(meaning)), node = lane.node->id,
-                     place = lane.place](const Value& state) {
+                     place = lane.rowIndex](const Value& state) {
             const auto* value = valueAbout(state, path, node, place);
             return value != nullptr && value->exists() ? describe::toText(*value, {}) : "";
         };
@@ -198,7 +198,7 @@ private:
             double sum = 0;
             for (const auto& field : m_sheet.card.fields) {
                 sum += field.meaning == meaning
-                    ? amountIn(valueAbout(chooser->state, field.path, lane.node->id, lane.place))
+                    ? amountIn(valueAbout(chooser->state, field.path, lane.node->id, lane.rowIndex))
                     : 0;
             }
             return fmt::format("{:.0f}", std::round(sum * factor) + 0.0);
@@ -214,7 +214,7 @@ private:
         double weights = 0;
         for (const auto& lane : m_queues.lanes) {
             weights += amountIn(
-                valueAbout(chooser.state, m_sheet.path("weight"), lane.node->id, lane.place));
+                valueAbout(chooser.state, m_sheet.path("weight"), lane.node->id, lane.rowIndex));
         }
         return request > 0 ? weights / static_cast<double>(request) : 1;
     }

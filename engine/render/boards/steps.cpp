@@ -61,7 +61,7 @@ public:
     StepBand(Sheet& sheet, const StepChain& chain, std::size_t place, double top, double height)
         : m_sheet(sheet)
         , m_chain(chain)
-        , m_place(place)
+        , m_bandIndex(place)
         , m_columns(sheet, chain.steps.size(), busiestStep())
         , m_top(top)
         , m_size(height >= 150 ? 11.5 : 10.5)
@@ -222,7 +222,7 @@ private:
             source.read = nullptr; // its service has written nothing of it
         }
         m_sheet.cell(m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
-                     fmt::format("{} {} {} {}", m_place, index, undo, static_cast<int>(action.is)),
+                     fmt::format("{} {} {} {}", m_bandIndex, index, undo, static_cast<int>(action.is)),
                      std::move(source));
     }
 
@@ -319,7 +319,7 @@ private:
 
     Sheet& m_sheet;
     const StepChain& m_chain;
-    std::size_t m_place;
+    std::size_t m_bandIndex;
     StepColumns m_columns;
     double m_top;
     double m_size; ///< of remarks

@@ -27,8 +27,8 @@ public:
 
     void draw()
     {
-        placeRows();
-        placeColumns();
+        layOutRows();
+        layOutColumns();
         for (std::size_t row = 0; row < m_nodes.size(); ++row) {
             for (std::size_t lane = 0; lane < m_shown.size(); ++lane) {
                 drawLane(row, lane);
@@ -52,7 +52,7 @@ private:
     static constexpr std::size_t maxLanes = 3;
 
     /// Rows keep their places, however many transactions share them.
-    void placeRows()
+    void layOutRows()
     {
         const double top = m_sheet.body.y + 19;
         const double bottom = m_sheet.body.y + m_sheet.body.height - 14;
@@ -62,7 +62,7 @@ private:
         m_shown.resize(std::clamp<std::size_t>(m_count, 1, std::min(fitting, maxLanes)));
         std::ranges::sort(m_shown, {}, &TransactionFacts::number);
         if (pitch < 36) {
-            placeManyRows(top, bottom);
+            layOutManyRows(top, bottom);
             return;
         }
         const auto lanes = static_cast<double>(m_shown.size());
@@ -79,7 +79,7 @@ private:
     }
 
     /// If not all fit, those that take part come first.
-    void placeManyRows(double top, double bottom)
+    void layOutManyRows(double top, double bottom)
     {
         if (static_cast<double>(m_nodes.size()) * 17 > bottom - top) {
             std::stable_partition(m_nodes.begin(), m_nodes.end(),
@@ -98,7 +98,7 @@ private:
         }
     }
 
-    void placeColumns()
+    void layOutColumns()
     {
         const auto third = m_sheet.path("threePhases");
         m_threePhases =

@@ -205,7 +205,7 @@ void Drawing::name(std::size_t first, std::string_view name)
     }
 }
 
-void Drawing::place(Drawing other, Point offset)
+void Drawing::addDrawing(Drawing other, Point offset)
 {
     other.enlarge(1, offset);
     std::ranges::move(other.items, std::back_inserter(items));

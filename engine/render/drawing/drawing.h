@@ -242,7 +242,7 @@ struct Drawing
     void name(std::size_t first, std::string_view name);
 
     /// Adds the items of another drawing, moved by the offset.
-    void place(Drawing other, Point offset);
+    void addDrawing(Drawing other, Point offset);
 
     /// Enlarges all items and their type by the factor, then moves them by the offset. The size of
     /// the drawing stays.

@@ -19,7 +19,7 @@ public:
         , m_options(look)
         , m_measure(measure)
     {
-        placeLanes();
+        layOutLanes();
         orderKnots();
     }
 
@@ -29,14 +29,14 @@ public:
         constexpr double narrowest = 16;
         constexpr double widest = 130;
         double unit = widest;
-        while (placeKnots(unit) > m_options.width && unit > narrowest) {
+        while (layOutEndpoints(unit) > m_options.width && unit > narrowest) {
             unit *= 0.97;
         }
         chooseWords(false);
-        if (!placeWords()) {
+        if (!layOutLabels()) {
             chooseWords(true);
-            while (!placeWords() && unit < 4 * widest) {
-                placeKnots(unit *= 1.25);
+            while (!layOutLabels() && unit < 4 * widest) {
+                layOutEndpoints(unit *= 1.25);
             }
         }
         drawWaits();
@@ -62,7 +62,7 @@ private:
         double x = 0;
     };
 
-    struct Place
+    struct RowGeometry
     {
         Point from{};
         Point to{};
@@ -71,7 +71,7 @@ private:
         std::optional<Rect> box{};
     };
 
-    void placeLanes()
+    void layOutLanes()
     {
         const auto& lanes = m_strand.lanes;
         const auto gaps = static_cast<double>(std::max<std::size_t>(lanes.size(), 2) - 1);
@@ -90,7 +90,7 @@ private:
     void orderKnots()
     {
         const auto& rows = m_strand.rows;
-        m_places.resize(rows.size());
+        m_geometry.resize(rows.size());
         for (std::size_t i = 0; i < rows.size(); ++i) {
             m_knots.push_back({rows[i].event, i});
             if (rows[i].kind != Row::Kind::Note && rows[i].outcome == Row::DeliveryOutcome::Arrived) {
@@ -134,7 +134,7 @@ private:
     }
 
     /// `unit` is the width of an arrow. Returns the width of all.
-    double placeKnots(double unit)
+    double layOutEndpoints(double unit)
     {
         double x = m_left + leadIn();
         double reach = x; // of the messages that do not arrive
@@ -142,7 +142,7 @@ private:
         const Row* before = nullptr; // if it has just begun
         for (auto& knot : m_knots) {
             const auto& row = m_strand.rows[knot.row];
-            auto& place = m_places[knot.row];
+            auto& place = m_geometry[knot.row];
             if (row.followsGap && knot.isEnd == (row.kind == Row::Kind::Wait)) {
                 x += row.kind == Row::Kind::Note ? std::max(unit, 48.0) : 0.8 * unit;
             }
@@ -189,19 +189,19 @@ private:
 
     void chooseWords(bool isShort)
     {
-        for (std::size_t i = 0; i < m_places.size(); ++i) {
+        for (std::size_t i = 0; i < m_geometry.size(); ++i) {
             auto row = m_strand.rows[i];
             const double longest = row.kind == Row::Kind::Note ? 480 : 260;
             const auto text =
                 isShort && row.kind == Row::Kind::Message ? shortForm(row.text) : row.text;
             row.text =
                 fit(m_measure, {{}, text, row.color, type, Typeface::UiBold}, longest, type).text;
-            m_places[i].text = needsWords(i) ? textOf(row) : "";
-            m_places[i].width = m_measure.width(m_places[i].text, Typeface::UiBold, type);
+            m_geometry[i].text = needsWords(i) ? textOf(row) : "";
+            m_geometry[i].width = m_measure.width(m_geometry[i].text, Typeface::UiBold, type);
         }
     }
 
-    static double xAt(const Place& arrow, double y)
+    static double xAt(const RowGeometry& arrow, double y)
     {
         const double rise = arrow.to.y - arrow.from.y;
         return std::lerp(arrow.from.x, arrow.to.x,
@@ -209,7 +209,7 @@ private:
     }
 
     /// Beside an arrow or on it, between any two lanes that it passes. The best come first.
-    [[nodiscard]] std::vector<Rect> boxesFor(const Place& place) const
+    [[nodiscard]] std::vector<Rect> boxesFor(const RowGeometry& place) const
     {
         std::vector<Rect> boxes;
         const auto addAt = [&](double y) {
@@ -244,8 +244,8 @@ private:
         const Rect wide{box.x - 5, box.y + 0.6, box.width + 10, box.height - 1.2};
         const double y = box.centre().y;
         int cost = 0;
-        for (std::size_t i = 0; i < m_places.size(); ++i) {
-            const auto& other = m_places[i];
+        for (std::size_t i = 0; i < m_geometry.size(); ++i) {
+            const auto& other = m_geometry[i];
             const auto& row = m_strand.rows[i];
             if ((other.box && other.box->overlaps(wide))
                 || (row.outcome == Row::DeliveryOutcome::Lost && box.grown(3).contains(other.to))) {
@@ -260,16 +260,16 @@ private:
     }
 
     /// Returns whether all have found a place. Short arrows have the fewest, and choose first.
-    bool placeWords()
+    bool layOutLabels()
     {
-        std::vector<Place*> order;
-        for (auto& place : m_places) {
+        std::vector<RowGeometry*> order;
+        for (auto& place : m_geometry) {
             place.box.reset();
             if (!place.text.empty()) {
                 order.push_back(&place);
             }
         }
-        std::ranges::stable_sort(order, {}, [&](const Place* place) {
+        std::ranges::stable_sort(order, {}, [&](const RowGeometry* place) {
             return std::lround(std::abs(place->to.y - place->from.y) / m_pitch);
         });
         for (auto* place : order) {
@@ -280,7 +280,7 @@ private:
             }
             place->box = best ? std::optional(best->second) : std::nullopt;
         }
-        return std::ranges::all_of(order, [](const Place* each) { return each->box.has_value(); });
+        return std::ranges::all_of(order, [](const RowGeometry* each) { return each->box.has_value(); });
     }
 
     /// An event without a knot stands between its neighbours.
@@ -312,9 +312,9 @@ private:
 
     void drawWaits()
     {
-        for (std::size_t i = 0; i < m_places.size(); ++i) {
+        for (std::size_t i = 0; i < m_geometry.size(); ++i) {
             const auto& row = m_strand.rows[i];
-            const Rect band{m_places[i].from.x, 2, m_places[i].to.x - m_places[i].from.x,
+            const Rect band{m_geometry[i].from.x, 2, m_geometry[i].to.x - m_geometry[i].from.x,
                             m_drawing.height - foot};
             if (row.kind == Row::Kind::Wait) {
                 m_drawing.add(RectItem{band, 5, {row.color, 0.08}});
@@ -371,9 +371,9 @@ private:
 
     void drawArrows()
     {
-        for (std::size_t i = 0; i < m_places.size(); ++i) {
+        for (std::size_t i = 0; i < m_geometry.size(); ++i) {
             const auto& row = m_strand.rows[i];
-            const auto& place = m_places[i];
+            const auto& place = m_geometry[i];
             const bool isLost = row.outcome == Row::DeliveryOutcome::Lost;
             const bool isAtCursor =
                 m_options.cursor && (m_options.cursor == row.event || m_options.cursor == row.end);
@@ -401,15 +401,15 @@ private:
 
     void drawWords()
     {
-        for (std::size_t i = 0; i < m_places.size(); ++i) {
+        for (std::size_t i = 0; i < m_geometry.size(); ++i) {
             const auto& row = m_strand.rows[i];
-            if (const auto& box = m_places[i].box) {
+            if (const auto& box = m_geometry[i].box) {
                 m_drawing.add(
                     RectItem{{box->x - 1, box->y, box->width + 2, line}, 3, {ColorRole::Background, 0.8}},
                     subjectOf(row));
                 m_drawing.add(
                     TextItem{
-                        {box->x, box->y + 11}, m_places[i].text, row.color, type, Typeface::UiBold},
+                        {box->x, box->y + 11}, m_geometry[i].text, row.color, type, Typeface::UiBold},
                     subjectOf(row));
             }
         }
@@ -422,7 +422,7 @@ private:
     double m_pitch = 0;
     double m_left = 40;
     std::vector<Knot> m_knots{}; ///< in the order of their events
-    std::vector<Place> m_places{}; ///< by row
+    std::vector<RowGeometry> m_geometry{}; ///< by row
     Drawing m_drawing{};
 };
 

@@ -20,7 +20,7 @@ struct FaultBar
 {
     const FaultTarget* target = nullptr;
     const TimeSpans* spans = nullptr;
-    SpanBar place{};
+    SpanBar spanBar{};
     std::vector<NodeId> nodes{}; ///< that crashed or paused together
     std::size_t others = 0; ///< the faults that found no row, and are drawn as part of it
     double end = 0; ///< with them
@@ -80,7 +80,7 @@ FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
 {
     const bool one = bar.nodes.size() == 1;
     const bool isSilent =
-        trace::isSilence(frame.index.trace(), (*bar.spans)[bar.place.first].event);
+        trace::isSilence(frame.index.trace(), (*bar.spans)[bar.spanBar.first].event);
     const auto* singular = bar.target->kind == Kind::Pause ? "{} is paused"
         : isSilent                                         ? "{} is unresponsive"
                                                            : "{} is down";
@@ -100,14 +100,14 @@ FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
         return {target.rule};
     }
     if (target.kind == Kind::Cut) {
-        return bar.place.count == 1 ? textsOfCuts(frame, frame.index.cutsOf(bar.place.first),
-                                                  (*bar.spans)[bar.place.first].event)
+        return bar.spanBar.count == 1 ? textsOfCuts(frame, frame.index.cutsOf(bar.spanBar.first),
+                                                  (*bar.spans)[bar.spanBar.first].event)
                                     : FaultTexts{frame.words.said("links cut")};
     }
     if (target.kind == Kind::Crash || target.kind == Kind::Pause) {
         return textsOfNodes(frame, bar);
     }
-    const auto& event = frame.index.trace()[(*bar.spans)[bar.place.first].event];
+    const auto& event = frame.index.trace()[(*bar.spans)[bar.spanBar.first].event];
     auto text = landmarkWords(frame.about, event, 1, frame.words);
     if (target.kind == Kind::Link && target.node) {
         const bool isOneWay = event.detail == static_cast<std::uint8_t>(trace::Direction::OneWay);
@@ -118,19 +118,19 @@ FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
         text = frame.about.nameOf(target.node) + " · " + text;
     }
     // Faults that are drawn as one need not have the same settings.
-    return {bar.place.count == 1 ? text : shortForm(text), shortForm(text)};
+    return {bar.spanBar.count == 1 ? text : shortForm(text), shortForm(text)};
 }
 
 FaultTexts textsOfBar(const OverviewFrame& frame, const FaultBar& bar)
 {
     if (bar.others > 0) {
-        const auto count = bar.others + bar.place.count * bar.nodes.size();
+        const auto count = bar.others + bar.spanBar.count * bar.nodes.size();
         return {fill(frame.words.said("{} faults"), {grouped(count)})};
     }
     auto texts = textsOfFault(frame, bar);
     for (auto& text : texts) {
         text +=
-            bar.place.count > 1 ? " " + fill(frame.words.times, {grouped(bar.place.count)}) : "";
+            bar.spanBar.count > 1 ? " " + fill(frame.words.times, {grouped(bar.spanBar.count)}) : "";
     }
     return texts;
 }
@@ -143,7 +143,7 @@ EventId actOfBar(const OverviewFrame& frame, const FaultBar& bar)
     if (frame.stripIndex == nullptr || kind == Kind::Cut || kind == Kind::Violation) {
         return {};
     }
-    const auto fault = frame.stripIndex->conditions().faultOf((*bar.spans)[bar.place.first].event);
+    const auto fault = frame.stripIndex->conditions().faultOf((*bar.spans)[bar.spanBar.first].event);
     return frame.index.trace()[fault].kind == Kind::Act ? fault : EventId{};
 }
 
@@ -185,7 +185,7 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
 void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, Subject subject,
                 bool isShared)
 {
-    for (auto i = bar.place.first; i < bar.place.first + bar.place.count; ++i) {
+    for (auto i = bar.spanBar.first; i < bar.spanBar.first + bar.spanBar.count; ++i) {
         const auto& span = (*bar.spans)[i];
         const FaultBar own{
             bar.target, bar.spans, {frame.x(span.from), frame.x(span.to), i}, bar.nodes};
@@ -195,8 +195,8 @@ void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, Su
         }
         const auto& named = frame.index.model().actAt(act).nodes;
         const bool isNamed = named.empty() || std::ranges::count(named, bar.target->node) > 0;
-        const Rect part{own.place.from, drawn.y,
-                        std::max(own.place.to - own.place.from, OverviewFrame::shortestBar),
+        const Rect part{own.spanBar.from, drawn.y,
+                        std::max(own.spanBar.to - own.spanBar.from, OverviewFrame::shortestBar),
                         drawn.height};
         subject.event = span.event;
         frame.actBars.push_back(
@@ -228,15 +228,15 @@ std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
         }
     }
     const auto timesOf = [&frame](const FaultBar& bar) {
-        const auto& span = (*bar.spans)[bar.place.first];
-        return std::tuple(span.from, span.to, bar.target->kind, bar.place.count,
+        const auto& span = (*bar.spans)[bar.spanBar.first];
+        return std::tuple(span.from, span.to, bar.target->kind, bar.spanBar.count,
                           trace::isSilence(frame.index.trace(), span.event), actOfBar(frame, bar));
     };
     std::ranges::stable_sort(all, {}, timesOf);
     std::vector<FaultBar> bars;
     for (auto& bar : all) {
         const bool ofNode = bar.target->kind == Kind::Crash || bar.target->kind == Kind::Pause;
-        if (ofNode && bar.place.count == 1 && !bars.empty()
+        if (ofNode && bar.spanBar.count == 1 && !bars.empty()
             && timesOf(bars.back()) == timesOf(bar)) {
             bars.back().nodes.push_back(bar.target->node);
         } else {
@@ -253,11 +253,11 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t maxRo
     std::vector<std::size_t> lastOfRow;
     for (auto& bar : bars) {
         const auto free = std::ranges::find_if(
-            lastOfRow, [&](std::size_t last) { return placed[last].end <= bar.place.from; });
+            lastOfRow, [&](std::size_t last) { return placed[last].end <= bar.spanBar.from; });
         bar.row = static_cast<std::size_t>(free - lastOfRow.begin());
         if (bar.row == maxRows) {
             auto& crowd = placed[lastOfRow.back()];
-            crowd.others += bar.place.count * bar.nodes.size();
+            crowd.others += bar.spanBar.count * bar.nodes.size();
             crowd.end = std::max(crowd.end, bar.end);
             crowd.joined.push_back(std::move(bar));
             continue;
@@ -287,16 +287,16 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
     }
     for (const auto& bar : faultsInRows(faultsInView(frame, told), maxRows)) {
         rows = std::max(rows, bar.row + 1);
-        const double width = bar.end - bar.place.from;
-        const Rect rect{bar.place.from, top + faultPitch * static_cast<double>(bar.row),
+        const double width = bar.end - bar.spanBar.from;
+        const Rect rect{bar.spanBar.from, top + faultPitch * static_cast<double>(bar.row),
                         width > 6 ? width - 1 : width, faultHeight};
         auto texts = textsOfBar(frame, bar);
-        const auto time = bar.others > 0 ? "" : "\n" + frame.timeOf(*bar.spans, bar.place);
+        const auto time = bar.others > 0 ? "" : "\n" + frame.timeOf(*bar.spans, bar.spanBar);
         const auto subject =
-            frame.subjectOf(Subject::Kind::Fault, (*bar.spans)[bar.place.first].event,
+            frame.subjectOf(Subject::Kind::Fault, (*bar.spans)[bar.spanBar.first].event,
                             bar.target->node, texts.front() + time);
         if (frame.stripIndex != nullptr) {
-            addActBars(frame, bar, rect, subject, bar.others > 0 || bar.place.count > 1);
+            addActBars(frame, bar, rect, subject, bar.others > 0 || bar.spanBar.count > 1);
         }
         const double opacity = bar.target->kind == Kind::Violation ? 0.9 : 0.45;
         frame.drawing.add(width > 12 ? RectItem{rect, 4, {ColorRole::Bad, 0.15}}

@@ -163,7 +163,7 @@ void drawSignOfStep(Frame& frame, EventId id, double x)
     const auto to = frame.yOf(event.peer);
     if (isOfOneNode(event) && from) {
         frame.drawing.add(
-            MarkItem{look.mark, {x, *from}, std::min(17.0, frame.places.spacing), look.color},
+            MarkItem{look.mark, {x, *from}, std::min(17.0, frame.laneLayout.spacing), look.color},
             subject);
     } else if (isNarration(event)) {
         const bool free = frame.labels.take({x - 6, flagRow - 6, 12, 12});
@@ -291,7 +291,7 @@ StepAxisPicture stepsInUsualSize(const TimelineIndex& index, const Scale& size,
     }
     giveKeysBySubject(frame.drawing);
     if (options.showCursor) {
-        frame.drawing.place(timelineCursor(index.trace(), frame.known.value, scale, options), {});
+        frame.drawing.addDrawing(timelineCursor(index.trace(), frame.known.value, scale, options), {});
     }
     picture.drawing = std::move(frame.drawing);
     return picture;

@@ -107,7 +107,7 @@ void drawHalfCone(Frame& frame, const Cone& cone, bool past)
         const double x = borderOfCone(frame, cone, past, lane);
         points.push_back({std::clamp(x, left, frame.scale.width), frame.laneAt(lane)});
     }
-    const double margin = std::min(frame.places.spacing * 0.45, 44.0);
+    const double margin = std::min(frame.laneLayout.spacing * 0.45, 44.0);
     const Point top{points.front().x, points.front().y - margin};
     const Point bottom{points.back().x, points.back().y + margin};
     points.insert(points.end(), {bottom, {edge, bottom.y}, {edge, top.y}, top});

@@ -38,7 +38,7 @@ public:
         : m_frame(frame)
         , m_view(view)
         , m_room(axisRoom(frame, view))
-        , m_spacing(frame.places.spacing)
+        , m_spacing(frame.laneLayout.spacing)
         , m_layout{.size = m_spacing >= 46 ? 12.5
                        : m_spacing >= 35   ? 11.5
                                            : 10.5}
@@ -48,7 +48,7 @@ public:
     {
     }
 
-    void place(EventId id)
+    void layOutEvent(EventId id)
     {
         const auto& event = m_frame.trace[id];
         auto& knots = m_layout.axis.knots;
@@ -232,9 +232,9 @@ private:
     {
         const double size = m_layout.size;
         const bool shared = m_spacing < 30;
-        const double y = caption.node ? m_frame.laneAt(caption.node) : m_frame.places.y(0, 0);
+        const double y = caption.node ? m_frame.laneAt(caption.node) : m_frame.laneLayout.y(0, 0);
         const auto lane = static_cast<int>(
-            std::lround((y + m_frame.options.scroll - m_frame.places.top) / m_spacing));
+            std::lround((y + m_frame.options.scroll - m_frame.laneLayout.top) / m_spacing));
         const double clear = clearance();
         Row row;
         if (!caption.node) {
@@ -335,7 +335,7 @@ AxisLayout layOutAxis(const Frame& frame, const StepAxisView& view, const AxisEv
 {
     AxisPlacer placer(frame, view);
     for (const auto id : chosen.events) {
-        placer.place(id);
+        placer.layOutEvent(id);
     }
     if (chosen.toEnd) {
         placer.end(chosen.lastRound);

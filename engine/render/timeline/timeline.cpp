@@ -19,9 +19,9 @@ constexpr double widestSpacing = 66;
 constexpr double minSpacing = 15;
 
 /// With the whole stage, few lanes are further apart, and stand in the middle.
-LanePlaces placeLanesOf(const TimelineOptions& options, double height)
+LaneLayout layOutLanesOf(const TimelineOptions& options, double height)
 {
-    auto places = placeLanes(options.lanes.size(), height);
+    auto places = layOutLanes(options.lanes.size(), height);
     if (hasWholeStage(options) && places.spacing == widestSpacing) {
         const auto lanes = static_cast<double>(std::max<std::size_t>(options.lanes.size(), 1));
         const double room = height - rulerHeight - footer;
@@ -166,9 +166,9 @@ std::size_t readableLanes(double height)
         std::max(7.0, (height - rulerHeight - footer) / readableSpacing));
 }
 
-LanePlaces placeLanes(std::size_t count, double height)
+LaneLayout layOutLanes(std::size_t count, double height)
 {
-    LanePlaces places;
+    LaneLayout places;
     const auto lanes = static_cast<double>(std::max<std::size_t>(count, 1));
     const double room = std::max(0.0, height - rulerHeight - footer);
     places.spacing = std::clamp(room / lanes, minSpacing, widestSpacing);
@@ -245,9 +245,9 @@ Frame::Frame(const TimelineIndex& theIndex, const Scale& theScale,
 {
     drawing.width = scale.width;
     drawing.height = scale.height;
-    places = placeLanesOf(options, scale.height);
+    laneLayout = layOutLanesOf(options, scale.height);
     for (std::size_t i = 0; i < options.lanes.size(); ++i) {
-        laneY.emplace(options.lanes[i], places.y(i, options.scroll));
+        laneY.emplace(options.lanes[i], laneLayout.y(i, options.scroll));
     }
     for (const auto& group : options.groups) {
         for (const auto node : group) {
@@ -533,7 +533,7 @@ Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Sc
     if (lane == options.lanes.end() || at < scale.gutter || at > scale.width) {
         return drawing;
     }
-    const auto places = placeLanes(options.lanes.size(), scale.height);
+    const auto places = layOutLanes(options.lanes.size(), scale.height);
     const double y =
         places.y(static_cast<std::size_t>(lane - options.lanes.begin()), options.scroll);
     if (y >= rulerHeight - 4) {
@@ -563,7 +563,7 @@ void drawGutter(Frame& frame)
 {
     const auto& scale = frame.scale;
     frame.drawing.add(RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {ColorRole::Background}});
-    const double size = std::clamp(frame.places.spacing * 0.62, 9.5, 12.5);
+    const double size = std::clamp(frame.laneLayout.spacing * 0.62, 9.5, 12.5);
     for (const auto node : frame.options.lanes) {
         const double y = frame.laneY.at(node);
         if (y < rulerHeight - 4 || y > scale.height) {
@@ -574,7 +574,7 @@ void drawGutter(Frame& frame)
         const bool ofClients = isClient(node) || node == clientsLane;
         const bool highlighted = std::ranges::any_of(
             frame.options.highlight.nodes, [&](NodeId each) { return frame.laneOf(each) == node; });
-        const double half = std::min(12.0, frame.places.spacing / 2 - 1);
+        const double half = std::min(12.0, frame.laneLayout.spacing / 2 - 1);
         frame.drawing.add(
             RectItem{{0, y - half, scale.gutter - 8, 2 * half},
                      3,

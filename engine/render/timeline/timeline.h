@@ -154,7 +154,7 @@ std::vector<NodeId> allLanes(const TimelineIndex&, const TimelineOptions&);
 double gutterFor(const TimelineIndex&, const TimelineOptions&, const TextMeasure&);
 
 /// The height of each lane, and the scroll range.
-struct LanePlaces
+struct LaneLayout
 {
     double spacing = 0;
     double top = 0; ///< of the first lane, before scrolling
@@ -164,7 +164,7 @@ struct LanePlaces
         return top + spacing * static_cast<double>(lane) - scroll;
     }
 };
-LanePlaces placeLanes(std::size_t count, double height);
+LaneLayout layOutLanes(std::size_t count, double height);
 
 /// How many lanes have room for their arrows' words in that height; at least seven.
 std::size_t readableLanes(double height);

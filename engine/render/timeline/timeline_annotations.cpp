@@ -33,7 +33,7 @@ std::vector<std::string> annotationLines(std::string_view text)
 }
 
 /// A free place near the point; the first one if none is free.
-Rect placeForCard(const Frame& frame, Point at, double width, double height)
+Rect freeRectForCard(const Frame& frame, Point at, double width, double height)
 {
     const auto inside = [&](double x, double y) {
         return Rect{std::max(frame.scale.gutter, std::min(x, frame.scale.width - width - 2)),
@@ -64,7 +64,7 @@ void drawAnnotationCard(Frame& frame, Point at, const std::string& text, const S
         width = std::max(width, frame.measure.width(line, Typeface::Ui, annotationSize));
     }
     const auto card =
-        placeForCard(frame, at, width + 12, annotationLine * static_cast<double>(lines.size()) + 6);
+        freeRectForCard(frame, at, width + 12, annotationLine * static_cast<double>(lines.size()) + 6);
     frame.labels.block(card);
     const Point edge{std::clamp(at.x, card.x, card.x + card.width),
                      std::clamp(at.y, card.y, card.y + card.height)};

@@ -37,7 +37,7 @@ void drawDensity(Frame& frame, NodeId node, double y, double column,
             std::log1p(static_cast<double>(count)) / std::log1p(static_cast<double>(maximum));
         return count == 0 ? 0 : std::max(1, static_cast<int>(std::lround(share * 4)));
     };
-    const double tallest = std::clamp(frame.places.spacing * 0.4, 4.0, 16.0);
+    const double tallest = std::clamp(frame.laneLayout.spacing * 0.4, 4.0, 16.0);
     for (std::size_t i = 0; i + 1 < positions.size();) {
         const int step = stepOf(positions[i + 1] - positions[i]);
         auto end = i + 1;

@@ -43,7 +43,7 @@ struct Frame
     EventId known{}; ///< later events are not shown
     Drawing drawing{};
     LabelSpace labels{};
-    LanePlaces places{};
+    LaneLayout laneLayout{};
     std::map<NodeId, double> laneY{};
     std::map<NodeId, NodeId> groupLanes{}; ///< of the members of groups
     struct Range

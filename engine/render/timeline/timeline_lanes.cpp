@@ -79,7 +79,7 @@ std::vector<Stretch> stretchesOf(const Frame& frame, const std::vector<LaneChang
 void drawStretch(Frame& frame, NodeId node, double y, const Stretch& stretch,
                  std::vector<Item>& lines)
 {
-    const double half = std::clamp(frame.places.spacing * 0.12, 2.5, 4.5);
+    const double half = std::clamp(frame.laneLayout.spacing * 0.12, 2.5, 4.5);
     const double width = stretch.to - stretch.from;
     const Subject subject{Subject::Kind::Lane, stretch.laneState.event, node};
     const Point from{stretch.from, y};
@@ -173,8 +173,8 @@ struct RoleStretch
 void labelRole(Frame& frame, const RoleStretch& role)
 {
     const auto& [from, to, look] = role.stretch;
-    const double size = frame.places.spacing >= 35 ? 11.5 : 10.5;
-    const double lift = std::clamp(frame.places.spacing / 2 - size, 3.0, 5.0) + 0.28 * size;
+    const double size = frame.laneLayout.spacing >= 35 ? 11.5 : 10.5;
+    const double lift = std::clamp(frame.laneLayout.spacing / 2 - size, 3.0, 5.0) + 0.28 * size;
     const Subject subject{Subject::Kind::Event, look.event, look.node};
     const auto text = roleWords(frame.trace.about(), look, frame.options.words);
     for (const auto& form : {text, shortForm(text)}) {
@@ -478,7 +478,7 @@ void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
         drawPin(frame, *pin, rect, inWords, subject, dimmed);
     }
     if (impossible && bar.count == 1 && bar.to <= scale.width) {
-        const double size = std::min(13.0, frame.places.spacing);
+        const double size = std::min(13.0, frame.laneLayout.spacing);
         frame.drawing.add(MarkItem{Mark::Violation, {to + size, y}, size, ColorRole::Bad}, subject);
         frame.labels.block({to, y - size / 2, size * 1.6, size});
     }
@@ -496,9 +496,9 @@ void drawBars(Frame& frame, NodeId lane, const std::vector<Bar>& bars)
         rows = std::max(rows, bar.row + 1);
     }
     // In steps the arrows have the words.
-    const double room = frame.showsHistory() ? std::min(frame.places.spacing - 3, 26.0 * rows)
-        : frame.scale.steps                  ? std::min(frame.places.spacing / 2, 4.0 + 3 * rows)
-                                             : std::min(frame.places.spacing - 3, 16.0 * rows);
+    const double room = frame.showsHistory() ? std::min(frame.laneLayout.spacing - 3, 26.0 * rows)
+        : frame.scale.steps                  ? std::min(frame.laneLayout.spacing / 2, 4.0 + 3 * rows)
+                                             : std::min(frame.laneLayout.spacing - 3, 16.0 * rows);
     const double height = std::max(3.0, room / rows - 1);
     for (const auto& bar : bars) {
         const double middle = y - room / 2 + (bar.row + 0.5) * room / rows;

@@ -168,7 +168,7 @@ void drawSign(Frame& frame, const MarkSign& sign)
                                    false},
                           subject);
     }
-    const double size = std::min(event.kind == Kind::Crash ? 17.0 : 14.0, frame.places.spacing);
+    const double size = std::min(event.kind == Kind::Crash ? 17.0 : 14.0, frame.laneLayout.spacing);
     frame.drawing.add(MarkItem{sign.style.mark, {sign.x, sign.y}, size, sign.style.color}, subject);
     frame.labels.block({sign.x - size / 2, sign.y - size / 2, size, size});
 }
@@ -323,10 +323,10 @@ void drawNotes(Frame& frame, EventId labelled)
             subject = {Subject::Kind::Bundle, id, event.node, event.peer, count, id};
         }
         const bool dimmed = frame.dims() && !frame.isHighlighted(id);
-        const double half = std::min(8.0, frame.places.spacing / 2);
+        const double half = std::min(8.0, frame.laneLayout.spacing / 2);
         frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {ColorRole::Strong, 0.9}}, subject,
                           dimmed);
-        if (id != labelled && frame.places.spacing >= 30 && ++tries <= 120
+        if (id != labelled && frame.laneLayout.spacing >= 30 && ++tries <= 120
             && !trace::isPollNote(frame.about(), event)) {
             labelNote(frame, id, *y, ColorRole::Muted, Typeface::Ui, 10.5);
         }

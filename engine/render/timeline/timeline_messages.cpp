@@ -118,7 +118,7 @@ Point headOf(const Frame& frame, const Arrow& arrow)
     const double y2 = frame.laneAt(arrow.to);
     if (leavesTheLog(frame, arrow)) {
         return {arrow.x2,
-                y2 - (y2 - y1) / std::max(std::abs(y2 - y1), 1.0) * frame.places.spacing / 2};
+                y2 - (y2 - y1) / std::max(std::abs(y2 - y1), 1.0) * frame.laneLayout.spacing / 2};
     }
     if (!arrow.end) {
         // In steps it points at its receiver, beyond the present.
@@ -129,7 +129,7 @@ Point headOf(const Frame& frame, const Arrow& arrow)
     }
     const auto reason = static_cast<trace::DropReason>(frame.trace[arrow.end].detail);
     // The cross stands between the receiver's lane and the one before it.
-    const double gap = std::clamp(y2 - y1, -frame.places.spacing, frame.places.spacing);
+    const double gap = std::clamp(y2 - y1, -frame.laneLayout.spacing, frame.laneLayout.spacing);
     if (reason == trace::DropReason::Down) {
         return {arrow.x2, y2 - std::clamp(gap / 2, -7.0, 7.0)};
     }
@@ -218,7 +218,7 @@ void drawArrow(Frame& frame, const Arrow& arrow, ArrowStyle style)
 /// Labels each kind of message at some distance from the previous label.
 void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
 {
-    if (frame.places.spacing < 24) {
+    if (frame.laneLayout.spacing < 24) {
         return;
     }
     constexpr double size = 10.5;
@@ -252,7 +252,7 @@ void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
         }
         // Beside the arrow, between the first two lanes that it crosses.
         const double down = head.y > tail.y ? 1 : -1;
-        const double drop = std::min(std::abs(head.y - tail.y), frame.places.spacing) * 0.5;
+        const double drop = std::min(std::abs(head.y - tail.y), frame.laneLayout.spacing) * 0.5;
         const double share = std::abs(head.y - tail.y) > 1 ? drop / std::abs(head.y - tail.y) : 0.5;
         const Point at{tail.x + (head.x - tail.x) * share + 7, tail.y + down * drop + 4};
         const Subject subject{
@@ -329,7 +329,7 @@ void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
         if (middle.dead) {
             frame.drawing.add(MarkItem{Mark::Death, head, 9, ColorRole::Bad}, subject, dimmed);
         }
-        if (bundle.count >= 3 && frame.places.spacing >= 24 && !dimmed) {
+        if (bundle.count >= 3 && frame.laneLayout.spacing >= 24 && !dimmed) {
             const Point at{(tail.x + head.x) / 2 + 4, (tail.y + head.y) / 2 + 4};
             frame.label(at, fill(frame.options.words.times, {grouped(bundle.count)}), color, 10.5,
                         Typeface::Data, subject);
@@ -470,11 +470,11 @@ void drawBands(Frame& frame)
     std::ranges::stable_sort(bands, std::ranges::greater{},
                              [](const Band& band) { return band.subject.count; });
     const auto named = std::min<std::size_t>(bands.size(), 24);
-    for (std::size_t i = 0; i < named && frame.places.spacing >= 24; ++i) {
+    for (std::size_t i = 0; i < named && frame.laneLayout.spacing >= 24; ++i) {
         const auto& band = bands[i];
         const double gap = frame.laneAt(band.subject.peer) > frame.laneAt(band.subject.node)
-            ? frame.places.spacing / 2
-            : -frame.places.spacing / 2;
+            ? frame.laneLayout.spacing / 2
+            : -frame.laneLayout.spacing / 2;
         frame.label({band.rect.x + 4, frame.laneAt(band.subject.node) + gap + 4},
                     fill(frame.options.words.times, {grouped(band.subject.count)}), ColorRole::Muted,
                     10.5, Typeface::Data, band.subject);

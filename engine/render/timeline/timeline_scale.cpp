@@ -29,7 +29,7 @@ double foldedTime(const Fold& fold, Instant from, Instant to)
 using AxisKnots = std::vector<StepAxis::Knot>;
 
 /// The place of an instant in front of the knot `next`. What no knot reaches is far outside.
-double placeBefore(const AxisKnots& knots, AxisKnots::const_iterator next, Instant instant)
+double xBeforePosition(const AxisKnots& knots, AxisKnots::const_iterator next, Instant instant)
 {
     constexpr double outside = 400;
     if (next == knots.begin()) {
@@ -85,14 +85,14 @@ double Scale::x(EventId id, Instant instant) const
     const auto& knots = steps->knots;
     const auto next = std::ranges::upper_bound(knots, id, {}, &StepAxis::Knot::event);
     return next == knots.begin() && !id && steps->showsBegin ? next->x
-                                                             : placeBefore(knots, next, instant);
+                                                             : xBeforePosition(knots, next, instant);
 }
 
 double Scale::x(Instant instant) const
 {
     if (steps) {
         const auto& knots = steps->knots;
-        return placeBefore(knots, std::ranges::upper_bound(knots, instant, {}, &StepAxis::Knot::at),
+        return xBeforePosition(knots, std::ranges::upper_bound(knots, instant, {}, &StepAxis::Knot::at),
                            instant);
     }
     double away = inNanoseconds(instant - first);

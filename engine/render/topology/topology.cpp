@@ -136,7 +136,7 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     const auto& about = shown.about();
     const auto& state = shown.state();
     // Everything is drawn with type at its normal size, and enlarged at the end.
-    auto placed = placeInUnits(about, state, options);
+    auto placed = layOutInUnits(about, state, options);
     placed.layout.folded = shown.folded();
     const auto& layout = placed.layout;
     if (options.replay) {
@@ -153,7 +153,7 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     auto badges = drawLimits(wiring);
     drawLinks(wiring, exchanges);
     drawWall(wiring, regions);
-    drawing.place(std::move(regionNames), {});
+    drawing.addDrawing(std::move(regionNames), {});
     drawLost(wiring);
     for (const auto& [node, rect] : layout.nodes) {
         const auto* known = state.node(node);
@@ -164,11 +164,11 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     drawClients(drawing, context, layout, trace, exchanges, wiring.sides);
     drawMarks(wiring);
     drawFlights(wiring);
-    drawing.place(std::move(badges), {});
+    drawing.addDrawing(std::move(badges), {});
     drawHeader(drawing, context);
     drawing.enlarge(placed.factor, placed.offset);
     auto whole = nodesPanel(options.width, options.height);
-    whole.place(std::move(drawing), {});
+    whole.addDrawing(std::move(drawing), {});
     return whole;
 }
 

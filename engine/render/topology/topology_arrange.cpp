@@ -198,9 +198,9 @@ Centres inGrid(const CardArea& space)
     return centres;
 }
 
-CardPlaces cardsAround(const Centres& centres, Extent card)
+CardRects cardsAround(const Centres& centres, Extent card)
 {
-    CardPlaces places;
+    CardRects places;
     for (const auto& centre : centres) {
         places.push_back(
             {centre.x - card.width / 2, centre.y - card.height / 2, card.width, card.height});
@@ -240,7 +240,7 @@ std::vector<RowPart> rowPartsOf(const std::vector<CardRow>& rows, double width)
 
 } // namespace
 
-std::optional<CardPlaces> placeOnRing(const Rect& area, Extent card, std::size_t count)
+std::optional<CardRects> layOutOnRing(const Rect& area, Extent card, std::size_t count)
 {
     const CardArea space{area, card, count};
     // Rounder layouts look better; wider ones have more room.
@@ -258,7 +258,7 @@ std::optional<CardPlaces> placeOnRing(const Rect& area, Extent card, std::size_t
     return std::nullopt;
 }
 
-std::optional<CardPlaces> placeInRows(const Rect& area, Extent card,
+std::optional<CardRects> layOutInRows(const Rect& area, Extent card,
                                       const std::vector<CardRow>& rows, double between,
                                       bool asColumns)
 {
@@ -268,7 +268,7 @@ std::optional<CardPlaces> placeInRows(const Rect& area, Extent card,
             column.narrowest = card.height;
         }
         auto places =
-            placeInRows(transposedRect(area), {card.height, card.width}, columns, between, false);
+            layOutInRows(transposedRect(area), {card.height, card.width}, columns, between, false);
         if (places) {
             std::ranges::transform(*places, places->begin(), transposedRect);
         }
@@ -282,7 +282,7 @@ std::optional<CardPlaces> placeInRows(const Rect& area, Extent card,
     if (gap < between || tooNarrow) {
         return std::nullopt;
     }
-    CardPlaces places;
+    CardRects places;
     double y = area.y + (parts.size() == 1 ? gap / 2 : gap);
     for (const auto& part : parts) {
         const auto count = static_cast<double>(part.count);
@@ -301,7 +301,7 @@ std::optional<CardPlaces> placeInRows(const Rect& area, Extent card,
     return places;
 }
 
-CardPlaces placeInGrid(const Rect& area, Extent card, std::size_t count)
+CardRects layOutInGrid(const Rect& area, Extent card, std::size_t count)
 {
     return cardsAround(inGrid({area, card, count}), card);
 }

@@ -19,7 +19,7 @@ struct UnitLayout
     double factor = 1;
     Point offset{}; ///< in pixels, after the factor
 };
-UnitLayout placeInUnits(const trace::About&, const trace::ClusterState&, const TopologyOptions&);
+UnitLayout layOutInUnits(const trace::About&, const trace::ClusterState&, const TopologyOptions&);
 
 /// The layout from the protocol's card, or tiers if the plan assigns some, because the best layout
 /// can depend on parameters.

@@ -153,7 +153,7 @@ public:
             drawTail(sight);
         }
         // And all dots before all labels.
-        const auto places = placesFor(sights);
+        const auto places = labelRectsFor(sights);
         std::vector<std::pair<const Sight*, Rect>> labels;
         for (std::size_t i = 0; i < sights.size(); ++i) {
             const auto& sight = sights[i];
@@ -384,7 +384,7 @@ private:
     }
 
     /// Positions for the labelled messages. These precede the dots in `sights`.
-    [[nodiscard]] std::vector<Rect> placesFor(const std::vector<Sight>& sights) const
+    [[nodiscard]] std::vector<Rect> labelRectsFor(const std::vector<Sight>& sights) const
     {
         std::vector<MovingLabel> labels;
         for (const auto& sight : sights) {

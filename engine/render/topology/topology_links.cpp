@@ -275,15 +275,15 @@ public:
         }
         const double width = m_wiring.context.measure.width(text, Typeface::Ui, 10);
         if (m_facts.isCut(0) && m_facts.isCut(1)) { // the scissors are its mark
-            if (const auto plate = takePlace(width + 14, 16)) {
+            if (const auto plate = reserveRect(width + 14, 16)) {
                 add(RectItem{*plate, 8, {ColorRole::Panel}, true, {ColorRole::Bad, 1}, true});
                 add(TextItem{{plate->x + 7, plate->y + 11.5}, text, ColorRole::Bad, 10});
             }
-        } else if (const auto plate = takePlace(width + 27, 16)) {
+        } else if (const auto plate = reserveRect(width + 27, 16)) {
             add(RectItem{*plate, 8, {ColorRole::Panel}, true, {ColorRole::Strong, 1}, true});
             add(MarkItem{Mark::Link, {plate->x + 10, plate->y + 8}, 12, ColorRole::Strong});
             add(TextItem{{plate->x + 20, plate->y + 11.5}, text, ColorRole::Strong, 10});
-        } else if (const auto spot = takePlace(14, 14)) {
+        } else if (const auto spot = reserveRect(14, 14)) {
             add(MarkItem{Mark::Link, spot->centre(), 13, ColorRole::Strong});
         }
     }
@@ -331,7 +331,7 @@ private:
     }
 
     /// A free place on the link, so that the marks of links that cross do not hide each other.
-    std::optional<Rect> takePlace(double width, double height)
+    std::optional<Rect> reserveRect(double width, double height)
     {
         for (const double share : {0.5, 0.38, 0.62, 0.26, 0.74}) {
             const auto at = m_wire.at(share);
@@ -345,7 +345,7 @@ private:
 
     void scissors()
     {
-        const auto place = takePlace(18, 18);
+        const auto place = reserveRect(18, 18);
         add(MarkItem{Mark::Cut, place ? place->centre() : m_wire.at(0.5), 18, ColorRole::Bad});
     }
 

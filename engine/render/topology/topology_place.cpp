@@ -149,7 +149,7 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
              std::max(40.0, all.width - 2 * stageCorner), clientHeight}};
 }
 
-void placeClients(TopologyLayout& layout, const StageAreas& ground,
+void layOutClients(TopologyLayout& layout, const StageAreas& ground,
                   const std::vector<NodeId>& clients)
 {
     const auto& strip = ground.clients;
@@ -191,7 +191,7 @@ constexpr std::array cardChoices{
 struct Arrangement
 {
     CardSize size = CardSize::Small;
-    CardPlaces places{};
+    CardRects rects{};
 };
 
 /// A lesson's card has no line for facts that it hides, and has room for its gauges.
@@ -209,7 +209,7 @@ CardChoice staged(CardChoice choice, const TopologyOptions& options)
 }
 
 /// A column for each region, below its name. The members of a tier stand at the same height in all.
-std::optional<CardPlaces> placeInRegions(const MemberRows& cast, const Rect& area,
+std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& area,
                                          const CardChoice& choice)
 {
     constexpr double margin = 9;
@@ -217,7 +217,7 @@ std::optional<CardPlaces> placeInRegions(const MemberRows& cast, const Rect& are
     const double room = pitch - 2 * margin;
     const double width = std::min(choice.extent.width, room);
     const auto abreast = static_cast<std::size_t>(std::max(1.0, (room + 4) / (width + 4)));
-    CardPlaces places(cast.members.size());
+    CardRects places(cast.members.size());
     std::size_t first = 0;
     std::size_t lines = 0;
     for (const auto& row : cast.rows.empty() ? std::vector{CardRow{places.size()}} : cast.rows) {
@@ -259,7 +259,7 @@ Arrangement seat(const MemberRows& cast, const StageAreas& ground, const Topolog
     const std::size_t first = cast.isSilent ? 0 : isSpacious ? 1 : onRing;
     for (auto i = std::max<std::size_t>(first, 2); i < cardChoices.size() && !cast.regions.empty();
          ++i) {
-        if (auto places = placeInRegions(cast, ground.members, staged(cardChoices[i], options))) {
+        if (auto places = layOutInRegions(cast, ground.members, staged(cardChoices[i], options))) {
             return {cardChoices[i].size, std::move(*places)};
         }
     }
@@ -270,14 +270,14 @@ Arrangement seat(const MemberRows& cast, const StageAreas& ground, const Topolog
             row.narrowest = std::clamp(row.narrowest, choice.narrowest, choice.extent.width);
         }
         auto places = rows.empty()
-            ? placeOnRing(ground.members, choice.extent, cast.members.size())
-            : placeInRows(ground.members, choice.extent, rows, choice.between, ground.isWide);
+            ? layOutOnRing(ground.members, choice.extent, cast.members.size())
+            : layOutInRows(ground.members, choice.extent, rows, choice.between, ground.isWide);
         if (places) {
             return {choice.size, std::move(*places)};
         }
     }
     return {CardSize::Small,
-            placeInGrid(ground.members, cardChoices.back().extent, cast.members.size())};
+            layOutInGrid(ground.members, cardChoices.back().extent, cast.members.size())};
 }
 
 TopologyOptions inUnits(TopologyOptions options, double scale)
@@ -373,7 +373,7 @@ Zoom Zoom::moved(Point by, double width, double height) const
                    centre.y - by.y / factor / std::max(1.0, height)});
 }
 
-UnitLayout placeInUnits(const trace::About& about, const trace::ClusterState& state,
+UnitLayout layOutInUnits(const trace::About& about, const trace::ClusterState& state,
                         const TopologyOptions& options)
 {
     UnitLayout placed;
@@ -395,12 +395,12 @@ UnitLayout placeInUnits(const trace::About& about, const trace::ClusterState& st
     // Whole pixels keep borders sharp.
     const auto whole = [scale](double place) { return std::round(place * scale) / scale; };
     for (std::size_t i = 0; i < cast.members.size(); ++i) {
-        const auto& rect = arrangement.places[i];
+        const auto& rect = arrangement.rects[i];
         placed.layout.nodes[cast.members[i]->id] = {whole(rect.x), whole(rect.y), whole(rect.width),
                                                     rect.height};
     }
     if (const auto clients = clientsIn(about, state, stagingOf(options.words)); !clients.empty()) {
-        placeClients(placed.layout, ground, clients);
+        layOutClients(placed.layout, ground, clients);
     }
     movePerson(placed.layout, placed.options);
     const auto zoom = within(options.zoom.factor, options.zoom.centre);
@@ -409,11 +409,11 @@ UnitLayout placeInUnits(const trace::About& about, const trace::ClusterState& st
     return placed;
 }
 
-TopologyLayout placeNodes(const trace::About& about, const trace::ClusterState& state,
+TopologyLayout layOutNodes(const trace::About& about, const trace::ClusterState& state,
                           const TopologyOptions& options)
 {
     const ShownCluster shown(about, state, options);
-    auto placed = placeInUnits(shown.about(), shown.state(), options);
+    auto placed = layOutInUnits(shown.about(), shown.state(), options);
     placed.layout.folded = shown.folded();
     const auto enlarge = [&](Rect& rect) {
         rect = {rect.x * placed.factor + placed.offset.x, rect.y * placed.factor + placed.offset.y,

@@ -165,7 +165,7 @@ void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
     m_queries.erase(line);
     concludeUnbroken(line, verdict.examined(), port);
     if (verdict.standing() != analysis::checkers::Standing::Holds) {
-        remark({m_lines[line].line.place.line, m_states[line].at,
+        remark({m_lines[line].line.position.line, m_states[line].at,
                 fmt::format("'{}' is {}: {}", m_lines[line].text,
                             verdict.standing() == analysis::checkers::Standing::Suspect
                                 ? "suspect"
@@ -285,7 +285,7 @@ std::vector<LineReport> Script::report(bool over) const
         const auto& state = m_states[i];
         const auto* expect = statementOf<parser::Expect>(m_lines[i]);
         all.push_back(
-            {m_lines[i].line.place.line, m_lines[i].text, expect != nullptr, state.is, state.at});
+            {m_lines[i].line.position.line, m_lines[i].text, expect != nullptr, state.is, state.at});
         auto& line = all.back();
         if (const auto length = m_lines[i].line.length) {
             line.text += " for " + toScenarioText(*length);

@@ -40,7 +40,7 @@ void Script::remarkIfLate(std::size_t line, Instant wanted, Instant earliest, In
     const bool late =
         m_options.realTime ? wanted < earliest || began - wanted > usualDelay : began > wanted;
     if (planned.line.when && late) {
-        remark({planned.line.place.line, at, lateLineText(planned, wanted, began)});
+        remark({planned.line.position.line, at, lateLineText(planned, wanted, began)});
     }
 }
 
@@ -62,7 +62,7 @@ Result<void> Script::act(const parser::PlannedLine& line, Port& port)
     if (auto done = port.perform(line); !done) {
         return done;
     }
-    const auto number = line.line.place.line;
+    const auto number = line.line.position.line;
     if (!line.warning.empty()) {
         remark({number, event, line.warning});
     }

@@ -141,7 +141,7 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
 {
     const auto& written = done[index].line;
     const auto lineOf = [&](const parser::Act& act) -> parser::PlannedLine {
-        return {{written.place, written.lastLine, std::nullopt, act}, faults::actions::toText(act)};
+        return {{written.position, written.lastLine, std::nullopt, act}, faults::actions::toText(act)};
     };
     const auto repair = parser::repairOf(faultAsHit(done[index], index, port)).value();
     if (port.network() == nullptr || !std::holds_alternative<faults::actions::LinkAction>(repair)) {

@@ -228,7 +228,7 @@ bool Script::performLine(Port& port)
         const auto done = ending ? act(*ending, port) : Result<void>();
         if (!done) {
             remark(
-                {ending->line.place.line, port.last(),
+                {ending->line.position.line, port.last(),
                  fmt::format("'{}' had nothing to end: {}", ending->text, done.error().message)});
         } else if (isLast) {
             m_states[fault].decidedAt = port.last();
@@ -321,7 +321,7 @@ Instant Script::due(Instant now) const
 
 void Script::fail(const parser::PlannedLine& line, analysis::checkers::Verdict verdict)
 {
-    verdict.line = line.line.place.line;
+    verdict.line = line.line.position.line;
     m_failures.push_back(std::move(verdict).on(line.text));
 }
 

@@ -155,7 +155,7 @@ public:
                 return sim::Arrive{node, when};
             }
             if (act.timer != "retry") {
-                wrong(act.timerPlace,
+                wrong(act.timerPosition,
                       "expected a client timer, 'retry' or 'arrival', found '" + act.timer + "'");
             }
             return sim::WakeClient{node, when};
@@ -166,7 +166,7 @@ public:
         if (found == m_card.timers.end() && !(act.timer == "retry" && !node)) {
             auto known = m_card.timers;
             known.emplace_back("disk");
-            wrong(act.timerPlace,
+            wrong(act.timerPosition,
                   "'" + act.timer + "' is not a timer of " + m_card.id + ": "
                       + suggestion(act.timer, known));
         }
@@ -295,15 +295,15 @@ private:
         }
         if (const auto named = m_plan.about.names().find(who.words.text)) {
             if (allowed == Allowed::Members && isClient(*named)) {
-                wrong(who.words.place(), "'" + who.words.text + "' is a client: expected a node");
+                wrong(who.words.position(), "'" + who.words.text + "' is a client: expected a node");
             }
             if (allowed == Allowed::Clients && !isClient(*named)) {
-                wrong(who.words.place(), "'" + who.words.text + "' is a node: expected a client");
+                wrong(who.words.position(), "'" + who.words.text + "' is a node: expected a client");
             }
             return *named;
         }
         if (regionOf(who) != nullptr) {
-            wrong(who.words.place(), "'" + who.words.text + "' is a region: expected a node");
+            wrong(who.words.position(), "'" + who.words.text + "' is a region: expected a node");
         }
         return byRole(who, fit, allowed);
     }
@@ -321,7 +321,7 @@ private:
             analysis::query::Context::of(m_plan.about, analysis::query::Scope::Node));
         if (!query) {
             const auto column = query.error().column;
-            wrong(who.words.placeOf(column == 0 ? 0 : column - 1), query.error().message);
+            wrong(who.words.positionAt(column == 0 ? 0 : column - 1), query.error().message);
         }
         if (m_cluster == nullptr) {
             return {};
@@ -332,13 +332,13 @@ private:
             }
             const auto chosen = query->answerFor(*m_cluster, i);
             if (!chosen) {
-                wrong(who.words.place(), chosen.error().message);
+                wrong(who.words.position(), chosen.error().message);
             }
             if (*chosen) {
                 return m_cluster->id(i);
             }
         }
-        wrong(who.words.place(), "no node matches (" + who.words.text + ") now");
+        wrong(who.words.position(), "no node matches (" + who.words.text + ") now");
     }
 
     [[nodiscard]] NodeId byRole(const NodeReference& who, Fit fit, Allowed allowed) const
@@ -365,7 +365,7 @@ private:
             isRole = isRole || (!member.role.empty() && member.role == word);
         }
         if (!isRole) {
-            wrong(who.words.place(), "unknown node '" + word + "': " + suggestion(word, known));
+            wrong(who.words.position(), "unknown node '" + word + "': " + suggestion(word, known));
         }
         return m_cluster == nullptr ? NodeId{} : withRole(who, role, fit);
     }
@@ -405,7 +405,7 @@ private:
             }
         }
         if (!best) {
-            wrong(who.words.place(), "there is no node that is " + word + " now");
+            wrong(who.words.position(), "there is no node that is " + word + " now");
         }
         return m_cluster->id(*best);
     }
@@ -452,7 +452,7 @@ private:
         }
         if (std::ranges::find(known, act.type) == known.end()) {
             known.emplace_back("any");
-            wrong(act.typePlace,
+            wrong(act.typePosition,
                   "'" + act.type + "' is not a message of " + m_card.id + ": "
                       + suggestion(act.type, known));
         }
@@ -508,7 +508,7 @@ Result<node::PayloadPtr> requestOf(const SourceText& words, const node::Protocol
     const auto end = words.text.find(' ');
     const auto name = words.text.substr(0, end);
     const auto request = std::ranges::find(card.requests, name, &node::RequestCard::name);
-    const auto place = words.place();
+    const auto place = words.position();
     if (request == card.requests.end()) {
         std::vector<std::string> known;
         for (const auto& each : card.requests) {
@@ -531,7 +531,7 @@ Result<node::PayloadPtr> requestOf(const SourceText& words, const node::Protocol
     const auto fields = describe::parseFields(request->byDefault, rest, allowed);
     if (!fields) {
         const auto column = fields.error().column;
-        const auto where = words.placeOf(from + (column == 0 ? 0 : column - 1));
+        const auto where = words.positionAt(from + (column == 0 ? 0 : column - 1));
         return fail(fields.error().message, where.line, where.column);
     }
     const auto& alternatives = card.request->fields;

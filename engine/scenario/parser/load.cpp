@@ -126,7 +126,7 @@ private:
 
     [[noreturn]] static void wrong(const Setting& setting, const std::string& expected)
     {
-        throw failAt(setting.valuePlace,
+        throw failAt(setting.valuePosition,
                      "expected " + expected + " for '" + setting.key + "', found '"
                          + setting.value.substr(0, 40) + "'");
     }
@@ -161,14 +161,14 @@ private:
         auto& workload = m_model.workload;
         const auto take = [&](auto parsed, auto& into) {
             if (!parsed) {
-                throw failAt(setting.valuePlace, setting.key + ": " + parsed.error().message);
+                throw failAt(setting.valuePosition, setting.key + ": " + parsed.error().message);
             }
             into = std::move(*parsed);
         };
         if (setting.key == "mix") {
             auto mix = parseMix(setting.value, m_context.protocol, m_context.names);
             if (!mix) {
-                throw failAt(setting.valuePlace, mix.error().message);
+                throw failAt(setting.valuePosition, mix.error().message);
             }
             workload.mix = std::move(*mix);
         } else if (setting.key == "think") {
@@ -196,21 +196,21 @@ private:
     void checkConsistency() const
     {
         if (m_model.open && m_model.unbounded) {
-            throw failAt(placeOf("rate"),
+            throw failAt(positionOf("rate"),
                          "an open loop needs a rate such as rate=200/s; use loop=closed to send "
                          "each request when the previous one completes");
         }
         if (m_model.open && m_model.think) {
-            throw failAt(placeOf("think"), "think= requires loop=closed");
+            throw failAt(positionOf("think"), "think= requires loop=closed");
         }
         if (!m_model.open && m_model.arrivals) {
-            throw failAt(placeOf("arrivals"), "arrivals= requires loop=open");
+            throw failAt(positionOf("arrivals"), "arrivals= requires loop=open");
         }
     }
 
-    [[nodiscard]] SourcePosition placeOf(std::string_view key) const
+    [[nodiscard]] SourcePosition positionOf(std::string_view key) const
     {
-        return std::ranges::find(m_settings, key, &Setting::key)->place;
+        return std::ranges::find(m_settings, key, &Setting::key)->position;
     }
 
     const LoadContext& m_context;

@@ -31,7 +31,7 @@ std::optional<Duration> within(WordReader& words)
         }
         const auto& bounds = words.sentence().words[std::min(i + 1, count - 1)];
         const auto where =
-            words.sentence().piece.placeOf(i + 1 < count ? bounds.begin : bounds.end);
+            words.sentence().piece.positionAt(i + 1 < count ? bounds.begin : bounds.end);
         if (i + 1 >= count) {
             words.wrong("expected a duration such as 2s after 'within'", where);
         }
@@ -45,7 +45,7 @@ std::optional<Duration> within(WordReader& words)
         if (next < count) {
             words.wrong("expected the end of the line after 'within " + written + "', found '"
                             + std::string(words.at(next).substr(0, 40)) + "'",
-                        words.sentence().piece.placeOf(words.sentence().words[next].begin));
+                        words.sentence().piece.positionAt(words.sentence().words[next].begin));
         }
         if (time <= Duration::zero()) {
             words.wrong("expected a duration greater than 0", where);
@@ -59,7 +59,7 @@ std::optional<Duration> within(WordReader& words)
 /// The words of a choice, joined by blanks.
 void addWord(std::string& choice, WordReader& words)
 {
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     const auto word = words.take("a choice");
     choice += (choice.empty() ? "" : " ")
         + (word.starts_with('"') ? words.unquoted(word, where) : std::string(word));
@@ -70,7 +70,7 @@ void addWord(std::string& choice, WordReader& words)
 std::string answer(WordReader& words, const std::vector<std::string>& choices)
 {
     const auto first = words.position();
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     std::string written;
     std::optional<std::string> shortest; ///< up to the first "when"
     std::optional<std::string> found;
@@ -209,7 +209,7 @@ Statement until(WordReader& words)
 Statement expect(WordReader& words)
 {
     Expect expect;
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     if (words.takeIf("always")) {
         expect.when = Expect::When::Always;
     } else if (words.takeIf("never")) {
@@ -233,7 +233,7 @@ Statement expect(WordReader& words)
     } else if (words.takeIf("broken")) {
         expect.when = Expect::When::Broken;
         if (!words.atEnd()) {
-            expect.query.marks = {{0, words.place()}};
+            expect.query.marks = {{0, words.sourcePosition()}};
             expect.query.text = words.text("an invariant name");
         }
         words.end();
@@ -289,7 +289,7 @@ When readWhen(WordReader& words)
         }
     } else {
         when.kind = word.starts_with('+') ? When::Kind::After : When::Kind::At;
-        const auto where = words.place();
+        const auto where = words.sourcePosition();
         when.time = words.duration("a time such as 1.5s, +20ms or #812");
         if (when.time < Duration::zero()) {
             words.wrong("expected a time of at least 0s, when the run begins", where);
@@ -314,7 +314,7 @@ std::string asRequest(const WordReader& words, std::string_view protocol)
 /// `request`: the hint for a line that may be a request without its verb.
 Statement readStatement(WordReader& words, const std::string& request)
 {
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     const auto verb = words.take("a statement");
     if (const auto* card = faults::actions::findVerb(verb)) {
         try {
@@ -408,7 +408,7 @@ std::optional<Duration> readLength(WordReader& words)
     }
     auto end = words;
     end.goTo(count - taken + 1);
-    const auto where = end.place();
+    const auto where = end.sourcePosition();
     const auto length = end.duration("a duration such as 1s");
     end.end();
     if (length <= Duration::zero()) {
@@ -443,7 +443,7 @@ void addLength(Line& line, Duration length, SourcePosition where)
 Line readLine(faults::actions::LogicalLine& sentence, std::string_view protocol)
 {
     Line line;
-    line.place = sentence.piece.place();
+    line.position = sentence.piece.position();
     const auto isAt = sentence.word(0) == "at";
     const auto verbAt = isAt ? std::size_t{2} : std::size_t{0};
     for (auto i = verbAt; i < std::min(verbAt + 2, sentence.words.size()); ++i) {
@@ -462,9 +462,9 @@ Line readLine(faults::actions::LogicalLine& sentence, std::string_view protocol)
     const auto length = readLength(words);
     line.statement = readStatement(words, asRequest(words, protocol));
     if (length) {
-        addLength(line, *length, sentence.piece.placeOf(sentence.words[words.count()].begin));
+        addLength(line, *length, sentence.piece.positionAt(sentence.words[words.count()].begin));
     }
-    line.lastLine = sentence.piece.marks.back().place.line;
+    line.lastLine = sentence.piece.marks.back().position.line;
     return line;
 }
 
@@ -476,13 +476,13 @@ Cluster readCluster(const faults::actions::LogicalLine& sentence)
     }
     words.take("cluster");
     Cluster cluster;
-    cluster.firstLine = sentence.piece.place().line;
-    cluster.lastLine = sentence.piece.marks.back().place.line;
-    cluster.place = words.place();
+    cluster.firstLine = sentence.piece.position().line;
+    cluster.lastLine = sentence.piece.marks.back().position.line;
+    cluster.position = words.sourcePosition();
     cluster.protocol = fullProtocolName(words.take("a protocol name"));
     if (!faults::actions::isName(cluster.protocol)) {
         words.wrong("expected a protocol name, found '" + cluster.protocol.substr(0, 40) + "'",
-                    cluster.place);
+                    cluster.position);
     }
     cluster.settings = words.settings("a setting such as nodes=5");
     return cluster;
@@ -492,7 +492,7 @@ Cluster readCluster(const faults::actions::LogicalLine& sentence)
 void readRegions(const faults::actions::LogicalLine& sentence, Cluster& cluster)
 {
     WordReader words(sentence);
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     if (std::ranges::count(cluster.settings, faults::actions::geographySetting, &Setting::key)
         > 0) {
         words.wrong("expected a regions line or the setting 'geography', not both", where);
@@ -500,15 +500,15 @@ void readRegions(const faults::actions::LogicalLine& sentence, Cluster& cluster)
     words.take("regions");
     const auto rest = words.upTo(words.count(), "regions such as: eu us eu-us=40ms");
     cluster.settings.push_back(
-        {std::string(faults::actions::geographySetting), rest.text, where, rest.place(), rest});
-    cluster.lastLine = sentence.piece.marks.back().place.line;
+        {std::string(faults::actions::geographySetting), rest.text, where, rest.position(), rest});
+    cluster.lastLine = sentence.piece.marks.back().position.line;
 }
 
 /// "latency eu us 80ms" below the regions line is one more of its words: eu-us=80ms.
 void readDistance(const faults::actions::LogicalLine& sentence, Cluster& cluster)
 {
     WordReader words(sentence);
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     words.take("latency");
     const std::string one(words.take("a region"));
     const std::string other(words.take("another region"));
@@ -518,7 +518,7 @@ void readDistance(const faults::actions::LogicalLine& sentence, Cluster& cluster
     regions.written.marks.push_back({regions.value.size() + 1, where});
     regions.value += " " + one + "-" + other + "=" + toScenarioText(time);
     regions.written.text = regions.value;
-    cluster.lastLine = sentence.piece.marks.back().place.line;
+    cluster.lastLine = sentence.piece.marks.back().position.line;
 }
 
 void readBody(std::span<faults::actions::LogicalLine> sentences, Scenario& scenario)

@@ -474,7 +474,7 @@ private:
             } else if ((meaning == "title" || meaning == "many" || meaning == "reason"
                         || meaning == "alarm" || meaning == "same")
                        && !roots.empty()) {
-                checkWords({"", "", withoutOwnPlaces(value)}, roots);
+                checkWords({"", "", withoutEpisodePlaceholders(value)}, roots);
             }
         }
     }
@@ -490,7 +490,7 @@ private:
     }
 
     /// An episode fills these places itself.
-    static std::string withoutOwnPlaces(std::string words)
+    static std::string withoutEpisodePlaceholders(std::string words)
     {
         for (const std::string_view place :
              {"{node}", "{count}", "{duration}", "{peers}", "{subject}", "{actor}"}) {

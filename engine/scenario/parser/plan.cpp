@@ -55,7 +55,7 @@ void override(Cluster& cluster, const std::vector<Setting>& overrides)
 /// An error in a setting from the command line has no position in the file.
 Error settingError(const Setting& setting, const std::string& message, const std::string& file)
 {
-    auto error = setting.valuePlace.line == 0 ? fail(message) : failAt(setting.valuePlace, message);
+    auto error = setting.valuePosition.line == 0 ? fail(message) : failAt(setting.valuePosition, message);
     if (error.line != 0) {
         error.file = file;
     }
@@ -70,10 +70,10 @@ Error setupError(const Cluster& cluster, const Error& error, const std::string& 
     const auto name = message.substr(0, std::min(message.find(','), message.find(':')));
     const auto setting = std::ranges::find(cluster.settings, name, &Setting::key);
     if (setting == cluster.settings.end()) {
-        return failAt(cluster.place, error.message);
+        return failAt(cluster.position, error.message);
     }
-    if (setting->valuePlace.line != 0) {
-        return failAt(error.column == 0 ? setting->valuePlace : setting->placeOf(error.column - 1),
+    if (setting->valuePosition.line != 0) {
+        return failAt(error.column == 0 ? setting->valuePosition : setting->positionAt(error.column - 1),
                       error.message);
     }
     const auto column =
@@ -85,7 +85,7 @@ Result<void> findProtocolOf(Plan& plan, Protocols protocols)
 {
     const auto& cluster = plan.scenario.cluster;
     if (cluster.protocol == programCluster) {
-        return failAt(cluster.place,
+        return failAt(cluster.position,
                       "this scenario starts a program, which needs your consent: open it in the "
                       "window, or use lightcone-cli run --allow-program");
     }
@@ -95,7 +95,7 @@ Result<void> findProtocolOf(Plan& plan, Protocols protocols)
         plan.protocol = known.back() == cluster.protocol ? each : plan.protocol;
     }
     if (plan.protocol == nullptr && isRealSystem(plan.scenario)) {
-        return failAt(cluster.place,
+        return failAt(cluster.position,
                       "this scenario starts " + cluster.protocol
                           + ", which needs your consent: open it in the window, or use "
                             "lightcone-cli run --allow-program");
@@ -103,10 +103,10 @@ Result<void> findProtocolOf(Plan& plan, Protocols protocols)
     if (plan.protocol == nullptr) {
         if (const auto module = "protocol_" + cluster.protocol;
             std::ranges::count(modules::missing(), module) > 0) {
-            return failAt(cluster.place, modules::notBuilt(module).message);
+            return failAt(cluster.position, modules::notBuilt(module).message);
         }
         known.insert(known.end(), realSystems.begin(), realSystems.end());
-        return failAt(cluster.place,
+        return failAt(cluster.position,
                       "'" + cluster.protocol
                           + "' is not a protocol: " + suggestion(cluster.protocol, known));
     }
@@ -133,7 +133,7 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
             }
         } else {
             auto unknown = setting;
-            unknown.valuePlace = setting.place;
+            unknown.valuePosition = setting.position;
             return settingError(
                 unknown,
                 "'" + setting.key + "' is not a setting of " + card.id + ": "
@@ -151,8 +151,8 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
     if (!regions) {
         auto setting =
             *std::ranges::find(cluster.settings, faults::actions::geographySetting, &Setting::key);
-        if (setting.valuePlace.line != 0) {
-            setting.valuePlace = setting.placeOf(regions.error().column - 1);
+        if (setting.valuePosition.line != 0) {
+            setting.valuePosition = setting.positionAt(regions.error().column - 1);
         }
         return settingError(setting, regions.error().message, plan.scenario.file);
     }
@@ -169,12 +169,12 @@ readQuery(const SourceText& piece, const Plan& plan,
     }
     if (piece.text == "replied" || piece.text == "linearizable") {
         return failAt(
-            piece.place(),
+            piece.position(),
             "'" + piece.text + "' is not a query: did you mean '"
                 + (piece.text == "replied" ? "until replied'?" : "expect history linearizable'?"));
     }
     const auto column = query.error().column;
-    return failAt(piece.placeOf(column == 0 ? 0 : column - 1), query.error().message);
+    return failAt(piece.positionAt(column == 0 ? 0 : column - 1), query.error().message);
 }
 
 Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine& line)
@@ -184,7 +184,7 @@ Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine
     }
     if (expect.when == Expect::When::NoWriteLost) {
         const auto watched = checkWatchesWrites(plan);
-        return watched ? watched : failAt(line.line.place, watched.error().message);
+        return watched ? watched : failAt(line.line.position, watched.error().message);
     }
     if (expect.when != Expect::When::Broken) {
         auto query = readQuery(expect.query, plan);
@@ -204,7 +204,7 @@ Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine
         for (const auto& each : invariants) {
             names.push_back(each.name);
         }
-        return failAt(expect.query.place(),
+        return failAt(expect.query.position(),
                       "'" + expect.query.text + "' is not an invariant of "
                           + plan.protocol->card().id + ": " + suggestion(expect.query.text, names));
     }
@@ -272,14 +272,14 @@ Result<void> addStandIn(Plan& plan, const Line& line, const Let& let)
 {
     const BindingContext context{&plan};
     if (isRealSystem(plan.scenario) || (line.when && line.when->kind == When::Kind::Event)) {
-        return failAt(line.place, "'let' is only allowed in a simulation, and without 'at #'");
+        return failAt(line.position, "'let' is only allowed in a simulation, and without 'at #'");
     }
     if (nodeOf(NodeReference{let.name}, context)) {
-        return failAt(let.name.place(),
+        return failAt(let.name.position(),
                       "'" + let.name.text + "' is a node or a role: expected a new name");
     }
     if (findRegion(plan.about.regions, let.name.text) != nullptr) {
-        return failAt(let.name.place(), "'" + let.name.text + "' is a region: expected a new name");
+        return failAt(let.name.position(), "'" + let.name.text + "' is a region: expected a new name");
     }
     const auto named = nodeToName(let, plan.standIns, context);
     if (!named) {
@@ -436,7 +436,7 @@ std::string textOf(const Scenario& scenario, bool withInterventions)
     }
     for (const auto& line : scenario.lines) {
         if (!withInterventions && line.when && line.when->kind == When::Kind::Event) {
-            remove(line.place.line, line.lastLine);
+            remove(line.position.line, line.lastLine);
         }
     }
     std::string text;

@@ -52,7 +52,7 @@ std::string respelled(const std::string& text, const Line& wanted)
     }
     const auto words = faults::actions::readText(text).value().sentences.front();
     const auto offsetOf = [&](std::size_t at) {
-        return byteOffsetOf(words.piece.placeOf(at), text);
+        return byteOffsetOf(words.piece.positionAt(at), text);
     };
     std::size_t verb = words.word(0) == "at" ? 2 : 0;
     while (!faults::actions::isName(words.word(verb))
@@ -98,13 +98,13 @@ std::string commentsOf(const std::string& text)
     for (std::size_t i = 0; i < piece.marks.size(); ++i) {
         const bool isLast = i + 1 == piece.marks.size();
         const auto end = isLast ? piece.text.size() : piece.marks[i + 1].offset - 1;
-        const auto next = isLast ? text.size() : byteOffsetOf(piece.marks[i + 1].place, text);
-        if (const auto sign = text.find('#', byteOffsetOf(piece.placeOf(end), text)); sign < next) {
+        const auto next = isLast ? text.size() : byteOffsetOf(piece.marks[i + 1].position, text);
+        if (const auto sign = text.find('#', byteOffsetOf(piece.positionAt(end), text)); sign < next) {
             comments +=
                 text.substr(sign, text.find_last_not_of(" \t\n", next - 1) + 1 - sign) + "\n";
         }
     }
-    return (read->opening.empty() ? "" : text.substr(0, byteOffsetOf(piece.place(), text)))
+    return (read->opening.empty() ? "" : text.substr(0, byteOffsetOf(piece.position(), text)))
         + comments;
 }
 

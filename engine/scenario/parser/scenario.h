@@ -138,7 +138,7 @@ using Statement = std::variant<Act, Say, Ask, Until, RunFor, Expect, Stop, Let>;
 
 struct Line
 {
-    SourcePosition place{};
+    SourcePosition position{};
     std::size_t lastLine = 1; ///< the last physical line, which differs with continuation lines
     std::optional<When> when{};
     Statement statement{};
@@ -153,7 +153,7 @@ struct Line
 struct Cluster
 {
     std::string protocol;
-    SourcePosition place{}; ///< position of the protocol's name
+    SourcePosition position{}; ///< position of the protocol's name
     std::size_t firstLine = 1;
     std::size_t lastLine = 1;
     std::vector<Setting> settings{};

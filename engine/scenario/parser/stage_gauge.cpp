@@ -20,7 +20,7 @@ namespace {
 
 Error placedIn(const SourceText& source, const Error& error)
 {
-    return failAt(source.placeOf(error.column == 0 ? 0 : error.column - 1), error.message);
+    return failAt(source.positionAt(error.column == 0 ? 0 : error.column - 1), error.message);
 }
 
 /// A stored text counts if it is a decimal number.
@@ -93,7 +93,7 @@ std::vector<std::string> roleNamesOf(const trace::About& about)
 
 BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace::About& about,
                        StageDirector::Translate translate)
-    : m_blank{.kind = draw.kind, .key = draw.key ? draw.key->text : "", .line = line.place.line}
+    : m_blank{.kind = draw.kind, .key = draw.key ? draw.key->text : "", .line = line.position.line}
     , m_moment(line.moment)
     , m_translate(std::move(translate))
     , m_context(analysis::query::Context::of(about, analysis::query::Scope::Node))
@@ -133,7 +133,7 @@ void BoundGauge::bindNodes(const NodeReference& on, const trace::About& about)
     const auto named = on.query ? std::nullopt : about.names().find(word);
     if (named && isClient(*named)) {
         if (!isMark()) {
-            throw failAt(on.words.place(), "'" + word + "' is a client: it can only have a mark");
+            throw failAt(on.words.position(), "'" + word + "' is a client: it can only have a mark");
         }
         m_client = *named;
         return;
@@ -156,7 +156,7 @@ void BoundGauge::bindNodes(const NodeReference& on, const trace::About& about)
     }
     if (!isRole) {
         known.emplace_back("all");
-        throw failAt(on.words.place(), "unknown node '" + word + "': " + suggestion(word, known));
+        throw failAt(on.words.position(), "unknown node '" + word + "': " + suggestion(word, known));
     }
     m_chosen = formulaOf(
         SourceText{"up and " + roleFieldOf(about)->name + " == " + word, on.words.marks}, true);

@@ -28,7 +28,7 @@ constexpr std::array drawParts{
 /// The next word, without quotes or parentheses around it.
 SourceText bareWord(WordReader& words, std::string_view expected)
 {
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     const auto word = words.take(expected);
     if (word.starts_with('"')) {
         return {words.unquoted(word, where), {{0, {where.line, where.column + 1}}}};
@@ -41,7 +41,7 @@ SourceText bareWord(WordReader& words, std::string_view expected)
 
 SourceText quotedText(WordReader& words, std::string_view expected)
 {
-    const auto where = words.place();
+    const auto where = words.sourcePosition();
     SourceText text{words.text(expected), {{0, {where.line, where.column + 1}}}};
     TextWithValues::of(text);
     return text;
@@ -66,7 +66,7 @@ std::size_t takeOneOf(WordReader& words, const std::vector<std::string>& known,
     if (found == known.end()) {
         words.wrong("'" + word.text.substr(0, 40) + "' is not " + what + ": "
                         + suggestion(word.text, known),
-                    word.place());
+                    word.position());
     }
     return static_cast<std::size_t>(found - known.begin());
 }
@@ -91,12 +91,12 @@ void checkDrawParts(const DrawLine& line, const WordReader& words)
     const auto sources = std::ranges::count(
         std::array{line.value.has_value(), line.events.has_value(), line.since.has_value()}, true);
     if (sources > 1) {
-        words.wrong("expected only one of 'value', 'events' and 'since'", line.text.place());
+        words.wrong("expected only one of 'value', 'events' and 'since'", line.text.position());
     }
     if ((line.kind == GaugeKind::Tally || line.kind == GaugeKind::Bar)
         && (sources == 0 || !line.of)) {
         words.wrong("a tally or a bar needs 'of', and one of 'value', 'events' and 'since'",
-                    words.place());
+                    words.sourcePosition());
     }
 }
 
@@ -113,7 +113,7 @@ DrawLine readDraw(WordReader& words)
     }
     known.emplace_back("on");
     while (!words.atEnd()) {
-        const auto where = words.place();
+        const auto where = words.sourcePosition();
         const auto index = takeOneOf(words, known, "a part of 'draw'");
         const bool isOn = index == drawParts.size();
         if (isOn ? line.on.has_value() : (line.*drawParts.at(index).member).has_value()) {
@@ -146,7 +146,7 @@ bool isStageVerb(std::string_view word)
 
 StageLine readStageLine(WordReader& words)
 {
-    StageLine line{words.place()};
+    StageLine line{words.sourcePosition()};
     const auto verb = words.take("a statement");
     if (verb == "stage") {
         line.statement =
@@ -168,7 +168,7 @@ StageLine readStageLine(WordReader& words)
 StageLines placedAmong(std::vector<StageLine> lines, const std::vector<Line>& others)
 {
     if (lines.size() > maxStageLines) {
-        throw failAt(lines[maxStageLines].place, "expected at most 1,000 stage lines");
+        throw failAt(lines[maxStageLines].position, "expected at most 1,000 stage lines");
     }
     const auto takesTime = [](const Line& line) {
         const auto* expect = std::get_if<Expect>(&line.statement);
@@ -177,8 +177,8 @@ StageLines placedAmong(std::vector<StageLine> lines, const std::vector<Line>& ot
     std::size_t texts = 0;
     auto next = others.begin();
     for (auto& line : lines) {
-        line.followsStageLine = next == others.end() || next->place.line > line.place.line;
-        for (; next != others.end() && next->place.line < line.place.line; ++next) {
+        line.followsStageLine = next == others.end() || next->position.line > line.position.line;
+        for (; next != others.end() && next->position.line < line.position.line; ++next) {
             texts += isLessonText(*next) ? 1 : 0;
         }
         const auto below = std::find_if(next, others.end(), takesTime);
@@ -201,11 +201,11 @@ TextWithValues TextWithValues::of(const SourceText& source)
         }
         const auto close = text.find('}', open);
         if (close == std::string::npos) {
-            throw failAt(source.placeOf(open), "expected a '}' for this '{'");
+            throw failAt(source.positionAt(open), "expected a '}' for this '{'");
         }
         split.pattern += "{}";
         split.values.push_back(
-            {text.substr(open + 1, close - open - 1), {{0, source.placeOf(open + 1)}}});
+            {text.substr(open + 1, close - open - 1), {{0, source.positionAt(open + 1)}}});
         at = close + 1;
     }
     return split;

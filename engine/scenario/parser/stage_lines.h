@@ -56,7 +56,7 @@ struct EraseLine
 
 struct StageLine
 {
-    SourcePosition place{};
+    SourcePosition position{};
     std::variant<PicturesLine, VisibilityLine, RenameLine, DrawLine, EraseLine> statement{};
     /// When it takes effect: 0 from the start, 2n with the nth text, 2n + 1 after it.
     std::size_t moment = 0;

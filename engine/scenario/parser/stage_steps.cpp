@@ -39,7 +39,7 @@ std::string knownName(const SourceText& word, const KnownNames& known, const std
         }
     }
     const auto hint = suggestion(word.text, known);
-    throw failAt(word.place(),
+    throw failAt(word.position(),
                  "'" + word.text.substr(0, 40) + "' is not " + what
                      + (hint.empty() ? "" : ": " + hint));
 }
@@ -84,13 +84,13 @@ private:
             const bool hasKind = word.text.starts_with(prefix);
             if (hasKind) {
                 staging.board =
-                    knownName({word.text.substr(prefix.size()), {{0, word.placeOf(prefix.size())}}},
+                    knownName({word.text.substr(prefix.size()), {{0, word.positionAt(prefix.size())}}},
                               boardNames(), "a board of this run");
             }
             const auto name =
                 hasKind ? "board" : knownName(word, {"nodes", "board", "timeline"}, "a picture");
             if (name == "board" && render::boardsOf(m_about).empty()) {
-                throw failAt(word.place(), "this run has no board: expected nodes or timeline");
+                throw failAt(word.position(), "this run has no board: expected nodes or timeline");
             }
             (name == "nodes"       ? staging.nodesPicture
                  : name == "board" ? staging.boardPicture
@@ -146,7 +146,7 @@ private:
             const auto field = value.text.substr(0, value.text.find('.'));
             if (kind == "message" && field != "parameters"
                 && !analysis::query::isMessageField(m_about.card, field)) {
-                throw failAt(value.place(), "no message has a field '" + field + "'");
+                throw failAt(value.position(), "no message has a field '" + field + "'");
             }
             paths.push_back("{" + value.text + "}");
         }
@@ -234,7 +234,7 @@ private:
     void switchNodes(const VisibilityLine& line)
     {
         if (line.words.size() == 1 && !line.shown) {
-            throw failAt(line.words[0].place(), "expected the names of nodes after 'hide nodes'");
+            throw failAt(line.words[0].position(), "expected the names of nodes after 'hide nodes'");
         }
         if (line.words.size() == 1) {
             staging.hiddenNodes.clear();
@@ -288,7 +288,7 @@ private:
             }
         }
         if (nodes.empty() && (!isNumbered || withoutNumber(word.text) == word.text)) {
-            throw failAt(word.place(),
+            throw failAt(word.position(),
                          "unknown node '" + word.text.substr(0, 40)
                              + "': " + suggestion(word.text, names));
         }

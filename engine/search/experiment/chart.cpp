@@ -267,7 +267,7 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
         drawing.add(item);
     }
     for (const auto& tick : chart.up) {
-        drawing.add(render::TextItem{{plot.x - 10, placeIn(plot, {0, tick.at}).y + 4},
+        drawing.add(render::TextItem{{plot.x - 10, toPlotPixels(plot, {0, tick.at}).y + 4},
                                      tick.text,
                                      ColorRole::Muted,
                                      labelSize,
@@ -277,7 +277,7 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
     const auto stride = 1 + chart.across.size() / 17;
     for (std::size_t i = 0; i < chart.across.size(); i += stride) {
         const auto& tick = chart.across[i];
-        const auto at = placeIn(plot, {tick.at, 0});
+        const auto at = toPlotPixels(plot, {tick.at, 0});
         const auto text = render::fitted(measure, tick.text, Typeface::Ui, labelSize,
                                          plot.width * shareOf(stride, chart.across.size()) - 4);
         drawing.add(render::TextItem{
@@ -293,10 +293,10 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
         const bool isBroken = dot.color == ColorRole::Bad;
         const auto radius = isBroken ? 3.0 : 2.0;
         drawing.add(render::EllipseItem{
-            placeIn(plot, dot.at), radius, radius, {dot.color, isBroken ? 1 : 0.4}});
+            toPlotPixels(plot, dot.at), radius, radius, {dot.color, isBroken ? 1 : 0.4}});
     }
     for (const auto& [point, text] : chart.published) {
-        const auto at = placeIn(plot, point);
+        const auto at = toPlotPixels(plot, point);
         drawing.add(render::LineItem{
             {at.x - 48, at.y}, {at.x + 48, at.y}, {ColorRole::Text, 1.5, render::Dash::Dashed}});
         drawing.add(render::TextItem{{at.x + 52, at.y + 12}, text, ColorRole::Text, labelSize});
@@ -311,12 +311,12 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
     const auto plot = plotOf(chart, drawing.width, drawing.height, measure);
     const auto placed = [&](std::vector<Point> points) {
         for (auto& point : points) {
-            point = placeIn(plot, point);
+            point = toPlotPixels(plot, point);
         }
         return points;
     };
     for (const auto& tick : chart.up) {
-        drawing.add(render::LineItem{placeIn(plot, {0, tick.at}), placeIn(plot, {1, tick.at})});
+        drawing.add(render::LineItem{toPlotPixels(plot, {0, tick.at}), toPlotPixels(plot, {1, tick.at})});
     }
     for (const auto& series : chart.series) {
         auto band = series.low;
@@ -329,7 +329,7 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
             drawing.add(render::PathItem{placed(series.line), {series.color, 2}});
         }
     }
-    drawing.place(dotsAndLabels(chart, plot, measure), {});
+    drawing.addDrawing(dotsAndLabels(chart, plot, measure), {});
     for (std::size_t i = 0; i <= captions.size(); ++i) {
         for (const auto& line : render::wrapped(measure, i == 0 ? chart.key : captions[i - 1],
                                                 Typeface::Ui, labelSize, drawing.width - 24)) {

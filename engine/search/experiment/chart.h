@@ -45,7 +45,7 @@ Chart chartOf(const Study&, ChartKind, const Language&);
 /// Where the plot stands in a picture of that size.
 render::Rect plotOf(const Chart&, double width, double height, const render::TextMeasure&);
 
-inline render::Point placeIn(const render::Rect& plot, render::Point point)
+inline render::Point toPlotPixels(const render::Rect& plot, render::Point point)
 {
     return {plot.x + point.x * plot.width, plot.y + (1 - point.y) * plot.height};
 }

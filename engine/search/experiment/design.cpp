@@ -52,31 +52,31 @@ void readVariation(WordReader& words, Design& design)
     std::string_view list = rest.text;
     const auto equals = list.find('=');
     Variation variation{
-        std::string(faults::network::trimmed(list.substr(0, equals))), {}, rest.place()};
+        std::string(faults::network::trimmed(list.substr(0, equals))), {}, rest.position()};
     if (equals == std::string_view::npos || !faults::actions::isName(variation.key)) {
-        words.wrong("expected a setting and its values, such as nodes=3,5", rest.place());
+        words.wrong("expected a setting and its values, such as nodes=3,5", rest.position());
     }
     auto& values = variation.values;
     for (list.remove_prefix(equals + 1); values.empty() || !list.empty();) {
-        const auto where = rest.placeOf(rest.text.size() - list.size());
+        const auto where = rest.positionAt(rest.text.size() - list.size());
         if (values.emplace_back(takeValue(list)).empty()) {
             words.wrong("expected comma-separated values", where);
         }
     }
     shareUnit(values);
     if (std::set(values.begin(), values.end()).size() < values.size()) {
-        words.wrong("expected each value once", rest.place());
+        words.wrong("expected each value once", rest.position());
     }
     if (design.variations.size() == maxVariations
         || std::ranges::count(design.variations, variation.key, &Variation::key) > 0) {
-        words.wrong("expected one or two different settings to vary", rest.place());
+        words.wrong("expected one or two different settings to vary", rest.position());
     }
     design.variations.push_back(std::move(variation));
 }
 
 void readSeeds(WordReader& words, Design& design)
 {
-    design.seedsPlace = words.place();
+    design.seedsLocation = words.sourcePosition();
     const auto word = words.peek();
     const auto read = std::from_chars(word.data(), word.data() + word.size(), design.seeds);
     if (read.ec != std::errc() || read.ptr != word.data() + word.size() || design.seeds == 0
@@ -91,16 +91,16 @@ void readMeasure(WordReader& words, Design& design)
     if (words.takeIf("from")) {
         design.from = words.duration("a time such as 2s");
         if (design.from < Duration::zero()) {
-            words.wrong("expected a time of 0s or later", words.place(1));
+            words.wrong("expected a time of 0s or later", words.sourcePosition(1));
         }
         return;
     }
     auto& chosen = design.measure;
     if (!chosen.name.empty()) {
-        words.wrong("expected one measure, found a second", words.place());
+        words.wrong("expected one measure, found a second", words.sourcePosition());
     }
     chosen.takesMean = words.takeIf("mean");
-    chosen.place = words.place();
+    chosen.location = words.sourcePosition();
     chosen.name = words.take("a measure such as p99");
     if (!words.atEnd()) {
         chosen.query = words.upTo(words.count(), "a query");
@@ -119,7 +119,7 @@ std::vector<Setting> readCase(WordReader& words)
 
 Expectation readExpectation(WordReader& words)
 {
-    Expectation expectation{words.sentence().piece.text, words.sentence().piece.place()};
+    Expectation expectation{words.sentence().piece.text, words.sentence().piece.position()};
     const auto oneOf = [&](std::initializer_list<std::string_view> known, const char* expected) {
         if (std::ranges::count(known, words.peek()) == 0) {
             words.expect(expected);
@@ -166,7 +166,7 @@ void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
         design.published.push_back({std::string(words.take("a value such as 475ms")),
                                     words.text("its source"),
                                     words.takeIf("with") ? readCase(words) : std::vector<Setting>(),
-                                    sentence.piece.place()});
+                                    sentence.piece.position()});
     } else {
         design.expectations.push_back(readExpectation(words));
     }
@@ -202,7 +202,7 @@ Result<Design> parseDesign(std::string_view text, const std::string& file)
         return error;
     }
     std::ranges::stable_sort(design.lines, {},
-                             [](const RunLine& each) { return each.line.place.line; });
+                             [](const RunLine& each) { return each.line.position.line; });
     return design;
 }
 

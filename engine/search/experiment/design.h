@@ -20,7 +20,7 @@ struct Variation
 {
     std::string key;
     std::vector<std::string> values;
-    SourcePosition place = nowhere;
+    SourcePosition location = nowhere;
     std::string withoutPercent{}; ///< the first value that was written without the % of others
 };
 
@@ -29,7 +29,7 @@ struct MeasureLine
     std::string name{};
     faults::actions::SourceText query{};
     bool takesMean = false;
-    SourcePosition place = nowhere;
+    SourcePosition location = nowhere;
 };
 
 struct RunLine
@@ -45,14 +45,14 @@ struct Published
     std::string figure;
     std::string source;
     std::vector<Setting> with;
-    SourcePosition place;
+    SourcePosition location;
 };
 
 /// An `expect result` line.
 struct Expectation
 {
     std::string text;
-    SourcePosition place;
+    SourcePosition location;
     std::string what{}; ///< "median", "mean", "worst" or "better"
     std::string relation{}; ///< "<="
     std::string figure{};
@@ -70,7 +70,7 @@ struct Design
     std::vector<RunLine> lines{};
     std::vector<Variation> variations{};
     std::size_t seeds = 100;
-    SourcePosition seedsPlace = nowhere;
+    SourcePosition seedsLocation = nowhere;
     MeasureLine measure{};
     Duration from{}; ///< nothing before it is measured
     std::vector<Published> published{};

@@ -47,13 +47,13 @@ void checkSize(const Design& design)
         cases *= variation.values.size();
         if (cases == 0 || cases > maxCases) {
             throw failAt(
-                variation.place,
+                variation.location,
                 fmt::format("expected 1 to {} combinations of values, found {}", maxCases, cases));
         }
     }
     if (cases * design.seeds > maxRuns) {
         throw failAt(
-            design.seedsPlace,
+            design.seedsLocation,
             fmt::format("expected at most {} runs, found {}", maxRuns, cases * design.seeds));
     }
     bool waits = false;
@@ -62,13 +62,13 @@ void checkSize(const Design& design)
         const auto* run = std::get_if<scenario::parser::RunFor>(&line.statement);
         constexpr Duration longest = std::chrono::hours(1);
         if ((run != nullptr && run->time > longest) || (line.when && line.when->time > longest)) {
-            throw failAt(line.place, "expected each run of an experiment to last at most one hour");
+            throw failAt(line.position, "expected each run of an experiment to last at most one hour");
         }
         waits = waits || run != nullptr || line.when || line.length
             || std::holds_alternative<scenario::parser::Until>(line.statement);
     }
     if (!waits) {
-        throw failAt(design.cluster.place,
+        throw failAt(design.cluster.position,
                      "no time passes in this scenario: expected a line such as: run 10s");
     }
 }
@@ -78,15 +78,15 @@ void bindVariations(Experiment& experiment)
     const auto known = variablesOf(experiment.design, *experiment.cluster);
     for (auto& variation : experiment.design.variations) {
         if (variation.key == "seed") {
-            throw failAt(variation.place,
+            throw failAt(variation.location,
                          "each value runs with all seeds: expected another setting, and a line "
                          "such as: seeds 200");
         }
         const auto& variable = experiment.variables.emplace_back(rowNamed(
             known, [](const Variable& each) { return each.card.name; }, variation.key, "a setting",
-            variation.place));
+            variation.location));
         if (const auto done = spellOutValues(variation, variable, *experiment.cluster); !done) {
-            throw failAt(variation.place, done.error().message);
+            throw failAt(variation.location, done.error().message);
         }
     }
 }
@@ -100,9 +100,9 @@ void makeCases(Experiment& experiment)
         const auto earlier = std::exchange(experiment.cases, {});
         for (auto& value : variation.values) {
             value =
-                orThrowAt(variation.place, canonicalValue(variable, value, *experiment.cluster));
+                orThrowAt(variation.location, canonicalValue(variable, value, *experiment.cluster));
             if (value.empty() || std::ranges::count(variation.values, value) > 1) {
-                throw failAt(variation.place, "expected each value once");
+                throw failAt(variation.location, "expected each value once");
             }
             for (auto each : earlier) {
                 each.values.push_back({variation.key, value});
@@ -113,7 +113,7 @@ void makeCases(Experiment& experiment)
     }
     if (const auto& both = experiment.variables; both.size() == 2 && both[0].of == both[1].of
         && both[0].card.parameters[0] == both[1].card.parameters[0]) {
-        throw failAt(experiment.design.variations[1].place,
+        throw failAt(experiment.design.variations[1].location,
                      "expected one or two different settings to vary");
     }
 }
@@ -126,7 +126,7 @@ void bindMeasure(Experiment& experiment)
     }
     line.name = line.name.empty() ? "p99" : line.name;
     if (line.name.find(',') != std::string::npos) {
-        throw failAt(line.place, "expected one measure, found a list: make an experiment for each");
+        throw failAt(line.location, "expected one measure, found a list: make an experiment for each");
     }
     for (const auto& card : measureCards()) {
         // "stale reads"
@@ -137,10 +137,10 @@ void bindMeasure(Experiment& experiment)
         }
     }
     experiment.measure =
-        rowNamed(measureCards(), &MeasureCard::name, line.name, "a measure", line.place);
-    orThrowAt(line.place, checkMeasure(experiment.measure, *experiment.cluster));
+        rowNamed(measureCards(), &MeasureCard::name, line.name, "a measure", line.location);
+    orThrowAt(line.location, checkMeasure(experiment.measure, *experiment.cluster));
     if ((experiment.measure.needs == MeasureCard::Needs::Query) == line.query.text.empty()) {
-        throw failAt(line.place,
+        throw failAt(line.location,
                      fmt::format("expected {} after '{}'",
                                  line.query.text.empty() ? "a query" : "nothing", line.name));
     }
@@ -153,7 +153,7 @@ std::vector<std::size_t> bindCases(const Experiment& experiment, std::span<Setti
         for (const auto& variable : experiment.variables) {
             if (variable.card.name == setting.key) {
                 setting.value =
-                    orThrowAt(setting.valuePlace,
+                    orThrowAt(setting.valuePosition,
                               canonicalValue(variable, setting.value, *experiment.cluster));
             }
         }
@@ -161,7 +161,7 @@ std::vector<std::size_t> bindCases(const Experiment& experiment, std::span<Setti
     const std::vector<Setting> all(settings.begin(), settings.end());
     auto cases = casesWith(experiment, all);
     if (cases.empty()) {
-        throw failAt(all.front().place,
+        throw failAt(all.front().position,
                      "expected a value that is varied, found " + faults::actions::toText(all));
     }
     return cases;
@@ -177,15 +177,15 @@ void bindReferences(Experiment& experiment)
     for (auto& each : experiment.design.published) {
         for (const auto place : bindCases(experiment, each.with)) {
             experiment.cases[place].published =
-                orThrowAt(each.place, parseFigure(each.figure, experiment.measure.unit));
+                orThrowAt(each.location, parseFigure(each.figure, experiment.measure.unit));
         }
     }
     for (auto& each : experiment.design.expectations) {
         const auto cases = bindCases(experiment, each.with);
         if (each.than.empty()) {
-            orThrowAt(each.place, parseFigure(each.figure, experiment.measure.unit));
+            orThrowAt(each.location, parseFigure(each.figure, experiment.measure.unit));
         } else if (cases.size() > 1 || bindCases(experiment, each.than).size() > 1) {
-            throw failAt(each.place,
+            throw failAt(each.location,
                          "expected a value of each varied setting on both sides of 'than'");
         }
     }
@@ -200,7 +200,7 @@ void openLoad(Experiment& experiment, scenario::parser::Line& line)
         return;
     }
     if (!rateOf(*load) || hasFork(experiment.design)) {
-        throw failAt(line.place,
+        throw failAt(line.position,
                      "a closed loop hides outages from latencies: expected loop=open with a rate, "
                      "or another measure");
     }
@@ -231,7 +231,7 @@ void provideClients(Experiment& experiment)
     if (clients > own) {
         Design larger{.cluster = design.cluster};
         assign(larger.cluster.settings, "clients", std::to_string(clients));
-        experiment.cluster = orThrowAt(design.cluster.place, clusterOf(larger));
+        experiment.cluster = orThrowAt(design.cluster.position, clusterOf(larger));
         experiment.ownClients = own;
     }
 }
@@ -287,7 +287,7 @@ void planCase(Experiment& experiment, Case& which)
         const auto parsed = scenario::parser::queryWithNames(
             text.text, (*plan)->standIns, (*plan)->about, analysis::query::Scope::Both);
         if (!parsed) {
-            which.whyNot = failAt(text.placeOf(std::max<std::size_t>(parsed.error().column, 1) - 1),
+            which.whyNot = failAt(text.positionAt(std::max<std::size_t>(parsed.error().column, 1) - 1),
                                   parsed.error().message);
             return;
         }
@@ -360,7 +360,7 @@ Result<Experiment> prepare(Design design)
         const auto& varied = experiment.design.variations;
         return inDesign(
             experiment.design,
-            why.line != 0 || varied.empty() ? why : failAt(varied.front().place, why.message));
+            why.line != 0 || varied.empty() ? why : failAt(varied.front().location, why.message));
     }
     return experiment;
 }

@@ -309,7 +309,7 @@ remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& fau
     auto all = run.runner.remarks();
     if (const auto* last = faults.faultAtEnd(); last != nullptr && faults.lateFault().empty()) {
         all.push_back(
-            {last->line.place.line,
+            {last->line.position.line,
              {},
              fmt::format("the run ends with '{}', so its effects are not measured", last->text)});
     }

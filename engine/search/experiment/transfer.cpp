@@ -583,7 +583,7 @@ Result<Design> readDesign(const std::string& text, const std::string& file,
     }
     if (std::ranges::any_of(lines, [](const RunLine& each) { return each.only.has_value(); })) {
         return Error{"event numbers differ between runs: expected a time, as in: at 2s", file,
-                     click->line.place.line, 1};
+                     click->line.position.line, 1};
     }
     const auto transferred = designOfRun(text, progress);
     if (!transferred) {

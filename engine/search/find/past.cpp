@@ -79,11 +79,11 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
     const auto& plan = run.plan();
     const auto failures = run.failures();
     const auto errorAt = [&](const scenario::parser::PlannedLine& line, std::string message) {
-        return Error{std::move(message), plan.scenario.file, line.line.place.line,
-                     line.line.place.column};
+        return Error{std::move(message), plan.scenario.file, line.line.position.line,
+                     line.line.position.column};
     };
     const auto failureOf = [&](const scenario::parser::PlannedLine& line) {
-        return std::ranges::find(failures, line.line.place.line,
+        return std::ranges::find(failures, line.line.position.line,
                                  &analysis::checkers::Verdict::line);
     };
     const scenario::parser::PlannedLine* failedWait = nullptr;
@@ -103,7 +103,7 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
                    && (acts || statementOf<scenario::parser::RunFor>(line) != nullptr)) {
             return errorAt(line,
                            fmt::format("'{}' is never reached, because '{}' in line {} fails",
-                                       line.text, failedWait->text, failedWait->line.place.line));
+                                       line.text, failedWait->text, failedWait->line.position.line));
         }
     }
     for (std::size_t i = 0; i < plan.interventions.size(); ++i) {

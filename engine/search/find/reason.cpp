@@ -55,11 +55,11 @@ Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom violation)
     for (std::size_t i = 0; i < draft.lines.size(); ++i) {
         const auto& line = draft.lines[i];
         if (isActLine(line) && draft.lines.size() <= maxSingleControls) {
-            tryControl({Control::Of::Line, line.place.line});
+            tryControl({Control::Of::Line, line.position.line});
         }
         if (actOfKind<scenario::parser::Request>(line) != nullptr
             && !attempt.trial.unserved.contains(i)) {
-            m_served.push_back(line.place.line);
+            m_served.push_back(line.position.line);
         }
     }
     const bool needsGroup = m_controls.empty();
@@ -78,7 +78,7 @@ bool Reason::mayExplain(const Draft& draft) const
 {
     return std::ranges::all_of(m_controls, [&](const Control& control) {
         const auto isIt = [&](const scenario::parser::Line& line) {
-            return line.place.line == control.line;
+            return line.position.line == control.line;
         };
         const auto& settings = draft.cluster.settings;
         return control.of == Control::Of::Setting
@@ -91,7 +91,7 @@ bool Reason::explains(const Draft& draft, const Attempt& attempt, std::size_t& t
 {
     const auto wasServed = [&](std::size_t index) {
         return index < draft.lines.size()
-            && std::ranges::count(m_served, draft.lines[index].place.line) > 0;
+            && std::ranges::count(m_served, draft.lines[index].position.line) > 0;
     };
     return mayExplain(draft) && std::ranges::none_of(attempt.trial.unserved, wasServed)
         && std::ranges::all_of(m_controls, [&](const Control& control) {
@@ -104,7 +104,7 @@ bool Reason::holdsWithout(Draft draft, const Control& control, std::size_t& tria
     switch (control.of) {
     case Control::Of::Line:
         std::erase_if(draft.lines, [&](const scenario::parser::Line& line) {
-            return line.place.line == control.line;
+            return line.position.line == control.line;
         });
         break;
     case Control::Of::Setting:

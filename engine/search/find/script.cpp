@@ -29,7 +29,7 @@ void Script::add(const State& before, const Move& move)
     m_world.waitUntil(before.now);
     switch (move.kind) {
     case Move::Kind::Wake:
-        return perform(before.sites[move.place]->wakes[move.index].action);
+        return perform(before.sites[move.slot]->wakes[move.index].action);
     case Move::Kind::Offered:
         return perform(m_space.offered[move.index].action);
     case Move::Kind::Own:

@@ -44,7 +44,7 @@ public:
     bool begin(Draft draft)
     {
         for (std::size_t i = 0; i < draft.lines.size(); ++i) {
-            draft.lines[i].place.line = i + 1;
+            draft.lines[i].position.line = i + 1;
         }
         if (!accept(std::move(draft))) {
             return false;

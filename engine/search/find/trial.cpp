@@ -91,7 +91,7 @@ private:
 
     static bool wasChecked(const session::Runner& run, std::size_t line)
     {
-        const auto number = run.plan().lines[line].line.place.line;
+        const auto number = run.plan().lines[line].line.position.line;
         return std::ranges::none_of(run.failures(),
                                     [number](const analysis::checkers::Verdict& failure) {
                                         return failure.line == number && !failure.isBroken();
@@ -113,7 +113,7 @@ std::set<std::size_t> unservedLinesOf(const session::Runner& run, const trace::T
             continue;
         }
         const auto found = std::ranges::find(planned, request.line,
-                                             [](const auto& each) { return each.line.place.line; });
+                                             [](const auto& each) { return each.line.position.line; });
         lines.insert(static_cast<std::size_t>(found - planned.begin()));
     }
     return lines;

@@ -113,7 +113,7 @@ void Draft::split(const scenario::parser::Scenario& scenario)
     for (const auto& line : scenario.lines) {
         auto& between = m_lines.emplace_back();
         auto& own = m_lines.emplace_back(DraftLine{.line = line});
-        while (number + 1 < line.place.line) {
+        while (number + 1 < line.position.line) {
             const auto text = take();
             own.comment += text;
             if (!text.starts_with('#')) {

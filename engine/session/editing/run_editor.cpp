@@ -264,8 +264,8 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
     std::size_t index = 0;
     for (const auto& each : simulation->run().plan().scenario.lines) {
         const bool isManual = each.when && each.when->kind == scenario::parser::When::Kind::Event;
-        if (number != 0 && each.place.line >= number) {
-            edited.line = each.place.line;
+        if (number != 0 && each.position.line >= number) {
+            edited.line = each.position.line;
             edited.fault = isManual ? EventId(each.when->event.value + 1)
                                     : actEventBefore(*trace, simulation->run().lines()[index].at);
             break;

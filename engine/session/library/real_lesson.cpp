@@ -196,7 +196,7 @@ std::vector<LineResult> textsIn(const Recording& recording,
             continue;
         }
         auto& text = texts.emplace_back();
-        text.line = line.place.line;
+        text.line = line.position.line;
         text.text = say != nullptr ? say->text : ask->text;
         text.kind = say != nullptr ? LineResult::Kind::Say : LineResult::Kind::Ask;
         text.at = ended ? EventId() : eventSaying(*recording.trace, before, text.text);

@@ -15,7 +15,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 std::shared_ptr<const render::Linearization>
-placesOf(const analysis::history::History& history, const analysis::checkers::LinearizabilityResult& result)
+linearizationPointsOf(const analysis::history::History& history, const analysis::checkers::LinearizabilityResult& result)
 {
     auto places = std::make_shared<render::Linearization>();
     const auto& operations = history.operations();
@@ -56,7 +56,7 @@ Linearizability checkOperationHistory(const analysis::history::History& history,
             Verdict::notChecked("events of the run were lost, so operations may be missing");
         return found;
     }
-    found.places = placesOf(history, *result);
+    found.linearization = linearizationPointsOf(history, *result);
     found.verdict = analysis::checkers::verdictOf(history, *result);
     // Any order explains answers that the history does not understand.
     const auto isOther = [](const auto& each) { return std::string_view(each.error) == ":other"; };

@@ -26,7 +26,7 @@ struct Linearizability
     std::uint64_t events = 0; ///< the number of events that were judged
     std::uint64_t operations = 0;
 
-    std::shared_ptr<const render::Linearization> places{}; ///< nullptr while nothing is known
+    std::shared_ptr<const render::Linearization> linearization{}; ///< nullptr while nothing is known
 };
 using LinearizabilityPtr = std::shared_ptr<const Linearizability>;
 

@@ -36,7 +36,7 @@ std::size_t runningLineOf(const scenario::parser::Plan& plan,
     const bool waits = next > 0 && states[next - 1].is == Is::Waiting
         && (statementOf<scenario::parser::RunFor>(plan.lines[next - 1]) != nullptr
             || statementOf<scenario::parser::Until>(plan.lines[next - 1]) != nullptr);
-    return plan.lines[waits || next == states.size() ? next - 1 : next].line.place.line;
+    return plan.lines[waits || next == states.size() ? next - 1 : next].line.position.line;
 }
 
 void tellLine(const scenario::parser::Plan& plan,
@@ -79,7 +79,7 @@ Runner::Runner(scenario::parser::PlanPtr plan)
     }
     if (const auto& lines = m_plan->scenario.experiment; !lines.empty()) {
         m_script.remark(
-            {lines.front().piece.place().line,
+            {lines.front().piece.position().line,
              {},
              "this is a single run: only 'lightcone-cli experiment' reads the experiment lines"});
     }
@@ -309,7 +309,7 @@ Result<void> Runner::intervene(scenario::parser::PlannedLine line, const RunOutp
     const auto at = last();
     const auto base = at ? (*output.history)[at].at : Instant{};
     const auto later = now() - base;
-    line.line.place.line = 0; // it is not in the scenario's text
+    line.line.position.line = 0; // it is not in the scenario's text
     WorldPort port(*this, output);
     if (auto done = m_script.act(line, port); !done) {
         return done;

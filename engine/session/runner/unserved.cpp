@@ -156,7 +156,7 @@ private:
             return;
         }
         const auto& line = *m_requestLines.at(act).line;
-        unserved.line = line.line.place.line;
+        unserved.line = line.line.position.line;
         unserved.text = line.text;
         unserved.event = event;
         unserved.why = std::move(why);

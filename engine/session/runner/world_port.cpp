@@ -114,7 +114,7 @@ Result<void> Runner::WorldPort::perform(const scenario::parser::PlannedLine& lin
         return done;
     }
     const auto remark = [&](std::string text) {
-        m_runner.m_script.remark({line.line.place.line, act, std::move(text)});
+        m_runner.m_script.remark({line.line.position.line, act, std::move(text)});
     };
     if (disk && disk != forgettable(world, *action)) {
         remark(fmt::format("the disk of {} lost writes that it had acknowledged",

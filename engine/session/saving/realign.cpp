@@ -72,7 +72,7 @@ public:
     }
 
     /// Returns the line at its new place, after executing it.
-    scenario::parser::Line place(scenario::parser::PlannedLine planned)
+    scenario::parser::Line relocate(scenario::parser::PlannedLine planned)
     {
         auto& when = *planned.line.when;
         const auto anchor = m_marks.steps.find(when.event);
@@ -219,7 +219,7 @@ Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr> pr
     Realignment realignment(plan, marks);
     auto text = textOf(plan->scenario, false);
     for (const auto& each : plan->interventions) {
-        text += toText(realignment.place(each)) + "\n";
+        text += toText(realignment.relocate(each)) + "\n";
         if (realignment.isTooLong()) {
             return Error{difference
                              + ", and only runs of up to 10 million events can be adapted: remove "

@@ -526,7 +526,7 @@ private:
     /// Where the state that the recorder has came from. A damaged file can name a node twice.
     struct Told
     {
-        std::size_t place = 0;
+        std::size_t partIndex = 0;
         std::size_t stateBegin = 0;
     };
 
@@ -581,7 +581,7 @@ private:
         }
         const Told now{place, head->stateBegin};
         const auto [told, isNew] = m_told.try_emplace(part.node, now);
-        if (isNew || told->second.place != place) {
+        if (isNew || told->second.partIndex != place) {
             m_recorder.node(id, head->node, head->shape,
                             part.bytes.read(m_scratch, now.stateBegin));
         } else {

@@ -30,7 +30,7 @@ constexpr Duration betweenReducedFrames = milliseconds(1000);
 constexpr double tabsHeight = 36; ///< play.css has the same
 constexpr double touchSlack = 9;
 
-bool isSamePlace(const Rect& a, const Rect& b)
+bool isSameRect(const Rect& a, const Rect& b)
 {
     return a.x == b.x && a.y == b.y && a.width == b.width && a.height == b.height;
 }
@@ -60,7 +60,7 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
 }
 
 /// A large stage shows all that the lesson asks for. A small one shows two pictures, or one.
-std::array<Rect, 4> LiveStage::placesFor(const trace::About& about, const Choices& choices)
+std::array<Rect, 4> LiveStage::layOutPictures(const trace::About& about, const Choices& choices)
 {
     const auto& staged = render::stagingOf(m_words);
     const std::array isStaged{staged.nodesPicture,
@@ -98,7 +98,7 @@ std::array<Rect, 4> LiveStage::placesFor(const trace::About& about, const Choice
     shownNow.nodesPicture = has(Picture::Nodes);
     shownNow.boardPicture = has(Picture::Board);
     shownNow.timelinePicture = has(Picture::Timeline);
-    const auto places = render::placePictures(about, width, upper, &shownNow);
+    const auto places = render::layOutPictures(about, width, upper, &shownNow);
     return {places.nodes, places.board, Rect{0, upper, width, height - upper},
             Rect{0, height, width, band}};
 }
@@ -132,10 +132,10 @@ void LiveStage::redraw(Picture which, const Scene& scene, const Choices& choices
 {
     auto& each = shown(which);
     if (which == Picture::Nodes) {
-        each.drawing = scene.nodes(each.place);
-        m_cards = scene.cards(each.place);
+        each.drawing = scene.nodes(each.rect);
+        m_cards = scene.cards(each.rect);
     } else if (which == Picture::Board) {
-        auto board = scene.board(each.place, choices.board, &m_algorithm);
+        auto board = scene.board(each.rect, choices.board, &m_algorithm);
         if (glides && !m_boardBefore && render::changes(each.drawing, board.drawing)) {
             m_boardBefore = std::move(each.drawing);
             m_glided = {};
@@ -143,10 +143,10 @@ void LiveStage::redraw(Picture which, const Scene& scene, const Choices& choices
         each.drawing = std::move(board.drawing);
         each.ages = board.showsAges;
     } else if (which == Picture::Timeline) {
-        each.drawing = scene.timeline(each.place);
+        each.drawing = scene.timeline(each.rect);
         each.ages = false;
     } else {
-        each.drawing = scene.gauges(each.place);
+        each.drawing = scene.gauges(each.rect);
     }
 }
 
@@ -173,7 +173,7 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
     const bool isNew = follow(session, choices);
     const auto moment = momentOf(session, choices, passed);
     const auto state = session.state();
-    const auto places = placesFor(m_trace->about(), choices);
+    const auto places = layOutPictures(m_trace->about(), choices);
     const render::SvgMeasure measure;
     const Scene scene(m_trace, moment, *state, *m_index, measure, m_words,
                       m_words.staging ? m_director->gaugesAt(*state, moment.now)
@@ -190,7 +190,7 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
         auto& each = shown(which);
         const auto place =
             places.at(i).height > 0 && places.at(i).width > 0 ? places.at(i) : Rect{};
-        const bool isMoved = !isSamePlace(std::exchange(each.place, place), place) || isNew;
+        const bool isMoved = !isSameRect(std::exchange(each.rect, place), place) || isNew;
         const bool isBoard = which == Picture::Board;
         if (isBoard && (isMoved || m_glided >= glideTime)) {
             m_boardBefore.reset();
@@ -240,7 +240,7 @@ bool LiveStage::needsTime() const
 
 render::Point LiveStage::within(Picture which, render::Point point) const
 {
-    const auto& place = shown(which).place;
+    const auto& place = shown(which).rect;
     return {point.x / m_scale - place.x, point.y / m_scale - place.y};
 }
 
@@ -249,8 +249,8 @@ render::Subject LiveStage::subjectAt(render::Point point) const
     for (const auto which : allPictures) {
         const auto& each = shown(which);
         const auto inside = within(which, point);
-        if (each.place.height <= 0
-            || !Rect{0, 0, each.place.width, each.place.height}.contains(inside)) {
+        if (each.rect.height <= 0
+            || !Rect{0, 0, each.rect.width, each.rect.height}.contains(inside)) {
             continue;
         }
         // A finger that is on a card means the card, also where a message passes.
@@ -267,7 +267,7 @@ render::Subject LiveStage::subjectAt(render::Point point) const
 EventId LiveStage::tapRule(render::Point point)
 {
     const auto control = m_algorithm.controlAt(within(Picture::Board, point));
-    if (!control || shown(Picture::Board).place.height <= 0) {
+    if (!control || shown(Picture::Board).rect.height <= 0) {
         return {};
     }
     m_algorithm.use(*control);
@@ -277,7 +277,7 @@ EventId LiveStage::tapRule(render::Point point)
 std::optional<Rect> LiveStage::cardOf(NodeId node) const
 {
     const auto* card =
-        node && shown(Picture::Nodes).place.height > 0 ? m_cards.find(node) : nullptr;
+        node && shown(Picture::Nodes).rect.height > 0 ? m_cards.find(node) : nullptr;
     if (card == nullptr) {
         return std::nullopt;
     }
@@ -287,7 +287,7 @@ std::optional<Rect> LiveStage::cardOf(NodeId node) const
 
 std::optional<render::Split> LiveStage::splitAlong(render::Point from, render::Point to) const
 {
-    return shown(Picture::Nodes).place.height > 0
+    return shown(Picture::Nodes).rect.height > 0
         ? render::splitAlong(m_cards, within(Picture::Nodes, from), within(Picture::Nodes, to))
         : std::nullopt;
 }

@@ -57,7 +57,7 @@ public:
 private:
     struct Shown
     {
-        render::Rect place{}; ///< before scaling; empty if it is not shown
+        render::Rect rect{}; ///< before scaling; empty if it is not shown
         render::Drawing drawing{};
         EventId event{};
         Instant now{};
@@ -68,7 +68,7 @@ private:
     };
 
     bool follow(const PageSession&, const Choices&);
-    std::array<render::Rect, 4> placesFor(const trace::About&, const Choices&);
+    std::array<render::Rect, 4> layOutPictures(const trace::About&, const Choices&);
     [[nodiscard]] Moment momentOf(const PageSession&, const Choices&, Duration passed);
     void redraw(Picture, const Scene&, const Choices&, bool glides);
     [[nodiscard]] render::Drawing painted(Picture, const Choices&) const;

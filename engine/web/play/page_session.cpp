@@ -351,13 +351,13 @@ void PageSession::jumpTo(std::size_t stop)
     settle();
     // Each text has at most two stops.
     for (auto left = 2 * m_machine.story().texts().size() + 1;
-         left > 0 && m_machine.place() < stop && m_machine.phase() != Phase::Over; --left) {
+         left > 0 && m_machine.stopIndex() < stop && m_machine.phase() != Phase::Over; --left) {
         m_machine.asksNow() ? m_machine.answer({}) : m_machine.goOn();
         settle();
     }
     m_machine.setMoves(m_moves);
     if (m_machine.phase() == Phase::Standing) {
-        m_machine.goTo(m_machine.place()); // now its movement repeats
+        m_machine.goTo(m_machine.stopIndex()); // now its movement repeats
         settle();
     }
 }

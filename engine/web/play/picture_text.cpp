@@ -39,7 +39,7 @@ void addPrimitive(std::string& json, const Primitive& each, double opacity)
     addNumber(json, scaled(stroke.opacity * opacity, 100));
     addNumber(json, scaled(each.text ? each.text->size : stroke.width, 10));
     addNumber(json, each.text ? static_cast<int>(each.text->face) : static_cast<int>(stroke.dash));
-    for (const double value : each.place) {
+    for (const double value : each.coordinates) {
         addNumber(json, scaled(value, 10));
     }
     if (each.text) {

@@ -118,7 +118,7 @@ private:
     bool m_moves = true;
     bool m_hasInput = true; ///< since the last frame
     bool m_isStarting = true; ///< no frame has been drawn
-    std::size_t m_place = 0; ///< in the story, at the last frame
+    std::size_t m_lastStopIndex = 0; ///< in the story, at the last frame
     render::Point m_tapped{};
     Duration m_sinceColumn{};
     explain::episodes::StoryReader m_reader;
@@ -625,7 +625,7 @@ void Player::Page::addColumn(std::string& json)
                                    : "standing",
         !telling.isTelling()                                ? 0
             : telling.phase() == LessonMachine::Phase::Over ? stops + 1
-                                                            : std::min(telling.place(), stops) + 1,
+                                                            : std::min(telling.stopIndex(), stops) + 1,
         progressOf(machine()), around.centre().x, around.y, around.y + around.height);
 }
 
@@ -651,7 +651,7 @@ std::string Player::Page::frame(Duration passed)
         select({});
     }
     // A new text may speak of a picture that the chosen tab hides.
-    if (machine().isTelling() && std::exchange(m_place, machine().place()) != machine().place()) {
+    if (machine().isTelling() && std::exchange(m_lastStopIndex, machine().stopIndex()) != machine().stopIndex()) {
         choices.tab.reset();
     }
     // While a run plays, the machine reports a change at each event.

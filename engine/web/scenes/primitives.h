@@ -14,7 +14,7 @@ constexpr double dimmedShare = 0.22;
 struct Primitive
 {
     std::string_view tag; ///< as in SVG; "path" is an arc
-    std::vector<double> place{};
+    std::vector<double> coordinates{};
     std::optional<render::Fill> fill{};
     std::optional<render::Stroke> stroke{};
     std::optional<render::TextItem> text{};

@@ -62,7 +62,7 @@ render::Drawing Scene::nodes(const render::Rect& place) const
 
 render::TopologyLayout Scene::cards(const render::Rect& place) const
 {
-    return render::placeNodes(m_trace->about(), m_state, optionsFor(place));
+    return render::layOutNodes(m_trace->about(), m_state, optionsFor(place));
 }
 
 render::Board Scene::board(const render::Rect& place, std::size_t which,
@@ -93,7 +93,7 @@ render::Drawing Scene::timeline(const render::Rect& place) const
     options.highlight = m_moment.highlight;
     options.words = m_words;
     if (render::stagingOf(m_words).shows("order")) {
-        options.linearization = session::linearizabilityOf(m_trace, m_moment.event).places;
+        options.linearization = session::linearizabilityOf(m_trace, m_moment.event).linearization;
     }
     return render::recentSteps(m_index, options, m_measure);
 }

@@ -84,7 +84,7 @@ TEST_P(LessonPictures, HaveReadableNodesThatStandStill)
             EXPECT_TRUE(shows(drawing, node))
                 << where << " lacks " << stops.trace().about().nameOf(node);
         }
-        const auto layout = placeNodes(stops.trace().about(), stops.state(stop),
+        const auto layout = layOutNodes(stops.trace().about(), stops.state(stop),
                                        stops.options(stop, stops.places().nodes));
         for (const auto& [node, rect] : layout.nodes) {
             const auto old = before.find(node);

@@ -54,7 +54,7 @@ public:
                 m_index,
                 {screen.width, staging.isAlone() ? whole - 50 : screen.timeline, event, state.now,
                  options.highlight, options.words,
-                 staging.shows("order") ? session::linearizabilityOf(recording.trace, event).places
+                 staging.shows("order") ? session::linearizabilityOf(recording.trace, event).linearization
                                         : nullptr},
                 SvgMeasure()));
         }

@@ -58,9 +58,9 @@ public:
         throw std::invalid_argument("no text of the lesson says " + std::string(part));
     }
 
-    [[nodiscard]] StagePlaces places() const
+    [[nodiscard]] StageLayout places() const
     {
-        return placeStage(trace().about(), screen.width, screen.stage);
+        return layOutStage(trace().about(), screen.width, screen.stage);
     }
 
     [[nodiscard]] TopologyOptions options(std::size_t stop, const Rect& place) const

@@ -181,7 +181,7 @@ TEST_F(ThreeTransfers, NextTimeStaysUnderThePointer)
     ASSERT_EQ(next.event, run.use("commits", 1));
     run.view.use(next);
     run.draw(next.event);
-    EXPECT_EQ(run.view.controlAt(next.place.centre()).value().text, "Next use");
+    EXPECT_EQ(run.view.controlAt(next.rect.centre()).value().text, "Next use");
     EXPECT_FALSE(run.control("Next use").event);
     EXPECT_EQ(run.control("Previous use").event, run.use("commits"));
 }
@@ -304,7 +304,7 @@ TEST_P(AlgorithmOf, ShowsTheRuleOfEachStepReadably)
             EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty()) << name;
             const auto rules = rulesOfStep(*run.trace, run.use(name));
             ASSERT_FALSE(rules.empty()) << name;
-            EXPECT_GT(run.control(run.options.words.said(mainRuleOf(rules)->row->text)).place.width,
+            EXPECT_GT(run.control(run.options.words.said(mainRuleOf(rules)->row->text)).rect.width,
                       0)
                 << name;
         }
@@ -325,7 +325,7 @@ TEST_P(AlgorithmOf, HasItsCoreOnOnePage)
                 if (!group->isFolded && (rule == nullptr || isEnlarged)) {
                     const auto text =
                         run.options.words.said(rule != nullptr ? rule->text : group->title);
-                    EXPECT_GT(run.control(text).place.width, 0) << text;
+                    EXPECT_GT(run.control(text).rect.width, 0) << text;
                 }
             }
         }
@@ -347,7 +347,7 @@ TEST_P(AlgorithmOf, LetsTheKeyboardOpenEachRule)
                 run.view.use(run.view.focused().value());
             }
             EXPECT_THAT(diagnosticsOf(run.draw(), SvgMeasure()), testing::IsEmpty()) << row;
-            EXPECT_GT(run.view.focused().value().place.width, 0) << row;
+            EXPECT_GT(run.view.focused().value().rect.width, 0) << row;
         }
     }
 }

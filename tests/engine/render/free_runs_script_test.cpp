@@ -111,7 +111,7 @@ TEST_P(FreePictures, HaveReadableMessages)
                                     .readableLanes = readableLanes(scale.height)};
             options.groups = equalMembers(roles, run.state.now - 200ms, run.state.now, {}, 9);
             options.lanes = allLanes(index, options);
-            EXPECT_GE(placeLanes(options.lanes.size(), scale.height).spacing, 22);
+            EXPECT_GE(layOutLanes(options.lanes.size(), scale.height).spacing, 22);
             scale.gutter = gutterFor(index, options, SvgMeasure());
             return steps ? timelineSteps(index, scale, {run.state.event, run.state.now}, options,
                                          SvgMeasure())
@@ -191,7 +191,7 @@ TEST(FreeMessages, TheCrossOfALostOneIsOnNoOtherLane)
     index.grow(run.state.event);
     TimelineOptions options;
     options.lanes = allLanes(index, options);
-    const auto lanes = placeLanes(options.lanes.size(), 330);
+    const auto lanes = layOutLanes(options.lanes.size(), 330);
     const auto scale = Scale{.width = 900, .height = 330}.fitted(Instant(1s), Instant(1400ms));
     std::size_t crosses = 0;
     for (const auto& item : timeline(index, scale, options, SvgMeasure()).items) {

@@ -36,9 +36,9 @@ TEST_F(ManyNodes, TheirPictureFoldsOnlyEqualOnes)
     EXPECT_THAT(texts, IsSupersetOf(telling()));
     EXPECT_THAT(texts, IsSupersetOf({"leader", "crashed"}));
     EXPECT_THAT(texts, Contains(EndsWith(" +20")));
-    EXPECT_EQ(placeNodes(run.trace->about(), run.state, run.options).nodes.size(), 5U);
+    EXPECT_EQ(layOutNodes(run.trace->about(), run.state, run.options).nodes.size(), 5U);
     run.options.zoom.factor = 1.5;
-    EXPECT_EQ(placeNodes(run.trace->about(), run.state, run.options).nodes.size(), 25U);
+    EXPECT_EQ(layOutNodes(run.trace->about(), run.state, run.options).nodes.size(), 25U);
 }
 
 TEST_F(ManyNodes, BoardsFoldOnlyEqualOnes)

@@ -304,7 +304,7 @@ TEST(NewRun, TheMinorityOfManyNodesIsShaded)
     // The three have a card each, and the others share one.
     const FreeRun run("cluster raft nodes=25\nrun 1ms\ncrash n1\npartition {n1 n2 n3} {" + rest
                       + "}\n");
-    const auto sides = sidesOf(run.state, placeNodes(run.trace->about(), run.state, run.options));
+    const auto sides = sidesOf(run.state, layOutNodes(run.trace->about(), run.state, run.options));
     EXPECT_EQ(sides.at(NodeId(2)), 1U);
     EXPECT_EQ(sides.at(NodeId(4)), 0U);
 }

@@ -452,7 +452,7 @@ TEST(Timeline, FiftyLanesFitOrScroll)
 {
     const Story run(5000, 50);
     EXPECT_EQ(run.options.lanes.size(), 51U);
-    const auto places = placeLanes(51, 600);
+    const auto places = layOutLanes(51, 600);
     EXPECT_GE(places.spacing, 15);
     EXPECT_GT(places.maxScroll, 0);
     auto scrolled = run.options;

@@ -55,7 +55,7 @@ TEST(TopologySize, CardsStayInThePictureAndApartAtEverySize)
     for (const double width : {520.0, 760.0, 1090.0, 1680.0, 2560.0}) {
         for (const double height : {220.0, 340.0, 600.0, 1300.0}) {
             const auto layout =
-                placeNodes(sample::about(5), sample::cluster(), filling(width, height));
+                layOutNodes(sample::about(5), sample::cluster(), filling(width, height));
             for (const auto& [node, rect] : layout.nodes) {
                 EXPECT_GE(rect.x, 0) << width << "x" << height;
                 EXPECT_GE(rect.y, 0) << width << "x" << height;
@@ -75,7 +75,7 @@ TEST(TopologySize, AGivenScaleIsKept)
     auto options = filling(1400, 900);
     options.scale = 1.5;
     EXPECT_DOUBLE_EQ(sizeOf(options, "n1"), 13 * 1.5);
-    EXPECT_DOUBLE_EQ(placeNodes(sample::about(5), sample::cluster(), options).scale, 1.5);
+    EXPECT_DOUBLE_EQ(layOutNodes(sample::about(5), sample::cluster(), options).scale, 1.5);
 }
 
 TEST(TopologySize, DraggedCardsKeepTheirShareOfThePicture)
@@ -84,7 +84,7 @@ TEST(TopologySize, DraggedCardsKeepTheirShareOfThePicture)
         auto options = filling(width, 900);
         options.positions = {{NodeId(2), {0.25, 0.5}}};
         const auto centre =
-            placeNodes(sample::about(5), sample::cluster(), options).nodes.at(NodeId(2)).centre();
+            layOutNodes(sample::about(5), sample::cluster(), options).nodes.at(NodeId(2)).centre();
         EXPECT_NEAR(centre.x, 0.25 * width, 1);
         EXPECT_NEAR(centre.y, 450, 1);
     }
@@ -120,9 +120,9 @@ TEST(TopologyZoom, NeverShowsMoreThanThePicture)
 TEST(TopologyZoom, EnlargesThePictureAroundItsCentre)
 {
     auto options = filling(1000, 420);
-    const auto before = placeNodes(sample::about(5), sample::cluster(), options);
+    const auto before = layOutNodes(sample::about(5), sample::cluster(), options);
     options.zoom = {2, {0.5, 0.5}};
-    const auto after = placeNodes(sample::about(5), sample::cluster(), options);
+    const auto after = layOutNodes(sample::about(5), sample::cluster(), options);
     for (const auto& [node, rect] : before.nodes) {
         const auto& larger = after.nodes.at(node);
         EXPECT_NEAR(larger.width, 2 * rect.width, 1e-9);
@@ -200,7 +200,7 @@ TEST(TopologySize, NoLabelLiesOnACard)
             auto options = filling(width, height);
             options.now = Instant(431ms) + Duration(2ms) * step;
             options.falling = 25ms;
-            const auto layout = placeNodes(sample::about(5), state, options);
+            const auto layout = layOutNodes(sample::about(5), state, options);
             const auto drawing =
                 topology(sample::about(5), state, author.trace().get(), options, measure);
             for (const auto& item : drawing.items) {

@@ -55,7 +55,7 @@ TEST_P(Sizes, ThreeToFiftyCardsNeitherOverlapNorLeaveThePicture)
             member.tier = member.id.value % 3;
         }
         const auto options = sized(pane.width, pane.height);
-        const auto layout = placeNodes(about, sample::cluster(count), options);
+        const auto layout = layOutNodes(about, sample::cluster(count), options);
         ASSERT_EQ(layout.nodes.size(), count);
         for (const auto& [node, rect] : layout.nodes) {
             EXPECT_GE(rect.x, 0) << count;
@@ -77,7 +77,7 @@ INSTANTIATE_TEST_SUITE_P(All, Sizes,
 TEST(Topology, FewNodesGetLargeCardsAndManySmallOnes)
 {
     const auto sizeOf = [](std::uint32_t count) {
-        return placeNodes(sample::about(count), sample::cluster(count), sized(1090, 420)).size;
+        return layOutNodes(sample::about(count), sample::cluster(count), sized(1090, 420)).size;
     };
     EXPECT_EQ(sizeOf(5), CardSize::Large);
     bool medium = false;
@@ -95,11 +95,11 @@ TEST(Topology, TiersAreRowsOrInAWidePictureColumns)
     for (auto& member : about.members) {
         member.tier = member.id == NodeId(1) ? 0 : 1;
     }
-    const auto rows = placeNodes(about, sample::cluster(6), sized(460, 340));
+    const auto rows = layOutNodes(about, sample::cluster(6), sized(460, 340));
     EXPECT_EQ(rows.size, CardSize::Large);
     EXPECT_LT(rows.clients.at(clientId(1)).y, rows.nodes.at(NodeId(1)).y);
     EXPECT_LT(rows.nodes.at(NodeId(1)).y, rows.nodes.at(NodeId(2)).y);
-    const auto columns = placeNodes(about, sample::cluster(6), sized(1000, 440));
+    const auto columns = layOutNodes(about, sample::cluster(6), sized(1000, 440));
     EXPECT_LT(columns.clients.at(clientId(1)).x, columns.nodes.at(NodeId(1)).x);
     EXPECT_LT(columns.nodes.at(NodeId(1)).x, columns.nodes.at(NodeId(2)).x);
 }
@@ -111,12 +111,12 @@ TEST(Topology, NoNodeMovesWhenASpareStartsOrClientsCome)
     about.members[4].spare = true;
     auto state = sample::cluster();
     state.nodes[4].life = trace::Life::NotStarted;
-    const auto before = placeNodes(about, state, sized(460, 340));
+    const auto before = layOutNodes(about, state, sized(460, 340));
     ASSERT_EQ(before.nodes.size(), 5U);
     state.nodes[4].life = trace::Life::Up;
     for (std::uint32_t client = 1; client < 10; ++client) {
         state.nodes.push_back({clientId(client)});
-        const auto after = placeNodes(about, state, sized(460, 340));
+        const auto after = layOutNodes(about, state, sized(460, 340));
         for (const auto& [node, rect] : after.nodes) {
             const auto& old = before.nodes.at(node);
             EXPECT_EQ(std::tie(rect.x, rect.y, rect.width), std::tie(old.x, old.y, old.width));
@@ -271,7 +271,7 @@ TEST(Topology, AChainsArrowsFollowTheNewestViewAndItsCardsStay)
         node.state = describe::toValue(Link{1, {NodeId(1), NodeId(2), NodeId(3)}});
     }
     const auto options = sized(460, 340);
-    const auto layout = placeNodes(about, state, options);
+    const auto layout = layOutNodes(about, state, options);
     const auto ways = [&] {
         return waysIn(topology(about, state, nullptr, options, FixedMeasure()), layout);
     };
@@ -288,7 +288,7 @@ TEST(Topology, ArrowsAreTheLinesOfTheProtocolsCardUnlessTheyWouldTellAnAnswer)
     auto state = sample::cluster();
     state.links.clear();
     auto options = sized(460, 340);
-    const auto layout = placeNodes(about, state, options);
+    const auto layout = layOutNodes(about, state, options);
     EXPECT_EQ(waysIn(topology(about, state, nullptr, options, FixedMeasure()), layout),
               (Ways{{4, 3}, {4, 5}}))
         << "n1 has crashed";
@@ -311,7 +311,7 @@ TEST(Topology, AnArrowCanComeFromTheNodeThatItsReceiverNames)
     }
     const auto options = sized(460, 340);
     EXPECT_EQ(waysIn(topology(about, state, nullptr, options, FixedMeasure()),
-                     placeNodes(about, state, options)),
+                     layOutNodes(about, state, options)),
               (Ways{{1, 2}, {1, 3}, {2, 4}, {2, 5}}));
 }
 
@@ -368,7 +368,7 @@ TEST(Topology, TextsStayWithinTheirCards)
         const auto about = sample::about(count);
         const auto state = sample::cluster(count);
         const auto options = sized(1090, 420);
-        const auto layout = placeNodes(about, state, options);
+        const auto layout = layOutNodes(about, state, options);
         const auto drawing = topology(about, state, nullptr, options, measure);
         for (const auto& item : drawing.items) {
             const auto* text = std::get_if<TextItem>(&item.shape);
@@ -402,7 +402,7 @@ TEST(Topology, MessagePositionFollowsTime)
         }
         return Point{};
     };
-    const auto layout = placeNodes(about, state, options);
+    const auto layout = layOutNodes(about, state, options);
     const auto from = layout.nodes.at(flight.from).centre();
     const auto to = layout.nodes.at(flight.to).centre();
     const auto start = pillAt(flight.sent);
@@ -462,7 +462,7 @@ TEST(Topology, AMessageIsADotWhereItsLinkIsBusy)
         state.flights.back().message = EventId(20 + i);
     }
     const auto pane = sized(640, 400);
-    const auto layout = placeNodes(sample::about(5), state, pane);
+    const auto layout = layOutNodes(sample::about(5), state, pane);
     const auto drawing = topology(sample::about(5), state, nullptr, pane, FixedMeasure());
     std::vector<Rect> taken;
     for (const auto& [node, card] : layout.nodes) {
@@ -655,7 +655,7 @@ TEST(Topology, AClientShowsWhatItAskedAndWhatItWasTold)
     const auto textOfEvent = [&](std::uint64_t event) {
         return labelOf(*author.trace(), EventId(event), {}).text;
     };
-    const auto layout = placeNodes(about, state, options);
+    const auto layout = layOutNodes(about, state, options);
     EXPECT_TRUE(hasText(at(3), textOfEvent(1), client));
     EXPECT_TRUE(hasText(at(3), "waits for n3", client));
     EXPECT_EQ(waysIn(at(3), layout), (Ways{{client.value, 3}}));
@@ -669,7 +669,7 @@ TEST(Topology, CardsCanBePutAnywhereInThePicture)
 {
     auto options = sized(1000, 420);
     options.positions = {{NodeId(2), {0.25, 0.5}}, {NodeId(3), {0.0, 0.0}}};
-    const auto layout = placeNodes(sample::about(5), sample::cluster(), options);
+    const auto layout = layOutNodes(sample::about(5), sample::cluster(), options);
     EXPECT_NEAR(layout.nodes.at(NodeId(2)).centre().x, 250, 1);
     EXPECT_NEAR(layout.nodes.at(NodeId(2)).centre().y, 210, 1);
     EXPECT_GE(layout.nodes.at(NodeId(3)).x, 0) << "no card leaves the picture";

@@ -35,7 +35,7 @@ protected:
     void draw()
     {
         options.foldsEqual = false;
-        layout = placeNodes(about, state, options);
+        layout = layOutNodes(about, state, options);
         drawing = topology(about, state, nullptr, options, sample::FixedMeasure());
     }
 

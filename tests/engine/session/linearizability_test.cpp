@@ -69,14 +69,14 @@ TEST(Linearizability, FindsTheStaleReadOfADeposedLeader)
     EXPECT_EQ((*trace)[found->verdict.earlier].kind, trace::Kind::Request);
     EXPECT_EQ((*trace)[found->verdict.event].kind, trace::Kind::Reply);
     EXPECT_EQ((*trace)[found->verdict.event].cause, found->verdict.earlier);
-    ASSERT_TRUE(found->places);
-    EXPECT_NE(found->places->impossibleAt(found->verdict.event), nullptr);
-    ASSERT_EQ(found->places->points.size(), 2U);
-    for (const auto& point : found->places->points) {
+    ASSERT_TRUE(found->linearization);
+    EXPECT_NE(found->linearization->impossibleAt(found->verdict.event), nullptr);
+    ASSERT_EQ(found->linearization->points.size(), 2U);
+    for (const auto& point : found->linearization->points) {
         EXPECT_GE(point.at, (*trace)[point.request].at);
-        EXPECT_EQ(found->places->pointOf(point.request), point.at);
+        EXPECT_EQ(found->linearization->pointOf(point.request), point.at);
     }
-    EXPECT_EQ(found->places->pointOf(found->verdict.earlier), std::nullopt);
+    EXPECT_EQ(found->linearization->pointOf(found->verdict.earlier), std::nullopt);
 }
 
 TEST(Linearizability, FollowsAGrowingRun)

@@ -70,7 +70,7 @@ crash p2
         const auto& all = board().algorithm().controls;
         const auto control = std::ranges::find(all, text, &render::RuleControl::text);
         ASSERT_NE(control, all.end()) << text;
-        const auto at = control->place.centre();
+        const auto at = control->rect.centre();
         QTest::mouseClick(&board(), Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
     }
 

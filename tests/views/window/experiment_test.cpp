@@ -68,7 +68,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     auto* chart = page()->findChild<pages::experiment::StudyChart*>();
     const auto dot = chart->shown().dots.front();
     const auto sample = page()->study()->samples[dot.run];
-    QMouseEvent click(QEvent::MouseButtonPress, chart->placeOf(dot), QPointF(), Qt::LeftButton,
+    QMouseEvent click(QEvent::MouseButtonPress, chart->positionOf(dot), QPointF(), Qt::LeftButton,
                       Qt::LeftButton, {});
     QApplication::sendEvent(chart->viewport(), &click);
     const auto result = text("result");

@@ -33,7 +33,7 @@ protected:
             return false;
         }));
         player().setRepeats(true);
-        player().goTo(player().place());
+        player().goTo(player().stopIndex());
         ASSERT_TRUE(waitUntil(
             [&] { return run().state() && run().state()->event == run().cursor().event(); }));
     }

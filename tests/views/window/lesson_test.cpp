@@ -63,7 +63,7 @@ TEST_F(LessonWindow, LessonBeginsWithItsFirstTextAndRunningNodes)
 {
     open("raft/an_election");
     ASSERT_NE(player().line(), nullptr);
-    EXPECT_EQ(player().place(), 0U);
+    EXPECT_EQ(player().stopIndex(), 0U);
     EXPECT_TRUE(waitUntil([&] {
         return run.state()
             && std::ranges::all_of(run.state()->nodes, [](const trace::NodeState& node) {
@@ -121,7 +121,7 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
         if (lesson.phase() == Player::Phase::Asking) {
             lesson.answer(lesson.line()->choices.front());
         } else if (lesson.phase() == Player::Phase::Standing) {
-            texts = std::max(texts, lesson.place() + 1);
+            texts = std::max(texts, lesson.stopIndex() + 1);
             lesson.goOn();
         }
         return lesson.phase() == Player::Phase::Over;

@@ -162,16 +162,16 @@ protected:
             return player().isTelling() && player().line() != nullptr
                 && player().scenario().starts_with(text.substr(0, text.find('\n') + 1));
         }));
-        EXPECT_EQ(player().place(), 0U) << "it opens on its first text";
+        EXPECT_EQ(player().stopIndex(), 0U) << "it opens on its first text";
         for (int stop = 1; player().phase() != WalkPhase::Over; ++stop) {
             ASSERT_LT(stop, 40);
             photograph(entry.file.stem().string(),
                        QStringLiteral("%1").arg(stop, 2, 10, QLatin1Char('0')));
-            const auto place = player().place();
+            const auto place = player().stopIndex();
             ASSERT_NO_FATAL_FAILURE(click(player().asksNow() ? "choice" : "continue"));
             ASSERT_TRUE(waitUntil([&] {
                 hurry();
-                return player().place() != place || player().phase() == WalkPhase::Over;
+                return player().stopIndex() != place || player().phase() == WalkPhase::Over;
             }));
         }
         EXPECT_FALSE(player().story().hasMore()) << "the story fits its run";

@@ -390,7 +390,7 @@ private:
             emit details->linkActivated(QString::number(m_dice.below(lines)));
         } else if (trigger("algorithm"); !board->algorithm().controls.empty()) {
             ++m_done["rule"];
-            const auto at = anyOf(board->algorithm().controls).place.centre();
+            const auto at = anyOf(board->algorithm().controls).rect.centre();
             QTest::mouseClick(board, Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
         }
     }

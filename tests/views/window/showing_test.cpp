@@ -97,7 +97,7 @@ TEST_F(Showing, FoldedNodesKeepTheirMessagesToOthers)
     EXPECT_TRUE(between(1, 3));
     ASSERT_EQ(canvas->prepared()->lanes.size(), 4U);
     QTest::mouseClick(canvas, Qt::LeftButton, {},
-                      QPointF(10, render::placeLanes(4, canvas->height()).y(1, 0)).toPoint());
+                      QPointF(10, render::layOutLanes(4, canvas->height()).y(1, 0)).toPoint());
     EXPECT_TRUE(between(2, 3));
 }
 

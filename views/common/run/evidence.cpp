@@ -21,7 +21,7 @@ QString Evidence::guessedCause(const trace::Trace& trace, EventId id)
              q(trace.about().nameOf(cause.peer)), q(trace.about().nameOf(cause.node)));
 }
 
-QString Evidence::place(const trace::Trace& trace, EventId id)
+QString Evidence::sourceLocation(const trace::Trace& trace, EventId id)
 {
     const auto logged = trace::loggedOf(trace[id]);
     if (!logged || logged->file.empty()) {
@@ -44,9 +44,9 @@ QString Evidence::place(const trace::Trace& trace, EventId id)
 
 QStringList Evidence::linesOf(const trace::Trace& trace, EventId id, EventId end)
 {
-    QStringList lines{guessedCause(trace, id), place(trace, id)};
+    QStringList lines{guessedCause(trace, id), sourceLocation(trace, id)};
     if (end) {
-        lines << place(trace, end);
+        lines << sourceLocation(trace, end);
     }
     if (trace[id].kind == trace::Kind::Send && trace::isInferred(trace, id)) {
         lines << tr(

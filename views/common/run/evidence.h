@@ -17,7 +17,7 @@ public:
     static QString guessedCause(const trace::Trace& trace, EventId id);
 
     /// "n1.log, line 17", with the correction of its time. Empty if no file gave the event.
-    static QString place(const trace::Trace& trace, EventId id);
+    static QString sourceLocation(const trace::Trace& trace, EventId id);
 
     /// All of that, for a tooltip. `end`: of the message, if the event is a Send that has one.
     static QStringList linesOf(const trace::Trace& trace, EventId id, EventId end = {});

@@ -304,8 +304,8 @@ void Selection::take()
         // The requests around it say more if it has no messages, or if it contradicts them.
         const auto& checked = m_run.linearizability();
         m_isAlone = !m_request->shown.nodes.empty()
-            && !(checked && checked->places
-                 && checked->places->impossibleAt(m_request->request.begin) != nullptr);
+            && !(checked && checked->linearization
+                 && checked->linearization->impossibleAt(m_request->request.begin) != nullptr);
         goToItsEnd();
         m_run.cursor().setNode(told->request->request.id.client);
         selectStep(std::exchange(m_restoredStep, {}));

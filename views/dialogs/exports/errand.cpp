@@ -28,7 +28,7 @@ Job painted(Job job, const common::theme::Theme& theme, double width)
         for (auto& page : pages) {
             const double top = all.height > 0 ? all.height + 24 : 0;
             all.height = top + page.height;
-            all.place(std::move(page), {0, top});
+            all.addDrawing(std::move(page), {0, top});
         }
         if (all.height > maxHeight) {
             all.enlarge(maxHeight / all.height, {});

@@ -43,7 +43,7 @@ void unescapeBars(const QTextDocument& page)
 }
 
 /// Qt neither finds a picture beside its page, nor makes it fit.
-void placePictures(QTextDocument& page, const QUrl& place, int width)
+void fitPictures(QTextDocument& page, const QUrl& place, int width)
 {
     const QString mark(QChar::ObjectReplacementCharacter);
     for (auto at = page.find(mark); !at.isNull(); at = page.find(mark, at)) {
@@ -102,12 +102,12 @@ bool ManualViewer::showPage(const QString& page)
 
 bool ManualViewer::follow(const QUrl& link)
 {
-    const auto place = link.isRelative() ? m_place.resolved(link) : link;
+    const auto place = link.isRelative() ? m_url.resolved(link) : link;
     if (!place.isLocalFile()) {
         return place.scheme() == QStringLiteral("https") && QDesktopServices::openUrl(place);
     }
-    if (!m_place.isEmpty()) {
-        m_visits.push_back({m_place, m_text->verticalScrollBar()->value()});
+    if (!m_url.isEmpty()) {
+        m_visits.push_back({m_url, m_text->verticalScrollBar()->value()});
     }
     return load(place) && (!place.hasFragment() || scrollToHeading(place.fragment()));
 }
@@ -116,13 +116,13 @@ void ManualViewer::goBack()
 {
     const auto visit = m_visits.back();
     m_visits.pop_back();
-    load(visit.place);
+    load(visit.url);
     scrollTo(visit.scrolled);
 }
 
 bool ManualViewer::load(const QUrl& place)
 {
-    m_place = place;
+    m_url = place;
     m_back->setEnabled(!m_visits.empty());
     QFile file(place.toLocalFile());
     const bool readable = file.open(QIODevice::ReadOnly);
@@ -135,7 +135,7 @@ bool ManualViewer::load(const QUrl& place)
         page->setMarkdown(QString::fromUtf8(file.readAll()));
         unescapeBars(*page);
         constexpr int margins = 16;
-        placePictures(*page, place, m_text->viewport()->width() - margins);
+        fitPictures(*page, place, m_text->viewport()->width() - margins);
     } else {
         QTextCharFormat code;
         code.setFontFamilies({QFontDatabase::systemFont(QFontDatabase::FixedFont).family()});

@@ -25,7 +25,7 @@ public:
 private:
     struct Visit
     {
-        QUrl place;
+        QUrl url;
         int scrolled = 0;
     };
 
@@ -38,7 +38,7 @@ private:
     QString m_folder;
     QTextBrowser* m_text;
     QPushButton* m_back;
-    QUrl m_place;
+    QUrl m_url;
     std::vector<Visit> m_visits; ///< the way back
 };
 

@@ -85,9 +85,9 @@ void StudyChart::rebuild()
     viewport()->update();
 }
 
-QPointF StudyChart::placeOf(const search::experiment::Chart::Dot& dot) const
+QPointF StudyChart::positionOf(const search::experiment::Chart::Dot& dot) const
 {
-    const auto at = search::experiment::placeIn(m_plot, dot.at);
+    const auto at = search::experiment::toPlotPixels(m_plot, dot.at);
     return {at.x, at.y};
 }
 
@@ -99,7 +99,7 @@ void StudyChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
     drawing.height = height();
     for (const auto& dot : m_chart.dots) {
         if (dot.run == m_selected) {
-            const auto at = search::experiment::placeIn(m_plot, dot.at);
+            const auto at = search::experiment::toPlotPixels(m_plot, dot.at);
             drawing.add(render::EllipseItem{at, 7, 7, {ColorRole::Panel}, true, {ColorRole::Text, 2}, true});
             drawing.add(render::EllipseItem{at, 3, 3, {dot.color}});
         }
@@ -118,7 +118,7 @@ std::optional<std::size_t> StudyChart::runAt(QPointF point) const
     std::optional<std::size_t> run;
     double nearest = 12;
     for (const auto& dot : m_chart.dots) {
-        if (const auto distance = QLineF(point, placeOf(dot)).length(); distance < nearest) {
+        if (const auto distance = QLineF(point, positionOf(dot)).length(); distance < nearest) {
             nearest = distance;
             run = dot.run;
         }

@@ -18,7 +18,7 @@ public:
     void setSelected(std::optional<std::size_t> run);
 
     [[nodiscard]] const search::experiment::Chart& shown() const { return m_chart; }
-    [[nodiscard]] QPointF placeOf(const search::experiment::Chart::Dot& dot) const;
+    [[nodiscard]] QPointF positionOf(const search::experiment::Chart::Dot& dot) const;
 
 signals:
     void picked(std::size_t run);

@@ -55,7 +55,7 @@ void Choices::show(const QStringList& texts)
         m_row->addWidget(button);
         button->show();
     }
-    place();
+    updateDirection();
 }
 
 void Choices::press(char key)
@@ -65,7 +65,7 @@ void Choices::press(char key)
     }
 }
 
-void Choices::place()
+void Choices::updateDirection()
 {
     int needed = 0;
     for (int i = 0; i < m_row->count(); ++i) {
@@ -79,7 +79,7 @@ void Choices::place()
 void Choices::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    place();
+    updateDirection();
 }
 
 } // namespace lightcone::pages::lesson

@@ -40,7 +40,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void place();
+    void updateDirection();
 
     QBoxLayout* m_row;
     QStringList m_texts;

@@ -148,23 +148,23 @@ void Dots::mousePressEvent(QMouseEvent* event)
 Heading::Heading(const common::theme::Theme& theme, Player& player, QWidget* parent)
     : QWidget(parent)
     , m_player(player)
-    , m_place(new QLabel(this))
+    , m_position(new QLabel(this))
     , m_title(new QLabel(this))
     , m_left(new QLabel(this))
 {
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(Space::tight);
-    m_place->setProperty("kind", "muted");
+    m_position->setProperty("kind", "muted");
     m_title->setProperty("kind", "lessonTitle");
     m_left->setProperty("kind", "small");
-    for (auto* label : {m_place, m_title, m_left}) {
+    for (auto* label : {m_position, m_title, m_left}) {
         label->setTextFormat(Qt::PlainText);
     }
     m_title->setWordWrap(true);
     m_title->setMinimumWidth(1);
-    m_place->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    grid->addWidget(m_place, 0, 0, 1, 2);
+    m_position->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    grid->addWidget(m_position, 0, 0, 1, 2);
     grid->addWidget(m_title, 1, 0, 1, 2);
     grid->addWidget(new Dots(theme, player, this), 2, 0, Qt::AlignLeft);
     grid->addWidget(m_left, 2, 1, Qt::AlignRight);
@@ -174,9 +174,9 @@ Heading::Heading(const common::theme::Theme& theme, Player& player, QWidget* par
 
 void Heading::setLesson(const LessonCard& lesson)
 {
-    m_place->setVisible(!lesson.protocol.isEmpty());
+    m_position->setVisible(!lesson.protocol.isEmpty());
     const auto place = lesson.deeper ? tr("%1 · in depth, %2 of %3") : tr("%1 · %2 of %3");
-    m_place->setText(place.arg(lesson.protocol).arg(lesson.number).arg(lesson.count));
+    m_position->setText(place.arg(lesson.protocol).arg(lesson.number).arg(lesson.count));
     m_title->setText(lesson.title);
     m_title->setToolTip(plainTip(lesson.title));
     refresh();

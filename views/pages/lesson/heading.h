@@ -55,7 +55,7 @@ private:
     void refresh();
 
     Player& m_player;
-    QLabel* m_place;
+    QLabel* m_position;
     QLabel* m_title;
     QLabel* m_left;
 };

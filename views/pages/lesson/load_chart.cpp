@@ -55,7 +55,7 @@ analysis::metrics::Window LoadChart::window() const
 {
     const auto& stops = m_player.story().stops();
     const bool moves = m_player.phase() == Player::Phase::Moving;
-    const auto now = m_player.place() < stops.size() ? m_player.place() + (moves ? 1 : 0) : 0;
+    const auto now = m_player.stopIndex() < stops.size() ? m_player.stopIndex() + (moves ? 1 : 0) : 0;
     const auto from = now > 0 ? m_run.timeOf(stops[now - 1].at) : Instant{};
     const auto to = !moves && now < stops.size() ? m_run.timeOf(stops[now].at) : m_run.now();
     return {from, std::max(from, to)};

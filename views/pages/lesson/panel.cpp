@@ -286,7 +286,7 @@ void Panel::refreshButtons()
                                                            : tr("Continue  ⏎"));
         m_continue->setToolTip(tr("Space or Enter. During an animation, skips to the next step."));
     }
-    m_back->setEnabled(over || tries || m_player.place() > 0 || phase == Player::Phase::Moving);
+    m_back->setEnabled(over || tries || m_player.stopIndex() > 0 || phase == Player::Phase::Moving);
     m_back->setToolTip(tries ? tr("Back to the lesson") : QString());
     m_automatic->setChecked(m_player.isAutomatic());
     m_automatic->setVisible(!over && !tries);

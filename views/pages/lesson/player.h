@@ -78,7 +78,7 @@ public:
     using Machine::peeked;
     using Machine::Phase;
     using Machine::phase;
-    using Machine::place;
+    using Machine::stopIndex;
     using Machine::read;
     using Machine::scenario;
     using Machine::score;

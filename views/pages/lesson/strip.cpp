@@ -38,7 +38,7 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     , m_run(run)
     , m_player(player)
     , m_text(new QLabel(this))
-    , m_place(new QLabel(this))
+    , m_position(new QLabel(this))
     , m_return(new QPushButton(tr("Back to the lesson"), this))
     , m_previous(quietTool(theme, QStringLiteral("chevron-left"), tr("Previous step"), this))
     , m_next(quietTool(theme, QStringLiteral("chevron-right"), tr("Next step"), this))
@@ -54,13 +54,13 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     m_text->setWordWrap(true);
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_place->setProperty("kind", "small");
+    m_position->setProperty("kind", "small");
     m_return->setProperty("link", true);
     m_return->setAutoDefault(true);
     row->addWidget(m_text, 1);
     row->addSpacing(Space::medium);
     row->addWidget(m_return);
-    row->addWidget(m_place);
+    row->addWidget(m_position);
     row->addWidget(m_previous);
     row->addWidget(m_next);
     row->addWidget(m_close);
@@ -69,11 +69,11 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     connect(m_return, &QPushButton::clicked, this, &Strip::returnWanted);
     connect(m_previous, &QToolButton::clicked, this, [this] {
         m_closed = {};
-        m_player.goTo(m_player.place() - 1);
+        m_player.goTo(m_player.stopIndex() - 1);
     });
     connect(m_next, &QToolButton::clicked, this, [this] {
         m_closed = {};
-        m_player.goTo(m_player.place() + 1);
+        m_player.goTo(m_player.stopIndex() + 1);
     });
     connect(m_close, &QToolButton::clicked, this, [this] {
         m_closed = m_player.stop() != nullptr ? m_player.stop()->at : EventId{};
@@ -108,7 +108,7 @@ void Strip::refresh()
     for (auto* each : {m_previous, m_next, m_close}) {
         each->setVisible(!asks && !m_player.hasLeftScript());
     }
-    m_place->setVisible(!asks && !m_player.hasLeftScript());
+    m_position->setVisible(!asks && !m_player.hasLeftScript());
     m_choices->setVisible(asks);
     if (m_player.hasLeftScript()) {
         m_text->setText(tr("You now control the run. Right-click a node or a link to act on it."));
@@ -127,9 +127,9 @@ void Strip::refresh()
     if (m_text->text() != text) {
         m_text->setText(text);
     }
-    const auto place = m_player.place();
+    const auto place = m_player.stopIndex();
     const auto count = m_player.story().stops().size();
-    m_place->setText(tr("%1 of %2").arg(place + 1).arg(count));
+    m_position->setText(tr("%1 of %2").arg(place + 1).arg(count));
     m_previous->setEnabled(place > 0);
     m_next->setEnabled(place + 1 < count);
     setVisible(m_player.stop()->at != m_closed);

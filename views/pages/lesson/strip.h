@@ -33,7 +33,7 @@ private:
     common::run::RunView& m_run;
     Player& m_player;
     QLabel* m_text;
-    QLabel* m_place;
+    QLabel* m_position;
     QPushButton* m_return;
     QToolButton* m_previous;
     QToolButton* m_next;

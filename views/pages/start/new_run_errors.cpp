@@ -32,7 +32,7 @@ bool NewRunDialog::showFirstError()
     // An error about a default value has no position, but it begins with the parameter's name.
     auto name = q(error->message).section(QRegularExpression("[:,]"), 0, 0);
     for (const auto& setting : parsed->cluster.settings) {
-        if (setting.place.line == error->line && setting.place.column <= error->column) {
+        if (setting.position.line == error->line && setting.position.column <= error->column) {
             name = q(setting.key);
         }
     }

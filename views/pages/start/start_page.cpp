@@ -258,7 +258,7 @@ void StartPage::setPaths(std::vector<Path> paths)
         m_cards.push_back(card);
         card->show();
     }
-    placeCards();
+    layOutCards();
     listTopics();
     choose(std::clamp(m_chosen, 0, std::max(static_cast<int>(m_paths.size()) - 1, 0)));
 }
@@ -269,7 +269,7 @@ void StartPage::scrollToLessons()
     findChildren<QScrollArea*>().back()->ensureWidgetVisible(m_lessons, 0, Space::small);
 }
 
-void StartPage::placeCards()
+void StartPage::layOutCards()
 {
     const int room = width() - sideWidth - 2 * Space::section;
     const int columns = std::clamp(room / (narrowest + Space::medium), 1, maxColumns);
@@ -532,7 +532,7 @@ void StartPage::paintEvent(QPaintEvent* /*event*/)
 void StartPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    placeCards();
+    layOutCards();
 }
 
 } // namespace lightcone::pages::start

@@ -68,7 +68,7 @@ protected:
 private:
     QWidget* makeSide(const std::vector<Way>& ways);
     QWidget* makeCourse();
-    void placeCards();
+    void layOutCards();
     void scrollToLessons();
     QLayout* makeSearch();
     void makeTopics();

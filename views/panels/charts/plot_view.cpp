@@ -159,7 +159,7 @@ render::ColorRole PlotView::colorRoleOf(const std::string& line)
     // A line keeps its colour when its rank changes. Red is reserved for faults.
     static constexpr std::array colors{ColorRole::Calm,  ColorRole::Strong, ColorRole::Good, ColorRole::Owner3, ColorRole::Owner4,
                                      ColorRole::Muted, ColorRole::Owner5, ColorRole::Busy, ColorRole::Owner6, ColorRole::Text};
-    const auto place = m_places.emplace(line, m_places.size()).first->second;
+    const auto place = m_colorIndexes.emplace(line, m_colorIndexes.size()).first->second;
     if (m_topic.kind == Topic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput) {
         return place % 2 == 0 ? ColorRole::Cursor : ColorRole::Calm; // a failure, as in the timeline

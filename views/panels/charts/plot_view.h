@@ -134,7 +134,7 @@ private:
     std::vector<QLineSeries*> m_series;
     std::vector<Stroke> m_strokes;
     bool m_drawn = false; ///< whether any line has a point
-    std::map<std::string, std::size_t> m_places{}; ///< each line's index in the colours
+    std::map<std::string, std::size_t> m_colorIndexes{}; ///< each line's index in the colours
     std::optional<double> m_hover;
     std::optional<double> m_pressed;
 };

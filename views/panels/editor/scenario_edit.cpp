@@ -66,7 +66,7 @@ ScenarioEdit::ScenarioEdit(const common::theme::Theme& theme, const common::run:
     m_completer->popup()->installEventFilter(this);
     connect(m_completer, qOverload<const QString&>(&QCompleter::activated), this,
             &ScenarioEdit::insertCompletion);
-    connect(this, &QPlainTextEdit::blockCountChanged, this, &ScenarioEdit::placeNumbers);
+    connect(this, &QPlainTextEdit::blockCountChanged, this, &ScenarioEdit::layOutLineNumbers);
     connect(this, &QPlainTextEdit::updateRequest, m_numbers, qOverload<>(&QWidget::update));
 }
 
@@ -110,13 +110,13 @@ void ScenarioEdit::mark(std::vector<Error> errors, int tinted)
 void ScenarioEdit::resizeEvent(QResizeEvent* event)
 {
     QPlainTextEdit::resizeEvent(event);
-    placeNumbers();
+    layOutLineNumbers();
     if (event->size().height() < event->oldSize().height()) {
         ensureCursorVisible(); // the list of errors has opened
     }
 }
 
-void ScenarioEdit::placeNumbers()
+void ScenarioEdit::layOutLineNumbers()
 {
     const int room = fontMetrics().horizontalAdvance(QString::number(std::max(blockCount(), 10)))
         + common::theme::Space::small;

@@ -28,7 +28,7 @@ protected:
     void resizeEvent(QResizeEvent*) override;
 
 private:
-    void placeNumbers();
+    void layOutLineNumbers();
     void paintNumbers();
     void complete(bool isAsked);
     void insertCompletion(const QString& word);

@@ -47,7 +47,7 @@ CodeDialog::CodeDialog(const common::theme::Theme& theme, const QString& rule,
                        std::vector<session::RuleCode> places, QWidget* parent)
     : QDialog(parent)
     , m_theme(theme)
-    , m_places(std::move(places))
+    , m_locations(std::move(places))
     , m_code(new QPlainTextEdit(this))
 {
     setWindowTitle(tr("Source code of this rule"));
@@ -59,12 +59,12 @@ CodeDialog::CodeDialog(const common::theme::Theme& theme, const QString& rule,
     title->setWordWrap(true);
     auto* choice = new QComboBox(this);
     choice->setAccessibleName(tr("Source locations"));
-    for (const auto& place : m_places) {
+    for (const auto& place : m_locations) {
         choice->addItem(tr("%1, line %2 (%3 of %4)")
                             .arg(q(place.file))
                             .arg(place.line)
                             .arg(choice->count() + 1)
-                            .arg(m_places.size()));
+                            .arg(m_locations.size()));
     }
     m_code->setAccessibleName(windowTitle());
     m_code->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -81,8 +81,8 @@ CodeDialog::CodeDialog(const common::theme::Theme& theme, const QString& rule,
     column->addLayout(foot);
     connect(&theme, &common::theme::Theme::changed, colours, &QSyntaxHighlighter::rehighlight);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(choice, &QComboBox::currentIndexChanged, this, &CodeDialog::showPlace);
-    showPlace(0);
+    connect(choice, &QComboBox::currentIndexChanged, this, &CodeDialog::showLocation);
+    showLocation(0);
 }
 
 void CodeDialog::showEvent(QShowEvent* event)
@@ -91,9 +91,9 @@ void CodeDialog::showEvent(QShowEvent* event)
     m_code->centerCursor();
 }
 
-void CodeDialog::showPlace(int index)
+void CodeDialog::showLocation(int index)
 {
-    const auto& place = m_places.at(static_cast<std::size_t>(index));
+    const auto& place = m_locations.at(static_cast<std::size_t>(index));
     m_code->setPlainText(q(place.text));
     QTextEdit::ExtraSelection highlighted;
     highlighted.cursor =

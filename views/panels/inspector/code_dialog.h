@@ -23,10 +23,10 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    void showPlace(int index);
+    void showLocation(int index);
 
     const common::theme::Theme& m_theme;
-    std::vector<session::RuleCode> m_places;
+    std::vector<session::RuleCode> m_locations;
     QPlainTextEdit* m_code;
 };
 

@@ -216,7 +216,7 @@ void FieldModel::make(Row& row) const
     for (auto& part : partsOf(row)) {
         auto child = std::make_unique<Row>();
         child->parent = &row;
-        child->place = static_cast<int>(row.children.size());
+        child->indexInParent = static_cast<int>(row.children.size());
         child->name = part.name;
         child->step = part.step;
         child->now = part.now;
@@ -265,7 +265,7 @@ void FieldModel::update(Row& row)
         for (auto i = common; i < parts.size(); ++i) {
             auto child = std::make_unique<Row>();
             child->parent = &row;
-            child->place = static_cast<int>(i);
+            child->indexInParent = static_cast<int>(i);
             child->name = parts[i].name;
             child->step = parts[i].step;
             child->now = parts[i].now;
@@ -299,7 +299,7 @@ FieldModel::Row* FieldModel::rowOf(const QModelIndex& index) const
 
 QModelIndex FieldModel::indexOf(const Row& row, int column) const
 {
-    return createIndex(row.place, column, const_cast<Row*>(&row));
+    return createIndex(row.indexInParent, column, const_cast<Row*>(&row));
 }
 
 QModelIndex FieldModel::index(int row, int column, const QModelIndex& parent) const

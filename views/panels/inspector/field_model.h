@@ -59,7 +59,7 @@ private:
     struct Row
     {
         Row* parent = nullptr;
-        int place = 0;
+        int indexInParent = 0;
         QString name;
         QString step; ///< its part of the path; may be empty
         const describe::Value* now = nullptr; ///< points into m_now; nullptr if it was removed

@@ -36,7 +36,7 @@ constexpr std::array families{
     QT_TRANSLATE_NOOP("Family", "Real systems"),
 };
 
-std::size_t placeOf(const QString& family)
+std::size_t familyIndex(const QString& family)
 {
     const auto found = std::ranges::find_if(
         families, [&](const char* name) { return family == QLatin1String(name); });
@@ -46,7 +46,7 @@ std::size_t placeOf(const QString& family)
 /// The translated name of a family.
 QString familyText(const QString& family)
 {
-    const auto place = placeOf(family);
+    const auto place = familyIndex(family);
     return place < families.size() ? QCoreApplication::translate("Family", families[place])
                                    : family;
 }
@@ -124,7 +124,7 @@ private:
 std::vector<ProtocolGroup> inOrder(std::vector<ProtocolGroup> shelves)
 {
     std::ranges::stable_sort(shelves, {},
-                             [](const ProtocolGroup& shelf) { return placeOf(shelf.family); });
+                             [](const ProtocolGroup& shelf) { return familyIndex(shelf.family); });
     return shelves;
 }
 
@@ -143,7 +143,7 @@ LibraryModel::Row* LibraryModel::add(Row& parent, Level level, const QString& ti
     row->summary = summary;
     row->path = path;
     row->parent = &parent;
-    row->place = static_cast<int>(parent.children.size());
+    row->indexInParent = static_cast<int>(parent.children.size());
     parent.children.push_back(std::move(row));
     return parent.children.back().get();
 }
@@ -193,7 +193,7 @@ QModelIndex LibraryModel::parent(const QModelIndex& child) const
     const auto* row = rowOf(child);
     return row->parent == nullptr || row->parent == m_root.get()
         ? QModelIndex()
-        : createIndex(row->parent->place, 0, row->parent);
+        : createIndex(row->parent->indexInParent, 0, row->parent);
 }
 
 int LibraryModel::rowCount(const QModelIndex& parent) const

@@ -78,7 +78,7 @@ private:
         QStringList topics;
         QString group;
         Row* parent = nullptr;
-        int place = 0;
+        int indexInParent = 0;
         std::vector<std::unique_ptr<Row>> children;
     };
 

@@ -139,7 +139,7 @@ QString Findings::link(const QString& target, const QString& text) const
 QString Findings::linkTo(EventId event) const
 {
     const auto& trace = *m_run.trace();
-    const auto place = common::run::Evidence::place(trace, event);
+    const auto place = common::run::Evidence::sourceLocation(trace, event);
     return link(QStringLiteral("event:%1").arg(event.value),
                 place.isEmpty() ? tr("event %1").arg(Wording::count(event.value)) : place);
 }

@@ -91,16 +91,16 @@ LogLines::LogLines(const common::theme::Theme& theme, common::run::RunView& run,
     , m_theme(theme)
     , m_run(run)
     , m_digester(digester)
-    , m_place(new QLabel(this))
+    , m_location(new QLabel(this))
     , m_unreadButton(new QToolButton(this))
     , m_text(new QPlainTextEdit(this))
     , m_unread(new QListWidget(this))
 {
-    m_place->setObjectName(QStringLiteral("place"));
-    m_place->setProperty("kind", "small");
-    m_place->setTextFormat(Qt::PlainText);
-    m_place->setWordWrap(true);
-    m_place->setMinimumWidth(1);
+    m_location->setObjectName(QStringLiteral("place"));
+    m_location->setProperty("kind", "small");
+    m_location->setTextFormat(Qt::PlainText);
+    m_location->setWordWrap(true);
+    m_location->setMinimumWidth(1);
     m_unreadButton->setCheckable(true);
     m_text->setReadOnly(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -112,7 +112,7 @@ LogLines::LogLines(const common::theme::Theme& theme, common::run::RunView& run,
     m_unread->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_unread->hide();
     auto* head = new QHBoxLayout;
-    head->addWidget(m_place, 1);
+    head->addWidget(m_location, 1);
     head->addWidget(m_unreadButton);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(Space::small, Space::small, Space::small, Space::small);
@@ -125,7 +125,7 @@ LogLines::LogLines(const common::theme::Theme& theme, common::run::RunView& run,
         if (const auto& digest = m_digester.digest();
             digest && row >= 0 && row < std::ssize(digest->report.unread)) {
             const auto& line = digest->report.unread[static_cast<std::size_t>(row)];
-            m_place->setText(
+            m_location->setText(
                 tr("%1, line %2, could not be parsed")
                     .arg(QFileInfo(q(line.file)).fileName(), Wording::count(line.line)));
             showLine(line.file, line.line);
@@ -146,7 +146,7 @@ void LogLines::restart()
     m_rows.clear();
     m_followed = {};
     m_text->clear();
-    m_place->clear();
+    m_location->clear();
     m_unreadButton->setChecked(false);
     m_unreadButton->setText(tr("Not parsed: %1").arg(Wording::count(unread)));
     m_unreadButton->setVisible(unread > 0);
@@ -189,12 +189,12 @@ void LogLines::follow()
     const auto told = near ? near : digest->firstLine;
     const auto logged = told ? trace::loggedOf(trace[told]) : std::nullopt;
     if (!logged) {
-        m_place->setText(tr("This event has no log line."));
+        m_location->setText(tr("This event has no log line."));
         m_text->setExtraSelections({});
         return;
     }
-    m_place->setText(common::run::Evidence::place(trace, told));
-    m_place->setToolTip(plainTip(q(logged->file)));
+    m_location->setText(common::run::Evidence::sourceLocation(trace, told));
+    m_location->setToolTip(plainTip(q(logged->file)));
     showLine(logged->file, logged->line);
 }
 

@@ -41,7 +41,7 @@ private:
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
     const Digester& m_digester;
-    QLabel* m_place;
+    QLabel* m_location;
     QToolButton* m_unreadButton;
     QPlainTextEdit* m_text;
     QListWidget* m_unread;

@@ -178,7 +178,7 @@ render::Drawing FaultStrip::drawing() const
     const auto& scale = runStrip()->scale;
     auto drawing = runStrip()->faults;
     const auto& outcome = m_editor->preview() && m_shown->preview ? m_shown->preview : runStrip();
-    drawing.place(outcome->answers, {0, drawing.height});
+    drawing.addDrawing(outcome->answers, {0, drawing.height});
     drawing.height += outcome->answers.height;
     drawBars(drawing);
 

@@ -43,19 +43,19 @@ public:
     [[nodiscard]] QSize sizeHint() const override { return m_buttons->sizeHint(); }
 
 protected:
-    void resizeEvent(QResizeEvent*) override { place(); }
+    void resizeEvent(QResizeEvent*) override { layOutButtons(); }
 
     bool eventFilter(QObject*, QEvent* event) override
     {
         if (event->type() == QEvent::LayoutRequest) {
             updateGeometry();
-            place();
+            layOutButtons();
         }
         return false;
     }
 
 private:
-    void place()
+    void layOutButtons()
     {
         // They are moved away, not hidden, so that their layout still tells of changes.
         const bool fits = width() >= sizeHint().width();

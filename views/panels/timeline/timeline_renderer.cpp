@@ -35,7 +35,7 @@ public:
 
         auto made = std::make_shared<RenderedTimeline>();
         auto& options = order.options;
-        placeLanes(order, *made);
+        layOutLanes(order, *made);
         const auto size = m_index->size();
         const auto end = std::max(size > 0 ? order.trace->operator[](EventId(size)).at : Instant{},
                                   options.cursor);
@@ -67,7 +67,7 @@ public:
     }
 
 private:
-    void placeLanes(RenderRequest& order, RenderedTimeline& made) const
+    void layOutLanes(RenderRequest& order, RenderedTimeline& made) const
     {
         auto& options = order.options;
         auto& scale = order.scale;
@@ -92,7 +92,7 @@ private:
             return;
         }
         scale.gutter = render::gutterFor(*m_index, options, *order.measure);
-        made.maxScroll = render::placeLanes(options.lanes.size(), scale.height).maxScroll;
+        made.maxScroll = render::layOutLanes(options.lanes.size(), scale.height).maxScroll;
         options.scroll = std::clamp(options.scroll, 0.0, made.maxScroll);
     }
 

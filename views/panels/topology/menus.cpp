@@ -60,7 +60,7 @@ void Topology::makeNodeBar()
     });
 }
 
-void Topology::placeNodeBar()
+void Topology::positionNodeBar()
 {
     const auto node = m_cursor.node();
     const auto* card = node && !isClient(node) && offersFaults() ? m_layout->find(node) : nullptr;

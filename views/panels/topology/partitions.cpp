@@ -18,7 +18,7 @@ void Topology::partitionAlong(QPointF from, QPointF to)
 }
 
 /// Below the legend's button. In a flat picture a node is there, so it takes the lower corner.
-void Topology::placePartitionButton()
+void Topology::positionPartitionButton()
 {
     const auto above = m_legendButton->geometry();
     const auto isFree = [&](int y) {

@@ -218,7 +218,7 @@ void Topology::refresh()
     }
     const auto& about = m_run.trace()->about();
     const int high = height() - m_nodeBar->overhang();
-    auto places = render::placePictures(about, width(), high, m_run.staging().get());
+    auto places = render::layOutPictures(about, width(), high, m_run.staging().get());
     const render::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(high)};
     if (m_parts == Parts::Nodes && places.nodes.width > 0) {
         places = {all, {}};
@@ -239,15 +239,15 @@ void Topology::refresh()
     }
     *m_shownState = state;
     m_shownOptions = wanted;
-    *m_layout = render::placeNodes(about, *state, wanted);
+    *m_layout = render::layOutNodes(about, *state, wanted);
     const auto drawn =
         m_board->showsPreview() ? state : withSelectedFlights(state, m_run.selection());
     const auto before = std::exchange(
         *m_drawing,
         render::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure));
     m_legendButton->show();
-    placeNodeBar();
-    placePartitionButton();
+    positionNodeBar();
+    positionPartitionButton();
     // The placeholder and the hint for partitions are not in the drawing.
     const bool isPlain = !before.items.empty() && !m_partitionButton->isChecked();
     update((isPlain ? common::theme::damageBetween(before, *m_drawing) : rect())

@@ -117,8 +117,8 @@ private:
     void dress();
     [[nodiscard]] bool offersFaults() const;
     void makeNodeBar();
-    void placeNodeBar();
-    void placePartitionButton();
+    void positionNodeBar();
+    void positionPartitionButton();
     void act(const std::string& line);
     void zoomAround(QPointF at, double by);
     [[nodiscard]] QPointF whole(QPointF seen) const;

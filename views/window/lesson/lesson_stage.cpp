@@ -97,7 +97,7 @@ void LessonStage::connectLesson()
     connect(&m_shared.run, &common::run::RunView::opened, this, &LessonStage::showLegend);
     connect(&m_shared.run, &common::run::RunView::stagingChanged, this, &LessonStage::showLegend);
     connect(&m_player, &Player::changed, this, &LessonStage::refresh);
-    connect(&m_player, &Player::ticked, this, &LessonStage::placeSkipped);
+    connect(&m_player, &Player::ticked, this, &LessonStage::positionSkipLabel);
     for (const auto signal : {&Player::changed, &Player::ticked}) {
         connect(&m_player, signal, this,
                 [this] { m_topology.setReplay(m_player.machine().replay()); });
@@ -216,7 +216,7 @@ void LessonStage::refresh()
         m_shared.settings.setGoesOnByItself(m_player.isAutomatic());
     }
     light();
-    placeSkipped();
+    positionSkipLabel();
     if (telling == m_narrating) {
         return;
     }
@@ -271,7 +271,7 @@ void LessonStage::light()
     emit coveredChanged(!covered.empty());
 }
 
-void LessonStage::placeSkipped()
+void LessonStage::positionSkipLabel()
 {
     const auto skipped = m_player.skipping();
     m_skipped->setVisible(skipped.has_value());

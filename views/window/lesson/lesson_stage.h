@@ -69,7 +69,7 @@ private:
     void showLegend();
     void connectLesson();
     void addPageKeys();
-    void placeSkipped();
+    void positionSkipLabel();
 
     WindowContext m_shared;
     panels::topology::Topology& m_topology;

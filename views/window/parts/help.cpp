@@ -76,7 +76,7 @@ QGridLayout* gridIn(QBoxLayout* column, int minimum = 0)
 
 } // namespace
 
-std::vector<KeySheet::Place> KeySheet::placesWithKeys()
+std::vector<KeySheet::ShortcutGroup> KeySheet::focusShortcuts()
 {
     const auto row = [](const char* keys, const QString& text) {
         return std::pair(QString::fromUtf8(keys), text);
@@ -158,7 +158,7 @@ KeySheet::KeySheet(const common::theme::Theme& theme, const Actions& interventio
             addPair(theme, grid, keys.join(QStringLiteral("  ")), Actions::plainText(*action));
         }
     }
-    for (const auto& place : placesWithKeys()) {
+    for (const auto& place : focusShortcuts()) {
         heading(theme, place.title, column);
         auto* grid = gridIn(column, keysWidth);
         for (const auto& [keys, text] : place.rows) {

@@ -21,12 +21,12 @@ public:
 
 private:
     /// The keys that only work where the focus is, each with what it does.
-    struct Place
+    struct ShortcutGroup
     {
         QString title;
         std::vector<std::pair<QString, QString>> rows;
     };
-    static std::vector<Place> placesWithKeys();
+    static std::vector<ShortcutGroup> focusShortcuts();
 };
 
 /// Help for the query language, with the names of the open run.

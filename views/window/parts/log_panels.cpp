@@ -46,7 +46,7 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
         m_stage.reveal(PanelId::Lines);
         m_lines->showUnread();
     });
-    connect(&shared.run, &common::run::RunView::opened, this, &LogPanels::place);
+    connect(&shared.run, &common::run::RunView::opened, this, &LogPanels::updateVisibility);
     connect(&m_digester, &panels::logs::Digester::changed, this, [this] {
         if (m_digester.digest() && std::exchange(m_needsInitialEvent, false)) {
             showEventInTimeline(m_findings->firstSight());
@@ -81,7 +81,7 @@ bool LogPanels::areShown() const
     return m_shown;
 }
 
-void LogPanels::place()
+void LogPanels::updateVisibility()
 {
     const auto& trace = m_shared.run.trace();
     m_shown = trace && trace::capabilitiesOf(trace->about()).readsLines;

@@ -20,7 +20,7 @@ public:
     void connectTo(const LogCommands& commands, FileCommands& files, const Actions& actions);
 
     /// Puts the panels in their places, or hides them.
-    void place();
+    void updateVisibility();
 
     [[nodiscard]] panels::logs::Digester& digester() { return m_digester; }
     [[nodiscard]] bool areShown() const;

@@ -16,7 +16,7 @@ namespace {
 
 constexpr double cardRadius = 10;
 
-void placeIn(QWidget& holder, QBoxLayout& layout, QWidget& widget, bool shown)
+void moveIntoLayout(QWidget& holder, QBoxLayout& layout, QWidget& widget, bool shown)
 {
     if (layout.indexOf(&widget) < 0) {
         widget.setParent(&holder);
@@ -92,9 +92,9 @@ Pane::Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent)
 void Pane::hold(const std::vector<const StagePanel*>& panels, const StagePanel* front)
 {
     const auto place = [this](const StagePanel& panel, bool shown) {
-        placeIn(*this, *m_column, *panel.content, shown);
+        moveIntoLayout(*this, *m_column, *panel.content, shown);
         if (panel.tools != nullptr) {
-            placeIn(*m_tools, *static_cast<QBoxLayout*>(m_tools->layout()), *panel.tools, shown);
+            moveIntoLayout(*m_tools, *static_cast<QBoxLayout*>(m_tools->layout()), *panel.tools, shown);
         }
     };
     // The front comes last. Two panels at once could enlarge a small window.

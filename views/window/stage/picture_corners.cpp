@@ -32,7 +32,7 @@ PictureCorners::PictureCorners(const common::theme::Theme& theme, Stage& stage, 
             m_topology.showParts(Topology::Parts::Both);
         }
     });
-    place();
+    positionButtons();
 }
 
 bool PictureCorners::eventFilter(QObject* /*watched*/, QEvent* event)
@@ -42,7 +42,7 @@ bool PictureCorners::eventFilter(QObject* /*watched*/, QEvent* event)
     case QEvent::Move:
     case QEvent::ShowToParent:
     case QEvent::HideToParent:
-        place();
+        positionButtons();
         break;
     default:
         break;
@@ -50,7 +50,7 @@ bool PictureCorners::eventFilter(QObject* /*watched*/, QEvent* event)
     return false;
 }
 
-void PictureCorners::place()
+void PictureCorners::positionButtons()
 {
     constexpr int margin = common::theme::Space::small; // between a picture's edge and its card
 

@@ -69,13 +69,13 @@ void Stage::build()
     m_body->addWidget(m_columns, 1);
     fillWithRows(*this)->addLayout(m_body, 1);
 
-    const auto makePane = [this](Place place, Pane::PaneStyle style, QWidget* parent) {
+    const auto makePane = [this](PaneSlot place, Pane::PaneStyle style, QWidget* parent) {
         return m_panes.at(static_cast<std::size_t>(place)) = new Pane(m_theme, style, parent);
     };
     m_column = new QFrame(m_columns);
     m_column->setProperty("kind", "column");
     m_column->setMinimumWidth(narrowestColumn);
-    fillWithRows(*m_column)->addWidget(makePane(Place::Column, Pane::PaneStyle::Plain, m_column), 1);
+    fillWithRows(*m_column)->addWidget(makePane(PaneSlot::Column, Pane::PaneStyle::Plain, m_column), 1);
 
     // The nodes and the board bring their own margins.
     m_middle = new QWidget(m_columns);
@@ -84,16 +84,16 @@ void Stage::build()
     middle->addWidget(m_narrationBand);
     m_rows = makeSplitter(Qt::Vertical, Space::tight, m_middle);
     middle->addWidget(m_rows, 1);
-    makePane(Place::Upper, Pane::PaneStyle::Picture, m_rows);
+    makePane(PaneSlot::Upper, Pane::PaneStyle::Picture, m_rows);
     m_below = new QWidget(m_rows);
     m_halves = makeSplitter(Qt::Horizontal, Space::small, m_below);
     fillWithRows(*m_below, {Space::small, 0, Space::small, Space::small})->addWidget(m_halves);
-    makePane(Place::Lower, Pane::PaneStyle::Card, m_halves);
-    makePane(Place::Side, Pane::PaneStyle::Card, m_halves);
+    makePane(PaneSlot::Lower, Pane::PaneStyle::Card, m_halves);
+    makePane(PaneSlot::Side, Pane::PaneStyle::Card, m_halves);
 
     m_aside = new QWidget(m_columns);
     fillWithRows(*m_aside, {0, Space::medium, Space::medium, Space::medium})
-        ->addWidget(makePane(Place::Aside, Pane::PaneStyle::Card, m_aside));
+        ->addWidget(makePane(PaneSlot::Aside, Pane::PaneStyle::Card, m_aside));
     m_columns->setStretchFactor(1, 1);
 
     m_narration = &(new Overlay(m_theme, *m_narrationBand, Qt::TopEdge))->rows();
@@ -102,7 +102,7 @@ void Stage::build()
 
 void Stage::connectPanes()
 {
-    for (const auto place : places) {
+    for (const auto place : paneSlots) {
         connect(&pane(place), &Pane::chosen, this, &Stage::bringForward);
         connect(&pane(place).fillButton(), &QToolButton::clicked, this, [this, place](bool fills) {
             fillWith(fills ? std::optional(place) : std::nullopt);
@@ -146,7 +146,7 @@ void Stage::addFooter(QWidget& footer)
 
 void Stage::addFilter(QWidget& button, QWidget& bar)
 {
-    auto& lower = pane(Place::Lower);
+    auto& lower = pane(PaneSlot::Lower);
     lower.addButton(button);
     lower.addBar(bar);
 }
@@ -156,7 +156,7 @@ const StagePanel& Stage::panel(PanelId id) const
     return m_panels.at(static_cast<std::size_t>(id));
 }
 
-Pane& Stage::pane(Place place) const
+Pane& Stage::pane(PaneSlot place) const
 {
     return *m_panes.at(static_cast<std::size_t>(place));
 }
@@ -172,30 +172,30 @@ std::vector<PanelId> Stage::offered() const
     return ids;
 }
 
-Stage::Place Stage::placeOf(PanelId id) const
+Stage::PaneSlot Stage::paneSlotOf(PanelId id) const
 {
     switch (panel(id).area) {
     case PanelArea::Column:
-        return Place::Column;
+        return PaneSlot::Column;
     case PanelArea::ColumnOrAside:
-        return m_wide ? Place::Aside : Place::Column;
+        return m_wide ? PaneSlot::Aside : PaneSlot::Column;
     case PanelArea::Upper:
-        return Place::Upper;
+        return PaneSlot::Upper;
     case PanelArea::Lower:
-        return Place::Lower;
+        return PaneSlot::Lower;
     case PanelArea::LowerOrSide:
         break;
     }
     // Beside the scenario, the timeline has no room for the tabs of the lists.
     const bool isBeside = isSplit() || (panel(PanelId::Scenario).offered && !m_narrow);
-    return isBeside ? Place::Side : Place::Lower;
+    return isBeside ? PaneSlot::Side : PaneSlot::Lower;
 }
 
-const StagePanel* Stage::frontOf(Place place) const
+const StagePanel* Stage::frontOf(PaneSlot place) const
 {
     const StagePanel* front = nullptr;
     for (const auto& each : m_panels) {
-        if (each.offered && placeOf(each.id) == place
+        if (each.offered && paneSlotOf(each.id) == place
             && (front == nullptr || each.raised > front->raised)) {
             front = &each;
         }
@@ -203,31 +203,31 @@ const StagePanel* Stage::frontOf(Place place) const
     return front;
 }
 
-bool Stage::shows(Place place) const
+bool Stage::shows(PaneSlot place) const
 {
     const bool upper = !m_lesson || m_lessonUpper;
     if (m_presenting) {
-        return place == (upper ? Place::Upper : Place::Lower);
+        return place == (upper ? PaneSlot::Upper : PaneSlot::Lower);
     }
     if (m_filled) {
         return place == *m_filled;
     }
     const bool lower = !m_lesson || m_lessonLower || !isInFront(PanelId::Timeline);
-    if ((place == Place::Upper && !upper) || (place == Place::Lower && !lower)) {
+    if ((place == PaneSlot::Upper && !upper) || (place == PaneSlot::Lower && !lower)) {
         return false;
     }
     return frontOf(place) != nullptr
-        && !(m_lesson && (place == Place::Column || place == Place::Aside));
+        && !(m_lesson && (place == PaneSlot::Column || place == PaneSlot::Aside));
 }
 
 bool Stage::isInFront(PanelId id) const
 {
-    return frontOf(placeOf(id)) == &panel(id);
+    return frontOf(paneSlotOf(id)) == &panel(id);
 }
 
 bool Stage::isShown(PanelId id) const
 {
-    return isInFront(id) && shows(placeOf(id));
+    return isInFront(id) && shows(paneSlotOf(id));
 }
 
 void Stage::arrange()
@@ -235,29 +235,29 @@ void Stage::arrange()
     if (m_filled && frontOf(*m_filled) == nullptr) {
         m_filled.reset();
     }
-    for (const auto place : places) {
+    for (const auto place : paneSlots) {
         std::vector<const StagePanel*> held;
         for (const auto& each : m_panels) {
-            if (each.content != nullptr && placeOf(each.id) == place) {
+            if (each.content != nullptr && paneSlotOf(each.id) == place) {
                 held.push_back(&each);
             }
         }
         pane(place).hold(held, frontOf(place));
         pane(place).fillButton().setChecked(m_filled == place);
     }
-    pane(Place::Lower).showTabs(!m_lesson || !isInFront(PanelId::Timeline));
+    pane(PaneSlot::Lower).showTabs(!m_lesson || !isInFront(PanelId::Timeline));
     const int twoLines = 2 * fontMetrics().lineSpacing() + 2 * Space::small + 2;
     m_narrationBand->setFixedHeight(m_narrated && !m_lesson ? twoLines : 0);
 
-    const bool below = shows(Place::Lower) || shows(Place::Side);
+    const bool below = shows(PaneSlot::Lower) || shows(PaneSlot::Side);
     const std::array<std::pair<QWidget*, bool>, 7> parts{
-        {{m_column, shows(Place::Column)},
-         {m_aside, shows(Place::Aside)},
-         {&pane(Place::Upper), shows(Place::Upper)},
-         {&pane(Place::Lower), shows(Place::Lower)},
-         {&pane(Place::Side), shows(Place::Side)},
+        {{m_column, shows(PaneSlot::Column)},
+         {m_aside, shows(PaneSlot::Aside)},
+         {&pane(PaneSlot::Upper), shows(PaneSlot::Upper)},
+         {&pane(PaneSlot::Lower), shows(PaneSlot::Lower)},
+         {&pane(PaneSlot::Side), shows(PaneSlot::Side)},
          {m_below, below},
-         {m_middle, below || shows(Place::Upper)}}};
+         {m_middle, below || shows(PaneSlot::Upper)}}};
     for (const bool shown : {false, true}) { // what goes makes room first
         for (const auto& [part, wanted] : parts) {
             if (wanted == shown) {
@@ -275,8 +275,8 @@ void Stage::applySizes()
     const auto chosen = [](int size, int usual) { return size > 0 ? size : usual; };
     const int column = chosen(m_sizes.column, columnWidthFor(width()));
     const int aside = chosen(m_sizes.aside, usualAside);
-    const int beside = (shows(Place::Column) ? column + Space::tight : 0)
-        + (shows(Place::Aside) ? aside + Space::tight : 0);
+    const int beside = (shows(PaneSlot::Column) ? column + Space::tight : 0)
+        + (shows(PaneSlot::Aside) ? aside + Space::tight : 0);
     m_columns->setSizes({column, std::max(width() - beside, 1), aside});
 
     constexpr int scale = 100; // above any minimum size, which would distort the shares
@@ -303,7 +303,7 @@ void Stage::noteSizes(const QSplitter* moved)
 void Stage::setTitle(PanelId id, const QString& title)
 {
     if (std::exchange(at(id).title, title) != title) {
-        pane(placeOf(id)).rename(panel(id));
+        pane(paneSlotOf(id)).rename(panel(id));
     }
 }
 
@@ -321,7 +321,7 @@ void Stage::reveal(PanelId id)
     if (m_lesson && (area == PanelArea::Column || area == PanelArea::ColumnOrAside)) {
         emit columnWanted();
     }
-    if (m_filled != placeOf(id)) {
+    if (m_filled != paneSlotOf(id)) {
         m_filled.reset();
     }
     at(id).offered = true;
@@ -361,10 +361,10 @@ void Stage::setSplit(bool split)
 
 void Stage::fill(std::optional<PanelId> id)
 {
-    fillWith(id ? std::optional(placeOf(*id)) : std::nullopt);
+    fillWith(id ? std::optional(paneSlotOf(*id)) : std::nullopt);
 }
 
-void Stage::fillWith(std::optional<Place> place)
+void Stage::fillWith(std::optional<PaneSlot> place)
 {
     m_filled = place;
     arrange();
@@ -375,8 +375,8 @@ void Stage::fillWith(std::optional<Place> place)
 
 void Stage::toggleFill()
 {
-    auto wanted = Place::Lower;
-    for (const auto place : {Place::Upper, Place::Side, Place::Aside}) {
+    auto wanted = PaneSlot::Lower;
+    for (const auto place : {PaneSlot::Upper, PaneSlot::Side, PaneSlot::Aside}) {
         wanted = pane(place).isAncestorOf(window()->focusWidget()) ? place : wanted;
     }
     fillWith(m_filled ? std::nullopt : std::optional(wanted));

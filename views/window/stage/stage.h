@@ -71,7 +71,7 @@ public:
 
     /// Fills the window with the pane of a panel; nothing: shows all panes again.
     void fill(std::optional<PanelId> id);
-    [[nodiscard]] bool isFilledBy(PanelId id) const { return m_filled == placeOf(id); }
+    [[nodiscard]] bool isFilledBy(PanelId id) const { return m_filled == paneSlotOf(id); }
     /// The same for the pane that has the keyboard focus, or back.
     void toggleFill();
 
@@ -109,9 +109,9 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    enum class Place : std::uint8_t { Column, Upper, Lower, Side, Aside };
-    static constexpr std::array places{Place::Column, Place::Upper, Place::Lower, Place::Side,
-                                       Place::Aside};
+    enum class PaneSlot : std::uint8_t { Column, Upper, Lower, Side, Aside };
+    static constexpr std::array paneSlots{PaneSlot::Column, PaneSlot::Upper, PaneSlot::Lower, PaneSlot::Side,
+                                       PaneSlot::Aside};
 
     /// Where the user has dragged the splitters; zero: nowhere.
     struct Sizes
@@ -127,16 +127,16 @@ private:
     void arrange();
     void applySizes();
     void noteSizes(const QSplitter* moved);
-    void fillWith(std::optional<Place> place);
+    void fillWith(std::optional<PaneSlot> place);
     [[nodiscard]] StagePanel& at(PanelId id) { return m_panels.at(static_cast<std::size_t>(id)); }
-    [[nodiscard]] Pane& pane(Place place) const;
-    [[nodiscard]] Place placeOf(PanelId id) const;
-    [[nodiscard]] const StagePanel* frontOf(Place place) const;
-    [[nodiscard]] bool shows(Place place) const;
+    [[nodiscard]] Pane& pane(PaneSlot place) const;
+    [[nodiscard]] PaneSlot paneSlotOf(PanelId id) const;
+    [[nodiscard]] const StagePanel* frontOf(PaneSlot place) const;
+    [[nodiscard]] bool shows(PaneSlot place) const;
 
     const common::theme::Theme& m_theme;
     std::array<StagePanel, static_cast<std::size_t>(PanelId::Scenario) + 1> m_panels;
-    std::array<Pane*, places.size()> m_panes{};
+    std::array<Pane*, paneSlots.size()> m_panes{};
     QWidget* m_column = nullptr;
     QWidget* m_middle = nullptr;
     QWidget* m_below = nullptr;
@@ -152,7 +152,7 @@ private:
     Sizes m_sizes;
     int m_suggestedShare = 0;
     std::uint64_t m_raises = 0;
-    std::optional<Place> m_filled;
+    std::optional<PaneSlot> m_filled;
     bool m_split = false;
     bool m_splitForRun = false;
     bool m_narrated = false;

@@ -18,7 +18,7 @@ namespace {
 struct HistoryPartition
 {
     std::string key;
-    Places places;
+    OperationIndices indices;
 };
 
 /// Judges one object.
@@ -32,9 +32,9 @@ public:
         , m_end(end)
     {
         m_result.key = part.key;
-        m_result.operations = part.places.size();
+        m_result.operations = part.indices.size();
         m_result.answered = static_cast<std::size_t>(std::ranges::count_if(
-            part.places, [&](std::uint32_t place) { return of(place).ending == Ending::Ok; }));
+            part.indices, [&](std::uint32_t place) { return of(place).ending == Ending::Ok; }));
     }
 
     KeyResult run()
@@ -51,7 +51,7 @@ public:
             narrow();
             break;
         }
-        place();
+        assignPoints();
         return std::move(m_result);
     }
 
@@ -75,7 +75,7 @@ private:
     void narrow()
     {
         std::vector<std::uint32_t> ends;
-        std::ranges::copy_if(m_part.places, std::back_inserter(ends),
+        std::ranges::copy_if(m_part.indices, std::back_inserter(ends),
                              [&](std::uint32_t place) { return of(place).ending == Ending::Ok; });
         std::ranges::sort(ends, {}, [&](std::uint32_t place) { return of(place).closed; });
         std::size_t possible = 0; // the number of endings
@@ -99,7 +99,7 @@ private:
 
     /// Places the operations of the order in time: halfway between the earliest and the latest
     /// moment that their own times and the order allow.
-    void place()
+    void assignPoints()
     {
         const auto& order = m_result.order;
         std::vector<Instant> earliest(order.size());
@@ -131,22 +131,22 @@ Result<std::unique_ptr<Subject>> subjectOf(const History& history, Model model,
 {
     switch (model) {
     case Model::Append:
-        return textSubject(history, part.places, meter);
+        return textSubject(history, part.indices, meter);
     case Model::MultiRegister:
-        return registersSubject(history, part.places, meter);
+        return registersSubject(history, part.indices, meter);
     case Model::Register:
     case Model::CasRegister:
     case Model::Kv:
     case Model::Mutex:
         break;
     }
-    return registerSubject(history, part.places, meter);
+    return registerSubject(history, part.indices, meter);
 }
 
 /// The error names an operation that the model does not know.
 Result<std::vector<HistoryPartition>> partsOf(const History& history, Model model)
 {
-    std::map<std::string, Places, std::less<>> keys;
+    std::map<std::string, OperationIndices, std::less<>> keys;
     for (std::size_t place = 0; place < history.operations().size(); ++place) {
         const auto& operation = history.operations()[place];
         if (!knows(model, operation.action)) {

@@ -12,11 +12,11 @@ MachineSearch::MachineSearch(Machine& machine, Meter& meter)
     , m_visited(meter.memory())
 {
     const auto& spans = machine.spans();
-    m_placeInClosed.resize(spans.size());
+    m_indexInClosed.resize(spans.size());
     m_twin.resize(spans.size(), none);
     m_isPerformed.resize(spans.size());
     for (std::uint32_t i = 0; i < spans.size(); ++i) {
-        m_placeInClosed[i] = static_cast<std::uint32_t>(m_closed.size());
+        m_indexInClosed[i] = static_cast<std::uint32_t>(m_closed.size());
         (spans[i].isOpen() ? m_open : m_closed).push_back(i);
     }
     std::ranges::sort(m_open, {}, [&](std::uint32_t each) { return spans[each].invoked; });
@@ -89,7 +89,7 @@ bool MachineSearch::perform(std::uint32_t operation)
     m_isPerformed[operation] = true;
     m_set ^= Fingerprint::of(1, operation);
     if (!isOpen(operation)) {
-        m_calls.lift(m_placeInClosed[operation]);
+        m_calls.lift(m_indexInClosed[operation]);
         --m_left;
     }
     m_meter.step();
@@ -104,7 +104,7 @@ void MachineSearch::takeBack()
     m_isPerformed[operation] = false;
     m_set ^= Fingerprint::of(1, operation);
     if (!isOpen(operation)) {
-        m_calls.putBack(m_placeInClosed[operation]);
+        m_calls.putBack(m_indexInClosed[operation]);
         ++m_left;
     }
 }

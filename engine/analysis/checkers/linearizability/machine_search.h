@@ -52,7 +52,7 @@ private:
     Meter& m_meter;
     Calls m_calls; ///< operations with an end, by their index in m_closed
     std::vector<std::uint32_t> m_closed;
-    std::vector<std::uint32_t> m_placeInClosed; ///< by operation
+    std::vector<std::uint32_t> m_indexInClosed; ///< by operation
     std::vector<std::uint32_t> m_open; ///< by time
     std::vector<std::uint32_t> m_twin; ///< by operation: an earlier one with the same effect
     std::vector<bool> m_isPerformed; ///< by operation

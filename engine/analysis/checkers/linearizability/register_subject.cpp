@@ -40,9 +40,9 @@ private:
 class RegisterSubject final : public Subject
 {
 public:
-    RegisterSubject(const History& history, const Places& places, Meter& meter)
+    RegisterSubject(const History& history, const OperationIndices& places, Meter& meter)
         : m_history(history)
-        , m_places(places)
+        , m_indices(places)
         , m_meter(meter)
     {
         if (history.beganBefore()) {
@@ -89,7 +89,7 @@ public:
         if (search.run() != Found::Order || search.begins() == Move::nothing) {
             return {};
         }
-        const auto& key = m_history.operations()[m_places.front()].key;
+        const auto& key = m_history.operations()[m_indices.front()].key;
         return {{key.str(), m_values.text(search.begins())}};
     }
 
@@ -103,8 +103,8 @@ private:
     std::vector<Move> movesUpTo(std::uint64_t place)
     {
         std::vector<Move> moves;
-        moves.reserve(m_places.size());
-        for (const auto each : m_places) {
+        moves.reserve(m_indices.size());
+        for (const auto each : m_indices) {
             const auto& operation = m_history.operations()[each];
             auto move = operation.invoked <= place ? moveOf(operation) : std::nullopt;
             if (!move) {
@@ -191,7 +191,7 @@ private:
     }
 
     const History& m_history;
-    const Places& m_places;
+    const OperationIndices& m_indices;
     Meter& m_meter;
     const Datum m_locked{"locked"}; ///< the value of a locked mutex
     RegisterValues m_values;
@@ -200,7 +200,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<Subject> registerSubject(const History& history, const Places& places, Meter& meter)
+std::unique_ptr<Subject> registerSubject(const History& history, const OperationIndices& places, Meter& meter)
 {
     return std::make_unique<RegisterSubject>(history, places, meter);
 }

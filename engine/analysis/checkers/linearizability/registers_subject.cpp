@@ -57,7 +57,7 @@ Result<std::vector<Access>> accessesOf(const Operation& operation)
 class RegistersSubject final : public Subject
 {
 public:
-    RegistersSubject(const History& history, const Places& places, Meter& meter)
+    RegistersSubject(const History& history, const OperationIndices& places, Meter& meter)
         : m_meter(meter)
     {
         for (const auto place : places) {
@@ -189,8 +189,8 @@ private:
 
 } // namespace
 
-Result<std::vector<std::pair<std::string, Places>>> groupsOf(const History& history,
-                                                             const Places& places)
+Result<std::vector<std::pair<std::string, OperationIndices>>> groupsOf(const History& history,
+                                                             const OperationIndices& places)
 {
     constexpr std::size_t maxNamed = 4;
     Groups groups;
@@ -209,7 +209,7 @@ Result<std::vector<std::pair<std::string, Places>>> groupsOf(const History& hist
             number = reg->second;
         }
     }
-    std::map<std::size_t, std::pair<std::string, Places>> found;
+    std::map<std::size_t, std::pair<std::string, OperationIndices>> found;
     std::map<std::size_t, std::size_t> named;
     for (const auto& [name, number] : registers) {
         auto& text = found[groups.of(number)].first;
@@ -223,7 +223,7 @@ Result<std::vector<std::pair<std::string, Places>>> groupsOf(const History& hist
             found[groups.of(*numberOf[i])].second.push_back(places[i]);
         }
     }
-    std::vector<std::pair<std::string, Places>> all;
+    std::vector<std::pair<std::string, OperationIndices>> all;
     for (auto& [number, group] : found) {
         all.push_back(std::move(group));
     }
@@ -250,7 +250,7 @@ std::set<std::string> keysOf(const History& history)
     return keys;
 }
 
-std::unique_ptr<Subject> registersSubject(const History& history, const Places& places,
+std::unique_ptr<Subject> registersSubject(const History& history, const OperationIndices& places,
                                           Meter& meter)
 {
     return std::make_unique<RegistersSubject>(history, places, meter);

@@ -55,19 +55,19 @@ private:
 };
 
 /// The indexes of one object's operations in its history, which must outlive the subject.
-using Places = std::vector<std::uint32_t>;
+using OperationIndices = std::vector<std::uint32_t>;
 
 /// A register: read, write, compare-and-set, delete. A mutex is a register that is locked or empty.
-std::unique_ptr<Subject> registerSubject(const History&, const Places&, Meter&);
+std::unique_ptr<Subject> registerSubject(const History&, const OperationIndices&, Meter&);
 
 /// A text or a list with append. The error names the operation whose value is neither.
-Result<std::unique_ptr<Subject>> textSubject(const History&, const Places&, Meter&);
+Result<std::unique_ptr<Subject>> textSubject(const History&, const OperationIndices&, Meter&);
 
 /// Transactions on registers.
-std::unique_ptr<Subject> registersSubject(const History&, const Places&, Meter&);
+std::unique_ptr<Subject> registersSubject(const History&, const OperationIndices&, Meter&);
 
 /// Splits transactions into groups without common registers. Each group comes with the names of its
 /// registers. The error names the invalid transaction.
-Result<std::vector<std::pair<std::string, Places>>> groupsOf(const History&, const Places&);
+Result<std::vector<std::pair<std::string, OperationIndices>>> groupsOf(const History&, const OperationIndices&);
 
 } // namespace lightcone::analysis::checkers

@@ -13,11 +13,11 @@ TextMachine::TextMachine(std::vector<TextStep> steps, const std::string& initial
         m_spans.push_back(step.span);
     }
     findTexts();
-    m_placeInList.resize(m_steps.size());
+    m_indexInList.resize(m_steps.size());
     for (std::uint32_t i = 0; i < m_steps.size(); ++i) {
         if (m_steps[i].what != TextStep::What::Append) {
             auto& list = m_steps[i].what == TextStep::What::Read ? m_reads : m_writes;
-            m_placeInList[i] = static_cast<std::uint32_t>(list.size());
+            m_indexInList[i] = static_cast<std::uint32_t>(list.size());
             list.push_back(i);
         }
     }
@@ -105,10 +105,10 @@ bool TextMachine::perform(std::uint32_t operation)
         if (m_held != Beginning{text, m_texts[text].size()}) {
             return false;
         }
-        m_readsLeft.lift(m_placeInList[operation]);
+        m_readsLeft.lift(m_indexInList[operation]);
     } else if (step.what == TextStep::What::Write) {
         next = write(step.text);
-        m_writesLeft.lift(m_placeInList[operation]);
+        m_writesLeft.lift(m_indexInList[operation]);
     } else {
         next = append(m_held, step.text);
     }
@@ -124,9 +124,9 @@ void TextMachine::takeBack()
     m_held = m_before.back();
     m_before.pop_back();
     if (m_steps[operation].what == TextStep::What::Read) {
-        m_readsLeft.putBack(m_placeInList[operation]);
+        m_readsLeft.putBack(m_indexInList[operation]);
     } else if (m_steps[operation].what == TextStep::What::Write) {
-        m_writesLeft.putBack(m_placeInList[operation]);
+        m_writesLeft.putBack(m_indexInList[operation]);
     }
 }
 

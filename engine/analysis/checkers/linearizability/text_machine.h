@@ -63,7 +63,7 @@ private:
     std::vector<std::uint32_t> m_textOf; ///< by step: for a read, its index in m_texts
     std::vector<std::uint32_t> m_reads;
     std::vector<std::uint32_t> m_writes;
-    std::vector<std::uint32_t> m_placeInList; ///< by step: its index in m_reads or m_writes
+    std::vector<std::uint32_t> m_indexInList; ///< by step: its index in m_reads or m_writes
     Calls m_readsLeft; ///< by end
     Calls m_writesLeft; ///< by invocation
     Beginning m_held;

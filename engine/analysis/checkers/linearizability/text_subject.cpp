@@ -39,7 +39,7 @@ std::string contentOf(const Datum& value)
 class TextSubject final : public Subject
 {
 public:
-    TextSubject(const History& history, const Places& places, bool isList, Meter& meter)
+    TextSubject(const History& history, const OperationIndices& places, bool isList, Meter& meter)
         : m_history(history)
         , m_meter(meter)
     {
@@ -108,7 +108,7 @@ private:
 
 } // namespace
 
-Result<std::unique_ptr<Subject>> textSubject(const History& history, const Places& places,
+Result<std::unique_ptr<Subject>> textSubject(const History& history, const OperationIndices& places,
                                              Meter& meter)
 {
     // The values that were written and read show whether it is a text or a list. A list may contain

@@ -5,7 +5,7 @@
 namespace lightcone::analysis::checkers {
 
 /// The position of the fingerprint, or the empty slot for it.
-std::size_t VisitedSet::placeOf(const Part& part, const Fingerprint& fingerprint)
+std::size_t VisitedSet::slotOf(const Part& part, const Fingerprint& fingerprint)
 {
     const auto mask = part.slots.size() - 1;
     auto place = static_cast<std::size_t>(fingerprint.low) & mask;
@@ -29,7 +29,7 @@ bool VisitedSet::grow(Part& part)
     larger.used = part.used;
     for (const auto& known : part.slots) {
         if (known != Fingerprint{}) {
-            larger.slots[placeOf(larger, known)] = known;
+            larger.slots[slotOf(larger, known)] = known;
         }
     }
     m_bytes += bytes - part.slots.size() * sizeof(Fingerprint);
@@ -44,14 +44,14 @@ VisitedSet::Answer VisitedSet::add(Fingerprint fingerprint)
     if (part.slots.empty() && !grow(part)) {
         return Answer::Full;
     }
-    auto place = placeOf(part, fingerprint);
+    auto place = slotOf(part, fingerprint);
     if (part.slots[place] == fingerprint) {
         return Answer::Known;
     }
     // The set is fast up to three quarters full, and slow above fifteen sixteenths.
     if (4 * (part.used + 1) > 3 * part.slots.size()) {
         if (grow(part)) {
-            place = placeOf(part, fingerprint);
+            place = slotOf(part, fingerprint);
         } else if (16 * (part.used + 1) > 15 * part.slots.size()) {
             return Answer::Full;
         }

@@ -36,7 +36,7 @@ private:
         std::size_t used = 0;
     };
 
-    [[nodiscard]] static std::size_t placeOf(const Part&, const Fingerprint&);
+    [[nodiscard]] static std::size_t slotOf(const Part&, const Fingerprint&);
     bool grow(Part&);
 
     std::size_t m_maxBytes;

@@ -39,7 +39,7 @@ enum class Action : std::uint8_t {
 struct Fact
 {
     NodeId node{};
-    std::uint64_t place = 0; ///< the caller's number for it, from 1; findings name it
+    std::uint64_t position = 0; ///< the caller's number for it, from 1; findings name it
 
     std::optional<std::uint64_t> term{}; ///< the node's own
     std::optional<Role> role{};

@@ -73,7 +73,7 @@ void eachTwoClaims(const Claims& claims, Visit visit)
 {
     for (std::size_t one = 0; one < claims.size(); ++one) {
         for (auto other = one + 1; other < claims.size(); ++other) {
-            const bool inOrder = claims[one].place <= claims[other].place;
+            const bool inOrder = claims[one].position <= claims[other].position;
             visit(claims[inOrder ? one : other], claims[inOrder ? other : one]);
         }
     }
@@ -134,7 +134,7 @@ void RaftRuleChecker::addTerm(const Fact& fact, Member& member)
     }
     auto& verdict = verdictOn(m_verdicts, Rule::TermNeverFalls);
     const auto fell = [&](const Stated& before, std::string_view doubt) {
-        accuse(verdict, fact.node, fact.place, before.place,
+        accuse(verdict, fact.node, fact.position, before.position,
                fmt::format("the term of {} fell from {} to {}", m_nameOf(fact.node), before.value,
                            *fact.term),
                doubt);
@@ -153,7 +153,7 @@ void RaftRuleChecker::addTerm(const Fact& fact, Member& member)
             upTo = std::max(upTo, member.term->value);
         }
     }
-    member.term = Stated{*fact.term, fact.place, member.life};
+    member.term = Stated{*fact.term, fact.position, member.life};
     if (fact.sent) {
         member.sentTerm = member.term;
     }
@@ -177,7 +177,7 @@ void RaftRuleChecker::addRole(const Fact& fact, Member& member, std::optional<st
     const bool deposed = roleBefore == Role::Leader && member.showsOtherRoles && !fact.sent;
     auto& claims = m_leaders[member.term->value];
     const Claim claim{.node = fact.node,
-                      .place = fact.place,
+                      .position = fact.position,
                       .firm = fact.term && !(deposed && termBefore != fact.term)};
     const bool known = std::ranges::any_of(claims, [&](const Claim& other) {
         return other.node == claim.node && (other.firm || !claim.firm || deposed);
@@ -197,13 +197,13 @@ void RaftRuleChecker::addCommit(const Fact& fact, Member& member)
         ++verdict.evidence;
         if (*fact.commit < member.commit->value) {
             const bool ran = member.commit->life == member.life && m_witness.seesStarts;
-            accuse(verdict, fact.node, fact.place, member.commit->place,
+            accuse(verdict, fact.node, fact.position, member.commit->position,
                    fmt::format("the commit index of {} fell from {} to {}", m_nameOf(fact.node),
                                member.commit->value, *fact.commit),
                    ran ? "" : "a restart in between would not show here");
         }
     }
-    member.commit = Stated{*fact.commit, fact.place, member.life};
+    member.commit = Stated{*fact.commit, fact.position, member.life};
 }
 
 /// Returns whether it is the first that the node itself says of this vote.
@@ -239,11 +239,11 @@ void RaftRuleChecker::addVotes(const Fact& fact, Member& member)
         const auto earlier = certain ? m_votes.end() : m_votes.find({fact.node, term});
         if (earlier != m_votes.end()
             && std::ranges::any_of(earlier->second, [&](const Claim& each) {
-                   return each.life && each.place >= member.term->place;
+                   return each.life && each.position >= member.term->position;
                })) {
             return;
         }
-        const Claim claim{fact.node, choice, fact.place, member.life, certain, fact.sent};
+        const Claim claim{fact.node, choice, fact.position, member.life, certain, fact.sent};
         if (addVote(term, claim) && choice != fact.node) {
             // The log may have changed since an earlier line, or since an earlier vote.
             const bool stated = fact.log.term.has_value();
@@ -261,7 +261,7 @@ void RaftRuleChecker::addVotes(const Fact& fact, Member& member)
     if (binds && fact.action == Action::HearGrant && fact.peer == fact.node) {
         cast(*ballot, fact.node, firm, false);
     } else if (binds && fact.action == Action::HearGrant && fact.peer) {
-        addVote(*ballot, {fact.peer, fact.node, fact.place, std::nullopt, firm, true});
+        addVote(*ballot, {fact.peer, fact.node, fact.position, std::nullopt, firm, true});
     }
     const bool asks = fact.action == Action::Ask || fact.role == Role::Candidate;
     if (binds && firm && asks && fact.log.term) {
@@ -294,7 +294,7 @@ void RaftRuleChecker::checkLeaders(Verdicts& verdicts) const
             if (lostTerm(first.node, led.first) || lostTerm(second.node, led.first)) {
                 doubt = "one of them started again below that term, as in a new cluster";
             }
-            accuse(verdict, second.node, second.place, first.place,
+            accuse(verdict, second.node, second.position, first.position,
                    fmt::format("{} leads in term {}, and so does {}", m_nameOf(second.node),
                                led.first, m_nameOf(first.node)),
                    doubt);
@@ -324,7 +324,7 @@ void RaftRuleChecker::checkVotes(Verdicts& verdicts) const
             } else {
                 doubt = "one of the votes may never have reached its disk";
             }
-            accuse(verdict, second.node, second.place, first.place,
+            accuse(verdict, second.node, second.position, first.position,
                    fmt::format("{} voted for {} in term {}, after it had voted for {}",
                                m_nameOf(second.node), m_nameOf(second.choice), term,
                                m_nameOf(first.choice)),
@@ -348,7 +348,7 @@ void RaftRuleChecker::checkLogs(Verdicts& verdicts) const
         ++verdict.evidence;
         if (*older) {
             const bool certain = vote.firm && (stated.term || !lostTerm(vote.choice, term));
-            accuse(verdict, vote.node, vote.place, 0,
+            accuse(verdict, vote.node, vote.position, 0,
                    fmt::format("{} voted for {} in term {}, whose log ends at {}, while its own "
                                "ends at {}",
                                m_nameOf(vote.node), m_nameOf(vote.choice), term, endText(candidate),

@@ -53,7 +53,7 @@ private:
     struct Stated
     {
         std::uint64_t value = 0;
-        std::uint64_t place = 0;
+        std::uint64_t position = 0;
         std::uint32_t life = 0;
     };
 
@@ -75,7 +75,7 @@ private:
     {
         NodeId node{};
         NodeId choice{};
-        std::uint64_t place = 0;
+        std::uint64_t position = 0;
         std::optional<std::uint32_t> life{}; ///< none: known from the candidate
         bool firm = true; ///< its term is certain
         bool sent = false;

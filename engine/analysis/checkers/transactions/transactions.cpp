@@ -13,12 +13,12 @@ void Transactions::begin(const Interval& interval)
 
 std::uint32_t Transactions::keyOf(std::string_view text)
 {
-    if (const auto known = m_keyPlaces.find(text); known != m_keyPlaces.end()) {
+    if (const auto known = m_keyIndices.find(text); known != m_keyIndices.end()) {
         return known->second;
     }
     const auto key = static_cast<std::uint32_t>(m_keys.size());
     const auto initial = static_cast<std::uint32_t>(m_versions.size());
-    m_keyPlaces.emplace(text, key);
+    m_keyIndices.emplace(text, key);
     m_keys.push_back({std::string(text), initial});
     m_newest.push_back(initial);
     m_versions.push_back({key});

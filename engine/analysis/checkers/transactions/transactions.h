@@ -91,7 +91,7 @@ private:
     std::vector<std::uint32_t> m_values;
     std::vector<Key> m_keys;
     std::vector<std::uint32_t> m_newest; ///< by key: the version that was added last
-    std::map<std::string, std::uint32_t, std::less<>> m_keyPlaces;
+    std::map<std::string, std::uint32_t, std::less<>> m_keyIndices;
     std::vector<Version> m_versions;
 };
 

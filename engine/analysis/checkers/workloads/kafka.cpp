@@ -25,7 +25,7 @@ struct Sighting
 /// All that is known about one key.
 struct KeyLog
 {
-    struct Place
+    struct OffsetEntry
     {
         Sighting first{};
         std::size_t index = 0; ///< among the offsets that are known to be in use
@@ -40,7 +40,7 @@ struct KeyLog
         bool duplicated = false;
     };
 
-    std::map<std::int64_t, Place> places;
+    std::map<std::int64_t, OffsetEntry> offsets;
     std::map<std::string_view, Message> messages;
     Sighting furthestPoll;
 };
@@ -65,7 +65,7 @@ public:
         }
         for (auto& [key, log] : m_logs) {
             std::size_t index = 0;
-            for (auto& place : log.places) {
+            for (auto& place : log.offsets) {
                 place.second.index = index++;
             }
         }
@@ -178,8 +178,8 @@ private:
     void sight(std::string_view key, KeyLog& log, Sighting now)
     {
         const auto& entry = *now.entry;
-        m_counts.sightings += log.places.empty() ? 0 : 1;
-        auto& place = log.places.try_emplace(entry.offset, KeyLog::Place{now}).first->second;
+        m_counts.sightings += log.offsets.empty() ? 0 : 1;
+        auto& place = log.offsets.try_emplace(entry.offset, KeyLog::OffsetEntry{now}).first->second;
         if (place.first.entry->message != entry.message && !std::exchange(place.disputed, true)) {
             report("inconsistent-offsets", key, {place.first, now}, [&] {
                 return fmt::format("offset {} of key {} has both {} and {}", entry.offset,
@@ -253,7 +253,7 @@ private:
     /// Judges two messages that a client polled one after the other.
     void compare(std::string_view key, Sighting before, Sighting now)
     {
-        const auto& places = m_logs[key].places;
+        const auto& places = m_logs[key].offsets;
         const auto from = places.find(before.entry->offset);
         const auto to = places.find(now.entry->offset);
         const bool within = before.operation == now.operation;

@@ -43,12 +43,12 @@ template <class Step>
 auto Reader::whole(Step step) -> decltype(step())
 {
     while (true) {
-        const auto before = m_place;
+        const auto before = m_position;
         auto result = step();
-        if (!m_source || m_text.size() - m_place.at >= lookahead) {
+        if (!m_source || m_text.size() - m_position.at >= lookahead) {
             return result;
         }
-        m_place = before;
+        m_position = before;
         if (auto filled = fill(); !filled) {
             return filled.error();
         }
@@ -59,8 +59,8 @@ auto Reader::whole(Step step) -> decltype(step())
 /// parsed too often.
 Result<void> Reader::fill()
 {
-    m_buffer.erase(0, m_place.at);
-    m_place.at = 0;
+    m_buffer.erase(0, m_position.at);
+    m_position.at = 0;
     const auto wanted = 2 * m_buffer.size() + describe::TextSource::blockSize;
     while (m_source && m_buffer.size() < wanted) {
         const auto more = m_source->read(m_buffer);
@@ -77,17 +77,17 @@ Result<void> Reader::fill()
 
 char Reader::peek(std::size_t ahead) const
 {
-    return m_place.at + ahead < m_text.size() ? m_text[m_place.at + ahead] : '\0';
+    return m_position.at + ahead < m_text.size() ? m_text[m_position.at + ahead] : '\0';
 }
 
 char Reader::take()
 {
-    const char c = m_text[m_place.at++];
+    const char c = m_text[m_position.at++];
     if (c == '\n') {
-        ++m_place.line;
-        m_place.column = 1;
+        ++m_position.line;
+        m_position.column = 1;
     } else if ((static_cast<unsigned char>(c) & 0xC0U) != 0x80U) {
-        ++m_place.column;
+        ++m_position.column;
     }
     return c;
 }
@@ -96,14 +96,14 @@ Value Reader::begin(Kind kind) const
 {
     Value value;
     value.kind = kind;
-    value.line = m_place.line;
-    value.column = m_place.column;
+    value.line = m_position.line;
+    value.column = m_position.column;
     return value;
 }
 
 Error Reader::wrong(std::string message) const
 {
-    return fail(std::move(message), m_place.line, m_place.column);
+    return fail(std::move(message), m_position.line, m_position.column);
 }
 
 std::string Reader::found() const
@@ -111,7 +111,7 @@ std::string Reader::found() const
     if (atEnd()) {
         return "found the end of the text";
     }
-    const auto rest = m_text.substr(m_place.at);
+    const auto rest = m_text.substr(m_position.at);
     const auto size = describe::utf8Length(rest);
     if (size == 0) {
         return "found a byte that is not UTF-8";
@@ -178,7 +178,7 @@ Result<void> Reader::stepIn()
         return more.error();
     }
     if (*more && (peek() == '[' || peek() == '(')) {
-        m_place.close = take() == '[' ? ']' : ')';
+        m_position.close = take() == '[' ? ']' : ')';
         if (const auto first = skip(0); !first) {
             return first.error();
         }
@@ -191,7 +191,7 @@ Result<void> Reader::stepIn()
 bool Reader::startsWithJson() const
 {
     constexpr std::string_view blanks = " \t\r\n";
-    const auto rest = m_text.substr(std::min(m_place.at, m_text.size()));
+    const auto rest = m_text.substr(std::min(m_position.at, m_text.size()));
     const auto key = rest.find_first_not_of(blanks, 1);
     if (!rest.starts_with('{') || key == std::string_view::npos || rest[key] != '"') {
         return false;
@@ -217,22 +217,22 @@ Result<std::optional<Value>> Reader::readNext()
     if (!more) {
         return more.error();
     }
-    if (m_place.close != 0 && !m_place.ended) {
+    if (m_position.close != 0 && !m_position.ended) {
         if (!*more) {
             return wrong(
                 fmt::format("expected '{}' at the end of the history, found the end of the text",
-                            m_place.close));
+                            m_position.close));
         }
-        if (peek() == m_place.close) {
+        if (peek() == m_position.close) {
             take();
-            m_place.ended = true;
+            m_position.ended = true;
             return readNext();
         }
     }
     if (!*more) {
         return std::optional<Value>();
     }
-    if (m_place.ended) {
+    if (m_position.ended) {
         return wrong(fmt::format("expected nothing after the end of the history, {}", found()));
     }
     auto value = read(0);

@@ -114,7 +114,7 @@ private:
     Result<bool> skip(int depth);
     [[nodiscard]] bool isSpace(char) const;
     [[nodiscard]] bool isDelimiter(char) const;
-    [[nodiscard]] bool atEnd() const { return m_place.at >= m_text.size(); }
+    [[nodiscard]] bool atEnd() const { return m_position.at >= m_text.size(); }
     [[nodiscard]] char peek(std::size_t ahead = 0) const;
     char take();
     [[nodiscard]] Value begin(Kind) const;
@@ -124,7 +124,7 @@ private:
     std::optional<describe::TextSource> m_source; ///< none: m_text is the whole text
     std::string m_buffer; ///< the part of the source that m_text refers to
     std::string_view m_text;
-    TextPosition m_place;
+    TextPosition m_position;
     bool m_json = false;
 };
 

@@ -145,13 +145,13 @@ Result<Value> Reader::readText()
             }
             continue;
         }
-        const auto rest = m_text.substr(m_place.at);
+        const auto rest = m_text.substr(m_position.at);
         const auto isPlain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
         if (const std::string_view plain(rest.begin(), std::ranges::find_if_not(rest, isPlain));
             !plain.empty()) {
             value.text += plain;
-            m_place.at += plain.size();
-            m_place.column += static_cast<decltype(m_place.column)>(plain.size());
+            m_position.at += plain.size();
+            m_position.column += static_cast<decltype(m_position.column)>(plain.size());
             continue;
         }
         const auto size = describe::utf8Length(rest);
@@ -175,7 +175,7 @@ Result<Value> Reader::readCharacter()
 {
     auto value = begin(Kind::Character);
     take();
-    const auto size = describe::utf8Length(m_text.substr(m_place.at));
+    const auto size = describe::utf8Length(m_text.substr(m_position.at));
     if (size == 0) {
         return wrong(fmt::format("expected a character after '\\', {}", found()));
     }
@@ -208,11 +208,11 @@ Result<Value> Reader::readCharacter()
 
 std::string_view Reader::word()
 {
-    const auto from = m_place.at;
+    const auto from = m_position.at;
     while (!atEnd() && !isDelimiter(peek())) {
         take();
     }
-    return m_text.substr(from, m_place.at - from);
+    return m_text.substr(from, m_position.at - from);
 }
 
 Result<Value> Reader::readWord()

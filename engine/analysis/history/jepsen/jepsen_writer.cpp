@@ -90,7 +90,7 @@ void writeJepsen(std::ostream& out, const History& history)
 {
     struct HistoryLine
     {
-        std::uint64_t place;
+        std::uint64_t position;
         const Operation* operation;
         const Mark* mark;
         bool begins;
@@ -104,9 +104,9 @@ void writeJepsen(std::ostream& out, const History& history)
         }
     }
     for (const auto& mark : history.marks()) {
-        happenings.push_back({mark.place, nullptr, &mark, false});
+        happenings.push_back({mark.position, nullptr, &mark, false});
     }
-    std::ranges::sort(happenings, {}, &HistoryLine::place);
+    std::ranges::sort(happenings, {}, &HistoryLine::position);
     Writer writer(out, history);
     for (const auto& happening : happenings) {
         if (happening.mark != nullptr) {

@@ -106,7 +106,7 @@ render::Drawing drawFigures(std::span<const Figure> figures, const Imprint& impr
         for (auto& band : bandsOf(figure.strand, room, measure)) {
             const double top = all.height + margin;
             all.height = top + band.height;
-            all.place(std::move(band), {margin, top});
+            all.addDrawing(std::move(band), {margin, top});
         }
         write(figure.key, 11.5, ColorRole::Muted, Typeface::Ui);
     }

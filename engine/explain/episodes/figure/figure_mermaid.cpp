@@ -22,7 +22,7 @@ public:
     {
         for (const auto& figure : figures) {
             for (const auto& lane : figure.strand.lanes) {
-                if (placeOf(lane.node) == std::ssize(m_lanes)) {
+                if (laneIndexOf(lane.node) == std::ssize(m_lanes)) {
                     m_lanes.push_back(lane);
                 }
             }
@@ -39,7 +39,7 @@ public:
         m_out = R"(%%{init: {"sequence": {"actorMargin": 16, "height": 36, "width": )"
             + std::to_string(m_pitch - 16) + "}}}%%\nsequenceDiagram\n";
         for (const auto& lane : m_lanes) {
-            m_out += fmt::format("    participant p{} as {}\n", placeOf(lane.node),
+            m_out += fmt::format("    participant p{} as {}\n", laneIndexOf(lane.node),
                                  mermaidText(lane.name));
         }
     }
@@ -105,7 +105,7 @@ private:
     using Lane = render::Strand::Lane;
     using Row = render::Strand::Row;
 
-    [[nodiscard]] std::ptrdiff_t placeOf(NodeId node) const
+    [[nodiscard]] std::ptrdiff_t laneIndexOf(NodeId node) const
     {
         return std::ranges::find(m_lanes, node, &Lane::node) - m_lanes.begin();
     }
@@ -135,10 +135,10 @@ private:
 
     void add(const Row& row)
     {
-        const auto from = placeOf(row.node);
+        const auto from = laneIndexOf(row.node);
         const auto text = render::textOf(row);
         if (row.kind == Row::Kind::Message) {
-            const auto to = placeOf(row.peer);
+            const auto to = laneIndexOf(row.peer);
             const auto* head = row.outcome == Row::DeliveryOutcome::Lost ? "x"
                 : row.outcome == Row::DeliveryOutcome::UnderWay          ? ")"
                                                            : ">>";

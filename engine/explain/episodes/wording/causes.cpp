@@ -44,7 +44,7 @@ std::string Narrator::clause(const analysis::requests::Wait& wait) const
     const auto& rows = m_about.card.pictures.waits;
     auto peers = wait.peers;
     std::ranges::sort(peers);
-    Places places{{"node", m_about.nameOf(wait.node)},
+    Placeholders places{{"node", m_about.nameOf(wait.node)},
                   {"peers", names(peers)},
                   {"subject", std::to_string(wait.subject)},
                   {"other", std::to_string(wait.other)}};
@@ -77,7 +77,7 @@ std::string Narrator::clauseOfLinks(std::span<const RootCause> all) const
         addNode(receivers, each.peer);
     }
     const bool isDirected = senders.size() == 1 || receivers.size() == 1;
-    Places places{{"from", names(senders)}, {"to", names(receivers)}, {"hub", m_about.nameOf(hub)}};
+    Placeholders places{{"from", names(senders)}, {"to", names(receivers)}, {"hub", m_about.nameOf(hub)}};
     places = {{"where",
                isDirected ? say("from {from} to {to}", places)
                    : hub  ? say("to and from {hub}", places)

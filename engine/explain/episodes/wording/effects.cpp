@@ -37,7 +37,7 @@ std::string Narrator::because() const
         : cause.kind == Why::Late             ? "its messages were delayed"
         : cause.kind == Why::Lost             ? "messages were lost"
                                               : nullptr;
-    Places places{{"who", m_about.nameOf(cause.node)}};
+    Placeholders places{{"who", m_about.nameOf(cause.node)}};
     if (why != nullptr) {
         places = {{"why", say(why, places)},
                   {"receiver", m_about.nameOf(cause.receiver)},
@@ -147,7 +147,7 @@ Wording Narrator::requests() const
 {
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
-    const Places times{{"time", time(episode.cost.latency)},
+    const Placeholders times{{"time", time(episode.cost.latency)},
                        {"failure", m_words.said(episode.label)}};
     const auto* pattern = is(Type::Stale)
         ? (isSingle ? "A client read a stale value from {node}"
@@ -184,7 +184,7 @@ Wording Narrator::replica(bool isNested) const
     const auto amount = episode.amount;
     const auto entries = say(language::plural(amount, "1 entry", "{amount} entries"));
     // Of several nodes, the number is that of the one that lacked most.
-    const Places places{
+    const Placeholders places{
         {"entries", episode.isBound ? say("up to {entries}", {{"entries", entries}}) : entries}};
     if (is(Type::Divergence)) {
         const auto* pattern = episode.open ? "The new leader is missing {entries} from {node}"
@@ -218,7 +218,7 @@ Wording Narrator::replica(bool isNested) const
 
 Wording Narrator::lostWrite() const
 {
-    const Places first{{"text", m_episode.text}};
+    const Placeholders first{{"text", m_episode.text}};
     Wording wording{say(m_episode.text.empty() ? "Acknowledged writes are lost"
                             : m_episode.amount == 1
                             ? "An acknowledged write is lost: {text}"

@@ -145,7 +145,7 @@ Wording Narrator::condition() const
 {
     const auto& text = m_episode.text;
     const auto& groups = m_episode.groups;
-    const Places settings{{"text", text}};
+    const Placeholders settings{{"text", text}};
     if (is(Type::Rule)) {
         Wording wording{ruleTitle()};
         if (valueOf("limit") != "0") {

@@ -11,7 +11,7 @@ namespace lightcone::explain::episodes {
 class Narrator
 {
 public:
-    using Places = std::vector<std::pair<std::string, std::string>>;
+    using Placeholders = std::vector<std::pair<std::string, std::string>>;
 
     Narrator(const Episode&, const trace::About&, const render::Words&);
 
@@ -38,7 +38,7 @@ public:
 
     /// Fills `places`, and {node}, {former}, {count}, {amount}, {duration}, {epoch} and {text} from
     /// the episode.
-    [[nodiscard]] std::string say(std::string_view pattern, const Places& places = {}) const;
+    [[nodiscard]] std::string say(std::string_view pattern, const Placeholders& places = {}) const;
     [[nodiscard]] std::string sentence(const std::string& title) const;
     [[nodiscard]] std::string names(std::span<const NodeId>) const;
     [[nodiscard]] std::string listed(const std::vector<std::string>&) const;
@@ -85,7 +85,7 @@ private:
     [[nodiscard]] Wording ofProtocol() const;
     [[nodiscard]] std::string because() const;
 
-    [[nodiscard]] std::string place(std::string_view name, const Places&) const;
+    [[nodiscard]] std::string placeholderValue(std::string_view name, const Placeholders&) const;
     [[nodiscard]] std::string epochText(std::uint64_t) const;
     [[nodiscard]] std::string_view valueOf(std::string_view name) const;
     [[nodiscard]] bool is(Type type) const { return m_episode.type == type; }

@@ -80,7 +80,7 @@ private:
     using Is = analysis::requests::PathSegment::Kind;
 
     [[nodiscard]] std::string say(std::string_view pattern,
-                                  const Narrator::Places& places = {}) const
+                                  const Narrator::Placeholders& places = {}) const
     {
         return m_narrator.say(pattern, places);
     }

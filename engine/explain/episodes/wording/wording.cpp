@@ -30,7 +30,7 @@ Narrator::Narrator(const Episode& episode, const trace::About& about, const rend
 {
 }
 
-std::string Narrator::say(std::string_view pattern, const Places& places) const
+std::string Narrator::say(std::string_view pattern, const Placeholders& places) const
 {
     const auto translated = m_words.said(pattern);
     std::string_view rest = translated;
@@ -41,7 +41,7 @@ std::string Narrator::say(std::string_view pattern, const Places& places) const
             break;
         }
         text.append(rest.substr(0, open));
-        text += place(rest.substr(open + 1, close - open - 1), places);
+        text += placeholderValue(rest.substr(open + 1, close - open - 1), places);
         rest.remove_prefix(close + 1);
     }
     return text.append(rest);
@@ -49,14 +49,14 @@ std::string Narrator::say(std::string_view pattern, const Places& places) const
 
 std::string_view Narrator::valueOf(std::string_view name) const
 {
-    const auto found = std::ranges::find(m_episode.values, name, &Places::value_type::first);
+    const auto found = std::ranges::find(m_episode.values, name, &Placeholders::value_type::first);
     return found != m_episode.values.end() ? std::string_view(found->second) : std::string_view();
 }
 
-std::string Narrator::place(std::string_view name, const Places& places) const
+std::string Narrator::placeholderValue(std::string_view name, const Placeholders& places) const
 {
     const auto& episode = m_episode;
-    if (const auto given = std::ranges::find(places, name, &Places::value_type::first);
+    if (const auto given = std::ranges::find(places, name, &Placeholders::value_type::first);
         given != places.end()) {
         return given->second;
     }

@@ -188,7 +188,7 @@ private:
     NodeId drawId(std::size_t place)
     {
         auto id = randomClient(m_dice);
-        while (!m_places.emplace(id, place).second) {
+        while (!m_clientIndices.emplace(id, place).second) {
             id = randomClient(m_dice);
         }
         return id;
@@ -415,8 +415,8 @@ private:
     /// The client that waits for this answer; nothing if its operation or its session has ended.
     [[nodiscard]] std::optional<std::size_t> waiterFor(RequestId request) const
     {
-        const auto place = m_places.find(request.client);
-        const bool waits = place != m_places.end() && m_clients[place->second].current() == request;
+        const auto place = m_clientIndices.find(request.client);
+        const bool waits = place != m_clientIndices.end() && m_clients[place->second].current() == request;
         return waits ? std::optional(place->second) : std::nullopt;
     }
 
@@ -536,7 +536,7 @@ private:
 
     void carryOut(std::size_t /*place*/, const node::Client::Renewed& what)
     {
-        m_places.erase(what.was);
+        m_clientIndices.erase(what.was);
     }
 
     void carryOut(std::size_t place, const node::Client::Finish& what)
@@ -623,7 +623,7 @@ private:
     std::map<NodeId, Server> m_servers;
     std::vector<NodeId> m_order;
     std::vector<node::Client> m_clients;
-    std::unordered_map<NodeId, std::size_t> m_places;
+    std::unordered_map<NodeId, std::size_t> m_clientIndices;
     std::vector<std::list<Waiting>> m_waiting; ///< for each client, oldest first
     std::vector<node::Client::Effects> m_spareEffects;
     Bytes m_head;

@@ -118,7 +118,7 @@ public:
 private:
     struct One
     {
-        std::size_t place = 0; ///< its index in the ClusterClient
+        std::size_t index = 0; ///< its index in the ClusterClient
         std::uint64_t open = 0; ///< its operations that have begun or are queued
         Instant from{}; ///< for a closed loop: the earliest start of the next operation
     };
@@ -227,7 +227,7 @@ private:
             onBegun(operation);
         }
         auto body = operation.body;
-        m_cluster->submit(m_clients[client].place, std::move(body),
+        m_cluster->submit(m_clients[client].index, std::move(body),
                           [self = weak_from_this(),
                            operation = std::move(operation)](const Answered& answered) mutable {
                               if (const auto inside = self.lock(); inside && !inside->m_abandoned) {

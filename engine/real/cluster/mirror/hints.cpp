@@ -80,7 +80,7 @@ Result<void> World::seat(Member& member, const std::string& settings)
             return node.error();
         }
         member.node = sim::Shared<node::Node>(std::move(*node));
-        m_sights[placeOf(member.id)].node = member.node.get();
+        m_sights[slotOf(member.id)].node = member.node.get();
     }
     return {};
 }

@@ -262,7 +262,7 @@ bool InputMerge::mayBegin(Duration now)
 
 /// A node that was never reached has no time of its own, but may have run in the past that the
 /// others report. Its absence stands where they lost it, or at the present if they did not.
-void InputMerge::placeAbsence(NodeLog& log)
+void InputMerge::assignAbsenceTime(NodeLog& log)
 {
     auto& absence = log.items.front();
     if (log.items.size() > 1 || absence.time.physical != 0 || absence.at
@@ -297,7 +297,7 @@ void InputMerge::placeAbsence(NodeLog& log)
 /// The checkpoint before a boot has no time, so it stands at the beginning of the run. If the
 /// others report messages of an earlier process, it moves to the boot: that process had another
 /// disk, and its messages may have the same names.
-void InputMerge::placeBoot(NodeLog& log)
+void InputMerge::assignBootTime(NodeLog& log)
 {
     auto& first = log.items.front();
     const auto* joined = std::get_if<NodeJoined>(&first.what);
@@ -454,7 +454,7 @@ std::optional<Input> InputMerge::choose(const World& world, Duration now)
         log.live = log.live && now - log.lastHeard <= m_settings.silence;
     }
     if (!mayBegin(now) || hasReturns() || (now < m_awaitsUpdateUntil && !isRebuilding())
-        || !std::ranges::all_of(m_logs, [&](NodeLog& log) { return placeEnd(log, world, now); })) {
+        || !std::ranges::all_of(m_logs, [&](NodeLog& log) { return assignEndTime(log, world, now); })) {
         m_heldUntil = now;
         return std::nullopt;
     }
@@ -467,9 +467,9 @@ std::optional<Input> InputMerge::choose(const World& world, Duration now)
         if (log.items.empty()) {
             continue;
         }
-        placeAbsence(log);
+        assignAbsenceTime(log);
         if (world.incarnation(log.node) == 0) {
-            placeBoot(log);
+            assignBootTime(log);
         }
         const auto& item = log.items.front();
         if (awaitsRestart(item, now)) {

@@ -168,8 +168,8 @@ private:
     [[nodiscard]] std::vector<NodeId> untoldAt(const cluster::HybridTime&, const World&) const;
     [[nodiscard]] bool waits(const Item&, const World&, Duration now) const;
     [[nodiscard]] bool mayBegin(Duration now);
-    void placeAbsence(NodeLog&);
-    void placeBoot(NodeLog&);
+    void assignAbsenceTime(NodeLog&);
+    void assignBootTime(NodeLog&);
     [[nodiscard]] bool awaitsRestart(const Item&, Duration now);
     [[nodiscard]] NodeLog& earliestByClock(NodeLog& byHybridTime, const World&);
     [[nodiscard]] std::int64_t timeOfNext(const NodeLog&) const;
@@ -190,7 +190,7 @@ private:
     [[nodiscard]] bool isReady(const NodeLog&, const World&, Duration now);
     [[nodiscard]] std::optional<Instant> lateSince(const NodeLog&, const World&);
     void dropFilledAbsences(NodeLog&);
-    [[nodiscard]] bool placeEnd(NodeLog&, const World&, Duration now);
+    [[nodiscard]] bool assignEndTime(NodeLog&, const World&, Duration now);
     void moveBehindSignsOfLife(const NodeLog&, Item& end, const World&);
     [[nodiscard]] std::optional<Input> chooseAgain(const World&);
 

@@ -291,7 +291,7 @@ void InputMerge::dropFilledAbsences(NodeLog& log)
 
 /// Nobody sees a process end. That stands at its last sign of life, and says how much later it may
 /// have been. Returns false while more signs may be reported.
-bool InputMerge::placeEnd(NodeLog& log, const World& world, Duration now)
+bool InputMerge::assignEndTime(NodeLog& log, const World& world, Duration now)
 {
     const auto end = std::ranges::find_if_not(log.items, isAsideFromRecord, &Item::what);
     auto* ended = end != log.items.end() ? std::get_if<ProcessEnded>(&end->what) : nullptr;
@@ -359,7 +359,7 @@ std::optional<Input> InputMerge::chooseAgain(const World& world)
     NodeLog* best = nullptr;
     for (auto& log : m_logs) {
         if (!log.items.empty() && world.incarnation(log.node) == 0) {
-            placeBoot(log);
+            assignBootTime(log);
         }
         best = !log.items.empty() && (best == nullptr || keyOf(log) < keyOf(*best)) ? &log : best;
     }

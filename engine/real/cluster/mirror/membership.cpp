@@ -46,7 +46,7 @@ void World::remove(Member& member, trace::Sink* sink)
     gone.isRemoved = true;
     gone.anchor = note(member.id, {}, std::string(trace::removalNote), sink);
     member = std::move(gone);
-    m_sights[placeOf(member.id)] = {member.id, false, nullptr, member.disk.get()};
+    m_sights[slotOf(member.id)] = {member.id, false, nullptr, member.disk.get()};
     forgetFlights(member.id, Instant::max(), trace::unknownDelivery, sink);
 }
 
@@ -66,7 +66,7 @@ std::vector<std::size_t> World::observe(node::Observation observation)
     }
     auto sights = m_sights;
     for (const auto id : unknown) {
-        sights[placeOf(id)] = {id};
+        sights[slotOf(id)] = {id};
     }
     observation.nodes = sights;
     return m_monitor.observeOneNode(observation);

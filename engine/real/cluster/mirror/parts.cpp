@@ -229,7 +229,7 @@ void World::restore(const MemberImage& image, trace::Sink* sink)
     member->ahead = {image.aheadIncarnation, image.aheadEntry};
     member->aheadSynced = image.aheadSynced;
     member->doubted = image.doubted;
-    m_sights[placeOf(image.node)].up =
+    m_sights[slotOf(image.node)].up =
         member->node && (image.life == Life::Up || image.life == Life::Paused);
 }
 

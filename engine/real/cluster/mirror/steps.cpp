@@ -37,7 +37,7 @@ template <class Handler>
 void World::makeStep(Member& member, EventId event, bool boots, trace::Sink* sink, Handler handler)
 {
     auto& node = member.node.own();
-    m_sights[placeOf(member.id)].node = &node;
+    m_sights[slotOf(member.id)].node = &node;
     m_effects.clear();
     m_timer.reset();
     auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
@@ -67,7 +67,7 @@ Result<void> World::happen(Member& member, const cluster::Booted& booted, trace:
     member.life = Life::Up;
     member.disk = sim::Shared<node::Disk>(std::move(*disk));
     member.node = sim::Shared<node::Node>(m_plan->protocol->makeNode(member.id, member.setup));
-    auto& sight = m_sights[placeOf(member.id)];
+    auto& sight = m_sights[slotOf(member.id)];
     sight.disk = member.disk.get();
     sight.up = true;
     makeStep(member, event, true, sink, [&](node::Node& node, const node::Moment& moment) {
@@ -300,7 +300,7 @@ Result<void> World::happen(Member& member, const cluster::WritesSynced& synced, 
         cause = writing.event;
         member.writing.pop_front();
     }
-    m_sights[placeOf(member.id)].disk = member.disk.get();
+    m_sights[slotOf(member.id)].disk = member.disk.get();
     record(sink, [&] { return Event{cause, m_now, member.id, {}, Kind::Sync}; });
     release(member, sink);
     return {};

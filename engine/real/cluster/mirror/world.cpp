@@ -50,7 +50,7 @@ const World::Member* World::find(NodeId id) const
     return found == m_members.end() ? nullptr : &*found;
 }
 
-sim::Slot World::placeOf(NodeId id) const
+sim::Slot World::slotOf(NodeId id) const
 {
     const auto* member = find(id);
     check(member != nullptr, "a member of the cluster");
@@ -211,7 +211,7 @@ void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
     }
     member.life = is;
     reveal(joined.checkpoint.time);
-    auto& sight = m_sights[placeOf(member.id)];
+    auto& sight = m_sights[slotOf(member.id)];
     sight.up = true;
     member.lastStep = member.anchor;
     for (auto& alarm : member.alarms) {
@@ -229,9 +229,9 @@ Result<void> World::restore(Member& member, const cluster::Checkpoint& checkpoin
     if (!dice) {
         return fail("its checkpoint holds no dice");
     }
-    auto& sight = m_sights[placeOf(member.id)];
+    auto& sight = m_sights[slotOf(member.id)];
     if (m_lender != nullptr) {
-        const auto& lent = m_lender->m_members[placeOf(member.id)];
+        const auto& lent = m_lender->m_members[slotOf(member.id)];
         member.node = lent.node;
         member.disk = lent.disk;
         sight.node = member.node.get();
@@ -474,7 +474,7 @@ void World::crash(Member& member, trace::Sink* sink)
     if (reason != trace::CrashReason::Stopped) {
         suspend(member, "was killed, and its last inputs may be missing", sink);
     }
-    m_sights[placeOf(member.id)].up = false;
+    m_sights[slotOf(member.id)].up = false;
     forgetFlights(member.id, Instant::max(), static_cast<std::uint8_t>(trace::DropReason::Down),
                   sink);
 }

@@ -315,7 +315,7 @@ private:
 
     [[nodiscard]] Member* find(NodeId);
     [[nodiscard]] const Member* find(NodeId) const;
-    [[nodiscard]] sim::Slot placeOf(NodeId) const;
+    [[nodiscard]] sim::Slot slotOf(NodeId) const;
 
     scenario::parser::PlanPtr m_plan;
     EventId m_last{};

@@ -33,7 +33,7 @@ public:
 private:
     struct Open
     {
-        std::size_t place = 0;
+        std::size_t index = 0;
         std::uint64_t process = 0;
     };
     using Name = std::pair<std::uint32_t, std::uint64_t>; ///< client and number of its operation

@@ -186,11 +186,11 @@ Result<std::vector<Run>> readEtcdTrace(const Job& job)
             if (count++ % 4096 == 0 && !job.goesOn(input, lines.offset())) {
                 return cancelled();
             }
-            const Place place{input, given.number};
+            const LineLocation place{input, given.number};
             const auto json = tree.read(given.text);
             if (const auto event = etcdTraceEventIn(json); event && event["nid"].raw() != "0") {
                 builder.understood();
-                reader.read(event, {.place = place, .stamp = readStamp((*json)["ts"].raw())});
+                reader.read(event, {.location = place, .stamp = readStamp((*json)["ts"].raw())});
             } else {
                 builder.notUnderstood(place, given.whole);
             }

@@ -74,7 +74,7 @@ public:
         }
     }
 
-    bool read(Json event, Place place)
+    bool read(Json event, LineLocation place)
     {
         const auto kind = exportedEnumerator<Kind>(event["kind"].raw());
         const auto number = event["event"].number();

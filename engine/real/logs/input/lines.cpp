@@ -16,7 +16,7 @@ constexpr unsigned composePrefix = 2; ///< etcd-1  |
 constexpr unsigned podPrefix = 4; ///< [pod/etcd-0/etcd]
 constexpr unsigned containerStampPrefix = 8; ///< 2026-03-01T14:05:09.250000000Z [stderr F]
 constexpr std::size_t linesForPrefixes = 200;
-constexpr auto noPlace = std::string_view::npos;
+constexpr auto noPosition = std::string_view::npos;
 
 bool isBlankLine(std::string_view text)
 {
@@ -41,13 +41,13 @@ bool takeJournalPrefix(TextLine& line)
     }
     const auto hostEnd = rest.find(' ', 1);
     const auto unitEnd =
-        hostEnd == noPlace ? noPlace : std::min(rest.find(' ', hostEnd + 1), rest.size());
-    if (unitEnd == noPlace || hostEnd == 1 || !rest.substr(0, unitEnd).ends_with("]:")) {
+        hostEnd == noPosition ? noPosition : std::min(rest.find(' ', hostEnd + 1), rest.size());
+    if (unitEnd == noPosition || hostEnd == 1 || !rest.substr(0, unitEnd).ends_with("]:")) {
         return false;
     }
     const auto unit = rest.substr(hostEnd + 1, unitEnd - hostEnd - 3);
     const auto process = unit.find_last_not_of("0123456789");
-    if (process == noPlace || process == 0 || process + 1 == unit.size() || unit[process] != '[') {
+    if (process == noPosition || process == 0 || process + 1 == unit.size() || unit[process] != '[') {
         return false;
     }
     line.stamp = stamp;
@@ -66,7 +66,7 @@ bool takeComposePrefix(TextLine& line)
         0,
         static_cast<std::size_t>(std::ranges::find_if_not(text, isOfServiceName) - text.begin()));
     const auto bar = text.find_first_not_of(' ', name.size());
-    if (name.empty() || name.front() < 'a' || bar == noPlace || bar == name.size()
+    if (name.empty() || name.front() < 'a' || bar == noPosition || bar == name.size()
         || text[bar] != '|' || (bar + 1 < text.size() && text[bar + 1] != ' ')
         || std::ranges::count(levels, name) > 0) {
         return false;
@@ -78,8 +78,8 @@ bool takeComposePrefix(TextLine& line)
 
 bool takePodPrefix(TextLine& line)
 {
-    const auto end = line.text.starts_with("[pod/") ? line.text.find(']') : noPlace;
-    if (end == noPlace) {
+    const auto end = line.text.starts_with("[pod/") ? line.text.find(']') : noPosition;
+    if (end == noPosition) {
         return false;
     }
     line.source = line.text.substr(5, line.text.find_first_of("/]", 5) - 5);
@@ -123,15 +123,15 @@ void takeGrepPrefix(TextLine& line)
 {
     constexpr std::array<std::string_view, 3> endings{".log", ".txt", ".out"};
     const auto colon = line.text.substr(0, 200).find_first_of(": ");
-    if (colon == noPlace || line.text[colon] != ':') {
+    if (colon == noPosition || line.text[colon] != ':') {
         return;
     }
     const auto file = line.text.substr(0, colon);
     for (const auto ending : endings) {
-        if (const auto at = file.rfind(ending); at != noPlace && at > 0) {
+        if (const auto at = file.rfind(ending); at != noPosition && at > 0) {
             auto rest = line.text.substr(colon + 1);
             const auto digits = rest.find_first_not_of("0123456789");
-            const bool isNumbered = digits != noPlace && digits > 0 && rest[digits] == ':';
+            const bool isNumbered = digits != noPosition && digits > 0 && rest[digits] == ':';
             line.text = isNumbered && !takeStamp(rest) ? rest.substr(digits + 1)
                                                        : line.text.substr(colon + 1);
             line.source = file.substr(0, at);
@@ -142,11 +142,11 @@ void takeGrepPrefix(TextLine& line)
 
 void takeDockerJson(TextLine& line, std::string& room)
 {
-    const auto key = line.text.starts_with('{') ? line.text.find('"') : noPlace;
+    const auto key = line.text.starts_with('{') ? line.text.find('"') : noPosition;
     const auto keys = line.text.substr(std::min(key, line.text.size()));
     if (!keys.starts_with("\"log\"") && !keys.starts_with("\"stream\"")
         && !keys.starts_with("\"attrs\"")
-        && !(keys.starts_with("\"time\"") && keys.find("\"stream\"") != noPlace)) {
+        && !(keys.starts_with("\"time\"") && keys.find("\"stream\"") != noPosition)) {
         return;
     }
     auto inner = line;
@@ -236,7 +236,7 @@ std::string_view pastBanner(std::string_view text)
     std::size_t end = 0;
     std::size_t stamped = 0;
     for (TextLine line; stamped < minStamped && lines.next(line);) {
-        const auto has = [&](auto word) { return line.text.find(word) != noPlace; };
+        const auto has = [&](auto word) { return line.text.find(word) != noPosition; };
         if (line.stamp || line.text.starts_with('{') || stampOfAnyLine(line.text)) {
             ++stamped;
         } else if (line.number > longestBanner || stamped > 1 || std::ranges::any_of(ofLog, has)) {
@@ -261,7 +261,7 @@ std::string_view sourceInPrefix(std::string_view prefix)
         const auto word = prefix.substr(
             0,
             static_cast<std::size_t>(std::ranges::find_if_not(prefix, belongs) - prefix.begin()));
-        const bool hasLetter = word.find_first_not_of("0123456789.-_/") != noPlace;
+        const bool hasLetter = word.find_first_not_of("0123456789.-_/") != noPosition;
         if (hasLetter ? !word.ends_with(".go") : std::ranges::count(word, '.') == 3) {
             return word;
         }
@@ -314,7 +314,7 @@ bool isDyingLine(std::string_view text)
                                                           "thread 'main' panicked",
                                                           "Fatal Python error"};
     return std::ranges::any_of(beginnings, [&](auto each) { return text.starts_with(each); })
-        || (text.ends_with("' failed.") && text.find(": Assertion ") != noPlace);
+        || (text.ends_with("' failed.") && text.find(": Assertion ") != noPosition);
 }
 
 bool continuesLine(std::string_view text)
@@ -339,7 +339,7 @@ bool continuesLine(std::string_view text)
     // A call in Go's trace, "main.(*Raft).tick(0xc000, …)", or the name of an exception.
     const auto word = text.substr(0, text.find_first_of(" :"));
     const auto call = word.find('(');
-    return (call != noPlace && text.ends_with(')')
+    return (call != noPosition && text.ends_with(')')
             && (word.find('.') < call || word.starts_with("panic(")))
         || word.ends_with("Exception") || (word.ends_with("Error") && word != "Error");
 }

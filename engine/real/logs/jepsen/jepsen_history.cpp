@@ -278,7 +278,7 @@ std::optional<JepsenMarks> tellJepsenHistory(const Job& job, const JepsenFiles& 
         std::string_view node;
         auto line = form == JepsenForm::Log ? splitJepsenLogLine(given.text, node)
                                             : Line{.text = given.text};
-        line.place = {files.history, given.number};
+        line.location = {files.history, given.number};
         widenSpan(marks, line.stamp);
         const bool lacksEnd = given.cut && form != JepsenForm::Maps && marks.operations.size() > 1;
         for (; entry != entries.end() && entry->line <= given.number && !lacksEnd; ++entry) {
@@ -302,7 +302,7 @@ std::optional<JepsenMarks> tellJepsenHistory(const Job& job, const JepsenFiles& 
             builder.extend(note, given.text);
             builder.understood();
         } else {
-            builder.notUnderstood(line.place, given.whole);
+            builder.notUnderstood(line.location, given.whole);
         }
         if (given.cut && given.number > covered) {
             marks.text = marks.text.substr(0, marks.text.rfind('\n') + 1);

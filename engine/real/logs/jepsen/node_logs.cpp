@@ -23,7 +23,7 @@ bool readAnyLines(MemberLog& log)
         line.stamp = given.stamp ? given.stamp : stampOfAnyLine(given.text);
         line.text = given.text;
         const bool follows =
-            !log.lines().empty() && log.lines().back().place.input == line.place.input;
+            !log.lines().empty() && log.lines().back().location.input == line.location.input;
         const bool isIndented = given.whole.starts_with(' ') || given.whole.starts_with('\t');
         if (isDyingLine(given.text) || std::ranges::any_of(fatalParts, [&](auto part) {
                 return hasPart(given.text, part);
@@ -74,11 +74,11 @@ bool alignWith(const JepsenMarks& marks, std::span<MemberLine* const> lines)
 }
 
 /// Lines that have no place in time are left out, unless they tell of an end.
-void placeLines(MemberLog& log, const JepsenMarks& marks, Builder& builder)
+void alignLinesWithHistory(MemberLog& log, const JepsenMarks& marks, Builder& builder)
 {
     std::map<std::uint32_t, std::vector<MemberLine*>> files;
     for (auto& line : log.lines()) {
-        files[line.place.input].push_back(&line);
+        files[line.location.input].push_back(&line);
     }
     std::vector<std::string_view> unplaced;
     for (const auto& [input, lines] : files) {
@@ -124,7 +124,7 @@ bool tellNodeLogs(const Job& job, const JepsenFiles& files, const JepsenMarks& m
         if (!readers.at(i)(log)) {
             return false;
         }
-        placeLines(log, marks, builder);
+        alignLinesWithHistory(log, marks, builder);
         log.addTo(builder, files.nodeLogs);
         builder.mergeFilesByTime();
         // A test wipes and replaces nodes, and its verdict is that of its history.

@@ -30,7 +30,7 @@ struct ChangeListener final : trace::StateRecorder
 auto lineRangesOf(const FollowedRun& run)
 {
     std::map<std::uint32_t, std::pair<std::uint32_t, std::uint32_t>> ranges;
-    for (const auto& [log, line] : run.places) {
+    for (const auto& [log, line] : run.locations) {
         if (line != 0) {
             auto& range = ranges.try_emplace(log, line, line).first->second;
             range = {std::min(range.first, line), std::max(range.second, line)};
@@ -73,7 +73,7 @@ FollowedRun::FollowedRun(Run run, std::span<const Input> inputs)
     : trace(std::move(run.trace))
     , states(std::move(run.states))
     , checks(analysis::checkers::checksOf(*trace))
-    , places(trace->size() + 1)
+    , locations(trace->size() + 1)
 {
     (void)states->at(last()); // builds their index before the window asks
     std::map<std::string_view, std::uint32_t> indices;
@@ -85,8 +85,8 @@ FollowedRun::FollowedRun(Run run, std::span<const Input> inputs)
         const auto [file, line] = fileAndLineOf(event);
         const auto index = indices.find(file);
         // A summary stands at the line of its cause.
-        places[id.value] =
-            index != indices.end() ? Place{index->second, line} : places[event.cause.value];
+        locations[id.value] =
+            index != indices.end() ? LineLocation{index->second, line} : locations[event.cause.value];
     });
 }
 
@@ -120,16 +120,16 @@ bool FollowedRun::takeNotesOf(const FollowedRun& other) const
 
 EventId FollowedRun::sameEvent(const FollowedRun& other, EventId event) const
 {
-    while (event.value > 1 && other.places[event.value].line == 0) {
+    while (event.value > 1 && other.locations[event.value].line == 0) {
         --event.value;
     }
     if (event.value <= 1) {
         return event;
     }
-    const auto place = other.places[event.value];
+    const auto place = other.locations[event.value];
     EventId found;
-    for (EventId each(1); each.value < places.size(); ++each.value) {
-        const auto [log, line] = places[each.value];
+    for (EventId each(1); each.value < locations.size(); ++each.value) {
+        const auto [log, line] = locations[each.value];
         if (line == place.line && logs[log] == other.logs[place.input]) {
             if ((*trace)[each].kind == (*other.trace)[event].kind) {
                 return each;
@@ -180,7 +180,7 @@ Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId l
     }
     std::vector<EventId> fresh;
     for (EventId event(1); event <= last; ++event.value) {
-        if (const auto [log, line] = run.places[event.value]; line != 0 && line > checked[log]) {
+        if (const auto [log, line] = run.locations[event.value]; line != 0 && line > checked[log]) {
             fresh.push_back(event);
             auto& newest = m_lastCheckedLines[run.logs[log]];
             newest = std::max(newest, line);
@@ -200,7 +200,7 @@ Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId l
     }
     // The query holds for a range of events. That is new unless it has a known onset.
     const auto lineOf = [&](EventId event) {
-        const auto [log, line] = run.places[event.value];
+        const auto [log, line] = run.locations[event.value];
         return std::pair(line, line != 0 ? names[log] : std::string_view());
     };
     decltype(m_found) found;

@@ -39,7 +39,7 @@ struct FollowedRun
     std::shared_ptr<const trace::StateSource> states;
     std::vector<analysis::checkers::Check> checks;
     std::vector<std::string> logs;
-    std::vector<Place> places; ///< by event; line 0: it has none
+    std::vector<LineLocation> locations; ///< by event; line 0: it has none
 };
 
 /// Finds the events at which a query begins to hold. It gives each once, although every import has

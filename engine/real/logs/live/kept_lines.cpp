@@ -173,7 +173,7 @@ KeptLines KeptLines::selected(const FollowedRun& run, const Selection& selection
     pickAround();
     auto event = run.last();
     for (; event && budget > 0 && (*run.trace)[event].at >= selection.from; --event.value) {
-        if (const auto [log, line] = run.places[event.value]; line != 0) {
+        if (const auto [log, line] = run.locations[event.value]; line != 0) {
             auto& picker = pickers.at(run.logs[log]);
             picker.moveTo(line);
             picker.pickAll(budget);
@@ -183,7 +183,7 @@ KeptLines KeptLines::selected(const FollowedRun& run, const Selection& selection
     keys.insert(selection.pinned.begin(), selection.pinned.end());
     budget = selection.weight;
     for (pickAround(); event && budget > 0; --event.value) {
-        if (const auto [log, line] = run.places[event.value]; line != 0) {
+        if (const auto [log, line] = run.locations[event.value]; line != 0) {
             pickers.at(run.logs[log]).moveTo(line);
         }
         if (keys.contains(event)) {

@@ -159,7 +159,7 @@ std::vector<LoggedCluster> generationsOf(LoggedCluster cluster)
         const auto id = start.line->cluster;
         next.name = fmt::format("{}, started without data in line {}",
                                 id.empty() ? next.name : "cluster " + std::string(id),
-                                start.line->place.line);
+                                start.line->location.line);
         all.push_back(std::move(next));
     }
     for (const auto& [member, lines] : members) {

@@ -34,7 +34,7 @@ void settleZonesOfLines(std::deque<MemberLine>& lines)
     std::map<std::uint32_t, std::vector<Stamp*>> files;
     for (auto& line : lines) {
         if (line.stamp && line.stamp->since == Stamp::Since::Epoch) {
-            files[line.place.input].push_back(&*line.stamp);
+            files[line.location.input].push_back(&*line.stamp);
         }
     }
     settleZones(files, &Stamp::time);
@@ -93,7 +93,7 @@ void MemberLog::take(const TextLine& written, Beginning beginning, const Reader&
         given.text = keep(std::string(given.text));
     }
     MemberLine line{.stamp = given.stamp,
-                    .place = {at.input, given.number},
+                    .location = {at.input, given.number},
                     .stream = streamOf(at, given.source, std::nullopt),
                     .block = m_block};
     if (const auto begin = beginning(given.text); begin > 0) {
@@ -118,7 +118,7 @@ void MemberLog::take(const TextLine& written, Beginning beginning, const Reader&
         last.trace = {first, given.whole.data() + given.whole.size()};
         ++last.lines;
     } else {
-        m_unread.push_back({line.place, given.whole});
+        m_unread.push_back({line.location, given.whole});
         at.follows = false;
         at.followsMember = false;
         ++m_block;
@@ -150,7 +150,7 @@ void MemberLog::checkEnd(const TextLine& given, MemberLine& line)
 {
     const auto term = line.sentence != nullptr ? line.sentence->facts.term : std::nullopt;
     auto& highest = m_streams[line.stream].highestTerm;
-    const auto& input = m_job.inputs[line.place.input];
+    const auto& input = m_job.inputs[line.location.input];
     if (given.cut && term && given.text.back() >= '0' && given.text.back() <= '9'
         && (input.cut || lacksDigits(*term, highest))) {
         line.sentence = nullptr;
@@ -296,7 +296,7 @@ void MemberLog::findMembers()
             const auto only = ofParents[stream.parent].value_or(NodeId());
             line.node = only ? only : member(stream.name.empty() ? "member" : stream.name);
         } else if (!line.node) {
-            m_unread.push_back({line.place, line.text});
+            m_unread.push_back({line.location, line.text});
         }
     }
     std::erase_if(m_lines, [](const MemberLine& line) { return !line.node; });
@@ -370,7 +370,7 @@ Result<std::vector<Run>> MemberLog::finish(const std::string& format)
 void MemberLog::addTo(Builder& builder, const std::map<std::uint32_t, std::string>& nodeOfInput)
 {
     for (auto& line : m_lines) {
-        const auto lane = member(nodeOfInput.at(line.place.input));
+        const auto lane = member(nodeOfInput.at(line.location.input));
         merge(line.node, lane);
         line.node = lane;
     }

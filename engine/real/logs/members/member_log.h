@@ -46,7 +46,7 @@ struct MemberLine
     RaftSentence* sentence = nullptr; ///< from MemberLog::sentence()
 
     // MemberLog fills these in.
-    Place place{};
+    LineLocation location{};
     std::uint32_t stream = 0; ///< one file, and in it one host, container or product
     std::uint32_t block = 0; ///< lines that nothing foreign parts
     std::string_view trace{}; ///< the lines of a stack trace after it
@@ -130,7 +130,7 @@ private:
 
     struct Unread
     {
-        Place place;
+        LineLocation location;
         std::string_view text;
     };
 

@@ -86,7 +86,7 @@ MemberWriter::MemberWriter(const MemberLog& log, Builder& builder, std::optional
 void MemberWriter::tellRest()
 {
     for (const auto& line : m_log.m_unread) {
-        m_builder.notUnderstood(line.place, line.text);
+        m_builder.notUnderstood(line.location, line.text);
     }
     auto& remarks = m_builder.report().remarks;
     remarks.insert(remarks.end(), m_log.m_remarks.begin(), m_log.m_remarks.end());
@@ -124,7 +124,7 @@ void MemberWriter::tell(LinesOfMembers& members)
     // Equal stamps stand in this order, so it must not be that in which the files were named.
     std::set<std::pair<std::string_view, NodeId>> byFile;
     for (const auto& [member, lines] : members) {
-        byFile.emplace(m_builder.fileOf(lines.front()->place), member);
+        byFile.emplace(m_builder.fileOf(lines.front()->location), member);
     }
     for (const auto& each : byFile) {
         Turn turn;
@@ -361,7 +361,7 @@ Mark MemberWriter::tellLife(const MemberLine& given, const Line& line, RaftFacts
 
 void MemberWriter::tellLine(const MemberLine& given, Turn& turn)
 {
-    const Line line{laneOf(given.node), given.place, given.stamp, given.text, given.topic};
+    const Line line{laneOf(given.node), given.location, given.stamp, given.text, given.topic};
     auto facts = given.sentence != nullptr ? given.sentence->facts : RaftFacts();
     for (auto* node : {&facts.vote, &facts.leader}) {
         *node = *node ? std::optional(laneOf(**node)) : std::nullopt;

@@ -26,7 +26,7 @@ Mark addLine(Draft& draft, const Line& line, Entry entry)
                                                ? describe::utf8Prefix(line.text, longestEventText)
                                                : line.text);
     entry.topic = line.topic.empty() ? 0 : draft.archive->topics.add(line.topic);
-    entry.place = line.place;
+    entry.location = line.location;
     entry.lane = line.node;
     entry.node = entry.node ? entry.node : line.node;
     if (line.stamp) {
@@ -38,9 +38,9 @@ Mark addLine(Draft& draft, const Line& line, Entry entry)
     }
     const auto last = draft.lane(line.node).last;
     const auto isOfThisLine = [&](Mark other) {
-        return other && line.place.line != 0 && draft[other].lane == line.node
-            && draft[other].place.line == line.place.line
-            && draft[other].place.input == line.place.input;
+        return other && line.location.line != 0 && draft[other].lane == line.node
+            && draft[other].location.line == line.location.line
+            && draft[other].location.input == line.location.input;
     };
     if (!entry.cause && entry.kind != Kind::Deliver && isOfThisLine(last)) {
         const bool follows = draft[last].kind != Kind::Deliver && isOfThisLine(draft[last].cause);
@@ -73,7 +73,7 @@ void addAfterword(Draft& draft, Mark after, Entry entry, std::string_view text)
 {
     entry.text = draft.archive->texts.keep(text);
     entry.cause = after;
-    entry.place = after ? draft[after].place : Place{};
+    entry.location = after ? draft[after].location : LineLocation{};
     if (const auto mark = draft.add(entry)) {
         draft.afterwords.emplace(after, mark);
     }
@@ -151,9 +151,9 @@ void countLines(Draft& draft)
     struct LineCount
     {
         std::uint64_t lines = 0;
-        Place last{};
+        LineLocation last{};
 
-        void add(Place place)
+        void add(LineLocation place)
         {
             if (place.line != 0 && (place.line != last.line || place.input != last.input)) {
                 ++lines;
@@ -166,11 +166,11 @@ void countLines(Draft& draft)
     std::size_t mark = 0;
     for (const auto& entry : draft.archive->entries) {
         if (entry.node && entry.grain != 0) {
-            withTimeAndNode.add(entry.place);
+            withTimeAndNode.add(entry.location);
         }
         // A violation points at a line that has its own entry.
         if (hasFact[++mark] || (entry.kind != Kind::Note && entry.kind != Kind::Violation)) {
-            withFacts.add(entry.place);
+            withFacts.add(entry.location);
         }
     }
     draft.report.withTimeAndNode = withTimeAndNode.lines;
@@ -475,7 +475,7 @@ void Builder::understood(std::uint64_t lines)
     m_draft->report.lines += lines;
 }
 
-void Builder::notUnderstood(Place place, std::string_view text)
+void Builder::notUnderstood(LineLocation place, std::string_view text)
 {
     auto& report = m_draft->report;
     ++report.lines;
@@ -504,7 +504,7 @@ std::vector<std::pair<Mark, explain::episodes::LoggedEpisode>>& Builder::knownEp
 Result<Run> Builder::finish(const Progress& progress)
 {
     auto& draft = *m_draft;
-    for (auto* step : {countLines, followVectorClocks, placeInTime, pairMessages}) {
+    for (auto* step : {countLines, followVectorClocks, normaliseTimestamps, pairMessages}) {
         if (!draft.error) {
             step(draft);
         }
@@ -540,7 +540,7 @@ Builder::Seen Builder::seen(Mark mark) const
     const auto& lane = m_draft->lane(entry.lane);
     return {entry.node,
             entry.kind,
-            entry.place,
+            entry.location,
             entry.grain != 0 ? entry.stamp + lane.shift + lane.zone : entry.at,
             Duration(entry.grain),
             mark.value < m_draft->ranks.size() ? m_draft->ranks[mark.value] : 0,
@@ -568,7 +568,7 @@ std::pair<Mark, Mark> Builder::endsOf(NodeId id) const
     return {m_draft->lane(id).first, m_draft->lane(id).last};
 }
 
-const std::string& Builder::fileOf(Place place) const
+const std::string& Builder::fileOf(LineLocation place) const
 {
     static const std::string none;
     const auto& files = m_draft->archive->files;

@@ -26,7 +26,7 @@ namespace lightcone::real::logs {
 /// An event that was added to a builder; numbered from 1 in the order of adding.
 using Mark = Id<struct MarkTag, std::uint32_t>;
 
-struct Place
+struct LineLocation
 {
     std::uint32_t input = 0; ///< the index among the builder's inputs
     std::uint32_t line = 0; ///< from 1
@@ -36,7 +36,7 @@ struct Place
 struct Line
 {
     NodeId node{}; ///< none for what happens to the whole cluster
-    Place place{};
+    LineLocation location{};
     std::optional<Stamp> stamp{}; ///< without one, the event follows the one before it on its lane
     std::string_view text{};
     std::string_view topic{};
@@ -206,7 +206,7 @@ public:
 
     /// Call one of these for each line that is not empty.
     void understood(std::uint64_t lines = 1);
-    void notUnderstood(Place, std::string_view text);
+    void notUnderstood(LineLocation, std::string_view text);
 
     [[nodiscard]] std::size_t size() const; ///< the events so far
     [[nodiscard]] bool failed() const; ///< a limit was passed
@@ -228,7 +228,7 @@ public:
     {
         NodeId node;
         trace::Kind kind;
-        Place place;
+        LineLocation location;
         Duration at; ///< its stamp on the run's clock; without one, that of its place in the trace
         Duration grain; ///< zero without a stamp
         std::uint32_t rank; ///< its place in the trace
@@ -244,7 +244,7 @@ public:
 
     /// Its stamp, no more exact than it is written: "2026-03-01 14:05:09.250". Empty without one.
     [[nodiscard]] std::string timeOf(Mark, bool withDate) const;
-    [[nodiscard]] const std::string& fileOf(Place) const;
+    [[nodiscard]] const std::string& fileOf(LineLocation) const;
     [[nodiscard]] bool hasTimes() const;
 
 private:

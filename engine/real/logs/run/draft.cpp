@@ -66,9 +66,9 @@ void Draft::passLimit(std::size_t limit, std::string_view what)
         number.insert(at - 3, 1, ',');
     }
     error = fail(fmt::format("expected at most {} {} in one run", number, what));
-    if (size() > 0 && archive->entries.back().place.input < archive->files.size()) {
-        error->file = archive->files[archive->entries.back().place.input];
-        error->line = archive->entries.back().place.line;
+    if (size() > 0 && archive->entries.back().location.input < archive->files.size()) {
+        error->file = archive->files[archive->entries.back().location.input];
+        error->line = archive->entries.back().location.line;
     }
 }
 

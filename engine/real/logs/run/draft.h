@@ -51,7 +51,7 @@ struct Entry
     std::string_view text{};
     Duration stamp{}; ///< what its line says; after placeInTime() from the run's beginning
     Duration at{}; ///< corrected
-    Place place{};
+    LineLocation location{};
     NodeId node{};
     NodeId peer{};
     NodeId lane{}; ///< differs from `node` for a cut
@@ -205,7 +205,7 @@ struct Draft
 void followVectorClocks(Draft&);
 
 /// Brings all stamps to one axis, and gives events without one the time of their neighbours.
-void placeInTime(Draft&);
+void normaliseTimestamps(Draft&);
 
 /// Keeps stamps that do not fit the lines around them from moving those.
 void repairOutlierTimestamps(Draft&);

@@ -78,7 +78,7 @@ public:
     {
         for (const auto& [mark, told] : m_builder.facts()) {
             const analysis::checkers::raft::Fact plain{.node = m_builder.seen(mark).node,
-                                                       .place = ++m_places};
+                                                       .position = ++m_factCount};
             if (isClient(plain.node)) {
                 continue;
             }
@@ -113,7 +113,7 @@ public:
             const auto rule = m_builder.rule(
                 {std::string(card.name), std::string(card.sentence), std::string(card.section)});
             if (verdict.earlier) {
-                const auto place = m_builder.seen(toldAt(verdict.earlier).mark).place;
+                const auto place = m_builder.seen(toldAt(verdict.earlier).mark).location;
                 verdict.text +=
                     fmt::format(" (against {}:{})", m_builder.fileOf(place), place.line);
             }
@@ -223,7 +223,7 @@ private:
         };
         const auto end = m_builder.seen(endsOf(verdict.earlier).second);
         const auto begin = m_builder.seen(endsOf(verdict.event).first);
-        return end.place.input != begin.place.input && begin.at - end.at > std::chrono::minutes(1);
+        return end.location.input != begin.location.input && begin.at - end.at > std::chrono::minutes(1);
     }
 
     [[nodiscard]] analysis::checkers::Verdict withDoubts(const analysis::checkers::Verdict& verdict,
@@ -248,7 +248,7 @@ private:
     Builder& m_builder;
     analysis::checkers::raft::RaftRuleChecker m_checker;
     bool m_onlyCampaignsHaveTerms;
-    std::uint64_t m_places = 0; ///< Fact::place is the number in Builder::facts(), from 1
+    std::uint64_t m_factCount = 0; ///< Fact::place is the number in Builder::facts(), from 1
     std::map<NodeId, Member> m_members;
 };
 

@@ -89,8 +89,8 @@ StampedEntries outliersIn(const StampedEntries& all)
 
 void reportOddStamps(Draft& draft, const StampedEntries& odd, std::string_view what)
 {
-    if (!odd.empty() && odd.front()->place.input < draft.archive->files.size()) {
-        const auto place = odd.front()->place;
+    if (!odd.empty() && odd.front()->location.input < draft.archive->files.size()) {
+        const auto place = odd.front()->location;
         draft.report.remarks.push_back(
             fmt::format("{}: {}:{}{}.", what, draft.archive->files[place.input], place.line,
                         odd.size() > 1 ? fmt::format(" and {} more", odd.size() - 1) : ""));
@@ -104,7 +104,7 @@ void repairOutlierTimestamps(Draft& draft)
     std::map<std::uint32_t, StampedEntries> files;
     for (auto& entry : draft.archive->entries) {
         if (entry.grain != 0) {
-            files[entry.place.input].push_back(&entry);
+            files[entry.location.input].push_back(&entry);
         }
     }
     settleZones(files, &Entry::stamp);

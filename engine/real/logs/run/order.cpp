@@ -18,8 +18,8 @@ constexpr Duration largestShift = latestStamp / 4;
 
 bool shareLine(const Entry& one, const Entry& other)
 {
-    return one.place.line != 0 && one.place.line == other.place.line
-        && one.place.input == other.place.input;
+    return one.location.line != 0 && one.location.line == other.location.line
+        && one.location.input == other.location.input;
 }
 
 /// By the lanes of cause and effect: how much later the effect's clock must at least be set.
@@ -110,7 +110,7 @@ public:
             }
             const auto [at, turn] = m_ready.top();
             m_ready.pop();
-            place(Mark(static_cast<std::uint32_t>(turn)), at);
+            appendEvent(Mark(static_cast<std::uint32_t>(turn)), at);
             if (done % 16384 == 0) {
                 progress.report(std::min(static_cast<double>(done) / all, 1.0));
                 if (progress.cancelled()) {
@@ -214,7 +214,7 @@ private:
         return m_draft.add(entry);
     }
 
-    void place(Mark mark, Duration at)
+    void appendEvent(Mark mark, Duration at)
     {
         auto& entry = m_draft[mark];
         if (!m_draft.archive->hasTimes && m_draft.oneClock && !m_draft.order.empty()) {

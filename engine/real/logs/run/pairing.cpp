@@ -38,7 +38,7 @@ void pairWithNewest(const Draft& draft, const EndGroup& group)
 {
     const auto precedes = [&](Mark send, Mark receipt) {
         const auto& end = draft[receipt];
-        const bool sameFile = draft[send].place.input == end.place.input;
+        const bool sameFile = draft[send].location.input == end.location.input;
         return !draft.archive->hasTimes || (sameFile && draft.oneClock)
             ? send < receipt
             : draft[send].stamp < end.stamp + Duration(std::max(end.grain, 1U));

@@ -65,7 +65,7 @@ void fillMissingStamps(Draft& draft)
     for (auto& entry : draft.archive->entries) {
         if (entry.grain != 0) {
             before = &entry;
-        } else if (before != nullptr && before->place.input == entry.place.input
+        } else if (before != nullptr && before->location.input == entry.location.input
                    && (draft.oneClock || !entry.lane || !entry.previous)) {
             entry.stamp = before->stamp;
         }
@@ -93,12 +93,12 @@ void sortLanes(Draft& draft)
         std::vector<std::pair<Duration, Mark>> order;
         for (auto mark = lane.first; mark; mark = draft[mark].next) {
             if (draft[mark].grain != 0) {
-                newest.try_emplace(draft[mark].place.input, draft[mark].stamp);
+                newest.try_emplace(draft[mark].location.input, draft[mark].stamp);
             }
         }
         for (auto mark = lane.first; mark; mark = draft[mark].next) {
             auto& entry = draft[mark];
-            auto& time = newest.try_emplace(entry.place.input, end).first->second;
+            auto& time = newest.try_emplace(entry.location.input, end).first->second;
             time = entry.grain != 0 ? std::max(time, entry.stamp) : time;
             entry.stamp = entry.grain != 0 ? entry.stamp : time;
             order.emplace_back(time, mark);
@@ -114,7 +114,7 @@ void sortLanes(Draft& draft)
 
 } // namespace
 
-void placeInTime(Draft& draft)
+void normaliseTimestamps(Draft& draft)
 {
     auto& entries = draft.archive->entries;
     const Entry* fullest = nullptr;

@@ -58,7 +58,7 @@ public:
         }
         // The members of trace::Logged.
         writer.text(file());
-        writer.varint(own.place.line);
+        writer.varint(own.location.line);
         writer.text(m_archive->topics[own.topic]);
         writer.text(own.content ? own.text : "");
         writer.byte(own.inferred ? 1 : 0);
@@ -68,7 +68,7 @@ public:
     [[nodiscard]] const Entry& entry() const { return m_archive->entries[m_index]; }
     [[nodiscard]] std::string_view file() const
     {
-        const auto input = entry().place.input;
+        const auto input = entry().location.input;
         return input < m_archive->files.size() ? std::string_view(m_archive->files[input]) : "";
     }
 
@@ -195,7 +195,7 @@ std::vector<std::string> filesOfDraft(const Draft& draft)
     const auto& all = draft.archive->files;
     std::vector<bool> used(all.size() + 1);
     for (const auto mark : draft.order) {
-        used[std::min<std::size_t>(draft[mark].place.input, all.size())] = true;
+        used[std::min<std::size_t>(draft[mark].location.input, all.size())] = true;
     }
     NameTable unread;
     for (const auto& line : draft.report.unread) {
@@ -279,8 +279,8 @@ private:
             event = EventId(ids[event.value]);
         }
         return explain::episodes::payloadOf(summary->second, m_trace.about(),
-                                            {.file = m_draft.archive->files[entry.place.input],
-                                             .line = entry.place.line,
+                                            {.file = m_draft.archive->files[entry.location.input],
+                                             .line = entry.location.line,
                                              .inferred = true});
     }
 
@@ -301,7 +301,7 @@ private:
 std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event& event)
 {
     if (const auto* payload = dynamic_cast<const ImportedPayload*>(event.payload.get())) {
-        return {payload->file(), payload->entry().place.line};
+        return {payload->file(), payload->entry().location.line};
     }
     return {};
 }

@@ -365,7 +365,7 @@ private:
         const auto& span = m_spans[i];
         m_text = span.name + (span.length ? ", " + toText(*span.length) : "")
             + (span.failed ? ", failed" : "");
-        return {nodeOf(span), span.place,
+        return {nodeOf(span), span.location,
                 time < latestStamp ? std::optional(
                     Stamp{time, span.start ? span.start->grain : Duration(1), Stamp::Since::Epoch})
                                    : std::nullopt,

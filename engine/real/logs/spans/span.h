@@ -12,7 +12,7 @@ struct TracedSpan
 {
     enum class Kind : std::uint8_t { Internal, Client, Server, Producer, Consumer };
 
-    Place place{};
+    LineLocation location{};
     std::string trace{};
     std::string id{};
     std::string parent{};

@@ -24,7 +24,7 @@ struct DocumentSpans
 
     void add(Json json, TracedSpan span)
     {
-        span.place = {input, json.line()};
+        span.location = {input, json.line()};
         if (!json.isWhole() || span.id.empty() || span.trace.empty()) {
             unread.push_back(json);
         } else {

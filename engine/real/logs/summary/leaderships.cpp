@@ -582,8 +582,8 @@ private:
     {
         return !m_builder.hasTimes() && !campaign.ballot && !campaign.term
             && campaign.node != leadership.node
-            && m_builder.seen(campaign.line.mark).place.input
-            != m_builder.seen(leadership.begin.mark).place.input;
+            && m_builder.seen(campaign.line.mark).location.input
+            != m_builder.seen(leadership.begin.mark).location.input;
     }
 
     void takeCampaigns(const Leadership& leadership, Election& election)

@@ -94,11 +94,11 @@ private:
         auto text = seen.text.substr(0, seen.text.find('\n'));
         text = text.substr(0, text.find_last_not_of(" \t") + 1);
         text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-        const std::string_view file = m_builder.fileOf(seen.place);
+        const std::string_view file = m_builder.fileOf(seen.location);
         return {line.node, m_builder.timeOf(line.mark, withDate),
                 std::string(describe::utf8Prefix(text, longestQuote))
                     + (text.size() > longestQuote ? "…" : ""),
-                fmt::format("{}:{}", file.substr(file.rfind('/') + 1), seen.place.line)};
+                fmt::format("{}:{}", file.substr(file.rfind('/') + 1), seen.location.line)};
     }
 
     /// The summary stands after `last`.

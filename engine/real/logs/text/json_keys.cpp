@@ -41,7 +41,7 @@ constexpr std::string_view keysOfTerm = " newterm currentterm myterm raftterm te
 constexpr std::string_view ownObjects =
     " fields data details extra context attributes raft state node ";
 
-std::size_t placeAmongKeys(std::string_view keys, const std::string& key)
+std::size_t positionAmongKeys(std::string_view keys, const std::string& key)
 {
     return keys.find(" " + key + " ");
 }
@@ -78,7 +78,7 @@ void JsonKeys::addValue(std::string_view path, std::string_view written)
 const JsonKeys::Key* JsonKeys::usualKeyFor(std::string_view meaning) const
 {
     const auto keys = std::ranges::find(usualKeys, meaning, &UsualKeys::meaning)->keys;
-    const auto placeOf = [&](const auto& each) { return placeAmongKeys(keys, each.first); };
+    const auto placeOf = [&](const auto& each) { return positionAmongKeys(keys, each.first); };
     const auto best = std::ranges::min_element(m_keys, {}, placeOf);
     return best != m_keys.end() && placeOf(*best) != keys.npos ? &best->second : nullptr;
 }
@@ -92,11 +92,11 @@ std::vector<Assignment> JsonKeys::ofRaft(std::string_view meaning, std::string_v
     for (const auto& [lower, key] : m_keys) {
         const auto dot = lower.find('.');
         const bool isInner =
-            dot != lower.npos && placeAmongKeys(ownObjects, lower.substr(0, dot)) != lower.npos;
+            dot != lower.npos && positionAmongKeys(ownObjects, lower.substr(0, dot)) != lower.npos;
         auto name = lower.substr(isInner ? dot + 1 : 0);
         std::erase(name, '_');
         // usualKeys has the plain "role".
-        if (const auto place = placeAmongKeys(names, name);
+        if (const auto place = positionAmongKeys(names, name);
             place != names.npos && key.*fitting > 0 && lower != "role") {
             found.emplace(std::pair(isInner, place), key.path);
         }

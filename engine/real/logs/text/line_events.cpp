@@ -275,7 +275,7 @@ void LineEvents::showGuess(const Reading& reading, const Line& line)
     if (raftRoleIn(reading[Slot::Role]) == RaftRole::Leader && reading.has(Slot::Term)
         && !std::exchange(m_hasExample, true)) {
         remarks.push_back(fmt::format("By it, line {} says that {} leads in term {}.",
-                                      line.place.line, builder.nameOf(line.node),
+                                      line.location.line, builder.nameOf(line.node),
                                       reading[Slot::Term]));
     }
 }

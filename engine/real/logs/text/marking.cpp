@@ -160,7 +160,7 @@ std::string groupOfMark(std::string_view line, const Marked& mark)
 }
 
 /// The pattern for the same place in each line: so many words from its beginning.
-std::string placeOfMark(std::string_view line, const Marked& mark, std::size_t& words)
+std::string patternForColumn(std::string_view line, const Marked& mark, std::size_t& words)
 {
     const auto wordBegin = mark.begin == 0 ? 0 : line.find_last_of(" \t", mark.begin - 1) + 1;
     words = 0;
@@ -292,7 +292,7 @@ Result<Mapping> markWord(const Mapping& before, std::string_view line, const Mar
         understood && mapping.fields.empty() ? reading[Slot::Text] : std::string_view();
     const auto sentence = text.empty() ? 0 : std::min(line.find(text), line.size());
     std::size_t words = 0;
-    const auto place = placeOfMark(line, *mark, words);
+    const auto place = patternForColumn(line, *mark, words);
     // What all lines have stands in a column; other things are known by the words around them.
     const bool isColumn = mapping.fields.empty() && words <= maxWordsOfColumn
         && (slot <= Slot::Text || mark->end <= sentence) && findsMark(place, line, *mark);

@@ -299,7 +299,7 @@ private:
     void take(const Reading& reading, const Lines& lines, Position& at)
     {
         using Is = Reading::Is;
-        const Place place{at.input, reading.line.number};
+        const LineLocation place{at.input, reading.line.number};
         const auto text = reading.line.text;
         if (reading.line.source != at.source) {
             at.lastOfOthers[at.source] = at.last;
@@ -312,7 +312,7 @@ private:
             beginRun(reading, at);
         } else if (reading.is == Is::Ends) {
             chooseGroup(reading, at);
-            at.last = runAt(at).builder.note({.place = place, .text = text});
+            at.last = runAt(at).builder.note({.location = place, .text = text});
             at.moreRuns =
                 at.moreRuns && (at.ended || m_mapping.run.empty() || m_reader.nextRun(lines));
             at.ended = at.moreRuns;

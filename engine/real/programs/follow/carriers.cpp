@@ -70,7 +70,7 @@ public:
     {
         for (const auto& [value, added] : holdings.added) {
             const auto hits = into.hits.find(value);
-            m_places[value] = m_hits.size();
+            m_valueIndices[value] = m_hits.size();
             m_arrivals[added.arrival] = m_hits.size();
             m_hits.push_back(hits != into.hits.end() ? &hits->second : nullptr);
         }
@@ -193,8 +193,8 @@ private:
         auto& use = m_uses[field];
         use.first = use.count++ == 0 ? number : use.first;
         use.varies = use.varies || number != use.first;
-        const auto place = m_places.find(number);
-        const bool received = place != m_places.end() && (*m_sender)[place->second];
+        const auto place = m_valueIndices.find(number);
+        const bool received = place != m_valueIndices.end() && (*m_sender)[place->second];
         if (!received) {
             m_into->fields[field].holdsValues = false;
             return;
@@ -209,7 +209,7 @@ private:
     }
 
     Carriers* m_into;
-    std::unordered_map<std::int64_t, std::size_t> m_places; ///< of the values; never iterated
+    std::unordered_map<std::int64_t, std::size_t> m_valueIndices; ///< of the values; never iterated
     std::vector<std::vector<Carriers::Hit>*> m_hits; ///< by place; nullptr: not wanted
     std::map<EventId, std::size_t> m_arrivals;
     std::map<NodeId, std::vector<bool>> m_known; ///< by place

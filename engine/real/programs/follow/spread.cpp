@@ -60,19 +60,19 @@ public:
 
     Explained tell()
     {
-        placeOrigin();
-        while (placeNextReceiver() || placeUnexplainedHolder()) { }
-        for (auto& [node, place] : m_places) {
+        addOrigin();
+        while (addNextReceiver() || addUnexplainedHolder()) { }
+        for (auto& [node, place] : m_treeNodes) {
             classifyReceiver(node, place);
         }
-        placeTheRest();
+        addRemaining();
         Explained told{{m_value}};
         StoryStep root;
         root.label = "client";
         root.text = fmt::format("A client sends {} to {}.", m_value, name(m_origin));
         root.event = m_added.request;
         told.story.steps.push_back(std::move(root));
-        const Place* cause = nullptr;
+        const TreeNode* cause = nullptr;
         list({}, 0, told.story, cause);
         told.clause = cause != nullptr ? cause->clause : "";
         told.story.headline = headline(told.clause);
@@ -92,7 +92,7 @@ private:
         Carriers::Hop hop;
         bool sure = false;
     };
-    struct Place
+    struct TreeNode
     {
         NodeId from{};
         EventId got{}; ///< none: it has not, or no message shows when
@@ -109,8 +109,8 @@ private:
     }
     [[nodiscard]] bool received(NodeId node) const
     {
-        const auto place = m_places.find(node);
-        return place != m_places.end() && place->second.received;
+        const auto place = m_treeNodes.find(node);
+        return place != m_treeNodes.end() && place->second.received;
     }
     [[nodiscard]] std::string since(EventId event) const
     {
@@ -122,9 +122,9 @@ private:
         return toText(time - time % unit);
     }
 
-    Place& put(NodeId node, NodeId from, EventId event, std::string text)
+    TreeNode& put(NodeId node, NodeId from, EventId event, std::string text)
     {
-        auto& place = m_places[node];
+        auto& place = m_treeNodes[node];
         place.from = from;
         place.step.node = node;
         place.step.label = name(node);
@@ -133,7 +133,7 @@ private:
         return place;
     }
 
-    static void blame(Place& place, LossCause blame, Is is, std::string clause)
+    static void blame(TreeNode& place, LossCause blame, Is is, std::string clause)
     {
         place.blame = blame;
         place.step.is = is;
@@ -141,7 +141,7 @@ private:
         place.clause = std::move(clause);
     }
 
-    void placeOrigin()
+    void addOrigin()
     {
         const bool arrived = static_cast<bool>(m_added.arrival);
         auto& place =
@@ -156,11 +156,11 @@ private:
 
     /// The node that a message with the value reaches next. A number in a doubtful field counts
     /// only for a node that has the value, and that no other message explains.
-    bool placeNextReceiver()
+    bool addNextReceiver()
     {
         const Carrier* next = nullptr;
         for (const auto& [node, carriers] : m_to) {
-            if (m_places.contains(node)) {
+            if (m_treeNodes.contains(node)) {
                 continue;
             }
             for (const auto& each : carriers) {
@@ -207,12 +207,12 @@ private:
     }
 
     /// A node that has the value although no message shows it: the program may send ranges or bits.
-    bool placeUnexplainedHolder()
+    bool addUnexplainedHolder()
     {
         NodeId chosen;
         NodeId from;
         for (const auto node : m_holdings->programs) {
-            if (!from && !m_places.contains(node) && has(node) == true) {
+            if (!from && !m_treeNodes.contains(node) && has(node) == true) {
                 chosen = node;
                 from = usualSender(node, [this](NodeId each) { return received(each); });
             }
@@ -230,7 +230,7 @@ private:
     }
 
     /// Says why a node that has received the value does not return it.
-    void classifyReceiver(NodeId node, Place& place) const
+    void classifyReceiver(NodeId node, TreeNode& place) const
     {
         place.step.is = has(node) == true ? Is::Good : Is::Plain;
         if (!place.got || has(node) != false) {
@@ -266,7 +266,7 @@ private:
     }
 
     /// A node to which the value was sent, but which it has not reached.
-    void placeUnreached(NodeId node, const std::vector<Carrier>& carriers)
+    void addUnreached(NodeId node, const std::vector<Carrier>& carriers)
     {
         const Carrier* newest = nullptr;
         std::size_t dropped = 0;
@@ -310,7 +310,7 @@ private:
         if (const auto all = m_holdings->neighbours.find(node);
             all != m_holdings->neighbours.end()) {
             for (const auto each : all->second) {
-                best = m_places.contains(each) && !received(best) ? each : best;
+                best = m_treeNodes.contains(each) && !received(best) ? each : best;
             }
         }
         return best;
@@ -318,7 +318,7 @@ private:
 
     /// Hangs a node to which nobody has sent the value below the one from which it hears most, or
     /// else below a neighbour.
-    void placeUntold(NodeId node, NodeId from)
+    void addNeverSent(NodeId node, NodeId from)
     {
         const bool hears = m_carriers->talk.contains({node, from});
         const auto read = m_holdings->reads.find(node);
@@ -346,25 +346,25 @@ private:
               fmt::format("no message to {} shows it", who));
     }
 
-    void placeTheRest()
+    void addRemaining()
     {
         for (const auto& [node, carriers] : m_to) {
-            if (!m_places.contains(node)) {
-                placeUnreached(node, carriers);
+            if (!m_treeNodes.contains(node)) {
+                addUnreached(node, carriers);
             }
         }
         for (;;) {
             std::vector<std::pair<NodeId, NodeId>> layer;
             NodeId alone;
             for (const auto node : m_holdings->programs) {
-                if (m_places.contains(node)) {
+                if (m_treeNodes.contains(node)) {
                     continue;
                 }
                 alone = alone ? alone : node;
                 const auto holder = usualSender(node, [&](NodeId each) { return received(each); });
                 const auto from = holder
                     ? holder
-                    : usualSender(node, [&](NodeId each) { return m_places.contains(each); });
+                    : usualSender(node, [&](NodeId each) { return m_treeNodes.contains(each); });
                 if (from) {
                     layer.emplace_back(node, from);
                 }
@@ -373,27 +373,27 @@ private:
                 return;
             }
             for (const auto node : layer.empty() ? m_holdings->programs : std::vector<NodeId>()) {
-                if (const auto from = m_places.contains(node) ? NodeId() : placedNeighbour(node)) {
+                if (const auto from = m_treeNodes.contains(node) ? NodeId() : placedNeighbour(node)) {
                     layer.emplace_back(node, from);
                 }
             }
             for (const auto& [node, from] : layer) {
-                placeUntold(node, from);
+                addNeverSent(node, from);
             }
             if (layer.empty()) {
-                placeUntold(alone, {});
+                addNeverSent(alone, {});
             }
         }
     }
 
     /// Adds the steps below a node, and finds the cause among them.
-    void list(NodeId from, std::size_t parent, Story& story, const Place*& cause) const
+    void list(NodeId from, std::size_t parent, Story& story, const TreeNode*& cause) const
     {
-        for (const auto& [node, place] : m_places) {
+        for (const auto& [node, place] : m_treeNodes) {
             if (place.from != from) {
                 continue;
             }
-            const auto rank = [](const Place& each) {
+            const auto rank = [](const TreeNode& each) {
                 return std::tuple(each.step.guess, each.blame, each.step.event);
             };
             // A service that the value did not reach explains a loss as well as a node does.
@@ -431,8 +431,8 @@ private:
         bool timed = true;
         for (const auto node : programs) {
             reached += received(node) ? 1 : 0;
-            newest = std::max(newest, m_places.at(node).got);
-            timed = timed && m_places.at(node).got && !m_places.at(node).step.guess;
+            newest = std::max(newest, m_treeNodes.at(node).got);
+            timed = timed && m_treeNodes.at(node).got && !m_treeNodes.at(node).step.guess;
         }
         return reached < programs.size() ? fmt::format("{} has reached {} of {}", m_value, reached,
                                                        language::counted(programs.size(), "node"))
@@ -462,7 +462,7 @@ private:
     NodeId m_origin;
     std::map<NodeId, std::vector<Carrier>> m_to; ///< in the order of sending
     std::set<std::string> m_paths;
-    std::map<NodeId, Place> m_places;
+    std::map<NodeId, TreeNode> m_treeNodes;
 };
 
 } // namespace

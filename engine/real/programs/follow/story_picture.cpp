@@ -17,7 +17,7 @@ public:
         , m_measure(&measure)
         , m_across(story.steps.size())
     {
-        placeAcross();
+        layOutAcross();
         for (const auto& step : story.steps) {
             m_levels = std::max(m_levels, static_cast<double>(step.depth + 1));
             m_labelWidth = std::max(m_labelWidth, widthOf(step, 1));
@@ -68,7 +68,7 @@ private:
     static constexpr double largest = 1.5;
 
     /// Leaves stand side by side, and every other step in the middle of those below it.
-    void placeAcross()
+    void layOutAcross()
     {
         const auto& steps = m_story->steps;
         std::vector<std::pair<double, double>> spans(steps.size(), {1e9, -1});

@@ -141,7 +141,7 @@ Instant Clients::due() const
     for (const auto& client : m_clients) {
         if (client.open) {
             due = std::min(due, client.deadline);
-        } else if (client.place < m_planned) {
+        } else if (client.index < m_planned) {
             due = std::min(due, m_next);
         }
     }
@@ -179,7 +179,7 @@ void Clients::serve()
         const Duration gap(static_cast<std::int64_t>(2e9 * m_turnDice.unit() / m_load.rate));
         m_next = std::max(m_next, now - maxBacklog) + gap;
         ++m_generated;
-        start(client, m_generator->next({client.place, client.process, client.node}, m_requestDice),
+        start(client, m_generator->next({client.index, client.process, client.node}, m_requestDice),
               false);
     }
 }
@@ -217,7 +217,7 @@ void Clients::readOn(Client& client)
         return;
     }
     if (auto body =
-            m_generator->last({client.place, client.process, client.node}, client.lastReads)) {
+            m_generator->last({client.index, client.process, client.node}, client.lastReads)) {
         if (client.lastReads++ == 0) {
             m_silent.insert(client.node);
         }
@@ -246,7 +246,7 @@ void Clients::ask(Client& client, json::object body, bool last, EventId cause)
     operation.node = client.node;
     operation.asked = body;
     operation.last = last;
-    operation.client = client.place;
+    operation.client = client.index;
     operation.request = m_journal->add(std::move(event));
     operation.at = m_journal->now();
     if (!client.probes) {

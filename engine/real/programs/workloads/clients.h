@@ -97,7 +97,7 @@ private:
     {
         NodeId id;
         NodeId node;
-        std::uint32_t place = 0;
+        std::uint32_t index = 0;
         std::uint64_t process = 0;
         std::uint64_t lastReads = 0;
         std::int64_t sent = 0; ///< the newest msg_id

@@ -26,7 +26,7 @@ constexpr std::size_t maxAsked = 100'000;
 constexpr std::string_view stateMark = "LIGHTCONE_STATE";
 
 /// "c12" and 'c' → 12
-std::optional<std::uint32_t> placeIn(std::string_view name, char letter)
+std::optional<std::uint32_t> numberInName(std::string_view name, char letter)
 {
     const bool fits = name.size() > 1 && name.front() == letter && name[1] != '0';
     return fits ? trace::parsedNumber<std::uint32_t>(name.substr(1)) : std::nullopt;
@@ -67,7 +67,7 @@ std::optional<NodeId> Cluster::find(std::string_view name) const
     if (name.starts_with('n')) {
         return m_names.find(name, static_cast<std::uint32_t>(m_nodes.size()));
     }
-    if (const auto place = placeIn(name, 'c')) {
+    if (const auto place = numberInName(name, 'c')) {
         return *place <= trace::maxPlannedClients ? std::optional(clientId(*place)) : std::nullopt;
     }
     const auto service = std::ranges::find(Services::names, name);

@@ -34,7 +34,7 @@ Result<Order> requestOrder(const scenario::parser::Request& request, const Setti
     }
     auto body = readRequest(*settings.workload, request.words.text, fresh);
     if (!body) {
-        return failAt(request.words.place(), body.error().message);
+        return failAt(request.words.position(), body.error().message);
     }
     const auto to =
         request.to ? scenario::parser::nodeOf(*request.to, context) : Result<NodeId>(NodeId{});
@@ -149,7 +149,7 @@ Result<void> checkLines(const Settings& settings)
     }
     for (const auto& line : settings.scenario.lines) {
         if (const auto good = checkLine(line, settings, about); !good) {
-            return good.error().line != 0 ? good.error() : failAt(line.place, good.error().message);
+            return good.error().line != 0 ? good.error() : failAt(line.position, good.error().message);
         }
     }
     return {};

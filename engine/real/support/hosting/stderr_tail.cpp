@@ -45,7 +45,7 @@ void StderrTail::add(std::string_view line, Instant now)
     const bool taken = m_certain && now - m_reasonAt <= reasonLasts;
     if (!taken && (certain || namesException(line))) {
         m_reason = {kept};
-        m_reasonPlace = m_count;
+        m_reasonLineIndex = m_count;
         m_reasonAt = now;
         m_certain = certain;
     } else if (!m_reason.empty() && m_reason.size() < maxReasonLines) {
@@ -63,10 +63,10 @@ std::vector<std::string> StderrTail::lines(Instant now) const
     std::vector<std::string> lines;
     const auto firstOfLast = m_count - m_last.size();
     if (!m_reason.empty() && (m_certain || now - m_reasonAt <= reasonLasts)) {
-        for (std::size_t i = 0; i < m_reason.size() && m_reasonPlace + i < firstOfLast; ++i) {
+        for (std::size_t i = 0; i < m_reason.size() && m_reasonLineIndex + i < firstOfLast; ++i) {
             lines.push_back(m_reason[i]);
         }
-        if (m_reasonPlace + m_reason.size() < firstOfLast) {
+        if (m_reasonLineIndex + m_reason.size() < firstOfLast) {
             lines.emplace_back("…");
         }
     }

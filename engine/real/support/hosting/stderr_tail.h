@@ -24,7 +24,7 @@ private:
     std::deque<std::string> m_last;
     std::uint64_t m_count = 0;
     std::vector<std::string> m_reason; ///< its line, and a few after it
-    std::uint64_t m_reasonPlace = 0; ///< the number of lines before it
+    std::uint64_t m_reasonLineIndex = 0; ///< the number of lines before it
     Instant m_reasonAt{};
     bool m_certain = false; ///< only a crash writes such a line
 };

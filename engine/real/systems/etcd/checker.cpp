@@ -116,7 +116,7 @@ private:
 
     void checkMessage(EventId id, const trace::Event& event, const WireMessage& wire)
     {
-        Fact fact{.node = event.node, .place = id.value, .sent = true};
+        Fact fact{.node = event.node, .position = id.value, .sent = true};
         std::visit(SenderFacts{fact, event.peer}, wire.message());
         if (!fact.term) {
             return;
@@ -124,7 +124,7 @@ private:
         auto& member = m_members[event.node];
         addLogs(fact, member, wire.message());
         m_checker.add({.node = event.node, .action = Action::Overlap});
-        const Fact stated{.node = fact.node, .place = fact.place, .term = fact.term, .sent = true};
+        const Fact stated{.node = fact.node, .position = fact.position, .term = fact.term, .sent = true};
         if (wire.stream() != 0) {
             auto& before = member.streams.try_emplace(wire.stream(), member.lastLife).first->second;
             if (before.node) {

@@ -50,18 +50,18 @@ void addPlain(Frames& frames, BytesView bytes, bool understood = true)
 }
 
 /// What both ends of a "msgapp" stream remember. Its short form of AppendEntries leaves that out.
-struct AppendPlace
+struct AppendPosition
 {
     Term term = 0;
     Index index = 0;
-    friend bool operator==(const AppendPlace&, const AppendPlace&) = default;
+    friend bool operator==(const AppendPosition&, const AppendPosition&) = default;
 };
 
 /// The memo of a frame of a stream, whose bytes are without their chunk.
 struct StreamMemo
 {
-    std::optional<AppendPlace> needs{}; ///< of the short form
-    std::optional<AppendPlace> leaves{};
+    std::optional<AppendPosition> needs{}; ///< of the short form
+    std::optional<AppendPosition> leaves{};
 };
 
 /// The body of an answer to GET /raft/stream/…: the messages of the member that was dialled.
@@ -100,13 +100,13 @@ public:
     void flush(Frames& frames)
     {
         if (!m_bytes.empty()) {
-            frames.push_back({std::exchange(m_bytes, {}), nullptr, false, StreamMemo{m_place, {}}});
+            frames.push_back({std::exchange(m_bytes, {}), nullptr, false, StreamMemo{m_position, {}}});
         }
     }
 
     /// The long form of a short AppendEntries. Its receiver goes on from the index that the last
     /// entry states, and does not count.
-    [[nodiscard]] Bytes spelledOut(BytesView frame, AppendPlace place, AppendPlace& receiver) const
+    [[nodiscard]] Bytes spelledOut(BytesView frame, AppendPosition place, AppendPosition& receiver) const
     {
         const auto message = readShort(frame, place);
         receiver = {place.term, message.lastIndex()};
@@ -150,7 +150,7 @@ private:
         return m_scan.at + lengthSize;
     }
 
-    [[nodiscard]] RaftPb readShort(BytesView frame, AppendPlace place) const
+    [[nodiscard]] RaftPb readShort(BytesView frame, AppendPosition place) const
     {
         RaftPb message{RaftPb::App, m_to, m_from, place.term, place.term, place.index};
         std::size_t at = 1 + lengthSize;
@@ -172,12 +172,12 @@ private:
         } else if (bytes.front() == 0) {
             message = RaftPb{RaftPb::Pulse};
         } else if (bytes.front() == 1) {
-            message = readShort(bytes, m_place);
-            memo.needs = m_place;
-            m_place.index += message->entries.size();
-            memo.leaves = m_place;
+            message = readShort(bytes, m_position);
+            memo.needs = m_position;
+            m_position.index += message->entries.size();
+            memo.leaves = m_position;
         } else if (message = readRaftPb(bytes.substr(1 + lengthSize)); message) {
-            memo.leaves = m_place = {message->term, message->lastIndex()};
+            memo.leaves = m_position = {message->term, message->lastIndex()};
         }
         if (message) {
             frames.push_back(
@@ -194,7 +194,7 @@ private:
     std::uint64_t m_number = 0;
     Bytes m_bytes;
     Scan m_scan;
-    AppendPlace m_place;
+    AppendPosition m_position;
     bool m_lost = false; ///< nothing more is understood
 };
 
@@ -292,7 +292,7 @@ private:
     Bytes m_body;
     std::optional<RaftStream> m_stream;
     bool m_streams = false;
-    AppendPlace m_receiver; ///< differs from the sender's after a loss
+    AppendPosition m_receiver; ///< differs from the sender's after a loss
 };
 
 } // namespace

@@ -62,7 +62,7 @@ public:
         if (!request || (!*request && event.node == balancerId)) {
             return;
         }
-        const Place place{event.node, *request};
+        const RequestAtNode place{event.node, *request};
         if (m_newest.insert_or_assign(place, id).second && *request) {
             m_order.push_back(place);
         }
@@ -103,12 +103,12 @@ public:
     }
 
 private:
-    using Place = std::pair<NodeId, RequestId>;
+    using RequestAtNode = std::pair<NodeId, RequestId>;
 
     std::uint64_t m_concurrency;
     std::vector<State> m_states;
-    std::map<Place, EventId> m_newest; ///< the newest delivery of a request to a member
-    std::deque<Place> m_order;
+    std::map<RequestAtNode, EventId> m_newest; ///< the newest delivery of a request to a member
+    std::deque<RequestAtNode> m_order;
 };
 
 } // namespace

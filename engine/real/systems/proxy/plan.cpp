@@ -148,18 +148,18 @@ Result<void> checkRealLines(Plan& plan)
     const auto& scenario = plan.bound->scenario;
     for (const auto& setting : scenario.cluster.settings) {
         if (const auto done = readOwnSetting(plan, setting); !done) {
-            return failAt(setting.valuePlace, setting.key + ": " + done.error().message);
+            return failAt(setting.valuePosition, setting.key + ": " + done.error().message);
         }
     }
     for (const auto& line : scenario.lines) {
         if (line.when && line.when->kind == scenario::parser::When::Kind::Event) {
-            return failAt(line.place,
+            return failAt(line.position,
                           "the events of a real system are numbered differently in each run: "
                           "expected a time, or until");
         }
         if (const auto* act = std::get_if<scenario::parser::Act>(&line.statement)) {
             if (const auto action = actionOf(*act, plan); !action) {
-                return failAt(line.place, action.error().message);
+                return failAt(line.position, action.error().message);
             }
         }
     }

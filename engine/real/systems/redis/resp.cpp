@@ -53,7 +53,7 @@ std::optional<Resp> RespReader::read(BytesView& bytes)
 {
     while (!bytes.empty() && !m_broken) {
         if (auto part = m_text ? readText(bytes) : readLine(bytes)) {
-            if (auto whole = place(std::move(*part))) {
+            if (auto whole = addToOpenList(std::move(*part))) {
                 m_keptBytes = 0;
                 m_keptElements = 0;
                 return whole;
@@ -139,7 +139,7 @@ std::optional<Resp> RespReader::readText(BytesView& bytes)
     return text;
 }
 
-std::optional<Resp> RespReader::place(Resp value)
+std::optional<Resp> RespReader::addToOpenList(Resp value)
 {
     while (!m_lists.empty()) {
         auto& list = m_lists.back();

@@ -69,7 +69,7 @@ private:
     std::optional<Resp> readLine(BytesView&);
     std::optional<Resp> readText(BytesView&);
     std::optional<Resp> begin(char type, std::string_view rest);
-    std::optional<Resp> place(Resp);
+    std::optional<Resp> addToOpenList(Resp);
 
     RespLimits m_limits;
     std::string m_line;

@@ -16,8 +16,8 @@ std::optional<faults::actions::LogicalLine> takeStatementAt(std::size_t line, st
 {
     const auto read = faults::actions::readText(text);
     for (std::size_t i = 1; read && i < read->sentences.size(); ++i) {
-        const auto first = read->sentences[i].piece.place().line;
-        const auto last = read->sentences[i].piece.marks.back().place.line;
+        const auto first = read->sentences[i].piece.position().line;
+        const auto last = read->sentences[i].piece.marks.back().position.line;
         if (first <= line && line <= last) {
             std::string rest;
             std::size_t number = 1;
@@ -49,7 +49,7 @@ bool removeCauseOf(const Error& error, Scenario& scenario)
 {
     auto& lines = scenario.lines;
     const auto line = std::ranges::find_if(lines, [&](const Line& each) {
-        return each.place.line <= error.line && error.line <= each.lastLine;
+        return each.position.line <= error.line && error.line <= each.lastLine;
     });
     if (line != lines.end()) {
         lines.erase(line, std::holds_alternative<Let>(line->statement) ? lines.end() : line + 1);
@@ -59,7 +59,7 @@ bool removeCauseOf(const Error& error, Scenario& scenario)
     lines.clear();
     return std::erase_if(scenario.cluster.settings,
                          [&](const Setting& each) {
-                             return each.place == SourcePosition{error.line, error.column};
+                             return each.position == SourcePosition{error.line, error.column};
                          })
         > 0;
 }

@@ -76,9 +76,9 @@ std::string withoutLength(std::string_view text, Line line)
     std::string changed;
     for (std::size_t number = 1; !text.empty(); ++number) {
         const auto end = std::min(text.find('\n'), text.size());
-        if (number == line.place.line) {
+        if (number == line.position.line) {
             changed += toText(line);
-        } else if (number < line.place.line || number > line.lastLine) {
+        } else if (number < line.position.line || number > line.lastLine) {
             changed += text.substr(0, end);
         }
         changed += '\n';

@@ -93,7 +93,7 @@ void Exploration::expand(const Visit& visit, Worker& worker, Yield& yield) const
         }
         auto& next = *worker.spare.back();
         next.way = {visit.number, i};
-        next.stepped = move.isStep() ? move.place : 0;
+        next.stepped = move.isStep() ? move.slot : 0;
         ++yield.steps;
         if (!worker.stepper.make(visit.state, move, next.state)) {
             continue;

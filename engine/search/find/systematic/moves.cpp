@@ -38,9 +38,9 @@ void listActs(const Space& space, const State& state, std::vector<Move>& moves)
         if (act.cost != nullptr && state.left.*act.cost == 0) {
             continue;
         }
-        if (act.cost != &Budget::requests || state.sites[*act.place]->site.isIdleClient()) {
+        if (act.cost != &Budget::requests || state.sites[*act.slot]->site.isIdleClient()) {
             moves.emplace_back() = {Move::Kind::Offered,
-                                    static_cast<std::uint8_t>(act.place.value_or(0)), i};
+                                    static_cast<std::uint8_t>(act.slot.value_or(0)), i};
         }
     }
 }
@@ -100,20 +100,20 @@ void listMoves(const Space& space, const State& state, std::vector<Move>& moves)
 void reduceMoves(const Space& space, const State& state, std::vector<Move>& moves)
 {
     std::erase_if(moves, [&](const Move& move) {
-        return move.isStep() && (state.waiting >> move.place & 1) != 0;
+        return move.isStep() && (state.waiting >> move.slot & 1) != 0;
     });
     if (moves.empty()) {
         return;
     }
     if (moves.front().isStep()) {
-        const auto turn = moves.front().place;
+        const auto turn = moves.front().slot;
         const bool othersCan = std::ranges::any_of(
-            moves, [&](const Move& move) { return move.isStep() && move.place != turn; });
+            moves, [&](const Move& move) { return move.isStep() && move.slot != turn; });
         // Another node can as well crash when it has its turn.
         std::erase_if(moves, [&](const Move& move) {
             const bool crashes = move.kind == Move::Kind::Offered
                 && space.offered[move.index].cost == &Budget::crashes;
-            return (move.isStep() || crashes) && move.place != turn;
+            return (move.isStep() || crashes) && move.slot != turn;
         });
         if (othersCan) {
             moves.emplace_back() = {Move::Kind::Wait, turn};

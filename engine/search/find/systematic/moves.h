@@ -21,7 +21,7 @@ struct Move
         Tick, ///< time passes
     };
     Kind kind = Kind::Tick;
-    std::uint8_t place = 0;
+    std::uint8_t slot = 0;
     std::uint32_t index = 0; ///< of the flight, the wake or the act
     bool overtakes = false;
     bool deviates = false;
@@ -41,7 +41,7 @@ void reduceMoves(const Space&, const State&, std::vector<Move>&);
 /// order leads to the same state (Bošnački, Elkind, Genest, Peled 2007: edge lean search).
 inline bool commutesWithLast(const State& state, const Move& move, std::uint8_t stepped)
 {
-    return move.isStep() && move.place < stepped
+    return move.isStep() && move.slot < stepped
         && (move.kind == Move::Kind::Wake || state.flights[move.index].from != stepped);
 }
 

@@ -32,22 +32,22 @@ std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::World& 
             if constexpr (requires { faults::network::linksOf(each, ends); }) {
                 links = faults::network::linksOf(each, ends);
             } else if constexpr (requires { each.node; }) {
-                act.place = placeOf(each.node);
+                act.slot = placeOf(each.node);
             } else if constexpr (std::same_as<Kind, sim::Request>) {
-                act.place = placeOf(each.client);
+                act.slot = placeOf(each.client);
             }
         },
         action);
     if (!links) {
-        return act.place ? std::optional(act) : std::nullopt;
+        return act.slot ? std::optional(act) : std::nullopt;
     }
     act.cuts.resize(everyone.size());
     act.heals.resize(everyone.size());
     for (const auto& link : *links) {
         auto& changed = link.cut ? act.cuts : act.heals;
-        changed[placeOf(link.from)] |= Places{1} << placeOf(link.to);
+        changed[placeOf(link.from)] |= SlotMask{1} << placeOf(link.to);
         if (link.direction == trace::Direction::Both) {
-            changed[placeOf(link.to)] |= Places{1} << placeOf(link.from);
+            changed[placeOf(link.to)] |= SlotMask{1} << placeOf(link.from);
         }
     }
     return act;

@@ -14,9 +14,9 @@ namespace lightcone::search::find {
 struct SpaceAct
 {
     sim::Action action{};
-    std::optional<sim::Slot> place{}; ///< nothing: it changes links
-    std::vector<Places> cuts{}; ///< for each sender
-    std::vector<Places> heals{};
+    std::optional<sim::Slot> slot{}; ///< nothing: it changes links
+    std::vector<SlotMask> cuts{}; ///< for each sender
+    std::vector<SlotMask> heals{};
     std::uint32_t Budget::*cost = nullptr;
     Instant at{}; ///< for the scenario's own acts
 };

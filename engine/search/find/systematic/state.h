@@ -73,7 +73,7 @@ struct Flight
 };
 
 /// A set of members and clients.
-using Places = std::uint32_t;
+using SlotMask = std::uint32_t;
 constexpr std::size_t maxSlots = 32;
 
 /// A cluster at one moment, with what its invariants remember and what may still happen to it.
@@ -83,11 +83,11 @@ struct State
     Budget left{};
     std::uint32_t ownActs = 0; ///< how many of the scenario's acts are done
     std::uint32_t deviations = 0;
-    Places waiting = 0; ///< these make no step before they get another message
+    SlotMask waiting = 0; ///< these make no step before they get another message
     std::vector<const SitePart*> sites{};
     std::vector<const MemoryPart*> memories{};
     std::vector<Flight> flights{}; ///< by receiver and sender; a link's queue, then its loose ones
-    std::vector<Places> cuts{}; ///< for each sender; empty if no link is cut
+    std::vector<SlotMask> cuts{}; ///< for each sender; empty if no link is cut
 
     void add(const Flight&);
     [[nodiscard]] bool isCut(const Flight& flight) const

@@ -14,9 +14,9 @@ std::optional<std::uint64_t> memoryHashOf(const node::Invariant& invariant, std:
     return hash ? std::optional(node::fingerprintOf(3 + number, *hash)) : std::nullopt;
 }
 
-void dropIfWhole(std::vector<Places>& cuts)
+void dropIfWhole(std::vector<SlotMask>& cuts)
 {
-    if (std::ranges::all_of(cuts, [](Places each) { return each == 0; })) {
+    if (std::ranges::all_of(cuts, [](SlotMask each) { return each == 0; })) {
         cuts.clear();
     }
 }
@@ -41,7 +41,7 @@ State Stepper::start()
     for (sim::Slot from = 0; from < state.cuts.size(); ++from) {
         state.sites.push_back(parts.keep(sim::Site(world, from)));
         for (sim::Slot to = 0; to < state.cuts.size(); ++to) {
-            state.cuts[from] |= static_cast<Places>(world.network().isCut(ends[from], ends[to]))
+            state.cuts[from] |= static_cast<SlotMask>(world.network().isCut(ends[from], ends[to]))
                 << to;
         }
     }
@@ -69,9 +69,9 @@ bool Stepper::make(const State& from, const Move& move, State& to)
         changes = deliver(to, move);
         break;
     case Move::Kind::Wake: {
-        const auto& site = *to.sites[move.place];
+        const auto& site = *to.sites[move.slot];
         changes =
-            take(to, move.place, parts.step(site, to.now, site.wakes[move.index].action, key));
+            take(to, move.slot, parts.step(site, to.now, site.wakes[move.index].action, key));
         break;
     }
     case Move::Kind::Offered:
@@ -81,7 +81,7 @@ bool Stepper::make(const State& from, const Move& move, State& to)
         act(to, m_space.own[to.ownActs++], key); // it is left out if it has become impossible
         break;
     case Move::Kind::Wait:
-        to.waiting |= Places{1} << move.place;
+        to.waiting |= SlotMask{1} << move.slot;
         return true;
     case Move::Kind::Tick:
         tick(to);
@@ -105,7 +105,7 @@ void Stepper::send(State& state, const MessagePart* message) const
     if (!flight.loose || std::ranges::none_of(state.flights, same)) {
         state.add(flight);
     }
-    state.waiting &= ~(Places{1} << flight.to);
+    state.waiting &= ~(SlotMask{1} << flight.to);
 }
 
 bool Stepper::deliver(State& state, const Move& move)
@@ -137,9 +137,9 @@ bool Stepper::act(State& state, const SpaceAct& act, std::uint64_t key)
         --(state.left.*act.cost);
     }
     state.waiting = 0;
-    if (act.place) {
-        return take(state, *act.place,
-                    parts.step(*state.sites[*act.place], state.now, act.action, key));
+    if (act.slot) {
+        return take(state, *act.slot,
+                    parts.step(*state.sites[*act.slot], state.now, act.action, key));
     }
     const auto before = state.cuts;
     state.cuts.resize(act.cuts.size());

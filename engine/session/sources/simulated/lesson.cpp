@@ -47,7 +47,7 @@ std::optional<Question> SimulatedSource::question() const
     }
     const auto& line = run().plan().lines[*asked].line;
     const auto& ask = std::get<scenario::parser::Ask>(line.statement);
-    return Question{line.place.line, ask.text, ask.choices};
+    return Question{line.position.line, ask.text, ask.choices};
 }
 
 } // namespace lightcone::session

@@ -110,8 +110,8 @@ TEST(MaglevPaper, SharesOfTheTableDifferByOneAtMost)
 {
     for (const std::uint32_t count : {1U, 2U, 3U, 10U, 100U}) {
         const MaglevTable table(nodes(count), 2039);
-        ASSERT_EQ(table.places().size(), 2039U);
-        const auto shares = sharesOf(table.places());
+        ASSERT_EQ(table.entries().size(), 2039U);
+        const auto shares = sharesOf(table.entries());
         ASSERT_EQ(shares.size(), count);
         for (const auto& [backend, share] : shares) {
             EXPECT_TRUE(share == 2039 / count || share == 2039 / count + 1) << share;
@@ -130,10 +130,10 @@ TEST(MaglevPaper, FewPlacesChangeWhenABackendGoes)
         rest.erase(rest.begin() + lost);
         const MaglevTable after(rest, 5003);
         std::size_t moved = 0;
-        for (std::size_t i = 0; i < before.places().size(); ++i) {
-            const bool was = before.places()[i] == all[lost];
-            EXPECT_NE(after.places()[i], all[lost]);
-            moved += !was && before.places()[i] != after.places()[i] ? 1 : 0;
+        for (std::size_t i = 0; i < before.entries().size(); ++i) {
+            const bool was = before.entries()[i] == all[lost];
+            EXPECT_NE(after.entries()[i], all[lost]);
+            moved += !was && before.entries()[i] != after.entries()[i] ? 1 : 0;
         }
         // §5.3 measures a few percent when the table size is a hundred times the number of
         // backends.
@@ -146,7 +146,7 @@ TEST(MaglevPaper, TheSameBackendsGiveTheSameTable)
 {
     const MaglevTable one(nodes(7), 251);
     const MaglevTable other(nodes(7), 251);
-    EXPECT_EQ(one.places(), other.places());
+    EXPECT_EQ(one.entries(), other.entries());
 }
 
 // --- Consistent Hashing with Bounded Loads (SODA 2018)

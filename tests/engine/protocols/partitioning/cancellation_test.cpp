@@ -26,7 +26,7 @@ TEST(CancelledMove, LeavesTheShardWithItsOwner)
     ASSERT_TRUE(cluster.done(Move{1, NodeId(first)}));
     EXPECT_TRUE(cluster.settle(200ms));
     EXPECT_TRUE(cluster.store(1).outgoing().empty());
-    EXPECT_FALSE(cluster.map().directory().place(1)->movesTo);
+    EXPECT_FALSE(cluster.map().directory().findShard(1)->movesTo);
     cluster.restart(second);
     cluster.run(1s);
     EXPECT_EQ(cluster.ownerOf(1), NodeId(first));
@@ -175,7 +175,7 @@ TEST(CancelledMove, AnOlderMapDiscardsNoPieces)
 {
     Process target(second, twoRanges());
     target.receive(first, Copy{5, 1, "", "m", 1, 0, {{"a", "1"}}, false, {}});
-    target.receive(mapService, NewMap{4, target.machine().placement().initialPlaces()});
+    target.receive(mapService, NewMap{4, target.machine().placement().initialShardMap()});
     EXPECT_EQ(target.machine().holdings().incoming.size(), 1U);
 }
 

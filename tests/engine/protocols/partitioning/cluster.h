@@ -81,7 +81,7 @@ public:
     /// The owner of the shard according to the map.
     [[nodiscard]] NodeId ownerOf(ShardId shard) const
     {
-        const auto* place = map().directory().place(shard);
+        const auto* place = map().directory().findShard(shard);
         return place == nullptr ? NodeId{} : place->owner;
     }
 

@@ -33,7 +33,7 @@ class Keys
 public:
     explicit Keys(const Parameters& parameters)
         : m_placement(parameters)
-        , m_places(m_placement.initialPlaces())
+        , m_places(m_placement.initialShardMap())
         , m_stores(m_placement.initialStores())
     {
     }
@@ -221,7 +221,7 @@ TEST(Consistent, MoreTokensBalanceBetter)
         parameters.tokens = tokens;
         const Placement placement(parameters);
         std::map<NodeId, double> shares;
-        for (const auto& place : placement.initialPlaces()) {
+        for (const auto& place : placement.initialShardMap()) {
             shares[place.owner] += place.share;
         }
         double maximum = 0;
@@ -242,7 +242,7 @@ TEST(Rendezvous, TheHighestScoreWins)
     const auto parameters = wide(Strategy::Rendezvous, 5);
     const Placement placement(parameters);
     const auto stores = placement.initialStores();
-    for (const auto& place : placement.initialPlaces()) {
+    for (const auto& place : placement.initialShardMap()) {
         for (const auto& [node, store] : stores) {
             EXPECT_GE(rendezvousScore(place.owner, place.shard, 1),
                       rendezvousScore(node, place.shard, 1));
@@ -275,7 +275,7 @@ TEST(Consistent, SharesOfTheCircleAreSharesOfTheKeys)
     const Placement placement(parameters);
     std::map<NodeId, double> shares;
     double all = 0;
-    for (const auto& place : placement.initialPlaces()) {
+    for (const auto& place : placement.initialShardMap()) {
         shares[place.owner] += place.share;
         all += place.share;
     }

@@ -19,7 +19,7 @@ public:
     /// r1 gets the initial map.
     void route(const Parameters& parameters = twoRanges())
     {
-        receive(1, mapService, NewMap{1, Placement(parameters).initialPlaces()});
+        receive(1, mapService, NewMap{1, Placement(parameters).initialShardMap()});
     }
 
     /// The client puts a key through r1, s1 executes the write, and it is acknowledged.
@@ -125,7 +125,7 @@ TEST(PartitioningInvariants, VersionsOnlyGrow)
 {
     Watched watched("versions only grow");
     watched.route();
-    auto newer = NewMap{3, Placement(twoRanges()).initialPlaces()};
+    auto newer = NewMap{3, Placement(twoRanges()).initialShardMap()};
     newer.places[0].epoch = 2;
     watched.receive(1, mapService, newer);
     watched.ask(1, kv::Get{"a"});

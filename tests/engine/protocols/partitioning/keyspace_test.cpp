@@ -103,7 +103,7 @@ TEST_P(EveryStrategy, BeginsWithAMapOfAllKeys)
 {
     auto parameters = with(GetParam());
     parameters.bounds = "g n";
-    const auto places = Placement(parameters).initialPlaces();
+    const auto places = Placement(parameters).initialShardMap();
     ASSERT_FALSE(places.empty());
     EXPECT_EQ(places.front().begin, "");
     EXPECT_EQ(places.back().end, "");

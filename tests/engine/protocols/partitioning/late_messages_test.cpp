@@ -68,7 +68,7 @@ TEST(LateMessages, AReportFromBeforeAMoveSaysNothingOfTheShard)
 TEST(LateMessages, TheAnswerToAnEarlierTryOfAScanIsNotMixedWithTheNewerOne)
 {
     Process router(1, twoRanges());
-    router.receive(mapService, NewMap{1, Placement(twoRanges()).initialPlaces()});
+    router.receive(mapService, NewMap{1, Placement(twoRanges()).initialShardMap()});
     const auto id = router.ask(Scan{"", "", {}});
     ASSERT_EQ(router.sent<Gather>().size(), 2U);
     router.receive(first, Gathered{id, {{"", "m"}}, {{"a.name", "2"}, {"a.price", "2"}}});

@@ -157,7 +157,7 @@ TEST(BusyRouters, ShareOneFetchOfTheMap)
 TEST(BusyRouters, RepeatWhatWasOvertakenOrHasANewOwner)
 {
     Process router(1, twoRanges());
-    NewMap map{1, Placement(twoRanges()).initialPlaces()};
+    NewMap map{1, Placement(twoRanges()).initialShardMap()};
     router.receive(mapService, map);
     const kv::Put large{"a", std::string(2000, 'v')};
     router.ask(large, 1);

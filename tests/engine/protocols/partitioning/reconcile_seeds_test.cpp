@@ -65,8 +65,8 @@ void expectOneOwnerOfEachKey(const MemberDisks& disks)
             EXPECT_LE(shard.epoch, map.version);
             if (shard.standing == Standing::Owned) {
                 ++owned;
-                ASSERT_NE(map.place(id), nullptr);
-                EXPECT_TRUE(*map.place(id)
+                ASSERT_NE(map.findShard(id), nullptr);
+                EXPECT_TRUE(*map.findShard(id)
                             == (Place{shard.begin, shard.end, id, shard.epoch, member}));
             }
         }

@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 
 NewMap beginning(const Parameters& parameters)
 {
-    return {1, Placement(parameters).initialPlaces()};
+    return {1, Placement(parameters).initialShardMap()};
 }
 
 /// r1 with the initial map.
@@ -56,7 +56,7 @@ TEST(Router, GoesToTheNewOwnerWhenItIsToldOfOne)
     ASSERT_TRUE(sent);
     EXPECT_EQ(sent->epoch, 5U);
     router.receive(mapService, beginning(twoRanges())); // an old one
-    EXPECT_EQ(find(router.machine().places(), "a")->epoch, 5U);
+    EXPECT_EQ(find(router.machine().shardMap(), "a")->epoch, 5U);
 }
 
 TEST(Router, RouterAsksTheMapServiceWhenNodesKnowNoMore)

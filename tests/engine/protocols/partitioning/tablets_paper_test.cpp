@@ -77,7 +77,7 @@ TEST(Bigtable, LocationsAreCachedUntilTheyTurnOutToBeWrong)
     EXPECT_TRUE(cluster.settle());
     EXPECT_EQ(cluster.router().version(), 1U);
     EXPECT_EQ(cluster.valueOf("a"), "19");
-    EXPECT_EQ(find(cluster.router().places(), "a")->owner, cluster.storeNode(2));
+    EXPECT_EQ(find(cluster.router().shardMap(), "a")->owner, cluster.storeNode(2));
 }
 
 // §5.2: not even a move gives a range two owners.

@@ -33,7 +33,7 @@ expect always count(role == leader and up) <= 1
     EXPECT_EQ(toText(scenario->cluster), "cluster raft nodes=5 seed=42");
     std::vector<std::string> lines;
     for (const auto& line : scenario->lines) {
-        lines.push_back(std::to_string(line.place.line) + " " + toText(line));
+        lines.push_back(std::to_string(line.position.line) + " " + toText(line));
     }
     EXPECT_EQ(lines,
               (std::vector<std::string>{
@@ -53,9 +53,9 @@ TEST(Scenario, JoinedLinesKeepTheirPositions)
         parseScenario("cluster raft\nuntil count(role == leader\n      and up) == 1\n");
     ASSERT_TRUE(scenario);
     const auto& until = std::get<Until>(scenario->lines.front().statement);
-    EXPECT_EQ(until.query->placeOf(0), (SourcePosition{2, 7}));
-    EXPECT_EQ(until.query->placeOf(until.query->text.find("and")), (SourcePosition{3, 7}));
-    EXPECT_EQ(until.query->placeOf(until.query->text.find("up")), (SourcePosition{3, 11}));
+    EXPECT_EQ(until.query->positionAt(0), (SourcePosition{2, 7}));
+    EXPECT_EQ(until.query->positionAt(until.query->text.find("and")), (SourcePosition{3, 7}));
+    EXPECT_EQ(until.query->positionAt(until.query->text.find("up")), (SourcePosition{3, 11}));
 }
 
 TEST(Scenario, TextContinuesOnAnIndentedLine)

@@ -25,9 +25,9 @@ TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
     EXPECT_EQ(story.stops(), stops);
     EXPECT_EQ(story.texts(), (std::vector<std::size_t>{0, 1, 3, 4}));
     EXPECT_TRUE(story.hasMore());
-    EXPECT_EQ(story.placeAt(EventId(3)), stops.size());
-    EXPECT_EQ(story.placeAt(EventId(4)), 0U);
-    EXPECT_EQ(story.placeAt(EventId(11)), 2U);
+    EXPECT_EQ(story.stopIndexAt(EventId(3)), stops.size());
+    EXPECT_EQ(story.stopIndexAt(EventId(4)), 0U);
+    EXPECT_EQ(story.stopIndexAt(EventId(11)), 2U);
     EXPECT_EQ(Story(lines, 9).stops().size(), 2U) << "what is hidden is not told";
 }
 

@@ -318,7 +318,7 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
 TEST_F(Shown, OperationsSayWhenTheyMayHaveTakenEffect)
 {
     testing_support::perform(run, testing_support::staleRead);
-    const auto request = run.linearizability()->places->points.front().request;
+    const auto request = run.linearizability()->linearization->points.front().request;
     const render::Subject subject{render::Subject::Kind::Operation, request};
     EXPECT_TRUE(canvas().describe(subject).contains("may have taken effect"));
 }

@@ -96,7 +96,7 @@ TEST(Viewport, ScrollsOnlyToALaneThatIsOutOfView)
     viewport.revealLane(NodeId(41), lanes, 400);
     EXPECT_EQ(viewport.laneScroll(), 0);
     viewport.revealLane(NodeId(25), lanes, 400);
-    EXPECT_NEAR(render::placeLanes(lanes.size(), 400).y(24, viewport.laneScroll()), 200, 0.01);
+    EXPECT_NEAR(render::layOutLanes(lanes.size(), 400).y(24, viewport.laneScroll()), 200, 0.01);
     viewport.scrollLanesBy(-1e6, 100);
     EXPECT_EQ(viewport.laneScroll(), 0);
 }

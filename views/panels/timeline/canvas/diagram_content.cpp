@@ -57,7 +57,7 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     options.clients = m_folding.clients();
     options.groups = m_folding.groups();
     options.cursor = m_cursor.instant();
-    options.linearization = m_run.linearizability() ? m_run.linearizability()->places : nullptr;
+    options.linearization = m_run.linearizability() ? m_run.linearizability()->linearization : nullptr;
     // For an impossible operation, its causal past shows what it could have known.
     options.pastOnly = !m_run.staging() && options.linearization
         && options.linearization->impossibleAt(options.selected) != nullptr;

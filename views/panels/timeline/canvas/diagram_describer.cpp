@@ -142,16 +142,16 @@ QString DiagramDescriber::describeOperation(EventId request) const
     const auto& trace = *m_run.trace();
     auto text = describeEvent(request);
     const auto& linearizability = m_run.linearizability();
-    if (!linearizability || !linearizability->places) {
+    if (!linearizability || !linearizability->linearization) {
         return text;
     }
-    if (linearizability->places->impossibleAt(request) != nullptr) {
+    if (linearizability->linearization->impossibleAt(request) != nullptr) {
         text += QStringLiteral("<br>") + tr("no order of the operations explains this response");
         if (request == linearizability->verdict.earlier) {
             text += QStringLiteral(": ")
                 + Wording::said(trace.about(), linearizability->verdict.text).toHtmlEscaped();
         }
-    } else if (const auto point = linearizability->places->pointOf(request)) {
+    } else if (const auto point = linearizability->linearization->pointOf(request)) {
         text += QStringLiteral("<br>") + tr("may have taken effect %1").arg(Wording::at(*point));
     }
     return text;

@@ -118,8 +118,8 @@ EventId EventSelector::stepWithReason(EventId send, EventId end) const
 EventId EventSelector::eventOfOperation(EventId request) const
 {
     const auto& linearizability = m_run.linearizability();
-    const auto* impossible = linearizability && linearizability->places
-        ? linearizability->places->impossibleAt(request)
+    const auto* impossible = linearizability && linearizability->linearization
+        ? linearizability->linearization->impossibleAt(request)
         : nullptr;
     return impossible != nullptr && impossible->reply ? impossible->reply : request;
 }

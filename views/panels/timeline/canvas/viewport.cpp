@@ -122,7 +122,7 @@ void Viewport::limitLaneScroll(double maxScroll)
 void Viewport::revealLane(NodeId lane, const std::vector<NodeId>& lanes, double height)
 {
     const auto index = static_cast<std::size_t>(std::ranges::find(lanes, lane) - lanes.begin());
-    const auto layout = render::placeLanes(lanes.size(), height);
+    const auto layout = render::layOutLanes(lanes.size(), height);
     const auto y = layout.y(index, m_laneScroll);
     if (index < lanes.size() && (y < rulerHeight || y > height - layout.spacing / 2)) {
         m_laneScroll = std::clamp(m_laneScroll + y - height / 2, 0.0, layout.maxScroll);

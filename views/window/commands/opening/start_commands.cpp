@@ -103,7 +103,7 @@ void StartCommands::show()
     refresh();
     m_shown = true;
     m_shared.transport.pause();
-    place();
+    updatePageGeometry();
     m_page->show();
     m_page->raise();
     m_page->takeFocus();
@@ -141,7 +141,7 @@ void StartCommands::open(const QString& file)
     }
 }
 
-void StartCommands::place()
+void StartCommands::updatePageGeometry()
 {
     const auto* menu = m_window.menuBar();
     const int top = menu->isHidden() ? 0 : menu->geometry().bottom() + 1;
@@ -152,7 +152,7 @@ void StartCommands::place()
 bool StartCommands::eventFilter(QObject* watched, QEvent* event)
 {
     if (m_shown && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)) {
-        place();
+        updatePageGeometry();
     }
     return QObject::eventFilter(watched, event);
 }

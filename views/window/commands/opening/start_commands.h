@@ -43,7 +43,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void place();
+    void updatePageGeometry();
     void askNewRun();
 
     WindowContext m_shared;

@@ -13,7 +13,7 @@ Verdict checked(Rule rule, std::vector<Fact> facts, Witness witness = {})
     RaftRuleChecker checker(witness, nameInTests);
     std::uint64_t place = 0;
     for (auto& fact : facts) {
-        fact.place = ++place;
+        fact.position = ++place;
         checker.add(fact);
     }
     return checker.verdicts().at(static_cast<std::size_t>(rule));

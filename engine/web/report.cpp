@@ -79,7 +79,7 @@ public:
                    "p",
                    fmt::format(
                        "{}", fmt::join(explain::episodes::presentOf(story, m_about, m_words), " ")))
-            + checksOf(story.last) + recipe();
+            + checksOf(story.last) + scenarioSection();
         return Result<std::string>(boost::system::in_place_value, out + "</body>");
     }
 
@@ -102,7 +102,7 @@ private:
         return text + " · Lightcone " + m_source.version;
     }
 
-    [[nodiscard]] std::string recipe() const
+    [[nodiscard]] std::string scenarioSection() const
     {
         const auto& given = m_source.scenario.empty() ? m_about.scenario : m_source.scenario;
         const auto scenario = explain::episodes::imprintOf(m_about, given, {}, m_words).scenario;

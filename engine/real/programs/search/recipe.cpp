@@ -110,7 +110,7 @@ void addNetworkSettings(const sim::LinkModel& network,
     }
 }
 
-scenario::parser::Cluster clusterLineOf(const Settings& settings, const Recipe& recipe)
+scenario::parser::Cluster clusterLineOf(const Settings& settings, const RunSchedule& schedule)
 {
     const Settings usual;
     const auto& terms = settings.terms;
@@ -123,26 +123,26 @@ scenario::parser::Cluster clusterLineOf(const Settings& settings, const Recipe& 
     add(true, "command", commandOf(settings.program));
     add(true, "folder", settings.program.folder.string());
     add(true, "workload", settings.workload->name);
-    add(true, "nodes", recipe.nodes);
+    add(true, "nodes", schedule.nodes);
     add(terms.names.first == 0, "firstNode", "n0");
     add(true, "seed", settings.seed);
-    add(true, "rate", recipe.rate);
-    add(true, "time", toScenarioText(recipe.end));
-    add(settings.workload->readsAtEnd, "settle", toScenarioText(recipe.settle));
+    add(true, "rate", schedule.rate);
+    add(true, "time", toScenarioText(schedule.end));
+    add(settings.workload->readsAtEnd, "settle", toScenarioText(schedule.settle));
     add(true, "timeout", toScenarioText(settings.load.timeout));
     add(settings.load.asMaelstrom, "asMaelstrom", "true");
     add(settings.startTimeout != usual.startTimeout, "startTimeout", toScenarioText(settings.startTimeout));
-    addNetworkSettings(recipe.network, cluster.settings);
+    addNetworkSettings(schedule.network, cluster.settings);
     add(settings.topology != usual.topology, "topology", settings.topology);
     add(settings.load.availability.has_value(), "availability",
         settings.load.availability.value_or(0));
     add(terms.consistencyModels != usual.terms.consistencyModels, "consistencyModels",
         fmt::to_string(fmt::join(terms.consistencyModels, ",")));
-    add(recipe.repeats > 1, "repeats", recipe.repeats);
-    add(recipe.atOnce > 0, "atOnce", recipe.atOnce);
-    if (recipe.rate > 0) {
+    add(schedule.repeats > 1, "repeats", schedule.repeats);
+    add(schedule.atOnce > 0, "atOnce", schedule.atOnce);
+    if (schedule.rate > 0) {
         add(true, "concurrency",
-            std::max(settings.load.clientsOf(settings.nodes) * recipe.nodes / settings.nodes, 1U));
+            std::max(settings.load.clientsOf(settings.nodes) * schedule.nodes / settings.nodes, 1U));
         add(terms.keyCount != usual.terms.keyCount, "keyCount", terms.keyCount);
         add(terms.maxTxnLength != usual.terms.maxTxnLength, "maxTxnLength", terms.maxTxnLength);
         add(terms.maxWritesPerKey != usual.terms.maxWritesPerKey, "maxWritesPerKey",
@@ -246,12 +246,12 @@ std::optional<Symptom> failureIn(const Settings& settings, const trace::Trace& t
     return std::nullopt;
 }
 
-std::optional<scenario::parser::Act> Recipe::Line::fault() const
+std::optional<scenario::parser::Act> RunSchedule::Line::fault() const
 {
     return to ? std::nullopt : faults::actions::parseAct(words);
 }
 
-bool Recipe::Line::endsFault() const
+bool RunSchedule::Line::endsFault() const
 {
     const auto act = fault();
     const auto verb = act ? faults::actions::verbOf(*act) : faults::actions::Verb::Other;
@@ -259,7 +259,7 @@ bool Recipe::Line::endsFault() const
         || verb == faults::actions::Verb::Heal;
 }
 
-RunSize Recipe::size() const
+RunSize RunSchedule::size() const
 {
     RunSize size{nodes,
                  static_cast<std::size_t>(rate * std::chrono::duration<double>(end).count())};
@@ -272,21 +272,21 @@ RunSize Recipe::size() const
     return size;
 }
 
-Recipe recipeOf(const Settings& settings, const trace::Trace& trace, bool spelled)
+RunSchedule scheduleOf(const Settings& settings, const trace::Trace& trace, bool spelled)
 {
-    Recipe recipe{settings.nodes, {}, settings.time, settings.settle, settings.network};
-    recipe.rate = spelled ? 0 : settings.load.rate;
+    RunSchedule schedule{settings.nodes, {}, settings.time, settings.settle, settings.network};
+    schedule.rate = spelled ? 0 : settings.load.rate;
     const auto ready = readyAt(trace);
     for (EventId id(1); id.value <= trace.size(); ++id.value) {
         const auto& event = trace[id];
         const auto at = inWholeMilliseconds(event.at - ready);
         if (event.kind == Kind::Act) {
-            Recipe::Line line{at, trace::textOf(event)};
-            recipe.end = line.words == toText(scenario::parser::Statement(scenario::parser::Stop{}))
+            RunSchedule::Line line{at, trace::textOf(event)};
+            schedule.end = line.words == toText(scenario::parser::Statement(scenario::parser::Stop{}))
                 ? at
-                : std::max(recipe.end, at);
+                : std::max(schedule.end, at);
             if (isFault(line.fault())) {
-                recipe.lines.push_back(std::move(line));
+                schedule.lines.push_back(std::move(line));
             }
         }
         if (event.kind != Kind::Request) {
@@ -294,26 +294,26 @@ Recipe recipeOf(const Settings& settings, const trace::Trace& trace, bool spelle
         }
         // The clients make the last reads, and the later requests of an operation, by themselves.
         const bool byHand = event.cause && trace[event.cause].kind == Kind::Act;
-        const bool last = settings.workload->readsAtEnd && at >= recipe.end + settings.settle;
+        const bool last = settings.workload->readsAtEnd && at >= schedule.end + settings.settle;
         if (byHand || (spelled && !event.cause && !last)) {
             auto words = wordsOfRequest(*settings.workload, event);
             if (words) {
-                recipe.lines.push_back({at, std::move(*words), event.peer});
+                schedule.lines.push_back({at, std::move(*words), event.peer});
             } else {
-                ++recipe.leftOut;
+                ++schedule.leftOut;
             }
         }
     }
-    if (!recipe.lines.empty()) {
-        recipe.end = std::max(recipe.end, recipe.lines.back().at);
+    if (!schedule.lines.empty()) {
+        schedule.end = std::max(schedule.end, schedule.lines.back().at);
     }
-    return recipe;
+    return schedule;
 }
 
-std::string scenarioOf(const Settings& settings, const Recipe& recipe)
+std::string scenarioOf(const Settings& settings, const RunSchedule& schedule)
 {
-    auto text = toText(clusterLineOf(settings, recipe)) + "\n";
-    for (const auto& line : recipe.lines) {
+    auto text = toText(clusterLineOf(settings, schedule)) + "\n";
+    for (const auto& line : schedule.lines) {
         const auto at = toScenarioText(inWholeMilliseconds(line.at));
         text += line.to ? fmt::format("at {} request {} to {}\n", at, line.words,
                                       settings.terms.names.of(line.to))

@@ -28,7 +28,7 @@ std::optional<Symptom> failureIn(const Settings&, const trace::Trace&,
                                  const Symptom* like = nullptr);
 
 /// A run that can be changed and written as a scenario: each request and fault with its time.
-struct Recipe
+struct RunSchedule
 {
     struct Line
     {
@@ -58,7 +58,7 @@ struct Recipe
 
 /// What was done in a run. With `spelled`, each request is a line, and those for which scenarios
 /// have no words are left out.
-Recipe recipeOf(const Settings&, const trace::Trace&, bool spelled);
+RunSchedule scheduleOf(const Settings&, const trace::Trace&, bool spelled);
 
 /// The command that starts the program in its folder, as short as it can be.
 std::string commandOf(const support::process::Program&);
@@ -67,17 +67,17 @@ std::string commandOf(const support::process::Program&);
 std::string quotedWord(const std::string&);
 
 /// The cluster line and the lines of a recipe, with the program and the workload of the settings.
-std::string scenarioOf(const Settings&, const Recipe&);
+std::string scenarioOf(const Settings&, const RunSchedule&);
 
 /// The recipe whose last faults stay until its last request has had time to spread. A run mends
 /// them at its end anyway, and programs that are a little slower this time must still meet them.
-Recipe withOpenEnd(Recipe);
+RunSchedule withOpenEnd(RunSchedule);
 
 // Smaller recipes, the boldest first.
-std::vector<Recipe> aroundFailure(const Recipe&, const Symptom&);
-std::vector<Recipe> withFewerNodes(const Recipe&, const Symptom&, const Names&);
-std::vector<Recipe> withFewerLines(const Recipe&);
-std::vector<Recipe> withCalmerNetwork(const Recipe&, const Symptom&);
-std::vector<Recipe> withLessTime(const Recipe&);
+std::vector<RunSchedule> aroundFailure(const RunSchedule&, const Symptom&);
+std::vector<RunSchedule> withFewerNodes(const RunSchedule&, const Symptom&, const Names&);
+std::vector<RunSchedule> withFewerLines(const RunSchedule&);
+std::vector<RunSchedule> withCalmerNetwork(const RunSchedule&, const Symptom&);
+std::vector<RunSchedule> withLessTime(const RunSchedule&);
 
 } // namespace lightcone::real::programs

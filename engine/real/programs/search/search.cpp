@@ -55,7 +55,7 @@ public:
     {
     }
 
-    Shrunk shrink(const Recipe& generated, const Recipe& spelled)
+    Shrunk shrink(const RunSchedule& generated, const RunSchedule& spelled)
     {
         Shrunk result{m_first.rule};
         result.before = spelled.size();
@@ -104,7 +104,7 @@ private:
         std::shared_ptr<const KeptRun> run;
     };
 
-    void reduce(Recipe generated, Recipe spelled, Duration settle)
+    void reduce(RunSchedule generated, RunSchedule spelled, Duration settle)
     {
         m_deadline = Clock::now() + m_options.shrinkTime;
         m_failure = m_first;
@@ -121,7 +121,7 @@ private:
         if (!adoptOneOf(parts)) {
             adoptOneOf({spelled});
         }
-        const std::array<std::function<std::vector<Recipe>()>, 4> ways{
+        const std::array<std::function<std::vector<RunSchedule>()>, 4> ways{
             [&] { return withFewerNodes(m_best, m_failure, m_settings->terms.names); },
             [&] { return withLessTime(m_best); }, [&] { return withFewerLines(m_best); },
             [&] { return withCalmerNetwork(m_best, m_failure); }};
@@ -155,13 +155,13 @@ private:
     }
 
     /// Only a run that fails in the same way counts as failed here.
-    Repeated repeat(const Recipe& recipe, std::uint32_t times)
+    Repeated repeat(const RunSchedule& schedule, std::uint32_t times)
     {
-        const auto text = scenarioOf(*m_settings, recipe);
+        const auto text = scenarioOf(*m_settings, schedule);
         Repeated counted;
         while (counted.runs < times && !m_progress->cancelled()) {
             const auto count = std::min<std::size_t>(times - counted.runs,
-                                                     runsAtOnce(m_options.threads, recipe.nodes));
+                                                     runsAtOnce(m_options.threads, schedule.nodes));
             const auto ends = sideBySide(count, [&](std::size_t) { return attempt(text); });
             if (m_progress->cancelled()) {
                 break;
@@ -178,17 +178,17 @@ private:
     }
 
     /// Takes the first recipe that fails twice, so that one lucky run leads nowhere.
-    bool adoptOneOf(const std::vector<Recipe>& recipes)
+    bool adoptOneOf(const std::vector<RunSchedule>& schedules)
     {
-        for (auto next = recipes.begin(); next != recipes.end();) {
+        for (auto next = schedules.begin(); next != schedules.end();) {
             if (m_progress->cancelled() || Clock::now() > m_deadline) {
                 m_interrupted = true;
                 return false;
             }
-            std::vector<std::pair<const Recipe*, std::string>> batch;
+            std::vector<std::pair<const RunSchedule*, std::string>> batch;
             // A long run would keep all the short ones beside it waiting.
             for (;
-                 next != recipes.end() && batch.size() < runsAtOnce(m_options.threads, next->nodes)
+                 next != schedules.end() && batch.size() < runsAtOnce(m_options.threads, next->nodes)
                  && (batch.empty() || next->end <= 2 * batch.front().first->end + 2s);
                  ++next) {
                 auto text = scenarioOf(*m_settings, *next);
@@ -212,13 +212,13 @@ private:
         return false;
     }
 
-    bool failsAgain(const Recipe& recipe)
+    bool failsAgain(const RunSchedule& schedule)
     {
         constexpr std::uint32_t chances = 3;
         const auto atOnce = static_cast<std::uint32_t>(
-            std::min<std::size_t>(chances, runsAtOnce(m_options.threads, recipe.nodes)));
+            std::min<std::size_t>(chances, runsAtOnce(m_options.threads, schedule.nodes)));
         for (std::uint32_t made = 0; made < chances; made += atOnce) {
-            if (repeat(recipe, atOnce).failed > 0) {
+            if (repeat(schedule, atOnce).failed > 0) {
                 return true;
             }
         }
@@ -231,7 +231,7 @@ private:
     Symptom m_first;
     Symptom m_failure; ///< of m_best
     std::shared_ptr<const KeptRun> m_failing; ///< a run of m_best
-    Recipe m_best;
+    RunSchedule m_best;
     std::set<std::size_t> m_tried;
     Clock::time_point m_deadline;
     std::uint32_t m_runs = 0;
@@ -287,7 +287,7 @@ Result<Shrunk> shrinkFailure(const Settings& settings, const trace::Trace& trace
         return fail("the run passed all checks: expected a run that fails");
     }
     return ProgramShrinker(settings, options, progress, std::move(*failure))
-        .shrink(recipeOf(settings, trace, false), withOpenEnd(recipeOf(settings, trace, true)));
+        .shrink(scheduleOf(settings, trace, false), withOpenEnd(scheduleOf(settings, trace, true)));
 }
 
 Result<SeedsTried> searchSeeds(const Settings& settings, const SearchOptions& options,

@@ -14,9 +14,9 @@ constexpr std::size_t maxSpelledLines = 5000;
 constexpr std::size_t maxShares = 64;
 
 /// Long enough for a request and a few messages, also while other runs start their programs.
-Duration breathOf(const Recipe& recipe)
+Duration breathOf(const RunSchedule& schedule)
 {
-    return 800ms + 4 * std::chrono::ceil<std::chrono::milliseconds>(recipe.network.latency.typical);
+    return 800ms + 4 * std::chrono::ceil<std::chrono::milliseconds>(schedule.network.latency.typical);
 }
 
 /// Whether `heal` alone undoes it.
@@ -28,9 +28,9 @@ bool changesCuts(const scenario::parser::Act& act)
 }
 
 /// Removes the faults that later ones have ended.
-void dropRepairedFaults(std::vector<Recipe::Line>& faults)
+void dropRepairedFaults(std::vector<RunSchedule::Line>& faults)
 {
-    std::vector<Recipe::Line> left;
+    std::vector<RunSchedule::Line> left;
     for (auto& line : faults) {
         const auto act = line.fault().value();
         const auto* onNode = std::get_if<scenario::parser::NodeAction>(&act);
@@ -51,7 +51,7 @@ void dropRepairedFaults(std::vector<Recipe::Line>& faults)
 
 /// The part of a recipe between two times. The faults that last into it begin with it.
 template <class Wanted>
-Recipe excerptOf(const Recipe& whole, Duration from, Duration until, const Wanted& wanted)
+RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, const Wanted& wanted)
 {
     auto part = whole;
     from = std::chrono::floor<std::chrono::milliseconds>(std::clamp(from, 0ns, whole.end));
@@ -73,7 +73,7 @@ Recipe excerptOf(const Recipe& whole, Duration from, Duration until, const Wante
 }
 
 /// The fault with the new names; nothing if it needs a node that is gone.
-std::optional<std::string> faultAmong(const Recipe::Line& fault, std::uint32_t nodes,
+std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint32_t nodes,
                                       const std::map<NodeId, NodeId>& kept, const Names& names)
 {
     const auto& words = fault.words;
@@ -101,7 +101,7 @@ std::optional<std::string> faultAmong(const Recipe::Line& fault, std::uint32_t n
 }
 
 /// The requests of the other nodes go to the first that is kept.
-Recipe amongNodes(const Recipe& whole, const std::vector<NodeId>& nodes, const Names& names)
+RunSchedule amongNodes(const RunSchedule& whole, const std::vector<NodeId>& nodes, const Names& names)
 {
     std::map<NodeId, NodeId> kept;
     for (const auto node : std::set(nodes.begin(), nodes.end())) {
@@ -123,7 +123,7 @@ Recipe amongNodes(const Recipe& whole, const std::vector<NodeId>& nodes, const N
 
 /// Adds the recipe without the lines whose place passes the test, if there are any.
 template <class Goes>
-void addWithout(std::vector<Recipe>& recipes, const Recipe& whole, const Goes& goes)
+void addWithout(std::vector<RunSchedule>& schedules, const RunSchedule& whole, const Goes& goes)
 {
     auto part = whole;
     part.lines.clear();
@@ -133,44 +133,44 @@ void addWithout(std::vector<Recipe>& recipes, const Recipe& whole, const Goes& g
         }
     }
     if (part.lines.size() < whole.lines.size()) {
-        recipes.push_back(std::move(part));
+        schedules.push_back(std::move(part));
     }
 }
 
 } // namespace
 
-Recipe withOpenEnd(Recipe recipe)
+RunSchedule withOpenEnd(RunSchedule schedule)
 {
-    auto& lines = recipe.lines;
-    while (!lines.empty() && lines.back().endsFault() && lines.back().at >= recipe.end) {
+    auto& lines = schedule.lines;
+    while (!lines.empty() && lines.back().endsFault() && lines.back().at >= schedule.end) {
         lines.pop_back();
     }
     if (!lines.empty()) {
-        recipe.end = std::max(recipe.end, lines.back().at + breathOf(recipe));
+        schedule.end = std::max(schedule.end, lines.back().at + breathOf(schedule));
     }
-    return recipe;
+    return schedule;
 }
 
-std::vector<Recipe> aroundFailure(const Recipe& whole, const Symptom& failure)
+std::vector<RunSchedule> aroundFailure(const RunSchedule& whole, const Symptom& failure)
 {
     const auto breath = breathOf(whole);
     const auto at = std::min(failure.at, whole.end);
-    std::vector<Recipe> recipes;
+    std::vector<RunSchedule> schedules;
     if (failure.request) {
-        const auto isIt = [&](const Recipe::Line& line) { return line.words == failure.request; };
-        recipes.push_back(excerptOf(whole, at, at + breath, isIt));
-        recipes.push_back(excerptOf(whole, at, at + 10 * breath, isIt));
+        const auto isIt = [&](const RunSchedule::Line& line) { return line.words == failure.request; };
+        schedules.push_back(excerptOf(whole, at, at + breath, isIt));
+        schedules.push_back(excerptOf(whole, at, at + 10 * breath, isIt));
     }
-    const auto any = [](const Recipe::Line&) { return true; };
+    const auto any = [](const RunSchedule::Line&) { return true; };
     for (const auto around : {breath / 80, breath / 4, breath}) {
-        recipes.push_back(excerptOf(whole, at - around, at + std::max(around, breath / 16), any));
+        schedules.push_back(excerptOf(whole, at - around, at + std::max(around, breath / 16), any));
     }
-    recipes.push_back(excerptOf(whole, {}, at + breath, any));
-    std::erase_if(recipes, [](const Recipe& each) { return each.lines.size() > maxSpelledLines; });
-    return recipes;
+    schedules.push_back(excerptOf(whole, {}, at + breath, any));
+    std::erase_if(schedules, [](const RunSchedule& each) { return each.lines.size() > maxSpelledLines; });
+    return schedules;
 }
 
-std::vector<Recipe> withFewerNodes(const Recipe& whole, const Symptom& failure, const Names& names)
+std::vector<RunSchedule> withFewerNodes(const RunSchedule& whole, const Symptom& failure, const Names& names)
 {
     std::vector<NodeId> order;
     const auto add = [&](NodeId node) {
@@ -185,30 +185,30 @@ std::vector<Recipe> withFewerNodes(const Recipe& whole, const Symptom& failure, 
     for (std::uint32_t i = 1; i <= whole.nodes; ++i) {
         add(NodeId(i));
     }
-    std::vector<Recipe> recipes;
+    std::vector<RunSchedule> schedules;
     for (const auto count : std::set{1U, 2U, 3U, 4U, whole.nodes / 2, whole.nodes * 3 / 4}) {
         if (count >= 1 && count < whole.nodes) {
-            recipes.push_back(amongNodes(whole, {order.begin(), order.begin() + count}, names));
+            schedules.push_back(amongNodes(whole, {order.begin(), order.begin() + count}, names));
         }
     }
     constexpr std::size_t maxSingles = 8;
     for (std::size_t i = 1; order.size() > 1 && i <= std::min(order.size(), maxSingles); ++i) {
         auto others = order;
         others.erase(others.end() - static_cast<std::ptrdiff_t>(i));
-        recipes.push_back(amongNodes(whole, others, names));
+        schedules.push_back(amongNodes(whole, others, names));
     }
-    return recipes;
+    return schedules;
 }
 
-std::vector<Recipe> withFewerLines(const Recipe& whole)
+std::vector<RunSchedule> withFewerLines(const RunSchedule& whole)
 {
     const auto& lines = whole.lines;
-    std::vector<Recipe> recipes;
-    addWithout(recipes, whole, [&](std::size_t i) { return !lines[i].to; });
-    addWithout(recipes, whole, [&](std::size_t i) { return lines[i].words == "read"; });
+    std::vector<RunSchedule> schedules;
+    addWithout(schedules, whole, [&](std::size_t i) { return !lines[i].to; });
+    addWithout(schedules, whole, [&](std::size_t i) { return lines[i].words == "read"; });
     if (whole.rate >= 2) {
-        recipes.push_back(whole);
-        recipes.back().rate /= 2;
+        schedules.push_back(whole);
+        schedules.back().rate /= 2;
     }
     std::vector<std::size_t> ranks; // among the requests, or among the faults
     std::array<std::size_t, 2> counts{};
@@ -219,47 +219,47 @@ std::vector<Recipe> withFewerLines(const Recipe& whole)
         for (const bool requests : {true, false}) {
             const auto count = counts[requests ? 0 : 1];
             for (std::size_t part = 0; part < parts && parts < 2 * count; ++part) {
-                addWithout(recipes, whole, [&](std::size_t i) {
+                addWithout(schedules, whole, [&](std::size_t i) {
                     return static_cast<bool>(lines[i].to) == requests
                         && ranks[i] * parts / count == part;
                 });
             }
         }
     }
-    return recipes;
+    return schedules;
 }
 
-std::vector<Recipe> withCalmerNetwork(const Recipe& whole, const Symptom& failure)
+std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole, const Symptom& failure)
 {
-    std::vector<Recipe> recipes;
+    std::vector<RunSchedule> schedules;
     for (const auto chance :
          {&sim::LinkModel::loss, &sim::LinkModel::duplicate, &sim::LinkModel::reorder}) {
         if (whole.network.*chance > 0) {
-            recipes.push_back(whole);
-            recipes.back().network.*chance = 0;
+            schedules.push_back(whole);
+            schedules.back().network.*chance = 0;
         }
     }
     // What chance has done once, a rule does every time.
-    if (failure.loss && std::ranges::count(whole.lines, *failure.loss, &Recipe::Line::words) == 0) {
-        auto& certain = recipes.emplace_back(whole);
+    if (failure.loss && std::ranges::count(whole.lines, *failure.loss, &RunSchedule::Line::words) == 0) {
+        auto& certain = schedules.emplace_back(whole);
         certain.network.loss = 0;
         certain.lines.insert(certain.lines.begin(), {{}, *failure.loss});
     }
-    return recipes;
+    return schedules;
 }
 
-std::vector<Recipe> withLessTime(const Recipe& whole)
+std::vector<RunSchedule> withLessTime(const RunSchedule& whole)
 {
     const auto breath = breathOf(whole);
-    std::vector<Recipe> recipes;
+    std::vector<RunSchedule> schedules;
     if (whole.rate > 0) {
         for (const int share : {8, 4, 2}) {
             if (whole.end / share >= breath / 4) {
-                recipes.push_back(
+                schedules.push_back(
                     excerptOf(whole, {}, whole.end / share, [](const auto&) { return true; }));
             }
         }
-        return recipes;
+        return schedules;
     }
     for (const auto longestGap : {breath, 4 * breath, 16 * breath}) {
         auto brisk = whole;
@@ -272,10 +272,10 @@ std::vector<Recipe> withLessTime(const Recipe& whole)
         }
         brisk.end = std::min(whole.end, before + longestGap) - cut;
         if (brisk.end < whole.end) {
-            recipes.push_back(std::move(brisk));
+            schedules.push_back(std::move(brisk));
         }
     }
-    return recipes;
+    return schedules;
 }
 
 } // namespace lightcone::real::programs

@@ -111,7 +111,7 @@ TEST(ShrinkingPrograms, StoppingGivesTheRunSoFarAndClaimsNothing)
 
 TEST(ShrinkingPrograms, FewerNodesKeepThoseOfTheFailureUnderNewNames)
 {
-    Recipe whole{5,
+    RunSchedule whole{5,
                  {{{}, "partition {n1 n2} {n3 n4 n5}"}, {{}, "crash n1"}, {{}, "read", NodeId(5)}}};
     Symptom failure;
     failure.nodes = {NodeId(5), NodeId(2)};

@@ -176,7 +176,7 @@ Result<std::string> filmOf(const Story& story, const Progress& progress, bool on
 {
     auto script = scriptOf(story, onlyStills);
     auto tracks = tracksOf(story);
-    Reel reel;
+    FrameStore frameStore;
     const auto filmed =
         forEachScene(story, script.moments, render::SvgMeasure(), progress,
                      [&](std::size_t i, const Scene& scene) {
@@ -189,7 +189,7 @@ Result<std::string> filmOf(const Story& story, const Progress& progress, bool on
                              }
                              if (!same || track.ages) {
                                  resize(track, beat.step, trackRectOf(track, story, scene.staging()));
-                                 track.newest = reel.add(drawingOf(scene, track));
+                                 track.newest = frameStore.add(drawingOf(scene, track));
                              }
                              track.steps[beat.step].push_back(track.newest);
                          }
@@ -211,7 +211,7 @@ Result<std::string> filmOf(const Story& story, const Progress& progress, bool on
             {"steps", boost::json::array(track.steps.begin(), track.steps.end())}});
     }
     return Result<std::string>(boost::system::in_place_value,
-                               "{" + reel.json() + ",\"steps\":" + serialize(script.steps)
+                               "{" + frameStore.json() + ",\"steps\":" + serialize(script.steps)
                                    + ",\"tracks\":" + serialize(all) + "}");
 }
 

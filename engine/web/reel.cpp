@@ -107,7 +107,7 @@ std::uint64_t impliedKey(const Item& item)
 } // namespace
 
 template <class Write>
-std::size_t Reel::Table::numberOf(std::uint64_t hash, Write write)
+std::size_t FrameStore::Table::numberOf(std::uint64_t hash, Write write)
 {
     const auto [place, isNew] = numbers.try_emplace(hash, numbers.size());
     if (isNew) {
@@ -118,11 +118,11 @@ std::size_t Reel::Table::numberOf(std::uint64_t hash, Write write)
 }
 
 /// Turns the items of one drawing into elements of SVG.
-class Reel::Writer
+class FrameStore::Writer
 {
 public:
-    explicit Writer(Reel& reel)
-        : m_reel(reel)
+    explicit Writer(FrameStore& frameStore)
+        : m_store(frameStore)
     {
     }
 
@@ -156,7 +156,7 @@ private:
             return 0;
         }
         const auto kind = hashOf(m_key, hashOfText(style.tag), numbers);
-        auto& keys = m_reel.m_keys;
+        auto& keys = m_store.m_keys;
         return keys.try_emplace(hashOf(kind, m_seen[kind]++), keys.size() + 1).first->second;
     }
 
@@ -170,12 +170,12 @@ private:
             style.role = "cell";
         }
         const auto key = keyFor(style, place.size());
-        const auto number = m_reel.m_styles.numberOf(style.hash(), [&] { return style.json(); });
+        const auto number = m_store.m_styles.numberOf(style.hash(), [&] { return style.json(); });
         auto hash = hashOf(key, number);
         for (const double value : place) {
             hash = hashOf(hash, scaled(value, 10));
         }
-        m_numbers.push_back(m_reel.m_items.numberOf(hash, [&] {
+        m_numbers.push_back(m_store.m_items.numberOf(hash, [&] {
             auto json = fmt::format("[{},{}", key, number);
             for (const double value : place) {
                 json += fmt::format(",{}", scaled(value, 10));
@@ -184,14 +184,14 @@ private:
         }));
     }
 
-    Reel& m_reel;
+    FrameStore& m_store;
     const Item* m_item = nullptr;
     std::uint64_t m_key = 0;
     std::unordered_map<std::uint64_t, std::size_t> m_seen{};
     std::vector<std::size_t> m_numbers{};
 };
 
-std::size_t Reel::add(const Drawing& drawing)
+std::size_t FrameStore::add(const Drawing& drawing)
 {
     const auto items = Writer(*this).write(drawing);
     std::uint64_t hash = 0;
@@ -210,7 +210,7 @@ std::size_t Reel::add(const Drawing& drawing)
     });
 }
 
-std::string Reel::json() const
+std::string FrameStore::json() const
 {
     return fmt::format(R"("looks":[{}],"items":[{}],"drawings":[{}])", m_styles.json, m_items.json,
                        m_drawings.json);

@@ -10,7 +10,7 @@ namespace lightcone::web {
 
 /// Keeps many drawings that are much alike. Each look, item and drawing is written once. README.md
 /// in this folder has the format.
-class Reel
+class FrameStore
 {
 public:
     /// The number of the drawing; equal drawings have the same one.

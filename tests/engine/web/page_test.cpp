@@ -239,10 +239,10 @@ TEST(Reel, KeepsWhatIsEqualOnceAndGivesAMessageAKey)
         drawing.add(render::EllipseItem{{x, 2}, 3, 3}, {render::Subject::Kind::Flight, EventId(9)});
         return drawing;
     };
-    Reel reel;
-    EXPECT_THAT((std::vector{reel.add(at(1)), reel.add(at(2.5)), reel.add(at(1))}),
+    FrameStore frameStore;
+    EXPECT_THAT((std::vector{frameStore.add(at(1)), frameStore.add(at(2.5)), frameStore.add(at(1))}),
                 ElementsAre(0, 1, 0));
-    EXPECT_THAT(reel.json(),
+    EXPECT_THAT(frameStore.json(),
                 HasSubstr(R"("items":[[0,0,0,0,10,0],[1,1,10,20,30,30],[1,1,25,20,30,30]],)"
                           R"("drawings":[[0,1],[0,2]])"));
 }

@@ -8,6 +8,6 @@ extern "C" const void* lightconeModule()
         clusterOf,      variablesOf,   proposedValues, targetsOf,    measureCards,
         checkMeasure,   prepare,       runMissing,     outcomeOf,    scenarioOf,
         freeScenarioOf, tellingOf,     caseText,       runText,      chartOf,
-        plotOf,         dotsAndLabels, fileOf,         findRemedies, remediesText};
+        plotOf,         dotsAndLabels, fileOf,         findMitigations, mitigationsText};
     return &module;
 }

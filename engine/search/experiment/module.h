@@ -34,8 +34,8 @@ struct Module
     decltype(&experiment::plotOf) plotOf;
     decltype(&experiment::dotsAndLabels) dotsAndLabels;
     decltype(&experiment::fileOf) fileOf;
-    decltype(&experiment::findRemedies) findRemedies;
-    decltype(&experiment::remediesText) remediesText;
+    decltype(&experiment::findMitigations) findMitigations;
+    decltype(&experiment::mitigationsText) mitigationsText;
 };
 
 } // namespace lightcone::search::experiment

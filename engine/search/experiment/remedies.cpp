@@ -97,7 +97,7 @@ std::optional<std::int64_t> countOrTimeOf(const std::string& value)
 }
 
 /// Whether `one` changes the same setting in the same direction, but by less.
-bool isSmallerChange(const Remedy& one, const Remedy& other)
+bool isSmallerChange(const Mitigation& one, const Mitigation& other)
 {
     const auto own = countOrTimeOf(one.variable.own);
     const auto near = countOrTimeOf(one.value);
@@ -148,17 +148,17 @@ struct ImpactSample
     friend bool operator==(const ImpactSample&, const ImpactSample&) = default;
 };
 
-struct RemedyTrial
+struct MitigationCandidate
 {
-    Remedy remedy{};
+    Mitigation mitigation{};
     scenario::parser::PlanPtr plan{};
     std::vector<Result<ImpactSample>> samples{}; ///< by seed offset
 };
 
-class RemedySearch
+class MitigationSearch
 {
 public:
-    RemedySearch(const TimedRun& run, Remedies begun, const explain::incidents::Incident& incident,
+    MitigationSearch(const TimedRun& run, MitigationResults begun, const explain::incidents::Incident& incident,
                  const Progress& progress)
         : m_run(run)
         , m_result(std::move(begun))
@@ -169,14 +169,14 @@ public:
     }
 
     /// Errors are thrown.
-    Remedies search(const std::function<void(const Remedies&)>& grown)
+    MitigationResults search(const std::function<void(const MitigationResults&)>& grown)
     {
         sampleUpTo(1, 0.01);
         if (!m_baseline.samples.front()) {
             throw m_baseline.samples.front().error();
         }
         grown(result());
-        if (m_baseline.remedy.impact.of(m_result.impactMetric) > 0) {
+        if (m_baseline.mitigation.impact.of(m_result.impactMetric) > 0) {
             propose();
         }
         sampleUpTo(1, 0.4);
@@ -191,7 +191,7 @@ public:
         grown(result());
         measureCosts(0.7);
         const auto finalists = m_trials.size();
-        while (!m_trials.empty() && !m_trials.front().remedy.isConfirmed
+        while (!m_trials.empty() && !m_trials.front().mitigation.isConfirmed
                && m_result.freshSeeds < maxFreshSeeds) {
             grown(result());
             confirm(risk / static_cast<double>(finalists));
@@ -201,14 +201,14 @@ public:
     }
 
 private:
-    [[nodiscard]] Remedies result() const
+    [[nodiscard]] MitigationResults result() const
     {
         auto made = m_result;
-        made.baseline = m_baseline.remedy;
+        made.baseline = m_baseline.mitigation;
         for (const bool isConfirmed : {true, false}) {
             for (const auto& trial : m_trials) {
-                if (trial.remedy.isConfirmed == isConfirmed) {
-                    made.ranked.push_back(trial.remedy);
+                if (trial.mitigation.isConfirmed == isConfirmed) {
+                    made.ranked.push_back(trial.mitigation);
                 }
             }
         }
@@ -232,7 +232,7 @@ private:
     }
 
     /// Calls `work` for the baseline and each trial, on all threads. The progress rises to `share`.
-    void forEachTrial(double share, const std::function<void(RemedyTrial&)>& work)
+    void forEachTrial(double share, const std::function<void(MitigationCandidate&)>& work)
     {
         const auto jobs = m_trials.size() + 1;
         const auto before = std::exchange(m_share, share);
@@ -260,7 +260,7 @@ private:
     void sampleUpTo(std::size_t seeds, double share)
     {
         const explain::incidents::Range all{{}, m_run.end, m_result.range.slowAfter};
-        forEachTrial(share, [&](RemedyTrial& trial) {
+        forEachTrial(share, [&](MitigationCandidate& trial) {
             for (auto seed = trial.samples.size(); seed < seeds && !m_progress.cancelled();
                  ++seed) {
                 const auto made = rerun(m_run, *trial.plan, seed, Faults::Kept, m_progress);
@@ -273,8 +273,8 @@ private:
                                         made->trace->size(), firstSuccessIn(*made->trace)};
                 trial.samples.emplace_back(sample);
                 if (seed == 0) {
-                    trial.remedy.scenario = made->scenario;
-                    trial.remedy.impact = sample.impact;
+                    trial.mitigation.scenario = made->scenario;
+                    trial.mitigation.impact = sample.impact;
                 }
             }
         });
@@ -284,11 +284,11 @@ private:
     void noteTried()
     {
         for (auto trial = m_trials.begin(); trial != m_trials.end();) {
-            const auto& variable = trial->remedy.variable;
+            const auto& variable = trial->mitigation.variable;
             bool hasRun = false;
             bool differs = false;
             for (;
-                 trial != m_trials.end() && trial->remedy.variable.card.name == variable.card.name;
+                 trial != m_trials.end() && trial->mitigation.variable.card.name == variable.card.name;
                  ++trial) {
                 const auto& sample = trial->samples.front();
                 hasRun = hasRun || sample.has_value();
@@ -313,7 +313,7 @@ private:
     /// By how much the figure is lower than the baseline's, in each seed from `first` on that both
     /// have.
     [[nodiscard]] std::vector<double>
-    savings(const RemedyTrial& trial, std::size_t first,
+    savings(const MitigationCandidate& trial, std::size_t first,
             const std::function<std::int64_t(const ImpactSample&)>& figure) const
     {
         std::vector<double> all;
@@ -332,7 +332,7 @@ private:
     }
 
     /// Harm that is only put off is no gain, and neither is a wait that ends in an error.
-    [[nodiscard]] std::vector<double> gainsOf(const RemedyTrial& trial, std::size_t first) const
+    [[nodiscard]] std::vector<double> gainsOf(const MitigationCandidate& trial, std::size_t first) const
     {
         const auto harm = m_result.impactMetric;
         auto gains =
@@ -372,16 +372,16 @@ private:
     /// Of the values of a setting that remove all of the harm, the nearest one is enough.
     void dropNeedlesslyLarge()
     {
-        std::vector<Remedy> sufficient;
+        std::vector<Mitigation> sufficient;
         for (const auto& trial : m_trials) {
-            if (trial.remedy.impact.of(m_result.impactMetric) == 0
-                && drawbackOf(trial) == Remedy::Drawback::None) {
-                sufficient.push_back(trial.remedy);
+            if (trial.mitigation.impact.of(m_result.impactMetric) == 0
+                && drawbackOf(trial) == Mitigation::Drawback::None) {
+                sufficient.push_back(trial.mitigation);
             }
         }
-        std::erase_if(m_trials, [&](const RemedyTrial& trial) {
-            return std::ranges::any_of(sufficient, [&](const Remedy& each) {
-                return isSmallerChange(each, trial.remedy);
+        std::erase_if(m_trials, [&](const MitigationCandidate& trial) {
+            return std::ranges::any_of(sufficient, [&](const Mitigation& each) {
+                return isSmallerChange(each, trial.mitigation);
             });
         });
     }
@@ -390,7 +390,7 @@ private:
     /// run with a seed of the baseline goes too: that may have been its worst run.
     void keepGaining(std::size_t first)
     {
-        std::multimap<std::pair<double, double>, RemedyTrial, std::greater<>> ranked;
+        std::multimap<std::pair<double, double>, MitigationCandidate, std::greater<>> ranked;
         const auto seeds = gainsOf(m_baseline, first).size();
         for (auto& trial : std::exchange(m_trials, {})) {
             if (const auto gains = gainsOf(trial, first);
@@ -411,7 +411,7 @@ private:
     {
         std::map<std::string, int> uses;
         for (auto& trial : std::exchange(m_trials, {})) {
-            const auto& keys = trial.remedy.variable.card.parameters;
+            const auto& keys = trial.mitigation.variable.card.parameters;
             if (m_trials.size() < count && std::ranges::all_of(keys, [&](const auto& key) {
                     return uses[key] < perParameter;
                 })) {
@@ -423,9 +423,9 @@ private:
         }
     }
 
-    [[nodiscard]] Remedy::Drawback drawbackOf(const RemedyTrial& trial) const
+    [[nodiscard]] Mitigation::Drawback drawbackOf(const MitigationCandidate& trial) const
     {
-        using Drawback = Remedy::Drawback;
+        using Drawback = Mitigation::Drawback;
         const auto adds = [&](const auto& figure) { return sum(savings(trial, 0, figure)) < 0; };
         if (adds([](const ImpactSample& each) {
                 return static_cast<std::int64_t>(each.brokenChecks);
@@ -451,11 +451,11 @@ private:
     void rejectDrawbacks()
     {
         for (auto& trial : std::exchange(m_trials, {})) {
-            trial.remedy.drawback = drawbackOf(trial);
-            if (trial.remedy.drawback == Remedy::Drawback::None) {
+            trial.mitigation.drawback = drawbackOf(trial);
+            if (trial.mitigation.drawback == Mitigation::Drawback::None) {
                 m_trials.push_back(std::move(trial));
             } else {
-                m_result.rejected.push_back(std::move(trial.remedy));
+                m_result.rejected.push_back(std::move(trial.mitigation));
             }
         }
     }
@@ -463,8 +463,8 @@ private:
     void measureCosts(double share)
     {
         const auto from = m_result.range.from;
-        forEachTrial(share, [&](RemedyTrial& trial) {
-            auto& costs = trial.remedy.costs;
+        forEachTrial(share, [&](MitigationCandidate& trial) {
+            auto& costs = trial.mitigation.costs;
             costs.fill(0.0);
             for (std::size_t seed = 0; seed < firstFreshSeed; ++seed) {
                 const auto made = rerun(m_run, *trial.plan, seed, Faults::LeftOut, m_progress);
@@ -492,29 +492,29 @@ private:
         sampleUpTo(firstFreshSeed + m_result.freshSeeds, m_share + 0.1);
         keepGaining(firstFreshSeed);
         rejectDrawbacks();
-        const auto checker = [&](RemedyTrial& trial) {
+        const auto checker = [&](MitigationCandidate& trial) {
             const auto test = signTest(gainsOf(trial, firstFreshSeed), chance);
-            trial.remedy.wins = test.wins;
-            trial.remedy.losses = test.losses;
-            trial.remedy.isConfirmed = test.showsGain();
+            trial.mitigation.wins = test.wins;
+            trial.mitigation.losses = test.losses;
+            trial.mitigation.isConfirmed = test.showsGain();
             double harm = 0;
             for (auto seed = firstFreshSeed; seed < trial.samples.size(); ++seed) {
                 harm += m_baseline.samples[seed]
                     ? static_cast<double>(trial.samples[seed]->impact.of(m_result.impactMetric))
                     : 0;
             }
-            trial.remedy.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);
+            trial.mitigation.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);
         };
         checker(m_baseline);
         std::ranges::for_each(m_trials, checker);
     }
 
     const TimedRun& m_run;
-    Remedies m_result;
+    MitigationResults m_result;
     const explain::incidents::Incident& m_incident;
     const Progress& m_progress;
-    RemedyTrial m_baseline;
-    std::vector<RemedyTrial> m_trials;
+    MitigationCandidate m_baseline;
+    std::vector<MitigationCandidate> m_trials;
     double m_share = 0;
     support::ThreadPool m_pool{0};
 };
@@ -545,26 +545,26 @@ Result<scenario::parser::PlanPtr> ownTextWith(const std::string& text,
 
 /// The search ends its runs soon after the incident, but a run that is opened should be whole. It
 /// keeps the user's text if that gives the same figures, which it cannot if another node was hit.
-void completeScenarios(Remedies& found, const session::RunSoFar& run, const TimedRun& timed,
+void completeScenarios(MitigationResults& found, const session::RunSoFar& run, const TimedRun& timed,
                        const Progress& progress)
 {
     const auto editor = session::RunEditor::of(run, progress);
     const auto end = std::max(run.end, timed.end);
     const auto whole = timedRunOf(run, end, progress);
-    for (auto& remedy : found.ranked) {
-        const auto cluster = clusterWith(remedy.variable, remedy.value, *timed.cluster).value();
+    for (auto& mitigation : found.ranked) {
+        const auto cluster = clusterWith(mitigation.variable, mitigation.value, *timed.cluster).value();
         if (const auto plan =
                 editor ? ownTextWith(editor->text(), *cluster, end) : editor.error()) {
             session::Simulation simulation(*plan);
             if (runThrough(simulation, timed.end, progress) && simulation.run().failures().empty()
-                && impactOf(*simulation.view().trace, found.range, timed.end) == remedy.impact) {
-                remedy.scenario = (*plan)->scenario.text;
+                && impactOf(*simulation.view().trace, found.range, timed.end) == mitigation.impact) {
+                mitigation.scenario = (*plan)->scenario.text;
                 continue;
             }
         }
         if (whole && end > timed.end) {
             if (const auto made = rerun(*whole, *cluster, 0, Faults::Kept, progress)) {
-                remedy.scenario = made->scenario;
+                mitigation.scenario = made->scenario;
             }
         }
     }
@@ -572,10 +572,10 @@ void completeScenarios(Remedies& found, const session::RunSoFar& run, const Time
 
 } // namespace
 
-Result<Remedies> findRemedies(const session::RunSoFar& run,
+Result<MitigationResults> findMitigations(const session::RunSoFar& run,
                               const explain::incidents::Incident& incident,
                               const Progress& progress,
-                              const std::function<void(const Remedies&)>& grown)
+                              const std::function<void(const MitigationResults&)>& grown)
 {
     const auto range = measuredRangeOf(run.trace(), incident);
     try {
@@ -587,11 +587,11 @@ Result<Remedies> findRemedies(const session::RunSoFar& run,
         if (!timed) {
             return timed.error();
         }
-        const Remedies begun{.impactMetric = harm,
+        const MitigationResults begun{.impactMetric = harm,
                              .range = range,
                              .isShortened = range != incident.range,
                              .leftOut = timed->leftOut};
-        auto found = RemedySearch(*timed, begun, incident, progress).search(grown);
+        auto found = MitigationSearch(*timed, begun, incident, progress).search(grown);
         completeScenarios(found, run, *timed, {.cancelled = progress.cancelled});
         return found;
     } catch (const Error& error) {

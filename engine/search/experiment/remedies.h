@@ -16,7 +16,7 @@ inline constexpr std::array costMeasures{
     analysis::metrics::Measure::FailedShare, analysis::metrics::Measure::MessagesPerOperation};
 
 /// One value of one setting, or the unchanged settings.
-struct Remedy
+struct Mitigation
 {
     /// A graver harm that it adds.
     enum class Drawback : std::uint8_t { None, BrokenChecks, LostWrites, StaleReads, Unserved };
@@ -36,16 +36,16 @@ struct Remedy
     std::array<std::optional<double>, costMeasures.size()> costs{};
 };
 
-struct Remedies
+struct MitigationResults
 {
     explain::incidents::Column impactMetric = explain::incidents::Column::Errors;
     explain::incidents::Range range{}; ///< the incident's, or the beginning of a long one
     bool isShortened = false;
     bool isDone = false;
 
-    Remedy baseline{};
-    std::vector<Remedy> ranked{}; ///< confirmed ones first, and then by the harm that they save
-    std::vector<Remedy> rejected{}; ///< they lessen this harm, but have a drawback
+    Mitigation baseline{};
+    std::vector<Mitigation> ranked{}; ///< confirmed ones first, and then by the harm that they save
+    std::vector<Mitigation> rejected{}; ///< they lessen this harm, but have a drawback
     std::size_t freshSeeds = 0;
 
     std::vector<Variable> tried{}; ///< the settings that changed the run
@@ -53,7 +53,7 @@ struct Remedies
     std::vector<Variable> untried{}; ///< with none of their values could the run be repeated
     std::vector<std::string> leftOut{}; ///< acts on single messages
 
-    [[nodiscard]] const Remedy* winner() const
+    [[nodiscard]] const Mitigation* winner() const
     {
         return !ranked.empty() && ranked.front().isConfirmed ? &ranked.front() : nullptr;
     }
@@ -61,10 +61,10 @@ struct Remedies
 
 /// Uses all processors; the result does not depend on their number. All threads ask `cancelled`.
 /// `grown` hears of each intermediate result, on the calling thread.
-Result<Remedies> findRemedies(const session::RunSoFar&, const explain::incidents::Incident&,
-                              const Progress&, const std::function<void(const Remedies&)>& grown);
+Result<MitigationResults> findMitigations(const session::RunSoFar&, const explain::incidents::Incident&,
+                              const Progress&, const std::function<void(const MitigationResults&)>& grown);
 
-struct RemediesText
+struct MitigationsText
 {
     struct Row
     {
@@ -81,6 +81,6 @@ struct RemediesText
     std::vector<std::string> remarks{};
 };
 
-RemediesText remediesText(const Remedies&, const Language&);
+MitigationsText mitigationsText(const MitigationResults&, const Language&);
 
 } // namespace lightcone::search::experiment

@@ -20,9 +20,9 @@ std::string impactText(double figure, Column column, const Language& say)
                       say);
 }
 
-std::string impactText(const Remedy& remedy, Column column, const Language& say)
+std::string impactText(const Mitigation& mitigation, Column column, const Language& say)
 {
-    const auto figure = remedy.impact.of(column);
+    const auto figure = mitigation.impact.of(column);
     return column == Column::Outage ? impactText(static_cast<double>(figure), column, say)
                                     : std::to_string(figure);
 }
@@ -41,22 +41,22 @@ std::string variableValueText(const Variable& variable, const std::string& value
                                                    : valueText(value, say);
 }
 
-std::string remedyLabel(const Remedy& remedy, const Language& say)
+std::string mitigationLabel(const Mitigation& mitigation, const Language& say)
 {
     return say("{a} = {b} (was {c})",
-               {variableLabel(remedy.variable, say),
-                variableValueText(remedy.variable, remedy.value, say),
-                variableValueText(remedy.variable, remedy.variable.own, say)});
+               {variableLabel(mitigation.variable, say),
+                variableValueText(mitigation.variable, mitigation.value, say),
+                variableValueText(mitigation.variable, mitigation.variable.own, say)});
 }
 
-std::string remediesAnswer(const Remedies& found, const Language& say)
+std::string mitigationsConclusion(const MitigationResults& found, const Language& say)
 {
     if (!found.isDone) {
         return found.ranked.empty() ? say("Trying other settings…")
                                     : say("Confirming the best settings on fresh seeds…");
     }
     if (const auto* winner = found.winner()) {
-        const std::vector figures{remedyLabel(*winner, say), impactLabel(found.impactMetric, say),
+        const std::vector figures{mitigationLabel(*winner, say), impactLabel(found.impactMetric, say),
                                   impactText(found.baseline, found.impactMetric, say),
                                   impactText(*winner, found.impactMetric, say)};
         return 2 * winner->impact.of(found.impactMetric) > found.baseline.impact.of(found.impactMetric)
@@ -75,30 +75,30 @@ std::string remediesAnswer(const Remedies& found, const Language& say)
                                  : say("None of these settings helps without side effects.");
 }
 
-RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const Language& say)
+MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigation& mitigation, const Language& say)
 {
-    const bool isBaseline = &remedy == &found.baseline;
-    RemediesText::Row row{isBaseline ? say("unchanged") : remedyLabel(remedy, say),
-                          say(remedy.variable.text)};
+    const bool isBaseline = &mitigation == &found.baseline;
+    MitigationsText::Row row{isBaseline ? say("unchanged") : mitigationLabel(mitigation, say),
+                          say(mitigation.variable.text)};
     std::vector<std::string> worse;
     for (const auto column : explain::incidents::allColumns) {
         if (column != Column::Successes
-            && remedy.impact.of(column) > found.baseline.impact.of(column)) {
+            && mitigation.impact.of(column) > found.baseline.impact.of(column)) {
             worse.push_back(say("{a} up from {b} to {c}",
                                 {impactLabel(column, say), impactText(found.baseline, column, say),
-                                 impactText(remedy, column, say)}));
+                                 impactText(mitigation, column, say)}));
         }
     }
     row.caveat = worse.empty() ? "" : say("But in this run: {a}.", {listText(worse, say)});
-    const std::vector counts{std::to_string(remedy.wins), std::to_string(remedy.losses)};
-    row.cells = {impactText(remedy, found.impactMetric, say),
-                 found.freshSeeds == 0 ? "" : impactText(remedy.meanImpact, found.impactMetric, say),
+    const std::vector counts{std::to_string(mitigation.wins), std::to_string(mitigation.losses)};
+    row.cells = {impactText(mitigation, found.impactMetric, say),
+                 found.freshSeeds == 0 ? "" : impactText(mitigation.meanImpact, found.impactMetric, say),
                  found.freshSeeds == 0 || isBaseline ? ""
-                     : remedy.isConfirmed
+                     : mitigation.isConfirmed
                      ? say("{a} better, {b} worse", counts)
                      : say("{a} better, {b} worse: too few to be sure", counts)};
     for (std::size_t i = 0; i < costMeasures.size(); ++i) {
-        const auto& cost = remedy.costs[i];
+        const auto& cost = mitigation.costs[i];
         row.cells.push_back(
             cost ? figureText(*cost, analysis::metrics::definitionOf(costMeasures[i]).unit, say)
                  : "");
@@ -106,9 +106,9 @@ RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const L
     return row;
 }
 
-std::vector<std::string> remediesRemarks(const Remedies& found, const Language& say)
+std::vector<std::string> mitigationsRemarks(const MitigationResults& found, const Language& say)
 {
-    using Drawback = Remedy::Drawback;
+    using Drawback = Mitigation::Drawback;
     std::vector<std::string> remarks;
     for (const auto& [drawback, reason] :
          {std::pair(Drawback::BrokenChecks, say("Ruled out for violating an invariant")),
@@ -158,24 +158,24 @@ std::vector<std::string> remediesRemarks(const Remedies& found, const Language& 
 
 } // namespace
 
-RemediesText remediesText(const Remedies& found, const Language& say)
+MitigationsText mitigationsText(const MitigationResults& found, const Language& say)
 {
     const auto timeText = [&](Instant at) {
         return figureText(static_cast<double>((at - Instant()).count()),
                           analysis::metrics::Unit::Time, say);
     };
-    RemediesText text{
-        remediesAnswer(found, say),
+    MitigationsText text{
+        mitigationsConclusion(found, say),
         say("{a} between {b} and {c}",
             {impactLabel(found.impactMetric, say), timeText(found.range.from), timeText(found.range.to)}),
         say("without faults"),
         {say("this run"), say("mean of fresh seeds"),
          found.freshSeeds == 0 ? "" : say("of {a} fresh seeds", {std::to_string(found.freshSeeds)}),
          say("median latency"), say("p99 latency"), say("errors"), say("messages per request")},
-        {remedyRow(found, found.baseline, say)},
-        remediesRemarks(found, say)};
-    for (const auto& remedy : found.ranked) {
-        text.rows.push_back(remedyRow(found, remedy, say));
+        {mitigationRow(found, found.baseline, say)},
+        mitigationsRemarks(found, say)};
+    for (const auto& mitigation : found.ranked) {
+        text.rows.push_back(mitigationRow(found, mitigation, say));
     }
     return text;
 }

@@ -36,7 +36,7 @@ protected:
 
     [[nodiscard]] auto* page() const
     {
-        return window().findChild<pages::experiment::RemedyPage*>();
+        return window().findChild<pages::experiment::MitigationPage*>();
     }
     [[nodiscard]] QPushButton* button(const char* name) const
     {

@@ -37,12 +37,12 @@ void addSeparator(QGridLayout& grid)
 
 } // namespace
 
-RemedyPage::RemedyPage(Context context, std::shared_ptr<RemedyStudy> study)
+MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch> study)
     : m_context(std::move(context))
     , m_study(std::move(study))
     , m_progress(new QProgressBar)
     , m_scroll(new QScrollArea)
-    , m_worker([this](const RemedyStudy& order) { return search(order); })
+    , m_worker([this](const MitigationSearch& order) { return search(order); })
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setAttribute(Qt::WA_StyledBackground);
@@ -86,15 +86,15 @@ RemedyPage::RemedyPage(Context context, std::shared_ptr<RemedyStudy> study)
     }
 }
 
-bool RemedyPage::settled() const
+bool MitigationPage::settled() const
 {
     return !m_progress->isVisibleTo(this);
 }
 
 /// On the worker's thread.
-bool RemedyPage::search(const RemedyStudy& study)
+bool MitigationPage::search(const MitigationSearch& study)
 {
-    const auto publish = [this](const Result<search::experiment::Remedies>& found) {
+    const auto publish = [this](const Result<search::experiment::MitigationResults>& found) {
         QMetaObject::invokeMethod(this, [this, found] { present(found); });
     };
     MemoryWatch memory;
@@ -104,7 +104,7 @@ bool RemedyPage::search(const RemedyStudy& study)
         QMetaObject::invokeMethod(this,
                                   [this, share] { m_progress->setValue(qRound(100 * share)); });
     };
-    auto found = m_context.engine.findRemedies(session::RunSoFar::of(study.branch), study.incident,
+    auto found = m_context.engine.findMitigations(session::RunSoFar::of(study.branch), study.incident,
                                                progress, publish);
     if (memory.isFull()) {
         found = fail(MemoryWatch::problem);
@@ -113,7 +113,7 @@ bool RemedyPage::search(const RemedyStudy& study)
     return false;
 }
 
-void RemedyPage::present(const Result<search::experiment::Remedies>& found)
+void MitigationPage::present(const Result<search::experiment::MitigationResults>& found)
 {
     if (!found || found->isDone) {
         m_progress->hide();
@@ -127,7 +127,7 @@ void RemedyPage::present(const Result<search::experiment::Remedies>& found)
         return;
     }
     m_study->found = *found;
-    const auto text = m_context.engine.remediesText(*found, m_context.say);
+    const auto text = m_context.engine.mitigationsText(*found, m_context.say);
     m_answer->setText(q(text.answer));
     auto* table = new QWidget;
     auto* rows = new QVBoxLayout(table);
@@ -160,11 +160,11 @@ void RemedyPage::present(const Result<search::experiment::Remedies>& found)
 }
 
 /// `remedy` is nullptr for the baseline.
-void RemedyPage::addRow(QGridLayout& grid, const search::experiment::RemediesText::Row& text,
-                        const search::experiment::Remedy* remedy)
+void MitigationPage::addRow(QGridLayout& grid, const search::experiment::MitigationsText::Row& text,
+                        const search::experiment::Mitigation* mitigation)
 {
     const int row = grid.rowCount();
-    const bool isSure = remedy == nullptr || remedy->isConfirmed;
+    const bool isSure = mitigation == nullptr || mitigation->isConfirmed;
     auto* labels = new QVBoxLayout;
     labels->setSpacing(2);
     labels->addWidget(plainLabel(isSure ? "episodeTitle" : "muted", q(text.label)));
@@ -176,20 +176,20 @@ void RemedyPage::addRow(QGridLayout& grid, const search::experiment::RemediesTex
     }
     grid.addLayout(labels, row, 0);
     addFigureCells(grid, row, text.cells, isSure ? "" : "muted");
-    if (remedy != nullptr) {
+    if (mitigation != nullptr) {
         auto* open = new QPushButton(tr("Open this run"));
         open->setObjectName(QStringLiteral("open"));
         open->setAccessibleDescription(q(text.label));
-        open->setProperty("primary", remedy == m_study->found->winner());
+        open->setProperty("primary", mitigation == m_study->found->winner());
         connect(open, &QPushButton::clicked, this,
-                [this, scenario = q(remedy->scenario), name = q(text.label)] {
+                [this, scenario = q(mitigation->scenario), name = q(text.label)] {
                     emit runWanted(scenario, name);
                 });
         grid.addWidget(open, row, static_cast<int>(text.cells.size()) + 1);
     }
 }
 
-void RemedyPage::keyPressEvent(QKeyEvent* event)
+void MitigationPage::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() == Qt::Key_Escape) {
         close();

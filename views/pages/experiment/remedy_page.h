@@ -10,22 +10,22 @@ class QScrollArea;
 namespace lightcone::pages::experiment {
 
 /// An incident, and what has been found to help. It outlives its page.
-struct RemedyStudy
+struct MitigationSearch
 {
     session::Branch branch{};
     explain::incidents::Incident incident{};
-    std::optional<search::experiment::Remedies> found{};
+    std::optional<search::experiment::MitigationResults> found{};
 };
 
 /// "What would have helped?" It searches at once, unless the study is done. Closing deletes it.
-class RemedyPage final : public QWidget
+class MitigationPage final : public QWidget
 {
     Q_OBJECT
 
 public:
-    RemedyPage(Context context, std::shared_ptr<RemedyStudy> study);
+    MitigationPage(Context context, std::shared_ptr<MitigationSearch> study);
 
-    [[nodiscard]] const RemedyStudy& study() const { return *m_study; }
+    [[nodiscard]] const MitigationSearch& study() const { return *m_study; }
     [[nodiscard]] bool settled() const;
 
 signals:
@@ -35,17 +35,17 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    bool search(const RemedyStudy& study);
-    void present(const Result<search::experiment::Remedies>& found);
-    void addRow(QGridLayout& grid, const search::experiment::RemediesText::Row& text,
-                const search::experiment::Remedy* remedy);
+    bool search(const MitigationSearch& study);
+    void present(const Result<search::experiment::MitigationResults>& found);
+    void addRow(QGridLayout& grid, const search::experiment::MitigationsText::Row& text,
+                const search::experiment::Mitigation* mitigation);
 
     Context m_context;
-    std::shared_ptr<RemedyStudy> m_study;
+    std::shared_ptr<MitigationSearch> m_study;
     QLabel* m_answer = plainLabel("incidentTitle");
     QProgressBar* m_progress;
     QScrollArea* m_scroll;
-    common::run::Worker<RemedyStudy> m_worker; ///< last, because its thread uses the rest
+    common::run::Worker<MitigationSearch> m_worker; ///< last, because its thread uses the rest
 };
 
 } // namespace lightcone::pages::experiment

@@ -248,10 +248,10 @@ void EpisodeList::addRow()
             emit whatIfWanted(act);
         }
     });
-    connect(row, &EpisodeRow::remediesWanted, this, [this, place] {
+    connect(row, &EpisodeRow::mitigationsRequested, this, [this, place] {
         if (const auto* incident = incidentOf(place);
             incident != nullptr && m_run.snapshot().branch().trace == m_run.trace()) {
-            emit remediesWanted(*incident);
+            emit mitigationsRequested(*incident);
         }
     });
     connect(row, &EpisodeRow::rerunWanted, this, [this, place](EventId act) {
@@ -311,7 +311,7 @@ void EpisodeList::showTable(const render::Words& words)
         m_rest.start();
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
-        m_rows[i]->offerRemedies(i == row && incident != nullptr && incident->isSimulated
+        m_rows[i]->setMitigationsOffered(i == row && incident != nullptr && incident->isSimulated
                                  && !snapshot.question);
         m_rows[i]->presentTable(isMeasured && i == row ? std::optional(explain::incidents::textOf(
                                     *incident, m_costs->table(), m_run.trace()->about(), words))

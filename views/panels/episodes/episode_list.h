@@ -42,7 +42,7 @@ public:
 signals:
     void messagesWanted(lightcone::Instant from, lightcone::Instant to);
     void whatIfWanted(lightcone::EventId act);
-    void remediesWanted(const lightcone::explain::incidents::Incident& incident);
+    void mitigationsRequested(const lightcone::explain::incidents::Incident& incident);
     void checksWanted();
     void copyWanted(); ///< of the selected episode
 

@@ -77,7 +77,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     , m_steps(new QLabel(this))
     , m_costs(new QLabel(this))
     , m_typical(new QLabel(this))
-    , m_remedies(new QPushButton(tr("What would have helped?"), this))
+    , m_mitigations(new QPushButton(tr("What would have helped?"), this))
     , m_messages(new QToolButton(this))
     , m_whatIf(new QToolButton(this))
     , m_request(new QToolButton(this))
@@ -90,13 +90,13 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     m_steps->setObjectName(QStringLiteral("incidentLines"));
     m_costs->setObjectName(QStringLiteral("costTable"));
     m_typical->setObjectName(QStringLiteral("typicalRequest"));
-    m_remedies->setObjectName(QStringLiteral("remedies"));
-    m_remedies->hide();
+    m_mitigations->setObjectName(QStringLiteral("remedies"));
+    m_mitigations->hide();
     connect(&theme, &common::theme::Theme::changed, this, [this] { // the colours stand in the HTML
         showSteps();
         presentTable(m_table);
     });
-    connect(m_remedies, &QPushButton::clicked, this, &EpisodeRow::remediesWanted);
+    connect(m_mitigations, &QPushButton::clicked, this, &EpisodeRow::mitigationsRequested);
     m_costs->setProperty("kind", "costs");
     for (auto* label : {m_title, m_lines, m_steps, m_costs, m_typical}) {
         label->setTextFormat(label == m_title ? Qt::PlainText : Qt::RichText);
@@ -131,7 +131,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     grid->addWidget(m_steps, 2, 0, 1, 2);
     grid->addWidget(m_costs, 3, 0, 1, 2);
     grid->addWidget(m_typical, 4, 0, 1, 2);
-    grid->addWidget(m_remedies, 5, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
+    grid->addWidget(m_mitigations, 5, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
     grid->addWidget(m_request, 5, 0, 1, 2, Qt::AlignLeft);
     grid->addWidget(m_messages, 6, 0, 1, 2, Qt::AlignLeft);
     grid->addWidget(m_whatIf, 7, 0, 1, 2, Qt::AlignLeft);
@@ -251,9 +251,9 @@ void EpisodeRow::presentTable(const std::optional<explain::incidents::TableText>
                               m_theme.colour(ColorRole::Muted).name(), htmlOf(table->seeds)));
 }
 
-void EpisodeRow::offerRemedies(bool offered)
+void EpisodeRow::setMitigationsOffered(bool offered)
 {
-    m_remedies->setVisible(offered && m_text.tone == describe::Tone::Bad);
+    m_mitigations->setVisible(offered && m_text.tone == describe::Tone::Bad);
 }
 
 void EpisodeRow::setCurrent(bool current, Links links)

@@ -34,7 +34,7 @@ public:
     void present(const explain::incidents::IncidentText& text, const QString& time);
     void presentTable(const std::optional<explain::incidents::TableText>& table);
     /// Only an incident that did harm shows the button.
-    void offerRemedies(bool offered);
+    void setMitigationsOffered(bool offered);
     void setCurrent(bool current, Links links);
 
     /// All that it has, also what is folded, as plain text.
@@ -45,7 +45,7 @@ signals:
     void messagesWanted();
     void lineChosen(std::size_t line);
     void whatIfWanted();
-    void remediesWanted();
+    void mitigationsRequested();
     void rerunWanted(lightcone::EventId act);
     void requestWanted();
     void copyWanted();
@@ -70,7 +70,7 @@ private:
     QLabel* m_steps;
     QLabel* m_costs;
     QLabel* m_typical;
-    QPushButton* m_remedies;
+    QPushButton* m_mitigations;
     QToolButton* m_messages;
     QToolButton* m_whatIf;
     QToolButton* m_request;

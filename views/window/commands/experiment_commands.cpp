@@ -17,7 +17,7 @@
 namespace lightcone::window {
 
 using pages::experiment::ExperimentPage;
-using pages::experiment::RemedyPage;
+using pages::experiment::MitigationPage;
 
 namespace {
 
@@ -69,7 +69,7 @@ ExperimentCommands::ExperimentCommands(const WindowContext& shared, Actions& act
     actions.begin(tr("Run"));
     actions.add("whatIf", tr("What if…"), {Qt::Key_F4}, [this] {
         if (const auto* incident = m_shared.run.selection().incident()) {
-            findRemedies(*incident);
+            findMitigations(*incident);
             return;
         }
         complain(begin(m_shared.run.session().asScenario(),
@@ -126,20 +126,20 @@ void ExperimentCommands::refresh()
                     run.isOpen() && run.trace() && run.can().repeat
                         ? QString()
                         : tr("Only a simulation can be rerun with other settings."));
-    m_actions["experiment"]->setEnabled(m_study || m_remedies);
+    m_actions["experiment"]->setEnabled(m_study || m_mitigations);
 }
 
 bool ExperimentCommands::settled() const
 {
     const auto* study = qobject_cast<ExperimentPage*>(m_page);
-    const auto* remedies = qobject_cast<RemedyPage*>(m_page);
-    return (study == nullptr || study->settled()) && (remedies == nullptr || remedies->settled());
+    const auto* mitigations = qobject_cast<MitigationPage*>(m_page);
+    return (study == nullptr || study->settled()) && (mitigations == nullptr || mitigations->settled());
 }
 
 void ExperimentCommands::takeOver(const ExperimentCommands& old)
 {
     m_study = old.m_study;
-    m_remedies = old.m_remedies;
+    m_mitigations = old.m_mitigations;
     m_isOfOpenRun = old.m_isOfOpenRun;
     refresh();
     if (old.m_page) {
@@ -183,7 +183,7 @@ Result<void> ExperimentCommands::begin(const Result<std::string>& text, const De
         return work.cancelled() ? Result<void>() : design.error();
     }
     m_study.reset();
-    m_remedies.reset();
+    m_mitigations.reset();
     m_isOfOpenRun = design->file.empty() && !m_shared.run.isRecorded();
     show(*design);
     return {};
@@ -193,8 +193,8 @@ void ExperimentCommands::resume()
 {
     if (m_study) {
         show(m_study->experiment.design);
-    } else if (m_remedies) {
-        showRemedies();
+    } else if (m_mitigations) {
+        showMitigations();
     }
 }
 
@@ -211,28 +211,28 @@ void ExperimentCommands::show(const search::experiment::Design& design)
     showPage(page);
 }
 
-void ExperimentCommands::findRemedies(const explain::incidents::Incident& incident)
+void ExperimentCommands::findMitigations(const explain::incidents::Incident& incident)
 {
     if (const auto why = ModuleWatch::whyNot(search::experiment::Module::name); !why.isEmpty()) {
         return complain(fail(why.toStdString()));
     }
     const auto& branch = m_shared.run.snapshot().branch();
-    if (!m_remedies || m_remedies->branch.trace != branch.trace
-        || m_remedies->incident != incident) {
-        m_remedies = std::make_shared<pages::experiment::RemedyStudy>(
-            pages::experiment::RemedyStudy{branch, incident});
+    if (!m_mitigations || m_mitigations->branch.trace != branch.trace
+        || m_mitigations->incident != incident) {
+        m_mitigations = std::make_shared<pages::experiment::MitigationSearch>(
+            pages::experiment::MitigationSearch{branch, incident});
     }
     m_study.reset();
     m_isOfOpenRun = !m_shared.run.isRecorded();
-    showRemedies();
+    showMitigations();
 }
 
-void ExperimentCommands::showRemedies()
+void ExperimentCommands::showMitigations()
 {
-    auto* page = new RemedyPage(
-        experimentContext(m_shared, m_remedies->branch.trace->about().card.id), m_remedies);
+    auto* page = new MitigationPage(
+        experimentContext(m_shared, m_mitigations->branch.trace->about().card.id), m_mitigations);
     connect(
-        page, &RemedyPage::runWanted, this,
+        page, &MitigationPage::runWanted, this,
         [this](const QString& scenario, const QString& name) { enter(scenario, name, false); },
         Qt::QueuedConnection);
     showPage(page);

@@ -11,7 +11,7 @@ struct Module;
 struct Study;
 } // namespace lightcone::search::experiment
 namespace lightcone::pages::experiment {
-struct RemedyStudy;
+struct MitigationSearch;
 }
 namespace lightcone::explain::incidents {
 struct Incident;
@@ -43,7 +43,7 @@ public:
     void repeat(const session::WhatIf& whatIf);
 
     /// Searches the settings that would have helped in an incident of the current branch.
-    void findRemedies(const explain::incidents::Incident& incident);
+    void findMitigations(const explain::incidents::Incident& incident);
 
     void takeOver(const ExperimentCommands& old);
     void refresh();
@@ -62,7 +62,7 @@ private:
 
     Result<void> begin(const Result<std::string>& text, const Designer& designer);
     void show(const search::experiment::Design& design);
-    void showRemedies();
+    void showMitigations();
     void showPage(QWidget* page);
     void resume();
     void enter(const QString& scenario, const QString& name, bool plays);
@@ -75,7 +75,7 @@ private:
     QWidget& m_window;
     QPointer<QWidget> m_page;
     std::shared_ptr<const search::experiment::Study> m_study; ///< the newest; it outlives its page
-    std::shared_ptr<pages::experiment::RemedyStudy> m_remedies; ///< in the place of m_study
+    std::shared_ptr<pages::experiment::MitigationSearch> m_mitigations; ///< in the place of m_study
     bool m_isOfOpenRun = false;
 };
 

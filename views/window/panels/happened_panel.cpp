@@ -35,9 +35,9 @@ void HappenedPanel::connectTo(WindowCommands& commands)
     connect(
         m_view, &EpisodeList::whatIfWanted, this,
         [&commands](EventId act) { commands.compare().whatIfNot(act); }, Qt::QueuedConnection);
-    connect(m_view, &EpisodeList::remediesWanted, this,
+    connect(m_view, &EpisodeList::mitigationsRequested, this,
             [&commands](const explain::incidents::Incident& incident) {
-                commands.experiments().findRemedies(incident);
+                commands.experiments().findMitigations(incident);
             });
     connect(m_view, &EpisodeList::copyWanted, m_actions["copyFigure"], &QAction::trigger);
     connect(m_view, &EpisodeList::checksWanted, this, [this] { m_stage.reveal(PanelId::Checks); });

@@ -56,11 +56,11 @@ void FaultDrawer::wait()
     });
 }
 
-void FaultDrawer::cause(const sim::Action& fault, sim::Action remedy)
+void FaultDrawer::cause(const sim::Action& fault, sim::Action mitigation)
 {
-    const auto same = [&](const sim::Action& each) { return each.index() == remedy.index(); };
-    if (m_cause(fault) && std::ranges::none_of(m_remedies, same)) {
-        m_remedies.push_back(std::move(remedy));
+    const auto same = [&](const sim::Action& each) { return each.index() == mitigation.index(); };
+    if (m_cause(fault) && std::ranges::none_of(m_repairs, same)) {
+        m_repairs.push_back(std::move(mitigation));
     }
 }
 
@@ -97,8 +97,8 @@ void FaultDrawer::strike(RandomFaults::Kind kind)
 void FaultDrawer::repair()
 {
     m_struck = false;
-    for (const auto& remedy : std::exchange(m_remedies, {})) {
-        m_cause(remedy);
+    for (const auto& mitigation : std::exchange(m_repairs, {})) {
+        m_cause(mitigation);
     }
 }
 

@@ -28,7 +28,7 @@ private:
     void wait();
     void strike(RandomFaults::Kind);
     void repair();
-    void cause(const sim::Action& fault, sim::Action remedy);
+    void cause(const sim::Action& fault, sim::Action mitigation);
 
     Loop* m_loop;
     RandomFaults m_plan;
@@ -39,7 +39,7 @@ private:
     Alarm m_alarm;
     Instant m_end{};
     bool m_struck = false;
-    std::vector<sim::Action> m_remedies;
+    std::vector<sim::Action> m_repairs;
 };
 
 } // namespace lightcone::real::systems

@@ -28,10 +28,10 @@ std::string clickedSession(const std::string& start, const std::map<int, std::st
     return session::scenarioOf(*plan, simulation.view());
 }
 
-Remedies remediesOf(const explain::incidents::ToldRun& run)
+MitigationResults mitigationsOf(const explain::incidents::ToldRun& run)
 {
-    return findRemedies(session::RunSoFar::of(run.recording),
-                        run.incidents.at(run.incidents.size() - 1), {}, [](const Remedies&) {})
+    return findMitigations(session::RunSoFar::of(run.recording),
+                        run.incidents.at(run.incidents.size() - 1), {}, [](const MitigationResults&) {})
         .value();
 }
 
@@ -43,10 +43,10 @@ explain::incidents::Impact plainImpactOf(const std::string& scenario,
     return impactOf(*run.trace, range, run.run->now());
 }
 
-const Remedy* remedyIn(const Remedies& found, const std::string& name)
+const Mitigation* mitigationIn(const MitigationResults& found, const std::string& name)
 {
     const auto each = std::ranges::find(found.ranked, name,
-                                        [](const Remedy& one) { return one.variable.card.name; });
+                                        [](const Mitigation& one) { return one.variable.card.name; });
     return each != found.ranked.end() ? &*each : nullptr;
 }
 
@@ -59,12 +59,12 @@ struct ClickedFault
     const char* clients = "clients=12 clientTimeout=100ms clientPatience=400ms";
 };
 
-class RemediesIn : public testing::TestWithParam<ClickedFault>
+class MitigationsIn : public testing::TestWithParam<ClickedFault>
 {
 };
 
 INSTANTIATE_TEST_SUITE_P(
-    Shipped, RemediesIn,
+    Shipped, MitigationsIn,
     testing::ValuesIn(test::sampleOf(std::vector{
         ClickedFault{"raft", "nodes=3 electionTimeoutLow=300ms electionTimeoutHigh=400ms", "",
                      "leader"},
@@ -78,7 +78,7 @@ INSTANTIATE_TEST_SUITE_P(
         ClickedFault{"load_balancer", "attempts=1 backends=2", "", "b1"}})),
     [](const auto& each) { return std::string(each.param.protocol); });
 
-TEST_P(RemediesIn, AClickedFaultHaveTheFiguresOfPlainRuns)
+TEST_P(MitigationsIn, AClickedFaultHaveTheFiguresOfPlainRuns)
 {
     const auto& [protocol, settings, load, victim, clients] = GetParam();
     const auto saved =
@@ -88,7 +88,7 @@ TEST_P(RemediesIn, AClickedFaultHaveTheFiguresOfPlainRuns)
                        {{1220, fmt::format("crash {}", victim)}, {1920, "restart (not up)"}}, 2500);
     ASSERT_THAT(saved, testing::ContainsRegex("at #[0-9]+ crash"));
     const explain::incidents::ToldRun run(saved);
-    const auto found = remediesOf(run);
+    const auto found = mitigationsOf(run);
     EXPECT_EQ(found.baseline.impact, run.incidents.back().impact);
     EXPECT_EQ(recorded(found.baseline.scenario).trace->size(), run.trace().size());
     ASSERT_NE(found.winner(), nullptr);
@@ -108,12 +108,12 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
     const std::string own =
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=300ms electionTimeoutHigh=400ms";
     const auto* fault = "at 1510ms crash leader";
-    const auto found = remediesOf(explain::incidents::ToldRun(text(own, 7, fault)));
+    const auto found = mitigationsOf(explain::incidents::ToldRun(text(own, 7, fault)));
     ASSERT_EQ(found.impactMetric, Column::Outage);
     ASSERT_NE(found.winner(), nullptr);
     const auto& winner = *found.winner();
-    EXPECT_EQ(remedyIn(found, "grouped"), nullptr) << "a faster answer is no shorter outage";
-    EXPECT_THAT(remediesText(found, {}).answer,
+    EXPECT_EQ(mitigationIn(found, "grouped"), nullptr) << "a faster answer is no shorter outage";
+    EXPECT_THAT(mitigationsText(found, {}).answer,
                 testing::StartsWith("With election timeout = 150 ms (was 300 ms): outage down"));
     const std::string better =
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=150ms electionTimeoutHigh=200ms";
@@ -152,11 +152,11 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
 
 TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
 {
-    const auto found = remediesOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ToldRun(
         "cluster saga clients=20 clientPatience=300ms\nload loop=open "
         "arrivals=even rate=10/s\nat 590ms crash orchestrator\nat 2s stop\n"));
     EXPECT_EQ(found.winner(), nullptr);
-    EXPECT_THAT(remediesText(found, {}).answer,
+    EXPECT_THAT(mitigationsText(found, {}).answer,
                 testing::StartsWith("None of these settings helps"));
     EXPECT_FALSE(found.tried.empty());
     EXPECT_EQ(found.untried.at(0).card.name, "mode") << "a choreography only lacks the victim";
@@ -164,31 +164,31 @@ TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
 
 TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
 {
-    const auto found = remediesOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ToldRun(
         "cluster replication acknowledge=async clients=20\nload loop=open arrivals=even rate=20/s "
         "mix=put:1\nat 400ms cut n1 n2\ncut n1 n3\nat 600ms crash n1\nat 1500ms stop\n"));
     EXPECT_EQ(found.impactMetric, Column::LostWrites);
-    const auto* waits = remedyIn(found, "acknowledge");
+    const auto* waits = mitigationIn(found, "acknowledge");
     ASSERT_TRUE(waits != nullptr && waits->isConfirmed);
     EXPECT_EQ(waits->impact.lostWrites, 0U);
     EXPECT_GT(waits->costs.front(), found.baseline.costs.front());
-    EXPECT_EQ(remedyIn(found, "failoverTimeout"), nullptr) << "it only puts the loss off";
+    EXPECT_EQ(mitigationIn(found, "failoverTimeout"), nullptr) << "it only puts the loss off";
 }
 
 TEST(Remedy, AShorterOutageIsNotBoughtWithLostWrites)
 {
-    const auto found = remediesOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ToldRun(
         "cluster replication clients=20\nload loop=open arrivals=even rate=20/s mix=put:1\nat "
         "400ms cut n1 n2\ncut n1 n3\nat 800ms crash n1\nat 1700ms stop\n"));
-    EXPECT_EQ(std::ranges::count(found.ranked, "async", &Remedy::value), 0);
-    const auto async = std::ranges::find(found.rejected, "async", &Remedy::value);
+    EXPECT_EQ(std::ranges::count(found.ranked, "async", &Mitigation::value), 0);
+    const auto async = std::ranges::find(found.rejected, "async", &Mitigation::value);
     ASSERT_NE(async, found.rejected.end());
-    EXPECT_EQ(async->drawback, Remedy::Drawback::LostWrites);
+    EXPECT_EQ(async->drawback, Mitigation::Drawback::LostWrites);
 }
 
 TEST(Remedy, ARetryStormIsEnded)
 {
-    const auto found = remediesOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ToldRun(
         "cluster load_balancer release=0.5 backends=1 service=constant serviceTime=50ms "
         "cancels=false retryBudget=10 clients=40 clientTimeout=2s clientPatience=2s\n"
         "load loop=open arrivals=even rate=15/s\nat 500ms pause b1\nat 900ms resume b1\nat 3s "
@@ -225,11 +225,11 @@ TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
 
 TEST(Remedy, GivingTheVictimsKeysToAnotherNodeIsNoHelp)
 {
-    const auto found = remediesOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ToldRun(
         "cluster partitioning tokens=6 clientTimeout=100ms clientPatience=200ms clients=20\n"
         "load loop=open rate=60/s arrivals=even keys=64\nat 300ms crash s3\nat 1200ms stop\n"));
-    EXPECT_EQ(remedyIn(found, "routers"), nullptr) << "their number only shifts the ring";
-    EXPECT_NE(remedyIn(found, "nodes"), nullptr) << "each node owns fewer keys";
+    EXPECT_EQ(mitigationIn(found, "routers"), nullptr) << "their number only shifts the ring";
+    EXPECT_NE(mitigationIn(found, "nodes"), nullptr) << "each node owns fewer keys";
 }
 
 TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
@@ -238,20 +238,20 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
                                 "upstreamTimeout=40ms clients=9 clientPatience=300ms backends=";
     const std::string lines =
         "\nload loop=open arrivals=even rate=5/s\nat 0.5s crash b1 for 1s # why\nat 9s stop\n";
-    const auto found = remediesOf(explain::incidents::ToldRun(cluster + "1" + lines));
-    const auto* more = remedyIn(found, "backends");
+    const auto found = mitigationsOf(explain::incidents::ToldRun(cluster + "1" + lines));
+    const auto* more = mitigationIn(found, "backends");
     ASSERT_NE(more, nullptr);
     EXPECT_EQ(more->scenario, cluster + "2" + lines);
 
     auto slight = found;
     slight.ranked.front().impact = found.baseline.impact;
-    EXPECT_THAT(remediesText(found, {}).answer, testing::EndsWith("that it helps."));
-    EXPECT_THAT(remediesText(slight, {}).answer, testing::EndsWith("most of the impact remains."));
+    EXPECT_THAT(mitigationsText(found, {}).answer, testing::EndsWith("that it helps."));
+    EXPECT_THAT(mitigationsText(slight, {}).answer, testing::EndsWith("most of the impact remains."));
 }
 
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)
 {
-    const auto found = remediesOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ToldRun(
         "cluster raft nodes=3 clients=9 clientTimeout=50ms electionTimeoutLow=300ms "
         "electionTimeoutHigh=400ms\nat 800ms load loop=open arrivals=even rate=20/s\nat 1220ms "
         "crash leader\nat 2220ms stop\n"));

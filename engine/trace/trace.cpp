@@ -102,7 +102,7 @@ std::shared_ptr<Trace::Chunk> Trace::newChunk() const
         return std::make_shared<Chunk>();
     }
     m_vault->rest();
-    return {new (m_vault->room(sizeof(Chunk))) Chunk,
+    return {new (m_vault->allocate(sizeof(Chunk))) Chunk,
             [vault = m_vault](Chunk* chunk) { std::destroy_at(chunk); }};
 }
 

@@ -70,7 +70,7 @@ private:
 /// destruction.
 struct Vault::Slot
 {
-    alignas(Kept) std::byte room[sizeof(Kept)];
+    alignas(Kept) std::byte storage[sizeof(Kept)];
     std::shared_ptr<const Vault> vault;
 };
 
@@ -120,7 +120,7 @@ Vault::~Vault()
     }
 }
 
-std::byte* Vault::room(std::size_t bytes)
+std::byte* Vault::allocate(std::size_t bytes)
 {
     bytes = aligned(bytes);
     if (m_segments.empty() || m_segments.back().size - m_used < bytes) {
@@ -183,12 +183,12 @@ node::PayloadPtr Vault::keep(const node::PayloadPtr& payload)
     const auto& shape = shared(payload->shape());
     lightcone::check(m_buffer.size() <= std::numeric_limits<std::uint32_t>::max(),
                      "a payload of at most 4 GiB");
-    auto* place = room(aligned(sizeof(Slot)) + m_buffer.size());
+    auto* place = allocate(aligned(sizeof(Slot)) + m_buffer.size());
     auto* slot = new (place) Slot;
     slot->vault = shared_from_this();
     std::memcpy(place + aligned(sizeof(Slot)), m_buffer.data(), m_buffer.size());
     const node::PayloadPtr kept(
-        new (slot->room) Kept(&shape, payload->tag(), static_cast<std::uint32_t>(m_buffer.size())));
+        new (slot->storage) Kept(&shape, payload->tag(), static_cast<std::uint32_t>(m_buffer.size())));
     recent = {payload, kept};
     return kept;
 }

@@ -33,7 +33,7 @@ public:
     ~Vault();
 
     /// Allocates memory, aligned for any type.
-    [[nodiscard]] std::byte* room(std::size_t bytes);
+    [[nodiscard]] std::byte* allocate(std::size_t bytes);
 
     /// Stores a payload as bytes, which are decoded on every access. Storing the same payload again
     /// soon reuses the first copy.

@@ -179,7 +179,7 @@ public:
     }
 
 private:
-    static constexpr Rect room{columnWidth + slideMargin, slideMargin,
+    static constexpr Rect pictureArea{columnWidth + slideMargin, slideMargin,
                                slideWidth - columnWidth - 2 * slideMargin,
                                slideHeight - 2 * slideMargin};
 
@@ -192,9 +192,9 @@ private:
 
         void addSlideOf(Drawing picture)
         {
-            const double factor = std::min(1.0, room.height / picture.height);
-            picture.enlarge(factor, {0, (room.height - factor * picture.height) / 2});
-            addSlide().addDrawing(std::move(picture), {room.x, room.y});
+            const double factor = std::min(1.0, pictureArea.height / picture.height);
+            picture.enlarge(factor, {0, (pictureArea.height - factor * picture.height) / 2});
+            addSlide().addDrawing(std::move(picture), {pictureArea.x, pictureArea.y});
         }
     };
 
@@ -214,7 +214,7 @@ private:
         showInOverview(story, m_run.trace().about(), options);
         Topic topic{{{m_run.title, 24, ColorRole::Text, Typeface::UiBold}, {m_run.summary}}};
         topic.addSlideOf(overview(m_run.recording.trace,
-                                  {m_run.instantOf(m_run.from), story.now, room.width, 480},
+                                  {m_run.instantOf(m_run.from), story.now, pictureArea.width, 480},
                                   options, m_measure));
         return topic;
     }
@@ -232,15 +232,15 @@ private:
             addPictures(topic.addSlide(), m_run, scene, columnWidth);
             return topic;
         }
-        auto bands = explain::episodes::bandsOf(figure.strand, room.width, m_measure);
-        const double above = room.height - bands.front().height - slideMargin;
+        auto bands = explain::episodes::bandsOf(figure.strand, pictureArea.width, m_measure);
+        const double above = pictureArea.height - bands.front().height - slideMargin;
         if (m_run.recording.states && above >= minStage) {
-            auto both = scene.stage({0, 0, room.width, above});
+            auto both = scene.stage({0, 0, pictureArea.width, above});
             both.addDrawing(std::move(bands.front()), {0, above + slideMargin});
-            both.height = room.height;
+            both.height = pictureArea.height;
             bands.front() = std::move(both);
         } else if (m_run.recording.states) {
-            bands.push_back(scene.stage({0, 0, room.width, 480}));
+            bands.push_back(scene.stage({0, 0, pictureArea.width, 480}));
         }
         for (auto& band : bands) {
             topic.addSlideOf(std::move(band));

@@ -50,7 +50,7 @@ void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Compare& co
         }
         return;
     }
-    if (!Pacer(m_node).hasRoom(from)) {
+    if (!Pacer(m_node).hasWindowSpace(from)) {
         Pacer(m_node).defer(moment, from, MerkleLeaf{range, place}, out);
         return;
     }
@@ -112,7 +112,7 @@ void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Exchange& e
             mine.erase(key);
         }
     }
-    if (!mine.empty() && !Pacer(m_node).hasRoom(from)) {
+    if (!mine.empty() && !Pacer(m_node).hasWindowSpace(from)) {
         Pacer(m_node).defer(moment, from, MerkleLeaf{exchange.range, exchange.place}, out);
     } else if (!mine.empty()) {
         m_repaired += mine.size();

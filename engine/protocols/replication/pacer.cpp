@@ -45,7 +45,7 @@ kv::FeedLimits Pacer::limits() const
     return {kv::FeedLimits::usualWindow, 0, timeout / 8, timeout};
 }
 
-bool Pacer::hasRoom(NodeId peer) const
+bool Pacer::hasWindowSpace(NodeId peer) const
 {
     const auto found = m_paced.find(peer);
     return found == m_paced.end() || found->second.feed.room(limits()) > 0;
@@ -180,7 +180,7 @@ bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out&
 void Pacer::flush(const Moment& moment, NodeId to, Out& out)
 {
     auto& peer = m_paced.at(to);
-    while (hasWork(to, peer) && hasRoom(to) && sendNext(moment, to, peer, out)) {
+    while (hasWork(to, peer) && hasWindowSpace(to) && sendNext(moment, to, peer, out)) {
         out.applies("notesRoom", to);
     }
     if (hasWork(to, peer)) {

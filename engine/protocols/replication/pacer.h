@@ -15,7 +15,7 @@ public:
     static std::uint64_t weightOf(const std::string& key, const Siblings& versions);
 
     [[nodiscard]] bool isPaced(NodeId peer) const { return m_paced.contains(peer); }
-    [[nodiscard]] bool hasRoom(NodeId peer) const;
+    [[nodiscard]] bool hasWindowSpace(NodeId peer) const;
     void begin(const Moment&, NodeId peer, Out&);
 
     /// On a sign of overload, here or at a peer. Clients that get no answer move on together, and

@@ -108,7 +108,7 @@ void QuorumCoordinator::ask(const Moment& moment, std::uint64_t number, Coordina
     if (node == self()) {
         return; // no message: answerMyself()
     }
-    if (Pacer(m_node).hasRoom(node)) {
+    if (Pacer(m_node).hasWindowSpace(node)) {
         sendAsk(moment, number, operation, node, owner, out);
     } else {
         Pacer(m_node).defer(moment, node, DeferredAsk{number, operation.phase, owner}, out);
@@ -299,7 +299,7 @@ void QuorumCoordinator::repair(const Moment& moment, const Coordination& operati
     const auto range = m_ring.rangeOf(operation.key);
     for (const auto& [node, versions] : operation.found) {
         if (!m_ring.keeps(node, range) || covers(versions, operation.versions, versioning)
-            || !Pacer(m_node).hasRoom(node)) {
+            || !Pacer(m_node).hasWindowSpace(node)) {
             continue;
         }
         out.applies("repairsOnRead", node);

@@ -99,7 +99,7 @@ private:
     }
 
     template <class List>
-    void keepRoom(const List& list, std::size_t maximum, const std::string& what) const
+    void checkLimit(const List& list, std::size_t maximum, const std::string& what) const
     {
         if (list.size() >= maximum) {
             stop(peek(), "expected at most " + std::to_string(maximum) + " " + what);
@@ -140,7 +140,7 @@ private:
 
     void service()
     {
-        keepRoom(m_script.services, maxServices, "services");
+        checkLimit(m_script.services, maxServices, "services");
         const auto token = name("a service's name");
         if (token.text == "orchestrator" || resemblesNodeName(token.text)) {
             stop(token, "expected a service's name, found " + shown(token) + ", which is a node's");
@@ -166,7 +166,7 @@ private:
 
     void saga()
     {
-        keepRoom(m_script.sagas, maxSagas, "sagas");
+        checkLimit(m_script.sagas, maxSagas, "sagas");
         const auto token = name("a saga's name");
         if (m_script.find(token.text) != nullptr) {
             stop(token, "there are two sagas called " + shown(token));
@@ -197,7 +197,7 @@ private:
     {
         m_defaults.clear();
         while (!acceptSymbol(")")) {
-            keepRoom(m_plan.parameters, maxParameters, "parameters");
+            checkLimit(m_plan.parameters, maxParameters, "parameters");
             const auto token = name("a parameter's name");
             if (findParameter(token.text) != nullptr) {
                 stop(token, "there are two parameters called " + shown(token));
@@ -252,7 +252,7 @@ private:
 
     void step()
     {
-        keepRoom(m_plan.steps, maxSteps, "steps");
+        checkLimit(m_plan.steps, maxSteps, "steps");
         const auto token = name("a step's name");
         if (m_plan.indexOf(token.text)) {
             stop(token, "there are two steps called " + shown(token));
@@ -361,7 +361,7 @@ private:
             expected(what);
         }
         while (isAt(Token::Kind::Number)) {
-            keepRoom(plan.tries, maxRetries, "tries");
+            checkLimit(plan.tries, maxRetries, "tries");
             plan.tries.push_back(count("the number of a try", 1, 1'000'000));
         }
         return plan;
@@ -413,7 +413,7 @@ private:
             return plan;
         }
         do {
-            keepRoom(plan.operations, maxOperations, "operations");
+            checkLimit(plan.operations, maxOperations, "operations");
             plan.operations.push_back(operation());
         } while (acceptSymbol(","));
         return plan;
@@ -497,7 +497,7 @@ private:
         Sum plan;
         bool minus = acceptSymbol("-");
         while (true) {
-            keepRoom(plan, maxOperations, "parts of a sum");
+            checkLimit(plan, maxOperations, "parts of a sum");
             plan.push_back(term());
             plan.back().minus = minus;
             if (!isSymbol("+") && !isSymbol("-")) {

@@ -46,7 +46,7 @@ struct AlgorithmView
     RuleControl::Key focus{0, RuleControl::Kind::Group};
 
     // Of the last drawing.
-    std::pair<double, double> room{};
+    std::pair<double, double> lastSize{};
     EventId event{};
     EventId step{};
     EventId awaited{}; ///< a link leads there, so that step moves nothing

@@ -31,7 +31,7 @@ public:
         const bool stays = m_view.awaited && (!hasMoved || step == m_view.awaited);
         if (m_view.isShown.size() != m_rows.size() || (step && step != m_view.step && !stays)) {
             arrange();
-        } else if (room != m_view.room) {
+        } else if (room != m_view.lastSize) {
             const auto opened = m_view.opened;
             const auto focus = m_view.focus;
             m_view.isShown.clear();
@@ -39,7 +39,7 @@ public:
             m_view.wanted = m_view.opened = opened;
             m_view.focus = focus;
         }
-        m_view.room = room;
+        m_view.lastSize = room;
         m_view.awaited = hasMoved ? EventId() : m_view.awaited;
         m_view.step = step;
         follow();
@@ -63,7 +63,7 @@ private:
     static constexpr double pitch = 15;
     static constexpr double indent = 18;
     static constexpr double gutter = 16;
-    static constexpr double countRoom = 52;
+    static constexpr double countSpace = 52;
 
     [[nodiscard]] bool hasMarks() const
     {
@@ -271,7 +271,7 @@ private:
     {
         if (m_texts[row].empty()) {
             m_texts[row] = linesOf(m_sheet.words.said(m_rows[row].rule->text), type,
-                                   m_width - indent - countRoom);
+                                   m_width - indent - countSpace);
         }
         return m_texts[row];
     }
@@ -378,7 +378,7 @@ private:
                           smallType,
                           Typeface::Ui,
                           Align::Right},
-                         countRoom - 8);
+                         countSpace - 8);
         }
         const auto write = [&](const Lines& lines, ColorRole color, double size, double room) {
             for (const auto& line : lines) {
@@ -388,7 +388,7 @@ private:
         };
         const auto colorRole = counts && count == 0 && !isOpened ? ColorRole::Muted : ColorRole::Text;
         write(textOf(row), isBrokenIn(m_sheet.about, rule) ? ColorRole::Bad : colorRole, type,
-              m_width - indent - countRoom);
+              m_width - indent - countSpace);
         if (isOpened) {
             write(purposeOf(rule), ColorRole::Muted, smallType, m_width - indent - 6);
             addLinks(row, {at.x, at.y + 3});

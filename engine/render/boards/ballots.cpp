@@ -111,7 +111,7 @@ public:
     void draw()
     {
         layOutColumns();
-        for (std::size_t column = 0; column < m_room; ++column) {
+        for (std::size_t column = 0; column < m_area; ++column) {
             drawColumn(column);
         }
         if (m_sheet.staging.shows("learned")) {
@@ -141,12 +141,12 @@ private:
     void layOutColumns()
     {
         const double width = m_rows.right - m_rows.left - learnedWidth - 4;
-        m_room = static_cast<std::size_t>(std::max(1.0, width / (minBallotWidth + ballotGap)));
-        m_pitch = std::floor(width / static_cast<double>(m_room));
+        m_area = static_cast<std::size_t>(std::max(1.0, width / (minBallotWidth + ballotGap)));
+        m_pitch = std::floor(width / static_cast<double>(m_area));
         const auto& rounds = m_history.rounds;
         std::set<std::uint64_t> shown;
         const auto take = [&](std::uint64_t ballot) {
-            if (shown.size() < m_room) {
+            if (shown.size() < m_area) {
                 shown.insert(ballot);
             }
         };
@@ -422,7 +422,7 @@ private:
     Rows m_rows;
     std::vector<BallotChoice> m_choices;
     std::vector<std::uint64_t> m_shown{};
-    std::size_t m_room = 1; ///< for so many ballots
+    std::size_t m_area = 1; ///< for so many ballots
     double m_pitch = 0;
     std::optional<std::string> m_learned{}; ///< by any node
     bool m_hasLost = false;

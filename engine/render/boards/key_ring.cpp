@@ -51,7 +51,7 @@ public:
     KeyRing(Sheet& sheet, const KeyMap& map, const Rect& room)
         : m_sheet(sheet)
         , m_map(map)
-        , m_room(room)
+        , m_area(room)
         , m_centre(room.centre())
         , m_isLarge(sheet.staging.isAlone())
         , m_radius(std::max(30.0,
@@ -85,7 +85,7 @@ private:
     bool write(const TextItem& text, const Subject& subject = {})
     {
         const auto box = boxOf(m_sheet.measure, text);
-        if (box.x < m_room.x - 8 || box.x + box.width > m_room.x + m_room.width
+        if (box.x < m_area.x - 8 || box.x + box.width > m_area.x + m_area.width
             || std::ranges::any_of(
                 m_taken, [&](const Rect& other) { return other.overlaps(box.grown(1)); })) {
             return false;
@@ -352,7 +352,7 @@ private:
 
     Sheet& m_sheet;
     const KeyMap& m_map;
-    Rect m_room;
+    Rect m_area;
     Point m_centre;
     bool m_isLarge;
     double m_radius;

@@ -38,7 +38,7 @@ public:
         : m_sheet(sheet)
         , m_queues(queues)
         , m_lanes(lanes)
-        , m_room(room)
+        , m_area(room)
         , m_pitch(pitch)
         , m_streams(sheet.staging.shows("stream"))
         , m_mouth(room.x + room.width * 0.44)
@@ -78,10 +78,10 @@ private:
         if (found == m_choosers.end()) {
             return std::nullopt;
         }
-        const double pitch = m_room.height / static_cast<double>(m_choosers.size());
+        const double pitch = m_area.height / static_cast<double>(m_choosers.size());
         const double middle =
-            m_room.y + pitch * (static_cast<double>(found - m_choosers.begin()) + 0.5);
-        return Rect{m_room.x + m_room.width * 0.2, middle - 22, m_room.width * 0.15, 44};
+            m_area.y + pitch * (static_cast<double>(found - m_choosers.begin()) + 0.5);
+        return Rect{m_area.x + m_area.width * 0.2, middle - 22, m_area.width * 0.15, 44};
     }
 
     /// Where the node's queue begins.
@@ -93,7 +93,7 @@ private:
             return std::nullopt;
         }
         return Point{m_mouth,
-                     m_room.y + m_pitch * (static_cast<double>(found - m_lanes.begin()) + 0.5)};
+                     m_area.y + m_pitch * (static_cast<double>(found - m_lanes.begin()) + 0.5)};
     }
 
     static Point exitOf(const Rect& box) { return {box.x + box.width, box.centre().y}; }
@@ -101,7 +101,7 @@ private:
     /// A point on the line that leads to a chooser.
     [[nodiscard]] Point before(const Rect& box, double share) const
     {
-        return alongLine({m_room.x, box.centre().y}, {box.x, box.centre().y}, share);
+        return alongLine({m_area.x, box.centre().y}, {box.x, box.centre().y}, share);
     }
 
     void dot(Point centre, ColorRole color, const Subject& subject = {})
@@ -214,9 +214,9 @@ private:
     {
         const auto& node = *lane.node;
         const double middle = mouthOf(node.id)->y;
-        const double width = std::min(112.0, m_room.width * 0.22);
+        const double width = std::min(112.0, m_area.width * 0.22);
         const double height = std::min(50.0, m_pitch - 5);
-        const Rect card{m_room.x + m_room.width - width, middle - height / 2, width, height};
+        const Rect card{m_area.x + m_area.width - width, middle - height / 2, width, height};
         const Rect track{m_mouth, middle - 11, card.x - 6 - m_mouth, 22};
         const auto gliding = takeGliding(lane, card.x - 20);
         const auto atWork =
@@ -274,7 +274,7 @@ private:
     Sheet& m_sheet;
     const Queues& m_queues;
     const std::vector<QueueLane>& m_lanes;
-    Rect m_room;
+    Rect m_area;
     double m_pitch;
     bool m_streams;
     double m_mouth; ///< the left end of the tracks

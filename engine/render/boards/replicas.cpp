@@ -80,7 +80,7 @@ public:
     }
 
 private:
-    [[nodiscard]] double remarkRoom() const { return m_copies.hasVersions() ? replicaRemark : 0; }
+    [[nodiscard]] double remarkSpace() const { return m_copies.hasVersions() ? replicaRemark : 0; }
 
     /// Puts those that are drawn first.
     void chooseReplicas()
@@ -112,7 +112,7 @@ private:
             : m_sheet.path("time").empty() ? 2
                                            : replicaFoot / 2;
         const double height = m_bottom - m_top - replicaHead - foot;
-        const auto room = static_cast<std::size_t>(std::max(1.0, height / (21 + remarkRoom())));
+        const auto room = static_cast<std::size_t>(std::max(1.0, height / (21 + remarkSpace())));
         const auto keys = m_copies.keys();
         std::size_t lines = 0;
         double names = 10;
@@ -134,7 +134,7 @@ private:
         m_first = m_keys.empty() ? std::string() : m_keys.front().key;
         std::ranges::sort(m_keys, {}, &ReplicaKey::key);
         m_line = std::floor(std::min(
-            40 + remarkRoom(), height / static_cast<double>(std::max<std::size_t>(lines, 1))));
+            40 + remarkSpace(), height / static_cast<double>(std::max<std::size_t>(lines, 1))));
         // The boxes have room for two values at least, so that they seldom change.
         const double spare = std::max(
             0.0, height - m_line * static_cast<double>(std::max<std::size_t>(lines, 2)) - 6);
@@ -343,7 +343,7 @@ private:
 
     void drawKeyRow(const ReplicaKey& row, double top)
     {
-        const double height = m_line - remarkRoom() - (m_line > 30 ? 6 : 3);
+        const double height = m_line - remarkSpace() - (m_line > 30 ? 6 : 3);
         m_sheet.text(
             {{m_sheet.body.x, top + height / 2 + 4.5}, row.key, ColorRole::Text, 13, Typeface::Data},
             m_left - m_sheet.body.x - 6);

@@ -22,7 +22,7 @@ constexpr double sheetMargin = 14;
 constexpr double titleHeight = 34;
 constexpr double captionHeight = 26;
 constexpr double minPitch = 17;
-constexpr double roleRoom = 70;
+constexpr double roleSpace = 70;
 
 /// Under traffic all logs differ by a few entries.
 std::set<NodeId> nodesFarBehind(const Sheet& sheet,
@@ -220,7 +220,7 @@ Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double 
         names = std::max(names, measure.width(about.nameOf(node->id), Typeface::UiBold, 12.5));
     }
     names = std::min(names, body.width / 4);
-    const double gutter = twoLines ? std::max(names, roleRoom) : names + 6 + roleRoom;
+    const double gutter = twoLines ? std::max(names, roleSpace) : names + 6 + roleSpace;
     Rows rows{std::move(nodes),
               std::ceil(body.x + gutter + 6),
               body.x + body.width,
@@ -240,7 +240,7 @@ Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double 
               Typeface::UiBold},
              names + 1, subject);
         role.at = twoLines ? Point{body.x, base + 12} : Point{body.x + names + 6, base};
-        text(std::move(role), (twoLines ? gutter : roleRoom) + 4, subject);
+        text(std::move(role), (twoLines ? gutter : roleSpace) + 4, subject);
     }
     if (rows.nodes.size() < all) {
         text({{body.x, rows.y(rows.nodes.size()) + 11},

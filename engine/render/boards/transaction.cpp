@@ -47,7 +47,7 @@ private:
     enum Sign : std::uint8_t { Forced, Writing, Lost, ByHand };
 
     static constexpr double gap = 6;
-    static constexpr double arrowRoom = 8;
+    static constexpr double arrowSpace = 8;
     static constexpr double minLane = 21;
     static constexpr std::size_t maxLanes = 3;
 
@@ -107,7 +107,7 @@ private:
         const std::array shares{0.9, m_threePhases ? 0.9 : 0, 1.0, 0.9, 1.3};
         double x = m_left + (m_shown.size() > 1 ? labelWidth() + 5 : 0);
         const double room =
-            m_sheet.body.x + m_sheet.body.width - x - arrowRoom - gap * (m_threePhases ? 4 : 3);
+            m_sheet.body.x + m_sheet.body.width - x - arrowSpace - gap * (m_threePhases ? 4 : 3);
         for (std::size_t i = 0; i < titles.size(); ++i) {
             const double width = std::floor(room * shares[i] / (4.1 + shares[PreCommit]));
             m_columns[i] = {x, 0, width, m_height};
@@ -119,7 +119,7 @@ private:
                               Typeface::Ui,
                               Align::Centre},
                              width + gap - 1);
-                x += width + gap + (i == Locks ? arrowRoom : 0);
+                x += width + gap + (i == Locks ? arrowSpace : 0);
             }
         }
     }
@@ -361,7 +361,7 @@ private:
     {
         const auto from = rectOf(row, lane, Locks);
         const double edge = from.x + from.width;
-        const double out = edge + arrowRoom + 2;
+        const double out = edge + arrowSpace + 2;
         const Stroke stroke{ColorRole::Cursor, 1.5};
         for (std::size_t other = 0; other < m_shown.size(); ++other) {
             const auto& locks = m_shown[other].parts[m_nodes[row]->id].locks;

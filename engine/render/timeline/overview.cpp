@@ -215,7 +215,7 @@ double overviewGutter(const trace::About& about, const Words& words, const TextM
     return std::clamp(std::ceil(widest) + 14, 54.0, 180.0);
 }
 
-Scale overviewScale(const trace::About& about, const OverviewRoom& room, const Words& words,
+Scale overviewScale(const trace::About& about, const OverviewViewport& room, const Words& words,
                     const TextMeasure& measure)
 {
     constexpr double margin = 20; // for the ruler's last label
@@ -285,7 +285,7 @@ Drawing overviewLanes(const OverviewIndex& index, const Scale& scale,
     return {scale.width, scale.height, std::move(frame.drawing.items)};
 }
 
-Drawing overview(const trace::TracePtr& trace, const OverviewRoom& room,
+Drawing overview(const trace::TracePtr& trace, const OverviewViewport& room,
                  const OverviewOptions& options, const TextMeasure& measure)
 {
     OverviewIndex index(trace);

@@ -47,7 +47,7 @@ struct OverviewOptions
 };
 
 /// The time that a picture shows, and its size.
-struct OverviewRoom
+struct OverviewViewport
 {
     Instant from{};
     Instant to{};
@@ -58,7 +58,7 @@ struct OverviewRoom
 /// The room for the lanes' names. It is the same for all branches of a run.
 double overviewGutter(const trace::About&, const Words&, const TextMeasure&);
 
-Scale overviewScale(const trace::About&, const OverviewRoom&, const Words&, const TextMeasure&);
+Scale overviewScale(const trace::About&, const OverviewViewport&, const Words&, const TextMeasure&);
 
 /// The cost depends on the picture's size, not on the trace's. Lanes that do not fit fold, so the
 /// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap, or
@@ -67,7 +67,7 @@ Drawing overview(const OverviewIndex&, const Scale&, const OverviewOptions&, con
                  std::vector<std::string>* tips = nullptr);
 
 /// The same for a single picture. It reads the trace once, up to the end of the room.
-Drawing overview(const trace::TracePtr&, const OverviewRoom&, const OverviewOptions&,
+Drawing overview(const trace::TracePtr&, const OverviewViewport&, const OverviewOptions&,
                  const TextMeasure&);
 
 /// Only its lanes, for a place where runStrip() shows the faults and answers.

@@ -14,7 +14,7 @@ struct StepAxisView
     Instant now{}; ///< how far time has passed after `last`
     EventId anchor{}; ///< none: the end of the run is at the right edge
     double x = 0; ///< of the anchor, unless that would leave an edge of the picture empty
-    double room = 1; ///< stretches the arrows
+    double spacingFactor = 1; ///< stretches the arrows
     /// First and last events between which routine messages are not folded.
     std::vector<std::pair<EventId, EventId>> unfolded{};
 };

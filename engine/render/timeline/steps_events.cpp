@@ -11,7 +11,7 @@ namespace {
 
 /// Whether a lesson shows the event, or a role that begins with it. The first event always has
 /// room, so that no axis is empty.
-bool hasRoom(const Frame& frame, EventId id)
+bool getsAxisSpace(const Frame& frame, EventId id)
 {
     if (frame.shows(id) || id == EventId(1)) {
         return true;
@@ -44,7 +44,7 @@ public:
     {
         do {
             id = anyBefore(id);
-        } while (id && !hasRoom(m_frame, id));
+        } while (id && !getsAxisSpace(m_frame, id));
         return id;
     }
 
@@ -52,7 +52,7 @@ public:
     {
         do {
             id = anyAfter(id);
-        } while (id && !hasRoom(m_frame, id));
+        } while (id && !getsAxisSpace(m_frame, id));
         return id;
     }
 
@@ -133,7 +133,7 @@ void addCausesAndEnds(const Frame& frame, AxisEvents& chosen)
              ++hop) {
             const bool isTimer = frame.trace[id].kind == Kind::Timer;
             id = frame.trace[id].cause;
-            if (isTimer || id < first || isNarration(frame.trace[id]) || !hasRoom(frame, id)) {
+            if (isTimer || id < first || isNarration(frame.trace[id]) || !getsAxisSpace(frame, id)) {
                 break;
             }
             events.push_back(id);

@@ -21,14 +21,14 @@ constexpr double idleMargin = 14;
 constexpr double farLeft = -1e9;
 
 /// A lesson with few nodes has few events, so its arrows can be longer.
-double axisRoom(const Frame& frame, const StepAxisView& view)
+double axisSpacingFactor(const Frame& frame, const StepAxisView& view)
 {
     if (hasWholeStage(frame.options)) {
-        return view.room * (frame.options.lanes.size() > 3 ? 1.1 : 1.6);
+        return view.spacingFactor * (frame.options.lanes.size() > 3 ? 1.1 : 1.6);
     }
     const auto members = frame.trace.about().members.size();
     const bool roomy = frame.options.lesson && frame.scale.width >= 700;
-    return view.room * (!roomy || members > 5 ? 1 : members > 3 ? 1.25 : 1.6);
+    return view.spacingFactor * (!roomy || members > 5 ? 1 : members > 3 ? 1.25 : 1.6);
 }
 
 class AxisPlacer
@@ -37,7 +37,7 @@ public:
     AxisPlacer(const Frame& frame, const StepAxisView& view)
         : m_frame(frame)
         , m_view(view)
-        , m_room(axisRoom(frame, view))
+        , m_spacingFactor(axisSpacingFactor(frame, view))
         , m_spacing(frame.laneLayout.spacing)
         , m_layout{.size = m_spacing >= 46 ? 12.5
                        : m_spacing >= 35   ? 11.5
@@ -94,7 +94,7 @@ public:
         add({beyond, now, idles ? endOfIdle() : last.x + 20 * passed / (passed + 5e6)}, idles);
         // Rounds of heartbeats come and go in the same room, so that the picture stands still.
         if (lastRound) {
-            m_layout.extent = std::max(m_layout.extent, xOfKnot(lastRound) + 210 * m_room);
+            m_layout.extent = std::max(m_layout.extent, xOfKnot(lastRound) + 210 * m_spacingFactor);
         }
         m_layout.extent = std::max(m_layout.extent, (idles ? endX() + 8 : last.x + 44));
     }
@@ -197,7 +197,7 @@ private:
         const auto& event = m_frame.trace[id];
         const auto& last = m_layout.axis.knots.back();
         const bool crowd = m_crowd.has(id);
-        const double room = crowd ? 0.3 * m_view.room : m_room;
+        const double room = crowd ? 0.3 * m_view.spacingFactor : m_spacingFactor;
         double x = last.x;
         if (event.at > last.at) {
             x += room * std::min(3 + 5.0 * routineBefore(id), 48.0);
@@ -301,7 +301,7 @@ private:
 
     const Frame& m_frame;
     const StepAxisView& m_view;
-    double m_room;
+    double m_spacingFactor;
     double m_spacing;
     AxisLayout m_layout;
     AxisCrowd m_crowd;

@@ -48,7 +48,7 @@ Drawing wholeOverview(const trace::TracePtr& trace, const SvgOptions& wanted, Ev
     const auto lanes =
         static_cast<double>(std::min<std::size_t>(trace->about().members.size(), 30));
     const auto end = (*trace)[last].at;
-    const OverviewRoom room{wanted.first ? (*trace)[wanted.first].at : Instant{},
+    const OverviewViewport room{wanted.first ? (*trace)[wanted.first].at : Instant{},
                             last.value < trace->size() ? end : std::max(end, options.now),
                             wanted.width > 0 ? wanted.width : 1100,
                             wanted.height > 0 ? wanted.height : 170 + 30 * lanes};

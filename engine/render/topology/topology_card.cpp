@@ -134,7 +134,7 @@ public:
         , m_down(node.life == Life::Crashed || node.life == Life::NotStarted || m_isOld)
         , m_left(rect.x + (rect.width < 90 ? 6 : 9))
         , m_right(rect.x + rect.width - (m_left - rect.x))
-        , m_bottom(rect.y + rect.height - gaugeRoomOf(context.options, size))
+        , m_bottom(rect.y + rect.height - gaugeSpaceOf(context.options, size))
     {
         if (m_isCovered) {
             m_role.tone = Tone::Neutral; // the border's colour would reveal the role

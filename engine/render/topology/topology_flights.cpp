@@ -157,7 +157,7 @@ public:
         std::vector<std::pair<const Sight*, Rect>> labels;
         for (std::size_t i = 0; i < sights.size(); ++i) {
             const auto& sight = sights[i];
-            if (const auto room = i < places.size() ? roomFor(sight, places[i]) : std::nullopt) {
+            if (const auto room = i < places.size() ? freeRectFor(sight, places[i]) : std::nullopt) {
                 labels.emplace_back(&sight, *room);
             } else {
                 drawDot(sight);
@@ -396,7 +396,7 @@ private:
     }
 
     /// Finds a free place for a label: the wanted one if possible. Nothing if there is no room.
-    std::optional<Rect> roomFor(const Sight& sight, const Rect& place)
+    std::optional<Rect> freeRectFor(const Sight& sight, const Rect& place)
     {
         const double away =
             std::hypot(place.centre().x - sight.at.x, place.centre().y - sight.at.y);

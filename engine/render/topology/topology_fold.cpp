@@ -13,7 +13,7 @@ namespace lightcone::render {
 namespace {
 
 constexpr std::size_t maxUnfoldedCards = 12;
-constexpr double roomOfCard = 17'000; ///< square pixels, with the distance to its neighbours
+constexpr double areaPerCard = 17'000; ///< square pixels, with the distance to its neighbours
 
 /// Nothing if the card hides it now.
 std::optional<std::uint64_t> shownEpochOf(const trace::About& about, const trace::NodeState& node)
@@ -89,7 +89,7 @@ ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState&
     }
     const auto count = this->about().members.size();
     if (!options.foldsEqual || options.zoom.factor > 1 || count <= maxUnfoldedCards
-        || static_cast<double>(count) * roomOfCard <= options.width * options.height) {
+        || static_cast<double>(count) * areaPerCard <= options.width * options.height) {
         return;
     }
     std::map<std::string, std::vector<NodeId>> groups;

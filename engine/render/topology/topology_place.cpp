@@ -201,7 +201,7 @@ CardChoice staged(CardChoice choice, const TopologyOptions& options)
     if (choice.size == CardSize::Large && !stagingOf(options.words).shows("facts")) {
         choice.extent.height = withoutFacts;
     }
-    if (const double room = gaugeRoomOf(options, choice.size); room > 0) {
+    if (const double room = gaugeSpaceOf(options, choice.size); room > 0) {
         choice.extent.height += room;
         choice.narrowest = std::max(choice.narrowest, 100.0);
     }
@@ -294,7 +294,7 @@ std::vector<double> scalesFor(const TopologyOptions& options, std::size_t member
         return {std::clamp(options.scale, 0.25, 8.0)};
     }
     // Cards with gauges are higher, and messages still need room between them.
-    const double more = gaugeRoomOf(options, CardSize::Large) * (members > 3 ? 3 : 1);
+    const double more = gaugeSpaceOf(options, CardSize::Large) * (members > 3 ? 3 : 1);
     const double room = std::min({options.width / (usualStage.width + more),
                                   options.height / (usualStage.height + more), maxScale});
     const double maximum = std::floor(room * 10) / 10;

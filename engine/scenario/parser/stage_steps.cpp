@@ -345,7 +345,7 @@ private:
 };
 
 /// Raises the counts of `room` to what these gauges need.
-void keepRoomFor(const std::vector<GaugeSlot>& gauges, const trace::About& about, Staging& room)
+void reserveSpaceFor(const std::vector<GaugeSlot>& gauges, const trace::About& about, Staging& room)
 {
     const auto slotsWith = [&](const auto& fits) {
         return static_cast<std::size_t>(std::ranges::count_if(gauges, [&](const GaugeSlot& slot) {
@@ -392,7 +392,7 @@ Result<std::vector<StageStep>> stageStepsOf(const StageLines& stage, const trace
     for (std::size_t first = 0, end = 0; first < steps.size(); first = end) {
         auto room = stagings[first];
         for (; end < steps.size() && hasSamePictures(stagings[end], room); ++end) {
-            keepRoomFor(steps[end].gauges, about, room);
+            reserveSpaceFor(steps[end].gauges, about, room);
         }
         for (auto i = first; i < end; ++i) {
             stagings[i].gaugesOnCards = room.gaugesOnCards;

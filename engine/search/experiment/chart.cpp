@@ -38,7 +38,7 @@ public:
     {
         Interval all{never, 0};
         const auto cover = [&](double figure) {
-            m_room = figure == never ? 0.9 : m_room;
+            m_finiteShare = figure == never ? 0.9 : m_finiteShare;
             all = {std::min(all.low, figure), std::max(all.high, figure == never ? 0 : figure)};
         };
         for (const auto& sample : study.samples) {
@@ -69,13 +69,13 @@ public:
     {
         return figure == never
             ? 1
-            : m_room / m_steps * (m_isLogarithmic ? std::log10(figure) - m_first : figure / m_step);
+            : m_finiteShare / m_steps * (m_isLogarithmic ? std::log10(figure) - m_first : figure / m_step);
     }
 
     [[nodiscard]] std::vector<Chart::Tick> ticks(const Language& say) const
     {
         std::vector<Chart::Tick> all;
-        for (int i = 0; i <= m_steps + (m_room < 1 ? 1 : 0); ++i) {
+        for (int i = 0; i <= m_steps + (m_finiteShare < 1 ? 1 : 0); ++i) {
             const auto figure = i > m_steps ? never
                 : m_isLogarithmic           ? std::pow(10, m_first + i)
                                             : i * m_step;
@@ -87,7 +87,7 @@ public:
 private:
     analysis::metrics::Unit m_unit;
     bool m_isLogarithmic = false;
-    double m_room = 1; ///< for the finite figures
+    double m_finiteShare = 1; ///< for the finite figures
     double m_first = 0; ///< the lowest exponent
     double m_step = 1;
     int m_steps = 1;

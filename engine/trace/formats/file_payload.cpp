@@ -52,7 +52,7 @@ private:
 /// the payload's destruction.
 struct PayloadPool::Slot
 {
-    alignas(FilePayload) std::byte room[sizeof(FilePayload)];
+    alignas(FilePayload) std::byte storage[sizeof(FilePayload)];
     const PayloadPool* pool = nullptr;
 };
 
@@ -77,7 +77,7 @@ node::PayloadPtr PayloadPool::payload(std::size_t index) const
     auto& slot = m_slots[index];
     slot.pool = this;
     m_holders.fetch_add(1, std::memory_order_relaxed);
-    return node::PayloadPtr(new (slot.room) FilePayload(this, static_cast<std::uint32_t>(index)));
+    return node::PayloadPtr(new (slot.storage) FilePayload(this, static_cast<std::uint32_t>(index)));
 }
 
 BytesView PayloadPool::bytes(std::size_t index) const

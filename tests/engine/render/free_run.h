@@ -36,7 +36,7 @@ struct FreeRun
             .drawing;
     }
 
-    [[nodiscard]] OverviewRoom room() const { return {{}, state.now, 900, 290}; }
+    [[nodiscard]] OverviewViewport room() const { return {{}, state.now, 900, 290}; }
 
     [[nodiscard]] Drawing whole(const OverviewOptions& wanted = {}) const
     {

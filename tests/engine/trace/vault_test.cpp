@@ -108,7 +108,7 @@ TEST(Vault, NoFileStaysInItsFolder)
     const auto folder = std::filesystem::path(testing::TempDir()) / "vault";
     std::filesystem::create_directories(folder);
     const auto vault = Vault::open(folder, small);
-    static_cast<void>(vault->room(100));
+    static_cast<void>(vault->allocate(100));
     EXPECT_EQ(vault->inMemory(), 0U);
     EXPECT_TRUE(std::filesystem::is_empty(folder)) << "whatever becomes of this process";
     std::filesystem::remove(folder);

@@ -8,7 +8,7 @@
 namespace lightcone::common::theme {
 
 /// Enlarges a dialog when a text needs more lines, instead of squeezing its fields.
-inline void makeRoom(QDialog& dialog)
+inline void growToFitContents(QDialog& dialog)
 {
     if (dialog.isVisible()) {
         dialog.layout()->activate();

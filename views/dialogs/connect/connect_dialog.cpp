@@ -193,7 +193,7 @@ void ConnectDialog::check()
     }
     const auto why = wrong();
     m_error->setText(why);
-    common::theme::makeRoom(*this);
+    common::theme::growToFitContents(*this);
     m_go->setEnabled(why.isEmpty());
 }
 
@@ -221,7 +221,7 @@ void ConnectDialog::tryIt()
         auto read = modules::loaded<real::cluster::Module>().readConnectPlan(file.toStdString());
         if (!read) {
             m_error->setText(common::run::errorText(read.error()));
-            common::theme::makeRoom(*this);
+            common::theme::growToFitContents(*this);
             return;
         }
         plan = std::move(*read);

@@ -232,7 +232,7 @@ void StartDialog::check()
             "Runs the unmodified system on this machine, with a proxy on each link. When you open "
             "another run or close the window, its processes stop and its data is deleted."));
         m_note->setText(system->note());
-        common::theme::makeRoom(*this);
+        common::theme::growToFitContents(*this);
         m_go->setEnabled(system->plan().has_value());
         return;
     }
@@ -249,7 +249,7 @@ void StartDialog::check()
             : full ? tr("This directory contains other files. Choose an empty or new directory.")
             : !absolute ? tr("Choose a directory.")
                         : tr("The nodes' certificates and data will be stored in this directory."));
-    common::theme::makeRoom(*this);
+    common::theme::growToFitContents(*this);
     m_go->setEnabled(absolute && !full && !m_offers.empty());
 }
 

@@ -13,17 +13,17 @@ namespace lightcone::dialogs::general {
 namespace {
 
 /// Window managers tell the height of their title bar only after a window has appeared.
-constexpr int titleBarRoom = 40;
+constexpr int titleBarHeight = 40;
 
-QRect roomFor(const QDialog& dialog)
+QRect availableRectFor(const QDialog& dialog)
 {
-    return dialog.screen()->availableGeometry().adjusted(0, titleBarRoom, 0, 0);
+    return dialog.screen()->availableGeometry().adjusted(0, titleBarHeight, 0, 0);
 }
 
 void shortenMessage(QMessageBox& box)
 {
     constexpr int lineWidth = 360; // Qt's narrowest for a text that wraps
-    const int room = roomFor(box).height() / 2;
+    const int room = availableRectFor(box).height() / 2;
     const auto heightOf = [&box](const QString& text) {
         return box.fontMetrics().boundingRect(0, 0, lineWidth, 0, Qt::TextWordWrap, text).height();
     };
@@ -64,7 +64,7 @@ void makeScrollable(QDialog& dialog)
         buttons->show();
     }
     scroll->show();
-    dialog.setMinimumHeight(roomFor(dialog).height() * 3 / 4);
+    dialog.setMinimumHeight(availableRectFor(dialog).height() * 3 / 4);
     if (focus != nullptr) {
         focus->setFocus();
     }
@@ -72,7 +72,7 @@ void makeScrollable(QDialog& dialog)
 
 void fitToScreen(QDialog& dialog)
 {
-    const auto room = roomFor(dialog);
+    const auto room = availableRectFor(dialog);
     if (dialog.isMaximized() || dialog.isFullScreen()) {
         return;
     }
@@ -112,7 +112,7 @@ bool ScreenFit::eventFilter(QObject* watched, QEvent* event)
         }
     } else if (appears) {
         fitToScreen(*dialog);
-    } else if (dialog->isVisible() && dialog->height() > roomFor(*dialog).height()) {
+    } else if (dialog->isVisible() && dialog->height() > availableRectFor(*dialog).height()) {
         // It has grown by a text or a form, and its layout is still at work.
         QTimer::singleShot(0, dialog, [dialog] { fitToScreen(*dialog); });
     }

@@ -23,7 +23,7 @@ using common::theme::Space;
 namespace {
 
 constexpr int compareColumnWidth = 330;
-constexpr int dotRoom = 20;
+constexpr int dotMargin = 20;
 constexpr const char* momentProperty = "moment";
 
 QLabel* columnLabel(const QString& text, const char* kind, QWidget* parent)
@@ -355,7 +355,7 @@ QWidget* CompareColumn::addEntry(describe::Tone tone, const QString& title, cons
     entry->setFocusPolicy(Qt::TabFocus);
     entry->installEventFilter(this);
     auto* dot = new QLabel(QStringLiteral("●"), entry);
-    dot->setFixedWidth(dotRoom);
+    dot->setFixedWidth(dotMargin);
     const auto colour = [this, dot, tone] {
         dot->setStyleSheet("color: " + m_theme.colour(render::colorOf(tone)).name());
     };

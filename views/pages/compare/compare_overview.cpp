@@ -64,7 +64,7 @@ void CompareOverview::setMoment(Instant moment)
 
 render::Scale CompareOverview::scale() const
 {
-    const render::OverviewRoom room{m_span.from, m_span.to, static_cast<double>(width()),
+    const render::OverviewViewport room{m_span.from, m_span.to, static_cast<double>(width()),
                                     static_cast<double>(height())};
     return render::overviewScale(m_widest->about(), room, m_options.words, m_measure);
 }

@@ -102,7 +102,7 @@ void RunStory::tell(const explain::episodes::Story& story)
 void RunStory::paintEvent(QPaintEvent* /*event*/)
 {
     if (m_index) {
-        const render::OverviewRoom room{
+        const render::OverviewViewport room{
             {},
             std::max(m_options.now, Instant(std::chrono::milliseconds(1))),
             static_cast<double>(width()),

@@ -22,7 +22,7 @@ using render::ColorRole;
 
 namespace {
 
-constexpr int scrollBarRoom = 12; ///< of the right margin
+constexpr int scrollBarWidth = 12; ///< of the right margin
 
 QLabel* label(const char* kind, Qt::TextFormat format, QWidget* parent)
 {
@@ -119,12 +119,12 @@ Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Playe
 void Panel::build()
 {
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(Space::section, Space::wide, Space::section - scrollBarRoom,
+    column->setContentsMargins(Space::section, Space::wide, Space::section - scrollBarWidth,
                                Space::wide);
     column->setSpacing(Space::medium);
     auto* page = new QWidget(this);
     auto* texts = new QVBoxLayout(page);
-    texts->setContentsMargins(0, 0, scrollBarRoom, 0);
+    texts->setContentsMargins(0, 0, scrollBarWidth, 0);
     texts->setSpacing(Space::medium);
     m_rule->setProperty("kind", "rule");
     m_rule->setFixedHeight(1);
@@ -138,7 +138,7 @@ void Panel::build()
     }
     texts->addStretch(1);
     fill(*m_scroll, page);
-    m_offers->setContentsMargins(0, 0, scrollBarRoom, 0);
+    m_offers->setContentsMargins(0, 0, scrollBarWidth, 0);
     fill(*m_offerScroll, m_offers);
     m_offers->installEventFilter(this);
     connect(m_offers, &OfferList::changed, this, &Panel::arrange);
@@ -147,11 +147,11 @@ void Panel::build()
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
         bar->setValue(m_player.trial().comparison ? maximum : bar->value());
     });
-    m_heading->setContentsMargins(0, 0, scrollBarRoom, 0);
+    m_heading->setContentsMargins(0, 0, scrollBarWidth, 0);
     column->addWidget(m_heading);
     column->addWidget(m_scroll, 1);
     m_notices = new QVBoxLayout;
-    m_notices->setContentsMargins(0, 0, scrollBarRoom, 0);
+    m_notices->setContentsMargins(0, 0, scrollBarWidth, 0);
     column->addLayout(m_notices);
     column->addWidget(m_offerScroll);
     buildButtons(*column);
@@ -171,14 +171,14 @@ void Panel::buildButtons(QBoxLayout& column)
         each->setProperty("link", true);
     }
     auto* small = new QHBoxLayout;
-    small->setContentsMargins(0, 0, scrollBarRoom, 0);
+    small->setContentsMargins(0, 0, scrollBarWidth, 0);
     small->addWidget(m_automatic);
     small->addWidget(m_next);
     small->addStretch(1);
     small->addWidget(m_explore);
     column.addLayout(small);
     auto* large = new QHBoxLayout;
-    large->setContentsMargins(0, 0, scrollBarRoom, 0);
+    large->setContentsMargins(0, 0, scrollBarWidth, 0);
     large->setSpacing(Space::small);
     m_back->setProperty("large", true);
     m_back->setObjectName(QStringLiteral("back"));

@@ -52,7 +52,7 @@ PathCard::PathCard(const common::theme::Theme& theme, Path path, QWidget* parent
         if (++m_frame == messagesShown * framesOfMessage) {
             m_frames.stop();
         }
-        update(clusterRoom().adjusted(-2, -2, 2, 2));
+        update(clusterRect().adjusted(-2, -2, 2, 2));
     });
     connect(this, &QAbstractButton::clicked, this, &PathCard::wake);
 }
@@ -79,7 +79,7 @@ void PathCard::showEvent(QShowEvent* event)
     }
 }
 
-QRect PathCard::clusterRoom() const
+QRect PathCard::clusterRect() const
 {
     return {Space::medium, Space::medium, 100, height() - 2 * Space::medium - 88};
 }
@@ -113,7 +113,7 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
         painter.drawText(place, align | Qt::AlignVCenter,
                          painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width()));
     };
-    paintCluster(painter, clusterRoom());
+    paintCluster(painter, clusterRect());
     line(84, 22, Typeface::UiBold, titleSize().value_or(Type::small), ColorRole::Text, Qt::AlignLeft,
          m_path.title);
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));

@@ -31,7 +31,7 @@ protected:
 
 private:
     void wake();
-    [[nodiscard]] QRect clusterRoom() const;
+    [[nodiscard]] QRect clusterRect() const;
     void paintCluster(QPainter& painter, const QRectF& room) const;
 
     const common::theme::Theme& m_theme;

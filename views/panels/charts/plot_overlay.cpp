@@ -172,7 +172,7 @@ void PlotView::paintMarks(QPainter& painter, const QRectF& area) const
         labels.push_back({mark.x, metrics.horizontalAdvance(mark.text) + 1.0, mark.weight});
     }
     const auto places = placeLabels(labels, area.left(), area.right());
-    const double top = area.top() - marksRoom;
+    const double top = area.top() - faultLabelHeight;
     for (std::size_t i = 0; i < marks.size(); ++i) {
         const auto& mark = marks[i];
         painter.setPen(QPen(m_theme.colour(ColorRole::Bad, mark.left ? 0.8 : 0.4), 1, Qt::DashLine));
@@ -180,7 +180,7 @@ void PlotView::paintMarks(QPainter& painter, const QRectF& area) const
                          QPointF(mark.x, area.bottom()));
         if (const auto left = places[i]) {
             painter.setPen(m_theme.colour(ColorRole::Bad));
-            painter.drawText(QRectF(*left, top, labels[i].width, marksRoom),
+            painter.drawText(QRectF(*left, top, labels[i].width, faultLabelHeight),
                              Qt::AlignLeft | Qt::AlignVCenter, mark.text);
         }
     }

@@ -71,7 +71,7 @@ PlotView::PlotView(const common::theme::Theme& theme, Topic topic, QWidget* pare
     auto* drawn = chart();
     drawn->legend()->hide();
     // Reserves room for the painted labels, which Qt does not know about.
-    drawn->setMargins(QMargins(0, overTime() ? marksRoom : 0, 0, 18));
+    drawn->setMargins(QMargins(0, overTime() ? faultLabelHeight : 0, 0, 18));
     drawn->layout()->setContentsMargins(0, 0, 0, 0);
     drawn->setBackgroundRoundness(0);
     drawn->setAnimationOptions(QChart::NoAnimation);

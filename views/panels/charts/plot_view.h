@@ -24,7 +24,7 @@ namespace lightcone::panels::charts {
 constexpr double percentileNines = 5;
 
 /// The height above a plot for the names of faults, in pixels.
-constexpr int marksRoom = 14;
+constexpr int faultLabelHeight = 14;
 
 /// Lines over time, or latencies by percentile. The left run's lines are solid, the right one's
 /// dashed. Dragging selects a range, clicking selects a moment, and hovering shows values.

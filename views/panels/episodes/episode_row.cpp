@@ -19,7 +19,7 @@ using render::ColorRole;
 
 namespace {
 
-constexpr int roomForTheDot = 28;
+constexpr int dotMargin = 28;
 
 ColorRole dotColorRole(describe::Tone tone)
 {
@@ -122,7 +122,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
         link->hide();
     }
     auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(roomForTheDot, 6, Space::small, 6);
+    grid->setContentsMargins(dotMargin, 6, Space::small, 6);
     grid->setVerticalSpacing(2);
     grid->setColumnStretch(0, 1);
     grid->addWidget(m_title, 0, 0);
@@ -311,7 +311,7 @@ void EpisodeRow::paintEvent(QPaintEvent*)
     }
     painter.setBrush(m_theme.colour(dotColorRole(m_text.tone)));
     painter.drawEllipse(
-        QPointF(roomForTheDot / 2.0, m_title->y() + m_title->fontMetrics().height() / 2.0), 4.5,
+        QPointF(dotMargin / 2.0, m_title->y() + m_title->fontMetrics().height() / 2.0), 4.5,
         4.5);
 }
 

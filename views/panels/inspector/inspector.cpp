@@ -214,11 +214,11 @@ void Inspector::build()
     m_reasons = new Reasons(m_theme, m_run, m_body);
     m_reasons->setObjectName(QStringLiteral("reasons"));
     body->addWidget(m_reasons);
-    section(m_nextTitle, tr("NEXT TO ARRIVE"), m_nextRoom);
+    section(m_nextTitle, tr("NEXT TO ARRIVE"), m_nextLayout);
     m_nextMore = label(body);
     m_nextMore->setProperty("kind", "small");
-    section(m_timersTitle, tr("TIMERS"), m_timerRoom);
-    section(m_safetyTitle, tr("SAFETY"), m_safetyRoom);
+    section(m_timersTitle, tr("TIMERS"), m_timerLayout);
+    section(m_safetyTitle, tr("SAFETY"), m_safetyLayout);
     m_layout->addWidget(m_body);
     m_layout->addStretch(1);
     setWidget(m_content);
@@ -454,7 +454,7 @@ void Inspector::refreshNext()
         }
         if (used == m_next.size()) {
             m_next.push_back(new UpcomingEvent(m_theme, m_body));
-            m_nextRoom->addWidget(m_next.back());
+            m_nextLayout->addWidget(m_next.back());
         }
         const bool cut = linkIsCut(state, flight.from, flight.to);
         const auto brief = flight.message.value <= m_run.events()
@@ -497,7 +497,7 @@ void Inspector::refreshTimers()
         }
         if (used == m_timers.size()) {
             m_timers.push_back(new UpcomingEvent(m_theme, m_body));
-            m_timerRoom->addWidget(m_timers.back());
+            m_timerLayout->addWidget(m_timers.back());
         }
         auto line = "fire " + m_run.trace()->about().nameOf(node.id) + " " + timer.name;
         if (timer.about != 0) {
@@ -534,7 +534,7 @@ void Inspector::refreshSafety()
             }
         });
         m_safety.push_back(line);
-        m_safetyRoom->addWidget(line);
+        m_safetyLayout->addWidget(line);
     }
     for (std::size_t i = 0; i < m_safety.size(); ++i) {
         if (i >= checks.size()) {

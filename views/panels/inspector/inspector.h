@@ -101,9 +101,9 @@ private:
     std::vector<UpcomingEvent*> m_timers;
     QLabel* m_safetyTitle = nullptr;
     std::vector<CheckLine*> m_safety;
-    QVBoxLayout* m_nextRoom = nullptr;
-    QVBoxLayout* m_timerRoom = nullptr;
-    QVBoxLayout* m_safetyRoom = nullptr;
+    QVBoxLayout* m_nextLayout = nullptr;
+    QVBoxLayout* m_timerLayout = nullptr;
+    QVBoxLayout* m_safetyLayout = nullptr;
 };
 
 } // namespace lightcone::panels::inspector

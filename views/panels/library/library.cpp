@@ -85,7 +85,7 @@ public:
         }
         painter->setFont(fontOf(level));
         painter->setPen(m_theme.colour(level == Level::Family ? ColorRole::Muted : ColorRole::Text));
-        painter->drawText(roomOf(row, level), how, index.data().toString());
+        painter->drawText(textRectOf(row, level), how, index.data().toString());
         painter->restore();
     }
 
@@ -96,7 +96,7 @@ public:
         const auto* view = qobject_cast<const QAbstractItemView*>(option.widget);
         const int width = view != nullptr ? view->viewport()->width() : option.rect.width();
         const auto level = static_cast<Level>(index.data(LibraryModel::LevelRole).toInt());
-        const auto room = roomOf({0, 0, width, 1000}, level);
+        const auto room = textRectOf({0, 0, width, 1000}, level);
         const auto needed =
             QFontMetrics(fontOf(level)).boundingRect(room, how, index.data().toString());
         return {100, std::max(minRowHeight, needed.height() + 2 * padding)};
@@ -111,7 +111,7 @@ private:
                             level == Level::Family ? Type::small : Type::body);
     }
 
-    static QRect roomOf(const QRect& row, Level level)
+    static QRect textRectOf(const QRect& row, Level level)
     {
         return row.adjusted(6 + static_cast<int>(level) * step, 0, -6, 0);
     }

@@ -47,7 +47,7 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
     m_committer = std::make_unique<Committer>(
         std::move(storage), executor, [this](std::uint64_t upTo) { onSynced(upTo); },
         [this](const Error& error) { onDiskFailed(error); }, m_plan.quickCommit);
-    m_committer->watchRoom([this](const std::string& whyNone) {
+    m_committer->watchDiskSpace([this](const std::string& whyNone) {
         if (!checkFiles()) {
             return; // The disk is not full.
         }

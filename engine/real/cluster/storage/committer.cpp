@@ -148,7 +148,7 @@ public:
         m_fault = fault;
     }
 
-    void watchRoom(std::function<void(const std::string&)> onRoom) { m_onRoom = std::move(onRoom); }
+    void watchDiskSpace(std::function<void(const std::string&)> onRoom) { m_onDiskSpace = std::move(onRoom); }
 
     [[nodiscard]] const node::Disk& disk()
     {
@@ -471,9 +471,9 @@ private:
                 ? m_storage->writeCheckpoint(checkpoint->plan, *checkpoint->disk)
                 : m_storage->prepareSegment([this] { return pauseBetweenPortions(); });
             if (!done || !m_storage->wantsSegment()) {
-                tellRoom(done ? std::string() : done.error().text());
+                reportDiskSpace(done ? std::string() : done.error().text());
             }
-            if (!done && !waitForRoom(std::move(checkpoint))) {
+            if (!done && !waitForDiskSpace(std::move(checkpoint))) {
                 return;
             }
         }
@@ -481,7 +481,7 @@ private:
 
     /// The log holds all acknowledged writes, so the node can continue when the disk has no space
     /// for another file. Returns false when it is time to stop.
-    bool waitForRoom(std::optional<Checkpoint> checkpoint)
+    bool waitForDiskSpace(std::optional<Checkpoint> checkpoint)
     {
         std::unique_lock lock(m_mutex);
         if (!m_checkpoint) {
@@ -490,13 +490,13 @@ private:
         return !m_needed.wait_for(lock, betweenAttempts, [this] { return m_stopping || m_failed; });
     }
 
-    void tellRoom(const std::string& whyNone)
+    void reportDiskSpace(const std::string& whyNone)
     {
         // The reason names a new file at each attempt, so only the first one is reported.
-        if (std::exchange(m_whyNoRoom, whyNone).empty() != whyNone.empty()) {
+        if (std::exchange(m_whyNoSpace, whyNone).empty() != whyNone.empty()) {
             boost::asio::post(m_executor, [self = shared_from_this(), whyNone] {
-                if (!self->m_over && self->m_onRoom) {
-                    self->m_onRoom(whyNone);
+                if (!self->m_over && self->m_onDiskSpace) {
+                    self->m_onDiskSpace(whyNone);
                 }
             });
         }
@@ -516,8 +516,8 @@ private:
     const Duration m_quick; ///< commits that are quicker run on the executor
     OnSynced m_onSynced;
     OnFailed m_onFailed;
-    std::function<void(const std::string&)> m_onRoom; ///< used by the executor only
-    std::string m_whyNoRoom; ///< used by the maintenance thread only
+    std::function<void(const std::string&)> m_onDiskSpace; ///< used by the executor only
+    std::string m_whyNoSpace; ///< used by the maintenance thread only
 
     // Used by the executor only.
     std::unique_ptr<node::Disk> m_disk;
@@ -595,9 +595,9 @@ std::uint64_t Committer::forced() const
     return m_work->forced();
 }
 
-void Committer::watchRoom(std::function<void(const std::string& whyNone)> onRoom)
+void Committer::watchDiskSpace(std::function<void(const std::string& whyNone)> onRoom)
 {
-    m_work->watchRoom(std::move(onRoom));
+    m_work->watchDiskSpace(std::move(onRoom));
 }
 
 Result<void> Committer::checkFiles()

@@ -83,7 +83,7 @@ public:
 
     /// The callback gets the reason when a file for later writes cannot be created. It gets an
     /// empty text when a retry succeeds. Writes continue meanwhile, as long as the log has space.
-    void watchRoom(std::function<void(const std::string& whyNone)> onRoom);
+    void watchDiskSpace(std::function<void(const std::string& whyNone)> onRoom);
 
 private:
     class Work;

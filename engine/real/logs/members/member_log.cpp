@@ -88,8 +88,8 @@ std::uint32_t MemberLog::streamOf(Position& at, std::string_view source,
 void MemberLog::take(const TextLine& written, Beginning beginning, const Reader& reader,
                      Position& at)
 {
-    auto given = unwrapped(written, at.room);
-    if (given.text.data() == at.room.data()) {
+    auto given = unwrapped(written, at.buffer);
+    if (given.text.data() == at.buffer.data()) {
         given.text = keep(std::string(given.text));
     }
     MemberLine line{.stamp = given.stamp,

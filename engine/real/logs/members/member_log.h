@@ -141,7 +141,7 @@ private:
         std::map<std::pair<std::uint32_t, std::string_view>, std::uint32_t> streams{};
         bool follows = false; ///< a line that was understood
         bool followsMember = false; ///< and a member has written one since the last that was not
-        std::string room{};
+        std::string buffer{};
     };
 
     std::uint32_t streamOf(Position&, std::string_view source, std::optional<std::uint32_t> parent);

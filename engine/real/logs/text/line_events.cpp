@@ -75,7 +75,7 @@ LineEvents::LineEvents(const Mapping& mapping, const LineReader& reader, Builder
 
 NodeId LineEvents::nodeOf(std::string_view written)
 {
-    return written.empty() ? NodeId() : builder.node(laneName(*m_mapping, written, m_room));
+    return written.empty() ? NodeId() : builder.node(laneName(*m_mapping, written, m_buffer));
 }
 
 /// Programs have many words for nobody.

@@ -94,7 +94,7 @@ private:
     LeaderEvidence m_evidence;
     UnreadClaims m_unread;
     Hearsay m_hearsay;
-    std::string m_room;
+    std::string m_buffer;
     std::vector<Tick> m_ticks;
     std::vector<Field> m_fields;
     std::array<std::uint64_t, slotCount> m_highest{}; ///< of the counts so far

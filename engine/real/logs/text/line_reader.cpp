@@ -155,7 +155,7 @@ Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
         reader.m_fields.back().isGuess = field.isGuess;
         reader.m_guessesRoles |= field.isGuess && reader.m_fields.back().slot == Slot::Role;
     }
-    reader.m_fieldRooms.resize(reader.m_fields.size());
+    reader.m_fieldBuffers.resize(reader.m_fields.size());
     return added ? Result<LineReader>(std::move(reader)) : added.error();
 }
 
@@ -253,7 +253,7 @@ bool LineReader::readJson(Reading& reading)
                                for (std::size_t i = 0; i < m_fields.size(); ++i) {
                                    if (m_fields[i].value == path && written != "null"
                                        && (written != "false" || !isFlag(m_fields[i].slot))) {
-                                       m_fieldValues[i] = plainJson(written, m_fieldRooms[i]);
+                                       m_fieldValues[i] = plainJson(written, m_fieldBuffers[i]);
                                    }
                                }
                            });

@@ -116,7 +116,7 @@ private:
     std::vector<Search> m_end;
     std::vector<Target> m_fields;
     std::vector<std::string_view> m_fieldValues;
-    std::vector<std::string> m_fieldRooms;
+    std::vector<std::string> m_fieldBuffers;
     std::string m_window;
     std::string m_unwrapped;
     std::string m_compact;

@@ -82,7 +82,7 @@ void Clients::logClients()
     m_cluster->log()->clients(m_journal->last(), std::move(ids));
 }
 
-bool Clients::hasRoom(NodeId node) const
+bool Clients::canSubmit(NodeId node) const
 {
     return m_newest < trace::maxPlannedClients
         || std::ranges::any_of(m_clients,

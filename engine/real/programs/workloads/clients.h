@@ -59,7 +59,7 @@ public:
 
     /// Sends a person's request, from a new client if all of the node's are busy. Needs hasRoom().
     void submit(NodeId node, boost::json::object body, EventId act);
-    [[nodiscard]] bool hasRoom(NodeId node) const;
+    [[nodiscard]] bool canSubmit(NodeId node) const;
 
     /// Sends a request that only the observer sees: neither the judge nor the figures do.
     void probe(NodeId node, boost::json::object body, EventId cause);

@@ -250,7 +250,7 @@ std::optional<std::string> World::whyNot(const Order& order) const
                                           : "the run is being checked";
     }
     const auto* request = std::get_if<SendRequest>(&order);
-    if (request != nullptr && !m_clients.hasRoom(receiverOf(*request))) {
+    if (request != nullptr && !m_clients.canSubmit(receiverOf(*request))) {
         return "all clients are busy";
     }
     return std::nullopt;

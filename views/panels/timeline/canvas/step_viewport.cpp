@@ -14,7 +14,7 @@ StepViewport::StepViewport(const common::run::RunView& run, const Viewport& view
 render::StepAxisView StepViewport::view() const
 {
     auto result = *m_view;
-    result.room = m_zoom;
+    result.spacingFactor = m_zoom;
     return result;
 }
 

@@ -247,7 +247,7 @@ TEST_P(CommitterTest, ASegmentThatDoesNotFitIsTriedAgain)
     ASSERT_EQ(::setrlimit(RLIMIT_FSIZE, &limited), 0);
     start();
     std::vector<std::string> reasons;
-    committer->watchRoom([&](const std::string& why) { reasons.push_back(why); });
+    committer->watchDiskSpace([&](const std::string& why) { reasons.push_back(why); });
     untilSynced(committer->write(line("good"), Sync::Forced));
     until([&] { return reasons.size() == 1; });
     untilSynced(committer->write(line("also good"), Sync::Forced));

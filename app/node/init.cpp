@@ -74,7 +74,7 @@ public:
             }
             makeVisitor(role);
         }
-        return m_said;
+        return m_summary;
     }
 
 private:
@@ -112,13 +112,13 @@ private:
 
     void say(const std::string& folder, std::string_view what)
     {
-        m_said.push_back(fmt::format("{}  {}", (m_root / folder).string(), what));
+        m_summary.push_back(fmt::format("{}  {}", (m_root / folder).string(), what));
     }
 
     const NewCluster& m_wanted;
     fs::path m_root;
     real::cluster::ClusterFolders m_folders;
-    std::vector<std::string> m_said;
+    std::vector<std::string> m_summary;
 };
 
 bool names(const Assignments& assignments, std::string_view name)

@@ -303,15 +303,15 @@ Result<std::unique_ptr<real::cluster::Daemon>> openPatiently(boost::asio::io_con
                                                              const real::cluster::Log& log)
 {
     constexpr int maxAttempts = 30;
-    std::string said;
+    std::string text;
     for (int attempt = 1;; ++attempt) {
         auto daemon = real::cluster::Daemon::open(io.get_executor(), plan, log);
         if (daemon || !mayPass(daemon.error()) || attempt == maxAttempts) {
             return daemon;
         }
-        if (auto why = daemon.error().text(); why != said) {
+        if (auto why = daemon.error().text(); why != text) {
             log(real::cluster::LogLevel::Warning, "cannot start yet", {{"why", why}});
-            said = std::move(why);
+            text = std::move(why);
         }
         std::this_thread::sleep_for(std::chrono::seconds(1));
     }
@@ -341,8 +341,8 @@ void keepDescriptorsForTheDisk(real::cluster::TransportSettings& settings)
 /// log is made for such an end.
 [[noreturn]] void endWithoutMemory()
 {
-    constexpr std::string_view said = "lightcone-node: the node cannot continue: out of memory\n";
-    [[maybe_unused]] const auto written = ::write(STDERR_FILENO, said.data(), said.size());
+    constexpr std::string_view text = "lightcone-node: the node cannot continue: out of memory\n";
+    [[maybe_unused]] const auto written = ::write(STDERR_FILENO, text.data(), text.size());
     ::_exit(failed);
 }
 

@@ -371,8 +371,8 @@ private:
                 + (subject.empty() ? of(*inside, Naming::Command) : subject) + rest(value, true);
         }
         if (term == nullptr && subject.empty() && startsWithEnum(value)) {
-            const auto said = rest(value, false);
-            return said.empty() ? said : said.substr(1);
+            const auto text = rest(value, false);
+            return text.empty() ? text : text.substr(1);
         }
         const bool isCommand = naming == Naming::Command || (term == nullptr && !subject.empty());
         const auto name = value.shape()->name;

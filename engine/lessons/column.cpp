@@ -147,7 +147,7 @@ private:
             return;
         }
         if (const auto reason = render::reasonOf(run(), refusal)) {
-            add(Kind::Alarm, own("{node} refused: {why}", {who, m_host.words.said(reason->text)}));
+            add(Kind::Alarm, own("{node} refused: {why}", {who, m_host.words.translate(reason->text)}));
         }
         add(Kind::Link, own("Return to this step"), "now");
     }

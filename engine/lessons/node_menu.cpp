@@ -69,7 +69,7 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
     MenuGroup protocol{Kind::Protocol};
     if (known != nullptr && render::stagingOf(words).roles.all) {
         for (const auto& each : render::offersOf(about, state, node)) {
-            protocol.acts.push_back({each.line + from, words.said(each.words)});
+            protocol.acts.push_back({each.line + from, words.translate(each.words)});
         }
     }
     MenuGroup requests{Kind::Requests};

@@ -47,12 +47,12 @@ std::string solutionStep(const TrialWording& wording, std::span<const std::strin
         : word == "run"                           ? "Let {time} pass"
                                                   : "";
     if (step.empty() || arguments.empty()) {
-        return line == "heal" ? phrased(words, "Heal all links") : words.said(line);
+        return line == "heal" ? phrased(words, "Heal all links") : words.translate(line);
     }
     // The lesson's own name for a node counts before a translation of the real one.
     const std::string rest(arguments);
-    const auto renamed = render::Words{.staging = words.staging}.said(rest);
-    return phrased(words, step, {renamed != rest ? renamed : words.said(rest)});
+    const auto renamed = render::Words{.staging = words.staging}.translate(rest);
+    return phrased(words, step, {renamed != rest ? renamed : words.translate(rest)});
 }
 
 std::string readingInWords(const render::Words& words, const Reading& reading)

@@ -68,20 +68,20 @@ std::string SymptomNote::text() const
     auto identity = fmt::format("{} {} {}", symptom.name, symptom.node, symptom.peer);
     identity.erase(identity.find_last_not_of(' ') + 1);
     return fmt::format("{}: {} [{}]",
-                       says == Says::Lasts
+                       status == Status::Lasts
                            ? toText(symptom.level)
-                           : symptomWords.at(lastSymptomLevel + static_cast<std::size_t>(says)),
+                           : symptomWords.at(lastSymptomLevel + static_cast<std::size_t>(status)),
                        symptom.text, identity);
 }
 
 void SymptomNote::applyTo(std::vector<Symptom>& lasting) const
 {
     const auto same = sameSymptomIn(lasting, symptom);
-    if (same != lasting.end() && says == Says::Lasts) {
+    if (same != lasting.end() && status == Status::Lasts) {
         *same = symptom;
     } else if (same != lasting.end()) {
         lasting.erase(same);
-    } else if (says == Says::Lasts && lasting.size() < 2 * maxSymptoms) {
+    } else if (status == Status::Lasts && lasting.size() < 2 * maxSymptoms) {
         lasting.push_back(symptom);
     }
 }
@@ -100,7 +100,7 @@ std::optional<SymptomNote> symptomNoteIn(std::string_view text)
         *part = takeUpTo(identity, " ");
     }
     if (word > lastSymptomLevel) {
-        note.says = static_cast<SymptomNote::Says>(word - lastSymptomLevel);
+        note.status = static_cast<SymptomNote::Status>(word - lastSymptomLevel);
     } else {
         note.symptom.level = static_cast<Symptom::Level>(word);
     }
@@ -135,7 +135,7 @@ std::vector<std::string> SymptomLog::update(std::vector<Symptom> found, bool any
         if (!has(found, each) && !has(m_previous, each)) {
             const bool isSeen = anyAnswers && !has(found, {unreachedSymptom, each.node})
                 && !has(found, {unreachedSymptom, each.peer});
-            note({each, isSeen ? SymptomNote::Says::Over : SymptomNote::Says::Unseen});
+            note({each, isSeen ? SymptomNote::Status::Over : SymptomNote::Status::Unseen});
         }
     }
     for (const auto& each : found) {

@@ -37,13 +37,13 @@ std::vector<LinkState> withLostConnections(std::vector<LinkState>, const About&,
 
 struct SymptomNote
 {
-    enum class Says : std::uint8_t {
+    enum class Status : std::uint8_t {
         Lasts,
         Over,
         Unseen, ///< the node that would know does not answer
     };
     Symptom symptom{};
-    Says says = Says::Lasts;
+    Status status = Status::Lasts;
 
     /// "alarm: n1 has no connection to n2 [disconnected n1 n2]"
     [[nodiscard]] std::string text() const;

@@ -85,7 +85,7 @@ public:
 
     [[nodiscard]] std::string title() const
     {
-        const auto protocol = m_words.said(m_about.card.title);
+        const auto protocol = m_words.translate(m_about.card.title);
         return (m_run.title == protocol || protocol.empty() ? m_own("What happened") : m_run.title)
             + " · " + protocol;
     }
@@ -141,17 +141,17 @@ private:
                 || event.kind == Is::Request)) {
             return fmt::format("{}{} {}: {}", node, comes ? "←" : "→", m_about.nameOf(event.peer),
                                render::labelOf(m_run.trace(), id, m_words).text)
-                + (event.kind == Is::Drop ? " · " + m_words.said("lost") : "");
+                + (event.kind == Is::Drop ? " · " + m_words.translate("lost") : "");
         }
         if (event.kind == Is::Timer) {
-            return m_words.said(fmt::format("The timer {} of {} fires.",
+            return m_words.translate(fmt::format("The timer {} of {} fires.",
                                             trace::formats::Wording(m_about).tag(event),
                                             m_about.nameOf(event.node)));
         }
         const bool explains = event.kind == Is::Violation || event.kind == Is::Gap;
         const auto landmark = explains ? "" : render::landmarkWords(m_about, event, 1, m_words);
         return landmark.empty()
-            ? node + m_words.said(trace::formats::Wording(m_about).sentence(event))
+            ? node + m_words.translate(trace::formats::Wording(m_about).sentence(event))
             : (event.kind == Is::Cut || event.kind == Is::Heal ? "" : node) + landmark;
     }
 
@@ -321,9 +321,9 @@ private:
             const auto& verdict = check.verdict;
             items += element(
                 "li",
-                fmt::format("{}: {}{}", m_words.said(check.card.name),
+                fmt::format("{}: {}{}", m_words.translate(check.card.name),
                             m_own(verdictLabels.at(static_cast<std::size_t>(verdict.standing()))),
-                            verdict.text.empty() ? "" : " (" + m_words.said(verdict.text) + ")"));
+                            verdict.text.empty() ? "" : " (" + m_words.translate(verdict.text) + ")"));
         }
         return items.empty() ? items
                              : element("h2", m_own("Checks")) + "<ul>\n" + items + "</ul>\n";

@@ -29,23 +29,23 @@ constexpr std::uint64_t lookedBack = 2000; ///< events, for the notes of a step
 std::string landmarkOf(const Story& story, const trace::Event& event)
 {
     const auto& words = story.wording.pictures;
-    const auto said = [&](const std::string& pattern) {
+    const auto text = [&](const std::string& pattern) {
         const auto& about = story.trace().about();
         return render::fill(pattern, {about.nameOf(event.node), about.nameOf(event.peer)});
     };
     switch (event.kind) {
     case Kind::Crash:
-        return said(words.crashed);
+        return text(words.crashed);
     case Kind::Restart:
-        return said(words.restarted);
+        return text(words.restarted);
     case Kind::Pause:
-        return said(words.paused);
+        return text(words.paused);
     case Kind::Resume:
-        return said(words.resumed);
+        return text(words.resumed);
     case Kind::Cut:
-        return said(words.cut);
+        return text(words.cut);
     case Kind::Heal:
-        return said(words.healed);
+        return text(words.healed);
     case Kind::Say:
     case Kind::Ask:
     case Kind::Violation:

@@ -196,7 +196,7 @@ public:
             },
             20s);
         if (!isOpen) {
-            throw std::runtime_error("the nodes do not let us in:\n" + m_cluster.said());
+            throw std::runtime_error("the nodes do not let us in:\n" + m_cluster.shownText());
         }
         return client;
     }

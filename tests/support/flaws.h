@@ -48,20 +48,20 @@ inline std::vector<std::string> diagnosticsOf(const Drawing& drawing, const Text
         if (leavesItsBox(drawing, i, box)) {
             diagnostics.push_back(fmt::format("'{}' leaves its box", text->text));
         }
-        for (const auto& [other, said] : boxes) {
+        for (const auto& [other, reported] : boxes) {
             if (other.overlaps(box.grown(-0.25))) {
-                diagnostics.push_back(fmt::format("'{}' overlaps '{}'", text->text, *said));
+                diagnostics.push_back(fmt::format("'{}' overlaps '{}'", text->text, *reported));
             }
         }
         boxes.emplace_back(box, &text->text);
     }
     for (const auto& item : drawing.items) {
         const auto* mark = std::get_if<MarkItem>(&item.shape);
-        for (const auto& [box, said] : boxes) {
+        for (const auto& [box, message] : boxes) {
             if (mark != nullptr && item.subject.kind == Subject::Kind::Fault
                 && box.overlaps(
                     Rect{mark->centre.x, mark->centre.y, 0, 0}.grown(mark->size / 2 - 3))) {
-                diagnostics.push_back(fmt::format("a sign covers '{}'", *said));
+                diagnostics.push_back(fmt::format("a sign covers '{}'", *message));
             }
         }
     }

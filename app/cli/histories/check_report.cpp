@@ -121,7 +121,7 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
 /// Warns of weak evidence: a history without reads, or keys without an answered operation.
 void printEvidence(const CheckReport& report)
 {
-    if (!analysis::checkers::saysWhatItHeld(report.input.history)) {
+    if (!analysis::checkers::observesAnyValue(report.input.history)) {
         std::cout << "  " << analysis::checkers::nothingWasRead << '\n';
     }
     std::vector<std::string> unanswered;
@@ -232,7 +232,7 @@ void writeKey(const CheckInput& input, const KeyResult& key, JsonStream& out)
 Standing CheckReport::standing() const
 {
     const bool vacuous =
-        result.standing == Standing::Holds && !analysis::checkers::saysWhatItHeld(input.history);
+        result.standing == Standing::Holds && !analysis::checkers::observesAnyValue(input.history);
     return vacuous ? Standing::NotChecked : result.standing;
 }
 

@@ -312,7 +312,7 @@ void Conditions::seeSymptom(EventId id, const trace::Event& event)
     const auto from = trace::memberNamed(m_trace->about(), symptom.node);
     const auto to = trace::memberNamed(m_trace->about(), symptom.peer);
     const auto* cut = find(Wrong::Cut, from, to);
-    const bool lasts = note->says == trace::SymptomNote::Says::Lasts;
+    const bool lasts = note->status == trace::SymptomNote::Status::Lasts;
     if (known != m_symptoms.end() && lasts) {
         known->second = symptom;
     } else if (known != m_symptoms.end()) {

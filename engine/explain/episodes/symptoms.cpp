@@ -261,8 +261,8 @@ void SymptomTracker::see(EventId id, const trace::Event& event)
         }
         return isDone;
     });
-    if (note->says != trace::SymptomNote::Says::Lasts) {
-        end(id, symptom, note->says == trace::SymptomNote::Says::Over);
+    if (note->status != trace::SymptomNote::Status::Lasts) {
+        end(id, symptom, note->status == trace::SymptomNote::Status::Over);
     } else if (m_cluster->facts().conditions().symptoms().contains(id) && !isAbsent(symptom)
                && symptom.name != trace::injectedSymptom
                && (symptom.name != trace::leaderlessSymptom || !mayStillLead(*m_cluster))) {

@@ -133,7 +133,7 @@ std::pair<std::string, std::string> figureText(const Impact& impact, Column colu
 {
     const episodes::Episode none;
     const auto value = impact.of(column);
-    return {words.said(columnLabels.at(static_cast<std::size_t>(column)).first),
+    return {words.translate(columnLabels.at(static_cast<std::size_t>(column)).first),
             column == Column::Outage && value > 0
                 ? Narrator(none, about, words).time(Duration(value))
                 : render::grouped(static_cast<std::uint64_t>(value))};
@@ -151,13 +151,13 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
                 : table.state == State::TooLong
                 ? "The run is too long to measure the impact of each fault."
                 : "The run cannot be repeated to measure the impact of each fault: {why}.",
-            {{"why", words.said(table.problem)}})};
+            {{"why", words.translate(table.problem)}})};
     }
     const auto names = namesOfSuspects(incident, about, words);
     const auto columns = columnsOf(incident, table);
     TableText text;
     for (const auto column : columns) {
-        text.columns.push_back(words.said(columnLabels.at(static_cast<std::size_t>(column)).first));
+        text.columns.push_back(words.translate(columnLabels.at(static_cast<std::size_t>(column)).first));
     }
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
         const auto& omitted = table.rows[i];

@@ -91,7 +91,7 @@ private:
             : say(number == 1 ? one : several,
                   {{"number", render::grouped(number)},
                    {"failure",
-                    m_words.said(hasOneWord ? std::string_view(failures.front().words)
+                    m_words.translate(hasOneWord ? std::string_view(failures.front().words)
                                             : "answered with a failure")},
                    {"time", episodes::durationText(m_incident.range.slowAfter, m_about, m_words)}});
     }
@@ -270,7 +270,7 @@ private:
                                               : "A typical request, {name}, has waited for {time}",
             {{"name", analysis::requests::nameOf(request.id, m_about)},
              {"failure",
-              outcome == Outcome::Failed ? m_words.said(failures.at(request.failure).words) : ""},
+              outcome == Outcome::Failed ? m_words.translate(failures.at(request.failure).words) : ""},
              {"time", episodes::durationText(typical.latency, m_about, m_words)}});
         auto wait = typical.cause ? m_narrator.waitClause(*typical.cause) : "";
         if (typical.waitedInLine) { // its cause is that of other requests, and may be long past

@@ -85,7 +85,7 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
                 const auto& command = asked->second.command;
                 const auto first = std::ranges::find_if(
                     places, [&](const Token& copy) { return machine.holds(copy); });
-                responses.said.push_back({request, place, step.at(), step.node(), keyOf(command),
+                responses.acknowledged.push_back({request, place, step.at(), step.node(), keyOf(command),
                                      valueAfter(command), outcomeOf(reply) == kv::Outcome::Done,
                                      *first, places.size() > 1});
                 return;
@@ -93,7 +93,7 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
         }
     });
     applied = machine.applied();
-    m_waiting.insert(m_waiting.end(), responses.said.begin(), responses.said.end());
+    m_waiting.insert(m_waiting.end(), responses.acknowledged.begin(), responses.acknowledged.end());
     std::erase_if(m_waiting, [&](const Write& each) {
         const auto* disk = step.diskOf(each.by);
         const auto* entry = disk != nullptr ? disk->at(each.position.index) : nullptr;

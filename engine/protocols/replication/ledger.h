@@ -61,7 +61,7 @@ public:
 
     struct StepResponses
     {
-        std::vector<Write> said{}; ///< writes that this step answers
+        std::vector<Write> acknowledged{}; ///< writes that this step answers
         std::vector<Write> settled{}; ///< writes whose replies have left by now
         std::vector<RequestId> reads{}; ///< reads that this step answers
     };

@@ -39,7 +39,7 @@ public:
                 // It may be the client's second attempt, which returns the version of the first
                 // one.
                 const auto& [sequence, at] = m_firsts[request.client];
-                m_said.push_back({begun->second.key,
+                m_unsentAcks.push_back({begun->second.key,
                                   {*found->written, sequence == request.sequence ? at : 0, m_now}});
             } else if (!verdict) {
                 verdict = checkRead(step, request, begun->second, *found);
@@ -52,7 +52,7 @@ public:
 
     [[nodiscard]] auto remembered() const
     {
-        return std::tie(m_now, m_coordinators, m_firsts, m_said, m_writes);
+        return std::tie(m_now, m_coordinators, m_firsts, m_unsentAcks, m_writes);
     }
 
 private:
@@ -86,11 +86,11 @@ private:
     void settle(const Step& step)
     {
         if (step.restarted()) {
-            std::erase_if(m_said, [&](const auto& each) {
+            std::erase_if(m_unsentAcks, [&](const auto& each) {
                 return coordinatorOf(each.second.dot) == step.node();
             });
         }
-        std::erase_if(m_said, [&](auto& each) {
+        std::erase_if(m_unsentAcks, [&](auto& each) {
             auto& [key, write] = each;
             const auto* disk = step.diskOf(coordinatorOf(write.dot));
             if (disk == nullptr || !disk->issued.contains(key)
@@ -160,7 +160,7 @@ private:
     PerPlace<Coordinator> m_coordinators;
     std::map<NodeId, std::pair<std::uint32_t, std::uint64_t>> m_firsts; ///< when a client's newest
                                                                         ///< operation began
-    std::vector<std::pair<std::string, Write>> m_said; ///< acknowledged, but the reply may not have
+    std::vector<std::pair<std::string, Write>> m_unsentAcks; ///< acknowledged, but the reply may not have
                                                        ///< left
     std::map<std::string, std::vector<Write>> m_writes;
 };

@@ -22,14 +22,14 @@ public:
             return verdict;
         }
         const auto news = m_acknowledgements.observe(step);
-        if (news.said.empty() && news.reads.empty()) {
+        if (news.acknowledged.empty() && news.reads.empty()) {
             return verdict;
         }
         const auto& machine = step.machine();
         const auto view = machine.view();
         const bool asFront = view.front() == step.node();
         const bool reads = !news.reads.empty() && (chain || asFront);
-        if (news.said.empty() && !reads) {
+        if (news.acknowledged.empty() && !reads) {
             return verdict;
         }
         if (m_newest.epoch < view.epoch) {
@@ -44,8 +44,8 @@ public:
                                nameOf(step.node()), what, view.epoch, newer.epoch,
                                nameOf(successor));
         };
-        if ((!news.said.empty() || !chain) && m_newest.front() != step.node()) {
-            return tooLate(news.said.empty() ? "read" : "write", m_newest, m_newest.front());
+        if ((!news.acknowledged.empty() || !chain) && m_newest.front() != step.node()) {
+            return tooLate(news.acknowledged.empty() ? "read" : "write", m_newest, m_newest.front());
         }
         if (!chain || !reads) {
             return verdict;
@@ -104,9 +104,9 @@ public:
             all && !node::seesOnlyOneNode(observation) ? checkDiscards(step) : std::nullopt;
         const auto news = m_acknowledgements.observe(step);
         if (!all) {
-            m_losses.observe(step, observation.event, news.said);
+            m_losses.observe(step, observation.event, news.acknowledged);
         }
-        for (const auto& write : news.said) {
+        for (const auto& write : news.acknowledged) {
             verdict = verdict ? verdict : isSafe(step, write);
             m_view = std::max(m_view, view.epoch);
         }

@@ -141,8 +141,8 @@ public:
             forgetUnfinished(step);
         }
         // In order: a transaction that gets a lock from a commit reads in the same step.
-        step.inOrder([&](const auto& said) {
-            std::visit([&](const auto& held) { see(step, held); }, said);
+        step.inOrder([&](const auto& text) {
+            std::visit([&](const auto& held) { see(step, held); }, text);
         });
         return m_verdict;
     }

@@ -46,9 +46,9 @@ public:
         if (main != nullptr) {
             const auto& row = *main->row;
             add({Part::Rule,
-                 m_words.said(row.text),
+                 m_words.translate(row.text),
                  joined(isBrokenIn(m_about, row) ? say("This run breaks the rule.") : "",
-                        m_words.said(row.purpose)),
+                        m_words.translate(row.purpose)),
                  Link::Rule,
                  {},
                  row.name});
@@ -109,14 +109,14 @@ private:
     [[nodiscard]] std::string say(std::string_view text,
                                   const std::map<std::string_view, std::string>& values = {}) const
     {
-        const auto pattern = m_words.said(text);
-        std::string said;
+        const auto pattern = m_words.translate(text);
+        std::string message;
         for (std::string_view rest = pattern; !rest.empty();) {
-            said += trace::takeUpTo(rest, "{");
+            message += trace::takeUpTo(rest, "{");
             const auto value = values.find(trace::takeUpTo(rest, "}"));
-            said += value != values.end() ? value->second : "";
+            message += value != values.end() ? value->second : "";
         }
-        return said;
+        return message;
     }
 
     static std::string joined(const std::string& first, const std::string& second)
@@ -206,7 +206,7 @@ private:
             told =
                 fillTold(rule.row->told, m_trace, step, rule.values, statesAround(step), m_words);
         }
-        return told.text.empty() ? m_words.said(rule.row->text) : told.text;
+        return told.text.empty() ? m_words.translate(rule.row->text) : told.text;
     }
 
     /// The first sentence without its full stop, and the others.
@@ -233,7 +233,7 @@ private:
              line.text.empty() && id <= m_source.last && m_trace[id].cause == step; ++id.value) {
             if (m_trace[id].kind == Is::Note) {
                 const auto note = trace::textOf(m_trace[id]);
-                line.text = noteOf(m_about, m_trace[id].node, note, m_words.said(note));
+                line.text = noteOf(m_about, m_trace[id].node, note, m_words.translate(note));
             }
         }
         return line;

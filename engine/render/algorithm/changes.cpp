@@ -35,7 +35,7 @@ std::string changeText(const describe::Change& change, const trace::About& about
 {
     const auto shown = [&](const describe::Value& value) {
         const auto text = shownText(value, about, words);
-        return text.empty() ? words.said("none") : text;
+        return text.empty() ? words.translate("none") : text;
     };
     return !change.before.exists() ? "+ " + shown(change.after)
         : !change.after.exists()   ? "− " + shown(change.before)

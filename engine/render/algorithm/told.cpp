@@ -62,7 +62,7 @@ std::string shownNameOf(const trace::About& about, NodeId id, const Words& words
 {
     const auto& names = stagingOf(words).nodeNames;
     const auto renamed = names.find(id);
-    return renamed != names.end() ? renamed->second : id ? about.nameOf(id) : words.said("none");
+    return renamed != names.end() ? renamed->second : id ? about.nameOf(id) : words.translate("none");
 }
 
 FilledTold fillTold(std::string_view told, const trace::Trace& trace, EventId id,
@@ -71,7 +71,7 @@ FilledTold fillTold(std::string_view told, const trace::Trace& trace, EventId id
     constexpr std::size_t longest = 1000;
     const ToldPlaces places{trace.about(), trace[id], values, states, words};
     // Translated first, so that people's values cannot make another template fit.
-    const auto pattern = words.said(told.substr(0, longest));
+    const auto pattern = words.translate(told.substr(0, longest));
     FilledTold made;
     for (std::string_view rest = pattern; !rest.empty() && made.text.size() < longest;) {
         made.text += trace::takeUpTo(rest, "{");

@@ -270,7 +270,7 @@ private:
     const Lines& textOf(std::size_t row)
     {
         if (m_texts[row].empty()) {
-            m_texts[row] = linesOf(m_sheet.words.said(m_rows[row].rule->text), type,
+            m_texts[row] = linesOf(m_sheet.words.translate(m_rows[row].rule->text), type,
                                    m_width - indent - countSpace);
         }
         return m_texts[row];
@@ -282,9 +282,9 @@ private:
         if (m_purpose.empty()) {
             const auto& words = m_sheet.words;
             const auto broken = isBrokenIn(m_sheet.about, rule)
-                ? words.said("This run breaks the rule.") + " "
+                ? words.translate("This run breaks the rule.") + " "
                 : "";
-            m_purpose = linesOf(broken + words.said(rule.purpose) + " " + words.said(rule.source),
+            m_purpose = linesOf(broken + words.translate(rule.purpose) + " " + words.translate(rule.source),
                                 smallType, m_width - indent - 6);
         }
         return m_purpose;
@@ -329,7 +329,7 @@ private:
 
     void addGroup(std::size_t row, const Rect& place)
     {
-        const auto title = m_sheet.words.said(m_rows[row].group->title);
+        const auto title = m_sheet.words.translate(m_rows[row].group->title);
         m_view.controls.push_back({{row, Control::Group}, place, title});
         if (place.width == 0) {
             return;
@@ -356,7 +356,7 @@ private:
     {
         const auto& rule = *m_rows[row].rule;
         const bool isOpened = m_view.opened == row;
-        m_view.controls.push_back({{row, Control::Rule}, place, m_sheet.words.said(rule.text)});
+        m_view.controls.push_back({{row, Control::Rule}, place, m_sheet.words.translate(rule.text)});
         if (place.width == 0) {
             return;
         }
@@ -404,7 +404,7 @@ private:
         const auto& rule = *m_rows[row].rule;
         const double right = at.x + m_width - indent;
         const auto link = [&](Control kind, std::string_view words, bool leads, EventId event) {
-            const auto text = m_sheet.words.said(words);
+            const auto text = m_sheet.words.translate(words);
             const double width = m_sheet.measure.width(text, Typeface::Ui, smallType);
             m_sheet.text({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType}, right - at.x);
             m_view.controls.push_back({{row, kind},
@@ -435,7 +435,7 @@ private:
         const auto& words = m_sheet.words;
         const auto& body = m_sheet.body;
         if (hasMarks() && !m_sheet.isAsking()) {
-            m_sheet.explain({words.said("uses so far")});
+            m_sheet.explain({words.translate("uses so far")});
         }
         if (m_view.step) {
             const auto& step = (*m_sheet.trace)[m_view.step];
@@ -443,7 +443,7 @@ private:
                 m_main ? "highlighted: step of {} at {}" : "no rule applies: step of {} at {}";
             m_sheet.text(
                 {{body.x + indent, m_sheet.captionLine()},
-                 fill(words.said(text), {m_sheet.about.nameOf(step.node), toText(step.at)}),
+                 fill(words.translate(text), {m_sheet.about.nameOf(step.node), toText(step.at)}),
                  ColorRole::Muted,
                  smallType},
                 body.width - indent - 64);

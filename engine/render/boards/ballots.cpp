@@ -191,7 +191,7 @@ private:
         const auto ballot = column < m_shown.size() ? m_shown[column] : 0;
         const auto* round = ballot != 0 ? &m_history.rounds.at(ballot) : nullptr;
         if (round != nullptr) {
-            auto head = m_sheet.words.said(fmt::format("ballot {}", ballot));
+            auto head = m_sheet.words.translate(fmt::format("ballot {}", ballot));
             for (const auto proposer : round->proposers) {
                 head += " · " + m_sheet.about.nameOf(proposer);
             }
@@ -240,11 +240,11 @@ private:
                        std::uint64_t ballot, const Rect& rect)
     {
         const bool accepted = action.is == AcceptorAction::Is::Accepted;
-        CellStyle look{CellStyle::Style::Dashed, m_sheet.words.said("promised"), ColorRole::Muted};
+        CellStyle look{CellStyle::Style::Dashed, m_sheet.words.translate("promised"), ColorRole::Muted};
         if (accepted) {
             look = {CellStyle::Style::Solid, action.value, colorOfValue(action.value)};
         } else if (action.is == AcceptorAction::Is::Refused) {
-            look = {CellStyle::Style::Dashed, m_sheet.words.said("refused"), ColorRole::Bad};
+            look = {CellStyle::Style::Dashed, m_sheet.words.translate("refused"), ColorRole::Bad};
         }
         const auto promised = numberIn(m_sheet.field(node, "epoch", Facet::Epoch));
         look.struck = action.disk == AcceptorAction::Disk::Lost
@@ -253,7 +253,7 @@ private:
         auto source = accepted ? sourceOf(node.id, "log", Facet::Log)
                                : sourceOf(node.id, "epoch", Facet::Epoch);
         source.event = action.event;
-        source.tip = m_sheet.words.said(fmt::format("ballot {}", ballot)) + ": " + look.text;
+        source.tip = m_sheet.words.translate(fmt::format("ballot {}", ballot)) + ": " + look.text;
         m_sheet.cell(rect, look, fmt::format("{} {}", node.id.value, ballot), std::move(source));
         if (action.disk == AcceptorAction::Disk::Writing && m_sheet.staging.shows("disks")) {
             m_hasUnwritten = true;
@@ -279,14 +279,14 @@ private:
         Rect rect{m_rows.right - learnedWidth, 0, learnedWidth, m_rows.height};
         const double x = rect.x - 7;
         m_sheet.drawing.add(LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {ColorRole::Line, 1}});
-        drawHead(m_sheet.words.said("has learned"), rect, learnedWidth + 6);
+        drawHead(m_sheet.words.translate("has learned"), rect, learnedWidth + 6);
         for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
             const auto& node = *m_rows.nodes[row];
             rect.y = m_rows.y(row);
             CellStyle look;
             if (const auto value = learnedBy(m_sheet, node, m_history.slot)) {
                 look = {CellStyle::Style::Solid,
-                        value->empty() ? m_sheet.words.said("snapshot") : *value,
+                        value->empty() ? m_sheet.words.translate("snapshot") : *value,
                         colorOfValue(*value)};
                 m_learned = value;
             } else if (node.life != trace::Life::NotStarted
@@ -393,7 +393,7 @@ private:
     void tell(const std::string& text, ColorRole color, std::uint64_t ballot)
     {
         color = color == ColorRole::Good ? colorNamedBy(text).value_or(color) : color;
-        m_sheet.caption(m_sheet.words.said(text), color, cellAt(columnOf(ballot), 0).centre().x);
+        m_sheet.caption(m_sheet.words.translate(text), color, cellAt(columnOf(ballot), 0).centre().x);
     }
 
     void drawKey()
@@ -401,18 +401,18 @@ private:
         const auto& words = m_sheet.words;
         std::vector<std::string> parts;
         if (!m_sheet.path("slots").empty()) {
-            parts.push_back(words.said(fmt::format("slot {}", m_history.slot)));
+            parts.push_back(words.translate(fmt::format("slot {}", m_history.slot)));
         }
         if (m_hasLost) {
-            parts.push_back(words.said("struck out: lost in crash"));
+            parts.push_back(words.translate("struck out: lost in crash"));
         }
         if (m_hasUnwritten) {
-            parts.push_back(words.said("disk: still writing"));
+            parts.push_back(words.translate("disk: still writing"));
         }
         if (m_shown.size() < m_history.rounds.size()) {
-            parts.push_back(words.said("other ballots are hidden"));
+            parts.push_back(words.translate("other ballots are hidden"));
         }
-        parts.push_back(words.said("solid: accepted"));
+        parts.push_back(words.translate("solid: accepted"));
         m_sheet.explain(parts);
     }
 

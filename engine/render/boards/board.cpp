@@ -108,7 +108,7 @@ double drawTabs(Sheet& sheet, const std::vector<node::BoardCard>& cards, std::si
         if (!chosen && !sheet.staging.board.empty()) {
             continue;
         }
-        const auto title = sheet.words.said(kindNamed(cards[i].kind)->title);
+        const auto title = sheet.words.translate(kindNamed(cards[i].kind)->title);
         const double width = sheet.measure.width(title, Typeface::UiBold, 13);
         const auto subject =
             cards.size() > 1 ? Subject{Subject::Kind::Tab, {}, {}, {}, i} : Subject{};

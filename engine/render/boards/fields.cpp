@@ -71,7 +71,7 @@ void drawFields(Sheet& sheet)
     const auto rows = std::min(fields.size(), static_cast<std::size_t>(height / minFieldRow));
     double gutter = 0;
     for (std::size_t row = 0; row < rows; ++row) {
-        const auto name = sheet.words.said(fields[row].name);
+        const auto name = sheet.words.translate(fields[row].name);
         gutter = std::max(gutter, sheet.measure.width(name, Typeface::Ui, 11) + 8);
     }
     gutter = std::min(gutter, body.width / 3);
@@ -97,7 +97,7 @@ void drawFields(Sheet& sheet)
     for (std::size_t row = 0; row < rows; ++row) {
         const auto& field = fields[row];
         const double y = body.y + fieldsHead + pitch * static_cast<double>(row);
-        sheet.text({{body.x, y + pitch / 2 + 2}, sheet.words.said(field.name), ColorRole::Muted, 11},
+        sheet.text({{body.x, y + pitch / 2 + 2}, sheet.words.translate(field.name), ColorRole::Muted, 11},
                    gutter - 4);
         const auto read = [name = field.name](const describe::Value& state) {
             const auto* value = state.find(name);
@@ -118,7 +118,7 @@ void drawFields(Sheet& sheet)
         sheet.caption(sheet.words.counted(fields.size() - rows, "1 more field", "{} more fields"),
                       ColorRole::Muted, body.x);
     }
-    sheet.explain({sheet.words.said("click a value to see where it was set")});
+    sheet.explain({sheet.words.translate("click a value to see where it was set")});
 }
 
 } // namespace lightcone::render

@@ -400,11 +400,11 @@ std::vector<std::string> movesInWords(const Sheet& sheet, const KeyMap& map)
     const auto [node, joins, moved, moving] = movesOf(sheet, map);
     if (node) {
         lines.push_back(
-            sheet.words.said(sheet.about.nameOf(node) + (joins ? " joins" : " leaves")));
+            sheet.words.translate(sheet.about.nameOf(node) + (joins ? " joins" : " leaves")));
     }
     if (moved + moving > 0) {
         lines.push_back(
-            sheet.words.said(fmt::format("{} of {} keys {}", grouped(moved + moving),
+            sheet.words.translate(fmt::format("{} of {} keys {}", grouped(moved + moving),
                                          grouped(map.total), moving > 0 ? "move" : "moved")));
     }
     return lines;

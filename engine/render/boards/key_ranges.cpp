@@ -66,7 +66,7 @@ private:
         const double x = left(column) + m_width / 2 - 2;
         const auto subject = m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part));
         m_sheet.text({{x, m_sheet.body.y + 12},
-                      m_sheet.words.said(range),
+                      m_sheet.words.translate(range),
                       ColorRole::Text,
                       12,
                       Typeface::UiBold,
@@ -74,7 +74,7 @@ private:
                      m_width - 4, subject);
         m_sheet.text({{x, m_sheet.body.y + 26},
                       m_sheet.staging.shows("shards")
-                          ? m_sheet.words.said(fmt::format("shard {}", part.number))
+                          ? m_sheet.words.translate(fmt::format("shard {}", part.number))
                           : "",
                       ColorRole::Muted,
                       10.5,
@@ -124,7 +124,7 @@ private:
         if (!state.empty() && room.height >= 30) {
             const bool clashes = owns && copy != nullptr && !copy->isCurrent;
             m_sheet.text({{room.x + room.width, room.y + room.height - 1},
-                          m_sheet.words.said(state),
+                          m_sheet.words.translate(state),
                           clashes ? ColorRole::Bad : ColorRole::Muted,
                           10.5,
                           Typeface::UiBold,
@@ -163,7 +163,7 @@ private:
             }
             const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
             m_sheet.text({{body.x, y + 13},
-                          m_sheet.words.said(m_sheet.about.nameOf(node.id) + " believes"),
+                          m_sheet.words.translate(m_sheet.about.nameOf(node.id) + " believes"),
                           ColorRole::Muted,
                           10.5},
                          rangeGutter - 4, subject);
@@ -193,7 +193,7 @@ void drawKeyRanges(Sheet& sheet, const KeyMap& map)
     const auto rows = static_cast<double>(map.holders.size());
     sheet.centreBody(rangeHead + 84 * rows + oldMapPitch * maxOldMaps);
     KeyRanges(sheet, map).draw();
-    sheet.explain({sheet.words.said("solid frame: the owner of the range")});
+    sheet.explain({sheet.words.translate("solid frame: the owner of the range")});
 }
 
 } // namespace lightcone::render

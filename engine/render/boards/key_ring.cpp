@@ -399,11 +399,11 @@ void drawKeyRing(Sheet& sheet, const KeyMap& map)
                 {body.x + width + 6, body.y + 6, body.width - width - 6, body.height - 6});
     const bool moves = std::ranges::any_of(
         map.parts, [](const MapPart& part) { return static_cast<bool>(part.movesTo); });
-    std::vector parts{sheet.words.said("colour: owner")};
+    std::vector parts{sheet.words.translate("colour: owner")};
     if (moves) {
-        parts.push_back(sheet.words.said("dashed: incoming"));
+        parts.push_back(sheet.words.translate("dashed: incoming"));
     } else if (map.total > 0 && hashPosition(sheet, "")) {
-        parts.push_back(sheet.words.said("dot: the hash of a key"));
+        parts.push_back(sheet.words.translate("dot: the hash of a key"));
     }
     sheet.explain(parts);
 }

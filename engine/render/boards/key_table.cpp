@@ -79,7 +79,7 @@ public:
         const auto& body = m_sheet.body;
         for (const auto& column : m_columns) {
             m_sheet.text({{column.x + column.width / 2, body.y + tableHead - 8},
-                          column.name.empty() ? m_sheet.words.said("value")
+                          column.name.empty() ? m_sheet.words.translate("value")
                                               : shownData(column.name, m_sheet.words),
                           ColorRole::Text,
                           12,
@@ -107,7 +107,7 @@ public:
             }
             y += tablePitch;
         }
-        std::vector parts{m_sheet.words.said("colour: owner")};
+        std::vector parts{m_sheet.words.translate("colour: owner")};
         if (shown < m_map.total) {
             parts.push_back(
                 m_sheet.words.counted(m_map.total - shown, "1 more cell", "{} more cells"));

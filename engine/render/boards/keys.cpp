@@ -44,14 +44,14 @@ std::vector<std::pair<std::string, ColorRole>> factsOfHolder(Sheet& sheet, const
     std::vector<std::pair<std::string, ColorRole>> facts;
     if (std::ranges::count(map.asked, node.id) > 0
         || (sheet.options.request && sheet.options.request->asks(node.id))) {
-        facts.emplace_back(words.said("queried"), ColorRole::Cursor);
+        facts.emplace_back(words.translate("queried"), ColorRole::Cursor);
     }
     if (const auto* until = heldAs(sheet.field(node, "lease"), describe::ShapeKind::Instant);
         until != nullptr && hasLeases(sheet)) {
         const auto left = std::chrono::ceil<std::chrono::milliseconds>(
             until->asInstant() - (sheet.options.now + node.clockOffset));
         facts.emplace_back(
-            words.said(left.count() > 0 ? "lease " + trace::millisecondsText(left) : "no lease"),
+            words.translate(left.count() > 0 ? "lease " + trace::millisecondsText(left) : "no lease"),
             left.count() > 0 ? ColorRole::Good : ColorRole::Bad);
         sheet.showsAges = true;
     }
@@ -59,7 +59,7 @@ std::vector<std::pair<std::string, ColorRole>> factsOfHolder(Sheet& sheet, const
         facts.emplace_back(inPercent(map.shareOf(node.id)), ColorRole::Muted);
     }
     if (const double load = loadOfHolder(sheet, map, node.id); load > 0) {
-        facts.emplace_back(words.said(fmt::format("{:.0f}/s", load)), ColorRole::Text);
+        facts.emplace_back(words.translate(fmt::format("{:.0f}/s", load)), ColorRole::Text);
     }
     return facts;
 }
@@ -141,14 +141,14 @@ void concludeKeys(Sheet& sheet, const KeyMap& map, bool withMoves)
     const double middle = sheet.body.centre().x;
     const auto moves = withMoves ? movesInWords(sheet, map) : std::vector<std::string>();
     if (const auto& request = sheet.options.request; request && !request->key.empty()) {
-        sheet.caption(fill(words.said("this request is for {}"), {request->key}), ColorRole::Cursor,
+        sheet.caption(fill(words.translate("this request is for {}"), {request->key}), ColorRole::Cursor,
                       middle);
     } else if (!map.asked.empty()) {
-        sheet.caption(words.said(fmt::format("the last request needed {} of {} nodes",
+        sheet.caption(words.translate(fmt::format("the last request needed {} of {} nodes",
                                              map.asked.size(), map.holders.size())),
                       ColorRole::Cursor, middle);
     } else if (!map.popular.empty()) {
-        sheet.caption(words.said(fmt::format("{} % of the last requests were for {}",
+        sheet.caption(words.translate(fmt::format("{} % of the last requests were for {}",
                                              std::lround(100 * map.popularShare), map.popular)),
                       ColorRole::Bad, middle);
     } else if (!moves.empty()) {
@@ -320,7 +320,7 @@ void drawKeys(Sheet& sheet)
     const auto& words = sheet.words;
     const auto shape = sheet.path("shape");
     if (map.parts.empty()) {
-        sheet.explain({words.said("no node reports the key owners")});
+        sheet.explain({words.translate("no node reports the key owners")});
         drawKeyRows(sheet, map, body);
         return;
     }
@@ -342,8 +342,8 @@ void drawKeys(Sheet& sheet)
         if (!tellsMoves) {
             drawKeyMoves(sheet, map, {body.x, body.y + body.height - tally, body.width, tally});
         }
-        sheet.explain({words.said(shape == "slots" ? "number: slot" : "colour: owner"),
-                       words.said("dashed: incoming")});
+        sheet.explain({words.translate(shape == "slots" ? "number: slot" : "colour: owner"),
+                       words.translate("dashed: incoming")});
     }
     concludeKeys(sheet, map, tellsMoves);
 }

@@ -286,7 +286,7 @@ private:
         }
         if (right > 0) {
             // Of a real system's log, only the end is kept here. It may have no snapshot.
-            const auto word = m_sheet.words.said(
+            const auto word = m_sheet.words.translate(
                 !trace::capabilitiesOf(m_sheet.about).seesEachState ? "earlier" : "snapshot");
             const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
             m_sheet.cell(rect, {CellStyle::Style::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
@@ -309,7 +309,7 @@ private:
             }
             if (entry == nullptr && !column.folded && column.first < log.last()) {
                 m_sheet.cell(
-                    rect, {CellStyle::Style::Empty, m_withTexts ? m_sheet.words.said("hole") : ""},
+                    rect, {CellStyle::Style::Empty, m_withTexts ? m_sheet.words.translate("hole") : ""},
                     {}, {});
             } else if (entry == nullptr) {
                 const bool unknown = !log.known && &column == &m_columns.front();
@@ -341,7 +341,7 @@ private:
     {
         auto look = styleOf(log, index, *log.at(index));
         auto source = sourceOf(
-            log, index, m_sheet.words.said(fmt::format("entry {}", index)) + ": " + look.text);
+            log, index, m_sheet.words.translate(fmt::format("entry {}", index)) + ": " + look.text);
         m_hasEpochs = m_hasEpochs || !look.number.empty();
         if (!m_withTexts) {
             look.text.clear();
@@ -410,7 +410,7 @@ private:
             }
         }
         if (middle) {
-            m_sheet.caption(m_sheet.words.said("differs from the leader: will be replaced"),
+            m_sheet.caption(m_sheet.words.translate("differs from the leader: will be replaced"),
                             ColorRole::Bad, *middle);
         }
         return middle.has_value();
@@ -438,7 +438,7 @@ private:
             }
         }
         if (middle) {
-            m_sheet.caption(m_sheet.words.said("differs from what was chosen"), ColorRole::Bad, *middle);
+            m_sheet.caption(m_sheet.words.translate("differs from what was chosen"), ColorRole::Bad, *middle);
         }
         return middle.has_value();
     }
@@ -457,7 +457,7 @@ private:
                 const auto text = fmt::format("{} is in {} of {} logs",
                                               shownText(*entry, m_sheet.about, m_sheet.words),
                                               copies, m_logs.size());
-                m_sheet.caption(m_sheet.words.said(text), ColorRole::Cursor,
+                m_sheet.caption(m_sheet.words.translate(text), ColorRole::Cursor,
                                 column->x + column->width / 2);
             }
             return;
@@ -497,15 +497,15 @@ private:
         if (m_showsCommitted && !m_sheet.path("committed", Facet::Committed).empty()) {
             const bool hasSlots = !m_sheet.path("slots").empty();
             parts.push_back(
-                words.said(hasSlots ? "solid: known to be chosen" : "solid: committed"));
+                words.translate(hasSlots ? "solid: known to be chosen" : "solid: committed"));
         }
         if (const auto epoch = m_sheet.path("epoch", Facet::Epoch); m_hasEpochs && !epoch.empty()) {
-            parts.push_back(fill(words.said("number and colour: {}"), {words.named(epoch)}));
+            parts.push_back(fill(words.translate("number and colour: {}"), {words.named(epoch)}));
         }
         m_sheet.explain(parts);
         Point at{m_sheet.body.x + 5, m_sheet.body.y + m_sheet.body.height - 4};
         const auto add = [&](bool used, Shape mark, std::string_view meaning) {
-            const TextItem text{{at.x + 10, at.y + 3.8}, words.said(meaning), ColorRole::Muted, 10.5};
+            const TextItem text{{at.x + 10, at.y + 3.8}, words.translate(meaning), ColorRole::Muted, 10.5};
             const auto box = boxOf(m_sheet.measure, text);
             if (used && m_sheet.staging.shows("legend") && box.x + box.width <= m_rows.right) {
                 m_sheet.drawing.add(std::move(mark));

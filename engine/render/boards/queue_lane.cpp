@@ -107,8 +107,8 @@ void readCondition(const Sheet& sheet, QueueLane& lane)
     const auto role = roleOf(sheet.about, node, words);
     const bool alarms = role.tone == describe::Tone::Bad || role.tone == describe::Tone::Busy;
     auto own = node.life != trace::Life::Up          ? sheet.roleText(node).text
-        : amountIn(sheet.field(node, "failing")) > 0 ? words.said("failing")
-        : slower > 1 ? words.said(fmt::format("{:g}× slower", slower))
+        : amountIn(sheet.field(node, "failing")) > 0 ? words.translate("failing")
+        : slower > 1 ? words.translate(fmt::format("{:g}× slower", slower))
         : alarms     ? role.name
                      : "";
     if (own.empty()) {
@@ -133,7 +133,7 @@ Cell cellOfRequest(const Sheet& sheet, const QueueLane& lane, Instant arrived, D
         return std::string(has ? "here" : "");
     };
     return {
-        lane.node->id, read, {}, sheet.words.said("here for " + trace::millisecondsText(waited))};
+        lane.node->id, read, {}, sheet.words.translate("here for " + trace::millisecondsText(waited))};
 }
 
 } // namespace

@@ -109,7 +109,7 @@ private:
             area, 12, {color, 0.06}, true, {color, 1.3, isDark ? Dash::Dashed : Dash::Solid}, true});
         const auto inside = area.grown(-8);
         m_sheet.text({{area.centre().x, area.y + 19},
-                      m_sheet.words.said(m_names[region]),
+                      m_sheet.words.translate(m_names[region]),
                       isDark ? ColorRole::Bad : ColorRole::Text,
                       14,
                       Typeface::UiBold,

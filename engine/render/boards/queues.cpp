@@ -248,10 +248,10 @@ private:
         const auto& choosers = m_queues.choosers;
         const auto* first = choosers.empty() ? nullptr : choosers.front();
         if (queueShows(m_sheet, "time") && m_sheet.staging.shows("times")) {
-            addColumn(words.said("peak time"), 58, "time", first, timeOfLane);
+            addColumn(words.translate("peak time"), 58, "time", first, timeOfLane);
         }
         if (queueShows(m_sheet, "share") && m_sheet.staging.shows("shares")) {
-            addColumn(words.said("share"), 48, "share", first,
+            addColumn(words.translate("share"), 48, "share", first,
                       [](const QueueLane& lane) { return inPercent(lane.share.value_or(0)); });
         }
         for (const std::string meaning : {"weight", "score", "reported", "open"}) {
@@ -259,13 +259,13 @@ private:
             const auto count = byName ? std::min<std::size_t>(choosers.size(), 3) : 1;
             for (auto i = queueShows(m_sheet, meaning) ? count : 0; i > 0; --i) {
                 const auto* chooser = byName ? choosers[i - 1] : first;
-                const auto title = words.said(meaning);
+                const auto title = words.translate(meaning);
                 addNumbers(byName ? m_sheet.about.nameOf(chooser->id) + " " + title : title,
                            meaning, chooser);
             }
         }
         if (queueShows(m_sheet, "key")) {
-            addColumn(words.said("hot key"), 74, {}, first,
+            addColumn(words.translate("hot key"), 74, {}, first,
                       [&](const QueueLane& lane) { return keysOf(lane); });
         }
     }
@@ -306,7 +306,7 @@ private:
     {
         constexpr double pitch = 84;
         const auto& body = m_sheet.body;
-        const TextItem title{{body.x, top + 14}, m_sheet.words.said("waited"), ColorRole::Muted, 10.5};
+        const TextItem title{{body.x, top + 14}, m_sheet.words.translate("waited"), ColorRole::Muted, 10.5};
         const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
         const auto maximum = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
         std::vector<std::tuple<EventId, NodeId, Duration>> answers;
@@ -365,7 +365,7 @@ private:
         const auto& body = m_sheet.body;
         const TextItem title{
             {body.x, top + 14},
-            m_sheet.words.said(m_sheet.options.request ? "this request went to" : "recent picks"),
+            m_sheet.words.translate(m_sheet.options.request ? "this request went to" : "recent picks"),
             ColorRole::Muted,
             10.5};
         const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
@@ -470,7 +470,7 @@ void drawQueueTotals(Sheet& sheet)
     for (const auto& [kind, word] :
          {std::pair(trace::Kind::Request, "arriving"), std::pair(trace::Kind::Reply, "leaving")}) {
         if (const auto rate = recentRate(sheet, kind); rate && sheet.staging.shows("rates")) {
-            write(sheet.words.said(fmt::format("{}: {}/s", word, *rate)), ColorRole::Text, Typeface::Ui);
+            write(sheet.words.translate(fmt::format("{}: {}/s", word, *rate)), ColorRole::Text, Typeface::Ui);
         }
     }
 }
@@ -491,15 +491,15 @@ void drawQueues(Sheet& sheet)
     drawQueueTotals(sheet);
     std::vector<std::string> parts;
     if (!sheet.path("atWork").empty()) {
-        parts = {sheet.words.said("dot: a request")};
+        parts = {sheet.words.translate("dot: a request")};
         if (!flows) {
-            parts.push_back(sheet.words.said("ring: being served"));
+            parts.push_back(sheet.words.translate("ring: being served"));
         }
     }
     if (sheet.showsAges || !parts.empty()) {
         const auto late =
             std::chrono::round<std::chrono::milliseconds>(requestTimeoutOf(sheet.about) * 2 / 3);
-        parts.push_back(sheet.words.said("red: over " + trace::millisecondsText(late)));
+        parts.push_back(sheet.words.translate("red: over " + trace::millisecondsText(late)));
     }
     sheet.explain(parts);
 }

@@ -250,7 +250,7 @@ private:
                                       : language::plural(count, " entry", " entries"));
         return count == 0
             ? ""
-            : m_sheet.words.said(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
+            : m_sheet.words.translate(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
     }
 
     /// How the replica stands to the newest one, at the foot of its box.
@@ -265,7 +265,7 @@ private:
         std::vector<std::pair<std::string, ColorRole>> lines;
         const auto stray = m_copies.strayFrom(log);
         if (stray != 0 && !m_sheet.isAsking()) {
-            lines.emplace_back(words.said("differs"), ColorRole::Bad);
+            lines.emplace_back(words.translate("differs"), ColorRole::Bad);
         } else if (auto text = behind(log, *newest); stray == 0 && !text.empty()) {
             const auto* time = m_sheet.field(*log.node, "lagTime");
             if (time != nullptr && time->exists() && time->kind() == describe::ShapeKind::Duration
@@ -278,7 +278,7 @@ private:
         if (!log.entries.empty() && log.isUnwritten(log.last())) {
             const auto* brief = runs ? "unsynced" : "lost";
             const auto* full = runs ? "not on disk" : "lost in the crash";
-            lines.emplace_back(words.said(m_pitch < 90 ? brief : full),
+            lines.emplace_back(words.translate(m_pitch < 90 ? brief : full),
                                runs ? ColorRole::Cursor : ColorRole::Bad);
         }
         const auto* waits = m_sheet.field(*log.node, "waitsFor", Facet::WaitingFor);
@@ -288,7 +288,7 @@ private:
         }
         if (lines.empty() && stray == 0 && runs && log.last() > 0) {
             lines.emplace_back(
-                words.said(log.last() < newest->last() ? "all writes" : "up to date"), ColorRole::Good);
+                words.translate(log.last() < newest->last() ? "all writes" : "up to date"), ColorRole::Good);
         }
         lines.resize(std::min<std::size_t>(lines.size(), 2));
         double y = m_bottom - 8 - 13 * static_cast<double>(lines.size());
@@ -313,7 +313,7 @@ private:
                                   ? " B behind"
                                   : language::plural(*lag, " byte behind", " bytes behind"));
         const auto color = *lag > 0 ? ColorRole::Cursor : ColorRole::Good;
-        centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, strays ? ColorRole::Bad : color, 11);
+        centred(m_sheet.words.translate(text), boxAt(column), m_bottom - 8, strays ? ColorRole::Bad : color, 11);
     }
 
     /// Where time orders the versions, a wrong clock matters.
@@ -323,7 +323,7 @@ private:
         if (offset / std::chrono::milliseconds(1) != 0 && !m_sheet.path("time").empty()) {
             const auto text =
                 (offset > Duration{} ? "clock +" : "clock ") + trace::millisecondsText(offset);
-            centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, ColorRole::Cursor, 11);
+            centred(m_sheet.words.translate(text), boxAt(column), m_bottom - 8, ColorRole::Cursor, 11);
         }
     }
 
@@ -361,7 +361,7 @@ private:
                 auto held = values[line];
                 if (line + 1 == row.lines && values.size() > row.lines) {
                     held.remark =
-                        m_sheet.words.said(fmt::format("and {} more", values.size() - row.lines));
+                        m_sheet.words.translate(fmt::format("and {} more", values.size() - row.lines));
                 }
                 drawValue(held, log, row.key, rect);
                 rect.y += m_line;
@@ -377,7 +377,7 @@ private:
         auto look = styleOf(held, log.node->life == Life::Crashed);
         if (held.is == Is::Old) {
             // Colour alone does not say it.
-            const auto word = m_sheet.words.said("stale");
+            const auto word = m_sheet.words.translate("stale");
             const double needed = m_sheet.measure.width(word + look.text, Typeface::Data, 12) + 12;
             look.number = needed <= rect.width ? word : "";
         }
@@ -394,7 +394,7 @@ private:
 
     void tell(const std::string& text, ColorRole color)
     {
-        m_sheet.caption(m_sheet.words.said(text), color, m_sheet.body.x);
+        m_sheet.caption(m_sheet.words.translate(text), color, m_sheet.body.x);
     }
 
     void conclude()
@@ -504,17 +504,17 @@ private:
             parts.push_back(words.counted(m_foldedNodes, "1 more node", "{} more nodes"));
         }
         if (m_hasComing) {
-            parts.push_back(words.said("dashed: received, not yet applied"));
+            parts.push_back(words.translate("dashed: received, not yet applied"));
         }
         if (parameter("readQuorum") && parameter("writeQuorum")) {
             parts.push_back(
-                words.said(fmt::format("quorums: write {}, read {}", *parameter("writeQuorum"),
+                words.translate(fmt::format("quorums: write {}, read {}", *parameter("writeQuorum"),
                                        *parameter("readQuorum"))));
         }
         if (m_keys.empty()) {
             const bool known = std::ranges::all_of(
                 m_copies.replicas, [&](const LogRow& log) { return m_copies.isKnown(log); });
-            parts.push_back(words.said(known ? "no data yet" : "unknown"));
+            parts.push_back(words.translate(known ? "no data yet" : "unknown"));
         }
         m_sheet.explain(parts);
     }

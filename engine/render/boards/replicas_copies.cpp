@@ -210,7 +210,7 @@ bool Copies::differIn(const std::string& key) const
 std::string Copies::textOf(const Value* value) const
 {
     if (value == nullptr || value->isEmptyOptional()) {
-        return m_sheet.words.said("deleted");
+        return m_sheet.words.translate("deleted");
     }
     return shownText(*value, m_sheet.about, m_sheet.words);
 }
@@ -353,7 +353,7 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
         }
         if (version.heldFor) {
             held.is = HeldValue::Is::Hint;
-            held.remark = m_sheet.words.said("kept for " + m_sheet.about.nameOf(version.heldFor));
+            held.remark = m_sheet.words.translate("kept for " + m_sheet.about.nameOf(version.heldFor));
         } else if (placeOf(version) == current.end()) {
             held.is = HeldValue::Is::Old;
         } else if (current.size() > 1) {

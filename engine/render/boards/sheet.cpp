@@ -193,7 +193,7 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
     }
     if (isUnheard) {
         const bool isLog = trace::capabilitiesOf(about).readsLines;
-        return {{}, words.said(isLog ? "log ends here" : "no response"), ColorRole::Muted, 10.5};
+        return {{}, words.translate(isLog ? "log ends here" : "no response"), ColorRole::Muted, 10.5};
     }
     const auto& covered = options.covered;
     if (std::ranges::find(covered, path("role", Facet::Role)) != covered.end()) {
@@ -327,12 +327,12 @@ void Sheet::frame(const Rect& around, ColorRole color)
     drawing.add(RectItem{around.grown(3), 7, {}, false, {color, 1.8}, true});
 }
 
-void Sheet::caption(const std::string& said, ColorRole color, double x)
+void Sheet::caption(const std::string& text, ColorRole color, double x)
 {
     if (!staging.shows("conclusions")) {
         return;
     }
-    auto item = fit(measure, {{0, captionLine()}, said, color, 12, Typeface::UiBold}, body.width);
+    auto item = fit(measure, {{0, captionLine()}, text, color, 12, Typeface::UiBold}, body.width);
     auto box = boxOf(measure, item);
     const double last = std::max(body.x, body.x + body.width - box.width);
     constexpr double gap = 14;
@@ -351,7 +351,7 @@ void Sheet::caption(const std::string& said, ColorRole color, double x)
             item.at.x = left;
             const auto first = drawing.items.size();
             drawing.add(std::move(item));
-            drawing.name(first, said);
+            drawing.name(first, text);
             return;
         }
     }

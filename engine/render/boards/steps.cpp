@@ -142,10 +142,10 @@ private:
                           m_chain.number, type);
         m_sheet.text({{body.x, m_top + 10}, name, ColorRole::Text, 11.5, Typeface::UiBold},
                      body.width * 0.6);
-        const auto said = status();
+        const auto text = status();
         m_sheet.text({{body.x + body.width, m_top + 10},
-                      m_sheet.words.said(said.text),
-                      said.color,
+                      m_sheet.words.translate(text.text),
+                      text.color,
                       11.5,
                       Typeface::UiBold,
                       Align::Right},
@@ -160,9 +160,9 @@ private:
             m_columns.pitch - 8, subject);
     }
 
-    void remark(std::size_t index, double cellTop, const StepRemark& said)
+    void remark(std::size_t index, double cellTop, const StepRemark& text)
     {
-        centred(index, cellTop + m_height + m_size + 1.5, m_sheet.words.said(said.text), said.color,
+        centred(index, cellTop + m_height + m_size + 1.5, m_sheet.words.translate(text.text), text.color,
                 Typeface::UiBold);
     }
 
@@ -217,7 +217,7 @@ private:
         look.struck = look.struck || action.writeStatus == WriteStatus::Lost;
         auto source =
             cellWrittenBy(step.node, action.event, std::string(m_sheet.path("entries")),
-                          action.reason.empty() ? look.text : m_sheet.words.said(action.reason));
+                          action.reason.empty() ? look.text : m_sheet.words.translate(action.reason));
         if (action.is == Is::Ahead || action.is == Is::Asked) {
             source.read = nullptr; // its service has written nothing of it
         }
@@ -265,7 +265,7 @@ private:
         // At the end of a chain a pivot divides nothing.
         const bool divides =
             step.pivot && index + 1 < m_chain.steps.size() && m_sheet.staging.shows("pivot");
-        const auto text = m_sheet.words.said(
+        const auto text = m_sheet.words.translate(
             is == Is::Withdrawn ? "tombstone" : "undo " + shownData(step.name, m_sheet.words));
         if (is != Is::Ahead) {
             cell(index, true,
@@ -277,8 +277,8 @@ private:
         } else if (divides) {
             const bool passed = step.action.is == Is::Done && !m_sheet.isAsking();
             const double y = m_back + m_height / 2 + 4;
-            centred(index, y, m_sheet.words.said("pivot"), ColorRole::Strong, Typeface::UiBold);
-            centred(index, y + m_size + 3, passed ? m_sheet.words.said("cannot undo") : "",
+            centred(index, y, m_sheet.words.translate("pivot"), ColorRole::Strong, Typeface::UiBold);
+            centred(index, y + m_size + 3, passed ? m_sheet.words.translate("cannot undo") : "",
                     ColorRole::Strong, Typeface::Ui);
         }
         if (divides) {
@@ -419,7 +419,7 @@ void drawCaptionsOfSteps(Sheet& sheet, const StepFacts& facts, const std::string
     const auto& words = sheet.words;
     const double right = sheet.body.x + sheet.body.width;
     if (!locked.empty()) {
-        sheet.caption(words.said(shownData(locked, words) + " is locked"), warningColor(words), 0);
+        sheet.caption(words.translate(shownData(locked, words) + " is locked"), warningColor(words), 0);
     }
     for (const auto& field : sheet.card.fields) {
         std::uint64_t count = 0;
@@ -431,13 +431,13 @@ void drawCaptionsOfSteps(Sheet& sheet, const StepFacts& facts, const std::string
         if (count > 0 && !sheet.isAsking()) {
             auto name = spoken(field.path);
             std::ranges::replace(name, '-', ' ');
-            sheet.caption(fmt::format("{} ×{}", words.said(name), count), warningColor(words), 0);
+            sheet.caption(fmt::format("{} ×{}", words.translate(name), count), warningColor(words), 0);
         }
     }
     for (const auto& chain : facts.chains) {
         for (const auto& step : chain.steps) {
             if (step.action.is == StepExecution::Is::Refused && !step.action.reason.empty()) {
-                sheet.caption(words.said(step.action.reason), ColorRole::Bad, right);
+                sheet.caption(words.translate(step.action.reason), ColorRole::Bad, right);
                 return;
             }
         }
@@ -462,10 +462,10 @@ void drawSteps(Sheet& sheet)
             .draw();
     }
     drawCaptionsOfSteps(sheet, facts, drawNumbersOfSteps(sheet, facts, sheet.body.y + room));
-    std::vector<std::string> parts{sheet.words.said("dashed: pending")};
+    std::vector<std::string> parts{sheet.words.translate("dashed: pending")};
     if (facts.hidden > 0) {
         parts.insert(parts.begin(),
-                     sheet.words.said(fmt::format("{} more in progress", facts.hidden)));
+                     sheet.words.translate(fmt::format("{} more in progress", facts.hidden)));
     }
     sheet.explain(parts);
 }

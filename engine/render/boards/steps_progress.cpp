@@ -112,7 +112,7 @@ void drawProgressOfNodes(Sheet& sheet)
     for (std::size_t row = 0; row < rows.nodes.size(); ++row) {
         drawProgressRow(sheet, rows, row, std::min(longest, fitting));
     }
-    sheet.explain({sheet.words.said("dashed: pending")});
+    sheet.explain({sheet.words.translate("dashed: pending")});
 }
 
 } // namespace lightcone::render

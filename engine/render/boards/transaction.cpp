@@ -113,7 +113,7 @@ private:
             m_columns[i] = {x, 0, width, m_height};
             if (width > 0) {
                 m_sheet.text({{x + width / 2, m_sheet.body.y + 11},
-                              shows(static_cast<Column>(i)) ? m_words.said(titles[i]) : "",
+                              shows(static_cast<Column>(i)) ? m_words.translate(titles[i]) : "",
                               ColorRole::Muted,
                               11,
                               Typeface::Ui,
@@ -213,7 +213,7 @@ private:
             if (m_threePhases) {
                 cell(row, lane, PreCommit,
                      part.preCommitted
-                         ? CellStyle{Style::Solid, m_words.said("received"), ColorRole::Strong}
+                         ? CellStyle{Style::Solid, m_words.translate("received"), ColorRole::Strong}
                          : CellStyle{},
                      part.preCommit, "branches");
             }
@@ -243,7 +243,7 @@ private:
         const auto& [text, color] = looks.at(static_cast<std::size_t>(position.is));
         const bool unsettled = position.is == Is::InDoubt || position.writeStatus == WriteStatus::Lost
             || (position.writeStatus == WriteStatus::Writing && position.forced);
-        CellStyle look{unsettled ? Style::Dashed : Style::Solid, m_words.said(text), color};
+        CellStyle look{unsettled ? Style::Dashed : Style::Solid, m_words.translate(text), color};
         look.struck = position.writeStatus == WriteStatus::Lost;
         cell(row, lane, column, look, position.event, meaning);
         drawRecord(row, lane, column, position);
@@ -287,7 +287,7 @@ private:
             return {};
         }
         return {some >= all ? Style::Solid : Style::Dashed,
-                m_words.said(fmt::format("{} of {}", std::min(some, all), all)),
+                m_words.translate(fmt::format("{} of {}", std::min(some, all), all)),
                 some >= all ? complete : ColorRole::Cursor};
     }
 
@@ -317,7 +317,7 @@ private:
         }
         const auto rect = rectOf(row, lane, Locks);
         m_sheet.text({{rect.x + 4, rect.centre().y + 4},
-                      m_words.said(memory),
+                      m_words.translate(memory),
                       part.open ? ColorRole::Cursor : ColorRole::Muted,
                       11},
                      m_sheet.body.x + m_sheet.body.width - rect.x - 4);
@@ -330,7 +330,7 @@ private:
         const auto line = fmt::format("{}", fmt::join(texts, " "));
         const bool fits = texts.size() == all
             && m_sheet.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
-        return fits || all <= 1 ? line : m_words.said(grouped(all) + " keys");
+        return fits || all <= 1 ? line : m_words.translate(grouped(all) + " keys");
     }
 
     void drawLocks(std::size_t row, std::size_t lane, const TransactionPart& part)
@@ -338,7 +338,7 @@ private:
         const auto wanted = std::ranges::find_if(part.locks, &TransactionLock::waits);
         if (wanted != part.locks.end() && shows(Locks)) {
             cell(row, lane, Locks,
-                 {Style::Dashed, m_words.said("wants " + wanted->key), ColorRole::Cursor}, {}, "locks");
+                 {Style::Dashed, m_words.translate("wants " + wanted->key), ColorRole::Cursor}, {}, "locks");
             drawWait(row, lane, wanted->key);
             return;
         }
@@ -351,7 +351,7 @@ private:
         const auto text = folded(keys, keys.size(), Locks);
         cell(row, lane, Locks,
              {keys.empty() ? Style::Empty : Style::Solid,
-              reads && keys.size() == 1 ? m_words.said("reads " + text) : text,
+              reads && keys.size() == 1 ? m_words.translate("reads " + text) : text,
               reads ? ColorRole::Calm : warningColor(m_words)},
              {}, "locks");
     }
@@ -414,7 +414,7 @@ private:
 
     bool say(const std::string& text, ColorRole color, Column column)
     {
-        m_sheet.caption(m_words.said(text), color, m_columns[column].centre().x);
+        m_sheet.caption(m_words.translate(text), color, m_columns[column].centre().x);
         return true;
     }
 
@@ -516,22 +516,22 @@ private:
     {
         std::vector<std::string> parts;
         if (m_shown.size() > 1) {
-            parts.push_back(m_words.said("T: transaction"));
+            parts.push_back(m_words.translate("T: transaction"));
         } else if (m_count > 0) {
-            parts.push_back(m_words.said(fmt::format("transaction {}", m_shown.front().number)));
+            parts.push_back(m_words.translate(fmt::format("transaction {}", m_shown.front().number)));
         }
         if (m_count > m_shown.size()) {
             parts.push_back(
-                m_words.said(fmt::format("{} more in progress", m_count - m_shown.size())));
+                m_words.translate(fmt::format("{} more in progress", m_count - m_shown.size())));
         }
-        parts.push_back(m_words.said("dashed: pending"));
+        parts.push_back(m_words.translate("dashed: pending"));
         m_sheet.explain(parts);
         const std::array meanings{"forced to disk", "not on disk", "lost in the crash",
                                   "manual decision"};
         Point at{m_sheet.body.x + 6, m_sheet.body.y + m_sheet.body.height - 4};
         for (const auto sign : {Forced, Writing, Lost, ByHand}) {
             const TextItem text{
-                {at.x + 10, at.y + 3.8}, m_words.said(meanings.at(sign)), ColorRole::Muted, 10.5};
+                {at.x + 10, at.y + 3.8}, m_words.translate(meanings.at(sign)), ColorRole::Muted, 10.5};
             const auto box = boxOf(m_sheet.measure, text);
             if (m_signs.at(sign) && m_sheet.staging.shows("legend")
                 && box.x + box.width <= m_sheet.body.x + m_sheet.body.width) {

@@ -9,22 +9,22 @@ AbsenceWords absenceWords(const trace::About& about, const trace::Event& begin, 
 {
     const auto source = trace::capabilitiesOf(about);
     if (trace::contactOf(about, begin)) {
-        return {words.said("no contact"), words.said("{} is unresponsive"),
-                words.said("no response")};
+        return {words.translate("no contact"), words.translate("{} is unresponsive"),
+                words.translate("no response")};
     }
     if (!source.seesCrashes) {
-        return {words.said("no response"), words.said("{} is unresponsive"),
-                words.said("no response")};
+        return {words.translate("no response"), words.translate("{} is unresponsive"),
+                words.translate("no response")};
     }
     if (begin.kind == trace::Kind::Crash
         && begin.detail == static_cast<std::uint8_t>(trace::CrashReason::Stopped)) {
-        return {words.said("stopped"), words.said("{} stops"), words.said("stops")};
+        return {words.translate("stopped"), words.translate("{} stops"), words.translate("stops")};
     }
     // Nobody has seen how the process of a real node ended, unless an act ended it.
     if (!source.seesStart && !begin.cause) {
-        return {words.said("down"), words.said("{} is down"), words.said("down")};
+        return {words.translate("down"), words.translate("{} is down"), words.translate("down")};
     }
-    return {words.isCrashed, words.crashed, words.said("crashes")};
+    return {words.isCrashed, words.crashed, words.translate("crashes")};
 }
 
 AbsenceWords absenceWords(const trace::About& about, const trace::Trace* trace, NodeId node,
@@ -42,9 +42,9 @@ std::string unstartedWords(const trace::About& about, const trace::Trace* trace,
                            EventId now, const Words& words)
 {
     if (trace != nullptr && trace::isRemoved(*trace, node, now)) {
-        return words.said("removed");
+        return words.translate("removed");
     }
-    return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.said("not seen");
+    return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.translate("not seen");
 }
 
 } // namespace lightcone::render

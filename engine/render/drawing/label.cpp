@@ -130,8 +130,8 @@ const std::string* newNameOf(const trace::About& about, const node::Payload& pay
 
 std::string refusalFor(const std::string& reason, const Words& words)
 {
-    return stagingOf(words).shows("reasons") ? fill(words.refused, {words.said(reason)})
-                                             : words.said("refused");
+    return stagingOf(words).shows("reasons") ? fill(words.refused, {words.translate(reason)})
+                                             : words.translate("refused");
 }
 
 Label ownLabel(const trace::About& about, const node::Payload& payload, Channel channel,
@@ -142,7 +142,7 @@ Label ownLabel(const trace::About& about, const node::Payload& payload, Channel 
     if (payload.name() == refusalName) {
         const auto* reason = scope.find("reason");
         const bool known = reason != nullptr && reason->kind() == describe::ShapeKind::Text;
-        return {known ? refusalFor(reason->asText(), words) : words.said("refused"), ColorRole::Bad,
+        return {known ? refusalFor(reason->asText(), words) : words.translate("refused"), ColorRole::Bad,
                 Voice::Refusal};
     }
     if (payload.name() == redirectName && channel == Channel::Reply) {
@@ -153,11 +153,11 @@ Label ownLabel(const trace::About& about, const node::Payload& payload, Channel 
                                                         : words.content(payload, about.names()),
                 typeColor(payload, channel), card != nullptr ? card->voice : Voice::Plain};
     if (card == nullptr && channel == Channel::Reply && label.text == "done") {
-        label.text = words.said(label.text);
+        label.text = words.translate(label.text);
     }
     if (label.voice == Voice::Refusal) {
         label.text = card->words.empty() || !stagingOf(words).shows("reasons")
-            ? words.said("refused")
+            ? words.translate("refused")
             : fill(words.refused, {label.text});
         label.color = ColorRole::Bad;
     } else if (label.voice == Voice::Routine) {
@@ -183,7 +183,7 @@ Label labelOf(const trace::About& about, const node::Payload& payload, Channel c
         label.text = Scope(about, &value).say(*name, words);
     }
     label.text = isLabelled(payload, channel, words)
-        ? Words{.staging = words.staging}.said(label.text)
+        ? Words{.staging = words.staging}.translate(label.text)
         : std::string();
     return label;
 }
@@ -195,10 +195,10 @@ Label labelOf(const trace::Trace& trace, EventId id, const Words& words)
     if (event.kind == Kind::Reply
         && event.detail == static_cast<std::uint8_t>(node::Answer::Unknown)
         && (payload == nullptr || payload->name() == refusalName)) {
-        return {words.said("timed out"), ColorRole::Muted}; // it may still take effect
+        return {words.translate("timed out"), ColorRole::Muted}; // it may still take effect
     }
     if (payload == nullptr) {
-        return {event.kind == Kind::Reply ? words.said("unknown") : "?", ColorRole::Muted};
+        return {event.kind == Kind::Reply ? words.translate("unknown") : "?", ColorRole::Muted};
     }
     const auto send = sendBehind(trace, id);
     const auto channel = send       ? static_cast<Channel>(trace[send].detail)
@@ -242,7 +242,7 @@ std::optional<node::Reason> reasonOf(const trace::Trace& trace, EventId id)
 std::string textOf(const node::Reason& reason, const Words& words)
 {
     const bool refuses = reason.kind == node::Reason::Kind::Refuses;
-    return fill(refuses ? words.refused : words.said("ignored: {}"), {words.said(reason.text)});
+    return fill(refuses ? words.refused : words.translate("ignored: {}"), {words.translate(reason.text)});
 }
 
 bool gotNoAnswer(const trace::Trace& trace, EventId reply)

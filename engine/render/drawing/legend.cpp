@@ -139,7 +139,7 @@ void explainMessages(Samples& samples, const node::Card& card, const LegendWords
     samples.next(words.message);
     samples.pill("Ping", {ColorRole::Calm}, {ColorRole::Calm, 0}, ColorRole::Panel);
     samples.next(words.refusal);
-    samples.pill(words.terms.said("refused"), {ColorRole::Bad}, {ColorRole::Bad, 0}, ColorRole::Panel);
+    samples.pill(words.terms.translate("refused"), {ColorRole::Bad}, {ColorRole::Bad, 0}, ColorRole::Panel);
     if (std::ranges::count(card.pictures.messages, node::Voice::Routine, &node::WordsCard::voice)
             > 0
         && stagingOf(words.terms).shows("heartbeats") && stagingOf(words.terms).messages.all) {

@@ -155,7 +155,7 @@ std::string Scope::shown(const Value& value, const Words& words) const
     constexpr std::size_t maxElements = 3;
     const auto& held = value.held();
     if (!held.exists() || value.isEmptyOptional()) {
-        return words.said("none");
+        return words.translate("none");
     }
     if (held.kind() == ShapeKind::Enum) {
         return words.named(held.name());
@@ -190,14 +190,14 @@ std::string Scope::text(std::string_view path, const Words& words) const
 std::string Scope::say(std::string_view words, const Words& language) const
 {
     constexpr std::size_t longest = 400;
-    std::string said;
-    while (!words.empty() && said.size() < longest) {
-        said += takeUpTo(words, "{");
+    std::string text;
+    while (!words.empty() && text.size() < longest) {
+        text += takeUpTo(words, "{");
         if (!words.empty()) {
-            said += text(takeUpTo(words, "}"), language);
+            text += text(takeUpTo(words, "}"), language);
         }
     }
-    return language.said(said);
+    return language.translate(text);
 }
 
 ColorRole warningColor(const Words& words)

@@ -17,7 +17,7 @@ using trace::Kind;
 
 /// Whether a note begins with the node's action ("votes for n1", "must propose 3") and not with
 /// another subject.
-bool saysWhatItDoes(const trace::About& about, std::string_view note)
+bool beginsWithAction(const trace::About& about, std::string_view note)
 {
     const auto word = note.substr(0, note.find_first_of(" ,:"));
     const auto isName = [&](const node::Member& member) { return member.name == word; };
@@ -133,7 +133,7 @@ std::string noteOf(const trace::About& about, NodeId node, std::string_view note
     if (!node) {
         return std::string(shown);
     }
-    return fmt::format("{}{}{}", about.nameOf(node), saysWhatItDoes(about, note) ? " " : " · ",
+    return fmt::format("{}{}{}", about.nameOf(node), beginsWithAction(about, note) ? " " : " · ",
                        shown);
 }
 

@@ -26,10 +26,10 @@ std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
 std::string utilisationText(const trace::About& about, const trace::Utilisation& busy,
                             const Words& words)
 {
-    const auto what = busy.resource == trace::Resource::Cpu ? words.said("CPU")
+    const auto what = busy.resource == trace::Resource::Cpu ? words.translate("CPU")
         : busy.resource == trace::Resource::Uplink
-        ? words.said("all its links")
-        : fill(words.said("link to {}"), {about.nameOf(busy.peer)});
+        ? words.translate("all its links")
+        : fill(words.translate("link to {}"), {about.nameOf(busy.peer)});
     return what + " " + std::to_string(busy.percent) + " %";
 }
 

@@ -64,7 +64,7 @@ std::string wordsOf(const std::string& name, const Value& held, Facet facet,
         return words.named(name) + " " + grouped(held.kind() == ShapeKind::Map ? size / 2 : size);
     }
     if (held.kind() == ShapeKind::Text) {
-        return words.said(held.asText());
+        return words.translate(held.asText());
     }
     return withoutBraces(describe::brief(held, names));
 }
@@ -148,7 +148,7 @@ Words Words::in(std::shared_ptr<const language::Phrases> phrases)
     Words words;
     words.phrases = std::move(phrases);
     for (const auto text : translatedTexts) {
-        words.*text = words.said(words.*text);
+        words.*text = words.translate(words.*text);
     }
     return words;
 }
@@ -167,7 +167,7 @@ Words Words::staged(std::shared_ptr<const Staging> lesson) const
     return words;
 }
 
-std::string Words::said(std::string_view text) const
+std::string Words::translate(std::string_view text) const
 {
     if (!staging) {
         return phrases ? (*phrases)(text) : std::string(text);
@@ -184,7 +184,7 @@ std::string Words::said(std::string_view text) const
 
 std::string Words::counted(std::uint64_t count, std::string_view one, std::string_view other) const
 {
-    return said(fill(language::plural(count, one, other), {grouped(count)}));
+    return translate(fill(language::plural(count, one, other), {grouped(count)}));
 }
 
 std::string Words::named(std::string_view name) const
@@ -258,9 +258,9 @@ std::string stateInWords(const Value& state, const describe::NodeNames& names, c
         const auto& value = state.children()[i];
         const auto& held = value.held();
         const auto facet = fields[i].facet;
-        const bool said = facet == Facet::Badge || facet == Facet::WaitingFor
+        const bool message = facet == Facet::Badge || facet == Facet::WaitingFor
             || facet == Facet::Peer || (facet == Facet::Level && isContainer(held));
-        if (!said || !stagingOf(words).showsField(fields[i].name) || value.isEmptyOptional()
+        if (!message || !stagingOf(words).showsField(fields[i].name) || value.isEmptyOptional()
             || isEmpty(held) || std::ranges::find(without, fields[i].name) != without.end()) {
             continue;
         }

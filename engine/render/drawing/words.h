@@ -48,7 +48,7 @@ struct Words
     [[nodiscard]] Words staged(std::shared_ptr<const Staging>) const;
 
     /// The translation of a note, a reason or another text of a protocol; otherwise the text.
-    [[nodiscard]] std::string said(std::string_view text) const;
+    [[nodiscard]] std::string translate(std::string_view text) const;
 
     /// Returns the singular or the plural text, whichever fits the count, translated. The count
     /// replaces {}: `counted(n, "1 more node", "{} more nodes")`.

@@ -98,18 +98,18 @@ private:
             addToClient(id, event);
         }
         if (std::ranges::binary_search(m_wanted.idleTries, id)) {
-            addNote(id, event.node, m_words.said("retries"), ColorRole::Muted);
+            addNote(id, event.node, m_words.translate("retries"), ColorRole::Muted);
         } else if (event.kind == Is::Send && event.node && event.peer) {
             addMessage(id, end, event.node, event.peer);
         } else if (event.kind == Is::Reply && gotNoAnswer(m_trace, id)) {
-            addNote(id, event.node, m_words.said("times out"), ColorRole::Bad);
+            addNote(id, event.node, m_words.translate("times out"), ColorRole::Bad);
         } else if (isOfClient && !m_seesClients && event.node && event.peer) {
             const bool asks = event.kind == Is::Request;
             addMessage(id, id, asks ? event.node : event.peer, asks ? event.peer : event.node);
         } else if (isOfClient && !m_seesClients) {
             addNote(id, event.node, labelOf(m_trace, id, m_words).text, ColorRole::Text);
         } else if (event.kind == Is::Note) {
-            addNote(id, event.node, m_words.said(trace::textOf(event)), ColorRole::Muted);
+            addNote(id, event.node, m_words.translate(trace::textOf(event)), ColorRole::Muted);
         } else if (event.kind >= Is::Cut) {
             addLandmark(id, event);
         } else if (event.kind <= Is::Resume) {
@@ -239,7 +239,7 @@ private:
         std::uint64_t count = 0;
         std::for_each(middle, rows.end() - kept, [&](const Row& row) { count += row.count; });
         *middle = {.kind = Row::Kind::Note,
-                   .text = fill(m_words.said("{} more not shown"), {grouped(count)}),
+                   .text = fill(m_words.translate("{} more not shown"), {grouped(count)}),
                    .color = ColorRole::Muted,
                    .event = middle->event};
         rows.erase(middle + 1, rows.end() - kept);

@@ -161,8 +161,8 @@ private:
         for (const auto& [pattern, way] : ways) {
             const auto whom = way.second <= maxNamed
                 ? way.first
-                : fill(m_words.said("{} nodes"), {grouped(way.second)});
-            text += (text.empty() ? "" : " · ") + fill(m_words.said(pattern), {whom});
+                : fill(m_words.translate("{} nodes"), {grouped(way.second)});
+            text += (text.empty() ? "" : " · ") + fill(m_words.translate(pattern), {whom});
         }
         return text;
     }
@@ -185,7 +185,7 @@ private:
             return {node, m_words.isPaused, ColorRole::Muted, life.event};
         }
         return cut.contains(node) ? Strand::Bar{node, textOfCuts(node, cut.at(node)), ColorRole::Bad, now,
-                                                {},   m_words.said("cut off")}
+                                                {},   m_words.translate("cut off")}
                                   : Strand::Bar{};
     }
 

@@ -132,11 +132,11 @@ void drawAnomalyCard(Frame& frame, const trace::Explanation& explanation,
         std::max((frame.scale.height - rulerHeight - 14) / anomalyRow, 2.0));
     const auto& words = frame.options.words;
     std::vector<AnomalyLine> lines;
-    addAnomalyLines(frame, {words.said(explanation.text), ColorRole::Bad, Typeface::UiBold}, widest,
+    addAnomalyLines(frame, {words.translate(explanation.text), ColorRole::Bad, Typeface::UiBold}, widest,
                     lines);
     for (std::size_t i = 0; i < std::min(explanation.steps.size(), room); ++i) {
         addAnomalyLines(frame,
-                        {std::to_string(i + 1) + ". " + words.said(explanation.steps[i].text)},
+                        {std::to_string(i + 1) + ". " + words.translate(explanation.steps[i].text)},
                         widest, lines);
     }
     for (std::size_t i = 0; i < std::min(explanation.operations.size(), room); ++i) {

@@ -24,7 +24,7 @@ void drawFork(OverviewFrame& frame, Instant fork, double base)
     const double top = overviewTop - 4;
     frame.drawing.add(
         RectItem{{scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {ColorRole::Line, 0.3}});
-    const auto text = frame.words.said("identical up to here");
+    const auto text = frame.words.translate("identical up to here");
     const double width = frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
     if (x == scale.x(fork) && !frame.label({x - width - 7, base}, text, ColorRole::Cursor, {})) {
         frame.label({x + 7, base}, "← " + text, ColorRole::Cursor, {});
@@ -44,7 +44,7 @@ void drawOverviewMatches(OverviewFrame& frame, const std::vector<std::uint32_t>&
         if (const auto next = before(match, x + column); next != match) {
             frame.drawing.add(RectItem{{x, overviewTop - 7, column, 4}, 0, {ColorRole::Cursor}},
                               frame.subjectOf(Subject::Kind::Event, EventId(*match), {},
-                                              frame.words.said("matches the filter")));
+                                              frame.words.translate("matches the filter")));
             match = next;
         }
     }
@@ -109,12 +109,12 @@ std::string OverviewFrame::timeOf(const TimeSpans& spans, const SpanBar& bar) co
     const auto text = [this](Instant at) {
         return trace::capabilitiesOf(about).seesTimes
             ? toText(at)
-            : fill(words.said("step {}"), {grouped(stepAt(at))});
+            : fill(words.translate("step {}"), {grouped(stepAt(at))});
     };
     const auto from = spans[bar.first].from;
     const auto& last = spans[bar.first + bar.count - 1];
     if (last.isOpen()) {
-        return fill(words.said("since {}"), {text(from)});
+        return fill(words.translate("since {}"), {text(from)});
     }
     return last.to == from ? text(from) : text(from) + " – " + text(last.to);
 }
@@ -183,7 +183,7 @@ std::string namesInRow(const trace::About& about, const std::vector<NodeId>& nod
 
 std::string meterWords(const node::MeterCard& card, std::uint64_t keys, const Words& words)
 {
-    const auto pattern = words.said(card.words);
+    const auto pattern = words.translate(card.words);
     const auto text = fill(pattern, {grouped(keys)});
     return keys < 2 && text != pattern ? "" : " · " + text;
 }
@@ -210,7 +210,7 @@ double overviewGutter(const trace::About& about, const Words& words, const TextM
         }
     }
     for (const auto* word : {"faults", "responses"}) {
-        widest = std::max(widest, measure.width(words.said(word), Typeface::Ui, 12));
+        widest = std::max(widest, measure.width(words.translate(word), Typeface::Ui, 12));
     }
     return std::clamp(std::ceil(widest) + 14, 54.0, 180.0);
 }

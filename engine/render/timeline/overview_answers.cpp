@@ -31,17 +31,17 @@ std::vector<AnswerKind> answerKinds(const OverviewFrame& frame)
     const auto& words = frame.words;
     const bool isRoutine = analysis::requests::refusesRoutinely(trace::capabilitiesOf(frame.about));
     std::vector<AnswerKind> kinds{
-        {&index.unanswered(), words.said("{} timed out"), {ColorRole::Bad, 0.65}},
+        {&index.unanswered(), words.translate("{} timed out"), {ColorRole::Bad, 0.65}},
         {&index.refusals(),
-         words.said("{} refused"),
+         words.translate("{} refused"),
          {isRoutine ? ColorRole::Faint : ColorRole::Bad, 0.42},
          false,
          isRoutine}};
     for (const auto& [word, instants] : index.failures()) {
-        kinds.push_back({&instants, "{} " + words.said(word), {ColorRole::Cursor, 0.7}});
+        kinds.push_back({&instants, "{} " + words.translate(word), {ColorRole::Cursor, 0.7}});
     }
-    kinds.push_back({&frame.options.stale, words.said("{} stale"), {ColorRole::Strong, 0.6}, true});
-    kinds.push_back({&frame.options.slow, words.said("{} slow"), {ColorRole::Cursor, 0.38}, true});
+    kinds.push_back({&frame.options.stale, words.translate("{} stale"), {ColorRole::Strong, 0.6}, true});
+    kinds.push_back({&frame.options.slow, words.translate("{} slow"), {ColorRole::Cursor, 0.38}, true});
     return kinds;
 }
 
@@ -173,10 +173,10 @@ private:
     {
         const auto& words = m_frame.words;
         // A log without times cannot tell the length.
-        const auto text = gap.length.empty() ? words.said("outage")
-                                             : fill(words.said("outage of {}"), {gap.length});
+        const auto text = gap.length.empty() ? words.translate("outage")
+                                             : fill(words.translate("outage of {}"), {gap.length});
         const auto subject = m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(gap.from),
-                                               {}, words.said("responses") + ": " + text);
+                                               {}, words.translate("responses") + ": " + text);
         m_frame.drawing.add(RectItem{rect, 0, {ColorRole::Bad, rect.width > 12 ? 0.16 : 0.4}}, subject);
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         const auto middle = rect.centre();
@@ -237,7 +237,7 @@ private:
         const auto ended = endedBetween(m_frame.index, stretch.from, stretch.to);
         const auto whole = ended < 20
             ? text
-            : fill(m_frame.words.said("of {} requests: {}"), {grouped(ended), text});
+            : fill(m_frame.words.translate("of {} requests: {}"), {grouped(ended), text});
         const auto subject =
             m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(stretch.from), {}, whole);
         const double wide = m_frame.measure.width(whole, Typeface::UiBold, OverviewFrame::type);
@@ -267,7 +267,7 @@ private:
 
 void drawAnswers(OverviewFrame& frame, const Rect& strip)
 {
-    frame.title(strip.centre().y, frame.words.said("responses"), ColorRole::Muted, Typeface::Ui);
+    frame.title(strip.centre().y, frame.words.translate("responses"), ColorRole::Muted, Typeface::Ui);
     AnswerStrip(frame, strip).draw();
 }
 

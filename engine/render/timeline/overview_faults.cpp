@@ -36,19 +36,19 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
     // A connection is lost whichever direction drops its packets.
     if (cuts.sides.empty() && cuts.count == 1 && frame.index.trace()[begun].kind == Kind::Note) {
         const auto link = frame.about.nameOf(cuts.from) + "–" + frame.about.nameOf(cuts.to);
-        return {fill(words.said("the connection {} is lost"), {link}), link};
+        return {fill(words.translate("the connection {} is lost"), {link}), link};
     }
     if (cuts.sides.empty()) {
         const auto link = frame.about.nameOf(cuts.from) + (cuts.isOneWay ? "→" : "–")
             + frame.about.nameOf(cuts.to);
-        return {cuts.count == 1 ? fill(words.said("the link {} is cut"), {link})
-                                : fill(words.said("{} links are cut"), {grouped(cuts.count)}),
-                words.said("links cut")};
+        return {cuts.count == 1 ? fill(words.translate("the link {} is cut"), {link})
+                                : fill(words.translate("{} links are cut"), {grouped(cuts.count)}),
+                words.translate("links cut")};
     }
     const auto smallest = std::ranges::min_element(cuts.sides, {}, &std::vector<NodeId>::size);
     if (cuts.sides.size() == 2 && smallest->size() == 1) {
-        return {fill(words.said("{} is cut off"), {namesInRow(frame.about, *smallest)}),
-                words.said("partition")};
+        return {fill(words.translate("{} is cut off"), {namesInRow(frame.about, *smallest)}),
+                words.translate("partition")};
     }
     FaultTexts texts;
     for (const std::size_t maxNamed : {std::size_t{6}, smallest->size(), std::size_t{0}}) {
@@ -57,10 +57,10 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
             text += text.empty() ? "" : " | ";
             text += side.size() <= std::clamp<std::size_t>(maxNamed, 1, 6)
                 ? namesInRow(frame.about, side)
-                : fill(words.said("{} nodes"), {grouped(side.size())});
+                : fill(words.translate("{} nodes"), {grouped(side.size())});
         }
     }
-    texts.push_back(words.said("partition"));
+    texts.push_back(words.translate("partition"));
     return texts;
 }
 
@@ -87,9 +87,9 @@ FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
     const auto* plural = bar.target->kind == Kind::Pause ? "{} are paused"
         : isSilent                                       ? "{} are unresponsive"
                                                          : "{} are down";
-    const auto pattern = frame.words.said(one ? singular : plural);
+    const auto pattern = frame.words.translate(one ? singular : plural);
     const auto names = namesInRow(frame.about, bar.nodes);
-    const auto count = fill(frame.words.said("{} nodes"), {grouped(bar.nodes.size())});
+    const auto count = fill(frame.words.translate("{} nodes"), {grouped(bar.nodes.size())});
     return {fill(pattern, {names}), one ? names : fill(pattern, {count})};
 }
 
@@ -102,7 +102,7 @@ FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
     if (target.kind == Kind::Cut) {
         return bar.spanBar.count == 1 ? textsOfCuts(frame, frame.index.cutsOf(bar.spanBar.first),
                                                   (*bar.spans)[bar.spanBar.first].event)
-                                    : FaultTexts{frame.words.said("links cut")};
+                                    : FaultTexts{frame.words.translate("links cut")};
     }
     if (target.kind == Kind::Crash || target.kind == Kind::Pause) {
         return textsOfNodes(frame, bar);
@@ -125,7 +125,7 @@ FaultTexts textsOfBar(const OverviewFrame& frame, const FaultBar& bar)
 {
     if (bar.others > 0) {
         const auto count = bar.others + bar.spanBar.count * bar.nodes.size();
-        return {fill(frame.words.said("{} faults"), {grouped(count)})};
+        return {fill(frame.words.translate("{} faults"), {grouped(count)})};
     }
     auto texts = textsOfFault(frame, bar);
     for (auto& text : texts) {
@@ -165,7 +165,7 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
         FaultTarget target{Kind::Reply, {}, {}, trace::textOf(trace[id])};
         if (act.verb == faults::actions::Verb::Isolate && act.nodes.size() == 1) {
             target.rule =
-                fill(frame.words.said("{} is cut off"), {namesInRow(frame.about, act.nodes)});
+                fill(frame.words.translate("{} is cut off"), {namesInRow(frame.about, act.nodes)});
         } else if (isAlone) {
             const auto& cuts = frame.index.cutsOf(static_cast<std::size_t>(state - states.begin()));
             target.rule = textsOfCuts(frame, cuts, id).front();
@@ -273,7 +273,7 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t maxRo
 
 double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
 {
-    frame.title(top + faultHeight / 2, frame.words.said("faults"), ColorRole::Muted, Typeface::Ui);
+    frame.title(top + faultHeight / 2, frame.words.translate("faults"), ColorRole::Muted, Typeface::Ui);
     std::vector<std::tuple<Rect, FaultTexts, Subject>> unlabelled;
     std::size_t rows = 1;
     std::map<FaultTarget, TimeSpans> told;

@@ -127,7 +127,7 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
             const auto from = trace::memberNamed(about(), note->symptom.node);
             const auto to = trace::memberNamed(about(), note->symptom.peer);
             const auto kind =
-                note->says == trace::SymptomNote::Says::Lasts ? Kind::Cut : Kind::Heal;
+                note->status == trace::SymptomNote::Status::Lasts ? Kind::Cut : Kind::Heal;
             if (from && to) {
                 takeCut(id,
                         {{},

@@ -363,7 +363,7 @@ private:
         for (const auto& bar : m_frame.barsOf(busy.spans)) {
             const auto peaks = std::span(busy.peaks).subspan(bar.first, bar.count);
             const auto& peak = *std::ranges::max_element(peaks, {}, &trace::Utilisation::percent);
-            const auto text = fill(m_frame.words.said("peak: {}"),
+            const auto text = fill(m_frame.words.translate("peak: {}"),
                                    {utilisationText(m_frame.about, peak, m_frame.words)});
             const auto subject =
                 m_frame.subjectOf(Subject::Kind::Event, busy.spans[bar.first].event, m_node,
@@ -386,7 +386,7 @@ private:
         if (m_meter->isRate() || peak == values.end() || *peak < MeterReadings::high) {
             return;
         }
-        const auto text = fill(m_frame.words.said("up to {}"), {std::to_string(*peak)});
+        const auto text = fill(m_frame.words.translate("up to {}"), {std::to_string(*peak)});
         const auto top = static_cast<std::size_t>(peak - values.begin());
         const auto subject = m_frame.subjectOf(
             Subject::Kind::Event, m_frame.eventAt(readings.columns[top].to), m_node, text);
@@ -519,7 +519,7 @@ private:
         const auto& spans = m_frame.index.rolesOf(m_node);
         const auto& span = spans[bar.first];
         const auto text = bar.count > 1
-            ? fill(m_frame.words.said("{} brief states"), {grouped(bar.count)})
+            ? fill(m_frame.words.translate("{} brief states"), {grouped(bar.count)})
             : bandWords(m_frame, m_node, span);
         const auto subject = m_frame.subjectOf(Subject::Kind::Event, span.event, m_node,
                                                text + "\n" + m_frame.timeOf(spans, bar));

@@ -106,8 +106,8 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
     const bool highlighted = std::ranges::count(m_frame.options.highlight.messages, id) > 0;
     // A refusal has the type of a consent, but is news unless it is repeated.
     const bool crowd =
-        m_crowd.has(id) && !highlighted && (!refuses || std::ranges::any_of(m_said, [&](const Said& said) {
-            return said.text == label.text && event.at - said.at < std::chrono::milliseconds(50);
+        m_crowd.has(id) && !highlighted && (!refuses || std::ranges::any_of(m_pastCaptions, [&](const PastCaption& pastCaption) {
+            return pastCaption.text == label.text && event.at - pastCaption.at < std::chrono::milliseconds(50);
         }));
     look = routine ? ArrowStyle{ColorRole::Faint, 1, 0.5}
         : crowd    ? ArrowStyle{label.color, 1, refuses ? 0.5 : 0.22}
@@ -124,16 +124,16 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
     std::size_t inStep = 0;
     bool repeats = false;
     bool continues = false; // the same node has just said the same
-    for (auto i = m_said.size() - std::min(m_said.size(), remembered); i < m_said.size(); ++i) {
-        const auto& said = m_said[i];
-        const bool same = said.text == label.text;
-        inStep += said.step != event.cause || standsAlone ? 0 : same ? remembered : 1;
-        repeats = repeats || (same && event.at - said.at < std::chrono::milliseconds(100));
-        if (said.node == event.node) {
-            continues = same && event.at - said.at < std::chrono::milliseconds(10);
+    for (auto i = m_pastCaptions.size() - std::min(m_pastCaptions.size(), remembered); i < m_pastCaptions.size(); ++i) {
+        const auto& text = m_pastCaptions[i];
+        const bool same = text.text == label.text;
+        inStep += text.step != event.cause || standsAlone ? 0 : same ? remembered : 1;
+        repeats = repeats || (same && event.at - text.at < std::chrono::milliseconds(100));
+        if (text.node == event.node) {
+            continues = same && event.at - text.at < std::chrono::milliseconds(10);
         }
     }
-    m_said.push_back({event.cause, event.node, label.text, event.at});
+    m_pastCaptions.push_back({event.cause, event.node, label.text, event.at});
     if (inStep >= 3 || (repeats && routine) || (continues && !refuses && !highlighted)) {
         return {};
     }
@@ -217,7 +217,7 @@ AxisCaption AxisCaptions::ofReason(EventId id)
     }
     const auto& event = m_frame.trace[id];
     const auto text = textOf(*reason, m_frame.options.words);
-    const auto before = std::ranges::find(m_reasons, event.node, &Said::node);
+    const auto before = std::ranges::find(m_reasons, event.node, &PastCaption::node);
     const bool repeats = before != m_reasons.end() && before->text == text
         && event.at - before->at < std::chrono::milliseconds(10);
     (before != m_reasons.end() ? *before : m_reasons.emplace_back()) = {id, event.node, text,
@@ -265,7 +265,7 @@ AxisCaption AxisCaptions::ofNote(EventId id) const
             return {};
         }
     }
-    return {within({m_frame.options.words.said(trace::textOf(event))}, {}, widestWords),
+    return {within({m_frame.options.words.translate(trace::textOf(event))}, {}, widestWords),
             ColorRole::Muted,
             Typeface::Ui,
             {Subject::Kind::Event, id, event.node, event.peer},
@@ -310,7 +310,7 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowStyle& look)
     } else if (event.kind == Kind::Reply && !m_crowd.has(id)
                && static_cast<node::Answer>(event.detail) == node::Answer::Unknown) {
         const auto* words = gotNoAnswer(m_frame.trace, id) ? "timed out" : "outcome unknown";
-        captions.push_back({m_frame.options.words.said(words), ColorRole::Strong, Typeface::UiBold,
+        captions.push_back({m_frame.options.words.translate(words), ColorRole::Strong, Typeface::UiBold,
                             Subject{Subject::Kind::Event, id, event.node, event.peer}, event.node});
     }
     std::erase_if(captions, [](const AxisCaption& each) { return each.text.empty(); });

@@ -125,7 +125,7 @@ private:
     [[nodiscard]] AxisCaption ofNote(EventId) const;
     [[nodiscard]] std::string within(const Label&, std::string_view type, double width) const;
 
-    struct Said
+    struct PastCaption
     {
         EventId step;
         NodeId node;
@@ -135,8 +135,8 @@ private:
     const Frame& m_frame;
     const AxisCrowd& m_crowd;
     double m_size;
-    std::vector<Said> m_said;
-    std::vector<Said> m_reasons; ///< the last of each node
+    std::vector<PastCaption> m_pastCaptions;
+    std::vector<PastCaption> m_reasons; ///< the last of each node
 };
 
 /// The frame gives lanes and words; its scale is not used.

@@ -492,7 +492,7 @@ void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, 
             return;
         }
         auto text =
-            counts ? fill(words.said("step {}"), {grouped(stepAt(Instant(at)))}) : toText(at);
+            counts ? fill(words.translate("step {}"), {grouped(stepAt(Instant(at)))}) : toText(at);
         // Six digits may not distinguish neighbours; then show the difference to the previous
         // label.
         if (text == before) {

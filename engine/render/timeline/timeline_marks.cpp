@@ -62,7 +62,7 @@ std::string signText(const Frame& frame, const trace::Event& event)
         if (frame.options.lesson) {
             return landmarkWords(about, event, 1, words);
         }
-        const auto text = words.said(trace::textOf(event));
+        const auto text = words.translate(trace::textOf(event));
         return shortened(text.substr(0, text.find('\n')), 60);
     }
 }
@@ -248,7 +248,7 @@ bool labelNote(Frame& frame, EventId id, double y, ColorRole color, Typeface fac
         return false;
     }
     const auto text =
-        noteOf(frame.about(), event.node, note, shortened(frame.options.words.said(note), 70));
+        noteOf(frame.about(), event.node, note, shortened(frame.options.words.translate(note), 70));
     const double x = frame.scale.x(event.at);
     const double width = frame.measure.width(text, face, size);
     const Subject subject{Subject::Kind::Event, id, event.node, event.peer};

@@ -62,21 +62,21 @@ namespace {
 std::string ruleWords(const trace::About& about, const trace::Event& event, const Words& words)
 {
     if (event.detail == 0) {
-        return words.said("message rule removed");
+        return words.translate("message rule removed");
     }
     const auto rule = event.payload ? event.payload->describe() : describe::Value{};
     const Scope scope(about, &rule);
     if (!scope.holds("action=drop|hold|delay|duplicate")) {
-        return words.said("some messages are affected");
+        return words.translate("some messages are affected");
     }
     const bool some = scope.holds("message") || scope.holds("chance!=1") || scope.holds("limit");
     const auto* outcome = scope.holds("action=drop") ? "lost"
         : scope.holds("action=hold")              ? "held back"
         : scope.holds("action=delay")             ? "delayed"
                                                   : "duplicated";
-    const auto text = words.said(std::string(some ? "some " : "") + "messages are " + outcome);
+    const auto text = words.translate(std::string(some ? "some " : "") + "messages are " + outcome);
     const auto end = [&](const char* path) {
-        return scope.holds(path) ? scope.text(path, words) : words.said("any");
+        return scope.holds(path) ? scope.text(path, words) : words.translate("any");
     };
     return scope.holds("from") || scope.holds("to") ? text + ": " + end("from") + "→" + end("to")
                                                     : text;
@@ -86,8 +86,8 @@ std::string diskWords(const trace::About& about, const trace::Event& event, cons
 {
     const auto disk = event.payload ? event.payload->describe() : describe::Value{};
     return Scope(about, &disk).holds("kind=forgetful")
-        ? words.said("disk loses writes in a crash")
-        : words.said("disk") + ": " + conditionOf(event);
+        ? words.translate("disk loses writes in a crash")
+        : words.translate("disk") + ": " + conditionOf(event);
 }
 
 } // namespace
@@ -102,33 +102,33 @@ std::string landmarkWords(const trace::About& about, const trace::Event& event, 
     case Kind::Crash:
         return absenceWords(about, event, words).verb;
     case Kind::Restart:
-        return words.said("restarts");
+        return words.translate("restarts");
     case Kind::Pause:
-        return words.said("pauses");
+        return words.translate("pauses");
     case Kind::Resume:
-        return words.said("resumes");
+        return words.translate("resumes");
     case Kind::Cut:
-        return count > 1 ? fill(words.said("{} links are cut"), {grouped(count)})
-                         : fill(words.said("the link {} is cut"), {link});
+        return count > 1 ? fill(words.translate("{} links are cut"), {grouped(count)})
+                         : fill(words.translate("the link {} is cut"), {link});
     case Kind::Heal:
-        return count > 1 ? fill(words.said("{} links are healed"), {grouped(count)})
-                         : fill(words.said("the link {} is healed"), {link});
+        return count > 1 ? fill(words.translate("{} links are healed"), {grouped(count)})
+                         : fill(words.translate("the link {} is healed"), {link});
     case Kind::Rule:
         return ruleWords(about, event, words);
     case Kind::Link:
-        return words.said("network") + ": " + conditionOf(event);
+        return words.translate("network") + ": " + conditionOf(event);
     case Kind::Cpu:
-        return words.said("CPU") + ": " + conditionOf(event);
+        return words.translate("CPU") + ": " + conditionOf(event);
     case Kind::Clock:
-        return words.said("clock") + ": " + conditionOf(event);
+        return words.translate("clock") + ": " + conditionOf(event);
     case Kind::Disk:
         return diskWords(about, event, words);
     case Kind::Gap:
-        return words.said("events are missing");
+        return words.translate("events are missing");
     case Kind::Violation:
         return event.tag < about.card.invariants.size()
-            ? fill(words.said("violated: {}"), {words.said(about.card.invariants[event.tag].name)})
-            : words.said("invariant violated");
+            ? fill(words.translate("violated: {}"), {words.translate(about.card.invariants[event.tag].name)})
+            : words.translate("invariant violated");
     default:
         return {};
     }

@@ -291,7 +291,7 @@ private:
             return {};
         }
         return {{},
-                (named && !m_staging.fieldNames.contains(path) ? m_words.said(card->words)
+                (named && !m_staging.fieldNames.contains(path) ? m_words.translate(card->words)
                                                                : m_words.named(path))
                     + " " + (covered ? "?" : std::to_string(*number)),
                 covered || m_down ? ColorRole::Faint : ColorRole::Muted,
@@ -338,7 +338,7 @@ private:
         }
         if (m_isOld) {
             const bool isLog = trace::capabilitiesOf(m_context.about).readsLines;
-            return line(m_words.said(isLog ? "log ends here" : "no response"), base, right,
+            return line(m_words.translate(isLog ? "log ends here" : "no response"), base, right,
                         cardType, ColorRole::Muted);
         }
         if (m_isCovered && !m_role.name.empty()) {
@@ -391,7 +391,7 @@ private:
         const auto needed = numberIn(state.findFacet(Facet::Quorum)).value_or(0);
         if (votes > 0 && votes < needed && !m_isCovered && !m_context.covers(state, Facet::Votes)
             && !m_context.covers(state, Facet::Quorum) && !hides(Facet::Votes)) {
-            return m_words.said(fill("{} of {} votes", {grouped(votes), grouped(needed)}));
+            return m_words.translate(fill("{} of {} votes", {grouped(votes), grouped(needed)}));
         }
         const auto names = m_context.about.names();
         const auto badges = stateInWords(state, names, m_words, m_context.options.covered);
@@ -433,7 +433,7 @@ private:
         }
         if (m_isOld) {
             if (!plain()) {
-                line(m_words.said(fill("was {}", {m_role.name})), base, right, factType,
+                line(m_words.translate(fill("was {}", {m_role.name})), base, right, factType,
                      ColorRole::Muted);
             }
             return;
@@ -474,7 +474,7 @@ private:
             x += rect.width + 3;
         };
         if (!m_node.disk.empty()) {
-            pill(Mark::Disk, m_words.said(m_node.disk), hasClockFault(m_node) ? bare + 3 : 0);
+            pill(Mark::Disk, m_words.translate(m_node.disk), hasClockFault(m_node) ? bare + 3 : 0);
         }
         if (hasClockFault(m_node)) {
             pill(Mark::Clock, clockFaultOf(m_node), 0);

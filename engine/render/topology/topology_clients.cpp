@@ -24,7 +24,7 @@ Label toldIn(const Exchange& exchange, const trace::Trace& trace, const Words& w
         return {named ? fill(words.waitsFor, {name}) : "", ColorRole::Muted};
     }
     if (gotNoAnswer(trace, exchange.reply)) {
-        return {words.said("timed out"), ColorRole::Bad};
+        return {words.translate("timed out"), ColorRole::Bad};
     }
     auto label = labelOf(trace, exchange.reply, words);
     // An answer may be bad news, such as "aborted": only the card can call it good.
@@ -65,13 +65,13 @@ void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& c
     }
     const auto& words = context.options.words;
     TextItem text{{card.centre().x, card.y + card.height + 8},
-                  fill(words.said("reaches only {}"), {names}),
+                  fill(words.translate("reaches only {}"), {names}),
                   ColorRole::Bad,
                   9.5,
                   Typeface::Ui,
                   Align::Centre};
     if (boxOf(context.measure, text).width > card.width - 12) {
-        text.text = words.said("reaches one side");
+        text.text = words.translate("reaches one side");
     }
     if (side > 0) {
         drawing.add(RectItem{card, 12, tintOfSide(side)}, subject);
@@ -130,11 +130,11 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
     for (const auto& [client, rect] : layout.clients) {
         Label asked;
         const auto& staging = stagingOf(words);
-        Label told{staging.nodeNames.contains(client) ? "" : words.said("client"), ColorRole::Faint};
+        Label told{staging.nodeNames.contains(client) ? "" : words.translate("client"), ColorRole::Faint};
         if (layout.crowdCount > 0
             && RequestStatuses(context.about, trace, context.state.event, context.state.now)
                    .isUnderLoad()) {
-            told = {words.said("sending requests"), ColorRole::Muted};
+            told = {words.translate("sending requests"), ColorRole::Muted};
         } else if (const auto found = exchanges.find(client); found != exchanges.end()
                    && (!found->second.request
                        || staging.showsMessage(*trace, found->second.request))) {

@@ -266,7 +266,7 @@ private:
             && m_wiring.context.state.flights.size() <= maxRead
             && m_wiring.layout.size != CardSize::Small;
         const auto& measure = m_wiring.context.measure;
-        std::set<std::string> said;
+        std::set<std::string> text;
         auto stalled = stalledLinks(sights);
         for (auto& sight : sights) {
             const bool emphasised = isEmphasised(*sight.flight);
@@ -275,7 +275,7 @@ private:
                     && stalled.erase({sight.flight->from, sight.flight->to}) > 0);
             if (emphasised || (few && tells)) {
                 // Equal messages say their details once.
-                const bool whole = emphasised && said.insert(sight.label.text).second;
+                const bool whole = emphasised && text.insert(sight.label.text).second;
                 sight.words = pillText(measure, sight.label, whole);
                 sight.width = boxOf(measure, sight.words).width + 16;
             }

@@ -18,7 +18,7 @@ void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string tex
         return;
     }
     if (wiring.layout.folded.contains(node)) {
-        text = fill(wiring.context.options.words.said("one node: {}"), {text});
+        text = fill(wiring.context.options.words.translate("one node: {}"), {text});
     }
     const double width = wiring.context.measure.width(text, Typeface::UiBold, type) + 12;
     const double x = card->x + card->width / 2;
@@ -67,7 +67,7 @@ Drawing drawLimits(Wiring& wiring)
         }
     }
     for (const auto node : slowed) {
-        addLimitBadge(badges, wiring, node, words.said("slow CPU"), ColorRole::Bad, 0);
+        addLimitBadge(badges, wiring, node, words.translate("slow CPU"), ColorRole::Bad, 0);
     }
     return badges;
 }

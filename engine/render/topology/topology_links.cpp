@@ -264,7 +264,7 @@ public:
         }
         std::string text;
         for (const auto* state : m_facts.states) {
-            const auto model = state != nullptr ? m_wiring.context.options.words.said(state->model)
+            const auto model = state != nullptr ? m_wiring.context.options.words.translate(state->model)
                                                 : std::string();
             if (!model.empty() && model != text) {
                 text += (text.empty() ? "" : " / ") + model;

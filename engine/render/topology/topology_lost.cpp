@@ -34,13 +34,13 @@ public:
         const double opacity = 1 - share;
         const double fallen = depth * share * share;
         const bool atDoor = static_cast<trace::DropReason>(drop.detail) == trace::DropReason::Down;
-        const auto said = labelOf(*m_wiring.trace, id, options.words);
-        const bool routine = said.voice == node::Voice::Routine;
+        const auto text = labelOf(*m_wiring.trace, id, options.words);
+        const bool routine = text.voice == node::Voice::Routine;
         // Overlapping texts are unreadable, so only the newest lost message on a link has a label,
         // and only if nothing is in its way until it is gone.
-        if (!routine && !said.text.empty() && m_wiring.layout.size != CardSize::Small
+        if (!routine && !text.text.empty() && m_wiring.layout.size != CardSize::Small
             && m_fallen.insert({drop.node, drop.peer}).second) {
-            const auto words = pillText(m_wiring.context.measure, said, false);
+            const auto words = pillText(m_wiring.context.measure, text, false);
             const double width = boxOf(m_wiring.context.measure, words).width + 30;
             for (const double place : atDoor ? std::array{0.86, 0.76, 0.66, 0.56, 0.46}
                                              : std::array{0.5, 0.4, 0.6, 0.3, 0.7}) {

@@ -321,8 +321,8 @@ void labelWall(Wiring& wiring, const std::vector<Point>& wall, bool hovered)
 {
     const Subject subject{Subject::Kind::Wall};
     const auto& words = wiring.context.options.words;
-    const auto name = words.said("partition");
-    const auto offer = words.said("click to heal");
+    const auto name = words.translate("partition");
+    const auto offer = words.translate("click to heal");
     const auto widthOf = [&](const std::string& text) {
         return wiring.context.measure.width(text, Typeface::UiBold, 10.5) + 14;
     };

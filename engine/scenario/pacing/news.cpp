@@ -19,14 +19,14 @@ bool isAnnouncement(std::string_view sentence)
     const auto afterWord = [](std::string_view text) {
         return text.substr(std::min(text.find(' '), text.size()));
     };
-    const auto said = afterWord(sentence);
-    if (said == electedPhrase || said == failoverPhrase || sentence.starts_with(epochPhrase)) {
+    const auto message = afterWord(sentence);
+    if (message == electedPhrase || message == failoverPhrase || sentence.starts_with(epochPhrase)) {
         return true;
     }
-    if (!said.starts_with(beforeRole)) {
+    if (!message.starts_with(beforeRole)) {
         return false;
     }
-    const auto end = afterWord(said.substr(beforeRole.size()));
+    const auto end = afterWord(message.substr(beforeRole.size()));
     return end == afterRole || end.starts_with(afterRoleWithFields);
 }
 

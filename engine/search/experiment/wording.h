@@ -17,7 +17,7 @@ struct Language
                                          const std::vector<std::string>& parts = {}) const
     {
         const auto found = own.find(text);
-        const auto pattern = found ? *found : protocol.said(text);
+        const auto pattern = found ? *found : protocol.translate(text);
         std::string filled;
         for (std::size_t i = 0; i < pattern.size(); ++i) {
             const bool isPlace =

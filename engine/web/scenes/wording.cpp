@@ -48,7 +48,7 @@ Result<Wording> Wording::of(const Source& source, std::string_view protocol)
 
 std::string Wording::told(std::string_view text) const
 {
-    return narration.knows(text) ? narration(text) : pictures.said(text);
+    return narration.knows(text) ? narration(text) : pictures.translate(text);
 }
 
 } // namespace lightcone::web

@@ -15,7 +15,7 @@ struct ScriptCase
 {
     std::string lines;
     bool passes = false;
-    std::vector<std::string> said; ///< the outcome of each line, then failures and remarks
+    std::vector<std::string> text; ///< the outcome of each line, then failures and remarks
 };
 
 class EverySource : public CliTest
@@ -38,20 +38,20 @@ protected:
             << cluster << "\n"
             << wanted.lines << outcome.out << outcome.err;
         const auto run = boost::json::parse(outcome.out).at(0);
-        std::vector<std::string> said;
+        std::vector<std::string> text;
         for (const auto& line : run.at("lines").as_array()) {
-            said.emplace_back(line.at("outcome").as_string());
+            text.emplace_back(line.at("outcome").as_string());
         }
-        said.erase(said.begin());
+        text.erase(text.begin());
         for (const auto* key : {"failures", "remarks"}) {
             for (const auto& each : run.at(key).as_array()) {
                 // A busy machine makes lines late, and gives a workload remarks of its own.
                 if (each.as_object().contains("line")) {
-                    said.push_back(withoutPlaces(each.at("text")));
+                    text.push_back(withoutPlaces(each.at("text")));
                 }
             }
         }
-        EXPECT_EQ(said, wanted.said) << cluster << "\n" << wanted.lines;
+        EXPECT_EQ(text, wanted.text) << cluster << "\n" << wanted.lines;
     }
 
     static std::vector<ScriptCase> cases()
@@ -117,14 +117,14 @@ TEST_F(EverySource, AFileSaysWhatItsSimulationSaid)
                                "'always count(up) <= 3'");
     ASSERT_EQ(outcome.status, 1) << outcome.err;
     const auto run = boost::json::parse(outcome.out).at(0);
-    std::vector<std::string> said;
+    std::vector<std::string> text;
     for (const auto& each : run.at("expectations").as_array()) {
-        said.push_back(std::string(each.at("standing").as_string()) + " "
+        text.push_back(std::string(each.at("standing").as_string()) + " "
                        + withoutPlaces(each.at("why")));
     }
     EXPECT_THAT(
-        said,
-        ElementsAre("failed " + cases()[1].said[2], "failed " + cases()[3].said[2], "holds "));
+        text,
+        ElementsAre("failed " + cases()[1].text[2], "failed " + cases()[3].text[2], "holds "));
 }
 
 TEST_F(EverySource, ALogThatCannotShowACrashDoesNotDenyIt)

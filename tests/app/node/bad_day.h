@@ -44,7 +44,7 @@ protected:
     std::string succeed(const std::string& line)
     {
         const auto outcome = type(line);
-        EXPECT_EQ(outcome.status, 0) << line << "\n" << outcome.output << nodes->said();
+        EXPECT_EQ(outcome.status, 0) << line << "\n" << outcome.output << nodes->shownText();
         return outcome.output;
     }
 
@@ -64,7 +64,7 @@ protected:
             return std::regex_search(last.output, std::regex(pattern));
         })) << pattern
             << "\n"
-            << last.output << nodes->said();
+            << last.output << nodes->shownText();
     }
     void untilHealthy() { untilStatus("is healthy"); }
 
@@ -79,7 +79,7 @@ protected:
         const auto first = page.find("```\n", page.find("\n## " + heading + "\n"));
         EXPECT_NE(first, std::string::npos) << heading;
         std::istringstream lines(page.substr(first + 4, page.find("```", first + 4) - first - 4));
-        std::string said;
+        std::string text;
         for (std::string line; std::getline(lines, line);) {
             std::smatch start;
             if (std::regex_match(line, start,
@@ -88,10 +88,10 @@ protected:
             } else if (line.starts_with("lightcone-cli status")) {
                 untilHealthy();
             } else {
-                said += succeed(line);
+                text += succeed(line);
             }
         }
-        return said;
+        return text;
     }
 
     [[nodiscard]] std::string dataOf(std::uint32_t node) const

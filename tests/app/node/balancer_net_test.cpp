@@ -36,7 +36,7 @@ protected:
                         "--set serviceTime=1ms --set algorithm=leastConnections --set attempts=6 "
                         "--set slowStart=200ms --set ejectFor=300ms");
         cluster->startAll();
-        ASSERT_TRUE(runUntil(io, [&] { return open(); })) << cluster->said();
+        ASSERT_TRUE(runUntil(io, [&] { return open(); })) << cluster->shownText();
         for (std::size_t i = 0; i < askers; ++i) {
             askAgain(client->addClient());
         }
@@ -50,7 +50,7 @@ protected:
         ASSERT_TRUE(runUntil(
             io, [&] { return done >= wanted; }, 20s))
             << "the service does not get on: " << done << " of " << wanted << "\n"
-            << cluster->said();
+            << cluster->shownText();
     }
 
     /// Stops sending. Running requests are answered or reported as failed.
@@ -60,7 +60,7 @@ protected:
         ASSERT_TRUE(runUntil(
             io, [&] { return ended == begun; }, 20s))
             << begun - ended << " of " << begun << " requests were neither answered nor reported\n"
-            << cluster->said();
+            << cluster->shownText();
     }
 
     [[nodiscard]] node::PayloadPtr words(const std::string& text) const
@@ -132,7 +132,7 @@ private:
 
 TEST_F(ServiceUnderLoad, ABackendIsKilledAndComesBack)
 {
-    ASSERT_TRUE(runUntil(io, [&] { return servedBy.size() == 3; })) << cluster->said();
+    ASSERT_TRUE(runUntil(io, [&] { return servedBy.size() == 3; })) << cluster->shownText();
     reported = 0;
     const auto before = begun;
     cluster->kill(firstBackend);
@@ -143,7 +143,7 @@ TEST_F(ServiceUnderLoad, ABackendIsKilledAndComesBack)
     cluster->start(firstBackend);
     ASSERT_TRUE(runUntil(io, [&] { return servedBy.contains(NodeId(firstBackend)); }))
         << "it gets no requests any more\n"
-        << cluster->said();
+        << cluster->shownText();
     finish();
     EXPECT_LT(20 * reported, begun - before) << "most were tried again elsewhere";
 }
@@ -160,14 +160,14 @@ TEST_F(ServiceUnderLoad, ABalancerIsKilledAndRemembersWhatWasDrained)
             },
             NodeId(balancer));
     }
-    ASSERT_TRUE(runUntil(io, [&] { return drained == 2; })) << cluster->said();
+    ASSERT_TRUE(runUntil(io, [&] { return drained == 2; })) << cluster->shownText();
     goOn(30); // The requests to n6 are complete.
     servedBy.clear();
     for (const auto balancer : {firstBalancer, firstBalancer + 1}) {
         cluster->kill(balancer);
         goOn(30);
         cluster->start(balancer);
-        ASSERT_TRUE(runUntil(io, [&] { return cluster->serves(balancer); })) << cluster->said();
+        ASSERT_TRUE(runUntil(io, [&] { return cluster->serves(balancer); })) << cluster->shownText();
         goOn(200);
     }
     EXPECT_EQ(servedBy, (std::set<NodeId>{NodeId(4), NodeId(5)}));

@@ -49,7 +49,7 @@ protected:
         cluster.emplace(3, options);
         cluster->startAll();
         client = test::letIn(io, clientPlan(*cluster));
-        ASSERT_TRUE(client) << cluster->said();
+        ASSERT_TRUE(client) << cluster->shownText();
         real::cluster::LoadPlan load;
         load.clients = 6;
         load.lasts = 1h; // until it is stopped
@@ -80,7 +80,7 @@ protected:
         ASSERT_TRUE(runUntil(
             io, [&] { return done() >= wanted; }, 20s))
             << "the cluster does not get on: " << done() << " of " << wanted << "\n"
-            << cluster->said();
+            << cluster->shownText();
     }
 
     /// Ends the load. All acknowledged writes must exist, and the history must be linearizable.
@@ -90,14 +90,14 @@ protected:
         ASSERT_TRUE(runUntil(
             io, [&] { return acknowledged.size() > 20 && mixed->result().done > 100; }, 60s))
             << acknowledged.size() << " and " << mixed->result().done << "\n"
-            << cluster->said();
+            << cluster->shownText();
         mixed->stop();
         once->stop();
         ASSERT_TRUE(runUntil(
             io, [&] { return over == 2; }, 30s))
-            << cluster->said();
+            << cluster->shownText();
         for (const auto& [key, value] : acknowledged) {
-            ASSERT_EQ(valueOf(key), value) << key << " was acknowledged\n" << cluster->said();
+            ASSERT_EQ(valueOf(key), value) << key << " was acknowledged\n" << cluster->shownText();
         }
         const auto begun = std::chrono::steady_clock::now();
         analysis::checkers::SearchLimits timeout;
@@ -109,7 +109,7 @@ protected:
         const auto* worst = result->worst(history.history());
         if (worst != nullptr) {
             FAIL() << analysis::checkers::sentence(history.history(), *worst) << "\n"
-                   << cluster->said();
+                   << cluster->shownText();
         }
         EXPECT_GT(history.history().operations().size(), 100U);
     }
@@ -276,11 +276,11 @@ TEST_P(EveryKill, LosesNoAcknowledgedWrite)
     for (std::uint32_t node = 1; node <= cluster->addresses.size(); ++node) {
         EXPECT_TRUE(runUntil(
             io, [&] { return cluster->serves(node); }, 30s))
-            << cluster->said();
+            << cluster->shownText();
         cluster->node(node).send(SIGTERM);
     }
     for (std::uint32_t node = 1; node <= cluster->addresses.size(); ++node) {
-        EXPECT_EQ(exitOf(cluster->node(node)), 0) << cluster->said();
+        EXPECT_EQ(exitOf(cluster->node(node)), 0) << cluster->shownText();
     }
 }
 
@@ -337,7 +337,7 @@ TEST_F(KillTest, AFullDiskStopsANodeAndLosesNothing)
         return full.output().find("the disk is full") != std::string::npos;
     };
     ASSERT_TRUE(runUntil(io, [&] { return full.poll().has_value() || refuses(); }))
-        << cluster->said();
+        << cluster->shownText();
     EXPECT_THAT(full.output(), HasSubstr("File too large"));
     if (refuses()) {
         cluster->kill(victim);
@@ -366,7 +366,7 @@ TEST_F(KillTest, ControlPortCutsLinks)
                                     fmt::format("isolate n{}", leader.value)),
                   "");
         ASSERT_TRUE(runUntil(io, [&] { return lastBy != leader; })) << "nobody else took over\n"
-                                                                    << cluster->said();
+                                                                    << cluster->shownText();
         goOn(1 + dice.below(50));
         for (std::uint64_t key = 1; key <= 4; ++key) {
             EXPECT_FALSE(readFrom(leader, key)) << "who is cut off cannot know";

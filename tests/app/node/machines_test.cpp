@@ -39,7 +39,7 @@ protected:
 
     /// Runs the commands of `init` in a shell. Each machine is a folder, and the programs there
     /// only say how they were called. Returns what they and the shell have said.
-    std::string paste(const std::string& said)
+    std::string paste(const std::string& message)
     {
         const std::map<std::string, std::string> programs{
             {"ssh",
@@ -51,10 +51,10 @@ protected:
             put("bin/" + name, "#!/bin/sh\n" + text + "\n");
             std::filesystem::permissions(at("bin/" + name), std::filesystem::perms::owner_all);
         }
-        const auto begin = said.find("\n# ");
+        const auto begin = message.find("\n# ");
         put("pasted",
             fmt::format("set -e\nexport PATH='{}':$PATH MACHINES='{}'\n", at("bin"), at("machines"))
-                + said.substr(begin, said.find("# Check the cluster") - begin));
+                + message.substr(begin, message.find("# Check the cluster") - begin));
         testing::Process shell({"/bin/sh", at("pasted")}, at("shell"));
         EXPECT_EQ(shell.wait(), 0) << shell.output();
         return shell.output();
@@ -86,15 +86,15 @@ TEST_F(Machines, TheHostsGiveTheNumberOfNodes)
 
 TEST_F(Machines, FurtherMembersAreSpreadAndEachMachineCanHaveTheSamePorts)
 {
-    const auto said =
+    const auto text =
         init({"--host", "a.test,b.test,c.test", "--protocol", "partitioning", "--same-ports"});
     EXPECT_THAT(places(),
                 ElementsAre("r1 a.test:7101", "r2 b.test:7101", "map c.test:7101", "s1 c.test:7102",
                             "s2 a.test:7102", "s3 b.test:7102", "s4 c.test:7103"));
-    EXPECT_THAT(said,
+    EXPECT_THAT(text,
                 HasSubstr("# a.test runs r1, s2. Open TCP 7101, 7102 for nodes and clients, and "
                           "7201, 7202 for operators."));
-    EXPECT_THAT(said, Not(HasSubstr("warning")));
+    EXPECT_THAT(text, Not(HasSubstr("warning")));
 }
 
 TEST_F(Machines, OneThatHoldsAMajorityGetsAWarning)
@@ -150,9 +150,9 @@ TEST_F(Machines, ThePrintedCommandsCopyAndStartEachNode)
 
 TEST_F(Machines, ThePrintedCommandsCanInstallServices)
 {
-    const auto said = paste(init({"--host", "a.test,b.test,c.test", "--service"}));
-    EXPECT_THAT(said, HasSubstr("n2/node.toml /etc/lightcone/n2\n"));
-    EXPECT_THAT(said, HasSubstr("systemctl enable --now lightcone-node@n3\n"));
+    const auto text = paste(init({"--host", "a.test,b.test,c.test", "--service"}));
+    EXPECT_THAT(text, HasSubstr("n2/node.toml /etc/lightcone/n2\n"));
+    EXPECT_THAT(text, HasSubstr("systemctl enable --now lightcone-node@n3\n"));
     EXPECT_TRUE(std::filesystem::is_empty(folderOn("a.test"))) << "no second copy of the key";
     EXPECT_THAT(init({"--host", "a.test", "--cluster-id", "old"}), Not(HasSubstr("ssh")));
 }

@@ -213,7 +213,7 @@ TEST_P(MistakeWithALog, NodesWithoutTheirDirectoriesStopAcknowledging)
     untilStatus(R"((alarm: n\d: the data directory \S+ was deleted or moved[^]*){3})");
     EXPECT_EQ(status().status, 1);
     expectNoWrite();
-    EXPECT_THAT(nodes->said() + status().output, Not(ContainsRegex("space|disk is full")));
+    EXPECT_THAT(nodes->shownText() + status().output, Not(ContainsRegex("space|disk is full")));
     test::RealCluster fresh(1);
     fresh.startAll();
     std::filesystem::create_directory_symlink(fresh.path("cluster"), at("new"));
@@ -316,11 +316,11 @@ TEST_F(Mistake, EachProtocolWatchesItsDirectoryAndSaysWhatItCompares)
         begin("--protocol " + protocol, 0);
         nodes->startAll();
         untilHealthy();
-        const auto [exitStatus, said] = status();
+        const auto [exitStatus, text] = status();
         EXPECT_EQ(exitStatus, 0);
         const bool hasReplicas = protocol.find("--set") != std::string::npos;
-        EXPECT_EQ(said.find("as far as it was checked") != std::string::npos, hasReplicas) << said;
-        EXPECT_EQ(said.find("\nnot checked: ") != std::string::npos, hasReplicas) << said;
+        EXPECT_EQ(text.find("as far as it was checked") != std::string::npos, hasReplicas) << text;
+        EXPECT_EQ(text.find("\nnot checked: ") != std::string::npos, hasReplicas) << text;
         std::filesystem::rename(dataOf(1), dataOf(1) + ".old");
         untilStatus("alarm: " + nodes->nameOf(1) + ": the data directory");
     }
@@ -377,10 +377,10 @@ TEST_F(Mistake, WithoutQuorumsAnOperatorCanAcceptOtherMembers)
     EXPECT_THAT(asked, HasSubstr("No data moves"));
     EXPECT_THAT(asked, HasSubstr("all keys that are stored only on n2 and n3"));
     refusalOf(1);
-    const auto said = follow("The members have changed");
+    const auto text = follow("The members have changed");
     ask("put x 1");
     std::smatch name;
-    ASSERT_TRUE(std::regex_search(said, name, std::regex(R"(/before-\S+snapshot)"))) << said;
+    ASSERT_TRUE(std::regex_search(text, name, std::regex(R"(/before-\S+snapshot)"))) << text;
     const auto copy = real::cluster::decodeSnapshot(testing::contentsOf(dataOf(1) + name.str()));
     ASSERT_TRUE(copy && !copy->entries.empty());
     EXPECT_THAT(asked,

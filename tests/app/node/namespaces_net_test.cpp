@@ -134,11 +134,11 @@ protected:
         ASSERT_TRUE(plan) << plan.error().text();
         plan->timeout = 30s;
         auto connected = real::cluster::connect(*plan, {});
-        ASSERT_TRUE(connected) << connected.error().text() << said();
+        ASSERT_TRUE(connected) << connected.error().text() << shownText();
         watched = std::move(*connected);
     }
 
-    [[nodiscard]] std::string said() const
+    [[nodiscard]] std::string shownText() const
     {
         std::string all;
         for (const auto& process : m_processes) {
@@ -202,26 +202,26 @@ TEST_F(Namespaces, ALinkThatTheKernelCutsIsSeenInTheTrace)
                 && textOf(each).find("becomes leader") != std::string::npos;
         });
         return bool(led);
-    })) << said();
+    })) << shownText();
     const auto leader = (*watched->snapshot().branch().trace)[led].node.value;
     const auto follower = leader % nodes + 1;
     ASSERT_TRUE(watched->act("request put x 1", last()));
     ASSERT_TRUE(eventually([&] {
         return bool(findAfter({}, [](const auto& each) { return each.kind == Kind::Reply; }));
     })) << watched->snapshot().problem
-        << said();
+        << shownText();
 
     network.setCut(leader, follower, true);
     ASSERT_EQ(network.whyNot(), "");
     const auto cut = last();
     // The follower does not hear the leader any more. The leader keeps sending, until the
     // connection is given up. The third node still works with both.
-    ASSERT_TRUE(eventually([&] { return bool(noteAfter(cut, follower, "could win")); })) << said();
+    ASSERT_TRUE(eventually([&] { return bool(noteAfter(cut, follower, "could win")); })) << shownText();
     const auto alone = noteAfter(cut, follower, "could win");
     ASSERT_TRUE(eventually([&] {
         return noteAfter(cut, leader, fmt::format("lost its connection to n{}", follower))
             || noteAfter(cut, follower, fmt::format("lost its connection to n{}", leader));
-    })) << said();
+    })) << shownText();
     const auto arrived = findAfter(alone, [&](const trace::Event& each) {
         return each.kind == Kind::Deliver && each.node == NodeId(follower)
             && each.peer == NodeId(leader);
@@ -235,7 +235,7 @@ TEST_F(Namespaces, ALinkThatTheKernelCutsIsSeenInTheTrace)
     ASSERT_TRUE(eventually([&] {
         return bool(findAfter(cut, [](const auto& each) { return each.kind == Kind::Reply; }));
     })) << watched->snapshot().problem
-        << said();
+        << shownText();
 
     network.setCut(leader, follower, false);
     const auto healed = last();
@@ -244,7 +244,7 @@ TEST_F(Namespaces, ALinkThatTheKernelCutsIsSeenInTheTrace)
             return each.kind == Kind::Deliver && each.node == NodeId(follower)
                 && each.peer == NodeId(leader);
         }));
-    })) << said();
+    })) << shownText();
     for (const auto& check : watched->snapshot().checks) {
         EXPECT_FALSE(check.verdict.isBroken()) << check.card.name << ": " << check.verdict.text;
     }

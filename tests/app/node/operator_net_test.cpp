@@ -36,7 +36,7 @@ protected:
     std::string succeed(const std::vector<std::string>& words)
     {
         const auto outcome = cli(words);
-        EXPECT_EQ(outcome.status, 0) << outcome.output << cluster.said();
+        EXPECT_EQ(outcome.status, 0) << outcome.output << cluster.shownText();
         return outcome.output;
     }
 
@@ -104,8 +104,8 @@ TEST_F(Operator, SeesWhoLeadsAndWhyThatChanged)
     const auto status = cli({"status", file});
     EXPECT_EQ(status.status, 1);
     EXPECT_THAT(status.output, HasSubstr("alarm: " + leader + " is unreachable"));
-    EXPECT_THAT(cluster.said(), HasSubstr("leader changed role=leader"));
-    EXPECT_THAT(cluster.said(), HasSubstr("the election timer fired"));
+    EXPECT_THAT(cluster.shownText(), HasSubstr("leader changed role=leader"));
+    EXPECT_THAT(cluster.shownText(), HasSubstr("the election timer fired"));
 }
 
 TEST_F(Operator, StatusNamesTheConditionsWhenItLosesAllNodes)
@@ -292,9 +292,9 @@ TEST_F(Operator, RestoresASnapshotIntoANewCluster)
     // A leader would pause. It is only asked if it has just changed, or the followers are slow.
     EXPECT_TRUE(eventually([&] {
         const std::string leader(untilHealthy().at("leader").as_string());
-        const auto said = succeed({"snapshot", file, at("backup")});
-        EXPECT_THAT(said, HasSubstr("saved 2 keys"));
-        return said.find(" from " + leader + " in ") == std::string::npos;
+        const auto text = succeed({"snapshot", file, at("backup")});
+        EXPECT_THAT(text, HasSubstr("saved 2 keys"));
+        return text.find(" from " + leader + " in ") == std::string::npos;
     }));
     ask(file, "put x 2");
     EXPECT_THAT(cli({"restore", file, at("backup")}).output, HasSubstr("already has data"));

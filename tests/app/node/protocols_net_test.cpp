@@ -31,7 +31,7 @@ protected:
         ASSERT_TRUE(plan) << plan.error().text();
         plan->timeout = 30s;
         auto connected = real::cluster::connect(*plan, {});
-        ASSERT_TRUE(connected) << connected.error().text() << cluster->said();
+        ASSERT_TRUE(connected) << connected.error().text() << cluster->shownText();
         watched = std::move(*connected);
         for (const auto& request : card().requests) {
             if (!request.sample.empty()) {
@@ -116,11 +116,11 @@ INSTANTIATE_TEST_SUITE_P(Catalog, EveryProtocol,
 
 TEST_P(EveryProtocol, SurvivesKills)
 {
-    ASSERT_TRUE(eventually([&] { return allAreSeen(); })) << cluster->said();
+    ASSERT_TRUE(eventually([&] { return allAreSeen(); })) << cluster->shownText();
     ASSERT_FALSE(samples.empty()) << "a protocol that nobody can ask anything";
     ask();
     ASSERT_TRUE(eventually([&] { return count(Kind::Reply) > 0; }))
-        << watched->snapshot().problem << cluster->said();
+        << watched->snapshot().problem << cluster->shownText();
     expectNothingBroken();
     Dice dice(1);
     constexpr int kills = 8;
@@ -140,17 +140,17 @@ TEST_P(EveryProtocol, SurvivesKills)
     ask();
     ASSERT_TRUE(eventually([&] { return count(Kind::Reply) > before; }))
         << "it does not get on\n"
-        << watched->snapshot().problem << cluster->said();
+        << watched->snapshot().problem << cluster->shownText();
     ASSERT_TRUE(eventually([&] {
         return allAreSeen() && count(Kind::Restart) > 0 && count(Kind::Crash) > 0;
-    })) << cluster->said();
+    })) << cluster->shownText();
     for (std::uint32_t node = 1; node <= nodes(); ++node) {
-        ASSERT_TRUE(eventually([&] { return cluster->serves(node); })) << cluster->said();
+        ASSERT_TRUE(eventually([&] { return cluster->serves(node); })) << cluster->shownText();
         cluster->node(node).send(SIGTERM);
     }
     for (std::uint32_t node = 1; node <= nodes(); ++node) {
         const auto status = cluster->node(node).wait();
-        EXPECT_TRUE(status && WIFEXITED(*status) && WEXITSTATUS(*status) == 0) << cluster->said();
+        EXPECT_TRUE(status && WIFEXITED(*status) && WEXITSTATUS(*status) == 0) << cluster->shownText();
     }
     expectNothingBroken();
 }

@@ -65,7 +65,7 @@ public:
     {
         const auto name = nameOf(node);
         const auto before = m_processes.find(node);
-        m_saidBefore[node] = before == m_processes.end() ? 0 : before->second->output().size();
+        m_textBefore[node] = before == m_processes.end() ? 0 : before->second->output().size();
         m_processes[node] = std::make_unique<Process>(
             std::vector<std::string>{LIGHTCONE_NODE_PATH, "--config",
                                      path("cluster/" + name + "/node.toml")},
@@ -83,8 +83,8 @@ public:
     /// Whether the node is ready. Before that, it may miss messages.
     [[nodiscard]] bool serves(std::uint32_t number) const
     {
-        const auto said = m_processes.at(number)->output();
-        return said.find(" serving ", m_saidBefore.at(number)) != std::string::npos;
+        const auto text = m_processes.at(number)->output();
+        return text.find(" serving ", m_textBefore.at(number)) != std::string::npos;
     }
 
     /// Like a power switch: returns when the process is gone.
@@ -95,7 +95,7 @@ public:
     }
 
     /// The output of all nodes, for a failed test.
-    [[nodiscard]] std::string said() const
+    [[nodiscard]] std::string shownText() const
     {
         std::string all;
         for (const auto& [number, process] : m_processes) {
@@ -121,7 +121,7 @@ private:
     real::cluster::testing::TemporaryDirectory m_directory;
     std::vector<std::string> m_names; ///< of the members, by number
     std::map<std::uint32_t, std::unique_ptr<Process>> m_processes;
-    std::map<std::uint32_t, std::size_t> m_saidBefore; ///< in earlier runs of the process
+    std::map<std::uint32_t, std::size_t> m_textBefore; ///< in earlier runs of the process
 };
 
 /// Injects a fault through a node's control port. Returns an empty text, or why it was rejected.

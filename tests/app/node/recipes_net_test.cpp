@@ -229,10 +229,10 @@ TEST_F(BadDay, ADamagedLogIsReadUpToTheDamage)
     }
     EXPECT_THAT(type(commandFor("", 1)).output, HasSubstr("next: " + commandFor("inspect", 1)));
     EXPECT_THAT(type(commandFor("recover", 1)).output, HasSubstr(commandFor("snapshot", 1)));
-    const auto said = succeed(commandFor("snapshot -o part", 1));
-    EXPECT_THAT(said, HasSubstr("follows the damage"));
-    EXPECT_THAT(said, HasSubstr("saved 1 key "));
-    EXPECT_THAT(said, Not(HasSubstr("existing file")));
+    const auto text = succeed(commandFor("snapshot -o part", 1));
+    EXPECT_THAT(text, HasSubstr("follows the damage"));
+    EXPECT_THAT(text, HasSubstr("saved 1 key "));
+    EXPECT_THAT(text, Not(HasSubstr("existing file")));
     EXPECT_THAT(type(commandFor("snapshot -o part", 1), "no").output,
                 HasSubstr("existing file part"));
 }
@@ -461,7 +461,7 @@ TEST_F(BadDay, ANodeWithoutMemoryEndsWith1)
         return nodes->node(1).poll().has_value();
     }));
     EXPECT_EQ(exitStatusOf(1), 1);
-    EXPECT_THAT(nodes->said(), HasSubstr("out of memory"));
+    EXPECT_THAT(nodes->shownText(), HasSubstr("out of memory"));
     nodes->start(1);
     EXPECT_THAT(ask("get x"), HasSubstr("value 1"));
 }

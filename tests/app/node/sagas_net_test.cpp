@@ -49,7 +49,7 @@ protected:
         asked.emplace(0,
                       fmt::format("--protocol saga --set mode={} --set 'script={}'",
                                   GetParam().mode, script));
-        ASSERT_TRUE(asked->open()) << asked->cluster.said();
+        ASSERT_TRUE(asked->open()) << asked->cluster.shownText();
         for (std::size_t i = 0; i < 6; ++i) {
             beginAgain(asked->client->addClient());
         }
@@ -65,7 +65,7 @@ protected:
         ASSERT_TRUE(runUntil(
             asked->io, [&] { return ended() >= wanted; }, 60s))
             << "the cluster does not get on: " << ended() << " of " << wanted << "\n"
-            << asked->cluster.said();
+            << asked->cluster.shownText();
     }
 
     /// All requests are answered, and all numbers agree with the answers.
@@ -77,11 +77,11 @@ protected:
         over = true;
         ASSERT_TRUE(runUntil(
             asked->io, [&] { return underWay == 0; }, 60s))
-            << asked->cluster.said();
+            << asked->cluster.shownText();
         EXPECT_EQ(strange, "");
-        EXPECT_EQ(number("paid"), eachHolds - sold) << asked->cluster.said();
-        EXPECT_EQ(number("got"), eachHolds + sold) << asked->cluster.said();
-        EXPECT_EQ(number("stock"), firstStock + stocked) << asked->cluster.said();
+        EXPECT_EQ(number("paid"), eachHolds - sold) << asked->cluster.shownText();
+        EXPECT_EQ(number("got"), eachHolds + sold) << asked->cluster.shownText();
+        EXPECT_EQ(number("stock"), firstStock + stocked) << asked->cluster.shownText();
     }
 
     std::optional<AskedCluster> asked;

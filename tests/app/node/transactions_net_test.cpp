@@ -42,7 +42,7 @@ protected:
                         "cooperative=true --set 'data=p1: a={} ; p2: b={} ; p3: c={}'",
                         GetParam().variant, accountHolds, accountHolds, accountHolds);
         asked.emplace(4, sizes);
-        ASSERT_TRUE(asked->open()) << asked->cluster.said();
+        ASSERT_TRUE(asked->open()) << asked->cluster.shownText();
         for (std::size_t i = 0; i < 4; ++i) {
             transferAgain(asked->client->addClient());
         }
@@ -56,7 +56,7 @@ protected:
         ASSERT_TRUE(runUntil(
             asked->io, [&] { return committed >= wanted; }, 30s))
             << "the cluster does not get on: " << committed << " of " << wanted << "\n"
-            << asked->cluster.said();
+            << asked->cluster.shownText();
     }
 
     /// All requests are answered, and all data agrees with the answers.
@@ -65,17 +65,17 @@ protected:
         over = true;
         ASSERT_TRUE(runUntil(
             asked->io, [&] { return underWay == 0; }, 60s))
-            << asked->cluster.said();
+            << asked->cluster.shownText();
         EXPECT_EQ(unknown, 0U);
         const auto reply = asked->answerTo("transact [read a, read b, read c]");
-        ASSERT_TRUE(reply) << asked->cluster.said();
+        ASSERT_TRUE(reply) << asked->cluster.shownText();
         std::int64_t money = 0;
         for (const auto& account : accounts) {
             const auto* value = reply->held().findPath("values." + account);
-            ASSERT_NE(value, nullptr) << describe::toText(*reply) << asked->cluster.said();
+            ASSERT_NE(value, nullptr) << describe::toText(*reply) << asked->cluster.shownText();
             const auto holds = std::stoll(value->asText());
             EXPECT_EQ(holds, accountHolds + changed[account]) << account << "\n"
-                                                              << asked->cluster.said();
+                                                              << asked->cluster.shownText();
             money += holds;
         }
         EXPECT_EQ(money, accountHolds * static_cast<std::int64_t>(accounts.size()));

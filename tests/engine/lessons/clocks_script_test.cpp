@@ -90,15 +90,15 @@ TEST(LogicalClocksOfARun, StayReadableOnWideAndOnNarrowLanes)
     }
 }
 
-Drawing timelineWhere(const std::string& lesson, std::string_view said)
+Drawing timelineWhere(const std::string& lesson, std::string_view message)
 {
     StagedLesson staged("time/" + lesson, false);
     for (const auto& text : staged.texts) {
-        if (text.text.find(said) != std::string::npos) {
+        if (text.text.find(message) != std::string::npos) {
             return staged.picturesAt(text.at, laptop, &text).back();
         }
     }
-    throw std::invalid_argument("no text of the lesson says " + std::string(said));
+    throw std::invalid_argument("no text of the lesson says " + std::string(message));
 }
 
 std::vector<std::string> stampsOn(const Drawing& drawing, std::uint32_t node)
@@ -182,9 +182,9 @@ TEST(TimeAndOrder, TheConeContainsAnArrowThatCrossesALane)
 
 TEST(TimeAndOrder, PinsStandInTheOrderThatExplainsTheReads)
 {
-    const auto pinsWhere = [](std::string_view said) {
+    const auto pinsWhere = [](std::string_view text) {
         std::map<double, std::uint32_t> clients; // by the pin's place
-        for (const auto& item : timelineWhere("linearizable_or_not", said).items) {
+        for (const auto& item : timelineWhere("linearizable_or_not", text).items) {
             if (const auto* pin = std::get_if<PathItem>(&item.shape)) {
                 clients[pin->points.front().x] = item.subject.node.value - firstClient;
             }

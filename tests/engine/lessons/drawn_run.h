@@ -51,21 +51,21 @@ struct DrawnRun
 };
 
 /// The first item with this text.
-inline const Item& itemSaying(const Drawing& drawing, std::string_view said)
+inline const Item& itemSaying(const Drawing& drawing, std::string_view message)
 {
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && text->text == said) {
+        if (text != nullptr && text->text == message) {
             return item;
         }
     }
-    throw std::invalid_argument("the drawing does not say " + std::string(said));
+    throw std::invalid_argument("the drawing does not say " + std::string(message));
 }
 
 /// The texts that stand level with the first one that says this, from left to right.
-inline std::vector<std::string> textsLevelWith(const Drawing& drawing, std::string_view said)
+inline std::vector<std::string> textsLevelWith(const Drawing& drawing, std::string_view message)
 {
-    const double y = std::get<TextItem>(itemSaying(drawing, said).shape).at.y;
+    const double y = std::get<TextItem>(itemSaying(drawing, message).shape).at.y;
     std::multimap<double, std::string> level;
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);

@@ -89,10 +89,10 @@ TEST(LogsBoard, ANewCellFadesInAndGlows)
     const auto after = stops.board(1).drawing;
     EXPECT_FALSE(changes(before, before));
     EXPECT_TRUE(changes(before, after));
-    const auto opacityOf = [](const Drawing& drawing, const std::string& said) {
+    const auto opacityOf = [](const Drawing& drawing, const std::string& message) {
         for (const auto& item : drawing.items) {
             if (const auto* text = std::get_if<TextItem>(&item.shape);
-                text != nullptr && text->text == said) {
+                text != nullptr && text->text == message) {
                 return text->opacity;
             }
         }

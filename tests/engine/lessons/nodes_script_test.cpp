@@ -17,36 +17,36 @@ std::vector<std::string> cardOf(const Stops& stops, std::size_t stop, NodeId nod
 }
 
 /// All that the member's card says at any stop of the lesson.
-std::set<std::string> everSaid(const std::string& lesson, const std::string& member)
+std::set<std::string> everShown(const std::string& lesson, const std::string& member)
 {
     const Stops stops(lesson);
     const auto& members = stops.trace().about().members;
     const auto found = std::ranges::find(members, member, &node::Member::name);
-    std::set<std::string> said;
+    std::set<std::string> text;
     for (std::size_t stop = 0; found != members.end() && stop < stops.size(); ++stop) {
         const auto texts = cardOf(stops, stop, found->id);
-        said.insert(texts.begin(), texts.end());
+        text.insert(texts.begin(), texts.end());
     }
-    return said;
+    return text;
 }
 
 TEST(LessonCards, NameRolesAsThePapersDo)
 {
-    EXPECT_THAT(everSaid("paxos/one_proposer", "n3"), IsSupersetOf({"acceptor", "ballot 1"}));
-    EXPECT_THAT(everSaid("paxos/one_proposer", "n3"), Not(Contains("proposer")));
-    EXPECT_THAT(everSaid("paxos/one_proposer", "n1"), Contains("proposer"));
-    EXPECT_THAT(everSaid("two_phase_commit/in_doubt", "p2"),
+    EXPECT_THAT(everShown("paxos/one_proposer", "n3"), IsSupersetOf({"acceptor", "ballot 1"}));
+    EXPECT_THAT(everShown("paxos/one_proposer", "n3"), Not(Contains("proposer")));
+    EXPECT_THAT(everShown("paxos/one_proposer", "n1"), Contains("proposer"));
+    EXPECT_THAT(everShown("two_phase_commit/in_doubt", "p2"),
                 IsSupersetOf({"participant", "in doubt"}));
-    EXPECT_THAT(everSaid("saga/the_card_is_declined", "flights"),
+    EXPECT_THAT(everShown("saga/the_card_is_declined", "flights"),
                 IsSupersetOf({"service", "provisional"}));
 }
 
 TEST(LessonCards, HideAnEpochThatMeansNothing)
 {
-    EXPECT_THAT(everSaid("partitioning/a_stale_map", "r1"), Contains("version 1"));
-    EXPECT_THAT(everSaid("partitioning/a_stale_map", "s1"),
+    EXPECT_THAT(everShown("partitioning/a_stale_map", "r1"), Contains("version 1"));
+    EXPECT_THAT(everShown("partitioning/a_stale_map", "s1"),
                 Not(Contains(testing::StartsWith("version"))));
-    EXPECT_THAT(everSaid("replication/quorums_that_meet", "n1"),
+    EXPECT_THAT(everShown("replication/quorums_that_meet", "n1"),
                 testing::AllOf(Contains("replica"), Not(Contains(testing::StartsWith("epoch")))));
 }
 

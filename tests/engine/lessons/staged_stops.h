@@ -20,7 +20,7 @@ public:
         , words(Words::in(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
         , director(recording.trace,
                    [this](const std::string& text) {
-                       return narration.knows(text) ? narration(text) : words.said(text);
+                       return narration.knows(text) ? narration(text) : words.translate(text);
                    })
         , m_index(recording.trace)
     {

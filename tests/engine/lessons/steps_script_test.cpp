@@ -93,9 +93,9 @@ TEST_P(BoardOfSteps, NeedsNoTraceAndMarksAnUnknownState)
 
 TEST(StepsOfLessons, ShowWhatTheirTextsSpeakOf)
 {
-    const auto shown = [](const std::string& lesson, std::string_view said) {
+    const auto shown = [](const std::string& lesson, std::string_view text) {
         const Stops stops("saga/" + lesson);
-        return allTexts(stops.board(stops.saying(said)).drawing);
+        return allTexts(stops.board(stops.saying(text)).drawing);
     };
     EXPECT_THAT(shown("a_dirty_read", "This is called a dirty read"), Contains("dirty read of 20"));
     EXPECT_THAT(shown("a_semantic_lock", "carries a mark"), Contains("balance is locked"));

@@ -63,7 +63,7 @@ class ThreeTransfers : public testing::Test
 protected:
     using Part = Account::Part;
 
-    static std::string said(const Account& account, Part part)
+    static std::string shownText(const Account& account, Part part)
     {
         std::string all;
         for (const auto& line : account.lines) {
@@ -106,10 +106,10 @@ TEST_F(ThreeTransfers, AStepTellsItsRuleTriggerChangesAndEffects)
     const auto account =
         accountOfStep(run.source(), found("applies == votesYes and node == p1")->at(0));
     EXPECT_EQ(account.title, "p1 votes yes on transaction 1");
-    EXPECT_THAT(said(account, Part::Rule), HasSubstr("vote yes"));
-    EXPECT_THAT(said(account, Part::Trigger), HasSubstr("tm1 asks whether p1"));
-    EXPECT_THAT(said(account, Part::Changed), HasSubstr("phase working → in"));
-    EXPECT_THAT(said(account, Part::Then), HasSubstr("disk.\np1 → tm1: yes"));
+    EXPECT_THAT(shownText(account, Part::Rule), HasSubstr("vote yes"));
+    EXPECT_THAT(shownText(account, Part::Trigger), HasSubstr("tm1 asks whether p1"));
+    EXPECT_THAT(shownText(account, Part::Changed), HasSubstr("phase working → in"));
+    EXPECT_THAT(shownText(account, Part::Then), HasSubstr("disk.\np1 → tm1: yes"));
 }
 
 TEST_F(ThreeTransfers, ANodeLeadsToItsUnusualStepAndThatToTheCrash)
@@ -121,13 +121,13 @@ TEST_F(ThreeTransfers, ANodeLeadsToItsUnusualStepAndThatToTheCrash)
     ASSERT_NE(line, account.lines.end());
     EXPECT_EQ(line->head, "tm1 aborts transaction 3");
     EXPECT_THAT(line->text, HasSubstr("p2"));
-    EXPECT_THAT(said(accountOfStep(run.source(), step), Part::Trigger), HasSubstr("p2 crashed"));
+    EXPECT_THAT(shownText(accountOfStep(run.source(), step), Part::Trigger), HasSubstr("p2 crashed"));
 }
 
 TEST_F(ThreeTransfers, AParticipantHasAlwaysBeenOne)
 {
     const auto step = found("applies == followsCommit and node == p1")->back();
-    EXPECT_EQ(said(accountOfNode(run.source(), (*run.trace)[step].node, step, step), Part::Role),
+    EXPECT_EQ(shownText(accountOfNode(run.source(), (*run.trace)[step].node, step, step), Part::Role),
               "");
 }
 
@@ -135,14 +135,14 @@ TEST_F(ThreeTransfers, AMessageTellsItsFateAsFarAsTheRunIsShown)
 {
     const auto sends = found("kind == send and Prepare and to == p2").value();
     const auto first = accountOfMessage(run.source(), sends.front());
-    EXPECT_THAT(said(first, Part::Lead), HasSubstr("tm1 asks whether p2"));
-    EXPECT_THAT(said(first, Part::DeliveryOutcome), HasSubstr("ms.\np2 votes yes"));
-    EXPECT_THAT(said(first, Part::Sent), HasSubstr("tm1 asks for votes"));
-    EXPECT_EQ(said(accountOfMessage(run.source(), sends.back()), Part::DeliveryOutcome),
+    EXPECT_THAT(shownText(first, Part::Lead), HasSubstr("tm1 asks whether p2"));
+    EXPECT_THAT(shownText(first, Part::DeliveryOutcome), HasSubstr("ms.\np2 votes yes"));
+    EXPECT_THAT(shownText(first, Part::Sent), HasSubstr("tm1 asks for votes"));
+    EXPECT_EQ(shownText(accountOfMessage(run.source(), sends.back()), Part::DeliveryOutcome),
               "The message was lost: p2 was down. \n");
     auto early = run.source();
     early.last = sends.front();
-    EXPECT_EQ(said(accountOfMessage(early, sends.front()), Part::DeliveryOutcome),
+    EXPECT_EQ(shownText(accountOfMessage(early, sends.front()), Part::DeliveryOutcome),
               " The message is still in flight.\n");
 }
 
@@ -156,7 +156,7 @@ TEST_F(ThreeTransfers, AFileTellsTheSame)
     run.trace = trace::formats::readLightcone(out.str(), "saved.lightcone").value().trace;
     EXPECT_EQ(allTexts(run.draw()), drawn);
     for (const auto part : {Part::Lead, Part::Rule, Part::Trigger}) {
-        EXPECT_EQ(said(accountOfStep(run.source(), step), part), said(told, part));
+        EXPECT_EQ(shownText(accountOfStep(run.source(), step), part), shownText(told, part));
     }
 }
 
@@ -202,10 +202,10 @@ TEST_F(AccountOfFaults, ALeaderNamesItsOwnPauseAndNoHarmlessCut)
                           "pause n3\nrun 2s\nresume n3\nrun 100ms\n"};
     const auto step = paused.use("stepsDown");
     const auto account = accountOfStep(paused.source(), step);
-    EXPECT_THAT(said(account, Part::Lead), HasSubstr("n3 was paused"));
-    EXPECT_THAT(said(account, Part::Trigger), HasSubstr("n3 itself was paused for 2"));
-    EXPECT_THAT(said(account, Part::Trigger), Not(HasSubstr("cut")));
-    EXPECT_THAT(said(accountOfNode(paused.source(), NodeId(3), step, step), Part::Earlier),
+    EXPECT_THAT(shownText(account, Part::Lead), HasSubstr("n3 was paused"));
+    EXPECT_THAT(shownText(account, Part::Trigger), HasSubstr("n3 itself was paused for 2"));
+    EXPECT_THAT(shownText(account, Part::Trigger), Not(HasSubstr("cut")));
+    EXPECT_THAT(shownText(accountOfNode(paused.source(), NodeId(3), step, step), Part::Earlier),
                 HasSubstr("n3 itself was paused for 2"));
 }
 
@@ -214,8 +214,8 @@ TEST_F(AccountOfFaults, AMonitorNamesWhomItDropsAndTheCut)
     const RuledRun cut{"cluster replication\nrun 1s\ncut n1 n2\nrequest put x 1\nrun 2s\n"};
     const auto account = accountOfStep(cut.source(), cut.use("removesMember"));
     EXPECT_EQ(account.title, "monitor removes n2 from the view");
-    EXPECT_THAT(said(account, Part::Lead), HasSubstr(" cut"));
-    EXPECT_THAT(said(account, Part::Changed), HasSubstr("members [n1, n2, n3] → [n1, n3]"));
+    EXPECT_THAT(shownText(account, Part::Lead), HasSubstr(" cut"));
+    EXPECT_THAT(shownText(account, Part::Changed), HasSubstr("members [n1, n2, n3] → [n1, n3]"));
 }
 
 TEST_F(AccountOfFaults, ALateMessageNamesThePauseOfItsReceiver)
@@ -227,14 +227,14 @@ TEST_F(AccountOfFaults, ALateMessageNamesThePauseOfItsReceiver)
         --arrival.value;
     }
     EXPECT_THAT(
-        said(accountOfMessage(late.source(), messageBehind(*late.trace, arrival)), Part::DeliveryOutcome),
+        shownText(accountOfMessage(late.source(), messageBehind(*late.trace, arrival)), Part::DeliveryOutcome),
         HasSubstr("n2 itself was paused for 200"));
 }
 
 TEST_F(AccountOfFaults, ARetryNamesAPauseThatBeganBeforeItsTimer)
 {
     const RuledRun saga{"cluster saga\npause flights\nrun 1s\nrequest start trip\nrun 1s\n"};
-    EXPECT_THAT(said(accountOfStep(saga.source(), saga.use("timesOut")), Part::Trigger),
+    EXPECT_THAT(shownText(accountOfStep(saga.source(), saga.use("timesOut")), Part::Trigger),
                 HasSubstr("Meanwhile flights was paused"));
 }
 
@@ -242,8 +242,8 @@ TEST_F(AccountOfFaults, ANewLeaderNamesTheCrashAndItsRoleAsThePicturesDo)
 {
     const RuledRun paxos{"cluster paxos seed=1 preVote=true\nrun 1s\ncrash leader\nrun 1s\n"};
     const auto account = accountOfStep(paxos.source(), paxos.use("winsBallot", 1));
-    EXPECT_THAT(said(account, Part::Lead), HasSubstr("had gone down"));
-    EXPECT_THAT(said(account, Part::Changed), HasSubstr("role proposer → leader"));
+    EXPECT_THAT(shownText(account, Part::Lead), HasSubstr("had gone down"));
+    EXPECT_THAT(shownText(account, Part::Changed), HasSubstr("role proposer → leader"));
 }
 
 TEST_F(AccountOfFaults, ANodeBehindACutNamesThePauseOfItsLeaderToo)
@@ -251,7 +251,7 @@ TEST_F(AccountOfFaults, ANodeBehindACutNamesThePauseOfItsLeaderToo)
     const RuledRun both{"cluster paxos seed=1 preVote=true\nrun 1s\ncut n2 n3\nrun 1s\n"
                         "pause n3\nuntil applies == missesLeader and node == n2 within 1s\n"};
     const auto uses = both.trace->marks().rules().count("missesLeader", both.state.event);
-    EXPECT_THAT(said(accountOfStep(both.source(), both.use("missesLeader", uses - 1)), Part::Lead),
+    EXPECT_THAT(shownText(accountOfStep(both.source(), both.use("missesLeader", uses - 1)), Part::Lead),
                 HasSubstr("the link from n3 to n2 was cut; in addition, n3 was paused"));
 }
 
@@ -260,7 +260,7 @@ TEST_F(AccountOfFaults, ABackendThatReturnsHasOnlyItsOwnPast)
     const RuledRun back{
         "cluster load_balancer\ncut lb1 b4\nrun 1s\ncrash b1\nrun 1s\nheal\nrun 1s\n"};
     EXPECT_THAT(
-        said(accountOfStep(back.source(), back.use("takesForUp")), Part::Lead),
+        shownText(accountOfStep(back.source(), back.use("takesForUp")), Part::Lead),
         HasSubstr("earlier, b4 had been marked down, because the link from lb1 to b4 was cut."));
 }
 
@@ -304,7 +304,7 @@ TEST_P(AlgorithmOf, ShowsTheRuleOfEachStepReadably)
             EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty()) << name;
             const auto rules = rulesOfStep(*run.trace, run.use(name));
             ASSERT_FALSE(rules.empty()) << name;
-            EXPECT_GT(run.control(run.options.words.said(mainRuleOf(rules)->row->text)).rect.width,
+            EXPECT_GT(run.control(run.options.words.translate(mainRuleOf(rules)->row->text)).rect.width,
                       0)
                 << name;
         }
@@ -324,7 +324,7 @@ TEST_P(AlgorithmOf, HasItsCoreOnOnePage)
             for (const auto& [group, rule] : rows) {
                 if (!group->isFolded && (rule == nullptr || isEnlarged)) {
                     const auto text =
-                        run.options.words.said(rule != nullptr ? rule->text : group->title);
+                        run.options.words.translate(rule != nullptr ? rule->text : group->title);
                     EXPECT_GT(run.control(text).rect.width, 0) << text;
                 }
             }

@@ -25,30 +25,30 @@ const std::string troubledRaft =
     "crash n3\nrun 5s\nrestart n3\nrun 4s\npartition {n1 n2} {n3 n4 n5}\nrun 7s\n";
 
 /// The bar or band on which the text stands or that it names.
-Rect barNamed(const Drawing& drawing, const std::string& said)
+Rect barNamed(const Drawing& drawing, const std::string& message)
 {
     for (const auto& label : drawing.items) {
         const auto* text = std::get_if<TextItem>(&label.shape);
         for (const auto& item : drawing.items) {
             const auto* rect = std::get_if<RectItem>(&item.shape);
-            if (text != nullptr && text->text == said && rect != nullptr
+            if (text != nullptr && text->text == message && rect != nullptr
                 && item.subject == label.subject) {
                 return rect->rect;
             }
         }
     }
-    ADD_FAILURE() << "no bar is named " << said << " in "
+    ADD_FAILURE() << "no bar is named " << message << " in "
                   << testing::PrintToString(allTexts(drawing));
     return {};
 }
 
-void expectBar(const FreeRun& run, const Drawing& drawing, const std::string& said, Duration from,
+void expectBar(const FreeRun& run, const Drawing& drawing, const std::string& text, Duration from,
                Duration to)
 {
     const auto scale = overviewScale(run.trace->about(), run.room(), {}, SvgMeasure());
-    const auto bar = barNamed(drawing, said);
-    EXPECT_NEAR(bar.x, scale.x(Instant(from)), 2) << said;
-    EXPECT_NEAR(bar.x + bar.width, scale.x(Instant(to)), 3.5) << said;
+    const auto bar = barNamed(drawing, text);
+    EXPECT_NEAR(bar.x, scale.x(Instant(from)), 2) << text;
+    EXPECT_NEAR(bar.x + bar.width, scale.x(Instant(to)), 3.5) << text;
 }
 
 TEST(Overview, HasBandsAndOneBarForEachFaultButNoArrow)

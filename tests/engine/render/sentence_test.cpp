@@ -29,7 +29,7 @@ TEST(Note, NamesItsNode)
 }
 
 template <class T>
-std::string said(Kind kind, T condition)
+std::string shownText(Kind kind, T condition)
 {
     trace::Event event{};
     event.kind = kind;
@@ -39,26 +39,26 @@ std::string said(Kind kind, T condition)
 
 TEST(Condition, UsesTheScenarioLanguage)
 {
-    EXPECT_EQ(said(Kind::Clock, faults::network::ClockCondition{-400ms, 1}), "skew=-400ms");
-    EXPECT_EQ(said(Kind::Clock, faults::network::ClockCondition{100ms, 1.1}),
+    EXPECT_EQ(shownText(Kind::Clock, faults::network::ClockCondition{-400ms, 1}), "skew=-400ms");
+    EXPECT_EQ(shownText(Kind::Clock, faults::network::ClockCondition{100ms, 1.1}),
               "skew=+100ms drift=1.1");
-    EXPECT_EQ(said(Kind::Clock, faults::network::ClockCondition{{}, 0.5}), "drift=0.5");
-    EXPECT_EQ(said(Kind::Clock, faults::network::ClockCondition{}), "skew=+0s");
-    EXPECT_EQ(said(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 10}),
+    EXPECT_EQ(shownText(Kind::Clock, faults::network::ClockCondition{{}, 0.5}), "drift=0.5");
+    EXPECT_EQ(shownText(Kind::Clock, faults::network::ClockCondition{}), "skew=+0s");
+    EXPECT_EQ(shownText(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 10}),
               "slow=10");
     EXPECT_EQ(
-        said(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 1, 90ms}),
+        shownText(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 1, 90ms}),
         "slow=90ms");
-    EXPECT_EQ(said(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Full}),
+    EXPECT_EQ(shownText(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Full}),
               "full");
-    EXPECT_EQ(said(Kind::Disk,
+    EXPECT_EQ(shownText(Kind::Disk,
                    faults::network::DiskCondition{faults::network::DiskKind::Forgetful, 10, {}, 3}),
               "forgets=3");
-    EXPECT_EQ(said(Kind::Disk, faults::network::DiskCondition{}), "ok");
-    EXPECT_EQ(said(Kind::Link, sim::LinkModel{sim::LatencyModel::uniform(1ms, 5ms), 0.2, 0.1}),
+    EXPECT_EQ(shownText(Kind::Disk, faults::network::DiskCondition{}), "ok");
+    EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::uniform(1ms, 5ms), 0.2, 0.1}),
               "latency=1ms..5ms loss=20% duplicate=10%");
-    EXPECT_EQ(said(Kind::Link, sim::LinkModel{sim::LatencyModel::constant(40ms)}), "latency=40ms");
-    EXPECT_EQ(said(Kind::Link, sim::LinkModel{sim::LatencyModel::longTailed(2ms, 1.2)}),
+    EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::constant(40ms)}), "latency=40ms");
+    EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::longTailed(2ms, 1.2)}),
               "latency=long 2ms 1.2");
     EXPECT_EQ(conditionOf(trace::Event{}), "");
 }

@@ -144,15 +144,15 @@ TEST(TopologyLight, ALitMessageStaysWhenItHasArrivedOrIsLost)
     state.event = author.put(3ms, NodeId(4), Kind::Drop, other, NodeId(5), 0, ask);
     auto options = shown();
     options.highlight.messages = {one, other, EventId(99)};
-    std::vector<std::string> said;
+    std::vector<std::string> message;
     for (const auto& item :
          topology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
         if (text != nullptr && item.subject.kind == Subject::Kind::Message) {
-            said.push_back(text->text);
+            message.push_back(text->text);
         }
     }
-    EXPECT_EQ(said, (std::vector<std::string>{"Ask 3", "× Ask 3"}));
+    EXPECT_EQ(message, (std::vector<std::string>{"Ask 3", "× Ask 3"}));
 }
 
 TEST(TopologyLight, ALinkLightsInEitherDirection)

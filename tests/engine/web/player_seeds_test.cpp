@@ -110,14 +110,14 @@ struct RandomStudent
 
     void send(const std::string& input)
     {
-        if (reader.said("mode") == "asking" && input.starts_with("answer") && !wasRight) {
+        if (reader.shownText("mode") == "asking" && input.starts_with("answer") && !wasRight) {
             wasRight = input == "answer 1";
         }
         done += "; " + input.substr(0, input.find('#'));
         reader.send(input);
         reader.send("pause");
-        work = reader.last.contains("work") ? reader.said("work") : work;
-        sawSolved = sawSolved || reader.said("progress") == "solved";
+        work = reader.last.contains("work") ? reader.shownText("work") : work;
+        sawSolved = sawSolved || reader.shownText("progress") == "solved";
     }
 
     Reader reader{quiz()};
@@ -164,7 +164,7 @@ TEST(PlayedLessons, GiveRandomStudentsTheGradesThatTheySaw)
         SCOPED_TRACE(fmt::format("seed {}{}", seed, student.done));
         const auto grades = lessons::grade(quiz().recording.run->planPtr(), saved, {}).value();
         EXPECT_EQ(grades.tasks.at(0).is == lessons::TaskGrade::Is::Solved, student.sawSolved);
-        EXPECT_EQ(student.reader.said("progress") == "solved", student.sawSolved);
+        EXPECT_EQ(student.reader.shownText("progress") == "solved", student.sawSolved);
         EXPECT_EQ(grades.answers.at(0).isRight, student.wasRight);
         EXPECT_THAT(student.reader.texts("narration"),
                     ::testing::HasSubstr(!student.wasRight       ? "Lesson complete"

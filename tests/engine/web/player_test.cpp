@@ -41,7 +41,7 @@ TEST(Player, TellsALessonAndJudgesItsQuestion)
         Reader reader(quiz());
         EXPECT_THAT(reader.texts("narration"), HasSubstr("Nobody leads. </script><b>"));
         reader.press("Continue");
-        EXPECT_EQ(reader.said("mode"), "asking");
+        EXPECT_EQ(reader.shownText("mode"), "asking");
         EXPECT_THAT(reader.texts(), Not(HasSubstr("It asks first")));
         reader.send("next");
         reader.send("act crash n1");
@@ -75,7 +75,7 @@ TEST(Player, MovesThePicturesOnTheWayToTheNextText)
     reader.send("step 3");
     reader.send("next");
     std::set<std::string> seen;
-    for (int frame = 0; frame < 2000 && reader.said("mode") == "moving"; ++frame) {
+    for (int frame = 0; frame < 2000 && reader.shownText("mode") == "moving"; ++frame) {
         reader.pass(milliseconds(20));
         seen.insert(serialize(reader.pictures[0]));
     }
@@ -83,20 +83,20 @@ TEST(Player, MovesThePicturesOnTheWayToTheNextText)
     EXPECT_THAT(reader.texts("narration"), HasSubstr("The value is stored."));
 
     // The messages repeat over the state of the text, until the reader touches the picture.
-    const auto clock = reader.said("clock");
+    const auto clock = reader.shownText("clock");
     seen.clear();
     for (int frame = 0; frame < 60; ++frame) {
         reader.pass(milliseconds(100));
         seen.insert(serialize(reader.pictures[0]));
         EXPECT_EQ(reader.last.at("step"), 4);
-        EXPECT_EQ(reader.said("clock"), clock);
+        EXPECT_EQ(reader.shownText("clock"), clock);
     }
     EXPECT_GT(seen.size(), 10U);
     reader.send("tap 1 1");
     for (int frame = 0; frame < 20; ++frame) {
         reader.pass(milliseconds(20));
     }
-    EXPECT_EQ(reader.said("clock"), clock);
+    EXPECT_EQ(reader.shownText("clock"), clock);
     EXPECT_EQ(reader.last.at("needsTime"), false);
     reader.send("motion 0");
     reader.send("step 4");
@@ -107,7 +107,7 @@ TEST(Player, AJumpAnswersNoQuestionForTheStudent)
 {
     auto reader = atEndOfQuiz();
     EXPECT_EQ(reader.last.at("step"), 5);
-    EXPECT_EQ(reader.said("progress"), "read");
+    EXPECT_EQ(reader.shownText("progress"), "read");
     EXPECT_NE(gradesOf(reader.session()).answers.at(0).isRight, true);
 }
 
@@ -121,7 +121,7 @@ TEST(Player, ATaskThatIsSolvedInThePageIsSolvedForTheGrader)
     reader.send("act isolate n1");
     reader.press("Skip 1 s");
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Solved"));
-    EXPECT_EQ(reader.said("progress"), "solved");
+    EXPECT_EQ(reader.shownText("progress"), "solved");
     const auto saved = reader.session();
     EXPECT_EQ(gradesOf(saved).tasks.at(0).is, lessons::TaskGrade::Is::Solved);
 
@@ -138,7 +138,7 @@ TEST(Player, ADigitChoosesTheAnswerThatIsThisDigit)
 {
     Reader reader(runOf("cluster raft\nask \"How many?\" choices \"3\" | \"4\" | \"5\"\n"));
     reader.send("key 1");
-    EXPECT_EQ(reader.said("mode"), "asking");
+    EXPECT_EQ(reader.shownText("mode"), "asking");
     reader.send("key 3");
     EXPECT_THAT(reader.session(), HasSubstr("#: answer 0 3\n"));
 }
@@ -152,9 +152,9 @@ TEST(Player, ALinkIsNobodysWorkAndWorkCanBeForgotten)
     const auto progressAfter = [](const std::vector<std::string>& inputs) {
         Reader other(quiz());
         std::ranges::for_each(inputs, [&](const auto& each) { other.send(each); });
-        return other.said("progress");
+        return other.shownText("progress");
     };
-    const auto work = "work " + reader.said("work");
+    const auto work = "work " + reader.shownText("work");
     EXPECT_EQ(progressAfter({"link " + reader.link(), "back"}), "");
     EXPECT_EQ(progressAfter({work, "link " + inFreePlay().link(), "back"}), "solved");
     EXPECT_EQ(progressAfter({work, "forget all"}), "");
@@ -201,7 +201,7 @@ TEST(Player, AShownSolutionSolvesNothing)
     reader.press("Show a solution");
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Isolate leader"));
     reader.press("Skip 1 s");
-    EXPECT_EQ(reader.said("progress"), "read");
+    EXPECT_EQ(reader.shownText("progress"), "read");
     EXPECT_EQ(gradesOf(reader.session()).tasks.at(0).is, lessons::TaskGrade::Is::SolutionShown);
 }
 
@@ -277,17 +277,17 @@ TEST(Player, StepsBackAndActsInThePast)
 {
     auto reader = inFreePlay();
     reader.press("Skip 1 s");
-    const auto end = reader.said("clock");
+    const auto end = reader.shownText("clock");
     reader.send("stepBack");
     reader.send("stepBack");
-    EXPECT_NE(reader.said("clock"), end);
+    EXPECT_NE(reader.shownText("clock"), end);
     reader.send("seek 1000");
-    EXPECT_EQ(reader.said("clock"), end);
+    EXPECT_EQ(reader.shownText("clock"), end);
     reader.send("seek 500");
-    const auto middle = reader.said("clock");
+    const auto middle = reader.shownText("clock");
     reader.send("act pause n2");
     reader.send("pause");
-    EXPECT_LE(std::stod(reader.said("clock")), std::stod(middle) + 100);
+    EXPECT_LE(std::stod(reader.shownText("clock")), std::stod(middle) + 100);
     EXPECT_THAT(reader.description(), HasSubstr("paused"));
 }
 
@@ -310,7 +310,7 @@ TEST(Player, ALinkShowsTheSameRunOrSaysThatItDiffers)
     other.send("link " + link);
     EXPECT_THAT(other.texts("notice"), HasSubstr("has replayed it"));
     EXPECT_EQ(other.description(), reader.description());
-    EXPECT_EQ(other.said("clock"), reader.said("clock"));
+    EXPECT_EQ(other.shownText("clock"), reader.shownText("clock"));
     other.send("link " + boost::replace_first_copy(link, "seed=7", "seed=8"));
     EXPECT_THAT(other.texts("notice"), HasSubstr("replays the run differently"));
 }
@@ -351,10 +351,10 @@ TEST(Player, ALongRunStopsWithASentenceAndOpensAgain)
         reader.send("skip");
     }
     EXPECT_THAT(reader.texts("notice"), HasSubstr("has reached 500,000 events"));
-    const auto clock = reader.said("clock");
+    const auto clock = reader.shownText("clock");
     reader.send("play");
     reader.pass(milliseconds(100));
-    EXPECT_EQ(reader.said("clock"), clock);
+    EXPECT_EQ(reader.shownText("clock"), clock);
     EXPECT_TRUE(restoreForPage(reader.session(), "raft"));
 }
 

@@ -94,7 +94,7 @@ public:
         ADD_FAILURE() << "no control '" << text << "' in\n" << texts();
     }
 
-    [[nodiscard]] std::string said(std::string_view key) const
+    [[nodiscard]] std::string shownText(std::string_view key) const
     {
         return std::string(last.at(key).as_string());
     }
@@ -126,7 +126,7 @@ public:
     std::string link()
     {
         send("share");
-        return said("link");
+        return shownText("link");
     }
 
     boost::json::object last; ///< the newest value of each other member of the frames

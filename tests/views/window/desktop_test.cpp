@@ -127,15 +127,15 @@ TEST_F(RealWindow, SaveAsksOnceKeepsAllBranchesAndOpensWhereItWasLeft)
 
 TEST_F(RealWindow, TheErrorOfABadFileStandsAlone)
 {
-    QString said;
+    QString text;
     const auto reads = onDialog<QMessageBox>([&](QMessageBox& box) {
         passTime(600ms);
         EXPECT_EQ(window().findChild<QProgressDialog*>(), nullptr);
-        said = box.text();
+        text = box.text();
         box.reject();
     });
     window().open(write("typo.scenario", "cluster raft\nuntill up\n"));
-    EXPECT_TRUE(said.contains("typo.scenario:2")) << said.toStdString();
+    EXPECT_TRUE(text.contains("typo.scenario:2")) << text.toStdString();
 }
 
 TEST_F(RealWindow, AHugeFileThatIsNoTraceIsRefusedByItsHeader)
@@ -145,13 +145,13 @@ TEST_F(RealWindow, AHugeFileThatIsNoTraceIsRefusedByItsHeader)
           std::pair("disk.flight", "expected a flight recording header")}) {
         const auto path = write(name, "");
         ASSERT_TRUE(QFile::resize(path, qint64{1} << 40)); // sparse
-        QString said;
+        QString text;
         const auto reads = onDialog<QMessageBox>([&](QMessageBox& box) {
-            said = box.text();
+            text = box.text();
             box.reject();
         });
         window().open(path);
-        EXPECT_TRUE(said.contains(error)) << said.toStdString();
+        EXPECT_TRUE(text.contains(error)) << text.toStdString();
     }
 }
 

@@ -17,16 +17,16 @@ protected:
     /// What the window answers to a command; empty if it shows no message.
     QString answerTo(const char* command)
     {
-        QString said;
-        QTimer::singleShot(0, &window(), [&said] {
+        QString text;
+        QTimer::singleShot(0, &window(), [&text] {
             if (auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())) {
-                said = box->text();
+                text = box->text();
                 box->accept();
             }
         });
         window().actions()[QString::fromLatin1(command)]->trigger();
         QCoreApplication::processEvents();
-        return said;
+        return text;
     }
 };
 

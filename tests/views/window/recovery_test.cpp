@@ -518,14 +518,14 @@ TEST_F(Recovery, OnlyTheNewestAbandonedCopiesAreKept)
 TEST_F(Recovery, ADiskThatRefusesIsSaidOnceAndTriedAgain)
 {
     start(write("own.scenario", "cluster raft nodes=3\n"));
-    int said = 0;
-    QObject::connect(&desktop->autosave(), &Autosave::failed, &window(), [&said] { ++said; });
+    int text = 0;
+    QObject::connect(&desktop->autosave(), &Autosave::failed, &window(), [&text] { ++text; });
     const auto rootCause = write("data", "not a folder");
     for (const auto* line : {"crash n1", "crash n2"}) {
         act(line);
         desktop->autosave().flush();
     }
-    EXPECT_EQ(said, 1);
+    EXPECT_EQ(text, 1);
     EXPECT_THAT(window().findChild<Notice*>()->findChild<QLabel*>()->text().toStdString(),
                 HasSubstr(services.unsaved.toStdString() + ": cannot be written"));
     QFile::remove(rootCause);
@@ -544,7 +544,7 @@ TEST_F(Recovery, ADiskThatRefusesIsSaidOnceAndTriedAgain)
     desktop->autosave().flush();
     ::setrlimit(RLIMIT_FSIZE, &usual);
     std::signal(SIGXFSZ, handler);
-    EXPECT_EQ(said, 2);
+    EXPECT_EQ(text, 2);
     EXPECT_EQ(textOf(copies()[0]), old);
 
     QDir(services.unsaved).removeRecursively();

@@ -56,8 +56,8 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
     auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     canvas.showOverview();
     QTest::mouseClick(button("remedies"), Qt::LeftButton);
-    const auto said = answer();
-    ASSERT_THAT(said, testing::HasSubstr("election timeout = 150 ms (was 300 ms)"));
+    const auto text = answer();
+    ASSERT_THAT(text, testing::HasSubstr("election timeout = 150 ms (was 300 ms)"));
     const auto found = page()->study().found.value();
     EXPECT_EQ(found.baseline.impact, page()->study().incident.impact);
     QTest::mouseClick(button("open"), Qt::LeftButton);
@@ -70,7 +70,7 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));
     window().actions()["experiment"]->trigger();
     EXPECT_TRUE(page()->settled()) << "it does not search again";
-    EXPECT_EQ(answer(), said);
+    EXPECT_EQ(answer(), text);
 }
 
 TEST_F(WhatWouldHaveHelped, IsWhatF4AsksOfASelectedIncident)

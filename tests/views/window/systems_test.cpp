@@ -262,17 +262,17 @@ TEST_F(SystemsInTheWindow, TheFormKeepsItsPasswordAfterAFailure)
     const VariableForATest addresses("ETCDCTL_ENDPOINTS", address);
     const VariableForATest user("ETCDCTL_USER", "root:sesame");
     const QPointer dialog = &ask<dialogs::connect::ConnectDialog>("connect", "etcd");
-    QString said;
+    QString text;
     QTimer answer;
     QObject::connect(&answer, &QTimer::timeout, [&] {
         if (auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())) {
-            said = box->text();
+            text = box->text();
             box->accept();
         }
     });
     answer.start(0);
     goOf(*dialog).click();
-    EXPECT_TRUE(said.startsWith("no member reports its status")) << said.toStdString();
+    EXPECT_TRUE(text.startsWith("no member reports its status")) << text.toStdString();
     ASSERT_TRUE(dialog && dialog->isVisible());
     EXPECT_EQ(fieldOf(*dialog, "etcd", "password").text(), "sesame");
 }

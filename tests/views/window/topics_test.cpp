@@ -219,8 +219,8 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
     // "late" is the name of a rule.
     const QRegularExpression english("(?<![A-Za-z])(?!ms|late )[a-z]{2,}");
     for (const auto& text : texts) {
-        const auto said = common::run::Wording::narration(failing->about, text);
-        EXPECT_FALSE(said.contains(english)) << text << " becomes " << said.toStdString();
+        const auto message = common::run::Wording::narration(failing->about, text);
+        EXPECT_FALSE(message.contains(english)) << text << " becomes " << message.toStdString();
     }
 }
 

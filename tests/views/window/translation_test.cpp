@@ -104,16 +104,16 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     session::Snapshot snapshot;
     snapshot.nodes.resize(3);
     snapshot.nodes[0].state = snapshot.nodes[1].state = session::LiveNode::State::Connected;
-    const auto said = [&](Is kind, const std::string& detail = {}) {
+    const auto text = [&](Is kind, const std::string& detail = {}) {
         snapshot.status = {kind, detail};
         return common::run::Wording::status(snapshot);
     };
-    EXPECT_EQ(said(Is::Ready), "就绪");
-    EXPECT_TRUE(said(Is::Following).contains("3 个节点中的 2 个"));
-    EXPECT_TRUE(said(Is::RunningAtPace).contains("×1/20"));
+    EXPECT_EQ(text(Is::Ready), "就绪");
+    EXPECT_TRUE(text(Is::Following).contains("3 个节点中的 2 个"));
+    EXPECT_TRUE(text(Is::RunningAtPace).contains("×1/20"));
     QCoreApplication::removeTranslator(&chinese);
-    EXPECT_EQ(said(Is::RunningAtPace), "Running at ×1/20 speed");
-    EXPECT_EQ(said(Is::Stopped, "n1.term == 3"), "Stopped: n1.term == 3");
+    EXPECT_EQ(text(Is::RunningAtPace), "Running at ×1/20 speed");
+    EXPECT_EQ(text(Is::Stopped, "n1.term == 3"), "Stopped: n1.term == 3");
 }
 
 void checkText(const Translation& translation, const std::string& file, const std::string& text)

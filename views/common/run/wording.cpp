@@ -26,7 +26,7 @@ QString name(const trace::About& about, NodeId node)
 }
 
 /// Whether the event's text is natural language. The text of an act or an expectation is code.
-bool isSaid(Kind kind)
+bool hasProtocolText(Kind kind)
 {
     return kind == Kind::Note || kind == Kind::Violation || kind == Kind::Ask || kind == Kind::Gap;
 }
@@ -107,7 +107,7 @@ QString Wording::kind(Kind kind)
     return {};
 }
 
-QString Wording::said(const trace::About& about, const std::string& text)
+QString Wording::protocolText(const trace::About& about, const std::string& text)
 {
     return Glossary::text(about.card.id, text);
 }
@@ -119,7 +119,7 @@ QString Wording::narration(const trace::About& about, const std::string& text)
     }
     QString told;
     for (const auto part : scenario::pacing::splitAnnouncements(text)) {
-        told += said(about, std::string(part));
+        told += protocolText(about, std::string(part));
     }
     return told;
 }
@@ -186,18 +186,18 @@ QString Wording::reason(const trace::Event& drop)
 QString Wording::content(const trace::About& about, const trace::Event& event)
 {
     if (event.kind == Kind::Timer) {
-        return event.tag < about.card.timers.size() ? said(about, about.card.timers[event.tag])
+        return event.tag < about.card.timers.size() ? protocolText(about, about.card.timers[event.tag])
                                                     : QString::number(event.tag);
     }
     if (event.kind == Kind::Violation && event.tag < about.card.invariants.size()) {
-        return said(about, about.card.invariants[event.tag].name);
+        return protocolText(about, about.card.invariants[event.tag].name);
     }
     if (!event.payload) {
         return {};
     }
     if (auto text = textOf(event); !text.empty()) {
         return event.kind == Kind::Say ? narration(about, text)
-            : isSaid(event.kind)       ? said(about, text)
+            : hasProtocolText(event.kind)       ? protocolText(about, text)
                                        : q(text);
     }
     if (auto condition = render::conditionOf(event); !condition.empty()) {
@@ -249,7 +249,7 @@ QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trac
         const auto label = render::labelOf(trace, id, *words).text;
         what = label.empty() ? tr("a message") : QStringLiteral("“%1”").arg(q(label));
     } else if (words != nullptr && words->staging && event.kind == Kind::Note) {
-        what = q(words->said(textOf(event)));
+        what = q(words->translate(textOf(event)));
     }
     switch (event.kind) {
     case Kind::Start:
@@ -290,11 +290,11 @@ QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trac
     case Kind::Heal:
         return tr("the link from %1 to %2 is healed").arg(node, peer);
     case Kind::Violation:
-        return tr("%1 is violated: %2").arg(what, said(about, textOf(event)));
+        return tr("%1 is violated: %2").arg(what, protocolText(about, textOf(event)));
     case Kind::Note:
         if (trace::isNotChecked(event) && event.tag < about.card.invariants.size()) {
             return tr("%1 is no longer checked: %2")
-                .arg(said(about, about.card.invariants[event.tag].name), what);
+                .arg(protocolText(about, about.card.invariants[event.tag].name), what);
         }
         return q(render::noteOf(about, event.node, textOf(event), what.toStdString()));
     case Kind::Clock:

@@ -24,7 +24,7 @@ public:
     static void translate(render::Words& words, const std::string& protocol = {});
 
     /// A text or a name of the protocol: a note, an invariant, a reason, a role, a timer.
-    static QString said(const trace::About& about, const std::string& text);
+    static QString protocolText(const trace::About& about, const std::string& text);
 
     /// The same for the text of a say. That of a found run begins with a sentence for each node
     /// that has come to lead, or whose role has changed.

@@ -102,23 +102,23 @@ void HealthDialog::refresh()
     if (m_verdict->styleSheet() != style) {
         m_verdict->setStyleSheet(style);
     }
-    const auto said = [&](const std::string& text) {
+    const auto message = [&](const std::string& text) {
         return common::run::Glossary::text(health.protocol, text);
     };
     QStringList problems;
     for (const auto& problem : health.problems) {
-        problems << said(problem);
+        problems << message(problem);
     }
     for (const auto& warning : health.warnings) {
-        problems << tr("Warning: %1").arg(said(warning));
+        problems << tr("Warning: %1").arg(message(warning));
     }
     for (const auto& each : health.symptoms) {
         if (each.level == trace::Symptom::Level::Unwatched) {
-            problems << tr("Not monitored: %1").arg(said(each.text));
+            problems << tr("Not monitored: %1").arg(message(each.text));
         }
     }
     for (const auto& check : health.unchecked) {
-        problems << tr("Not checked: %1").arg(said(check));
+        problems << tr("Not checked: %1").arg(message(check));
     }
     m_problems->setText(problems.join(u'\n'));
     m_problems->setHidden(problems.isEmpty());

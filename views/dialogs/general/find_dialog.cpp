@@ -199,14 +199,14 @@ QStringList FindDialog::remarks() const
                      .arg(q(needs.mistake), added.join(QStringLiteral(", ")));
     }
     if (!needs.cannotAct.empty()) {
-        lines << Wording::said(about, needs.cannotAct);
+        lines << Wording::protocolText(about, needs.cannotAct);
     }
     for (const auto& fault : needs.missingFaults) {
         lines << tr("To trigger the injected bug %1, set the budget for “%2” to at least 1.")
                      .arg(q(needs.mistake), q(fault));
     }
     if (m_findings->unreached) {
-        lines << Wording::said(about, m_findings->unreached->message);
+        lines << Wording::protocolText(about, m_findings->unreached->message);
     }
     if (m_findings->repairedOwnFaults && m_findings->list.empty()) {
         lines << tr("Your own faults were repaired first.");
@@ -329,9 +329,9 @@ void FindDialog::finish()
         const auto& about = m_trace->about();
         verdict = violation.isInvariant
             ? tr("Found a run that violates “%1”: %2")
-                  .arg(Wording::said(about, violation.what), Wording::said(about, violation.how))
+                  .arg(Wording::protocolText(about, violation.what), Wording::protocolText(about, violation.how))
             : violation.anomaly() != search::find::Anomaly::None
-            ? tr("Found a run: %1").arg(Wording::said(about, violation.how))
+            ? tr("Found a run: %1").arg(Wording::protocolText(about, violation.how))
             : violation.afterRepairs
             ? tr("Found a run where the query still does not hold at %1.")
                   .arg(Wording::at(violation.at))

@@ -169,15 +169,15 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
 
 QLayout* ProgramDialog::makeTask()
 {
-    const auto said = [](const std::string& text) {
+    const auto message = [](const std::string& text) {
         return common::run::Glossary::text("program", text);
     };
-    setWindowTitle(tr("Challenge %1: %2").arg(q(m_challenge->id), said(m_challenge->title)));
-    auto* title = paragraphOf(said(m_challenge->text), this);
+    setWindowTitle(tr("Challenge %1: %2").arg(q(m_challenge->id), message(m_challenge->title)));
+    auto* title = paragraphOf(message(m_challenge->text), this);
     title->setProperty("kind", "lessonText");
     QStringList targets{tr("Targets:")};
     for (const auto& target : m_challenge->targets) {
-        targets << QStringLiteral("• ") + said(real::programs::shownTarget(target.text));
+        targets << QStringLiteral("• ") + message(real::programs::shownTarget(target.text));
     }
     auto* flags =
         paragraphOf(tr("Equivalent Maelstrom options: %1").arg(q(m_challenge->flags)), this);

@@ -172,7 +172,7 @@ void CompareColumn::addFigures()
         if (own.measure >= analysis::metrics::Measure::Failed
             && own.measure <= analysis::metrics::Measure::Unknown && (own.value > 0 || other > 0)) {
             count(own.of.empty() ? panels::charts::MeasureWords::name(own)
-                                 : q(m_words.at(own.value > 0 ? 0 : 1).said(own.of)),
+                                 : q(m_words.at(own.value > 0 ? 0 : 1).translate(own.of)),
                   static_cast<std::uint64_t>(own.value.value_or(0)),
                   static_cast<std::uint64_t>(other.value_or(0)), Better::Less);
         }
@@ -313,7 +313,7 @@ void CompareColumn::addSkipped()
     const auto& skipped = m_compared->whatIf->skipped;
     for (const auto& act : std::span(skipped).first(std::min(skipped.size(), maxListed))) {
         addEntry(describe::Tone::Neutral, q(act.line), instantText(act.at, 0),
-                 Wording::said(m_compared->run(0).trace().about(), act.why), act.at)
+                 Wording::protocolText(m_compared->run(0).trace().about(), act.why), act.at)
             ->setObjectName("skipped");
     }
     if (skipped.size() > maxListed) {

@@ -36,7 +36,7 @@ QString CompareWords::question(const scenario::parser::Act& omitted)
 QString CompareWords::cluster(const session::Recording& recording)
 {
     const auto& about = recording.trace->about();
-    QStringList parts{Wording::said(about, about.card.title),
+    QStringList parts{Wording::protocolText(about, about.card.title),
                       tr("%n nodes", nullptr, static_cast<int>(about.members.size()))};
     if (session::realScenarioOf(recording)) {
         parts << tr("real");
@@ -93,14 +93,14 @@ QString CompareWords::violationText(const Compared& compared, std::size_t side)
     const auto& first = broken.front();
     QStringList lines{
         tr("Violated invariant: %1. %2 (%3)")
-            .arg(Wording::said(about, first.card.name), Wording::said(about, first.card.text),
+            .arg(Wording::protocolText(about, first.card.name), Wording::protocolText(about, first.card.text),
                  q(first.card.source)),
         tr("What happened at %1: %2")
-            .arg(Wording::at(trace[first.recorded].at), Wording::said(about, first.verdict.text))};
+            .arg(Wording::at(trace[first.recorded].at), Wording::protocolText(about, first.verdict.text))};
     // Later violations are only named. Their descriptions would fill the column.
     QStringList later;
     for (std::size_t i = 1; i < broken.size(); ++i) {
-        later << Wording::said(about, broken[i].card.name);
+        later << Wording::protocolText(about, broken[i].card.name);
     }
     if (!later.isEmpty()) {
         lines << tr("Violated later: %1").arg(later.join(QStringLiteral(", ")));

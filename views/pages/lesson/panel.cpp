@@ -350,10 +350,10 @@ void Panel::showRequests(const QStringList& labels)
 /// Tells a new text to screen readers, and scrolls to it.
 void Panel::say(const QString& text)
 {
-    if (text == m_said) {
+    if (text == m_announcedText) {
         return;
     }
-    m_said = text;
+    m_announcedText = text;
     m_continue->setAccessibleDescription(text);
     setAccessibleDescription(text);
     QAccessibleEvent alert(this, QAccessible::Alert);

@@ -118,7 +118,7 @@ private:
     QPushButton* m_explore;
     std::vector<QShortcut*> m_numbers; ///< choose an answer
     std::vector<scenario::parser::ExerciseDiagnostic> m_typos;
-    QString m_said; ///< the text that a screen reader has heard
+    QString m_announcedText; ///< the text that a screen reader has heard
     bool m_playing = false;
     bool m_scrolls = false; ///< to a new text
 };

@@ -139,17 +139,17 @@ void SeedDialog::begin()
 
 QString SeedDialog::summaryOf(const real::programs::Shrunk& shrunk, bool wasRepeated)
 {
-    const auto said = [](const std::string& text) {
+    const auto message = [](const std::string& text) {
         return common::run::Glossary::text("program", text);
     };
     if (wasRepeated && shrunk.repeats > 0) {
         return tr("Shrunk from %1 to %2. Failed reruns at the time of the search: %3 of %4.")
-            .arg(said(shrunk.before.text()), said(shrunk.after.text()))
+            .arg(message(shrunk.before.text()), message(shrunk.after.text()))
             .arg(shrunk.failed)
             .arg(shrunk.repeats);
     }
     return tr("Shrunk from %1 to %2. %3")
-        .arg(said(shrunk.before.text()), said(shrunk.after.text()), said(shrunk.howOften()));
+        .arg(message(shrunk.before.text()), message(shrunk.after.text()), message(shrunk.howOften()));
 }
 
 void SeedDialog::end(const Result<real::programs::SeedsTried>& result)

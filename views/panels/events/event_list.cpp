@@ -126,14 +126,14 @@ void EventList::announce()
     const auto text = [this](int column, int role = Qt::DisplayRole) {
         return m_model.index(m_current, column).data(role).toString();
     };
-    const auto said = tr("Event %1 at %2: %3")
+    const auto message = tr("Event %1 at %2: %3")
                           .arg(text(EventModel::Number), text(EventModel::Time),
                                QStringList{text(EventModel::Node), text(EventModel::Kind),
                                            text(EventModel::Peer), text(EventModel::Content)}
                                    .join(u' ')
                                    .simplified());
-    if (said != accessibleDescription()) {
-        setAccessibleDescription(said);
+    if (message != accessibleDescription()) {
+        setAccessibleDescription(message);
         QAccessibleEvent alert(this, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
     }

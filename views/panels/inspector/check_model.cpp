@@ -39,16 +39,16 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
     for (const auto& check : m_run.snapshot().checks) {
         const auto& about = m_run.trace()->about();
         Row row;
-        row.name = Wording::said(about, check.card.name);
+        row.name = Wording::protocolText(about, check.card.name);
         if (!row.name.isEmpty()) {
             row.name[0] = row.name[0].toUpper();
         }
         row.text =
-            Wording::said(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
+            Wording::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
         row.state = stateOf(check);
         row.at = check.recorded;
         row.examined = check.verdict.examined();
-        row.how = Wording::said(about, check.verdict.text);
+        row.how = Wording::protocolText(about, check.verdict.text);
         rows.push_back(std::move(row));
         addFindings(rows, check.verdict.isBroken() ? check.recorded : EventId());
     }
@@ -78,7 +78,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         rows.push_back(std::move(row));
     }
     for (const auto& remark : m_run.snapshot().remarks) {
-        const auto text = Wording::said(m_run.trace()->about(), remark.text);
+        const auto text = Wording::protocolText(m_run.trace()->about(), remark.text);
         rows.push_back({text,
                         remark.line == 0 ? text : tr("Line %1: %2").arg(remark.line).arg(text),
                         State::Remark,
@@ -98,12 +98,12 @@ void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
         const auto& event = trace[id];
         const bool earlier = event.cause && trace[event.cause].at < event.at;
         const bool anomaly = trace::explanationOf(id, event).has_value();
-        const auto said = (earlier || anomaly) && event.tag == trace[first].tag && event.payload
+        const auto message = (earlier || anomaly) && event.tag == trace[first].tag && event.payload
             ? event.payload->describe()
             : describe::Value{};
-        const auto* text = said.exists() ? said.find("text") : nullptr;
+        const auto* text = message.exists() ? message.find("text") : nullptr;
         if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
-            const auto how = Wording::said(trace.about(), text->asText());
+            const auto how = Wording::protocolText(trace.about(), text->asText());
             rows.push_back(
                 {how.simplified(), how, State::Finding, anomaly ? id : event.cause, {}, false, id});
         }
@@ -128,7 +128,7 @@ CheckModel::Row CheckModel::linearizable(const session::Linearizability& lineari
                                                     linearizability.pending || (verdict.isVacuous() && m_run.can().grow)});
     row.at = verdict.event;
     row.examined = verdict.examined();
-    row.how = Wording::said(m_run.trace()->about(), verdict.text);
+    row.how = Wording::protocolText(m_run.trace()->about(), verdict.text);
     return row;
 }
 

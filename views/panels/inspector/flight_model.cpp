@@ -151,7 +151,7 @@ QVariant FlightModel::data(const QModelIndex& index, int role) const
         switch (index.column()) {
         case What:
             if (!next.timer.empty()) {
-                return tr("%1 timer").arg(Wording::said(m_run.trace()->about(), next.timer));
+                return tr("%1 timer").arg(Wording::protocolText(m_run.trace()->about(), next.timer));
             }
             return next.payload ? QString::fromStdString(
                        describe::brief(next.payload->describe(), m_run.trace()->about().names()))

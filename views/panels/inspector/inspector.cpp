@@ -506,7 +506,7 @@ void Inspector::refreshTimers()
         const auto when = timer.due >= state.now
             ? tr("in %1").arg(Wording::time(timer.due - state.now))
             : tr("due");
-        m_timers[used]->show(ColorRole::Cursor, Wording::said(m_run.trace()->about(), timer.name), when,
+        m_timers[used]->show(ColorRole::Cursor, Wording::protocolText(m_run.trace()->about(), timer.name), when,
                              {{tr("Fire now"), tr("Fires the timer at once."),
                                [this, line] { m_run.act(line, m_cursor.event()); }}});
         ++used;
@@ -543,16 +543,16 @@ void Inspector::refreshSafety()
         }
         const auto& check = checks[i];
         const auto& about = m_run.trace()->about();
-        auto name = Wording::said(about, check.card.name);
+        auto name = Wording::protocolText(about, check.card.name);
         if (!name.isEmpty()) {
             name[0] = name[0].toUpper();
         }
         const auto at = check.recorded;
         const auto why = check.verdict.text;
         const auto text =
-            Wording::said(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
+            Wording::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
         m_safety[i]->show(
-            name, why.empty() ? text : Wording::said(about, why) + QStringLiteral("\n\n") + text,
+            name, why.empty() ? text : Wording::protocolText(about, why) + QStringLiteral("\n\n") + text,
             CheckModel::stateOf(check),
             at ? tr("event %1").arg(Wording::count(at.value)) : QString());
     }

@@ -155,7 +155,7 @@ QString Findings::section(const QString& title) const
     return findingsParagraph(QStringLiteral("<small>%1</small>").arg(inked(ColorRole::Muted, title)), 12);
 }
 
-QString Findings::said(const std::string& text) const
+QString Findings::translatedText(const std::string& text) const
 {
     // The folder that all files share says nothing.
     const auto& files = m_digester.digest()->report.files;
@@ -165,7 +165,7 @@ QString Findings::said(const std::string& text) const
             folder.chop(1);
         }
     }
-    auto shown = Wording::said(m_run.trace()->about(), text);
+    auto shown = Wording::protocolText(m_run.trace()->about(), text);
     return folder.size() > 1 ? shown.remove(folder) : shown;
 }
 
@@ -173,7 +173,7 @@ QString Findings::source() const
 {
     const auto& report = m_digester.digest()->report;
     auto read = tr("Read as %1: %Ln lines", nullptr, static_cast<int>(report.lines))
-                    .arg(said(report.format));
+                    .arg(translatedText(report.format));
     if (report.withFacts && report.withTimeAndNode) {
         read = tr("%1, %2 with protocol fields, %3 with a time and a node")
                    .arg(read, Wording::count(*report.withFacts),
@@ -199,11 +199,11 @@ QString Findings::rule(const analysis::checkers::Check& check) const
     return findingsParagraph(
                QStringLiteral("<b>%1</b> · %2")
                    .arg(inked(colorRoleOfStatus(standing),
-                              tr("%1: %2").arg(said(check.card.name), nameOf(standing))),
+                              tr("%1: %2").arg(translatedText(check.card.name), nameOf(standing))),
                         linkTo(subjectOfFinding(*m_run.trace(), check.recorded))),
                6)
-        + findingsParagraph(inked(ColorRole::Text, said(check.verdict.text)), 2, 12)
-        + findingsParagraph(inked(ColorRole::Muted, said(check.card.text) + u' ' + q(check.card.source)),
+        + findingsParagraph(inked(ColorRole::Text, translatedText(check.verdict.text)), 2, 12)
+        + findingsParagraph(inked(ColorRole::Muted, translatedText(check.card.text) + u' ' + q(check.card.source)),
                             2, 12);
 }
 
@@ -229,9 +229,9 @@ QString Findings::verdict() const
             if (standing >= Standing::Suspect) {
                 html += rule(check);
             } else if (standing == Standing::Holds) {
-                names << said(check.card.name);
+                names << translatedText(check.card.name);
             } else {
-                names << tr("%1 (%2)").arg(said(check.card.name), said(check.verdict.text));
+                names << tr("%1 (%2)").arg(translatedText(check.card.name), translatedText(check.verdict.text));
             }
         }
         if (!names.isEmpty()) {
@@ -302,7 +302,7 @@ QString Findings::corrections() const
     }
     html += report.remarks.empty() ? QString() : section(tr("REMARKS"));
     for (const auto& remark : report.remarks) {
-        html += findingsParagraph(inked(ColorRole::Text, said(remark)));
+        html += findingsParagraph(inked(ColorRole::Text, translatedText(remark)));
     }
     return html;
 }

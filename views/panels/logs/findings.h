@@ -56,7 +56,7 @@ private:
     [[nodiscard]] QString linkTo(EventId event) const;
     [[nodiscard]] QString inked(render::ColorRole color, const QString& text) const;
     [[nodiscard]] QString section(const QString& title) const;
-    [[nodiscard]] QString said(const std::string& text) const;
+    [[nodiscard]] QString translatedText(const std::string& text) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

@@ -136,7 +136,7 @@ int OperationModel::columnCount(const QModelIndex& parent) const
 QString OperationModel::outcomeOf(const RequestRow& row) const
 {
     if (row.request.outcome == analysis::requests::Outcome::Failed) {
-        return q(m_words.said(
+        return q(m_words.translate(
             m_table->trace->about().card.pictures.failures[row.request.failure].words));
     }
     if (row.impact.isStale) {

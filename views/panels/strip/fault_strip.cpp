@@ -328,7 +328,7 @@ QString FaultStrip::editLabel() const
     if (percent) {
         parts << tr("simulating, %1 %").arg(*percent);
     } else if (result && !result->error.empty() && m_run.trace()) {
-        parts << common::run::Wording::said(m_run.trace()->about(), result->error);
+        parts << common::run::Wording::protocolText(m_run.trace()->about(), result->error);
     } else if (result) {
         parts << (result->costChange.empty() ? tr("same impact") : q(result->costChange));
         if (const auto skipped = result->edited.skipped.size(); skipped > 0) {

@@ -40,7 +40,7 @@ void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
     action->setData(QString::fromStdString(line));
     if (const auto reason = m_run.whyNot(line, m_cursor.event())) {
         action->setEnabled(false);
-        action->setToolTip(plainTip(Wording::said(m_run.trace()->about(), *reason)));
+        action->setToolTip(plainTip(Wording::protocolText(m_run.trace()->about(), *reason)));
     } else {
         action->setToolTip(plainTip(q(line)));
     }
@@ -347,12 +347,12 @@ QString Topology::describe(const Subject& subject) const
         for (const auto& timer : node->timers) {
             text += QStringLiteral("<br>")
                 + tr("timer %1 at %2")
-                      .arg(Wording::said(trace.about(), timer.name).toHtmlEscaped(),
+                      .arg(Wording::protocolText(trace.about(), timer.name).toHtmlEscaped(),
                            Wording::at(timer.due));
         }
         if (!node->disk.empty()) {
             text += QStringLiteral("<br>")
-                + tr("disk: %1").arg(Wording::said(trace.about(), node->disk).toHtmlEscaped());
+                + tr("disk: %1").arg(Wording::protocolText(trace.about(), node->disk).toHtmlEscaped());
         }
         if (node->unsyncedWrites > 0) {
             text += QStringLiteral("<br>")

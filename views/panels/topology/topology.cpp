@@ -566,7 +566,7 @@ void Topology::keyPressEvent(QKeyEvent* event)
             const auto line = "crash " + name(node);
             if (const auto reason = m_run.whyNot(line, m_cursor.event())) {
                 QToolTip::showText(mapToGlobal(rect().center()),
-                                   Wording::said(m_run.trace()->about(), *reason), this);
+                                   Wording::protocolText(m_run.trace()->about(), *reason), this);
             } else {
                 act(line);
             }

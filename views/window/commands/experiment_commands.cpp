@@ -103,13 +103,13 @@ pages::start::Path ExperimentCommands::shipped(const Services& services)
                             .cluster = {false, {1, 2, 3, 4}},
                             .ofExperiments = true};
     const auto folder = services.resources + QStringLiteral("/experiments/");
-    const auto said = phrasesOfExperiments(services);
+    const auto text = phrasesOfExperiments(services);
     for (const auto& name :
          q(language::readText(folder.toStdString() + "contents.txt")).split(u'\n')) {
         const auto file = folder + name + QStringLiteral(".scenario");
         if (const auto parsed = scenarioInFile(file)) {
-            const auto summary = q(said(parsed->summary));
-            path.lessons.push_back({.title = q(said(parsed->title)),
+            const auto summary = q(text(parsed->summary));
+            path.lessons.push_back({.title = q(text(parsed->title)),
                                     .question = summary,
                                     .file = file,
                                     .englishTitle = q(parsed->title),

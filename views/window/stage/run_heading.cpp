@@ -57,7 +57,7 @@ QString RunHeading::title() const
         : m_run.isRecorded() && !hasSeed                 ? tr("trace")
                                                          : tr("seed %1").arg(about.seed);
     return tr("%1 · %n nodes · %2", nullptr, static_cast<int>(about.members.size()))
-        .arg(Wording::said(about, about.card.title), origin);
+        .arg(Wording::protocolText(about, about.card.title), origin);
 }
 
 void RunHeading::refresh()

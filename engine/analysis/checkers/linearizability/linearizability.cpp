@@ -247,7 +247,7 @@ Verdict verdictOf(const History& history, const LinearizabilityResult& result)
     const auto* key = result.worst(history);
     if (key == nullptr) {
         const auto answered = std::ranges::count(operations, Ending::Ok, &Operation::ending);
-        if (answered > 0 && !saysWhatItHeld(history)) {
+        if (answered > 0 && !observesAnyValue(history)) {
             return Verdict::holds(0, std::string(nothingWasRead));
         }
         return Verdict::holds(static_cast<std::uint64_t>(answered),
@@ -280,7 +280,7 @@ std::optional<std::string> whyNothingToCheck(const History& history)
         + " that failed or got no response: there is nothing to check";
 }
 
-bool saysWhatItHeld(const History& history)
+bool observesAnyValue(const History& history)
 {
     return std::ranges::any_of(history.operations(), tells);
 }

@@ -109,7 +109,7 @@ Verdict verdictOf(const History&, const LinearizabilityResult&);
 std::optional<std::string> whyNothingToCheck(const History&);
 
 /// Whether any answer depends on an object's value. If none does, every order is possible.
-bool saysWhatItHeld(const History&);
+bool observesAnyValue(const History&);
 
 /// Why linearizability is not judged where no answer depends on a value.
 inline constexpr std::string_view nothingWasRead =

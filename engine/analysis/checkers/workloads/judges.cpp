@@ -444,7 +444,7 @@ public:
                                       language::counted(m_history.operations().size(), "operation"),
                                       language::counted(checked->keys.size(), "key"));
         verdict.examined[std::string(linearizable)] =
-            saysWhatItHeld(m_history) ? m_history.operations().size() : 0;
+            observesAnyValue(m_history) ? m_history.operations().size() : 0;
         return verdict;
     }
 

@@ -131,7 +131,7 @@ Datum JepsenKeys::answer(Operation& operation, std::size_t place, const Value* v
 }
 
 /// Whether the operation's key makes no difference.
-bool JepsenKeys::saysNothing(const Operation& operation)
+bool JepsenKeys::isKeyIrrelevant(const Operation& operation)
 {
     return operation.ending == Ending::Failed
         || (operation.ending == Ending::Unknown && operation.action == Action::Read);
@@ -155,7 +155,7 @@ bool JepsenKeys::haveKeys(const History& history) const
         }
         if (isPair(asked)) {
             ++withKey;
-        } else if (!saysNothing(operation)) {
+        } else if (!isKeyIrrelevant(operation)) {
             ++without;
             asksWithout = asksWithout || onlyNamesKey(operation.action);
         }
@@ -213,7 +213,7 @@ Result<void> JepsenKeys::settle(History& history) const
                             + std::to_string(operation.line) + " requested, found one for "
                             + operation.found->str(),
                         operation.lineEnded);
-        } else if (!takeKey(operation, looks) && !saysNothing(operation)) {
+        } else if (!takeKey(operation, looks) && !isKeyIrrelevant(operation)) {
             return fail("expected [key value] as the :value of this operation, because other "
                         "operations in the history have keys, found "
                             + (operation.value ? operation.value->str() : "nil"),

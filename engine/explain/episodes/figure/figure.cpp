@@ -16,7 +16,7 @@ namespace {
 Figure withKeyOfGuesses(Figure figure, const render::Words& words)
 {
     if (std::ranges::any_of(figure.strand.rows, &render::Strand::Row::isGuess)) {
-        figure.key += (figure.key.empty() ? "" : " ") + words.said("Dotted arrows are inferred.");
+        figure.key += (figure.key.empty() ? "" : " ") + words.translate("Dotted arrows are inferred.");
     }
     return figure;
 }
@@ -110,7 +110,7 @@ Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace
     }
     if (witness) {
         addFaultsOfProtocol(figure.strand, *witness, trace, words);
-        figure.key = render::fill(words.said("Only request {} is drawn."),
+        figure.key = render::fill(words.translate("Only request {} is drawn."),
                                   {analysis::requests::nameOf(witness->request.id, about)});
     }
     return withKeyOfGuesses(std::move(figure), words);

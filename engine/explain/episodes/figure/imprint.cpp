@@ -13,8 +13,8 @@ Imprint imprintOf(const trace::About& about, const std::string& scenario,
     const auto parsed = scenario::parser::parseScenario(scenario);
     const bool repeats = parsed && !scenario.empty();
     std::vector<std::string> parts{
-        repeats ? words.said(parsed->title) : "", words.said(about.card.title),
-        repeats ? render::fill(words.said("seed {}"), {std::to_string(about.seed)}) : "",
+        repeats ? words.translate(parsed->title) : "", words.translate(about.card.title),
+        repeats ? render::fill(words.translate("seed {}"), {std::to_string(about.seed)}) : "",
         "Lightcone " + version};
     std::erase(parts, "");
     return {fmt::to_string(fmt::join(parts, " · ")),

@@ -152,8 +152,8 @@ std::string Narrator::clause(const analysis::requests::Cause& cause) const
     for (const auto* list : {&cause.waits, &cause.beside}) {
         for (auto each : *list) {
             std::erase(each.peers, waits.empty() ? NodeId{} : waits.back().node);
-            const auto isSaid = [&](const RootCause& one) { return one.evidence == each.step; };
-            if (cause.isDeed(each) && std::erase_if(rootCauses, isSaid) > 0) {
+            const auto isText = [&](const RootCause& one) { return one.evidence == each.step; };
+            if (cause.isDeed(each) && std::erase_if(rootCauses, isText) > 0) {
                 extend(why, "{one}, and {other}", clause(each));
             } else if (list == &cause.beside && !each.peers.empty()) {
                 extend(beliefs, "{one}, {other}", std::exchange(lastBelief, clause(each)));

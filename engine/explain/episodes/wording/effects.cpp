@@ -148,7 +148,7 @@ Wording Narrator::requests() const
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
     const Placeholders times{{"time", time(episode.cost.latency)},
-                       {"failure", m_words.said(episode.label)}};
+                       {"failure", m_words.translate(episode.label)}};
     const auto* pattern = is(Type::Stale)
         ? (isSingle ? "A client read a stale value from {node}"
                     : "{count} reads from {node} returned a stale value")

@@ -117,7 +117,7 @@ private:
     {
         constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown", "Still pending"};
         auto what = m_request.outcome == analysis::requests::Outcome::Failed
-            ? capitalised(m_words.said(m_about.card.pictures.failures[m_request.failure].words))
+            ? capitalised(m_words.translate(m_about.card.pictures.failures[m_request.failure].words))
             : say(m_story.isStale ? "Read a stale value"
                                   : names.at(static_cast<std::size_t>(m_request.outcome)));
         return trace::capabilitiesOf(m_about).seesTimes

@@ -32,7 +32,7 @@ Narrator::Narrator(const Episode& episode, const trace::About& about, const rend
 
 std::string Narrator::say(std::string_view pattern, const Placeholders& places) const
 {
-    const auto translated = m_words.said(pattern);
+    const auto translated = m_words.translate(pattern);
     std::string_view rest = translated;
     std::string text;
     for (auto open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
@@ -70,7 +70,7 @@ std::string Narrator::placeholderValue(std::string_view name, const Placeholders
         return names(episode.groups.front());
     }
     if (name == "actor") {
-        return m_words.said(valueOf(name) == "lesson"         ? "The lesson"
+        return m_words.translate(valueOf(name) == "lesson"         ? "The lesson"
                                 : valueOf(name) == "operator" ? "An operator"
                                                               : "You");
     }
@@ -78,12 +78,12 @@ std::string Narrator::placeholderValue(std::string_view name, const Placeholders
         return time(episode.to - episode.from);
     }
     if (name == "text") {
-        return shortened(m_words.said(episode.text));
+        return shortened(m_words.translate(episode.text));
     }
     if (name == "epoch" && episode.kind != Kind::OfProtocol) {
         return epochText(episode.epoch);
     }
-    return shortened(m_words.said(valueOf(name)));
+    return shortened(m_words.translate(valueOf(name)));
 }
 
 std::string Narrator::epochText(std::uint64_t epoch) const
@@ -171,7 +171,7 @@ Wording Narrator::told(bool isNested) const
         break;
     }
     Wording wording{
-        say("The invariant “{check}” is violated", {{"check", m_words.said(m_episode.label)}}),
+        say("The invariant “{check}” is violated", {{"check", m_words.translate(m_episode.label)}}),
         {sentence(say("{text}"))},
         describe::Tone::Bad};
     if (m_episode.count > 1) {

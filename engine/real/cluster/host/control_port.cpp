@@ -92,7 +92,7 @@ public:
         if (!message) {
             return message.error();
         }
-        return std::visit([this](auto& said) { return handle(said); }, *message);
+        return std::visit([this](auto& text) { return handle(text); }, *message);
     }
 
     void onDrained() override { sayPieces(); }

@@ -54,8 +54,8 @@ bool LiveSource::tendPolls(bool isLookedAt)
         takeReport();
     }
     const auto lag = behind();
-    if (const Duration said = std::chrono::floor<std::chrono::seconds>(lag);
-        std::exchange(m_following.behind, said) != said) {
+    if (const Duration text = std::chrono::floor<std::chrono::seconds>(lag);
+        std::exchange(m_following.behind, text) != text) {
         invalidate();
     }
     if (m_givesUp && (m_polled || !isLookedAt)) {

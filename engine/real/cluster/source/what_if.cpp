@@ -93,7 +93,7 @@ void endWhatWasWatched(const mirror::World& live, sim::World& world, trace::Trac
         note("load stop", {}, trace::Kind::Act);
     }
     for (const auto& symptom : symptoms) {
-        note(trace::SymptomNote{symptom, trace::SymptomNote::Says::Unseen}.text(), {});
+        note(trace::SymptomNote{symptom, trace::SymptomNote::Status::Unseen}.text(), {});
     }
     for (const auto& [node, contact] : contacts) {
         if (contact != trace::Contact::Heard && live.nodeOf(node) != nullptr) {

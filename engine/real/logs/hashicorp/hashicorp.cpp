@@ -26,10 +26,10 @@ struct HashicorpLine
     /// A program may give the library's logger any name.
     [[nodiscard]] bool showsRaft() const
     {
-        const std::string_view said = own.empty() ? text : own;
+        const std::string_view message = own.empty() ? text : own;
         return module == "raft" || module.ends_with(".raft")
-            || said.starts_with("initial configuration: index=")
-            || (said.starts_with("entering ") && hasPart(said, "=\"Node at "));
+            || message.starts_with("initial configuration: index=")
+            || (message.starts_with("entering ") && hasPart(message, "=\"Node at "));
     }
 };
 

@@ -68,7 +68,7 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
     if (result->standing == Standing::NotChecked) {
         return fail("the search for an order gave up; lightcone-cli check can search longer");
     }
-    if (result->standing == Standing::Holds && !analysis::checkers::saysWhatItHeld(*history)) {
+    if (result->standing == Standing::Holds && !analysis::checkers::observesAnyValue(*history)) {
         builder.addNotChecked({}, rule, analysis::checkers::nothingWasRead);
         return Standing::NotChecked;
     }

@@ -99,9 +99,9 @@ void Nemesis::strike(std::string_view function, const edn::Value& outcome, const
         const auto& value = outcome.children[i + 1];
         if (key.kind == edn::Kind::Text) {
             const auto& word = value.children.empty() ? value : value.children.front();
-            const auto said =
+            const auto text =
                 word.kind == edn::Kind::Keyword ? faultOfWord(word.text) : std::nullopt;
-            if (const auto kind = said ? said : faultOfWord(function)) {
+            if (const auto kind = text ? text : faultOfWord(function)) {
                 change(key.text, *kind, line);
             }
         } else if (const auto kind = faultOfWord(key.text)) {

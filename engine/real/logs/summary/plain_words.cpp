@@ -17,7 +17,7 @@ std::string_view firstSentenceOf(std::string_view text)
 
 } // namespace
 
-bool saysTimerRanOut(std::string_view text, bool isCampaign)
+bool mentionsTimerExpiry(std::string_view text, bool isCampaign)
 {
     thread_local auto ranOut = plainWords(
         R"(time[ds][ _-]?out|time(?:r|[ _]?out)[ _](?:\(\S+\) )?(?:has |is |was )?)"
@@ -37,7 +37,7 @@ bool saysTimerRanOut(std::string_view text, bool isCampaign)
     return !isSetting && (isCampaign || ofElection.search(text));
 }
 
-bool saysShutdown(std::string_view text)
+bool mentionsShutdown(std::string_view text)
 {
     thread_local auto words = plainWords(
         R"(^(?!.*(?:peer|client|connection|error|fail|wait|handler)).*)"
@@ -47,21 +47,21 @@ bool saysShutdown(std::string_view text)
     return words.search(firstSentenceOf(text));
 }
 
-bool saysLostQuorum(std::string_view text)
+bool mentionsLostQuorum(std::string_view text)
 {
     thread_local auto words =
         plainWords(R"(\b(?:lost|no|without) (?:the |a |its )?(?:quorum|majority)|quorum lost)");
     return words.search(firstSentenceOf(text));
 }
 
-bool saysWhy(std::string_view text)
+bool mentionsReason(std::string_view text)
 {
     thread_local auto words =
         plainWords(R"(\b(?:because|due to|reason\W+\w|(?:higher|newer|greater|larger)[ _]term))");
     return words.search(firstSentenceOf(text));
 }
 
-bool saysConnectionRefused(std::string_view text)
+bool mentionsRefusedConnection(std::string_view text)
 {
     thread_local auto words = plainWords("connection refused");
     return words.search(firstSentenceOf(text));

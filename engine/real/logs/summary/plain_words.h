@@ -8,14 +8,14 @@ namespace lightcone::real::logs {
 
 /// Whether the line says that the election timer ran out, and does not merely set or name it.
 /// isCampaign: the line begins a campaign, so it need not say which timer it means.
-bool saysTimerRanOut(std::string_view text, bool isCampaign);
+bool mentionsTimerExpiry(std::string_view text, bool isCampaign);
 
-bool saysShutdown(std::string_view text);
+bool mentionsShutdown(std::string_view text);
 
 /// These are for the line with which a leader steps down.
-bool saysLostQuorum(std::string_view text);
-bool saysWhy(std::string_view text);
+bool mentionsLostQuorum(std::string_view text);
+bool mentionsReason(std::string_view text);
 
-bool saysConnectionRefused(std::string_view text);
+bool mentionsRefusedConnection(std::string_view text);
 
 } // namespace lightcone::real::logs

@@ -171,11 +171,11 @@ private:
             return false;
         }
         if (const auto& down = m_former->stepDown; down && down.rank < m_begin.rank) {
-            return saysLostQuorum(textOf(down)) && give(LoggedReason::LostQuorum, {down});
+            return mentionsLostQuorum(textOf(down)) && give(LoggedReason::LostQuorum, {down});
         }
         auto line = lineBefore(m_former->node, m_begin);
         for (std::size_t i = 0; i < lastLinesSearched && line && isOfFormer(line); ++i) {
-            if (saysShutdown(textOf(line))) {
+            if (mentionsShutdown(textOf(line))) {
                 return give(LoggedReason::Shutdown, {line});
             }
             line = lineBefore(line.node, line);
@@ -297,12 +297,12 @@ private:
             return {};
         }
         if (m_begin.clue == Clue::NoHeartbeat
-            || saysTimerRanOut(textOf(m_begin), m_campaign != nullptr)) {
+            || mentionsTimerExpiry(textOf(m_begin), m_campaign != nullptr)) {
             return m_begin;
         }
         const auto before = m_builder.hasClues() ? Cited() : lineBefore(m_begin.node, m_begin);
         return before && m_begin.at - before.at <= minDelay + before.grain
-                && saysTimerRanOut(textOf(before), false)
+                && mentionsTimerExpiry(textOf(before), false)
             ? before
             : Cited();
     }
@@ -334,7 +334,7 @@ private:
                 && give(LoggedReason::Stated, {deposed});
         }
         const auto& down = m_former->stepDown;
-        return down && down.rank <= m_begin.rank && saysWhy(textOf(down))
+        return down && down.rank <= m_begin.rank && mentionsReason(textOf(down))
             && give(LoggedReason::Stated, {down});
     }
 

@@ -208,7 +208,7 @@ private:
         for (const auto& [name, line] : newest) {
             if (line.clue != Clue::Reached) {
                 const auto text = m_builder.seen(line.mark).text;
-                (saysConnectionRefused(text) ? episode.refusedConnections : episode.unreached)
+                (mentionsRefusedConnection(text) ? episode.refusedConnections : episode.unreached)
                     .push_back(line.peer);
                 lines.push_back(line);
             }

@@ -349,7 +349,7 @@ void LineEvents::followLead(const Reading& reading, Mark mark, NodeId node)
 /// A leader whose log ends with the usual words for a shutdown leads no longer.
 void LineEvents::addShutdowns()
 {
-    const auto stops = [this](Mark mark) { return mark && saysShutdown(builder.seen(mark).text); };
+    const auto stops = [this](Mark mark) { return mark && mentionsShutdown(builder.seen(mark).text); };
     for (const auto& life : m_lives) {
         const auto lines = std::span(life.lastLines).first(life.leads ? life.lastLines.size() : 0);
         if (const auto line = std::ranges::find_if(lines, stops); line != lines.end()) {

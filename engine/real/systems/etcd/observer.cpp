@@ -136,24 +136,24 @@ public:
     {
         auto& member = of(id);
         auto& state = member.state;
-        auto said = describe::fromValue<State>(value).value();
+        auto text = describe::fromValue<State>(value).value();
         const bool isNewer =
-            said.term > state.term || (said.term == state.term && asked > member.changedAt);
+            text.term > state.term || (text.term == state.term && asked > member.changedAt);
         if (!isNewer) {
-            said.role = state.role;
-            said.term = state.term;
-            said.votedFor = state.votedFor;
-            said.leader = state.leader;
+            text.role = state.role;
+            text.term = state.term;
+            text.votedFor = state.votedFor;
+            text.leader = state.leader;
         }
-        if (said.role == state.role && said.term == state.term) {
-            said.votes = state.votes;
-        } else if (said.role == Role::Candidate || said.role == Role::PreCandidate) {
-            said.votes = {id};
+        if (text.role == state.role && text.term == state.term) {
+            text.votes = state.votes;
+        } else if (text.role == Role::Candidate || text.role == Role::PreCandidate) {
+            text.votes = {id};
         }
-        member.led = said.role == Role::Leader ? said.term : member.led;
-        mergeProgress(said, state);
-        said.commitIndex = std::max(said.commitIndex, state.commitIndex);
-        state = std::move(said);
+        member.led = text.role == Role::Leader ? text.term : member.led;
+        mergeProgress(text, state);
+        text.commitIndex = std::max(text.commitIndex, state.commitIndex);
+        state = std::move(text);
         if (isMember(state.leader) && state.leader != id
             && of(state.leader).state.term == state.term) {
             copyLog(member, of(state.leader), state.commitIndex);
@@ -370,17 +370,17 @@ private:
         member.matched = std::max(member.matched, std::min(end, leader.log.last()));
     }
 
-    static void mergeProgress(State& said, const State& known)
+    static void mergeProgress(State& text, const State& known)
     {
-        if (said.role != Role::Leader) {
-            said.nextIndex.clear();
-            said.matchIndex.clear();
+        if (text.role != Role::Leader) {
+            text.nextIndex.clear();
+            text.matchIndex.clear();
             return;
         }
         for (const auto& [node, index] : known.matchIndex) {
-            if (known.term == said.term && index > said.matchIndex[node]) {
-                said.matchIndex[node] = index;
-                said.nextIndex[node] = std::max(said.nextIndex[node], index + 1);
+            if (known.term == text.term && index > text.matchIndex[node]) {
+                text.matchIndex[node] = index;
+                text.nextIndex[node] = std::max(text.nextIndex[node], index + 1);
             }
         }
     }

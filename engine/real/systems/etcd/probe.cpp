@@ -67,7 +67,7 @@ std::vector<std::string> alarmsIn(const json::value& status)
     return alarms;
 }
 
-bool saysAnyOf(const HttpClient::Answer& answer, std::initializer_list<std::string_view> words)
+bool errorContainsAny(const HttpClient::Answer& answer, std::initializer_list<std::string_view> words)
 {
     const auto complaint = complaintIn(answer.status, answer.body);
     return std::ranges::any_of(
@@ -146,16 +146,16 @@ private:
             finish(answer.failure);
             return;
         }
-        auto said = jsonIn(answer.body);
-        if (answer.status == 200 && jsonAt(said, "header").is_object()) {
-            keep(which, std::move(said));
-        } else if (saysAnyOf(answer,
+        auto text = jsonIn(answer.body);
+        if (answer.status == 200 && jsonAt(text, "header").is_object()) {
+            keep(which, std::move(text));
+        } else if (errorContainsAny(answer,
                              {"user name is empty", "invalid auth token", "revision of auth store"})
-                   || (m_token.empty() && saysAnyOf(answer, {"permission denied"}))) {
+                   || (m_token.empty() && errorContainsAny(answer, {"permission denied"}))) {
             logIn(which, answer);
         } else {
             doWithout(which,
-                      refusal(saysAnyOf(answer, {"permission denied"})
+                      refusal(errorContainsAny(answer, {"permission denied"})
                                   ? "does not let this user read its status"
                                   : "does not tell the status of an etcd",
                               answer));
@@ -163,16 +163,16 @@ private:
     }
 
     /// said: null if the call was refused. The members that are known stay so.
-    void keep(Call which, json::value said)
+    void keep(Call which, json::value text)
     {
         if (which == Call::Status) {
-            m_status = std::move(said);
+            m_status = std::move(text);
             m_alarms = m_status.is_null() ? m_alarms : alarmsIn(m_status);
             call(Call::Members);
             return;
         }
-        m_knowsMembers = !said.is_null();
-        m_members = m_knowsMembers ? jsonAt(said, "members") : m_members;
+        m_knowsMembers = !text.is_null();
+        m_members = m_knowsMembers ? jsonAt(text, "members") : m_members;
         m_slowPollAt = m_loop->now();
         conclude();
     }
@@ -208,8 +208,8 @@ private:
 
     void takeToken(Call which, const HttpClient::Answer& answer)
     {
-        const auto said = jsonIn(answer.body);
-        const auto token = jsonWords(jsonAt(said, "token"));
+        const auto text = jsonIn(answer.body);
+        const auto token = jsonWords(jsonAt(text, "token"));
         const bool fitsAHeader = !token.empty()
             && std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; });
         const bool isUndecided = answer.status == 0 || answer.status >= 500;

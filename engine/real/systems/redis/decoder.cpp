@@ -179,13 +179,13 @@ private:
         for (auto& part : parts) {
             part = takeUntil(text, ',');
         }
-        Hello said{memberAtPort(m_layout, parts[1]), countIn(parts[3]),
+        Hello message{memberAtPort(m_layout, parts[1]), countIn(parts[3]),
                    memberAtPort(m_layout, parts[6]), countIn(parts[7])};
-        const bool isNewer = said.primaryEpoch > m_primaryEpoch;
-        m_primaryEpoch = std::max(m_primaryEpoch, said.primaryEpoch);
-        said.news = isNewer && m_amongSentinels;
+        const bool isNewer = message.primaryEpoch > m_primaryEpoch;
+        m_primaryEpoch = std::max(m_primaryEpoch, message.primaryEpoch);
+        message.news = isNewer && m_amongSentinels;
         const bool shown = m_chatter || m_amongSentinels || isNewer;
-        return shown ? std::optional<Message>(said) : std::nullopt;
+        return shown ? std::optional<Message>(message) : std::nullopt;
     }
 
     std::optional<Message> answer(const Resp& value)
@@ -268,13 +268,13 @@ bool shipsRequest(const Ship& ship, const Request& request)
 }
 
 /// The answers to commands.
-bool isAnswerTo(const Message& asked, const Message& said)
+bool isAnswerTo(const Message& asked, const Message& text)
 {
-    return (is<Ping>(asked) && is<Pong>(said)) || (is<AskInfo>(asked) && is<Info>(said))
-        || (is<AskDown>(asked) && is<Opinion>(said)) || (is<RequestVote>(asked) && is<Vote>(said))
-        || (is<Promote, Follow>(asked) && is<Obeyed>(said))
-        || (is<AskSync>(asked) && is<FullSync, PartialSync, Snapshot>(said))
-        || (is<Ping, Login, Handshake, AskSync, Promote, Follow>(asked) && is<Refused>(said));
+    return (is<Ping>(asked) && is<Pong>(text)) || (is<AskInfo>(asked) && is<Info>(text))
+        || (is<AskDown>(asked) && is<Opinion>(text)) || (is<RequestVote>(asked) && is<Vote>(text))
+        || (is<Promote, Follow>(asked) && is<Obeyed>(text))
+        || (is<AskSync>(asked) && is<FullSync, PartialSync, Snapshot>(text))
+        || (is<Ping, Login, Handshake, AskSync, Promote, Follow>(asked) && is<Refused>(text));
 }
 
 } // namespace

@@ -171,7 +171,7 @@ TEST(JepsenInputs, AVerdictNeedsAnAnswer)
                 HasSubstr("there is nothing to check"));
     const auto written = readJepsen(write + "{:process 0 :type :ok :f :write :value 1}");
     EXPECT_FALSE(checkers::whyNothingToCheck(*written));
-    EXPECT_FALSE(checkers::saysWhatItHeld(*written));
+    EXPECT_FALSE(checkers::observesAnyValue(*written));
 }
 
 /// The error for one operation with this question and this answer; empty if there is none.

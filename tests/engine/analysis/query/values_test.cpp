@@ -259,10 +259,10 @@ TEST_F(ValuesTest, EvaluationErrorNamesValueAndPlace)
     EXPECT_EQ(ask("n1.number == 4 and n1.texts.other < 9", nodes), "no") << "it is not asked";
     Everything lengthy;
     lengthy.texts["other"] = "two\n" + std::string(100'000, 'x');
-    const auto said = ask("n1.texts.other < 9", Nodes({lengthy}));
-    EXPECT_LT(said.size(), 200U);
-    EXPECT_THAT(said, testing::HasSubstr("found \"two\\nxxx"));
-    EXPECT_THAT(said, testing::HasSubstr("x\"… in n1.texts.other"));
+    const auto text = ask("n1.texts.other < 9", Nodes({lengthy}));
+    EXPECT_LT(text.size(), 200U);
+    EXPECT_THAT(text, testing::HasSubstr("found \"two\\nxxx"));
+    EXPECT_THAT(text, testing::HasSubstr("x\"… in n1.texts.other"));
 }
 
 TEST_F(ValuesTest, TextsEqualWhatIsWrittenLikeThem)

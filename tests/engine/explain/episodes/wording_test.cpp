@@ -26,7 +26,7 @@ void expectChinese(const render::Words& words, const std::string& pattern)
 {
     static const std::regex place(R"(\{([a-zA-Z.]+)\})");
     static const std::regex letter("\\b[a-z]");
-    const auto translation = words.said(pattern);
+    const auto translation = words.translate(pattern);
     EXPECT_NE(translation, pattern);
     EXPECT_EQ(matchesIn(translation, place), matchesIn(pattern, place)) << pattern;
     EXPECT_FALSE(std::regex_search(std::regex_replace(translation, place, ""), letter))

@@ -106,14 +106,14 @@ TEST(Agent, EachOutcomeHasItsSentence)
     auto parameters = plain();
     parameters.attempts = 1;
     Driven agent(agentNode, parameters);
-    const auto said = [&](Outcome outcome, NodeId backend) {
+    const auto text = [&](Outcome outcome, NodeId backend) {
         const auto id = agent.ask(Fetch{"x"});
         agent.receive(balancerNode, relayOf(id, 1, outcome, backend));
         return agent.refusal(id);
     };
-    EXPECT_EQ(said(Outcome::Failed, b1), "failed after 1 attempt: the backend failed");
-    EXPECT_EQ(said(Outcome::TimedOut, b1), "failed after 1 attempt: the backend did not answer");
-    EXPECT_EQ(said(Outcome::Unavailable, NodeId{}),
+    EXPECT_EQ(text(Outcome::Failed, b1), "failed after 1 attempt: the backend failed");
+    EXPECT_EQ(text(Outcome::TimedOut, b1), "failed after 1 attempt: the backend did not answer");
+    EXPECT_EQ(text(Outcome::Unavailable, NodeId{}),
               "failed after 1 attempt: the balancer has no backend for it");
 }
 

@@ -65,8 +65,8 @@ TEST(EtcdLogs, ACrashAndAPauseAreToldFromTheLogsAlone)
                           "The log of n2 does not show the cause."));
     EXPECT_THAT(summaries[2], HasSubstr("n2 refused n1: its leader's lease had not run out"));
     EXPECT_FALSE(etcd.accuses());
-    EXPECT_EQ(etcd.unchecked(false), Said{"No commit index falls"});
-    EXPECT_EQ(etcd.nodesOf(trace::Kind::Restart), Said{"n1"});
+    EXPECT_EQ(etcd.unchecked(false), Text{"No commit index falls"});
+    EXPECT_EQ(etcd.nodesOf(trace::Kind::Restart), Text{"n1"});
     EXPECT_EQ(etcd.run.report.notUnderstood, 0U);
 }
 
@@ -90,7 +90,7 @@ TEST(EtcdLogs, VotesAreArrowsAndStatesHaveOurWords)
     const ForeignRun etcd(etcdCrashAndPause());
     EXPECT_EQ(
         etcd.arrows(),
-        (Said{"n2 > n3 RequestVote", "n3 > n2 Vote", "n1 ~ n2 RequestVote", "n1 ~ n2 Heartbeat"}));
+        (Text{"n2 > n3 RequestVote", "n3 > n2 Vote", "n1 ~ n2 RequestVote", "n1 ~ n2 Heartbeat"}));
     EXPECT_EQ(etcd.last("n1", "role"), "leader");
     EXPECT_EQ(etcd.last("n3", "term"), "3");
     EXPECT_EQ(etcd.last("n3", "votedFor"), "n2");
@@ -111,7 +111,7 @@ TEST(EtcdLogs, AllFivePrefixesAreRead)
                      "3 A became leader at term 7"},
                     form));
         EXPECT_EQ(etcd.run.report.format, "a log of etcd") << form;
-        EXPECT_EQ(etcd.arrows(), Said{"bbbbbbbbbbbb ~ aaaaaaaaaaaa Vote"}) << form;
+        EXPECT_EQ(etcd.arrows(), Text{"bbbbbbbbbbbb ~ aaaaaaaaaaaa Vote"}) << form;
         EXPECT_THAT(etcd.summaries(),
                     Contains(testing::ContainsRegex("campaigned for (about 2|2.0) s")))
             << form;
@@ -130,12 +130,12 @@ TEST(EtcdLogs, ASecondVoteIsMarkedAtItsLineUnlessItMayBeInnocent)
     const auto start = etcdLog(etcdStart("0", "A", "n1", 2));
     const auto first = etcdLog({etcdCast("1", "MsgVote", "B")});
     const auto second = etcdLog({etcdCast("3", "MsgVote", "C")});
-    EXPECT_EQ(ForeignRun(start + first + second).broken(), Said{"One vote a term at 7"});
+    EXPECT_EQ(ForeignRun(start + first + second).broken(), Text{"One vote a term at 7"});
     EXPECT_FALSE(ForeignRun(start + first + etcdLog({etcdCast("3", "MsgPreVote", "C")})).accuses());
     const ForeignRun restarted(start + first + etcdLog(etcdStart("2", "A", "n1", 2)) + second);
-    EXPECT_EQ(restarted.broken(), Said{});
-    EXPECT_EQ(restarted.unchecked(true), Said{"One vote a term at 12"});
-    EXPECT_EQ(ForeignRun(first + second).unchecked(true), Said{"One vote a term at 2"});
+    EXPECT_EQ(restarted.broken(), Text{});
+    EXPECT_EQ(restarted.unchecked(true), Text{"One vote a term at 12"});
+    EXPECT_EQ(ForeignRun(first + second).unchecked(true), Text{"One vote a term at 2"});
 }
 
 TEST(EtcdLogs, ExcerptsInAnyOrderAccuseNobody)
@@ -156,7 +156,7 @@ TEST(EtcdLogs, ALastLineCountsUnlessItIsVisiblyCut)
 {
     auto whole = etcdLog({"1 A became leader at term 5", "2 B became leader at term 5"});
     whole.pop_back();
-    EXPECT_EQ(ForeignRun(whole).broken(), Said{"One leader a term at 2"});
+    EXPECT_EQ(ForeignRun(whole).broken(), Text{"One leader a term at 2"});
     EXPECT_THAT(ForeignRun(whole + "\n{\"level\":\"in").run.report.remarks,
                 Contains(HasSubstr("is cut")));
     auto log = etcdLog(etcdStart("0", "A", "n1", 20)) + etcdLog({"9 A became follower at term 21"});
@@ -194,13 +194,13 @@ TEST(EtcdTrace, EqualMessagesArePairedInOrderAndTheRulesAreJudged)
     text += etcdTraced("ReceiveAppendEntriesRequest", 2, "Follower", 5, beat);
     text += etcdTraced("Ready", 2, "Follower", 4);
     const ForeignRun etcd(text + "PASS\n");
-    EXPECT_EQ(etcd.arrows(), Said{"n1 > n2 Heartbeat"});
+    EXPECT_EQ(etcd.arrows(), Text{"n1 > n2 Heartbeat"});
     EXPECT_EQ(etcd.each(trace::Kind::Deliver,
                         [&](EventId, const trace::Event& event) {
                             return toText(event.at - (*etcd.run.trace)[event.cause].at);
                         }),
-              Said{"2 ns"});
-    EXPECT_EQ(etcd.broken(), Said{"No commit index falls at 5"});
+              Text{"2 ns"});
+    EXPECT_EQ(etcd.broken(), Text{"No commit index falls at 5"});
     EXPECT_EQ(etcd.last("n2", "leader"), "n1");
     EXPECT_EQ(etcd.run.report.notUnderstood, 1U);
 }

@@ -32,7 +32,7 @@ std::string replacedOnce(std::string text, std::string_view from, std::string_vi
 TEST(HashicorpLogs, IdsAddressesAndNamesAreOneMember)
 {
     const ForeignRun nomad(formatSample("consul_new"));
-    EXPECT_EQ(nomad.arrows(), (Said{"one ~ 10.0.0.2:47 RequestPreVote", "10.0.0.2:47 ~ one Vote"}));
+    EXPECT_EQ(nomad.arrows(), (Text{"one ~ 10.0.0.2:47 RequestPreVote", "10.0.0.2:47 ~ one Vote"}));
     ASSERT_EQ(nomad.summaries().size(), 1U);
     EXPECT_THAT(nomad.summaries()[0], HasSubstr("one won term 3\n"));
     EXPECT_THAT(nomad.summaries()[0], HasSubstr("10.0.0.2:47 voted for one."));
@@ -54,19 +54,19 @@ TEST(HashicorpLogs, OldSentencesAndJsonAreRead)
         R"("@timestamp":"2026-03-01T12:00:01.5Z","tally":2,"term":7})"
         "\n";
     EXPECT_EQ(ForeignRun({{"v1.log", won}, {"v2.log", won}}).unchecked(true),
-              Said{"One leader a term at 1"});
+              Text{"One leader a term at 1"});
 }
 
 TEST(JepsenRuns, AStaleReadIsTheCulpritAndTheNemesisMakesFaults)
 {
     const ForeignRun jepsen(formatSample("jepsen_stale_read"));
-    EXPECT_EQ(jepsen.broken(), Said{"Linearizability at 10"});
-    EXPECT_EQ(jepsen.nodesOf(Kind::Request), (Said{"p0", "p1", "p0", "p1"}));
-    EXPECT_EQ(jepsen.nodesOf(Kind::Reply), (Said{"p0", "p1", "p0", "p1"}));
-    EXPECT_EQ(jepsen.nodesOf(Kind::Cut), (Said{"n0 n1", "n2 n0"}));
+    EXPECT_EQ(jepsen.broken(), Text{"Linearizability at 10"});
+    EXPECT_EQ(jepsen.nodesOf(Kind::Request), (Text{"p0", "p1", "p0", "p1"}));
+    EXPECT_EQ(jepsen.nodesOf(Kind::Reply), (Text{"p0", "p1", "p0", "p1"}));
+    EXPECT_EQ(jepsen.nodesOf(Kind::Cut), (Text{"n0 n1", "n2 n0"}));
     EXPECT_EQ(jepsen.nodesOf(Kind::Heal), jepsen.nodesOf(Kind::Cut));
-    EXPECT_EQ(jepsen.nodesOf(Kind::Crash), Said{"n1"});
-    EXPECT_EQ(jepsen.nodesOf(Kind::Restart), Said{"n1"});
+    EXPECT_EQ(jepsen.nodesOf(Kind::Crash), Text{"n1"});
+    EXPECT_EQ(jepsen.nodesOf(Kind::Restart), Text{"n1"});
     EXPECT_EQ(jepsen.run.report.corrections.size(), 1U); // line 9 stands before line 8 by its time
 }
 
@@ -99,8 +99,8 @@ TEST(JepsenRuns, AnUnknownFirstValueIsOnlySuspect)
 {
     const ForeignRun table(":nemesis\t:info\t:start\t\"Cut off {\\\"a\\\" #{\\\"b\\\"}}\"\n"
                            "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t0\n");
-    EXPECT_EQ(table.unchecked(true), Said{"Linearizability at 3"});
-    EXPECT_EQ(table.nodesOf(Kind::Cut), Said{"b a"});
+    EXPECT_EQ(table.unchecked(true), Text{"Linearizability at 3"});
+    EXPECT_EQ(table.nodesOf(Kind::Cut), Text{"b a"});
     EXPECT_FALSE(trace::capabilitiesOf(table.run.trace->about()).seesTimes);
 }
 
@@ -112,7 +112,7 @@ TEST(JepsenRuns, AFailedRunOpensWithItsLog)
           "INFO [2026-03-01 12:00:00,000] jepsen node n1 - jepsen.db Setting up\n"
           "WARN [2026-03-01 12:00:01,000] main - jepsen.core Test crashed!\n"
           "java.lang.Exception: {:type :invoke}\n\tat jepsen.core\n"}});
-    EXPECT_EQ(failed.unchecked(false), Said{"Linearizability"});
+    EXPECT_EQ(failed.unchecked(false), Text{"Linearizability"});
     EXPECT_THAT(failed.nodesOf(Kind::Note), Contains("n1"));
     EXPECT_EQ(failed.run.report.notUnderstood, 0U);
 }
@@ -121,12 +121,12 @@ TEST(JepsenRuns, WhatIsDamagedIsCountedAndWhatIsCutIsStillJudged)
 {
     const auto whole = formatSample("jepsen_stale_read");
     const ForeignRun cut(whole.substr(0, whole.size() - 20));
-    EXPECT_EQ(cut.broken(), Said{"Linearizability at 10"});
+    EXPECT_EQ(cut.broken(), Text{"Linearizability at 10"});
     EXPECT_EQ(cut.run.report.notUnderstood, 1U);
     const ForeignRun damaged(replacedOnce(whole, ":value :one}", ":value [:one"));
     EXPECT_EQ(damaged.nodesOf(Kind::Request).size(), 4U);
     EXPECT_EQ(damaged.run.report.notUnderstood, 1U);
-    EXPECT_EQ(damaged.unchecked(false), Said{"Linearizability"});
+    EXPECT_EQ(damaged.unchecked(false), Text{"Linearizability"});
 }
 
 TEST(Spans, ThreeSpellingsGiveOneRun)
@@ -134,11 +134,11 @@ TEST(Spans, ThreeSpellingsGiveOneRun)
     for (const auto* name : {"opentelemetry", "jaeger", "zipkin"}) {
         const ForeignRun spans(formatSample(name));
         EXPECT_EQ(recognise(foreignInputs({{"x", formatSample(name)}})).format, name);
-        EXPECT_EQ(spans.arrows(), (Said{"shop > stock Call", "stock > shop Return"})) << name;
+        EXPECT_EQ(spans.arrows(), (Text{"shop > stock Call", "stock > shop Return"})) << name;
         const auto timeOf = [](EventId, const trace::Event& event) { return toText(event.at); };
-        EXPECT_EQ(spans.each(Kind::Deliver, timeOf), (Said{"200 µs", "800 µs"})) << name;
-        EXPECT_EQ(spans.each(Kind::Reply, timeOf), Said{"1 ms"}) << name;
-        EXPECT_EQ(spans.nodesOf(Kind::Request), Said{"t1 shop"}) << name;
+        EXPECT_EQ(spans.each(Kind::Deliver, timeOf), (Text{"200 µs", "800 µs"})) << name;
+        EXPECT_EQ(spans.each(Kind::Reply, timeOf), Text{"1 ms"}) << name;
+        EXPECT_EQ(spans.nodesOf(Kind::Request), Text{"t1 shop"}) << name;
         EXPECT_EQ(spans.run.report.notUnderstood, 0U) << name;
     }
 }
@@ -154,7 +154,7 @@ TEST(Spans, ASkewedClockIsCorrectedAndAnUntracedPeerIsInferred)
         R"("id":"5","parentId":"1","kind":"CLIENT","remoteEndpoint":{"serviceName":"db"})"));
     EXPECT_EQ(
         database.arrows(),
-        (Said{"shop ~ db Call", "shop ~ stock Call", "stock ~ shop Return", "db ~ shop Return"}));
+        (Text{"shop ~ db Call", "shop ~ stock Call", "stock ~ shop Return", "db ~ shop Return"}));
 }
 
 TEST(Spans, ACutFileGivesItsWholeSpansAndACircleOfParentsEnds)

@@ -13,7 +13,7 @@
 namespace lightcone::real::logs {
 
 using ForeignFiles = std::vector<std::pair<std::string, std::string>>;
-using Said = std::vector<std::string>;
+using Text = std::vector<std::string>;
 
 inline std::vector<Input> foreignInputs(const ForeignFiles& files)
 {
@@ -39,16 +39,16 @@ struct ForeignRun
     }
 
     template <class Words>
-    [[nodiscard]] Said each(trace::Kind kind, Words words) const
+    [[nodiscard]] Text each(trace::Kind kind, Words words) const
     {
-        Said said;
+        Text message;
         forEach(*run.trace, EventId(1), EventId(run.trace->size()),
                 [&](EventId id, const trace::Event& event) {
                     if (auto text = event.kind == kind ? words(id, event) : ""; !text.empty()) {
-                        said.push_back(std::move(text));
+                        message.push_back(std::move(text));
                     }
                 });
-        return said;
+        return message;
     }
 
     [[nodiscard]] std::string name(NodeId node) const { return run.trace->about().nameOf(node); }
@@ -59,7 +59,7 @@ struct ForeignRun
     }
 
     /// "n1 > n2 Vote", with "~" for an arrow that is inferred.
-    [[nodiscard]] Said arrows() const
+    [[nodiscard]] Text arrows() const
     {
         return each(trace::Kind::Deliver, [&](EventId id, const trace::Event& event) {
             return fmt::format("{} {} {} {}", name(event.peer),
@@ -69,27 +69,27 @@ struct ForeignRun
     }
 
     /// "n1", or "n1 n2" with a peer.
-    [[nodiscard]] Said nodesOf(trace::Kind kind) const
+    [[nodiscard]] Text nodesOf(trace::Kind kind) const
     {
         return each(kind, [&](EventId, const trace::Event& event) {
             return name(event.node) + (event.peer ? " " + name(event.peer) : "");
         });
     }
 
-    [[nodiscard]] Said summaries() const
+    [[nodiscard]] Text summaries() const
     {
         return each(trace::Kind::Say,
                     [](EventId, const trace::Event& event) { return textOf(event); });
     }
 
     /// "One vote a term at 4", for what is broken.
-    [[nodiscard]] Said broken() const
+    [[nodiscard]] Text broken() const
     {
         return each(trace::Kind::Violation,
                     [&](EventId, const trace::Event& event) { return ruleAt(event); });
     }
 
-    [[nodiscard]] Said unchecked(bool suspect) const
+    [[nodiscard]] Text unchecked(bool suspect) const
     {
         return each(trace::Kind::Note, [&](EventId, const trace::Event& event) {
             return isNotChecked(event) && textOf(event).starts_with("suspect: ") == suspect

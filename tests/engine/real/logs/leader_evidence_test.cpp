@@ -14,11 +14,11 @@ using testing::StartsWith;
 std::string standingOnLeaders(const std::string& log)
 {
     const ForeignRun run(log);
-    const auto names = [](const Said& rules) {
+    const auto names = [](const Text& rules) {
         return std::ranges::any_of(rules,
                                    [](const auto& each) { return each.starts_with("One leader"); });
     };
-    EXPECT_EQ(run.broken(), Said{}) << log;
+    EXPECT_EQ(run.broken(), Text{}) << log;
     return run.run.trace->about().card.invariants.empty() || names(run.unchecked(false))
         ? "not judged"
         : names(run.unchecked(true)) ? "suspect"
@@ -170,7 +170,7 @@ TEST(InferredMappings, AWorkerOrATermIsNoNode)
     const std::string campaign = "12:00:02 we become Candidate term=1\n";
     const ForeignRun run(workers + campaign + campaign + "12:00:03 we become Leader term=1\n");
     EXPECT_THAT(nodesOfRun(run.run), testing::ElementsAre("pasted"));
-    EXPECT_EQ(run.summaries(), Said{}); // Two nodes share that lane.
+    EXPECT_EQ(run.summaries(), Text{}); // Two nodes share that lane.
     EXPECT_THAT(nodesOfRun(runOfText(terms)), testing::ElementsAre("S0", "S1", "S2"));
 }
 
@@ -190,7 +190,7 @@ TEST(InferredMappings, ARoleThatComesAndGoesIsNoColumn)
         log += fmt::format("12:00:01 leader {} sends its term\n12:00:01 follower {} is behind\n",
                            i % 2, 1 - i % 2);
     }
-    EXPECT_EQ(ForeignRun(log + "12:00:01 leader 0 votes\n").summaries(), Said{});
+    EXPECT_EQ(ForeignRun(log + "12:00:01 leader 0 votes\n").summaries(), Text{});
 }
 
 TEST(InferredMappings, AnInferredRoleGivesNoTimeWithoutALeader)

@@ -10,7 +10,7 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-Said headlinesOf(const ForeignRun& run)
+Text headlinesOf(const ForeignRun& run)
 {
     auto all = run.summaries();
     for (auto& each : all) {
@@ -185,8 +185,8 @@ TEST(LogStructure, TheLinesOfAFirstStartAreNoRestart)
     const ForeignRun run(
         "2026/03/01 10:00:00 node 1 has two peers\n2026/03/01 10:00:00 node 1 starting...\n"
         "2026/03/01 10:00:00 node 1 started\n2026/03/01 10:00:09 node 1 started\n");
-    EXPECT_EQ(run.nodesOf(trace::Kind::Start), Said{"S1"});
-    EXPECT_EQ(run.nodesOf(trace::Kind::Restart), Said{"S1"});
+    EXPECT_EQ(run.nodesOf(trace::Kind::Start), Text{"S1"});
+    EXPECT_EQ(run.nodesOf(trace::Kind::Restart), Text{"S1"});
 }
 
 TEST(LogStructure, DockersJsonMayHaveBlanksAndAnotherOrder)

@@ -74,7 +74,7 @@ TEST(PastedLogs, ClustersThatNeverNameEachOtherAreTwoRuns)
     EXPECT_EQ(ForeignRun(etcdLog(winOf("A", "B")) + etcdLog(winOf("C", "B"))).broken().size(), 2U);
     const ForeignRun unsure({{"a", etcdLog({"1 A became leader at term 5"})},
                              {"b", etcdLog({"1 B became leader at term 5"})}});
-    EXPECT_EQ(unsure.unchecked(true), Said{"One leader a term at 1"});
+    EXPECT_EQ(unsure.unchecked(true), Text{"One leader a term at 1"});
 }
 
 TEST(PastedLogs, MembersThatAllStartWithoutDataAreANewCluster)

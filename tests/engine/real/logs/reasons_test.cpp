@@ -188,7 +188,7 @@ TEST(ElectionReasons, WhatExplainsNoElectionIsAnEpisodeOfItsOwn)
         ElementsAre(
             StartsWith("cccccccccccc was added"), StartsWith("n1 reports a full"),
             "n1 crashed\n2026-03-01 12:00:05.000 n1: “tocommit(9) is out of range” (pasted:11)"));
-    EXPECT_EQ(etcd.nodesOf(trace::Kind::Crash), Said{"n1"});
+    EXPECT_EQ(etcd.nodesOf(trace::Kind::Crash), Text{"n1"});
 }
 
 TEST(ElectionReasons, NoTermOrDurationIsInvented)
@@ -244,7 +244,7 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
         Failover{{"19 received terminated signal, shutting down...", "19.5 stopped peer B"}}
             .files());
     const auto& trace = etcd.run.trace;
-    Said told;
+    Text told;
     for (const auto& each :
          explain::episodes::storyOf(trace, etcd.run.states, EventId(trace->size()), {}).episodes) {
         const auto wording = explain::episodes::wordingOf(each, trace->about(), {});
@@ -252,7 +252,7 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
     }
     EXPECT_EQ(told.size(), 2U);
     EXPECT_EQ(told, etcd.summaries());
-    EXPECT_EQ(etcd.nodesOf(trace::Kind::Crash), Said{"n1"});
+    EXPECT_EQ(etcd.nodesOf(trace::Kind::Crash), Text{"n1"});
 }
 
 } // namespace

@@ -80,7 +80,7 @@ ForeignFiles filesOfElections(const std::vector<RoleChange>& changes, std::strin
 }
 
 /// The summaries without their times of day and line numbers, the last states and the verdict.
-Said factsOfElections(const ForeignRun& run)
+Text factsOfElections(const ForeignRun& run)
 {
     auto facts = run.each(trace::Kind::Say, [](EventId, const trace::Event& event) {
         std::istringstream lines(ForeignRun::textOf(event));

@@ -332,24 +332,24 @@ TEST_F(OwnNodes, RepeatAWholeWorkloadWithItsFaults)
             "+50ms restart n2\nat +50ms pause n1\nat +50ms resume n1\nuntil msg is init_ok or kind "
             "== reply\nrun 100ms\nsay \"enough\"");
     ASSERT_TRUE(test::comesTrue([&] { return !all(Kind::Say).empty(); }));
-    const auto said = all(Kind::Say).at(0);
-    const auto hash = trace::traceHash(*now().branch().trace->fork(said, ""));
-    ASSERT_TRUE(test::comesTrue([&] { return last() > said; }));
-    session->act("cut n1 n2", said).value();
+    const auto text = all(Kind::Say).at(0);
+    const auto hash = trace::traceHash(*now().branch().trace->fork(text, ""));
+    ASSERT_TRUE(test::comesTrue([&] { return last() > text; }));
+    session->act("cut n1 n2", text).value();
     ASSERT_TRUE(test::comesTrue([&] { return !all(Kind::Cut).empty(); })) << now().problem;
     EXPECT_EQ(now().problem, "");
-    EXPECT_EQ(trace::traceHash(*now().branch().trace->fork(said, "")), hash);
+    EXPECT_EQ(trace::traceHash(*now().branch().trace->fork(text, "")), hash);
 }
 
 TEST_F(OwnNodes, SayHowAProgramFailed)
 {
-    for (const auto& [word, said] :
+    for (const auto& [word, text] :
          {std::pair("exit", "no tea"), std::pair("talk", "<b>hello</b>")}) {
         start();
         act(std::string("request echo ") + word);
         ASSERT_TRUE(ends());
-        EXPECT_THAT(now().problem, HasSubstr(said));
-        EXPECT_THAT(now().checks.back().verdict.text, HasSubstr(said));
+        EXPECT_THAT(now().problem, HasSubstr(text));
+        EXPECT_THAT(now().checks.back().verdict.text, HasSubstr(text));
         EXPECT_TRUE(now().checks.front().recorded);
     }
 }
@@ -418,7 +418,7 @@ stop)");
 
 TEST(ProgramPlans, SayWhatIsWrongBeforeAnythingStarts)
 {
-    for (const auto& [rest, said] : std::vector<std::pair<std::string, std::string>>{
+    for (const auto& [rest, text] : std::vector<std::pair<std::string, std::string>>{
              {"latenzy=1ms", "did you mean 'latency'"},
              {"clients=0", "from 1 to 20"},
              {"settle=9999m", "at most a day"},
@@ -434,7 +434,7 @@ TEST(ProgramPlans, SayWhatIsWrongBeforeAnythingStarts)
         const auto plan = real::programs::planPrograms(
             scenario::parser::parseScenario(probes + rest, "a.scenario").value());
         ASSERT_FALSE(plan) << rest;
-        EXPECT_THAT(plan.error().text(), HasSubstr(said));
+        EXPECT_THAT(plan.error().text(), HasSubstr(text));
     }
 }
 

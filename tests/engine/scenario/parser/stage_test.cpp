@@ -188,14 +188,14 @@ rename message AppendEntries "take {entries} in {term}")");
     EXPECT_THAT(stageTexts(parseScenario(text).value()),
                 ElementsAre("server {}", "boss", "round", "needs {}", "take {} in {}"));
     const auto words = render::Words().staged(german.director.stagingAt({}));
-    EXPECT_EQ(words.said("n1 follows n2, not n21"), "Rechner 1 follows Rechner 2, not n21");
+    EXPECT_EQ(words.translate("n1 follows n2, not n21"), "Rechner 1 follows Rechner 2, not n21");
 }
 
 TEST(StageLines, RenameAWordOnlyOnce)
 {
     StagedStory story(stagedStory(R"(rename word "copy {}" "copy of {}")"));
     const auto words = render::Words().staged(story.director.stagingAt({}));
-    EXPECT_EQ(words.said(words.said("copy x=1")), "copy of x=1");
+    EXPECT_EQ(words.translate(words.translate("copy x=1")), "copy of x=1");
 }
 
 TEST(StageLines, RenameAWordByItsTextOfRelease06)
@@ -203,7 +203,7 @@ TEST(StageLines, RenameAWordByItsTextOfRelease06)
     StagedStory story(stagedStory(R"(rename word "{} gives no answer" "{} is away")",
                                   R"(rename word "{} gives no answer")"));
     const auto drawnAt = [&](EventId event) {
-        return render::Words().staged(story.director.stagingAt(event)).said("n2 is unresponsive");
+        return render::Words().staged(story.director.stagingAt(event)).translate("n2 is unresponsive");
     };
     EXPECT_EQ(drawnAt(story.texts.front()), "n2 is away");
     EXPECT_EQ(drawnAt(story.texts.back()), "n2 is unresponsive");

@@ -66,11 +66,11 @@ TEST(ShippedExperiments, CoverEachProtocolAndSpeakChinese)
         EXPECT_EQ(std::ranges::count(measureCards(), card.words, &MeasureCard::words), 1);
         texts.insert({std::string(card.words), std::string(card.incidence)});
     }
-    const std::regex said(R"re(say\(\s*"([^"]+)")re");
+    const std::regex message(R"re(say\(\s*"([^"]+)")re");
     for (const auto& file :
          std::filesystem::directory_iterator(LIGHTCONE_SOURCE_DIR "/engine/search/experiment")) {
         const auto code = std::regex_replace(language::readText(file), std::regex("\"\n +\""), "");
-        texts.insert(std::sregex_token_iterator(code.begin(), code.end(), said, 1), {});
+        texts.insert(std::sregex_token_iterator(code.begin(), code.end(), message, 1), {});
     }
     EXPECT_GT(texts.size(), 120U);
     for (const auto& text : texts) {

@@ -77,7 +77,7 @@ TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
     Wording::translate(words, "raft");
     EXPECT_EQ(words.named("preCandidate"), "预候选者");
     EXPECT_EQ(words.named("ownField"), "own-field");
-    EXPECT_EQ(words.said("something new"), "something new");
+    EXPECT_EQ(words.translate("something new"), "something new");
     EXPECT_EQ(Glossary::field("load_balancer", "queue"), QStringLiteral("队列"));
     EXPECT_EQ(Glossary::field("load_balancer", "queue.ownField"), QStringLiteral("queue.ownField"));
 }

@@ -16,13 +16,13 @@ using session::LineResult;
 
 inline LineResult sayLine(std::size_t line, const std::string& text, EventId at = {})
 {
-    LineResult said;
-    said.line = line;
-    said.text = text;
-    said.kind = LineResult::Kind::Say;
-    said.state = at ? LineResult::State::Told : LineResult::State::Ahead;
-    said.at = at;
-    return said;
+    LineResult message;
+    message.line = line;
+    message.text = text;
+    message.kind = LineResult::Kind::Say;
+    message.state = at ? LineResult::State::Told : LineResult::State::Ahead;
+    message.at = at;
+    return message;
 }
 
 inline LineResult askLine(std::size_t line, const std::string& text, EventId at = {})

@@ -114,7 +114,7 @@ TEST_F(Listed, ABadFilterKeepsTheList)
 TEST_F(Listed, AFilterThatCannotBeJudgedSaysWhy)
 {
     Events events(theme, cursor, run);
-    const auto said = [&] {
+    const auto text = [&] {
         const auto labels = events.findChildren<QLabel*>();
         return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) {
             return label->isVisibleTo(&events)
@@ -123,10 +123,10 @@ TEST_F(Listed, AFilterThatCannotBeJudgedSaysWhy)
     };
     events.filterBy("msg.key > 3");
     settle(events.model());
-    EXPECT_TRUE(said());
+    EXPECT_TRUE(text());
     events.filterBy("msg.key == x");
     settle(events.model());
-    EXPECT_FALSE(said());
+    EXPECT_FALSE(text());
     EXPECT_GT(events.model().rowCount(), 0);
 }
 

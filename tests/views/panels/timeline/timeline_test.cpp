@@ -180,11 +180,11 @@ TEST_F(Shown, AFilterSaysHowManyMatchAndAnErrorWhatIsWrong)
     EXPECT_EQ(canvas().prepared()->found->size(), sends);
     timeline->filterBy("kind == (send");
     EXPECT_EQ(filtered.size(), 1) << "what is not understood changes nothing";
-    bool said = false;
+    bool text = false;
     for (const auto* label : timeline->findChildren<QLabel*>()) {
-        said = said || label->property("kind") == "bad";
+        text = text || label->property("kind") == "bad";
     }
-    EXPECT_TRUE(said);
+    EXPECT_TRUE(text);
     timeline->filterBy("msg.key > 3");
     settle();
     const auto labels = timeline->findChildren<QLabel*>();

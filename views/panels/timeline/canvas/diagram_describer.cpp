@@ -149,7 +149,7 @@ QString DiagramDescriber::describeOperation(EventId request) const
         text += QStringLiteral("<br>") + tr("no order of the operations explains this response");
         if (request == linearizability->verdict.earlier) {
             text += QStringLiteral(": ")
-                + Wording::said(trace.about(), linearizability->verdict.text).toHtmlEscaped();
+                + Wording::protocolText(trace.about(), linearizability->verdict.text).toHtmlEscaped();
         }
     } else if (const auto point = linearizability->linearization->pointOf(request)) {
         text += QStringLiteral("<br>") + tr("may have taken effect %1").arg(Wording::at(*point));

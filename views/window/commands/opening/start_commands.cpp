@@ -31,20 +31,20 @@ pages::start::Path pathOfChallenges(const Settings& settings)
     if (!module) {
         return path;
     }
-    const auto said = [](const std::string& text) {
+    const auto message = [](const std::string& text) {
         return common::run::Glossary::text("program", text);
     };
     for (const auto& each : (*module)->challenges()) {
         const auto id = q(each.id);
-        path.lessons.push_back({id + QStringLiteral(" · ") + said(each.title),
-                                said(each.text),
+        path.lessons.push_back({id + QStringLiteral(" · ") + message(each.title),
+                                message(each.text),
                                 challengeMark + id,
                                 0,
                                 settings.hasSolved(id),
                                 false,
                                 {},
                                 q(each.title),
-                                said(each.text)});
+                                message(each.text)});
     }
     return path;
 }

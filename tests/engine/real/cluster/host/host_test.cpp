@@ -36,7 +36,7 @@ public:
         }
         const auto text = std::visit([](const auto& each) { return each.text; },
                                      node::payloadAs<Puppet::Message>(*message));
-        said.push_back(std::to_string(to.value) + ": " + text);
+        sentTexts.push_back(std::to_string(to.value) + ": " + text);
         headers.push_back(header);
         return true;
     }
@@ -44,7 +44,7 @@ public:
     void confirmWrites(NodeId to) override { confirmed.push_back(to); }
 
     std::vector<NodeId> confirmed;
-    std::vector<std::string> said;
+    std::vector<std::string> sentTexts;
     std::vector<MessageHeader> headers;
     bool full = false;
 };
@@ -156,11 +156,11 @@ TEST_F(HostTest, MessagesWaitForTheDisk)
     rest();
     // Messages from before the write wait too, because a step is atomic. So do messages of later
     // steps.
-    EXPECT_THAT(notes.said, IsEmpty());
+    EXPECT_THAT(notes.sentTexts, IsEmpty());
     EXPECT_THAT(answers->heard, IsEmpty());
     disk.open();
     ASSERT_TRUE(until([&] { return answers->heard.size() == 2; }));
-    EXPECT_THAT(notes.said, ElementsAre("2: before", "2: after", "3: later"));
+    EXPECT_THAT(notes.sentTexts, ElementsAre("2: before", "2: after", "3: later"));
     EXPECT_THAT(log(), ElementsAre("Booted", "RequestReceived", "RequestReceived", "WritesSynced"));
 }
 
@@ -180,7 +180,7 @@ TEST_F(HostTest, MessagesWithoutWritesLeaveAtOnce)
 {
     disk.shut();
     ask("say 2 now; reply now");
-    EXPECT_THAT(notes.said, ElementsAre("2: now"));
+    EXPECT_THAT(notes.sentTexts, ElementsAre("2: now"));
     EXPECT_EQ(answers->heard.size(), 1u);
 }
 
@@ -188,11 +188,11 @@ TEST_F(HostTest, AtOnceMessagesDoNotWait)
 {
     disk.shut();
     ask("write x; say 2 later; urge 3 now; answer now; reply later");
-    EXPECT_THAT(notes.said, ElementsAre("3: now"));
+    EXPECT_THAT(notes.sentTexts, ElementsAre("3: now"));
     EXPECT_EQ(answers->heard.size(), 1U);
     disk.open();
     ASSERT_TRUE(until([&] { return answers->heard.size() == 2; }));
-    EXPECT_THAT(notes.said, ElementsAre("3: now", "2: later"));
+    EXPECT_THAT(notes.sentTexts, ElementsAre("3: now", "2: later"));
 }
 
 TEST_F(HostTest, APeerThatHeardOfAWriteEarlyLearnsThatItIsDurableBeforeAClient)
@@ -211,7 +211,7 @@ TEST_F(HostTest, MessagesDoNotWaitForLazyWrites)
 {
     disk.shut();
     ask("lazy x; say 2 now");
-    EXPECT_THAT(notes.said, ElementsAre("2: now"));
+    EXPECT_THAT(notes.sentTexts, ElementsAre("2: now"));
     disk.open();
     EXPECT_TRUE(until([&] { return log().back() == "WritesSynced"; }));
 }
@@ -238,7 +238,7 @@ TEST_F(HostTest, FailingDiskStopsTheNode)
     EXPECT_THAT(failure, HasSubstr("refused"));
     ask("say 2 nothing any more; reply no");
     rest();
-    EXPECT_THAT(notes.said, IsEmpty());
+    EXPECT_THAT(notes.sentTexts, IsEmpty());
     EXPECT_THAT(answers->heard, IsEmpty());
     EXPECT_EQ(log().back(), "LifeChanged");
 }
@@ -321,7 +321,7 @@ TEST_F(HostTest, MessageToItselfArrivesAfterTheStep)
     EXPECT_THAT(puppet().heard, ElementsAre("started with 0"));
     ASSERT_TRUE(until([&] { return puppet().heard.size() == 2; }));
     EXPECT_EQ(puppet().heard.back(), "n1: to myself");
-    EXPECT_THAT(notes.said, IsEmpty());
+    EXPECT_THAT(notes.sentTexts, IsEmpty());
 }
 
 TEST_F(HostTest, UndeliverableMessageIsRecordedAsDropped)
@@ -349,13 +349,13 @@ TEST_F(HostTest, PauseDelaysAllInput)
     disk.open();
     rest(40ms);
     EXPECT_THAT(puppet().heard, ElementsAre("started with 0"));
-    EXPECT_THAT(notes.said, IsEmpty());
+    EXPECT_THAT(notes.sentTexts, IsEmpty());
     EXPECT_FALSE(injectFault(faults::network::Pause{self}));
     ASSERT_TRUE(injectFault(faults::network::Resume{self}));
     EXPECT_FALSE(injectFault(faults::network::Resume{self}));
     EXPECT_EQ(resumed, 1);
     ASSERT_TRUE(until([&] {
-        return answered.size() == 1 && puppet().heard.size() == 2 && notes.said.size() == 1;
+        return answered.size() == 1 && puppet().heard.size() == 2 && notes.sentTexts.size() == 1;
     }));
 }
 
@@ -385,12 +385,12 @@ TEST_F(HostTest, RulesDropDelayHoldAndDuplicateByType)
     ASSERT_TRUE(injectFault(faults::network::AddRule{
         {faults::network::RuleAction::Duplicate, "Said", {}, n3, 1, {}, 1}, "t"}));
     ask("shout 2 held; say 2 late; say 2 next; say 3 dropped; say 3 twice; say 3 once");
-    EXPECT_THAT(notes.said, ElementsAre("2: next", "3: twice", "3: twice", "3: once"));
+    EXPECT_THAT(notes.sentTexts, ElementsAre("2: next", "3: twice", "3: twice", "3: once"));
     EXPECT_EQ(log().back(), "MessageDropped");
-    ASSERT_TRUE(until([&] { return notes.said.size() == 5; }));
-    EXPECT_EQ(notes.said.back(), "2: late");
+    ASSERT_TRUE(until([&] { return notes.sentTexts.size() == 5; }));
+    EXPECT_EQ(notes.sentTexts.back(), "2: late");
     ASSERT_TRUE(injectFault(faults::network::ClearRules{}));
-    EXPECT_EQ(notes.said.back(), "2: held");
+    EXPECT_EQ(notes.sentTexts.back(), "2: held");
 }
 
 TEST_F(HostTest, ASlowLinkKeepsItsOrder)
@@ -401,9 +401,9 @@ TEST_F(HostTest, ASlowLinkKeepsItsOrder)
         ask("say 2 " + std::to_string(i));
         expected.push_back("2: " + std::to_string(i));
     }
-    EXPECT_THAT(notes.said, IsEmpty());
-    ASSERT_TRUE(until([&] { return notes.said.size() == 30; }));
-    EXPECT_EQ(notes.said, expected);
+    EXPECT_THAT(notes.sentTexts, IsEmpty());
+    ASSERT_TRUE(until([&] { return notes.sentTexts.size() == 30; }));
+    EXPECT_EQ(notes.sentTexts, expected);
 }
 
 TEST_F(HostTest, ASlowLinkDuplicatesToo)
@@ -411,7 +411,7 @@ TEST_F(HostTest, ASlowLinkDuplicatesToo)
     ASSERT_TRUE(injectFault(ChangeLink{self, n2, false, 5ms, {}, 0, false}));
     ASSERT_TRUE(injectFault(faults::network::AddRule{{faults::network::RuleAction::Duplicate}}));
     ask("say 2 twice");
-    EXPECT_TRUE(until([&] { return notes.said.size() == 2; }));
+    EXPECT_TRUE(until([&] { return notes.sentTexts.size() == 2; }));
 }
 
 TEST_F(HostTest, CutDropsMessagesInBothDirections)
@@ -420,7 +420,7 @@ TEST_F(HostTest, CutDropsMessagesInBothDirections)
     ask("say 2 lost; say 3 heard");
     tell(n2, "not heard");
     tell(n3, "heard");
-    EXPECT_THAT(notes.said, ElementsAre("3: heard"));
+    EXPECT_THAT(notes.sentTexts, ElementsAre("3: heard"));
     EXPECT_THAT(puppet().heard, ElementsAre("started with 0", "n3: heard"));
     EXPECT_THAT(log(),
                 ElementsAre("Booted", "FaultInjected", "RequestReceived", "MessageDropped",
@@ -436,7 +436,7 @@ TEST_F(HostTest, EndingAPartitionLeavesOtherCuts)
     ASSERT_TRUE(host->injectFault(faults::network::Cut{self, n2}, "bob", "cut"));
     ASSERT_TRUE(host->injectFault(faults::network::RemoveRule{"split"}, "ann", ""));
     ask("say 2 lost; say 3 heard");
-    EXPECT_THAT(notes.said, ElementsAre("3: heard"));
+    EXPECT_THAT(notes.sentTexts, ElementsAre("3: heard"));
 }
 
 TEST_F(HostTest, ARulesNameMustFitIntoTheStatus)

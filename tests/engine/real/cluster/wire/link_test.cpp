@@ -192,12 +192,12 @@ TEST(Link, AnyFailureEndsBothSidesAndLosesOnlyTheEnd)
         if (failing) {
             pair.failOperation(*failing);
         }
-        std::vector<std::string> said;
+        std::vector<std::string> message;
         pair.settle();
         for (int i = 0; i < 20; ++i) {
             const auto text = std::string(20, 'x') + std::to_string(i);
             if (pair.dialer.link.send(FrameKind::Message, text, {})) {
-                said.push_back(text);
+                message.push_back(text);
             }
             pair.settle();
         }
@@ -210,8 +210,8 @@ TEST(Link, AnyFailureEndsBothSidesAndLosesOnlyTheEnd)
         EXPECT_TRUE(pair.dialer.ended && !pair.dialer.ended->why.empty());
         EXPECT_TRUE(pair.accepter.ended && !pair.accepter.ended->why.empty());
         const auto& heard = pair.accepter.heard;
-        EXPECT_LE(heard.size(), said.size());
-        EXPECT_TRUE(std::equal(heard.begin(), heard.end(), said.begin()));
+        EXPECT_LE(heard.size(), message.size());
+        EXPECT_TRUE(std::equal(heard.begin(), heard.end(), message.begin()));
         return heard.size();
     };
     std::size_t all = 0;

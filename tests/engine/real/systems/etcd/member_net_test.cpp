@@ -119,12 +119,12 @@ protected:
     {
         client = client ? std::move(client) : etcdSystem().client(loop, contact);
         const auto payload = node::makePayload(std::move(request));
-        std::optional<std::string> said;
-        client->ask(*payload, timeout, [&said](node::Answer answer, const node::PayloadPtr& body) {
-            said = describe::toText(describe::toValue(answer)) + " "
+        std::optional<std::string> text;
+        client->ask(*payload, timeout, [&text](node::Answer answer, const node::PayloadPtr& body) {
+            text = describe::toText(describe::toValue(answer)) + " "
                 + describe::brief(body->describe());
         });
-        return await(said);
+        return await(text);
     }
 
     unsigned post(const std::string& target, const std::string& body)

@@ -76,10 +76,10 @@ protected:
         return describe::fromValue<State>(observer->stateOf(NodeId(node))).value();
     }
 
-    void poll(std::uint32_t node, const State& said, Duration ago = {})
+    void poll(std::uint32_t node, const State& text, Duration ago = {})
     {
         now += std::chrono::microseconds(10);
-        observer->polled(NodeId(node), describe::toValue(said), now - ago);
+        observer->polled(NodeId(node), describe::toValue(text), now - ago);
     }
 
     Layout layout;

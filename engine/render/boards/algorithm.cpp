@@ -11,14 +11,14 @@ namespace {
 class AlgorithmBoard
 {
 public:
-    AlgorithmBoard(Sheet& sheet, AlgorithmView& view)
-        : m_sheet(sheet)
+    AlgorithmBoard(BoardContext& context, AlgorithmView& view)
+        : m_context(context)
         , m_view(view)
-        , m_rows(algorithmOf(sheet.about))
+        , m_rows(algorithmOf(context.about))
         , m_isHighlighted(m_rows.size())
         , m_texts(m_rows.size())
-        , m_columns(sheet.body.width >= 760 ? 2 : 1)
-        , m_width((sheet.body.width + gutter) / m_columns - gutter)
+        , m_columns(context.body.width >= 760 ? 2 : 1)
+        , m_width((context.body.width + gutter) / m_columns - gutter)
     {
     }
 
@@ -26,8 +26,8 @@ public:
     {
         const auto step = light();
         const bool hasMoved =
-            std::exchange(m_view.event, m_sheet.state.event) != m_sheet.state.event;
-        const std::pair room(m_sheet.body.width, m_sheet.body.height);
+            std::exchange(m_view.event, m_context.state.event) != m_context.state.event;
+        const std::pair room(m_context.body.width, m_context.body.height);
         const bool stays = m_view.awaited && (!hasMoved || step == m_view.awaited);
         if (m_view.isShown.size() != m_rows.size() || (step && step != m_view.step && !stays)) {
             arrange();
@@ -67,23 +67,23 @@ private:
 
     [[nodiscard]] bool hasMarks() const
     {
-        return m_sheet.trace != nullptr && m_sheet.trace->marks().rules().size() > 0;
+        return m_context.trace != nullptr && m_context.trace->marks().rules().size() > 0;
     }
 
     /// A client follows no rules, so selecting one narrows nothing. Within a request, the newest
     /// step of the cluster may belong to another request.
     [[nodiscard]] EventId selectedStep() const
     {
-        const auto& options = m_sheet.options;
-        const auto& trace = *m_sheet.trace;
+        const auto& options = m_context.options;
+        const auto& trace = *m_context.trace;
         if (options.selected && !isClient(options.selected)) {
-            return shownStep(trace, m_sheet.state, std::vector{options.selected});
+            return shownStep(trace, m_context.state, std::vector{options.selected});
         }
         if (!options.request) {
-            return shownStep(trace, m_sheet.state, options.highlight.nodes);
+            return shownStep(trace, m_context.state, options.highlight.nodes);
         }
         const auto& events = options.request->events;
-        for (auto next = std::ranges::upper_bound(events, m_sheet.state.event);
+        for (auto next = std::ranges::upper_bound(events, m_context.state.event);
              next != events.begin();) {
             const auto id = *--next;
             if (const auto step = stepBehind(trace, id); step && !isClient(trace[step].node)) {
@@ -95,11 +95,11 @@ private:
 
     EventId light()
     {
-        if (!hasMarks() || m_view.isPlaying || m_sheet.isAsking()) {
+        if (!hasMarks() || m_view.isPlaying || m_context.isAsking()) {
             return {};
         }
         const auto step = selectedStep();
-        const auto rules = rulesOfStep(*m_sheet.trace, step);
+        const auto rules = rulesOfStep(*m_context.trace, step);
         const auto* main = mainRuleOf(rules);
         for (std::size_t row = 0; row < m_rows.size(); ++row) {
             for (const auto& each : rules) {
@@ -152,7 +152,7 @@ private:
     {
         std::vector<std::size_t> titles;
         for (std::size_t row = 0; row < m_rows.size(); row = endOf(row)) {
-            if (!m_rows[row].group->isFolded && m_sheet.algorithm != nullptr) {
+            if (!m_rows[row].group->isFolded && m_context.algorithm != nullptr) {
                 titles.insert(m_main && titleOf(*m_main) == row ? titles.begin() : titles.end(),
                               row);
             }
@@ -262,7 +262,7 @@ private:
     [[nodiscard]] Lines linesOf(const std::string& text, double size, double room) const
     {
         constexpr std::size_t maxLines = 10;
-        auto lines = wrapped(m_sheet.measure, text, Typeface::Ui, size, room);
+        auto lines = wrapped(m_context.measure, text, Typeface::Ui, size, room);
         lines.resize(std::min(lines.size(), maxLines));
         return lines;
     }
@@ -270,7 +270,7 @@ private:
     const Lines& textOf(std::size_t row)
     {
         if (m_texts[row].empty()) {
-            m_texts[row] = linesOf(m_sheet.words.translate(m_rows[row].rule->text), type,
+            m_texts[row] = linesOf(m_context.words.translate(m_rows[row].rule->text), type,
                                    m_width - indent - countSpace);
         }
         return m_texts[row];
@@ -280,8 +280,8 @@ private:
     const Lines& purposeOf(const node::RuleCard& rule)
     {
         if (m_purpose.empty()) {
-            const auto& words = m_sheet.words;
-            const auto broken = isBrokenIn(m_sheet.about, rule)
+            const auto& words = m_context.words;
+            const auto broken = isBrokenIn(m_context.about, rule)
                 ? words.translate("This run breaks the rule.") + " "
                 : "";
             m_purpose = linesOf(broken + words.translate(rule.purpose) + " " + words.translate(rule.source),
@@ -299,14 +299,14 @@ private:
         const auto lines =
             textOf(row).size() + (isOpened ? purposeOf(*m_rows[row].rule).size() : 0);
         return std::min(pitch * static_cast<double>(lines) + 6
-                            + (isOpened && m_sheet.algorithm != nullptr ? 20 : 0),
-                        m_sheet.body.height);
+                            + (isOpened && m_context.algorithm != nullptr ? 20 : 0),
+                        m_context.body.height);
     }
 
     /// By row; empty for those that are folded or do not fit.
     std::vector<Rect> rowRectsFrom(std::size_t first)
     {
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         std::vector<Rect> places(m_rows.size());
         int column = 0;
         double y = 0;
@@ -329,7 +329,7 @@ private:
 
     void addGroup(std::size_t row, const Rect& place)
     {
-        const auto title = m_sheet.words.translate(m_rows[row].group->title);
+        const auto title = m_context.words.translate(m_rows[row].group->title);
         m_view.controls.push_back({{row, Control::Group}, place, title});
         if (place.width == 0) {
             return;
@@ -340,11 +340,11 @@ private:
         }
         const double x = place.x + 6;
         const double y = place.y + 10.5;
-        m_sheet.drawing.add(PathItem{
+        m_context.drawing.add(PathItem{
             isOpen(row) ? std::vector<Point>{{x - 3, y - 1.5}, {x, y + 1.5}, {x + 3, y - 1.5}}
                         : std::vector<Point>{{x - 1.5, y - 3}, {x + 1.5, y}, {x - 1.5, y + 3}},
             {ColorRole::Muted, 1.3}});
-        m_sheet.text({{place.x + indent, place.y + pitch},
+        m_context.text({{place.x + indent, place.y + pitch},
                       title,
                       hidesHighlighted ? ColorRole::Calm : ColorRole::Text,
                       type,
@@ -356,23 +356,23 @@ private:
     {
         const auto& rule = *m_rows[row].rule;
         const bool isOpened = m_view.opened == row;
-        m_view.controls.push_back({{row, Control::Rule}, place, m_sheet.words.translate(rule.text)});
+        m_view.controls.push_back({{row, Control::Rule}, place, m_context.words.translate(rule.text)});
         if (place.width == 0) {
             return;
         }
         if (m_isHighlighted[row]) {
-            m_sheet.drawing.add(RectItem{place, 5, {ColorRole::Calm, 0.15}});
-            m_sheet.drawing.add(
+            m_context.drawing.add(RectItem{place, 5, {ColorRole::Calm, 0.15}});
+            m_context.drawing.add(
                 RectItem{{place.x + 5, place.y + 4, 3, place.height - 8}, 1.5, {ColorRole::Calm}});
         } else if (isOpened) {
-            m_sheet.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
+            m_context.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
         }
-        const bool counts = hasMarks() && !m_sheet.isAsking();
+        const bool counts = hasMarks() && !m_context.isAsking();
         const auto count =
-            counts ? m_sheet.trace->marks().rules().count(rule.name, m_sheet.state.event) : 0;
+            counts ? m_context.trace->marks().rules().count(rule.name, m_context.state.event) : 0;
         Point at{place.x + indent, place.y + pitch - 1};
         if (counts) {
-            m_sheet.text({{place.x + m_width - 6, at.y},
+            m_context.text({{place.x + m_width - 6, at.y},
                           grouped(count),
                           ColorRole::Muted,
                           smallType,
@@ -382,12 +382,12 @@ private:
         }
         const auto write = [&](const Lines& lines, ColorRole color, double size, double room) {
             for (const auto& line : lines) {
-                m_sheet.text({at, line, color, size}, room);
+                m_context.text({at, line, color, size}, room);
                 at.y += pitch;
             }
         };
         const auto colorRole = counts && count == 0 && !isOpened ? ColorRole::Muted : ColorRole::Text;
-        write(textOf(row), isBrokenIn(m_sheet.about, rule) ? ColorRole::Bad : colorRole, type,
+        write(textOf(row), isBrokenIn(m_context.about, rule) ? ColorRole::Bad : colorRole, type,
               m_width - indent - countSpace);
         if (isOpened) {
             write(purposeOf(rule), ColorRole::Muted, smallType, m_width - indent - 6);
@@ -398,15 +398,15 @@ private:
     /// A link that leads nowhere keeps its place, so that the others stay under the pointer.
     void addLinks(std::size_t row, Point at)
     {
-        if (m_sheet.algorithm == nullptr || m_sheet.isAsking()) {
+        if (m_context.algorithm == nullptr || m_context.isAsking()) {
             return;
         }
         const auto& rule = *m_rows[row].rule;
         const double right = at.x + m_width - indent;
         const auto link = [&](Control kind, std::string_view words, bool leads, EventId event) {
-            const auto text = m_sheet.words.translate(words);
-            const double width = m_sheet.measure.width(text, Typeface::Ui, smallType);
-            m_sheet.text({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType}, right - at.x);
+            const auto text = m_context.words.translate(words);
+            const double width = m_context.measure.width(text, Typeface::Ui, smallType);
+            m_context.text({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType}, right - at.x);
             m_view.controls.push_back({{row, kind},
                                        {at.x - 4, at.y - 13, width + 8, 18},
                                        text,
@@ -414,9 +414,9 @@ private:
             at.x += width + (m_width < 380 ? 9 : 18);
         };
         if (hasMarks()) {
-            const auto& marks = m_sheet.trace->marks().rules();
+            const auto& marks = m_context.trace->marks().rules();
             const auto passed =
-                marks.count(rule.name, m_isHighlighted[row] ? m_view.step : m_sheet.state.event);
+                marks.count(rule.name, m_isHighlighted[row] ? m_view.step : m_context.state.event);
             const auto previous = marks.use(rule.name, passed - (m_isHighlighted[row] ? 2 : 1));
             const auto next = marks.use(rule.name, passed);
             link(Control::Previous, "Previous use", bool(previous), previous);
@@ -432,23 +432,23 @@ private:
 
     void addFooter(const std::vector<Rect>& places)
     {
-        const auto& words = m_sheet.words;
-        const auto& body = m_sheet.body;
-        if (hasMarks() && !m_sheet.isAsking()) {
-            m_sheet.explain({words.translate("uses so far")});
+        const auto& words = m_context.words;
+        const auto& body = m_context.body;
+        if (hasMarks() && !m_context.isAsking()) {
+            m_context.explain({words.translate("uses so far")});
         }
         if (m_view.step) {
-            const auto& step = (*m_sheet.trace)[m_view.step];
+            const auto& step = (*m_context.trace)[m_view.step];
             const auto* text =
                 m_main ? "highlighted: step of {} at {}" : "no rule applies: step of {} at {}";
-            m_sheet.text(
-                {{body.x + indent, m_sheet.captionLine()},
-                 fill(words.translate(text), {m_sheet.about.nameOf(step.node), toText(step.at)}),
+            m_context.text(
+                {{body.x + indent, m_context.captionLine()},
+                 fill(words.translate(text), {m_context.about.nameOf(step.node), toText(step.at)}),
                  ColorRole::Muted,
                  smallType},
                 body.width - indent - 64);
         }
-        if (m_sheet.algorithm == nullptr) {
+        if (m_context.algorithm == nullptr) {
             return;
         }
         auto above = m_view.first;
@@ -462,10 +462,10 @@ private:
             ++below;
         }
         const auto arrow = [&](std::size_t row, double fromRight, double tip) {
-            const Rect place{body.x + body.width - fromRight, m_sheet.captionLine() - 13, 28, 19};
+            const Rect place{body.x + body.width - fromRight, m_context.captionLine() - 13, 28, 19};
             const auto [x, y] = place.centre();
-            m_sheet.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
-            m_sheet.drawing.add(
+            m_context.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
+            m_context.drawing.add(
                 PathItem{{{x - 4, y - tip}, {x, y + tip}, {x + 4, y - tip}}, {ColorRole::Calm, 1.5}});
             m_view.controls.push_back({{row, Control::Scroll}, place});
         };
@@ -481,11 +481,11 @@ private:
     {
         const auto focused = m_view.focused();
         if (m_view.showsFocus && focused && focused->rect.width > 0) {
-            m_sheet.drawing.add(RectItem{focused->rect, 5, {}, false, {ColorRole::Calm, 1.5}, true});
+            m_context.drawing.add(RectItem{focused->rect, 5, {}, false, {ColorRole::Calm, 1.5}, true});
         }
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     AlgorithmView& m_view;
     std::vector<AlgorithmRow> m_rows;
     std::vector<bool> m_isHighlighted;
@@ -498,11 +498,11 @@ private:
 
 } // namespace
 
-void drawAlgorithm(Sheet& sheet)
+void drawAlgorithm(BoardContext& context)
 {
     AlgorithmView still;
-    if (!algorithmOf(sheet.about).empty()) {
-        AlgorithmBoard(sheet, sheet.algorithm != nullptr ? *sheet.algorithm : still).draw();
+    if (!algorithmOf(context.about).empty()) {
+        AlgorithmBoard(context, context.algorithm != nullptr ? *context.algorithm : still).draw();
     }
 }
 

@@ -22,18 +22,18 @@ constexpr double learnedWidth = 62;
 class BallotQuorums
 {
 public:
-    explicit BallotQuorums(const Sheet& sheet)
+    explicit BallotQuorums(const BoardContext& context)
     {
-        const Scope scope(sheet.about, nullptr);
+        const Scope scope(context.about, nullptr);
         const auto number = [&](std::string_view meaning) {
-            return numberIn(scope.find(sheet.path(meaning))).value_or(0);
+            return numberIn(scope.find(context.path(meaning))).value_or(0);
         };
-        const auto* given = scope.find(sheet.path("acceptors"));
+        const auto* given = scope.find(context.path("acceptors"));
         const bool isText =
             given != nullptr && given->exists() && given->kind() == describe::ShapeKind::Text;
         const auto names = analysis::requests::namesIn(isText ? given->asText() : std::string());
-        for (const auto* node : sheet.members("rows")) {
-            if (names.empty() || std::ranges::count(names, sheet.ownNameOf(node->id)) > 0) {
+        for (const auto* node : context.members("rows")) {
+            if (names.empty() || std::ranges::count(names, context.ownNameOf(node->id)) > 0) {
                 acceptors.push_back(node->id);
             }
         }
@@ -99,11 +99,11 @@ std::vector<BallotChoice> choicesIn(const BallotHistory& history, const BallotQu
 class Ballots
 {
 public:
-    explicit Ballots(Sheet& sheet)
-        : m_sheet(sheet)
-        , m_quorums(sheet)
-        , m_history(ballotHistoryOf(sheet, m_quorums.acceptors))
-        , m_rows(sheet.rows(rowNodes(), sheet.body.y + 20, sheet.body.y + sheet.body.height))
+    explicit Ballots(BoardContext& context)
+        : m_context(context)
+        , m_quorums(context)
+        , m_history(ballotHistoryOf(context, m_quorums.acceptors))
+        , m_rows(context.rows(rowNodes(), context.body.y + 20, context.body.y + context.body.height))
         , m_choices(choicesIn(m_history, m_quorums))
     {
     }
@@ -114,11 +114,11 @@ public:
         for (std::size_t column = 0; column < m_area; ++column) {
             drawColumn(column);
         }
-        if (m_sheet.staging.shows("learned")) {
+        if (m_context.staging.shows("learned")) {
             drawLearned();
         }
         drawGrid();
-        if (!m_sheet.isAsking() && m_sheet.staging.shows("conclusions")) {
+        if (!m_context.isAsking() && m_context.staging.shows("conclusions")) {
             frameChoices();
             tellOfNewest();
         }
@@ -129,7 +129,7 @@ private:
     /// Where rows must fold, those of the acceptors stay.
     [[nodiscard]] std::vector<const trace::NodeState*> rowNodes() const
     {
-        auto nodes = m_sheet.members("rows");
+        auto nodes = m_context.members("rows");
         if (nodes.size() > 7) {
             std::stable_partition(nodes.begin(), nodes.end(),
                                   [&](const auto* node) { return m_quorums.accepts(node->id); });
@@ -181,7 +181,7 @@ private:
 
     void drawHead(const std::string& text, const Rect& cell, double room)
     {
-        m_sheet.text(
+        m_context.text(
             {{cell.centre().x, m_rows.top - 9}, text, ColorRole::Muted, 11, Typeface::Ui, Align::Centre},
             room);
     }
@@ -191,9 +191,9 @@ private:
         const auto ballot = column < m_shown.size() ? m_shown[column] : 0;
         const auto* round = ballot != 0 ? &m_history.rounds.at(ballot) : nullptr;
         if (round != nullptr) {
-            auto head = m_sheet.words.translate(fmt::format("ballot {}", ballot));
+            auto head = m_context.words.translate(fmt::format("ballot {}", ballot));
             for (const auto proposer : round->proposers) {
-                head += " · " + m_sheet.about.nameOf(proposer);
+                head += " · " + m_context.about.nameOf(proposer);
             }
             drawHead(head, cellAt(column, 0), m_pitch - 3);
         }
@@ -204,7 +204,7 @@ private:
                 drawExecution(*action, node, ballot, cellAt(column, row));
             } else if (m_quorums.accepts(node.id)) {
                 const bool unknown = round != nullptr && isUntold(node, ballot);
-                m_sheet.cell(cellAt(column, row),
+                m_context.cell(cellAt(column, row),
                              {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty}, {}, {});
             }
         }
@@ -213,7 +213,7 @@ private:
     /// Whether the node may have done something in the ballot before the events that were read.
     [[nodiscard]] bool isUntold(const trace::NodeState& node, std::uint64_t ballot) const
     {
-        const auto promised = numberIn(m_sheet.field(node, "epoch", Facet::Epoch));
+        const auto promised = numberIn(m_context.field(node, "epoch", Facet::Epoch));
         if (!promised) {
             return node.life != trace::Life::NotStarted;
         }
@@ -227,7 +227,7 @@ private:
     /// Leads to the event at which the fields with these meanings last changed.
     [[nodiscard]] Cell sourceOf(NodeId node, std::string_view meaning, Facet facet) const
     {
-        return {node, [path = std::string(m_sheet.path(meaning, facet))](const Value& state) {
+        return {node, [path = std::string(m_context.path(meaning, facet))](const Value& state) {
                     const auto* value = state.findPath(path);
                     const auto& elements = elementsOf(value);
                     return value == nullptr ? std::string()
@@ -240,24 +240,24 @@ private:
                        std::uint64_t ballot, const Rect& rect)
     {
         const bool accepted = action.is == AcceptorAction::Is::Accepted;
-        CellStyle look{CellStyle::Style::Dashed, m_sheet.words.translate("promised"), ColorRole::Muted};
+        CellStyle look{CellStyle::Style::Dashed, m_context.words.translate("promised"), ColorRole::Muted};
         if (accepted) {
             look = {CellStyle::Style::Solid, action.value, colorOfValue(action.value)};
         } else if (action.is == AcceptorAction::Is::Refused) {
-            look = {CellStyle::Style::Dashed, m_sheet.words.translate("refused"), ColorRole::Bad};
+            look = {CellStyle::Style::Dashed, m_context.words.translate("refused"), ColorRole::Bad};
         }
-        const auto promised = numberIn(m_sheet.field(node, "epoch", Facet::Epoch));
+        const auto promised = numberIn(m_context.field(node, "epoch", Facet::Epoch));
         look.struck = action.disk == AcceptorAction::Disk::Lost
             || (action.is == AcceptorAction::Is::Promised && promised && *promised < ballot);
         m_hasLost = m_hasLost || look.struck;
         auto source = accepted ? sourceOf(node.id, "log", Facet::Log)
                                : sourceOf(node.id, "epoch", Facet::Epoch);
         source.event = action.event;
-        source.tip = m_sheet.words.translate(fmt::format("ballot {}", ballot)) + ": " + look.text;
-        m_sheet.cell(rect, look, fmt::format("{} {}", node.id.value, ballot), std::move(source));
-        if (action.disk == AcceptorAction::Disk::Writing && m_sheet.staging.shows("disks")) {
+        source.tip = m_context.words.translate(fmt::format("ballot {}", ballot)) + ": " + look.text;
+        m_context.cell(rect, look, fmt::format("{} {}", node.id.value, ballot), std::move(source));
+        if (action.disk == AcceptorAction::Disk::Writing && m_context.staging.shows("disks")) {
             m_hasUnwritten = true;
-            m_sheet.drawing.add(
+            m_context.drawing.add(
                 MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
     }
@@ -278,22 +278,22 @@ private:
     {
         Rect rect{m_rows.right - learnedWidth, 0, learnedWidth, m_rows.height};
         const double x = rect.x - 7;
-        m_sheet.drawing.add(LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {ColorRole::Line, 1}});
-        drawHead(m_sheet.words.translate("has learned"), rect, learnedWidth + 6);
+        m_context.drawing.add(LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {ColorRole::Line, 1}});
+        drawHead(m_context.words.translate("has learned"), rect, learnedWidth + 6);
         for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
             const auto& node = *m_rows.nodes[row];
             rect.y = m_rows.y(row);
             CellStyle look;
-            if (const auto value = learnedBy(m_sheet, node, m_history.slot)) {
+            if (const auto value = learnedBy(m_context, node, m_history.slot)) {
                 look = {CellStyle::Style::Solid,
-                        value->empty() ? m_sheet.words.translate("snapshot") : *value,
+                        value->empty() ? m_context.words.translate("snapshot") : *value,
                         colorOfValue(*value)};
                 m_learned = value;
             } else if (node.life != trace::Life::NotStarted
-                       && m_sheet.field(node, "committed", Facet::Committed) == nullptr) {
+                       && m_context.field(node, "committed", Facet::Committed) == nullptr) {
                 look.style = CellStyle::Style::Unknown;
             }
-            m_sheet.cell(rect, look, fmt::format("{} learned", node.id.value),
+            m_context.cell(rect, look, fmt::format("{} learned", node.id.value),
                          sourceOf(node.id, "committed", Facet::Committed));
         }
     }
@@ -308,8 +308,8 @@ private:
             }
             if (above != 0 && above % m_quorums.columns == 0) {
                 const double y = m_rows.y(row) - (m_rows.pitch - m_rows.height) / 2;
-                m_sheet.drawing.add(
-                    LineItem{{m_sheet.body.x, y}, {m_rows.right, y}, {ColorRole::Muted, 1}});
+                m_context.drawing.add(
+                    LineItem{{m_context.body.x, y}, {m_rows.right, y}, {ColorRole::Muted, 1}});
             }
             ++above;
         }
@@ -327,7 +327,7 @@ private:
                     run = run.value_or(cellAt(column, row));
                     run->height = m_rows.y(row) + m_rows.height - run->y;
                 } else if (run) {
-                    m_sheet.frame(*run, color);
+                    m_context.frame(*run, color);
                     run.reset();
                 }
             }
@@ -367,7 +367,7 @@ private:
                  ColorRole::Cursor, ballot);
         } else if (isBound && (!m_learned || round.hasProposal())) {
             tell(fmt::format("must propose {}", m_choices.front().value), ColorRole::Cursor, ballot);
-        } else if (!round.hasProposal() && (!m_learned || !m_sheet.path("slots").empty())) {
+        } else if (!round.hasProposal() && (!m_learned || !m_context.path("slots").empty())) {
             tell(isGrid ? "a whole row has promised"
                         : fmt::format("promised by {}: a quorum", promisers.size()),
                  ColorRole::Cursor, ballot);
@@ -393,14 +393,14 @@ private:
     void tell(const std::string& text, ColorRole color, std::uint64_t ballot)
     {
         color = color == ColorRole::Good ? colorNamedBy(text).value_or(color) : color;
-        m_sheet.caption(m_sheet.words.translate(text), color, cellAt(columnOf(ballot), 0).centre().x);
+        m_context.caption(m_context.words.translate(text), color, cellAt(columnOf(ballot), 0).centre().x);
     }
 
     void drawKey()
     {
-        const auto& words = m_sheet.words;
+        const auto& words = m_context.words;
         std::vector<std::string> parts;
-        if (!m_sheet.path("slots").empty()) {
+        if (!m_context.path("slots").empty()) {
             parts.push_back(words.translate(fmt::format("slot {}", m_history.slot)));
         }
         if (m_hasLost) {
@@ -413,10 +413,10 @@ private:
             parts.push_back(words.translate("other ballots are hidden"));
         }
         parts.push_back(words.translate("solid: accepted"));
-        m_sheet.explain(parts);
+        m_context.explain(parts);
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     BallotQuorums m_quorums;
     BallotHistory m_history;
     Rows m_rows;
@@ -431,16 +431,16 @@ private:
 
 } // namespace
 
-void drawBallots(Sheet& sheet)
+void drawBallots(BoardContext& context)
 {
-    if (sheet.staging.board == "duel") {
-        const BallotQuorums quorums(sheet);
-        const auto history = ballotHistoryOf(sheet, quorums.acceptors);
-        drawBallotDuel(sheet, history, choicesIn(history, quorums));
+    if (context.staging.board == "duel") {
+        const BallotQuorums quorums(context);
+        const auto history = ballotHistoryOf(context, quorums.acceptors);
+        drawBallotDuel(context, history, choicesIn(history, quorums));
         return;
     }
-    sheet.centreBody(20 + widestPitch * static_cast<double>(sheet.members("rows").size()));
-    Ballots(sheet).draw();
+    context.centreBody(20 + widestPitch * static_cast<double>(context.members("rows").size()));
+    Ballots(context).draw();
 }
 
 } // namespace lightcone::render

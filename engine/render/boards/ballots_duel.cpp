@@ -25,13 +25,13 @@ struct Bid
 class Duel
 {
 public:
-    Duel(Sheet& sheet, const BallotHistory& history, const std::vector<BallotChoice>& choices)
-        : m_sheet(sheet)
+    Duel(BoardContext& context, const BallotHistory& history, const std::vector<BallotChoice>& choices)
+        : m_context(context)
         , m_choices(choices)
     {
         for (const auto& [ballot, round] : history.rounds) {
             for (const auto proposer : round.proposers) {
-                if (sheet.staging.shows(proposer)) {
+                if (context.staging.shows(proposer)) {
                     m_bids.push_back({ballot, proposer});
                     m_rivals.insert(proposer);
                 }
@@ -40,8 +40,8 @@ public:
         if (m_bids.size() > maxBids) {
             m_bids.erase(m_bids.begin(), m_bids.end() - maxBids);
         }
-        for (const auto* node : sheet.members("rows")) {
-            m_chosen = m_chosen ? m_chosen : learnedBy(sheet, *node, history.slot);
+        for (const auto* node : context.members("rows")) {
+            m_chosen = m_chosen ? m_chosen : learnedBy(context, *node, history.slot);
         }
         if (!choices.empty()) {
             m_chosen = choices.front().value;
@@ -57,17 +57,17 @@ public:
         for (std::size_t place = 0; place < m_bids.size(); ++place) {
             drawBid(place);
         }
-        if (!m_sheet.isAsking() && !m_bids.empty()) {
+        if (!m_context.isAsking() && !m_bids.empty()) {
             conclude();
         }
     }
 
 private:
-    [[nodiscard]] double right() const { return m_sheet.body.x + m_sheet.body.width - rivalWidth; }
+    [[nodiscard]] double right() const { return m_context.body.x + m_context.body.width - rivalWidth; }
 
     [[nodiscard]] Point at(std::size_t place) const
     {
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         const double share = (static_cast<double>(place) + 0.6) / (maxBids + 0.2);
         return {body.x + 6 + (right() - body.x - 6) * share,
                 body.y + (body.height - 6) * (1 - share)};
@@ -78,21 +78,21 @@ private:
     {
         static constexpr std::array colors{ColorRole::Strong, ColorRole::Cursor, ColorRole::Owner3, ColorRole::Busy,
                                          ColorRole::Owner7};
-        const auto& members = m_sheet.about.members;
+        const auto& members = m_context.about.members;
         const auto place = std::ranges::find(members, rival, &node::Member::id) - members.begin();
         return colors.at(static_cast<std::size_t>(place) % colors.size());
     }
 
     void drawAxes()
     {
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         const Point corner{body.x + 4, body.y + body.height - 4};
-        m_sheet.drawing.add(LineItem{corner, {corner.x, body.y}, {ColorRole::Faint, 1}, true});
-        m_sheet.drawing.add(LineItem{corner, {right(), corner.y}, {ColorRole::Faint, 1}, true});
-        m_sheet.text(
-            {{corner.x + 9, body.y + 8}, m_sheet.words.translate("higher ballot"), ColorRole::Muted, 11},
+        m_context.drawing.add(LineItem{corner, {corner.x, body.y}, {ColorRole::Faint, 1}, true});
+        m_context.drawing.add(LineItem{corner, {right(), corner.y}, {ColorRole::Faint, 1}, true});
+        m_context.text(
+            {{corner.x + 9, body.y + 8}, m_context.words.translate("higher ballot"), ColorRole::Muted, 11},
             body.width / 2);
-        m_sheet.text({{right() + 8, corner.y + 4}, m_sheet.words.translate("later"), ColorRole::Muted, 11},
+        m_context.text({{right() + 8, corner.y + 4}, m_context.words.translate("later"), ColorRole::Muted, 11},
                      rivalWidth - 8);
     }
 
@@ -111,12 +111,12 @@ private:
                 const auto from = at(*last);
                 const Point corner{isEnd ? right() : at(place).x, from.y};
                 const Point outbid{*last + 1 < m_bids.size() ? at(*last + 1).x : corner.x, from.y};
-                m_sheet.drawing.add(LineItem{from, outbid, ahead});
-                m_sheet.drawing.add(LineItem{outbid, corner, behind});
+                m_context.drawing.add(LineItem{from, outbid, ahead});
+                m_context.drawing.add(LineItem{outbid, corner, behind});
                 if (isEnd) {
                     drawRival(rival, *last);
                 } else {
-                    m_sheet.drawing.add(LineItem{corner, at(place), ahead});
+                    m_context.drawing.add(LineItem{corner, at(place), ahead});
                 }
             }
             last = place;
@@ -125,26 +125,26 @@ private:
 
     void drawRival(NodeId rival, std::size_t place)
     {
-        const auto* node = m_sheet.state.node(rival);
+        const auto* node = m_context.state.node(rival);
         if (node == nullptr) {
             return;
         }
         const Subject subject{Subject::Kind::Node, node->lastStep, rival};
-        const auto name = fit(m_sheet.measure,
+        const auto name = fit(m_context.measure,
                               {{right() + 8, at(place).y + 4.5},
-                               m_sheet.about.nameOf(rival),
+                               m_context.about.nameOf(rival),
                                colorOfRival(rival),
                                13,
                                Typeface::UiBold},
                               rivalWidth / 2);
-        const auto box = boxOf(m_sheet.measure, name);
+        const auto box = boxOf(m_context.measure, name);
         const bool isOutbid = m_bids[place].ballot < m_bids.back().ballot && !m_chosen;
         auto state = node->life != trace::Life::Up
-            ? m_sheet.roleText(*node)
-            : TextItem{{}, isOutbid ? m_sheet.words.translate("preempted") : "", ColorRole::Muted, 11};
+            ? m_context.roleText(*node)
+            : TextItem{{}, isOutbid ? m_context.words.translate("preempted") : "", ColorRole::Muted, 11};
         state.at = {box.x + box.width + 6, name.at.y};
-        m_sheet.drawing.add(name, subject);
-        m_sheet.text(std::move(state), rivalWidth - box.width - 10, subject);
+        m_context.drawing.add(name, subject);
+        m_context.text(std::move(state), rivalWidth - box.width - 10, subject);
     }
 
     void drawBid(std::size_t place)
@@ -153,21 +153,21 @@ private:
         const auto centre = at(place);
         const auto color = colorOfRival(proposer);
         const bool chose =
-            !m_sheet.isAsking() && std::ranges::count(m_choices, ballot, &BallotChoice::ballot) > 0;
+            !m_context.isAsking() && std::ranges::count(m_choices, ballot, &BallotChoice::ballot) > 0;
         const bool isFilled = chose || ballot == m_bids.back().ballot;
         const Subject subject{Subject::Kind::Node, {}, proposer};
         const auto text = std::to_string(ballot);
-        const double wide = std::clamp(m_sheet.measure.width(text, Typeface::UiBold, 12) / 2 + 4,
+        const double wide = std::clamp(m_context.measure.width(text, Typeface::UiBold, 12) / 2 + 4,
                                        bidRadius, 2 * bidRadius);
         if (chose) {
-            m_sheet.drawing.add(
+            m_context.drawing.add(
                 EllipseItem{centre, wide + 4, bidRadius + 4, {}, false, {ColorRole::Good, 2.5}, true});
         }
-        m_sheet.drawing.add(
+        m_context.drawing.add(
             EllipseItem{
                 centre, wide, bidRadius, {isFilled ? color : ColorRole::Panel}, true, {color, 1.8}, true},
             subject);
-        m_sheet.text({{centre.x, centre.y + 4.3},
+        m_context.text({{centre.x, centre.y + 4.3},
                       text,
                       isFilled ? ColorRole::Panel : color,
                       12,
@@ -182,14 +182,14 @@ private:
                                                              m_choices[0].value, m_choices[1].value)
             : m_chosen                         ? *m_chosen + " is chosen"
                                                : "nothing is chosen yet";
-        m_sheet.caption(m_sheet.words.translate(text),
+        m_context.caption(m_context.words.translate(text),
                         m_choices.size() > 1 ? ColorRole::Bad
                             : m_chosen       ? colorNamedBy(*m_chosen).value_or(ColorRole::Good)
                                              : ColorRole::Text,
-                        m_sheet.body.centre().x);
+                        m_context.body.centre().x);
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const std::vector<BallotChoice>& m_choices;
     std::vector<Bid> m_bids{}; ///< the lowest first
     std::set<NodeId> m_rivals{};
@@ -198,11 +198,11 @@ private:
 
 } // namespace
 
-void drawBallotDuel(Sheet& sheet, const BallotHistory& history,
+void drawBallotDuel(BoardContext& context, const BallotHistory& history,
                     const std::vector<BallotChoice>& choices)
 {
-    sheet.centreBody(sheet.body.width * 0.7);
-    Duel(sheet, history, choices).draw();
+    context.centreBody(context.body.width * 0.7);
+    Duel(context, history, choices).draw();
 }
 
 } // namespace lightcone::render

@@ -34,12 +34,12 @@ bool isBallotWord(std::string_view name, std::string_view choices)
 class BallotReader
 {
 public:
-    BallotReader(const Sheet& sheet, const std::vector<NodeId>& acceptors, BallotHistory& history)
-        : m_sheet(sheet)
+    BallotReader(const BoardContext& context, const std::vector<NodeId>& acceptors, BallotHistory& history)
+        : m_context(context)
         , m_history(history)
     {
         for (const auto id : acceptors) {
-            const auto* node = sheet.state.node(id);
+            const auto* node = context.state.node(id);
             const bool idle = node != nullptr && node->unsyncedWrites == 0;
             m_disks[id].synced = idle ? std::numeric_limits<std::uint64_t>::max() : 0;
         }
@@ -95,7 +95,7 @@ private:
                               refuses ? AcceptorAction::Is::Refused : AcceptorAction::Is::Promised};
         if (accepts) {
             action.is = AcceptorAction::Is::Accepted;
-            action.value = shownText(*proposal, m_sheet.about, m_sheet.words);
+            action.value = shownText(*proposal, m_context.about, m_context.words);
         }
         if (event.kind == Kind::Write && id.value > disk->synced) {
             action.disk =
@@ -109,7 +109,7 @@ private:
     /// That says nothing of the ballot that it once won.
     [[nodiscard]] bool isAboutTheSlot(const trace::Event& refusal) const
     {
-        const auto& trace = *m_sheet.trace;
+        const auto& trace = *m_context.trace;
         const bool answers = refusal.cause && trace[refusal.cause].kind == Kind::Deliver;
         const auto send = answers ? analysis::requests::sendOf(trace, refusal.cause) : EventId{};
         if (!send || !trace[send].payload || m_asks.empty()) {
@@ -118,35 +118,35 @@ private:
         const auto asked = trace[send].payload->describe();
         return isBallotWord(trace[send].payload->name(), m_asks)
             && (proposalIn(asked) != nullptr
-                || Scope(m_sheet.about, &asked).find(m_sheet.path("writeEntries")) == nullptr);
+                || Scope(m_context.about, &asked).find(m_context.path("writeEntries")) == nullptr);
     }
 
     /// The proposal for the board's slot in an acceptance; nullptr if it is about other slots.
     [[nodiscard]] const Value* proposalIn(const Value& acceptance) const
     {
-        const auto path = m_sheet.path("writeEntries");
+        const auto path = m_context.path("writeEntries");
         if (path.empty()) {
             return &acceptance;
         }
-        const Scope scope(m_sheet.about, &acceptance);
+        const Scope scope(m_context.about, &acceptance);
         const auto& entries = elementsOf(scope.find(path));
-        const auto first = numberIn(scope.find(m_sheet.path("writeIndex"))).value_or(1);
+        const auto first = numberIn(scope.find(m_context.path("writeIndex"))).value_or(1);
         const auto slot = m_history.slot;
         return slot >= first && slot - first < entries.size() ? &entries[slot - first] : nullptr;
     }
 
-    const Sheet& m_sheet;
+    const BoardContext& m_context;
     BallotHistory& m_history;
-    std::string_view m_asks = m_sheet.path("asks");
-    std::string_view m_promises = m_sheet.path("promises");
-    std::string_view m_accepts = m_sheet.path("accepts");
-    std::string_view m_refuses = m_sheet.path("refuses");
+    std::string_view m_asks = m_context.path("asks");
+    std::string_view m_promises = m_context.path("promises");
+    std::string_view m_accepts = m_context.path("accepts");
+    std::string_view m_refuses = m_context.path("refuses");
     std::map<NodeId, Disk> m_disks{};
     std::size_t m_payloads = 0;
 };
 
 /// Adds what an acceptor's state tells, where the trace has not told it.
-void addBallotsOfState(const Sheet& sheet, const LogRow& log, BallotHistory& history)
+void addBallotsOfState(const BoardContext& context, const LogRow& log, BallotHistory& history)
 {
     const auto node = log.node->id;
     // A node that knows the chosen value may have learned it without a vote.
@@ -156,7 +156,7 @@ void addBallotsOfState(const Sheet& sheet, const LogRow& log, BallotHistory& his
         const auto* shown = round.shownFor(node);
         if (shown == nullptr || shown->is != AcceptorAction::Is::Accepted) {
             round.deeds.push_back(
-                {node, AcceptorAction::Is::Accepted, shownText(*entry, sheet.about, sheet.words)});
+                {node, AcceptorAction::Is::Accepted, shownText(*entry, context.about, context.words)});
         }
     }
     if (log.epoch != 0 && history.rounds[log.epoch].shownFor(node) == nullptr) {
@@ -212,30 +212,30 @@ bool BallotRound::hasProposal() const
     });
 }
 
-BallotHistory ballotHistoryOf(const Sheet& sheet, const std::vector<NodeId>& acceptors)
+BallotHistory ballotHistoryOf(const BoardContext& context, const std::vector<NodeId>& acceptors)
 {
     BallotHistory history;
     std::vector<LogRow> logs;
-    for (const auto* node : sheet.members("rows")) {
-        logs.push_back(logOf(sheet, *node));
+    for (const auto* node : context.members("rows")) {
+        logs.push_back(logOf(context, *node));
         history.slot = std::max(history.slot, logs.back().last());
     }
     std::uint64_t asked = 0;
     for (const auto& log : logs) {
-        const auto slot = indexOfRequest(sheet, log);
+        const auto slot = indexOfRequest(context, log);
         asked = slot != 0 && (asked == 0 || log.isCommitted(slot)) ? slot : asked;
     }
     history.slot = asked != 0 ? asked : history.slot;
-    BallotReader reader(sheet, acceptors, history);
-    sheet.visitEventsBackwards(farthestBallotEvent,
+    BallotReader reader(context, acceptors, history);
+    context.visitEventsBackwards(farthestBallotEvent,
                    [&](EventId id, const trace::Event& event) { return reader.read(id, event); });
-    const bool toldAll = history.complete && !sheet.path("accepts").empty();
+    const bool toldAll = history.complete && !context.path("accepts").empty();
     for (const auto& log : logs) {
         if (!toldAll && std::ranges::find(acceptors, log.node->id) != acceptors.end()) {
-            addBallotsOfState(sheet, log, history);
+            addBallotsOfState(context, log, history);
         }
         // A proposer's messages leave only when its ballot is on disk.
-        const auto tone = roleOf(sheet.about, *log.node, {}).tone;
+        const auto tone = roleOf(context.about, *log.node, {}).tone;
         if (log.epoch != 0 && (tone == describe::Tone::Strong || tone == describe::Tone::Busy)) {
             history.rounds[log.epoch].proposers.insert(log.node->id);
         }
@@ -243,15 +243,15 @@ BallotHistory ballotHistoryOf(const Sheet& sheet, const std::vector<NodeId>& acc
     return history;
 }
 
-std::optional<std::string> learnedBy(const Sheet& sheet, const trace::NodeState& node,
+std::optional<std::string> learnedBy(const BoardContext& context, const trace::NodeState& node,
                                      std::uint64_t slot)
 {
-    const auto log = logOf(sheet, node);
+    const auto log = logOf(context, node);
     if (!log.isCommitted(slot)) {
         return std::nullopt;
     }
     const auto* entry = log.at(slot);
-    return entry != nullptr ? shownText(*entry, sheet.about, sheet.words) : std::string();
+    return entry != nullptr ? shownText(*entry, context.about, context.words) : std::string();
 }
 
 } // namespace lightcone::render

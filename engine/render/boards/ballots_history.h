@@ -45,7 +45,7 @@ struct BallotHistory
     bool complete = false; ///< nothing older was left out
 };
 
-BallotHistory ballotHistoryOf(const Sheet&, const std::vector<NodeId>& acceptors);
+BallotHistory ballotHistoryOf(const BoardContext&, const std::vector<NodeId>& acceptors);
 
 /// A value, and the acceptors that chose it in one ballot.
 struct BallotChoice
@@ -56,9 +56,9 @@ struct BallotChoice
 };
 
 /// A line for each proposer, which climbs through its newest ballots.
-void drawBallotDuel(Sheet&, const BallotHistory&, const std::vector<BallotChoice>&);
+void drawBallotDuel(BoardContext&, const BallotHistory&, const std::vector<BallotChoice>&);
 
 /// The value that the node knows to be chosen in the slot; empty if only its snapshot has it.
-std::optional<std::string> learnedBy(const Sheet&, const trace::NodeState&, std::uint64_t slot);
+std::optional<std::string> learnedBy(const BoardContext&, const trace::NodeState&, std::uint64_t slot);
 
 } // namespace lightcone::render

@@ -19,7 +19,7 @@ struct BoardKind
 {
     std::string_view name;
     std::string_view title;
-    void (*draw)(Sheet&);
+    void (*draw)(BoardContext&);
     Facet chosenBy; ///< in a state whose card names no board
     std::string_view paths; ///< the meanings that are paths, conditions or events
     std::string_view words; ///< the others
@@ -100,26 +100,26 @@ double enlargementOf(const BoardKind& kind, const TopologyOptions& options, bool
 }
 
 /// The title, or a tab for each board. Returns its right edge.
-double drawTabs(Sheet& sheet, const std::vector<node::BoardCard>& cards, std::size_t which)
+double drawTabs(BoardContext& context, const std::vector<node::BoardCard>& cards, std::size_t which)
 {
-    double x = sheet.body.x;
+    double x = context.body.x;
     for (std::size_t i = 0; i < cards.size(); ++i) {
         const bool chosen = i == which;
-        if (!chosen && !sheet.staging.board.empty()) {
+        if (!chosen && !context.staging.board.empty()) {
             continue;
         }
-        const auto title = sheet.words.translate(kindNamed(cards[i].kind)->title);
-        const double width = sheet.measure.width(title, Typeface::UiBold, 13);
+        const auto title = context.words.translate(kindNamed(cards[i].kind)->title);
+        const double width = context.measure.width(title, Typeface::UiBold, 13);
         const auto subject =
             cards.size() > 1 ? Subject{Subject::Kind::Tab, {}, {}, {}, i} : Subject{};
-        sheet.drawing.add(TextItem{{x, 23},
+        context.drawing.add(TextItem{{x, 23},
                                    title,
                                    chosen ? ColorRole::Text : ColorRole::Muted,
                                    13,
                                    chosen ? Typeface::UiBold : Typeface::Ui},
                           subject);
         if (chosen && cards.size() > 1) {
-            sheet.drawing.add(LineItem{{x, 28}, {x + width, 28}, {ColorRole::Calm, 2}});
+            context.drawing.add(LineItem{{x, 28}, {x + width, 28}, {ColorRole::Calm, 2}});
         }
         x += width + 16;
     }
@@ -207,25 +207,25 @@ Board board(const trace::About& about, const trace::ClusterState& state, const t
     inUnits.width /= factor;
     inUnits.height /= factor;
     const auto renamed = withShownNames(about, options.words);
-    Sheet sheet(renamed ? *renamed : about, state, trace, inUnits, measure, cards[which]);
-    sheet.drawing.add(RectItem{Rect{0, 0, inUnits.width, inUnits.height}.grown(-0.5),
+    BoardContext context(renamed ? *renamed : about, state, trace, inUnits, measure, cards[which]);
+    context.drawing.add(RectItem{Rect{0, 0, inUnits.width, inUnits.height}.grown(-0.5),
                                10,
                                {ColorRole::Panel},
                                true,
                                {ColorRole::Line, 1},
                                true});
-    sheet.titleEnd = staging.isAlone() || !staging.shows("legend") ? sheet.body.x
-                                                                   : drawTabs(sheet, cards, which);
-    sheet.algorithm = view;
-    kind.draw(sheet);
+    context.titleEnd = staging.isAlone() || !staging.shows("legend") ? context.body.x
+                                                                   : drawTabs(context, cards, which);
+    context.algorithm = view;
+    kind.draw(context);
     for (std::size_t i = 0; view != nullptr && i < view->controls.size(); ++i) {
         auto& place = view->controls[i].rect;
         place = {place.x * factor, place.y * factor, place.width * factor, place.height * factor};
     }
-    sheet.drawing.enlarge(factor, {});
-    sheet.drawing.width = options.width;
-    sheet.drawing.height = options.height;
-    return {std::move(sheet.drawing), std::move(sheet.cells), sheet.showsAges};
+    context.drawing.enlarge(factor, {});
+    context.drawing.width = options.width;
+    context.drawing.height = options.height;
+    return {std::move(context.drawing), std::move(context.cells), context.showsAges};
 }
 
 EventId writerOf(const Cell& cell, const trace::StateSource& states, EventId cursor)

@@ -15,26 +15,26 @@ constexpr double fieldsHead = 20;
 constexpr double minFieldColumn = 44;
 constexpr double minFieldRow = 17;
 
-CellStyle styleOfField(const Sheet& sheet, const trace::NodeState& node,
+CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node,
                      const describe::FieldShape& field)
 {
     using describe::Facet;
-    const Scope scope(sheet.about, node);
+    const Scope scope(context.about, node);
     const auto* value = scope.find(field.name);
-    const auto& covered = sheet.options.covered;
+    const auto& covered = context.options.covered;
     // A polled field that the card hides in this state is one that the member has not told.
-    const auto* card = scope.choose(sheet.about.card.pictures.fields, field.name);
+    const auto* card = scope.choose(context.about.card.pictures.fields, field.name);
     const bool isUntold = card != nullptr && card->words.empty() && !card->when.empty()
-        && !trace::capabilitiesOf(sheet.about).seesRequests;
+        && !trace::capabilitiesOf(context.about).seesRequests;
     if (value == nullptr || !value->exists() || isUntold
         || (value->kind() == describe::ShapeKind::Optional && value->children().empty())
         || std::ranges::find(covered, field.name) != covered.end()) {
         return {CellStyle::Style::Unknown};
     }
     CellStyle look{node.life == trace::Life::Up ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
-                  scope.text(field.name, sheet.words), ColorRole::Line};
+                  scope.text(field.name, context.words), ColorRole::Line};
     if (field.facet == Facet::Role) {
-        const auto role = sheet.roleText(node);
+        const auto role = context.roleText(node);
         look.text = role.text;
         look.color = role.color == ColorRole::Muted ? ColorRole::Line : role.color;
     } else if (const auto epoch = numberIn(value); epoch && field.facet == Facet::Epoch) {
@@ -58,26 +58,26 @@ std::vector<describe::FieldShape> chosenFields(const node::BoardCard& card,
 
 } // namespace
 
-void drawFields(Sheet& sheet)
+void drawFields(BoardContext& context)
 {
-    const auto& shape = sheet.about.card.state;
-    auto nodes = sheet.shown(sheet.members("columns"));
+    const auto& shape = context.about.card.state;
+    auto nodes = context.shown(context.members("columns"));
     if (!shape || shape->kind != describe::ShapeKind::Record || nodes.empty()) {
         return;
     }
-    const auto fields = chosenFields(sheet.card, *shape);
-    const auto& body = sheet.body;
+    const auto fields = chosenFields(context.card, *shape);
+    const auto& body = context.body;
     const double height = body.height - fieldsHead;
     const auto rows = std::min(fields.size(), static_cast<std::size_t>(height / minFieldRow));
     double gutter = 0;
     for (std::size_t row = 0; row < rows; ++row) {
-        const auto name = sheet.words.translate(fields[row].name);
-        gutter = std::max(gutter, sheet.measure.width(name, Typeface::Ui, 11) + 8);
+        const auto name = context.words.translate(fields[row].name);
+        gutter = std::max(gutter, context.measure.width(name, Typeface::Ui, 11) + 8);
     }
     gutter = std::min(gutter, body.width / 3);
     const auto all = nodes.size();
     const auto maximum = static_cast<std::size_t>((body.width - gutter) / minFieldColumn);
-    nodes = sheet.chosen(std::move(nodes), maximum, maximum);
+    nodes = context.chosen(std::move(nodes), maximum, maximum);
     const double width = std::min(150.0, (body.width - gutter) / static_cast<double>(nodes.size()));
     const double pitch =
         std::floor(std::min(34.0, height / static_cast<double>(std::max<std::size_t>(rows, 1))));
@@ -86,8 +86,8 @@ void drawFields(Sheet& sheet)
     };
     for (std::size_t column = 0; column < nodes.size(); ++column) {
         const auto& node = *nodes[column];
-        sheet.text({{xOf(column) + width / 2, body.y + 12},
-                    sheet.about.nameOf(node.id),
+        context.text({{xOf(column) + width / 2, body.y + 12},
+                    context.about.nameOf(node.id),
                     ColorRole::Text,
                     12.5,
                     Typeface::UiBold,
@@ -97,7 +97,7 @@ void drawFields(Sheet& sheet)
     for (std::size_t row = 0; row < rows; ++row) {
         const auto& field = fields[row];
         const double y = body.y + fieldsHead + pitch * static_cast<double>(row);
-        sheet.text({{body.x, y + pitch / 2 + 2}, sheet.words.translate(field.name), ColorRole::Muted, 11},
+        context.text({{body.x, y + pitch / 2 + 2}, context.words.translate(field.name), ColorRole::Muted, 11},
                    gutter - 4);
         const auto read = [name = field.name](const describe::Value& state) {
             const auto* value = state.find(name);
@@ -105,20 +105,20 @@ void drawFields(Sheet& sheet)
         };
         for (std::size_t column = 0; column < nodes.size(); ++column) {
             const auto& node = *nodes[column];
-            const auto look = styleOfField(sheet, node, field);
-            sheet.cell({xOf(column) + 2, y, width - 4, pitch - 4}, look,
+            const auto look = styleOfField(context, node, field);
+            context.cell({xOf(column) + 2, y, width - 4, pitch - 4}, look,
                        fmt::format("{} {}", node.id.value, row), {node.id, read, {}, look.text});
         }
     }
     if (nodes.size() < all) {
-        sheet.caption(sheet.words.counted(all - nodes.size(), "1 more node", "{} more nodes"),
+        context.caption(context.words.counted(all - nodes.size(), "1 more node", "{} more nodes"),
                       ColorRole::Muted, body.x + body.width);
     }
     if (rows < fields.size()) {
-        sheet.caption(sheet.words.counted(fields.size() - rows, "1 more field", "{} more fields"),
+        context.caption(context.words.counted(fields.size() - rows, "1 more field", "{} more fields"),
                       ColorRole::Muted, body.x);
     }
-    sheet.explain({sheet.words.translate("click a value to see where it was set")});
+    context.explain({context.words.translate("click a value to see where it was set")});
 }
 
 } // namespace lightcone::render

@@ -57,12 +57,12 @@ std::string beginOfPart(const Value& part)
 }
 
 /// The node with the highest epoch among those that know the parts.
-const trace::NodeState* keeperOfParts(const Sheet& sheet)
+const trace::NodeState* keeperOfParts(const BoardContext& context)
 {
     const trace::NodeState* keeper = nullptr;
     std::uint64_t highest = 0;
-    for (const auto& node : sheet.state.nodes) {
-        if (partListIn(node.state, sheet.path("parts")).empty()) {
+    for (const auto& node : context.state.nodes) {
+        if (partListIn(node.state, context.path("parts")).empty()) {
             continue;
         }
         const auto epoch = numberIn(node.state.findFacet(Facet::Epoch)).value_or(0);
@@ -74,9 +74,9 @@ const trace::NodeState* keeperOfParts(const Sheet& sheet)
     return keeper;
 }
 
-void readPlannedMoves(const Sheet& sheet, KeyMap& map)
+void readPlannedMoves(const BoardContext& context, KeyMap& map)
 {
-    const auto& pairs = elementsOf(heldAs(sheet.field(*map.keeper, "planned"), ShapeKind::Map));
+    const auto& pairs = elementsOf(heldAs(context.field(*map.keeper, "planned"), ShapeKind::Map));
     std::map<std::uint64_t, NodeId> planned;
     for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
         planned[numberIn(&pairs[i]).value_or(0)] = keyOwnerIn(&pairs[i + 1]);
@@ -91,7 +91,7 @@ void readPlannedMoves(const Sheet& sheet, KeyMap& map)
 
 using CopiesWithKeys = std::vector<std::pair<PartCopy, const Value::List*>>;
 
-void readCopiesOf(const Sheet& sheet, const trace::NodeState& node, CopiesWithKeys& copies)
+void readCopiesOf(const BoardContext& context, const trace::NodeState& node, CopiesWithKeys& copies)
 {
     const auto add = [&](std::uint64_t part, CopyState copyState, const Value* entries) {
         const auto& pairs = elementsOf(heldAs(entries, ShapeKind::Map));
@@ -99,21 +99,21 @@ void readCopiesOf(const Sheet& sheet, const trace::NodeState& node, CopiesWithKe
             copies.push_back({{node.id, part, copyState, pairs.size() / 2}, &pairs});
         }
     };
-    if (const auto* store = sheet.field(node, "store", Facet::Store)) {
+    if (const auto* store = context.field(node, "store", Facet::Store)) {
         add(0, CopyState::Owned, store);
     }
     for (const bool arrives : {false, true}) {
-        const auto* shards = sheet.field(node, arrives ? "arriving" : "shards");
+        const auto* shards = context.field(node, arrives ? "arriving" : "shards");
         const auto& pairs = elementsOf(heldAs(shards, ShapeKind::Map));
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
-            const Scope shard(sheet.about, &pairs[i + 1]);
-            const auto leaving = sheet.path("leaving");
+            const Scope shard(context.about, &pairs[i + 1]);
+            const auto leaving = context.path("leaving");
             add(numberIn(&pairs[i]).value_or(0),
                 arrives                                        ? CopyState::Arriving
-                    : shard.holds(sheet.path("owned"))         ? CopyState::Owned
+                    : shard.holds(context.path("owned"))         ? CopyState::Owned
                     : !leaving.empty() && shard.holds(leaving) ? CopyState::Leaving
                                                                : CopyState::Old,
-                shard.find(sheet.path("entries")));
+                shard.find(context.path("entries")));
         }
     }
 }
@@ -140,11 +140,11 @@ void chooseCurrentCopies(const KeyMap& map, CopiesWithKeys& copies)
     }
 }
 
-void readHeldKeys(const Sheet& sheet, KeyMap& map)
+void readHeldKeys(const BoardContext& context, KeyMap& map)
 {
     CopiesWithKeys copies;
     for (const auto* node : map.holders) {
-        readCopiesOf(sheet, *node, copies);
+        readCopiesOf(context, *node, copies);
     }
     chooseCurrentCopies(map, copies);
     std::map<NodeId, std::pair<std::size_t, std::size_t>> keysAndCopies;
@@ -157,7 +157,7 @@ void readHeldKeys(const Sheet& sheet, KeyMap& map)
         map.total += copy.isCurrent ? copy.keys : 0;
         const auto [keys, count] = keysAndCopies[copy.node];
         const auto maximum = keys <= maxKeysRead ? keys : 1 + maxKeysRead / count;
-        const auto& request = sheet.options.request;
+        const auto& request = context.options.request;
         for (std::size_t i = 0; i < (request ? copy.keys : std::min(copy.keys, maximum)); ++i) {
             auto name = plainKeyText((*pairs)[2 * i]);
             const bool isAsked = request && name == request->key; // first, so that it has room
@@ -176,36 +176,36 @@ std::string keyAskedBy(const trace::Event& request)
     return key != nullptr ? plainKeyText(*key) : "";
 }
 
-void readFoundKeys(const Sheet& sheet, const trace::Event& reply, KeyMap& map)
+void readFoundKeys(const BoardContext& context, const trace::Event& reply, KeyMap& map)
 {
     const auto value = reply.payload ? reply.payload->describe() : Value();
-    for (const auto& cell : elementsOf(keyFieldAt(value, sheet.path("found")))) {
+    for (const auto& cell : elementsOf(keyFieldAt(value, context.path("found")))) {
         const auto* key = cell.exists() ? cell.findFacet(Facet::Key) : nullptr;
         if (key != nullptr && map.touched.size() < maxKeysRead) {
             map.touched.insert(plainKeyText(*key));
         }
     }
-    for (const auto& node : elementsOf(keyFieldAt(value, sheet.path("asked")))) {
+    for (const auto& node : elementsOf(keyFieldAt(value, context.path("asked")))) {
         map.asked.push_back(keyOwnerIn(&node));
     }
 }
 
 /// Finds what the newest request is about, or under load the most popular key.
-void readKeyRequests(const Sheet& sheet, KeyMap& map)
+void readKeyRequests(const BoardContext& context, KeyMap& map)
 {
     using namespace std::chrono_literals;
-    if (const auto& shown = sheet.options.request) {
+    if (const auto& shown = context.options.request) {
         map.touched = {shown->key};
         const auto last = shown->events.back();
-        if (sheet.trace != nullptr && last <= sheet.state.event
-            && (*sheet.trace)[last].kind == trace::Kind::Reply) {
-            readFoundKeys(sheet, (*sheet.trace)[last], map);
+        if (context.trace != nullptr && last <= context.state.event
+            && (*context.trace)[last].kind == trace::Kind::Reply) {
+            readFoundKeys(context, (*context.trace)[last], map);
         }
         return;
     }
     std::vector<const trace::Event*> requests;
     const trace::Event* reply = nullptr;
-    sheet.visitEventsBackwards(1500, [&](EventId, const trace::Event& event) {
+    context.visitEventsBackwards(1500, [&](EventId, const trace::Event& event) {
         if (event.kind == trace::Kind::Reply && reply == nullptr && requests.empty()) {
             reply = &event;
         } else if (event.kind == trace::Kind::Request) {
@@ -229,7 +229,7 @@ void readKeyRequests(const Sheet& sheet, KeyMap& map)
     } else if (!requests.empty()) {
         map.touched = {keyAskedBy(*requests.front())};
         if (reply != nullptr) {
-            readFoundKeys(sheet, *reply, map);
+            readFoundKeys(context, *reply, map);
         }
     }
 }
@@ -265,12 +265,12 @@ double KeyMap::shareOf(NodeId owner) const
     return share;
 }
 
-std::vector<MapPart> partsAt(const Sheet& sheet, const trace::NodeState& node,
+std::vector<MapPart> partsAt(const BoardContext& context, const trace::NodeState& node,
                              std::string_view meaning)
 {
     std::vector<MapPart> parts;
     double whole = 0;
-    for (const auto& element : partListIn(node.state, sheet.path(meaning))) {
+    for (const auto& element : partListIn(node.state, context.path(meaning))) {
         const auto* part = heldAs(&element, ShapeKind::Record);
         if (part == nullptr) {
             return {};
@@ -278,7 +278,7 @@ std::vector<MapPart> partsAt(const Sheet& sheet, const trace::NodeState& node,
         const double size = std::clamp(amountIn(part->findFacet(Facet::Level)), 0.0, 1e18);
         parts.push_back(
             {whole, whole + size, beginOfPart(*part),
-             numberIn(keyFieldAt(*part, sheet.path("number"))).value_or(parts.size() + 1),
+             numberIn(keyFieldAt(*part, context.path("number"))).value_or(parts.size() + 1),
              keyOwnerIn(part->findFacet(Facet::Peer)),
              keyOwnerIn(part->findFacet(Facet::WaitingFor))});
         whole += size;
@@ -290,41 +290,41 @@ std::vector<MapPart> partsAt(const Sheet& sheet, const trace::NodeState& node,
     return parts;
 }
 
-KeyMap keyMapOf(const Sheet& sheet)
+KeyMap keyMapOf(const BoardContext& context)
 {
     KeyMap map;
-    map.keeper = keeperOfParts(sheet);
+    map.keeper = keeperOfParts(context);
     if (map.keeper != nullptr) {
-        map.parts = partsAt(sheet, *map.keeper, "parts");
-        readPlannedMoves(sheet, map);
+        map.parts = partsAt(context, *map.keeper, "parts");
+        readPlannedMoves(context, map);
     }
     map.isMeasured = !map.parts.empty() && map.parts.back().to > 0;
-    map.holders = sheet.members("rows");
-    if (sheet.path("rows").empty() && !map.parts.empty()) {
+    map.holders = context.members("rows");
+    if (context.path("rows").empty() && !map.parts.empty()) {
         std::erase_if(map.holders, [&](const auto* node) {
             return std::ranges::none_of(map.parts, [&](const MapPart& part) {
                 return part.owner == node->id || part.movesTo == node->id;
             });
         });
     }
-    readHeldKeys(sheet, map);
-    readKeyRequests(sheet, map);
+    readHeldKeys(context, map);
+    readKeyRequests(context, map);
     return map;
 }
 
-std::string_view rowOfKey(const Sheet& sheet, std::string_view key)
+std::string_view rowOfKey(const BoardContext& context, std::string_view key)
 {
-    const auto separator = sheet.path("separator");
+    const auto separator = context.path("separator");
     return separator.empty() ? key : key.substr(0, key.find(separator));
 }
 
-std::optional<double> hashPosition(const Sheet& sheet, std::string_view key)
+std::optional<double> hashPosition(const BoardContext& context, std::string_view key)
 {
-    if (sheet.path("hash") != "Hasher") {
+    if (context.path("hash") != "Hasher") {
         return std::nullopt;
     }
     Hasher hasher;
-    hasher.add(rowOfKey(sheet, key));
+    hasher.add(rowOfKey(context, key));
     return static_cast<double>(hasher.value() >> 32) / 4294967296.0;
 }
 
@@ -337,14 +337,14 @@ const MapPart& partWith(const KeyMap& map, std::string_view point)
     return *found;
 }
 
-Cell cellOfKey(const Sheet& sheet, const HeldKey& key)
+Cell cellOfKey(const BoardContext& context, const HeldKey& key)
 {
     const bool inStore = key.in.part == 0;
     const auto where = inStore
-        ? sheet.path("store", Facet::Store)
-        : sheet.path(key.in.copyState == CopyState::Arriving ? "arriving" : "shards");
+        ? context.path("store", Facet::Store)
+        : context.path(key.in.copyState == CopyState::Arriving ? "arriving" : "shards");
     auto read = [inStore, name = key.name, where = std::string(where),
-                 entries = std::string(sheet.path("entries"))](const Value& state) {
+                 entries = std::string(context.path("entries"))](const Value& state) {
         if (inStore) {
             return valueOfKeyIn(keyFieldAt(state, where), name);
         }
@@ -362,9 +362,9 @@ Cell cellOfKey(const Sheet& sheet, const HeldKey& key)
             key.value.size() > longestTip ? key.name : key.name + " = " + key.value};
 }
 
-Cell cellOfPart(const Sheet& sheet, const KeyMap& map, const MapPart& part)
+Cell cellOfPart(const BoardContext& context, const KeyMap& map, const MapPart& part)
 {
-    auto read = [begin = part.begin, where = std::string(sheet.path("parts"))](const Value& state) {
+    auto read = [begin = part.begin, where = std::string(context.path("parts"))](const Value& state) {
         for (const auto& element : partListIn(state, where)) {
             const auto* each = heldAs(&element, ShapeKind::Record);
             if (each != nullptr && beginOfPart(*each) == begin) {
@@ -373,15 +373,15 @@ Cell cellOfPart(const Sheet& sheet, const KeyMap& map, const MapPart& part)
         }
         return std::string();
     };
-    return {map.keeper->id, std::move(read), {}, sheet.about.nameOf(part.owner)};
+    return {map.keeper->id, std::move(read), {}, context.about.nameOf(part.owner)};
 }
 
-KeyMoves movesOf(const Sheet& sheet, const KeyMap& map)
+KeyMoves movesOf(const BoardContext& context, const KeyMap& map)
 {
-    KeyMoves moves{keyOwnerIn(sheet.field(*map.keeper, "changed"))};
+    KeyMoves moves{keyOwnerIn(context.field(*map.keeper, "changed"))};
     if (moves.changed) {
-        moves.joins = Scope(sheet.about, *map.keeper).holds(sheet.path("joins"));
-        moves.moved = numberIn(sheet.field(*map.keeper, "moved")).value_or(0);
+        moves.joins = Scope(context.about, *map.keeper).holds(context.path("joins"));
+        moves.moved = numberIn(context.field(*map.keeper, "moved")).value_or(0);
     }
     for (const auto& copy : map.copies) {
         const auto* part = copy.isCurrent ? map.part(copy.part) : nullptr;
@@ -394,17 +394,17 @@ KeyMoves movesOf(const Sheet& sheet, const KeyMap& map)
     return moves;
 }
 
-std::vector<std::string> movesInWords(const Sheet& sheet, const KeyMap& map)
+std::vector<std::string> movesInWords(const BoardContext& context, const KeyMap& map)
 {
     std::vector<std::string> lines;
-    const auto [node, joins, moved, moving] = movesOf(sheet, map);
+    const auto [node, joins, moved, moving] = movesOf(context, map);
     if (node) {
         lines.push_back(
-            sheet.words.translate(sheet.about.nameOf(node) + (joins ? " joins" : " leaves")));
+            context.words.translate(context.about.nameOf(node) + (joins ? " joins" : " leaves")));
     }
     if (moved + moving > 0) {
         lines.push_back(
-            sheet.words.translate(fmt::format("{} of {} keys {}", grouped(moved + moving),
+            context.words.translate(fmt::format("{} of {} keys {}", grouped(moved + moving),
                                          grouped(map.total), moving > 0 ? "move" : "moved")));
     }
     return lines;

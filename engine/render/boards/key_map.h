@@ -61,23 +61,23 @@ struct KeyMap
 };
 
 /// It has no parts if no node tells any.
-KeyMap keyMapOf(const Sheet&);
+KeyMap keyMapOf(const BoardContext&);
 
 /// The parts in a node's state at the path of that meaning.
-std::vector<MapPart> partsAt(const Sheet&, const trace::NodeState&, std::string_view meaning);
+std::vector<MapPart> partsAt(const BoardContext&, const trace::NodeState&, std::string_view meaning);
 
 /// The part of a key that decides where it lies.
-std::string_view rowOfKey(const Sheet&, std::string_view key);
+std::string_view rowOfKey(const BoardContext&, std::string_view key);
 
 /// From 0 to 1; nothing if the card names no hash that the board knows.
-std::optional<double> hashPosition(const Sheet&, std::string_view key);
+std::optional<double> hashPosition(const BoardContext&, std::string_view key);
 
 /// The part that has this point, if parts are ordered by their beginnings.
 const MapPart& partWith(const KeyMap&, std::string_view point);
 
 /// Where a click on a key or on a part leads.
-Cell cellOfKey(const Sheet&, const HeldKey&);
-Cell cellOfPart(const Sheet&, const KeyMap&, const MapPart&);
+Cell cellOfKey(const BoardContext&, const HeldKey&);
+Cell cellOfPart(const BoardContext&, const KeyMap&, const MapPart&);
 
 /// The keys that have moved since a node last joined or left, and those that still will.
 struct KeyMoves
@@ -87,13 +87,13 @@ struct KeyMoves
     std::uint64_t moved = 0;
     std::uint64_t moving = 0;
 };
-KeyMoves movesOf(const Sheet&, const KeyMap&);
+KeyMoves movesOf(const BoardContext&, const KeyMap&);
 
 /// A dot for each key, filled for those that move, below movesInWords().
-void drawKeyMoves(Sheet&, const KeyMap&, const Rect& room);
+void drawKeyMoves(BoardContext&, const KeyMap&, const Rect& room);
 
 /// "s4 joins" and "7 of 30 keys move", as far as they apply.
-std::vector<std::string> movesInWords(const Sheet&, const KeyMap&);
+std::vector<std::string> movesInWords(const BoardContext&, const KeyMap&);
 
 /// A key as a cell shows it.
 struct KeyChip
@@ -103,22 +103,22 @@ struct KeyChip
     std::string name{};
     bool dimmed = false; ///< the last request read other keys
 };
-KeyChip chipOf(const Sheet&, const KeyMap&, const HeldKey&);
-void drawChip(Sheet&, const Rect&, const KeyChip&);
+KeyChip chipOf(const BoardContext&, const KeyMap&, const HeldKey&);
+void drawChip(BoardContext&, const Rect&, const KeyChip&);
 
 /// Fills the room with chips, line by line. `all` counts the keys that they stand for: those
 /// without room fold into a number.
-void flowKeys(Sheet&, const Rect& room, std::span<const KeyChip>, std::size_t all);
+void flowKeys(BoardContext&, const Rect& room, std::span<const KeyChip>, std::size_t all);
 
 /// Writes a node's name, and below it its state, load and lease as far as they fit.
-void drawHolder(Sheet&, const KeyMap&, const trace::NodeState&, const Rect& room);
+void drawHolder(BoardContext&, const KeyMap&, const trace::NodeState&, const Rect& room);
 
 /// A row of keys for each node.
-void drawKeyRows(Sheet&, const KeyMap&, const Rect& room);
+void drawKeyRows(BoardContext&, const KeyMap&, const Rect& room);
 
 // One file for each shape.
-void drawKeyRing(Sheet&, const KeyMap&);
-void drawKeyRanges(Sheet&, const KeyMap&);
-void drawKeyTable(Sheet&, const KeyMap&);
+void drawKeyRing(BoardContext&, const KeyMap&);
+void drawKeyRanges(BoardContext&, const KeyMap&);
+void drawKeyTable(BoardContext&, const KeyMap&);
 
 } // namespace lightcone::render

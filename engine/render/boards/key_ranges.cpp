@@ -18,17 +18,17 @@ constexpr std::size_t maxOldMaps = 2;
 class KeyRanges
 {
 public:
-    KeyRanges(Sheet& sheet, const KeyMap& map)
-        : m_sheet(sheet)
+    KeyRanges(BoardContext& context, const KeyMap& map)
+        : m_context(context)
         , m_map(map)
-        , m_width((sheet.body.width - rangeGutter) / static_cast<double>(map.parts.size()))
+        , m_width((context.body.width - rangeGutter) / static_cast<double>(map.parts.size()))
     {
     }
 
     void draw()
     {
-        const auto& body = m_sheet.body;
-        const auto holders = m_sheet.shown(m_map.holders);
+        const auto& body = m_context.body;
+        const auto holders = m_context.shown(m_map.holders);
         const auto rows = static_cast<double>(std::max<std::size_t>(holders.size(), 1));
         // The room for old maps is kept free, so that the rows stay where they are.
         const double rest = body.height - rangeHead;
@@ -39,7 +39,7 @@ public:
         }
         double y = body.y + rangeHead;
         for (const auto* node : holders) {
-            drawHolder(m_sheet, m_map, *node, {body.x, y + 2, rangeGutter - 4, pitch - 6});
+            drawHolder(m_context, m_map, *node, {body.x, y + 2, rangeGutter - 4, pitch - 6});
             for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
                 drawCopy(*node, m_map.parts[column], {left(column), y, m_width - 4, pitch - 4});
             }
@@ -51,7 +51,7 @@ public:
 private:
     [[nodiscard]] double left(std::size_t column) const
     {
-        return m_sheet.body.x + rangeGutter + m_width * static_cast<double>(column);
+        return m_context.body.x + rangeGutter + m_width * static_cast<double>(column);
     }
 
     void drawHead(std::size_t column)
@@ -64,17 +64,17 @@ private:
             : isLast                             ? part.begin + " and up"
                                                  : part.begin + " – " + parts[column + 1].begin;
         const double x = left(column) + m_width / 2 - 2;
-        const auto subject = m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part));
-        m_sheet.text({{x, m_sheet.body.y + 12},
-                      m_sheet.words.translate(range),
+        const auto subject = m_context.subjectOf(cellOfPart(m_context, m_map, part));
+        m_context.text({{x, m_context.body.y + 12},
+                      m_context.words.translate(range),
                       ColorRole::Text,
                       12,
                       Typeface::UiBold,
                       Align::Centre},
                      m_width - 4, subject);
-        m_sheet.text({{x, m_sheet.body.y + 26},
-                      m_sheet.staging.shows("shards")
-                          ? m_sheet.words.translate(fmt::format("shard {}", part.number))
+        m_context.text({{x, m_context.body.y + 26},
+                      m_context.staging.shows("shards")
+                          ? m_context.words.translate(fmt::format("shard {}", part.number))
                           : "",
                       ColorRole::Muted,
                       10.5,
@@ -113,8 +113,8 @@ private:
         const bool owns =
             copy != nullptr ? copy->copyState == CopyState::Owned : part.owner == node.id;
         const auto state = copyStateInWords(copy, part, node.id);
-        const auto color = ownerColor(m_sheet.about, node.id);
-        m_sheet.drawing.add(RectItem{box,
+        const auto color = ownerColor(m_context.about, node.id);
+        m_context.drawing.add(RectItem{box,
                                      6,
                                      owns ? Fill{color, 0.1} : Fill{ColorRole::Raised, 0.6},
                                      true,
@@ -123,8 +123,8 @@ private:
         auto room = box.grown(-4);
         if (!state.empty() && room.height >= 30) {
             const bool clashes = owns && copy != nullptr && !copy->isCurrent;
-            m_sheet.text({{room.x + room.width, room.y + room.height - 1},
-                          m_sheet.words.translate(state),
+            m_context.text({{room.x + room.width, room.y + room.height - 1},
+                          m_context.words.translate(state),
                           clashes ? ColorRole::Bad : ColorRole::Muted,
                           10.5,
                           Typeface::UiBold,
@@ -133,44 +133,44 @@ private:
             room.height -= 12;
         }
         if (!node.state.exists() && owns) {
-            m_sheet.cell({room.x, room.y, 30, 18}, {CellStyle::Style::Unknown}, {}, {});
+            m_context.cell({room.x, room.y, 30, 18}, {CellStyle::Style::Unknown}, {}, {});
         }
         std::vector<KeyChip> chips;
         for (const auto& key : m_map.keys) {
             if (copy != nullptr && key.in.node == node.id && key.in.copyState == copy->copyState
-                && &partWith(m_map, rowOfKey(m_sheet, key.name)) == &part) {
-                chips.push_back(chipOf(m_sheet, m_map, key));
+                && &partWith(m_map, rowOfKey(m_context, key.name)) == &part) {
+                chips.push_back(chipOf(m_context, m_map, key));
             }
         }
-        flowKeys(m_sheet, room, chips, std::max(chips.size(), copy != nullptr ? copy->keys : 0));
+        flowKeys(m_context, room, chips, std::max(chips.size(), copy != nullptr ? copy->keys : 0));
     }
 
     /// The copies of the map that name a wrong owner.
     void drawOldMaps(double y)
     {
-        const auto& body = m_sheet.body;
-        for (const auto& node : m_sheet.state.nodes) {
+        const auto& body = m_context.body;
+        for (const auto& node : m_context.state.nodes) {
             KeyMap old;
-            if (!m_sheet.path("copy").empty() && y + oldMapPitch <= body.y + body.height + 4) {
-                old.parts = partsAt(m_sheet, node, "copy");
+            if (!m_context.path("copy").empty() && y + oldMapPitch <= body.y + body.height + 4) {
+                old.parts = partsAt(m_context, node, "copy");
             }
             const auto isWrong = [&](const MapPart& part) {
                 return partWith(old, part.begin).owner != part.owner;
             };
-            if (old.parts.empty() || !m_sheet.staging.shows(node.id)
+            if (old.parts.empty() || !m_context.staging.shows(node.id)
                 || std::ranges::none_of(m_map.parts, isWrong)) {
                 continue;
             }
             const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
-            m_sheet.text({{body.x, y + 13},
-                          m_sheet.words.translate(m_sheet.about.nameOf(node.id) + " believes"),
+            m_context.text({{body.x, y + 13},
+                          m_context.words.translate(m_context.about.nameOf(node.id) + " believes"),
                           ColorRole::Muted,
                           10.5},
                          rangeGutter - 4, subject);
             for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
                 const auto& part = m_map.parts[column];
-                m_sheet.text({{left(column) + m_width / 2 - 2, y + 13},
-                              m_sheet.about.nameOf(partWith(old, part.begin).owner),
+                m_context.text({{left(column) + m_width / 2 - 2, y + 13},
+                              m_context.about.nameOf(partWith(old, part.begin).owner),
                               isWrong(part) ? ColorRole::Bad : ColorRole::Muted,
                               11.5,
                               isWrong(part) ? Typeface::UiBold : Typeface::Ui,
@@ -181,19 +181,19 @@ private:
         }
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const KeyMap& m_map;
     double m_width;
 };
 
 } // namespace
 
-void drawKeyRanges(Sheet& sheet, const KeyMap& map)
+void drawKeyRanges(BoardContext& context, const KeyMap& map)
 {
     const auto rows = static_cast<double>(map.holders.size());
-    sheet.centreBody(rangeHead + 84 * rows + oldMapPitch * maxOldMaps);
-    KeyRanges(sheet, map).draw();
-    sheet.explain({sheet.words.translate("solid frame: the owner of the range")});
+    context.centreBody(rangeHead + 84 * rows + oldMapPitch * maxOldMaps);
+    KeyRanges(context, map).draw();
+    context.explain({context.words.translate("solid frame: the owner of the range")});
 }
 
 } // namespace lightcone::render

@@ -48,16 +48,16 @@ std::vector<double> spreadOnCircle(std::vector<double> places, double gap)
 class KeyRing
 {
 public:
-    KeyRing(Sheet& sheet, const KeyMap& map, const Rect& room)
-        : m_sheet(sheet)
+    KeyRing(BoardContext& context, const KeyMap& map, const Rect& room)
+        : m_context(context)
         , m_map(map)
         , m_area(room)
         , m_centre(room.centre())
-        , m_isLarge(sheet.staging.isAlone())
+        , m_isLarge(context.staging.isAlone())
         , m_radius(std::max(30.0,
                             m_isLarge ? std::min(room.width, room.height) / 2 - 38
                                       : std::min(room.width / 2 - 42, room.height / 2 - 24)))
-        , m_moves(movesOf(sheet, map))
+        , m_moves(movesOf(context, map))
     {
     }
 
@@ -84,21 +84,21 @@ private:
     /// Adds the text unless it would cover another or leave the room.
     bool write(const TextItem& text, const Subject& subject = {})
     {
-        const auto box = boxOf(m_sheet.measure, text);
+        const auto box = boxOf(m_context.measure, text);
         if (box.x < m_area.x - 8 || box.x + box.width > m_area.x + m_area.width
             || std::ranges::any_of(
                 m_taken, [&](const Rect& other) { return other.overlaps(box.grown(1)); })) {
             return false;
         }
         m_taken.push_back(box);
-        m_sheet.drawing.add(text, subject);
+        m_context.drawing.add(text, subject);
         return true;
     }
 
     /// Beside the ring: outside for a positive distance, otherwise inside.
     bool writeBeside(double place, double distance, TextItem text, const Subject& subject)
     {
-        const double half = m_sheet.measure.width(text.text, text.face, text.size) / 2;
+        const double half = m_context.measure.width(text.text, text.face, text.size) / 2;
         const double side = distance > 0 ? 1 : -1;
         const double angle = 2 * std::numbers::pi * place;
         const auto point = at(place, m_radius + distance);
@@ -110,7 +110,7 @@ private:
 
     void drawMiddle()
     {
-        const auto lines = movesInWords(m_sheet, m_map);
+        const auto lines = movesInWords(m_context, m_map);
         double y = m_centre.y + 4 - (lines.size() > 1 ? 8 : 0);
         for (const auto& line : lines) {
             const bool first = &line == &lines.front();
@@ -120,8 +120,8 @@ private:
                                 first ? 12.0 : 11.0,
                                 first ? Typeface::UiBold : Typeface::Ui,
                                 Align::Centre};
-            if (m_sheet.measure.width(line, text.face, text.size) > 2 * m_radius - 24) {
-                m_sheet.caption(line, ColorRole::Text, m_centre.x);
+            if (m_context.measure.width(line, text.face, text.size) > 2 * m_radius - 24) {
+                m_context.caption(line, ColorRole::Text, m_centre.x);
             } else {
                 write(text);
             }
@@ -141,17 +141,17 @@ private:
             }
             const double from = 360 * part.from;
             const double sweep = 360 * parts[i - 1].to - from;
-            const Stroke stroke{ownerColor(m_sheet.about, part.owner), keyRingWidth, Dash::Solid,
+            const Stroke stroke{ownerColor(m_context.about, part.owner), keyRingWidth, Dash::Solid,
                                 0.6};
-            m_sheet.drawing.add(ArcItem{m_centre, m_radius, from, sweep, stroke},
-                                sweep > 2 ? m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part))
+            m_context.drawing.add(ArcItem{m_centre, m_radius, from, sweep, stroke},
+                                sweep > 2 ? m_context.subjectOf(cellOfPart(m_context, m_map, part))
                                           : Subject{});
             if (part.movesTo) {
-                m_sheet.drawing.add(ArcItem{m_centre,
+                m_context.drawing.add(ArcItem{m_centre,
                                             m_radius - keyRingWidth / 2 - 4,
                                             from,
                                             sweep,
-                                            {ownerColor(m_sheet.about, part.movesTo), 5}});
+                                            {ownerColor(m_context.about, part.movesTo), 5}});
             }
         }
     }
@@ -160,7 +160,7 @@ private:
     /// only a change of owner is certainly a token.
     [[nodiscard]] bool areAllBordersTokens() const
     {
-        return std::ranges::none_of(m_sheet.about.members, [&](const node::Member& member) {
+        return std::ranges::none_of(m_context.about.members, [&](const node::Member& member) {
             const bool holds = std::ranges::any_of(
                 m_map.holders, [&](const auto* node) { return node->id == member.id; });
             return (holds || member.spare) && m_map.shareOf(member.id) == 0;
@@ -192,30 +192,30 @@ private:
             const auto node = finalOwnerOf(*ends[i]);
             const auto edge = at(ends[i]->to, m_radius + keyRingWidth / 2);
             const auto centre = at(places[i], radius);
-            m_sheet.drawing.add(
+            m_context.drawing.add(
                 PathItem{{at(ends[i]->to, m_radius - keyRingWidth / 2), edge, centre},
-                         {ownerColor(m_sheet.about, node), 2.2}});
-            const auto first = m_sheet.drawing.items.size();
+                         {ownerColor(m_context.about, node), 2.2}});
+            const auto first = m_context.drawing.items.size();
             drawDisc(node, centre);
-            m_sheet.drawing.name(first, fmt::format("token {} {}", node.value, ends[i]->to));
+            m_context.drawing.name(first, fmt::format("token {} {}", node.value, ends[i]->to));
         }
     }
 
     void drawDisc(NodeId id, Point centre)
     {
-        const auto* node = m_sheet.state.node(id);
+        const auto* node = m_context.state.node(id);
         const bool crashed = node != nullptr && node->life == trace::Life::Crashed;
         const Subject subject{Subject::Kind::Node, {}, id};
-        m_sheet.drawing.add(EllipseItem{centre,
+        m_context.drawing.add(EllipseItem{centre,
                                         tokenDisc,
                                         tokenDisc,
-                                        {crashed ? ColorRole::Panel : ownerColor(m_sheet.about, id)},
+                                        {crashed ? ColorRole::Panel : ownerColor(m_context.about, id)},
                                         true,
                                         {ColorRole::Bad, 1.5, Dash::Dashed},
                                         crashed},
                             subject);
-        m_sheet.text({{centre.x, centre.y + 4},
-                      m_sheet.about.nameOf(id),
+        m_context.text({{centre.x, centre.y + 4},
+                      m_context.about.nameOf(id),
                       crashed ? ColorRole::Bad : ColorRole::Panel,
                       11.5,
                       Typeface::UiBold,
@@ -236,13 +236,13 @@ private:
             if (part.owner == parts[isLast ? 0 : i + 1].owner && (isLast || !allOwn)) {
                 continue;
             }
-            const auto color = ownerColor(m_sheet.about, part.owner);
-            m_sheet.drawing.add(LineItem{at(part.to, m_radius - keyRingWidth / 2 - 4),
+            const auto color = ownerColor(m_context.about, part.owner);
+            m_context.drawing.add(LineItem{at(part.to, m_radius - keyRingWidth / 2 - 4),
                                          at(part.to, m_radius + keyRingWidth / 2 + 1),
                                          {color, 2.5}});
             if (namesTokens(m_map)) {
                 writeBeside(part.to, -keyRingWidth / 2 - 7,
-                            {{}, m_sheet.about.nameOf(part.owner), color, 11, Typeface::UiBold},
+                            {{}, m_context.about.nameOf(part.owner), color, 11, Typeface::UiBold},
                             {Subject::Kind::Node, {}, part.owner});
             }
         }
@@ -262,9 +262,9 @@ private:
         const double token = wraps ? 1 + parts.front().to : part->to;
         const double radius = m_radius + keyRingWidth / 2 + 3;
         const double head = std::max(place, token - 9 / (2 * std::numbers::pi * radius));
-        const Stroke stroke{ownerColor(m_sheet.about, part->owner), 1.6};
-        m_sheet.drawing.add(ArcItem{m_centre, radius, 360 * place, 360 * (head - place), stroke});
-        m_sheet.drawing.add(LineItem{at(head, radius), at(token, radius), stroke, true});
+        const Stroke stroke{ownerColor(m_context.about, part->owner), 1.6};
+        m_context.drawing.add(ArcItem{m_centre, radius, 360 * place, 360 * (head - place), stroke});
+        m_context.drawing.add(LineItem{at(head, radius), at(token, radius), stroke, true});
     }
 
     /// The colour of the node that a key moves to or has moved to; otherwise that of text.
@@ -273,7 +273,7 @@ private:
         const auto* part = m_map.part(key.in.part);
         const bool moves =
             part != nullptr && (part->movesTo || (m_moves.joins && part->owner == m_moves.changed));
-        return moves && m_isLarge ? ownerColor(m_sheet.about, finalOwnerOf(*part)) : ColorRole::Text;
+        return moves && m_isLarge ? ownerColor(m_context.about, finalOwnerOf(*part)) : ColorRole::Text;
     }
 
     /// Inside the large ring. A name that has no room there stands further in, on a line.
@@ -283,7 +283,7 @@ private:
         for (const double further : {0.0, 14.0, 28.0, 42.0, 56.0}) {
             if (writeBeside(place, -nearest - further, name, subject)) {
                 if (further > 0) {
-                    m_sheet.drawing.add(LineItem{at(place, m_radius - keyRingWidth / 2),
+                    m_context.drawing.add(LineItem{at(place, m_radius - keyRingWidth / 2),
                                                  at(place, m_radius - nearest - further + 2),
                                                  {ColorRole::Faint, 0.7, Dash::Solid, 0.6}});
                 }
@@ -294,7 +294,7 @@ private:
 
     void drawPoint(const std::string& key, bool highlighted, const Subject& subject, ColorRole color = ColorRole::Text)
     {
-        const auto place = hashPosition(m_sheet, key);
+        const auto place = hashPosition(m_context, key);
         if (!place) {
             return;
         }
@@ -303,8 +303,8 @@ private:
         }
         const double size = highlighted || m_map.total <= 12 ? 4.5 : m_map.total <= maxNamesOnRing ? 3 : 2;
         const bool isNamed = highlighted || m_map.total <= maxNamesOnRing;
-        const auto first = m_sheet.drawing.items.size();
-        m_sheet.drawing.add(EllipseItem{at(*place, m_radius),
+        const auto first = m_context.drawing.items.size();
+        m_context.drawing.add(EllipseItem{at(*place, m_radius),
                                         size,
                                         size,
                                         {highlighted ? ColorRole::Text : ColorRole::Panel},
@@ -312,7 +312,7 @@ private:
                                         {ColorRole::Text, size / 3},
                                         true},
                             subject);
-        m_sheet.drawing.name(first, "point " + key);
+        m_context.drawing.name(first, "point " + key);
         if (isNamed && m_isLarge) {
             nameInside(*place,
                        {{},
@@ -343,14 +343,14 @@ private:
             for (std::size_t i = 0; i < m_map.keys.size(); i += wanted == 0 ? 1 : every) {
                 const auto& key = m_map.keys[i];
                 if (key.in.isCurrent && key.name != m_map.popular && rank(key) == wanted) {
-                    drawPoint(key.name, wanted == 0, m_sheet.subjectOf(cellOfKey(m_sheet, key)),
+                    drawPoint(key.name, wanted == 0, m_context.subjectOf(cellOfKey(m_context, key)),
                               colorOfKey(key));
                 }
             }
         }
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const KeyMap& m_map;
     Rect m_area;
     Point m_centre;
@@ -361,51 +361,51 @@ private:
 };
 
 /// Beside the large ring: how many keys each node has, and how many move.
-void drawKeyCounts(Sheet& sheet, const KeyMap& map, const Rect& room)
+void drawKeyCounts(BoardContext& context, const KeyMap& map, const Rect& room)
 {
     constexpr double pitch = 30;
     constexpr std::size_t maximum = 5;
     double y = room.centre().y - 110;
-    for (const auto* node : sheet.chosen(sheet.shown(map.holders), maximum, maximum)) {
+    for (const auto* node : context.chosen(context.shown(map.holders), maximum, maximum)) {
         std::size_t keys = 0;
         for (const auto& copy : map.copies) {
             keys += copy.isCurrent && copy.node == node->id ? copy.keys : 0;
         }
-        drawHolder(sheet, map, *node, {room.x, y, room.width / 2, pitch - 2});
-        sheet.text({{room.x + room.width / 2, y + 13},
-                    node->state.exists() ? sheet.words.counted(keys, "1 key", "{} keys") : "?",
+        drawHolder(context, map, *node, {room.x, y, room.width / 2, pitch - 2});
+        context.text({{room.x + room.width / 2, y + 13},
+                    node->state.exists() ? context.words.counted(keys, "1 key", "{} keys") : "?",
                     ColorRole::Text,
                     13},
                    room.width / 2);
         y += pitch;
     }
-    drawKeyMoves(sheet, map, {room.x, room.centre().y + 44, room.width, 72});
+    drawKeyMoves(context, map, {room.x, room.centre().y + 44, room.width, 72});
 }
 
 } // namespace
 
-void drawKeyRing(Sheet& sheet, const KeyMap& map)
+void drawKeyRing(BoardContext& context, const KeyMap& map)
 {
-    const auto& body = sheet.body;
-    if (sheet.staging.isAlone()) {
+    const auto& body = context.body;
+    if (context.staging.isAlone()) {
         const double side = std::min(150.0, body.width / 3);
-        KeyRing(sheet, map, {body.x, body.y - 4, body.width - side - 12, body.height + 10}).draw();
-        drawKeyCounts(sheet, map, {body.x + body.width - side, body.y, side, body.height});
+        KeyRing(context, map, {body.x, body.y - 4, body.width - side - 12, body.height + 10}).draw();
+        drawKeyCounts(context, map, {body.x + body.width - side, body.y, side, body.height});
         return;
     }
     const double width = std::min(body.width * 0.54, body.height + 40);
-    KeyRing(sheet, map, {body.x, body.y, width, body.height}).draw();
-    drawKeyRows(sheet, map,
+    KeyRing(context, map, {body.x, body.y, width, body.height}).draw();
+    drawKeyRows(context, map,
                 {body.x + width + 6, body.y + 6, body.width - width - 6, body.height - 6});
     const bool moves = std::ranges::any_of(
         map.parts, [](const MapPart& part) { return static_cast<bool>(part.movesTo); });
-    std::vector parts{sheet.words.translate("colour: owner")};
+    std::vector parts{context.words.translate("colour: owner")};
     if (moves) {
-        parts.push_back(sheet.words.translate("dashed: incoming"));
-    } else if (map.total > 0 && hashPosition(sheet, "")) {
-        parts.push_back(sheet.words.translate("dot: the hash of a key"));
+        parts.push_back(context.words.translate("dashed: incoming"));
+    } else if (map.total > 0 && hashPosition(context, "")) {
+        parts.push_back(context.words.translate("dot: the hash of a key"));
     }
-    sheet.explain(parts);
+    context.explain(parts);
 }
 
 } // namespace lightcone::render

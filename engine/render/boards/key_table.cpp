@@ -27,10 +27,10 @@ struct TableColumn
 };
 
 /// The columns in "name price | text".
-std::vector<TableColumn> tableColumnsOf(const Sheet& sheet)
+std::vector<TableColumn> tableColumnsOf(const BoardContext& context)
 {
-    const auto path = sheet.path("groups");
-    const auto* text = heldAs(Scope(sheet.about, nullptr).find(path), describe::ShapeKind::Text);
+    const auto path = context.path("groups");
+    const auto* text = heldAs(Scope(context.about, nullptr).find(path), describe::ShapeKind::Text);
     std::vector<TableColumn> columns;
     for (const auto& group : analysis::requests::groupsIn(text != nullptr ? text->asText() : "")) {
         for (const auto& name : group) {
@@ -43,15 +43,15 @@ std::vector<TableColumn> tableColumnsOf(const Sheet& sheet)
 class KeyTable
 {
 public:
-    KeyTable(Sheet& sheet, const KeyMap& map)
-        : m_sheet(sheet)
+    KeyTable(BoardContext& context, const KeyMap& map)
+        : m_context(context)
         , m_map(map)
-        , m_columns(tableColumnsOf(sheet))
+        , m_columns(tableColumnsOf(context))
     {
-        const auto separator = sheet.path("separator").size();
+        const auto separator = context.path("separator").size();
         bool hasPlainKeys = false;
         for (const auto& key : map.keys) {
-            const auto row = rowOfKey(sheet, key.name);
+            const auto row = rowOfKey(context, key.name);
             const auto column = key.name.substr(std::min(key.name.size(), row.size() + separator));
             if (key.in.isCurrent) {
                 m_rows[std::string(row)][column] = &key;
@@ -61,7 +61,7 @@ public:
         if (hasPlainKeys && !m_columns.empty()) {
             m_columns.insert(m_columns.begin(), {"", m_columns.front().group});
         }
-        const auto maximum = std::max(1.0, (sheet.body.height - tableHead - 6) / tablePitch);
+        const auto maximum = std::max(1.0, (context.body.height - tableHead - 6) / tablePitch);
         while (static_cast<double>(m_rows.size()) > maximum) {
             m_rows.erase(std::prev(m_rows.end()));
         }
@@ -76,11 +76,11 @@ public:
             }
             drawGroup(m_columns[first], m_columns[end - 1]);
         }
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         for (const auto& column : m_columns) {
-            m_sheet.text({{column.x + column.width / 2, body.y + tableHead - 8},
-                          column.name.empty() ? m_sheet.words.translate("value")
-                                              : shownData(column.name, m_sheet.words),
+            m_context.text({{column.x + column.width / 2, body.y + tableHead - 8},
+                          column.name.empty() ? m_context.words.translate("value")
+                                              : shownData(column.name, m_context.words),
                           ColorRole::Text,
                           12,
                           Typeface::UiBold,
@@ -90,40 +90,40 @@ public:
         double y = body.y + tableHead;
         std::size_t shown = 0;
         for (const auto& [row, cells] : m_rows) {
-            m_sheet.text(
-                {{body.x, y + 20}, shownData(row, m_sheet.words), ColorRole::Text, 12, Typeface::Data},
+            m_context.text(
+                {{body.x, y + 20}, shownData(row, m_context.words), ColorRole::Text, 12, Typeface::Data},
                 m_gutter - 10);
             for (const auto& column : m_columns) {
                 const Rect box{column.x, y, column.width, tablePitch - 6};
                 const auto found = cells.find(column.name);
                 if (found == cells.end()) {
-                    m_sheet.cell(box, {}, {}, {});
+                    m_context.cell(box, {}, {}, {});
                     continue;
                 }
-                auto chip = chipOf(m_sheet, m_map, *found->second);
-                chip.style.text = shownData(found->second->value, m_sheet.words);
-                drawChip(m_sheet, box, chip);
+                auto chip = chipOf(m_context, m_map, *found->second);
+                chip.style.text = shownData(found->second->value, m_context.words);
+                drawChip(m_context, box, chip);
                 ++shown;
             }
             y += tablePitch;
         }
-        std::vector parts{m_sheet.words.translate("colour: owner")};
+        std::vector parts{m_context.words.translate("colour: owner")};
         if (shown < m_map.total) {
             parts.push_back(
-                m_sheet.words.counted(m_map.total - shown, "1 more cell", "{} more cells"));
+                m_context.words.counted(m_map.total - shown, "1 more cell", "{} more cells"));
         }
-        m_sheet.explain(parts);
+        m_context.explain(parts);
     }
 
 private:
     /// Each column gets the same least width, and the rest goes to those with long values.
     void layOutColumns()
     {
-        const auto& body = m_sheet.body;
-        const auto& measure = m_sheet.measure;
+        const auto& body = m_context.body;
+        const auto& measure = m_context.measure;
         for (const auto& [row, cells] : m_rows) {
             m_gutter = std::max(
-                m_gutter, measure.width(shownData(row, m_sheet.words), Typeface::Data, 12) + 12);
+                m_gutter, measure.width(shownData(row, m_context.words), Typeface::Data, 12) + 12);
         }
         m_gutter = std::min(m_gutter, body.width / 4);
         const double pitch = minTableColumn + tableGroupGap;
@@ -133,10 +133,10 @@ private:
         double wanted = 0;
         for (auto& column : m_columns) {
             double width =
-                measure.width(shownData(column.name, m_sheet.words), Typeface::UiBold, 12);
+                measure.width(shownData(column.name, m_context.words), Typeface::UiBold, 12);
             for (const auto& [row, cells] : m_rows) {
                 if (const auto found = cells.find(column.name); found != cells.end()) {
-                    const auto value = shownData(found->second->value, m_sheet.words).substr(0, 40);
+                    const auto value = shownData(found->second->value, m_context.words).substr(0, 40);
                     width = std::max(width, measure.width(value, Typeface::Data, 12) + 8);
                 }
             }
@@ -157,21 +157,21 @@ private:
 
     void drawGroup(const TableColumn& first, const TableColumn& last)
     {
-        const auto& body = m_sheet.body;
-        const auto& part = partWith(m_map, first.group + std::string(m_sheet.path("groupEnd")));
-        const auto color = ownerColor(m_sheet.about, part.owner);
+        const auto& body = m_context.body;
+        const auto& part = partWith(m_map, first.group + std::string(m_context.path("groupEnd")));
+        const auto color = ownerColor(m_context.about, part.owner);
         const auto rows = static_cast<double>(std::max<std::size_t>(m_rows.size(), 1));
         const Rect box{first.x - 4, body.y, last.x + last.width - first.x + 8,
                        tableHead + tablePitch * rows};
-        m_sheet.drawing.add(RectItem{box, 7, {color, 0.07}, true, {color, 1.4}, true},
-                            m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part)));
-        if (const auto* node = m_sheet.state.node(part.owner)) {
-            drawHolder(m_sheet, m_map, *node, {box.x + 6, box.y + 4, box.width - 8, 30});
+        m_context.drawing.add(RectItem{box, 7, {color, 0.07}, true, {color, 1.4}, true},
+                            m_context.subjectOf(cellOfPart(m_context, m_map, part)));
+        if (const auto* node = m_context.state.node(part.owner)) {
+            drawHolder(m_context, m_map, *node, {box.x + 6, box.y + 4, box.width - 8, 30});
         }
         if (part.movesTo) {
-            m_sheet.text({{box.x + box.width - 5, box.y + 17},
-                          "→ " + m_sheet.about.nameOf(part.movesTo),
-                          ownerColor(m_sheet.about, part.movesTo),
+            m_context.text({{box.x + box.width - 5, box.y + 17},
+                          "→ " + m_context.about.nameOf(part.movesTo),
+                          ownerColor(m_context.about, part.movesTo),
                           11,
                           Typeface::UiBold,
                           Align::Right},
@@ -179,7 +179,7 @@ private:
         }
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const KeyMap& m_map;
     std::vector<TableColumn> m_columns;
     std::map<std::string, std::map<std::string, const HeldKey*>> m_rows{};
@@ -188,10 +188,10 @@ private:
 
 } // namespace
 
-void drawKeyTable(Sheet& sheet, const KeyMap& map)
+void drawKeyTable(BoardContext& context, const KeyMap& map)
 {
-    sheet.centreBody(tableHead + 4 * tablePitch + 6);
-    KeyTable(sheet, map).draw();
+    context.centreBody(tableHead + 4 * tablePitch + 6);
+    KeyTable(context, map).draw();
 }
 
 } // namespace lightcone::render

@@ -19,53 +19,53 @@ constexpr std::size_t maxRangeColumns = 5;
 constexpr double keyChipGap = 3;
 constexpr double holderGutter = 52;
 
-bool hasLeases(const Sheet& sheet)
+bool hasLeases(const BoardContext& context)
 {
-    return !sheet.path("lease").empty()
-        && Scope(sheet.about, &sheet.about.parameters).holds(sheet.path("leaseIf"));
+    return !context.path("lease").empty()
+        && Scope(context.about, &context.about.parameters).holds(context.path("leaseIf"));
 }
 
-double loadOfHolder(const Sheet& sheet, const KeyMap& map, NodeId node)
+double loadOfHolder(const BoardContext& context, const KeyMap& map, NodeId node)
 {
     return map.keeper == nullptr
         ? 0
-        : std::clamp(amountIn(valueAbout(map.keeper->state, sheet.path("load"), node)), 0.0, 1e12);
+        : std::clamp(amountIn(valueAbout(map.keeper->state, context.path("load"), node)), 0.0, 1e12);
 }
 
 /// The lines below a node's name, the most important one first.
-std::vector<std::pair<std::string, ColorRole>> factsOfHolder(Sheet& sheet, const KeyMap& map,
+std::vector<std::pair<std::string, ColorRole>> factsOfHolder(BoardContext& context, const KeyMap& map,
                                                        const trace::NodeState& node)
 {
-    const auto& words = sheet.words;
+    const auto& words = context.words;
     if (node.life != trace::Life::Up) {
-        const auto life = sheet.roleText(node);
+        const auto life = context.roleText(node);
         return {{life.text, life.color}};
     }
     std::vector<std::pair<std::string, ColorRole>> facts;
     if (std::ranges::count(map.asked, node.id) > 0
-        || (sheet.options.request && sheet.options.request->asks(node.id))) {
+        || (context.options.request && context.options.request->asks(node.id))) {
         facts.emplace_back(words.translate("queried"), ColorRole::Cursor);
     }
-    if (const auto* until = heldAs(sheet.field(node, "lease"), describe::ShapeKind::Instant);
-        until != nullptr && hasLeases(sheet)) {
+    if (const auto* until = heldAs(context.field(node, "lease"), describe::ShapeKind::Instant);
+        until != nullptr && hasLeases(context)) {
         const auto left = std::chrono::ceil<std::chrono::milliseconds>(
-            until->asInstant() - (sheet.options.now + node.clockOffset));
+            until->asInstant() - (context.options.now + node.clockOffset));
         facts.emplace_back(
             words.translate(left.count() > 0 ? "lease " + trace::millisecondsText(left) : "no lease"),
             left.count() > 0 ? ColorRole::Good : ColorRole::Bad);
-        sheet.showsAges = true;
+        context.showsAges = true;
     }
-    if (map.isMeasured && sheet.staging.shows("shares")) {
+    if (map.isMeasured && context.staging.shows("shares")) {
         facts.emplace_back(inPercent(map.shareOf(node.id)), ColorRole::Muted);
     }
-    if (const double load = loadOfHolder(sheet, map, node.id); load > 0) {
+    if (const double load = loadOfHolder(context, map, node.id); load > 0) {
         facts.emplace_back(words.translate(fmt::format("{:.0f}/s", load)), ColorRole::Text);
     }
     return facts;
 }
 
 /// Its own keys, and dashed those that will come to it. Returns how many there are in all.
-std::size_t chipsOfHolder(const Sheet& sheet, const KeyMap& map, NodeId node,
+std::size_t chipsOfHolder(const BoardContext& context, const KeyMap& map, NodeId node,
                           std::vector<KeyChip>& chips)
 {
     const auto comes = [&](const PartCopy& copy) {
@@ -77,8 +77,8 @@ std::size_t chipsOfHolder(const Sheet& sheet, const KeyMap& map, NodeId node,
             if (coming ? !comes(key.in) : !key.in.isCurrent || key.in.node != node) {
                 continue;
             }
-            auto& chip = chips.emplace_back(chipOf(sheet, map, key));
-            if (sheet.path("shape") == "slots") {
+            auto& chip = chips.emplace_back(chipOf(context, map, key));
+            if (context.path("shape") == "slots") {
                 chip.style.number = std::to_string(key.in.part);
             }
             if (coming) {
@@ -96,77 +96,77 @@ std::size_t chipsOfHolder(const Sheet& sheet, const KeyMap& map, NodeId node,
 }
 
 /// All parts side by side, each with its number and its owner.
-void drawKeyStrip(Sheet& sheet, const KeyMap& map, const Rect& room)
+void drawKeyStrip(BoardContext& context, const KeyMap& map, const Rect& room)
 {
     const double pitch = room.width / static_cast<double>(map.parts.size());
-    const bool numbered = sheet.path("shape") == "slots" || sheet.path("shape") == "ranges";
+    const bool numbered = context.path("shape") == "slots" || context.path("shape") == "ranges";
     for (std::size_t i = 0; i < map.parts.size(); ++i) {
         const auto& part = map.parts[i];
         const Rect box{room.x + pitch * static_cast<double>(i), room.y + 14,
                        pitch > 6 ? pitch - 2 : pitch, 20};
-        const auto subject = pitch > 6 ? sheet.subjectOf(cellOfPart(sheet, map, part)) : Subject{};
+        const auto subject = pitch > 6 ? context.subjectOf(cellOfPart(context, map, part)) : Subject{};
         const auto write = [&](const std::string& text, double y, ColorRole color, Typeface face) {
             const double size = pitch < 24 ? 9.5 : 11;
-            if (!text.empty() && sheet.measure.width(text, face, size) <= box.width - 1) {
-                sheet.drawing.add(
+            if (!text.empty() && context.measure.width(text, face, size) <= box.width - 1) {
+                context.drawing.add(
                     TextItem{{box.centre().x, y}, text, color, size, face, Align::Centre}, subject);
             }
         };
-        const auto first = sheet.drawing.items.size();
-        const auto colorRole = ownerColor(sheet.about, part.owner);
-        sheet.drawing.add(RectItem{box, 3, {colorRole, 0.3}, true, {colorRole, 1}, pitch > 6}, subject);
+        const auto first = context.drawing.items.size();
+        const auto colorRole = ownerColor(context.about, part.owner);
+        context.drawing.add(RectItem{box, 3, {colorRole, 0.3}, true, {colorRole, 1}, pitch > 6}, subject);
         if (pitch > 12) {
-            write(sheet.about.nameOf(part.owner), box.y + 14, ColorRole::Text, Typeface::UiBold);
-            sheet.drawing.name(first, fmt::format("part {} {}", part.number, part.owner.value));
+            write(context.about.nameOf(part.owner), box.y + 14, ColorRole::Text, Typeface::UiBold);
+            context.drawing.name(first, fmt::format("part {} {}", part.number, part.owner.value));
             write(numbered ? std::to_string(part.number) : part.begin, room.y + 10, ColorRole::Muted,
                   Typeface::Data);
         }
         if (part.movesTo) {
-            const auto next = ownerColor(sheet.about, part.movesTo);
-            sheet.drawing.add(RectItem{{box.x, box.y + 22, box.width, 16},
+            const auto next = ownerColor(context.about, part.movesTo);
+            context.drawing.add(RectItem{{box.x, box.y + 22, box.width, 16},
                                        3,
                                        {next, 0.1},
                                        true,
                                        {next, 1, Dash::Dashed},
                                        true},
                               subject);
-            write(sheet.about.nameOf(part.movesTo), box.y + 34, next, Typeface::UiBold);
+            write(context.about.nameOf(part.movesTo), box.y + 34, next, Typeface::UiBold);
         }
     }
 }
 
-void concludeKeys(Sheet& sheet, const KeyMap& map, bool withMoves)
+void concludeKeys(BoardContext& context, const KeyMap& map, bool withMoves)
 {
-    const auto& words = sheet.words;
-    const double middle = sheet.body.centre().x;
-    const auto moves = withMoves ? movesInWords(sheet, map) : std::vector<std::string>();
-    if (const auto& request = sheet.options.request; request && !request->key.empty()) {
-        sheet.caption(fill(words.translate("this request is for {}"), {request->key}), ColorRole::Cursor,
+    const auto& words = context.words;
+    const double middle = context.body.centre().x;
+    const auto moves = withMoves ? movesInWords(context, map) : std::vector<std::string>();
+    if (const auto& request = context.options.request; request && !request->key.empty()) {
+        context.caption(fill(words.translate("this request is for {}"), {request->key}), ColorRole::Cursor,
                       middle);
     } else if (!map.asked.empty()) {
-        sheet.caption(words.translate(fmt::format("the last request needed {} of {} nodes",
+        context.caption(words.translate(fmt::format("the last request needed {} of {} nodes",
                                              map.asked.size(), map.holders.size())),
                       ColorRole::Cursor, middle);
     } else if (!map.popular.empty()) {
-        sheet.caption(words.translate(fmt::format("{} % of the last requests were for {}",
+        context.caption(words.translate(fmt::format("{} % of the last requests were for {}",
                                              std::lround(100 * map.popularShare), map.popular)),
                       ColorRole::Bad, middle);
     } else if (!moves.empty()) {
-        sheet.caption(fmt::format("{}", fmt::join(moves, " · ")), ColorRole::Text, middle);
+        context.caption(fmt::format("{}", fmt::join(moves, " · ")), ColorRole::Text, middle);
     }
 }
 
 } // namespace
 
-KeyChip chipOf(const Sheet& sheet, const KeyMap& map, const HeldKey& key)
+KeyChip chipOf(const BoardContext& context, const KeyMap& map, const HeldKey& key)
 {
-    const bool isNarrow = sheet.path("shape") == "ranges" && map.parts.size() > 3;
+    const bool isNarrow = context.path("shape") == "ranges" && map.parts.size() > 3;
     const bool withValue = !isNarrow && map.total <= maxKeysWithValues && key.value.size() <= 6;
     const bool settled = key.in.isCurrent || key.in.copyState == CopyState::Owned;
     CellStyle look{settled ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
                   withValue ? key.name + "=" + key.value : key.name,
                   key.in.copyState == CopyState::Old ? ColorRole::Faint
-                                                     : ownerColor(sheet.about, key.in.node)};
+                                                     : ownerColor(context.about, key.in.node)};
     look.highlighted = key.in.isCurrent && map.touched.contains(key.name);
     const bool glides = key.in.isCurrent && key.in.part != 0;
     const bool dimmed = !map.asked.empty() && !look.highlighted;
@@ -174,29 +174,29 @@ KeyChip chipOf(const Sheet& sheet, const KeyMap& map, const HeldKey& key)
             fmt::format("{} at {}", key.name, glides ? 0 : key.in.node.value), dimmed};
 }
 
-void drawChip(Sheet& sheet, const Rect& rect, const KeyChip& chip)
+void drawChip(BoardContext& context, const Rect& rect, const KeyChip& chip)
 {
-    const auto first = sheet.drawing.items.size();
-    sheet.cell(rect, chip.style, chip.name, cellOfKey(sheet, *chip.key));
+    const auto first = context.drawing.items.size();
+    context.cell(rect, chip.style, chip.name, cellOfKey(context, *chip.key));
     if (chip.dimmed) {
-        dimFrom(sheet.drawing, first);
+        dimFrom(context.drawing, first);
     }
 }
 
-void flowKeys(Sheet& sheet, const Rect& room, std::span<const KeyChip> chips, std::size_t all)
+void flowKeys(BoardContext& context, const Rect& room, std::span<const KeyChip> chips, std::size_t all)
 {
-    const bool isLarge = sheet.staging.isAlone();
+    const bool isLarge = context.staging.isAlone();
     const double height = std::min(room.height, isLarge ? 24.0 : 18.0);
     const double fold =
-        sheet.measure.width(fill(sheet.words.more, {grouped(all)}), Typeface::UiBold, 10.5) + 2;
+        context.measure.width(fill(context.words.more, {grouped(all)}), Typeface::UiBold, 10.5) + 2;
     const double right = room.x + room.width;
     Point at{room.x, room.y};
     std::size_t shown = 0;
     for (; shown < chips.size(); ++shown) {
         const auto& look = chips[shown].style;
         const double number =
-            look.number.empty() ? 0 : sheet.measure.width(look.number, Typeface::UiBold, 9.5) + 4;
-        const double text = sheet.measure.width(look.text, Typeface::Data, isLarge ? 12 : 11);
+            look.number.empty() ? 0 : context.measure.width(look.number, Typeface::UiBold, 9.5) + 4;
+        const double text = context.measure.width(look.text, Typeface::Data, isLarge ? 12 : 11);
         const double width = std::min(std::ceil(number + text + (isLarge ? 12 : 8)), room.width);
         const auto isLastLine = [&] {
             return at.y + 2 * height + keyChipGap > room.y + room.height;
@@ -207,7 +207,7 @@ void flowKeys(Sheet& sheet, const Rect& room, std::span<const KeyChip> chips, st
         if (at.x + width + (isLastLine() && shown + 1 < all ? fold : 0) > right) {
             break;
         }
-        drawChip(sheet, {at.x, at.y, width, height}, chips[shown]);
+        drawChip(context, {at.x, at.y, width, height}, chips[shown]);
         at.x += width + keyChipGap;
     }
     if (shown < all) {
@@ -215,8 +215,8 @@ void flowKeys(Sheet& sheet, const Rect& room, std::span<const KeyChip> chips, st
                 && at.y + 2 * height < room.y + room.height
             ? Point{room.x, at.y + height + keyChipGap}
             : at;
-        sheet.text({{at.x, at.y + height / 2 + 4},
-                    fill(sheet.words.more, {grouped(all - shown)}),
+        context.text({{at.x, at.y + height / 2 + 4},
+                    fill(context.words.more, {grouped(all - shown)}),
                     ColorRole::Muted,
                     10.5,
                     Typeface::UiBold},
@@ -224,30 +224,30 @@ void flowKeys(Sheet& sheet, const Rect& room, std::span<const KeyChip> chips, st
     }
 }
 
-void drawHolder(Sheet& sheet, const KeyMap& map, const trace::NodeState& node, const Rect& room)
+void drawHolder(BoardContext& context, const KeyMap& map, const trace::NodeState& node, const Rect& room)
 {
     const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
     double y = room.y + 13;
-    sheet.text({{room.x, y},
-                sheet.about.nameOf(node.id),
-                ownerColor(sheet.about, node.id),
+    context.text({{room.x, y},
+                context.about.nameOf(node.id),
+                ownerColor(context.about, node.id),
                 13,
                 Typeface::UiBold},
                room.width, subject);
-    for (const auto& [text, color] : factsOfHolder(sheet, map, node)) {
+    for (const auto& [text, color] : factsOfHolder(context, map, node)) {
         y += 13;
         if (y <= room.y + room.height) {
-            sheet.text({{room.x, y}, text, color, 10.5}, room.width, subject);
+            context.text({{room.x, y}, text, color, 10.5}, room.width, subject);
         }
     }
 }
 
-void drawKeyRows(Sheet& sheet, const KeyMap& map, const Rect& room)
+void drawKeyRows(BoardContext& context, const KeyMap& map, const Rect& room)
 {
-    const auto all = sheet.shown(map.holders).size();
+    const auto all = context.shown(map.holders).size();
     const auto maximum = static_cast<std::size_t>(std::max(2.0, room.height / 20));
     const auto holders =
-        sheet.chosen(sheet.shown(map.holders), maximum, maximum - 1, [&](const trace::NodeState& node) {
+        context.chosen(context.shown(map.holders), maximum, maximum - 1, [&](const trace::NodeState& node) {
             const bool holds = std::ranges::any_of(
                 map.keys, [&](const HeldKey& key) { return key.in.node == node.id; });
             return std::ranges::count(map.parts, node.id, &MapPart::movesTo) > 0 ? "gets keys"
@@ -260,52 +260,52 @@ void drawKeyRows(Sheet& sheet, const KeyMap& map, const Rect& room)
         room.height / static_cast<double>(std::max<std::size_t>(std::min(shown + 1, all), 1))));
     double busiest = 0;
     for (const auto* node : map.holders) {
-        busiest = std::max(busiest, loadOfHolder(sheet, map, node->id));
+        busiest = std::max(busiest, loadOfHolder(context, map, node->id));
     }
-    const double gutter = hasLeases(sheet) ? 72 : holderGutter;
+    const double gutter = hasLeases(context) ? 72 : holderGutter;
     for (std::size_t i = 0; i < shown; ++i) {
         const auto& node = *holders[i];
         const double y = room.y + pitch * static_cast<double>(i);
         const Rect keys{room.x + gutter, y, room.width - gutter, pitch - 2};
-        drawHolder(sheet, map, node, {room.x, y, gutter - 2, pitch - 2});
+        drawHolder(context, map, node, {room.x, y, gutter - 2, pitch - 2});
         std::vector<KeyChip> chips;
-        const auto count = chipsOfHolder(sheet, map, node.id, chips);
-        flowKeys(sheet, keys, chips, count);
+        const auto count = chipsOfHolder(context, map, node.id, chips);
+        flowKeys(context, keys, chips, count);
         if (!node.state.exists()) {
-            sheet.cell({keys.x, y, 30, 18}, {CellStyle::Style::Unknown}, {}, {});
+            context.cell({keys.x, y, 30, 18}, {CellStyle::Style::Unknown}, {}, {});
         } else if (map.total == 0 && busiest > 0) {
-            const double share = loadOfHolder(sheet, map, node.id) / busiest;
-            const auto first = sheet.drawing.items.size();
-            sheet.drawing.add(RectItem{
-                {keys.x, y + 1, keys.width * share, 16}, 4, {ownerColor(sheet.about, node.id), 0.6}});
-            sheet.drawing.name(first, fmt::format("load of {}", node.id.value));
+            const double share = loadOfHolder(context, map, node.id) / busiest;
+            const auto first = context.drawing.items.size();
+            context.drawing.add(RectItem{
+                {keys.x, y + 1, keys.width * share, 16}, 4, {ownerColor(context.about, node.id), 0.6}});
+            context.drawing.name(first, fmt::format("load of {}", node.id.value));
         }
     }
     if (shown < all) {
-        sheet.text({{room.x, room.y + pitch * static_cast<double>(shown) + 12},
-                    sheet.words.counted(all - shown, "1 more node", "{} more nodes"),
+        context.text({{room.x, room.y + pitch * static_cast<double>(shown) + 12},
+                    context.words.counted(all - shown, "1 more node", "{} more nodes"),
                     ColorRole::Muted,
                     10.5},
                    room.width);
     }
 }
 
-void drawKeyMoves(Sheet& sheet, const KeyMap& map, const Rect& room)
+void drawKeyMoves(BoardContext& context, const KeyMap& map, const Rect& room)
 {
     constexpr double pitch = 13;
-    const auto moves = movesOf(sheet, map);
-    if (moves.moved + moves.moving == 0 || sheet.isAsking()
-        || !sheet.staging.shows("conclusions")) {
+    const auto moves = movesOf(context, map);
+    if (moves.moved + moves.moving == 0 || context.isAsking()
+        || !context.staging.shows("conclusions")) {
         return;
     }
-    sheet.text(
-        {{room.x, room.y + 12}, movesInWords(sheet, map).back(), ColorRole::Cursor, 13, Typeface::UiBold},
+    context.text(
+        {{room.x, room.y + 12}, movesInWords(context, map).back(), ColorRole::Cursor, 13, Typeface::UiBold},
         room.width);
     const auto perLine = static_cast<std::size_t>(std::max(1.0, room.width / pitch));
     const auto lines = static_cast<std::size_t>(std::max(0.0, (room.height - 20) / pitch));
     for (std::size_t i = 0; i < map.total && map.total <= perLine * lines; ++i) {
         const std::size_t line = i / perLine;
-        sheet.drawing.add(EllipseItem{{room.x + 5 + pitch * static_cast<double>(i % perLine),
+        context.drawing.add(EllipseItem{{room.x + 5 + pitch * static_cast<double>(i % perLine),
                                        room.y + 27 + pitch * static_cast<double>(line)},
                                       4.8,
                                       4.8,
@@ -313,39 +313,39 @@ void drawKeyMoves(Sheet& sheet, const KeyMap& map, const Rect& room)
     }
 }
 
-void drawKeys(Sheet& sheet)
+void drawKeys(BoardContext& context)
 {
-    const auto map = keyMapOf(sheet);
-    const auto& body = sheet.body;
-    const auto& words = sheet.words;
-    const auto shape = sheet.path("shape");
+    const auto map = keyMapOf(context);
+    const auto& body = context.body;
+    const auto& words = context.words;
+    const auto shape = context.path("shape");
     if (map.parts.empty()) {
-        sheet.explain({words.translate("no node reports the key owners")});
-        drawKeyRows(sheet, map, body);
+        context.explain({words.translate("no node reports the key owners")});
+        drawKeyRows(context, map, body);
         return;
     }
     const bool isRing = map.isMeasured && (shape == "ring" || shape.empty());
     bool tellsMoves = !isRing;
     if (isRing) {
-        drawKeyRing(sheet, map);
+        drawKeyRing(context, map);
     } else if (shape == "table") {
-        drawKeyTable(sheet, map);
+        drawKeyTable(context, map);
     } else if (shape == "ranges" && map.parts.size() <= maxRangeColumns
                && 36.0 * static_cast<double>(map.holders.size()) + 30 <= body.height) {
-        drawKeyRanges(sheet, map);
+        drawKeyRanges(context, map);
     } else {
         constexpr double strip = 60;
-        drawKeyStrip(sheet, map, body);
-        tellsMoves = !sheet.staging.isAlone();
+        drawKeyStrip(context, map, body);
+        tellsMoves = !context.staging.isAlone();
         const double tally = tellsMoves ? 0 : 36;
-        drawKeyRows(sheet, map, {body.x, body.y + strip, body.width, body.height - strip - tally});
+        drawKeyRows(context, map, {body.x, body.y + strip, body.width, body.height - strip - tally});
         if (!tellsMoves) {
-            drawKeyMoves(sheet, map, {body.x, body.y + body.height - tally, body.width, tally});
+            drawKeyMoves(context, map, {body.x, body.y + body.height - tally, body.width, tally});
         }
-        sheet.explain({words.translate(shape == "slots" ? "number: slot" : "colour: owner"),
+        context.explain({words.translate(shape == "slots" ? "number: slot" : "colour: owner"),
                        words.translate("dashed: incoming")});
     }
-    concludeKeys(sheet, map, tellsMoves);
+    concludeKeys(context, map, tellsMoves);
 }
 
 } // namespace lightcone::render

@@ -17,25 +17,25 @@ constexpr std::uint64_t farthestWrite = 20'000; ///< in events
 constexpr std::uint64_t highestIndex = std::uint64_t{1} << 62; ///< so that sums do not overflow
 
 /// Finds the node's writes that no sync covers. A crashed node has lost them.
-void findUnwritten(const Sheet& sheet, LogRow& row)
+void findUnwritten(const BoardContext& context, LogRow& row)
 {
     const auto& node = *row.node;
-    const auto name = sheet.path("write");
+    const auto name = context.path("write");
     if (name.empty() || (node.unsyncedWrites == 0 && node.life != Life::Crashed)) {
         return;
     }
     EventId synced;
-    sheet.visitEventsBackwards(farthestWrite, [&](EventId id, const trace::Event& event) {
+    context.visitEventsBackwards(farthestWrite, [&](EventId id, const trace::Event& event) {
         if (event.node == node.id && event.kind == Kind::Sync && !synced) {
             synced = event.cause;
         }
         if (id > synced && event.node == node.id && event.kind == Kind::Write && event.payload
             && event.payload->name() == name) {
             const auto value = event.payload->describe();
-            const Scope write(sheet.about, &value);
-            const auto entries = sheet.path("writeEntries");
+            const Scope write(context.about, &value);
+            const auto entries = context.path("writeEntries");
             const auto count = entries.empty() ? 1 : elementsOf(write.find(entries)).size();
-            if (const auto index = numberIn(write.find(sheet.path("writeIndex")))) {
+            if (const auto index = numberIn(write.find(context.path("writeIndex")))) {
                 row.unwritten.emplace_back(*index, *index + count - 1);
             }
         }
@@ -43,24 +43,24 @@ void findUnwritten(const Sheet& sheet, LogRow& row)
     });
 }
 
-bool namesShownRequest(const Sheet& sheet, const describe::Value& value)
+bool namesShownRequest(const BoardContext& context, const describe::Value& value)
 {
     if (value.exists() && value.kind() == describe::ShapeKind::Request) {
-        return analysis::requests::shownId(value.asRequest(), sheet.about)
-            == sheet.options.request->id;
+        return analysis::requests::shownId(value.asRequest(), context.about)
+            == context.options.request->id;
     }
     return value.exists() && std::ranges::any_of(value.children(), [&](const auto& part) {
-               return namesShownRequest(sheet, part);
+               return namesShownRequest(context, part);
            });
 }
 
 } // namespace
 
-std::uint64_t indexOfRequest(const Sheet& sheet, const LogRow& log)
+std::uint64_t indexOfRequest(const BoardContext& context, const LogRow& log)
 {
-    const auto maximum = sheet.options.request ? std::min<std::size_t>(log.entries.size(), 500) : 0;
+    const auto maximum = context.options.request ? std::min<std::size_t>(log.entries.size(), 500) : 0;
     for (std::size_t back = 0; back < maximum; ++back) {
-        if (namesShownRequest(sheet, log.entries[log.entries.size() - 1 - back])) {
+        if (namesShownRequest(context, log.entries[log.entries.size() - 1 - back])) {
             return log.last() - back;
         }
     }
@@ -88,31 +88,31 @@ bool LogRow::isUnwritten(std::uint64_t index) const
     });
 }
 
-LogRow logOf(const Sheet& sheet, const trace::NodeState& node)
+LogRow logOf(const BoardContext& context, const trace::NodeState& node)
 {
-    const auto* log = sheet.field(node, "log", Facet::Log);
+    const auto* log = context.field(node, "log", Facet::Log);
     LogRow row{&node, log != nullptr || node.life == Life::NotStarted, elementsOf(log)};
     row.start = std::clamp<std::uint64_t>(
-        numberIn(sheet.field(node, "start", Facet::LogStart)).value_or(1), 1, highestIndex);
-    row.committed = numberIn(sheet.field(node, "committed", Facet::Committed));
-    row.committedAhead = elementsOf(sheet.field(node, "committedAhead"));
-    row.hasHoles = !sheet.path("slots").empty();
-    row.epoch = numberIn(sheet.field(node, "epoch", Facet::Epoch)).value_or(0);
-    findUnwritten(sheet, row);
-    const auto handed = numberIn(sheet.field(node, "handedToDisk"));
-    if (handed && roleOf(sheet.about, node, {}).tone == describe::Tone::Strong) {
+        numberIn(context.field(node, "start", Facet::LogStart)).value_or(1), 1, highestIndex);
+    row.committed = numberIn(context.field(node, "committed", Facet::Committed));
+    row.committedAhead = elementsOf(context.field(node, "committedAhead"));
+    row.hasHoles = !context.path("slots").empty();
+    row.epoch = numberIn(context.field(node, "epoch", Facet::Epoch)).value_or(0);
+    findUnwritten(context, row);
+    const auto handed = numberIn(context.field(node, "handedToDisk"));
+    if (handed && roleOf(context.about, node, {}).tone == describe::Tone::Strong) {
         row.unwritten.emplace_back(*handed + 1, std::numeric_limits<std::uint64_t>::max());
     }
     return row;
 }
 
-const LogRow* leaderAmong(const Sheet& sheet, const std::vector<LogRow>& rows)
+const LogRow* leaderAmong(const BoardContext& context, const std::vector<LogRow>& rows)
 {
     const LogRow* leader = nullptr;
     std::uint64_t newestEntry = 0;
     for (const auto& row : rows) {
         if (row.node->life == Life::Up && (leader == nullptr || row.epoch > leader->epoch)
-            && roleOf(sheet.about, *row.node, {}).tone == describe::Tone::Strong) {
+            && roleOf(context.about, *row.node, {}).tone == describe::Tone::Strong) {
             leader = &row;
         }
         if (const auto* entry = row.at(row.last())) {

@@ -30,14 +30,14 @@ struct LogRow
     [[nodiscard]] bool isUnwritten(std::uint64_t index) const;
 };
 
-LogRow logOf(const Sheet&, const trace::NodeState&);
+LogRow logOf(const BoardContext&, const trace::NodeState&);
 
 /// The index of the entry of the request that the sheet shows; 0 if none near the log's end is.
-std::uint64_t indexOfRequest(const Sheet&, const LogRow&);
+std::uint64_t indexOfRequest(const BoardContext&, const LogRow&);
 
 /// The running leader with the highest epoch; nullptr if there is none, or if another node has an
 /// entry of a later epoch.
-const LogRow* leaderAmong(const Sheet&, const std::vector<LogRow>&);
+const LogRow* leaderAmong(const BoardContext&, const std::vector<LogRow>&);
 
 /// The index from which the leader will replace the row's entries; 0 if it will replace none.
 std::uint64_t firstReplaced(const LogRow&, const LogRow& leader);

@@ -35,18 +35,18 @@ struct LogColumn
 class Logs
 {
 public:
-    explicit Logs(Sheet& sheet)
-        : m_sheet(sheet)
-        , m_rows(sheet.rows(sheet.members("rows"), sheet.body.y + 17,
-                            sheet.body.y + sheet.body.height - 14))
-        , m_light(sheet.options.highlight, sheet.state, sheet.trace, sheet.about.names())
+    explicit Logs(BoardContext& context)
+        : m_context(context)
+        , m_rows(context.rows(context.members("rows"), context.body.y + 17,
+                            context.body.y + context.body.height - 14))
+        , m_light(context.options.highlight, context.state, context.trace, context.about.names())
     {
         for (const auto* node : m_rows.nodes) {
-            m_logs.push_back(logOf(sheet, *node));
-            m_asked[node->id] = indexOfRequest(sheet, m_logs.back());
+            m_logs.push_back(logOf(context, *node));
+            m_asked[node->id] = indexOfRequest(context, m_logs.back());
             m_last = std::max(m_last, m_logs.back().last());
         }
-        m_leader = leaderAmong(sheet, m_logs);
+        m_leader = leaderAmong(context, m_logs);
     }
 
     void draw()
@@ -57,8 +57,8 @@ public:
             drawRow(row);
             drawProgress(row);
         }
-        if (!m_sheet.isAsking() && m_sheet.staging.shows("conclusions") && !frameReplaced()
-            && !m_sheet.options.request) {
+        if (!m_context.isAsking() && m_context.staging.shows("conclusions") && !frameReplaced()
+            && !m_context.options.request) {
             frameNewest();
         }
         drawKey();
@@ -92,20 +92,20 @@ private:
         const auto epoch = entryEpoch(entry);
         const bool committed = !log.committed || !m_showsCommitted || log.isCommitted(index);
         CellStyle look{committed ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
-                      shownText(entry, m_sheet.about, m_sheet.words), colorOfEpoch(epoch),
+                      shownText(entry, m_context.about, m_context.words), colorOfEpoch(epoch),
                       epoch != 0 && m_showsEpochs ? std::to_string(epoch) : ""};
         shortenKey(look.text);
         look.color = colorNamedBy(look.text).value_or(look.color);
         look.struck = log.node->life == trace::Life::Crashed && log.isUnwritten(index);
         look.highlighted = m_asked.at(log.node->id) == index
-            || (m_light.isOn() && m_light.entry(entryText(entry, m_sheet.about.names()), epoch));
+            || (m_light.isOn() && m_light.entry(entryText(entry, m_context.about.names()), epoch));
         return look;
     }
 
     /// The width that the cells of an index need, with their texts or with their epochs alone.
     [[nodiscard]] double widthAt(std::uint64_t index) const
     {
-        const auto& measure = m_sheet.measure;
+        const auto& measure = m_context.measure;
         double width = std::max(m_withTexts ? 50.0 : 22.0,
                                 measure.width(std::to_string(index), Typeface::Data, 10.5));
         width = index == 1 && m_withTexts && endOfSnapshots() > 0 ? snapshotWidth : width;
@@ -247,12 +247,12 @@ private:
     {
         for (const auto& column : m_columns) {
             const auto range = fmt::format("{}–{}", column.first, column.last);
-            const bool fits = m_sheet.measure.width(range, Typeface::Data, 10.5) <= column.width;
+            const bool fits = m_context.measure.width(range, Typeface::Data, 10.5) <= column.width;
             const auto text = column.first == column.last && (!column.folded || fits)
                 ? std::to_string(column.first)
                 : fits ? range
                        : "···";
-            m_sheet.drawing.add(TextItem{{column.x + column.width / 2, m_rows.top - 7},
+            m_context.drawing.add(TextItem{{column.x + column.width / 2, m_rows.top - 7},
                                          text,
                                          ColorRole::Muted,
                                          10.5,
@@ -265,8 +265,8 @@ private:
     [[nodiscard]] Cell sourceOf(const LogRow& log, std::uint64_t index, std::string tip) const
     {
         const auto read =
-            [index, logPath = std::string(m_sheet.path("log", Facet::Log)),
-             startPath = std::string(m_sheet.path("start", Facet::LogStart))](const Value& state) {
+            [index, logPath = std::string(m_context.path("log", Facet::Log)),
+             startPath = std::string(m_context.path("start", Facet::LogStart))](const Value& state) {
                 const auto start =
                     numberIn(startPath.empty() ? nullptr : state.findPath(startPath)).value_or(1);
                 const auto& entries = elementsOf(state.findPath(logPath));
@@ -286,10 +286,10 @@ private:
         }
         if (right > 0) {
             // Of a real system's log, only the end is kept here. It may have no snapshot.
-            const auto word = m_sheet.words.translate(
-                !trace::capabilitiesOf(m_sheet.about).seesEachState ? "earlier" : "snapshot");
+            const auto word = m_context.words.translate(
+                !trace::capabilitiesOf(m_context.about).seesEachState ? "earlier" : "snapshot");
             const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
-            m_sheet.cell(rect, {CellStyle::Style::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
+            m_context.cell(rect, {CellStyle::Style::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
                          fmt::format("{} snapshot {}", log.node->id.value, log.start),
                          sourceOf(log, log.start - 1, fmt::format("{} 1–{}", word, log.start - 1)));
         }
@@ -308,16 +308,16 @@ private:
                 continue;
             }
             if (entry == nullptr && !column.folded && column.first < log.last()) {
-                m_sheet.cell(
-                    rect, {CellStyle::Style::Empty, m_withTexts ? m_sheet.words.translate("hole") : ""},
+                m_context.cell(
+                    rect, {CellStyle::Style::Empty, m_withTexts ? m_context.words.translate("hole") : ""},
                     {}, {});
             } else if (entry == nullptr) {
                 const bool unknown = !log.known && &column == &m_columns.front();
-                m_sheet.cell(rect, {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty},
+                m_context.cell(rect, {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty},
                              {}, {});
             } else if (column.folded) {
-                m_sheet.drawing.add(RectItem{rect, 4, {colorOfEpoch(entryEpoch(*entry)), 0.26}});
-                m_sheet.text({{rect.centre().x, rect.centre().y + 4},
+                m_context.drawing.add(RectItem{rect, 4, {colorOfEpoch(entryEpoch(*entry)), 0.26}});
+                m_context.text({{rect.centre().x, rect.centre().y + 4},
                               "···",
                               ColorRole::Muted,
                               10.5,
@@ -331,9 +331,9 @@ private:
         const auto* column = columnOf(std::min(log.committed.value_or(0), log.last()));
         if (column != nullptr && m_showsCommitted) {
             const double x = column->x + column->width + columnGap / 2;
-            const auto first = m_sheet.drawing.items.size();
-            m_sheet.drawing.add(LineItem{{x, y - 2}, {x, y + m_rows.height + 2}, {ColorRole::Good, 2.6}});
-            m_sheet.drawing.name(first, fmt::format("{} committed", log.node->id.value));
+            const auto first = m_context.drawing.items.size();
+            m_context.drawing.add(LineItem{{x, y - 2}, {x, y + m_rows.height + 2}, {ColorRole::Good, 2.6}});
+            m_context.drawing.name(first, fmt::format("{} committed", log.node->id.value));
         }
     }
 
@@ -341,16 +341,16 @@ private:
     {
         auto look = styleOf(log, index, *log.at(index));
         auto source = sourceOf(
-            log, index, m_sheet.words.translate(fmt::format("entry {}", index)) + ": " + look.text);
+            log, index, m_context.words.translate(fmt::format("entry {}", index)) + ": " + look.text);
         m_hasEpochs = m_hasEpochs || !look.number.empty();
         if (!m_withTexts) {
             look.text.clear();
         }
-        m_sheet.cell(rect, look, fmt::format("{} {}", log.node->id.value, index),
+        m_context.cell(rect, look, fmt::format("{} {}", log.node->id.value, index),
                      std::move(source));
-        if (log.isUnwritten(index) && m_sheet.staging.shows("disks")) {
+        if (log.isUnwritten(index) && m_context.staging.shows("disks")) {
             (look.struck ? m_hasLost : m_hasUnwritten) = true;
-            m_sheet.drawing.add(diskMark({rect.x + rect.width - 3, rect.y + 1}, look.struck));
+            m_context.drawing.add(diskMark({rect.x + rect.width - 3, rect.y + 1}, look.struck));
         }
     }
 
@@ -376,18 +376,18 @@ private:
             return;
         }
         for (const std::string_view meaning : {"match", "next"}) {
-            const auto index = numberIn(entryFor(m_sheet.field(*m_leader->node, meaning), node.id));
+            const auto index = numberIn(entryFor(m_context.field(*m_leader->node, meaning), node.id));
             const auto* column = index ? columnOf(*index) : nullptr;
-            if (column == nullptr || !m_sheet.showsField(meaning)) {
+            if (column == nullptr || !m_context.showsField(meaning)) {
                 continue;
             }
             const bool isMatch = meaning == "match";
             const double aside = !column->folded ? 0 : isMatch ? -4 : 4;
             const Point at{column->x + column->width / 2 + aside,
                            m_rows.y(row) + m_rows.height + 4};
-            const auto first = m_sheet.drawing.items.size();
-            m_sheet.drawing.add(isMatch ? Shape(matchMark(at)) : Shape(nextMark(at)));
-            m_sheet.drawing.name(first, fmt::format("{} {}", node.id.value, meaning));
+            const auto first = m_context.drawing.items.size();
+            m_context.drawing.add(isMatch ? Shape(matchMark(at)) : Shape(nextMark(at)));
+            m_context.drawing.name(first, fmt::format("{} {}", node.id.value, meaning));
             (isMatch ? m_hasMatch : m_hasNext) = true;
         }
     }
@@ -395,7 +395,7 @@ private:
     /// Returns whether there are such entries.
     bool frameReplaced()
     {
-        if (!m_sheet.path("slots").empty()) {
+        if (!m_context.path("slots").empty()) {
             return frameOutvoted();
         }
         std::optional<double> middle;
@@ -405,12 +405,12 @@ private:
             if (first != nullptr && last != nullptr && m_logs[row].node->life == trace::Life::Up) {
                 const Rect cells{first->x, m_rows.y(row), last->x + last->width - first->x,
                                  m_rows.height};
-                m_sheet.frame(cells.grown(-0.5), ColorRole::Bad);
+                m_context.frame(cells.grown(-0.5), ColorRole::Bad);
                 middle = cells.centre().x;
             }
         }
         if (middle) {
-            m_sheet.caption(m_sheet.words.translate("differs from the leader: will be replaced"),
+            m_context.caption(m_context.words.translate("differs from the leader: will be replaced"),
                             ColorRole::Bad, *middle);
         }
         return middle.has_value();
@@ -420,7 +420,7 @@ private:
     /// chosen there. Returns whether there are any.
     bool frameOutvoted()
     {
-        const auto names = m_sheet.about.names();
+        const auto names = m_context.about.names();
         std::optional<double> middle;
         for (const auto& column : m_columns) {
             const auto index = column.first;
@@ -432,13 +432,13 @@ private:
                 if (own != nullptr
                     && entryText(*own, names) != entryText(*knower->at(index), names)) {
                     const Rect cell{column.x, m_rows.y(row), column.width, m_rows.height};
-                    m_sheet.frame(cell.grown(-0.5), ColorRole::Bad);
+                    m_context.frame(cell.grown(-0.5), ColorRole::Bad);
                     middle = cell.centre().x;
                 }
             }
         }
         if (middle) {
-            m_sheet.caption(m_sheet.words.translate("differs from what was chosen"), ColorRole::Bad, *middle);
+            m_context.caption(m_context.words.translate("differs from what was chosen"), ColorRole::Bad, *middle);
         }
         return middle.has_value();
     }
@@ -453,11 +453,11 @@ private:
                 continue;
             }
             const auto copies = copiesOf(*entry, index);
-            if (copies < m_logs.size() && m_logs.size() == m_sheet.members("rows").size()) {
+            if (copies < m_logs.size() && m_logs.size() == m_context.members("rows").size()) {
                 const auto text = fmt::format("{} is in {} of {} logs",
-                                              shownText(*entry, m_sheet.about, m_sheet.words),
+                                              shownText(*entry, m_context.about, m_context.words),
                                               copies, m_logs.size());
-                m_sheet.caption(m_sheet.words.translate(text), ColorRole::Cursor,
+                m_context.caption(m_context.words.translate(text), ColorRole::Cursor,
                                 column->x + column->width / 2);
             }
             return;
@@ -466,7 +466,7 @@ private:
 
     [[nodiscard]] std::size_t copiesOf(const Value& entry, std::uint64_t index) const
     {
-        const auto names = m_sheet.about.names();
+        const auto names = m_context.about.names();
         return static_cast<std::size_t>(std::ranges::count_if(m_logs, [&](const LogRow& log) {
             const auto* own = log.at(index);
             const bool lost = log.node->life == trace::Life::Crashed && log.isUnwritten(index);
@@ -492,24 +492,24 @@ private:
     /// Explains the marks that are in use.
     void drawKey()
     {
-        const auto& words = m_sheet.words;
+        const auto& words = m_context.words;
         std::vector<std::string> parts;
-        if (m_showsCommitted && !m_sheet.path("committed", Facet::Committed).empty()) {
-            const bool hasSlots = !m_sheet.path("slots").empty();
+        if (m_showsCommitted && !m_context.path("committed", Facet::Committed).empty()) {
+            const bool hasSlots = !m_context.path("slots").empty();
             parts.push_back(
                 words.translate(hasSlots ? "solid: known to be chosen" : "solid: committed"));
         }
-        if (const auto epoch = m_sheet.path("epoch", Facet::Epoch); m_hasEpochs && !epoch.empty()) {
+        if (const auto epoch = m_context.path("epoch", Facet::Epoch); m_hasEpochs && !epoch.empty()) {
             parts.push_back(fill(words.translate("number and colour: {}"), {words.named(epoch)}));
         }
-        m_sheet.explain(parts);
-        Point at{m_sheet.body.x + 5, m_sheet.body.y + m_sheet.body.height - 4};
+        m_context.explain(parts);
+        Point at{m_context.body.x + 5, m_context.body.y + m_context.body.height - 4};
         const auto add = [&](bool used, Shape mark, std::string_view meaning) {
             const TextItem text{{at.x + 10, at.y + 3.8}, words.translate(meaning), ColorRole::Muted, 10.5};
-            const auto box = boxOf(m_sheet.measure, text);
-            if (used && m_sheet.staging.shows("legend") && box.x + box.width <= m_rows.right) {
-                m_sheet.drawing.add(std::move(mark));
-                m_sheet.drawing.add(text);
+            const auto box = boxOf(m_context.measure, text);
+            if (used && m_context.staging.shows("legend") && box.x + box.width <= m_rows.right) {
+                m_context.drawing.add(std::move(mark));
+                m_context.drawing.add(text);
                 at.x = box.x + box.width + 18;
             }
         };
@@ -519,7 +519,7 @@ private:
         add(m_hasNext, nextMark(at), "next index");
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     Rows m_rows;
     Light m_light;
     std::map<NodeId, std::uint64_t> m_asked{}; ///< see indexOfRequest()
@@ -527,8 +527,8 @@ private:
     const LogRow* m_leader = nullptr;
     std::uint64_t m_last = 0; ///< the highest index of any log
     std::vector<LogColumn> m_columns{};
-    bool m_showsEpochs = m_sheet.showsField("epoch", Facet::Epoch);
-    bool m_showsCommitted = m_sheet.showsField("committed", Facet::Committed);
+    bool m_showsEpochs = m_context.showsField("epoch", Facet::Epoch);
+    bool m_showsCommitted = m_context.showsField("committed", Facet::Committed);
     bool m_withTexts = true;
     bool m_hasEpochs = false;
     bool m_hasLost = false;
@@ -539,10 +539,10 @@ private:
 
 } // namespace
 
-void drawLogs(Sheet& sheet)
+void drawLogs(BoardContext& context)
 {
-    sheet.centreBody(31 + widestPitch * static_cast<double>(sheet.members("rows").size()));
-    Logs(sheet).draw();
+    context.centreBody(31 + widestPitch * static_cast<double>(context.members("rows").size()));
+    Logs(context).draw();
 }
 
 } // namespace lightcone::render

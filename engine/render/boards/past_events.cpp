@@ -85,15 +85,15 @@ bool PastEvents::knowsAllOf(NodeId node) const
     return std::ranges::find(whole, node) != whole.end();
 }
 
-PastEvents pastEventsOf(const Sheet& sheet, std::initializer_list<std::string_view> meanings,
+PastEvents pastEventsOf(const BoardContext& context, std::initializer_list<std::string_view> meanings,
                         std::initializer_list<std::string_view> heard)
 {
-    const auto patterns = pastPatternsOf(sheet.card, meanings, heard);
+    const auto patterns = pastPatternsOf(context.card, meanings, heard);
     PastEvents past;
     std::map<NodeId, PastDisk> disks;
-    const auto& request = sheet.options.request;
-    sheet.visitEventsBackwards(maxEventsOfRequest, [&](EventId id, const trace::Event& event) {
-        const bool isFar = sheet.state.event.value - id.value >= maxPastEvents
+    const auto& request = context.options.request;
+    context.visitEventsBackwards(maxEventsOfRequest, [&](EventId id, const trace::Event& event) {
+        const bool isFar = context.state.event.value - id.value >= maxPastEvents
             || past.events.size() >= maxPastPayloads;
         if (isFar && (!request || id < request->events.front())) {
             return false;
@@ -106,7 +106,7 @@ PastEvents pastEventsOf(const Sheet& sheet, std::initializer_list<std::string_vi
             past.whole.push_back(event.node);
         }
         const auto* payload =
-            isFar && !request->has(id) ? nullptr : pastPayloadOf(*sheet.trace, event);
+            isFar && !request->has(id) ? nullptr : pastPayloadOf(*context.trace, event);
         if (payload == nullptr) {
             return event.kind != Kind::Gap;
         }
@@ -119,7 +119,7 @@ PastEvents pastEventsOf(const Sheet& sheet, std::initializer_list<std::string_vi
             if (!value.exists()) {
                 value = payload->describe();
             }
-            if (Scope(sheet.about, &value).holds(pattern.condition)) {
+            if (Scope(context.about, &value).holds(pattern.condition)) {
                 const bool writes = event.kind == Kind::Write;
                 past.events.push_back(
                     {id, event.kind, event.node, event.peer, pattern.meaning, std::move(value),
@@ -136,14 +136,14 @@ PastEvents pastEventsOf(const Sheet& sheet, std::initializer_list<std::string_vi
 
 CardValue CardValue::operator[](std::string_view meaning) const
 {
-    const auto path = m_value != nullptr ? m_sheet->path(meaning) : std::string_view();
-    return {*m_sheet, path.empty() ? nullptr : Scope(m_sheet->about, m_value).find(path)};
+    const auto path = m_value != nullptr ? m_context->path(meaning) : std::string_view();
+    return {*m_context, path.empty() ? nullptr : Scope(m_context->about, m_value).find(path)};
 }
 
 bool CardValue::is(std::string_view meaning) const
 {
-    const auto condition = m_value != nullptr ? m_sheet->path(meaning) : std::string_view();
-    return !condition.empty() && Scope(m_sheet->about, m_value).holds(condition);
+    const auto condition = m_value != nullptr ? m_context->path(meaning) : std::string_view();
+    return !condition.empty() && Scope(m_context->about, m_value).holds(condition);
 }
 
 std::uint64_t CardValue::number() const
@@ -158,14 +158,14 @@ std::string CardValue::text() const
     }
     const auto& held = m_value->held();
     return held.kind() == ShapeKind::Text ? held.asText()
-                                          : shownText(held, m_sheet->about, m_sheet->words);
+                                          : shownText(held, m_context->about, m_context->words);
 }
 
 std::vector<CardValue> CardValue::elements() const
 {
     std::vector<CardValue> elements;
     for (const auto& element : elementsOf(m_value)) {
-        elements.emplace_back(*m_sheet, &element);
+        elements.emplace_back(*m_context, &element);
     }
     return elements;
 }
@@ -175,7 +175,7 @@ std::vector<std::pair<CardValue, CardValue>> CardValue::pairs() const
     std::vector<std::pair<CardValue, CardValue>> pairs;
     const auto& list = elementsOf(m_value);
     for (std::size_t i = 0; i + 1 < list.size(); i += 2) {
-        pairs.emplace_back(CardValue(*m_sheet, &list[i]), CardValue(*m_sheet, &list[i + 1]));
+        pairs.emplace_back(CardValue(*m_context, &list[i]), CardValue(*m_context, &list[i + 1]));
     }
     return pairs;
 }
@@ -185,10 +185,10 @@ CardValue CardValue::at(std::uint64_t key) const
     const auto& list = elementsOf(m_value);
     for (std::size_t i = 0; i + 1 < list.size(); i += 2) {
         if (numberIn(&list[i]) == key) {
-            return {*m_sheet, &list[i + 1]};
+            return {*m_context, &list[i + 1]};
         }
     }
-    return {*m_sheet, nullptr};
+    return {*m_context, nullptr};
 }
 
 void Lifetime::include(EventId event)
@@ -197,10 +197,10 @@ void Lifetime::include(EventId event)
     last = event.value;
 }
 
-std::vector<std::uint64_t> concurrentAmong(const Sheet& sheet,
+std::vector<std::uint64_t> concurrentAmong(const BoardContext& context,
                                            const std::map<std::uint64_t, Lifetime>& lifetimes)
 {
-    if (const auto& request = sheet.options.request) {
+    if (const auto& request = context.options.request) {
         const auto own = std::find_if(request->work.rbegin(), request->work.rend(),
                                       [&](auto number) { return lifetimes.contains(number); });
         return own != request->work.rend() ? std::vector{*own} : std::vector<std::uint64_t>();

@@ -33,15 +33,15 @@ struct PastEvents
 /// The newest messages and writes that have one of these meanings; for those in `heard` also their
 /// arrivals. The card gives a meaning as types and a condition, "Vote|Promise granted", and may
 /// give it several times.
-PastEvents pastEventsOf(const Sheet&, std::initializer_list<std::string_view> meanings,
+PastEvents pastEventsOf(const BoardContext&, std::initializer_list<std::string_view> meanings,
                         std::initializer_list<std::string_view> heard = {});
 
 /// A value whose parts the card names by meanings. It may be nullptr.
 class CardValue
 {
 public:
-    CardValue(const Sheet& sheet, const describe::Value* value)
-        : m_sheet(&sheet)
+    CardValue(const BoardContext& context, const describe::Value* value)
+        : m_context(&context)
         , m_value(value != nullptr && value->exists() && !value->isEmptyOptional() ? value
                                                                                    : nullptr)
     {
@@ -60,7 +60,7 @@ public:
     [[nodiscard]] CardValue at(std::uint64_t key) const; ///< of a map by number
 
 private:
-    const Sheet* m_sheet;
+    const BoardContext* m_context;
     const describe::Value* m_value;
 };
 
@@ -77,7 +77,7 @@ struct Lifetime
 
 /// The numbers of those that are open, or else of the last active one, and of all that ran beside
 /// them. The most important come first. If the sheet shows a request, only its own.
-std::vector<std::uint64_t> concurrentAmong(const Sheet&, const std::map<std::uint64_t, Lifetime>&);
+std::vector<std::uint64_t> concurrentAmong(const BoardContext&, const std::map<std::uint64_t, Lifetime>&);
 
 /// A cell that leads to the event, or else to the last change of the state at that path.
 Cell cellWrittenBy(NodeId, EventId, std::string path, std::string tip);

@@ -33,19 +33,19 @@ double shareOfSpan(Duration part, Duration whole)
 class QueueFlow
 {
 public:
-    QueueFlow(Sheet& sheet, const Queues& queues, const std::vector<QueueLane>& lanes,
+    QueueFlow(BoardContext& context, const Queues& queues, const std::vector<QueueLane>& lanes,
               const Rect& room, double pitch)
-        : m_sheet(sheet)
+        : m_context(context)
         , m_queues(queues)
         , m_lanes(lanes)
         , m_area(room)
         , m_pitch(pitch)
-        , m_streams(sheet.staging.shows("stream"))
+        , m_streams(context.staging.shows("stream"))
         , m_mouth(room.x + room.width * 0.44)
     {
         const auto maximum = static_cast<std::size_t>(std::max(1.0, room.height / 48));
-        if (!sheet.path("choosers").empty()) {
-            m_choosers = sheet.chosen(sheet.shown(sheet.members("choosers")), maximum, maximum);
+        if (!context.path("choosers").empty()) {
+            m_choosers = context.chosen(context.shown(context.members("choosers")), maximum, maximum);
         }
     }
 
@@ -54,21 +54,21 @@ public:
         for (const auto* chooser : m_choosers) {
             drawWires(chooser->id);
         }
-        if (m_sheet.options.replay && m_sheet.trace != nullptr) {
-            drawReplay(*m_sheet.options.replay);
+        if (m_context.options.replay && m_context.trace != nullptr) {
+            drawReplay(*m_context.options.replay);
         } else {
-            drawFlights(m_sheet.state.flights, m_queues, m_sheet.options.now);
+            drawFlights(m_context.state.flights, m_queues, m_context.options.now);
             if (m_streams) {
-                drawStream(m_queues, m_sheet.options.now);
+                drawStream(m_queues, m_context.options.now);
             }
         }
         for (const auto& lane : m_lanes) {
             drawLane(lane);
         }
         for (const auto* chooser : m_choosers) {
-            drawCard(*chooser, *chooserBox(chooser->id), ColorRole::Strong, m_sheet.roleText(*chooser));
+            drawCard(*chooser, *chooserBox(chooser->id), ColorRole::Strong, m_context.roleText(*chooser));
         }
-        m_sheet.showsAges = true;
+        m_context.showsAges = true;
     }
 
 private:
@@ -106,7 +106,7 @@ private:
 
     void dot(Point centre, ColorRole color, const Subject& subject = {})
     {
-        m_sheet.drawing.add(EllipseItem{centre, flowDot, flowDot, {color}}, subject);
+        m_context.drawing.add(EllipseItem{centre, flowDot, flowDot, {color}}, subject);
     }
 
     /// The way of its newest choice stands out.
@@ -114,11 +114,11 @@ private:
     {
         const auto box = *chooserBox(chooser);
         const auto newest = std::ranges::find(m_queues.sends, chooser, &trace::Event::node);
-        m_sheet.drawing.add(LineItem{before(box, 0), before(box, 1), {ColorRole::Line, 1.5}});
+        m_context.drawing.add(LineItem{before(box, 0), before(box, 1), {ColorRole::Line, 1.5}});
         for (const auto& lane : m_lanes) {
             const bool isNewest =
                 newest != m_queues.sends.end() && (*newest)->peer == lane.node->id;
-            m_sheet.drawing.add(LineItem{
+            m_context.drawing.add(LineItem{
                 exitOf(box), *mouthOf(lane.node->id), {isNewest ? ColorRole::Strong : ColorRole::Line, 1.5}});
         }
     }
@@ -129,9 +129,9 @@ private:
     {
         for (const auto& flight : flights) {
             const bool asks = std::ranges::count(moving.sendIds, flight.message) > 0;
-            const bool answers = !asks && !m_streams && m_sheet.trace != nullptr
-                && flight.message.value <= m_sheet.trace->size()
-                && voiceOf(*m_sheet.trace, flight.message) == node::Voice::Consent;
+            const bool answers = !asks && !m_streams && m_context.trace != nullptr
+                && flight.message.value <= m_context.trace->size()
+                && voiceOf(*m_context.trace, flight.message) == node::Voice::Consent;
             const auto outer = asks ? flight.from : flight.to;
             const auto inner = asks ? flight.to : flight.from;
             const double flown =
@@ -159,7 +159,7 @@ private:
             const double share = shareOfSpan(now - send.at, streamSpan);
             if (const auto box = chooserBox(send.peer); box && share < 1) {
                 dot(before(*box, share), ColorRole::Calm,
-                    m_sheet.subjectOf({send.node, {}, moving.sendIds[i]}));
+                    m_context.subjectOf({send.node, {}, moving.sendIds[i]}));
             }
         }
     }
@@ -168,9 +168,9 @@ private:
     void drawReplay(const Replay& replay)
     {
         Queues moving;
-        readLastSends(m_sheet, replay.event, moving);
+        readLastSends(m_context, replay.event, moving);
         if (!m_streams) {
-            return drawFlights(flightsAt(replay, m_sheet.state, *m_sheet.trace), moving,
+            return drawFlights(flightsAt(replay, m_context.state, *m_context.trace), moving,
                                replay.now);
         }
         drawStream(moving, replay.now);
@@ -194,7 +194,7 @@ private:
             });
             const auto box =
                 send != m_queues.sends.end() ? chooserBox((*send)->node) : std::nullopt;
-            const double share = shareOfSpan(m_sheet.options.now - arrived, streamGlide);
+            const double share = shareOfSpan(m_context.options.now - arrived, streamGlide);
             if (!box || share >= 1) {
                 break;
             }
@@ -207,7 +207,7 @@ private:
             lane.arrivals.pop_back();
             lane.length = lane.arrivals.size();
         }
-        return m_sheet.options.replay ? std::vector<Point>() : dots;
+        return m_context.options.replay ? std::vector<Point>() : dots;
     }
 
     void drawLane(QueueLane lane)
@@ -224,11 +224,11 @@ private:
         const bool isFine = lane.health.empty();
         drawCard(node, card, isFine ? ColorRole::Faint : lane.healthColor,
                  {{}, lane.health, lane.healthColor, 10.5, Typeface::UiBold}, lane.briefHealth);
-        const auto timeout = requestTimeoutOf(m_sheet.about);
+        const auto timeout = requestTimeoutOf(m_context.about);
         for (std::uint64_t i = 0; i < atWork; ++i) {
             const auto color = lane.arrivals.empty()
                 ? ColorRole::Faint
-                : waitColor(m_sheet.options.now + node.clockOffset - lane.arrivals.front(), timeout);
+                : waitColor(m_context.options.now + node.clockOffset - lane.arrivals.front(), timeout);
             dot({card.x + card.width - 13 - (2 * flowDot + 2) * static_cast<double>(i), middle - 8},
                 color);
             lane.length = *lane.length - 1;
@@ -237,7 +237,7 @@ private:
             }
         }
         lane.atWork -= atWork;
-        drawQueueTrack(m_sheet, lane, track, false);
+        drawQueueTrack(m_context, lane, track, false);
         for (const auto centre : gliding) {
             dot(centre, ColorRole::Calm);
         }
@@ -249,7 +249,7 @@ private:
     {
         const bool crashed = node.life == trace::Life::Crashed;
         const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
-        m_sheet.drawing.add(
+        m_context.drawing.add(
             RectItem{box,
                      8,
                      {ColorRole::Panel},
@@ -257,21 +257,21 @@ private:
                      {crashed ? ColorRole::Bad : border, 1.5, crashed ? Dash::Dashed : Dash::Solid},
                      true},
             subject);
-        m_sheet.text({{box.x + 8, box.centre().y - 3},
-                      m_sheet.about.nameOf(node.id),
-                      m_sheet.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+        m_context.text({{box.x + 8, box.centre().y - 3},
+                      m_context.about.nameOf(node.id),
+                      m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold},
                      box.width - 14, subject);
         if (!brief.empty()
-            && m_sheet.measure.width(remark.text, remark.face, 9.5) > box.width - 12) {
+            && m_context.measure.width(remark.text, remark.face, 9.5) > box.width - 12) {
             remark.text = brief;
         }
         remark.at = {box.x + 8, box.centre().y + 12};
-        m_sheet.text(std::move(remark), box.width - 12, subject);
+        m_context.text(std::move(remark), box.width - 12, subject);
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const Queues& m_queues;
     const std::vector<QueueLane>& m_lanes;
     Rect m_area;
@@ -283,10 +283,10 @@ private:
 
 } // namespace
 
-void drawQueueFlow(Sheet& sheet, const Queues& queues, const std::vector<QueueLane>& lanes,
+void drawQueueFlow(BoardContext& context, const Queues& queues, const std::vector<QueueLane>& lanes,
                    const Rect& room, double pitch)
 {
-    QueueFlow(sheet, queues, lanes, room, pitch).draw();
+    QueueFlow(context, queues, lanes, room, pitch).draw();
 }
 
 } // namespace lightcone::render

@@ -66,14 +66,14 @@ std::optional<std::uint64_t> lengthOfQueue(const Value* value)
 }
 
 /// A chooser counts by the requests that it has lately sent, and its time by its share.
-void readOpinions(const Sheet& sheet, const Queues& queues, QueueLane& lane)
+void readOpinions(const BoardContext& context, const Queues& queues, QueueLane& lane)
 {
     double shares = 0;
     double times = 0;
     double timed = 0;
     for (const auto* chooser : queues.choosers) {
         const auto about = [&](std::string_view meaning) {
-            return valueAbout(chooser->state, sheet.path(meaning), lane.node->id, lane.rowIndex);
+            return valueAbout(chooser->state, context.path(meaning), lane.node->id, lane.rowIndex);
         };
         const auto sent = std::ranges::count(queues.sends, chooser->id, &trace::Event::node);
         const double share =
@@ -89,7 +89,7 @@ void readOpinions(const Sheet& sheet, const Queues& queues, QueueLane& lane)
         if (health != nullptr && health->asUInt() > 0 && lane.health.empty()
             && health->asUInt() < health->shape()->enumerators.size()) {
             const auto tone = health->shape()->enumerators[health->asUInt()].tone;
-            lane.health = lane.briefHealth = sheet.words.named(health->name());
+            lane.health = lane.briefHealth = context.words.named(health->name());
             lane.healthColor = tone == describe::Tone::Neutral ? ColorRole::Muted : colorOf(tone);
         }
     }
@@ -99,15 +99,15 @@ void readOpinions(const Sheet& sheet, const Queues& queues, QueueLane& lane)
 }
 
 /// What is really wrong with the node comes before what others think of it.
-void readCondition(const Sheet& sheet, QueueLane& lane)
+void readCondition(const BoardContext& context, QueueLane& lane)
 {
     const auto& node = *lane.node;
-    const auto& words = sheet.words;
-    const double slower = amountIn(sheet.field(node, "slower"));
-    const auto role = roleOf(sheet.about, node, words);
+    const auto& words = context.words;
+    const double slower = amountIn(context.field(node, "slower"));
+    const auto role = roleOf(context.about, node, words);
     const bool alarms = role.tone == describe::Tone::Bad || role.tone == describe::Tone::Busy;
-    auto own = node.life != trace::Life::Up          ? sheet.roleText(node).text
-        : amountIn(sheet.field(node, "failing")) > 0 ? words.translate("failing")
+    auto own = node.life != trace::Life::Up          ? context.roleText(node).text
+        : amountIn(context.field(node, "failing")) > 0 ? words.translate("failing")
         : slower > 1 ? words.translate(fmt::format("{:g}× slower", slower))
         : alarms     ? role.name
                      : "";
@@ -123,7 +123,7 @@ void readCondition(const Sheet& sheet, QueueLane& lane)
 }
 
 /// A request's cell changes when it arrives and when it leaves.
-Cell cellOfRequest(const Sheet& sheet, const QueueLane& lane, Instant arrived, Duration waited)
+Cell cellOfRequest(const BoardContext& context, const QueueLane& lane, Instant arrived, Duration waited)
 {
     auto read = [arrived](const Value& state) {
         const bool has = std::ranges::any_of(state.children(), [&](const Value& field) {
@@ -133,21 +133,21 @@ Cell cellOfRequest(const Sheet& sheet, const QueueLane& lane, Instant arrived, D
         return std::string(has ? "here" : "");
     };
     return {
-        lane.node->id, read, {}, sheet.words.translate("here for " + trace::millisecondsText(waited))};
+        lane.node->id, read, {}, context.words.translate("here for " + trace::millisecondsText(waited))};
 }
 
 } // namespace
 
-void readLastSends(const Sheet& sheet, EventId last, Queues& queues)
+void readLastSends(const BoardContext& context, EventId last, Queues& queues)
 {
     std::vector<std::string_view> names;
-    for (const auto& field : sheet.card.fields) {
+    for (const auto& field : context.card.fields) {
         if (field.meaning == "request") {
             names.push_back(field.path);
         }
     }
-    const auto later = sheet.state.event.value - std::min(last, sheet.state.event).value;
-    sheet.visitEventsBackwards(names.empty() ? 0 : later + 1000, [&](EventId id, const trace::Event& event) {
+    const auto later = context.state.event.value - std::min(last, context.state.event).value;
+    context.visitEventsBackwards(names.empty() ? 0 : later + 1000, [&](EventId id, const trace::Event& event) {
         if (id <= last && event.kind == trace::Kind::Send && event.payload
             && std::ranges::find(names, event.payload->name()) != names.end()) {
             queues.sends.push_back(&event);
@@ -157,29 +157,29 @@ void readLastSends(const Sheet& sheet, EventId last, Queues& queues)
     });
 }
 
-Queues queuesOf(const Sheet& sheet)
+Queues queuesOf(const BoardContext& context)
 {
     Queues queues;
-    if (!sheet.path("choosers").empty()) {
-        queues.choosers = sheet.members("choosers");
+    if (!context.path("choosers").empty()) {
+        queues.choosers = context.members("choosers");
         std::erase_if(queues.choosers,
                       [](const auto* node) { return node->life == trace::Life::Crashed; });
     }
-    readLastSends(sheet, sheet.state.event, queues);
+    readLastSends(context, context.state.event, queues);
     double shares = 0;
-    for (const auto* node : sheet.members("rows")) {
+    for (const auto* node : context.members("rows")) {
         QueueLane lane{node, queues.lanes.size()};
-        lane.length = lengthOfQueue(sheet.field(*node, "queue", Facet::Level));
+        lane.length = lengthOfQueue(context.field(*node, "queue", Facet::Level));
         if (node->life == trace::Life::Crashed || node->life == trace::Life::NotStarted) {
             lane.length = 0;
         }
         if (lane.length.value_or(0) > 0) {
             lane.arrivals = arrivalsAt(node->state, *lane.length);
             std::ranges::sort(lane.arrivals);
-            lane.atWork = lengthOfQueue(sheet.field(*node, "atWork")).value_or(0);
+            lane.atWork = lengthOfQueue(context.field(*node, "atWork")).value_or(0);
         }
-        readOpinions(sheet, queues, lane);
-        readCondition(sheet, lane);
+        readOpinions(context, queues, lane);
+        readCondition(context, lane);
         shares += lane.share.value_or(0);
         queues.lanes.push_back(std::move(lane));
     }
@@ -194,30 +194,30 @@ std::string timeOfLane(const QueueLane& lane)
     return lane.time ? trace::durationText(*lane.time, std::chrono::milliseconds(1)) : "–";
 }
 
-void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool withHealth)
+void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& track, bool withHealth)
 {
     if (!lane.length) {
-        sheet.cell(track, {CellStyle::Style::Unknown}, {}, {});
+        context.cell(track, {CellStyle::Style::Unknown}, {}, {});
         return;
     }
     const auto length = *lane.length;
-    auto read = [path = std::string(sheet.path("queue", Facet::Level))](const Value& state) {
+    auto read = [path = std::string(context.path("queue", Facet::Level))](const Value& state) {
         return std::to_string(lengthOfQueue(state.findPath(path)).value_or(0));
     };
-    const auto whole = sheet.subjectOf({lane.node->id, std::move(read), {}, grouped(length)});
-    sheet.drawing.add(RectItem{track, track.height / 2, {ColorRole::Raised}, true, {ColorRole::Line, 1}, true},
+    const auto whole = context.subjectOf({lane.node->id, std::move(read), {}, grouped(length)});
+    context.drawing.add(RectItem{track, track.height / 2, {ColorRole::Raised}, true, {ColorRole::Line, 1}, true},
                       whole);
     double left = track.x + 3;
     const auto write = [&](const std::string& text, ColorRole color) {
         auto item =
-            fit(sheet.measure, {{left + 5, track.centre().y + 4}, text, color, 11, Typeface::UiBold},
+            fit(context.measure, {{left + 5, track.centre().y + 4}, text, color, 11, Typeface::UiBold},
                 track.x + track.width - left - 24);
-        left += sheet.measure.width(item.text, item.face, item.size) + 8;
-        sheet.drawing.add(std::move(item), whole);
+        left += context.measure.width(item.text, item.face, item.size) + 8;
+        context.drawing.add(std::move(item), whole);
     };
     if (withHealth && !lane.health.empty()) {
         const bool fits =
-            sheet.measure.width(lane.health, Typeface::UiBold, 11) < track.width * 0.6;
+            context.measure.width(lane.health, Typeface::UiBold, 11) < track.width * 0.6;
         write(fits ? lane.health : lane.briefHealth, lane.healthColor);
     }
     // A queue that is too long for large dots gets its number, and fills the track with smaller
@@ -234,14 +234,14 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
         pitch = std::max(step, minimum);
     }
     const auto fitting = static_cast<std::uint64_t>(room() / step + 0.01);
-    const auto timeout = requestTimeoutOf(sheet.about);
+    const auto timeout = requestTimeoutOf(context.about);
     for (std::uint64_t i = 0; i < std::min(length, fitting); ++i) {
         const bool known = i < lane.arrivals.size();
         // Where dots are left out, those that remain stand for all ages.
         const auto arrived =
             known ? lane.arrivals[i * length / std::min(length, fitting)] : Instant{};
         const auto waited =
-            std::max(Duration{}, sheet.options.now + lane.node->clockOffset - arrived);
+            std::max(Duration{}, context.options.now + lane.node->clockOffset - arrived);
 
         const Point centre{track.x + track.width - 3 - pitch / 2 - step * static_cast<double>(i),
                            track.centre().y
@@ -250,21 +250,21 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
                                                    : 0.5)
                                    * pitch};
         const bool isOwn = known && lines == 1;
-        const auto first = sheet.drawing.items.size();
-        sheet.drawing.add(EllipseItem{centre,
+        const auto first = context.drawing.items.size();
+        context.drawing.add(EllipseItem{centre,
                                       pitch * 0.38,
                                       pitch * 0.38,
                                       {known ? waitColor(waited, timeout) : ColorRole::Faint},
                                       true,
                                       {ColorRole::Text, pitch / 9},
                                       i < lane.atWork},
-                          isOwn ? sheet.subjectOf(cellOfRequest(sheet, lane, arrived, waited))
+                          isOwn ? context.subjectOf(cellOfRequest(context, lane, arrived, waited))
                                 : whole);
         if (isOwn && (i == 0 || lane.arrivals[i - 1] != arrived)) {
-            sheet.drawing.name(
+            context.drawing.name(
                 first, fmt::format("request {} {}", lane.rowIndex, (arrived - Instant{}).count()));
         }
-        sheet.showsAges = sheet.showsAges || known;
+        context.showsAges = context.showsAges || known;
     }
 }
 

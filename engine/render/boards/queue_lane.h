@@ -32,23 +32,23 @@ struct Queues
     std::vector<EventId> sendIds{};
 };
 
-Queues queuesOf(const Sheet&);
+Queues queuesOf(const BoardContext&);
 
 /// Fills `sends` and `sendIds` as they were at that event.
-void readLastSends(const Sheet&, EventId last, Queues&);
+void readLastSends(const BoardContext&, EventId last, Queues&);
 
 /// The lane's requests as dots that move to the right, in the colours of their ages. Its health
 /// stands at the left end.
-void drawQueueTrack(Sheet&, const QueueLane&, const Rect&, bool withHealth);
+void drawQueueTrack(BoardContext&, const QueueLane&, const Rect&, bool withHealth);
 
 /// "21 ms", "1.4 s"; "–" before the first answer.
 std::string timeOfLane(const QueueLane&);
 
 /// The lanes in rows of this pitch, right of the choosers, with the requests on their way to them.
-void drawQueueFlow(Sheet&, const Queues&, const std::vector<QueueLane>&, const Rect& room,
+void drawQueueFlow(BoardContext&, const Queues&, const std::vector<QueueLane>&, const Rect& room,
                    double pitch);
 
 /// Returns false, and draws nothing, if the run has no regions.
-bool drawQueueRegions(Sheet&, const Queues&);
+bool drawQueueRegions(BoardContext&, const Queues&);
 
 } // namespace lightcone::render

@@ -17,9 +17,9 @@ constexpr double regionGap = 10;
 constexpr double regionHead = 54;
 constexpr double distancePitch = 21;
 
-std::string regionText(const Sheet& sheet, std::string_view meaning)
+std::string regionText(const BoardContext& context, std::string_view meaning)
 {
-    const auto* value = Scope(sheet.about, nullptr).find(sheet.path(meaning));
+    const auto* value = Scope(context.about, nullptr).find(context.path(meaning));
     const auto* text = heldAs(value, describe::ShapeKind::Text);
     return text != nullptr ? text->asText() : "";
 }
@@ -27,11 +27,11 @@ std::string regionText(const Sheet& sheet, std::string_view meaning)
 class QueueRegions
 {
 public:
-    QueueRegions(Sheet& sheet, const Queues& queues)
-        : m_sheet(sheet)
+    QueueRegions(BoardContext& context, const Queues& queues)
+        : m_context(context)
         , m_queues(queues)
     {
-        const auto names = analysis::requests::namesIn(regionText(sheet, "regions"));
+        const auto names = analysis::requests::namesIn(regionText(context, "regions"));
         for (std::size_t i = 0; i < std::min(queues.lanes.size(), names.size()); ++i) {
             const auto region = indexOf(names[i]);
             m_regionOf[queues.lanes[i].node->id] = region;
@@ -40,7 +40,7 @@ public:
             }
         }
         std::map<std::string, std::size_t> dealt;
-        for (const auto& member : sheet.about.members) {
+        for (const auto& member : context.about.members) {
             if (!m_names.empty() && !m_regionOf.contains(member.id)) {
                 m_regionOf[member.id] = dealt[member.role]++ % m_names.size();
                 m_others.push_back(member.id);
@@ -53,9 +53,9 @@ public:
         if (m_names.size() >= 2) {
             const auto lanes = static_cast<double>(m_queues.lanes.size());
             const auto regions = static_cast<double>(m_names.size());
-            m_sheet.centreBody(regionHead + 80 * lanes / regions + distancePitch * regions);
+            m_context.centreBody(regionHead + 80 * lanes / regions + distancePitch * regions);
         }
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         const auto count = static_cast<double>(m_names.size());
         m_width = (body.width + regionGap) / std::max(1.0, count) - regionGap;
         m_bottom = body.y + body.height - distancePitch * (count - 1) - 6;
@@ -66,7 +66,7 @@ public:
         for (std::size_t region = 0; region < m_names.size(); ++region) {
             drawArea(region);
         }
-        for (const auto& each : analysis::requests::distancesIn(regionText(m_sheet, "distances"))) {
+        for (const auto& each : analysis::requests::distancesIn(regionText(m_context, "distances"))) {
             const auto one = indexOf(each.from);
             const auto other = indexOf(each.to);
             if (one != other && std::max(one, other) < m_names.size()) {
@@ -84,7 +84,7 @@ private:
 
     [[nodiscard]] double left(std::size_t region) const
     {
-        return m_sheet.body.x + (m_width + regionGap) * static_cast<double>(region);
+        return m_context.body.x + (m_width + regionGap) * static_cast<double>(region);
     }
 
     [[nodiscard]] bool isIn(NodeId node, std::size_t region) const
@@ -103,13 +103,13 @@ private:
         }
         const bool isDark = std::ranges::all_of(
             lanes, [](const auto* lane) { return lane->node->life == trace::Life::Crashed; });
-        const Rect area{left(region), m_sheet.body.y + 2, m_width, m_bottom - m_sheet.body.y - 2};
+        const Rect area{left(region), m_context.body.y + 2, m_width, m_bottom - m_context.body.y - 2};
         const auto color = isDark ? ColorRole::Bad : ColorRole::Calm;
-        m_sheet.drawing.add(RectItem{
+        m_context.drawing.add(RectItem{
             area, 12, {color, 0.06}, true, {color, 1.3, isDark ? Dash::Dashed : Dash::Solid}, true});
         const auto inside = area.grown(-8);
-        m_sheet.text({{area.centre().x, area.y + 19},
-                      m_sheet.words.translate(m_names[region]),
+        m_context.text({{area.centre().x, area.y + 19},
+                      m_context.words.translate(m_names[region]),
                       isDark ? ColorRole::Bad : ColorRole::Text,
                       14,
                       Typeface::UiBold,
@@ -126,9 +126,9 @@ private:
             drawLane(*lanes[i], {inside.x, y, inside.width, pitch - 3});
         }
         if (shown < lanes.size()) {
-            m_sheet.text(
+            m_context.text(
                 {{inside.x, y + 12},
-                 m_sheet.words.counted(lanes.size() - shown, "1 more node", "{} more nodes"),
+                 m_context.words.counted(lanes.size() - shown, "1 more node", "{} more nodes"),
                  ColorRole::Muted,
                  10.5},
                 inside.width);
@@ -141,19 +141,19 @@ private:
         constexpr double pitch = 40;
         double x = line.x;
         for (const auto id : m_others) {
-            const auto* node = m_sheet.state.node(id);
+            const auto* node = m_context.state.node(id);
             if (node == nullptr || !isIn(id, region) || x + pitch - 4 > line.x + line.width) {
                 continue;
             }
             const bool crashed = node->life == trace::Life::Crashed;
             const Subject subject{Subject::Kind::Node, node->lastStep, id};
             const Rect box{x, line.y, pitch - 4, line.height};
-            const auto color = crashed ? ColorRole::Bad : m_sheet.isHighlighted(id) ? ColorRole::Cursor : ColorRole::Muted;
-            m_sheet.drawing.add(
+            const auto color = crashed ? ColorRole::Bad : m_context.isHighlighted(id) ? ColorRole::Cursor : ColorRole::Muted;
+            m_context.drawing.add(
                 RectItem{box, 5, {}, true, {color, 1, crashed ? Dash::Dashed : Dash::Solid}, true},
                 subject);
-            m_sheet.text({{box.centre().x, box.y + 13.5},
-                          m_sheet.about.nameOf(id),
+            m_context.text({{box.centre().x, box.y + 13.5},
+                          m_context.about.nameOf(id),
                           crashed ? ColorRole::Bad : ColorRole::Text,
                           11,
                           Typeface::UiBold,
@@ -171,15 +171,15 @@ private:
         const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
         const bool isTall = room.height >= 50;
         const double height = isTall ? 22 : 16;
-        m_sheet.text({{room.x, room.y + 12},
-                      m_sheet.about.nameOf(node.id),
-                      m_sheet.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+        m_context.text({{room.x, room.y + 12},
+                      m_context.about.nameOf(node.id),
+                      m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       12.5,
                       Typeface::UiBold},
                      26, subject);
         const TextItem health{
             {room.x, room.y + 28 + height}, lane.health, lane.healthColor, 10.5, Typeface::UiBold};
-        const auto& staging = m_sheet.staging;
+        const auto& staging = m_context.staging;
         const auto share = staging.shows("shares") ? inPercent(lane.share.value_or(0)) : "";
         const auto time = staging.shows("times") ? timeOfLane(lane) : "";
         TextItem figures{{room.x + room.width, room.y + 12},
@@ -189,13 +189,13 @@ private:
                          Typeface::Ui,
                          Align::Right};
         if (isTall) {
-            m_sheet.text(health, room.width, subject);
+            m_context.text(health, room.width, subject);
         } else if (!lane.health.empty()) {
             figures.text = lane.briefHealth;
             figures.color = lane.healthColor;
         }
-        m_sheet.text(figures, room.width - 27, subject);
-        drawQueueTrack(m_sheet, lane, {room.x, room.y + 16, room.width, height}, false);
+        m_context.text(figures, room.width - 27, subject);
+        drawQueueTrack(m_context, lane, {room.x, room.y + 16, room.width, height}, false);
     }
 
     /// A bracket between two areas. It becomes an arrow while requests take this way.
@@ -220,15 +220,15 @@ private:
                        11.5,
                        Typeface::UiBold,
                        Align::Centre};
-        const double half = m_sheet.measure.width(label.text, label.face, label.size) / 2 + 5;
-        m_sheet.drawing.add(LineItem{{from, y}, {from, m_bottom + 1}, stroke, westward});
-        m_sheet.drawing.add(LineItem{{to, y}, {to, m_bottom + 1}, stroke, eastward});
-        m_sheet.drawing.add(LineItem{{from, y}, {label.at.x - half, y}, stroke});
-        m_sheet.drawing.add(LineItem{{label.at.x + half, y}, {to, y}, stroke});
-        m_sheet.text(std::move(label), to - from);
+        const double half = m_context.measure.width(label.text, label.face, label.size) / 2 + 5;
+        m_context.drawing.add(LineItem{{from, y}, {from, m_bottom + 1}, stroke, westward});
+        m_context.drawing.add(LineItem{{to, y}, {to, m_bottom + 1}, stroke, eastward});
+        m_context.drawing.add(LineItem{{from, y}, {label.at.x - half, y}, stroke});
+        m_context.drawing.add(LineItem{{label.at.x + half, y}, {to, y}, stroke});
+        m_context.text(std::move(label), to - from);
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const Queues& m_queues;
     std::vector<std::string> m_names{};
     std::map<NodeId, std::size_t> m_regionOf{};
@@ -239,9 +239,9 @@ private:
 
 } // namespace
 
-bool drawQueueRegions(Sheet& sheet, const Queues& queues)
+bool drawQueueRegions(BoardContext& context, const Queues& queues)
 {
-    return QueueRegions(sheet, queues).draw();
+    return QueueRegions(context, queues).draw();
 }
 
 } // namespace lightcone::render

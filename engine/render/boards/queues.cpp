@@ -39,13 +39,13 @@ struct QueueColumn
 };
 
 /// Whether the card gives the meaning, and one of its conditions holds if it has any.
-bool queueShows(const Sheet& sheet, const std::string& meaning)
+bool queueShows(const BoardContext& context, const std::string& meaning)
 {
-    const Scope parameters(sheet.about, &sheet.about.parameters);
+    const Scope parameters(context.about, &context.about.parameters);
     const auto condition = meaning + "If";
-    return !sheet.path(meaning).empty() && sheet.showsField(meaning)
-        && (sheet.path(condition).empty()
-            || std::ranges::any_of(sheet.card.fields, [&](const node::FieldCard& field) {
+    return !context.path(meaning).empty() && context.showsField(meaning)
+        && (context.path(condition).empty()
+            || std::ranges::any_of(context.card.fields, [&](const node::FieldCard& field) {
                    return field.meaning == condition && parameters.holds(field.path);
                }));
 }
@@ -53,22 +53,22 @@ bool queueShows(const Sheet& sheet, const std::string& meaning)
 class QueueTable
 {
 public:
-    QueueTable(Sheet& sheet, const Queues& queues)
-        : m_sheet(sheet)
+    QueueTable(BoardContext& context, const Queues& queues)
+        : m_context(context)
         , m_queues(queues)
         , m_lanes(queues.lanes)
-        , m_flows(sheet.staging.board == "flow")
+        , m_flows(context.staging.board == "flow")
     {
         std::erase_if(m_lanes,
-                      [&](const QueueLane& lane) { return !sheet.staging.shows(lane.node->id); });
+                      [&](const QueueLane& lane) { return !context.staging.shows(lane.node->id); });
     }
 
     void draw()
     {
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         const auto all = m_lanes.size();
-        const bool hasChoices = !m_sheet.path("request").empty() && all > 1 && body.height > 170
-            && m_sheet.staging.shows("choices");
+        const bool hasChoices = !m_context.path("request").empty() && all > 1 && body.height > 170
+            && m_context.staging.shows("choices");
         const double room = body.height - queueHead - (hasChoices ? choicesHeight : 0);
         const auto maximum = static_cast<std::size_t>(std::max(2.0, room / (m_flows ? 38 : 19)));
         chooseLanes(maximum);
@@ -78,21 +78,21 @@ public:
         if (m_flows) {
             m_height = m_pitch;
             const double right = drawColumns(body.x + minFlow);
-            drawQueueFlow(m_sheet, m_queues, m_lanes,
+            drawQueueFlow(m_context, m_queues, m_lanes,
                           {body.x, y(0), right - body.x, y(m_shown) - y(0)}, m_pitch);
         } else {
             m_height = std::min(28.0, std::floor(m_pitch * 0.82));
             drawLanes();
         }
         if (m_shown < all) {
-            m_sheet.text({{body.x, y(m_shown) + 12},
-                          m_sheet.words.counted(all - m_shown, "1 more node", "{} more nodes"),
+            m_context.text({{body.x, y(m_shown) + 12},
+                          m_context.words.counted(all - m_shown, "1 more node", "{} more nodes"),
                           ColorRole::Muted,
                           10.5},
                          body.width);
         }
         const double top = std::min(y(std::min(m_shown + 1, all)) + 4, body.y + body.height - 22);
-        if (hasChoices && (m_sheet.options.request || m_sheet.path("waited").empty())) {
+        if (hasChoices && (m_context.options.request || m_context.path("waited").empty())) {
             drawChoices(top);
         } else if (hasChoices) {
             drawAnswers(top);
@@ -102,7 +102,7 @@ public:
 private:
     [[nodiscard]] double y(std::size_t row) const
     {
-        return m_sheet.body.y + queueHead + m_pitch * static_cast<double>(row);
+        return m_context.body.y + queueHead + m_pitch * static_cast<double>(row);
     }
 
     void chooseLanes(std::size_t maximum)
@@ -113,7 +113,7 @@ private:
             nodes.push_back(lane.node);
         }
         nodes =
-            m_sheet.chosen(std::move(nodes), maximum, maximum - 1, [this](const trace::NodeState& node) {
+            m_context.chosen(std::move(nodes), maximum, maximum - 1, [this](const trace::NodeState& node) {
                 return std::ranges::find(m_lanes, &node, &QueueLane::node)->health;
             });
         std::erase_if(m_lanes, [&](const QueueLane& lane) {
@@ -124,16 +124,16 @@ private:
 
     void drawLanes()
     {
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         double names = 24;
         for (std::size_t i = 0; i < m_shown; ++i) {
-            const auto name = m_sheet.about.nameOf(m_lanes[i].node->id);
-            names = std::max(names, m_sheet.measure.width(name, Typeface::UiBold, 13));
+            const auto name = m_context.about.nameOf(m_lanes[i].node->id);
+            names = std::max(names, m_context.measure.width(name, Typeface::UiBold, 13));
         }
         const double left = body.x + std::min(names, body.width / 4) + 8;
         const double right = drawColumns(left + minTrack);
-        const auto path = m_sheet.path("queue", describe::Facet::Level);
-        m_sheet.text({{left + 4, body.y + 11}, m_sheet.words.named(path), ColorRole::Muted, 10.5},
+        const auto path = m_context.path("queue", describe::Facet::Level);
+        m_context.text({{left + 4, body.y + 11}, m_context.words.named(path), ColorRole::Muted, 10.5},
                      right - left);
         for (std::size_t i = 0; i < m_shown; ++i) {
             drawLane(m_lanes[i], {left, y(i), right - left, m_height});
@@ -144,17 +144,17 @@ private:
     {
         const auto& node = *lane.node;
         const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
-        const double x = m_sheet.body.x;
+        const double x = m_context.body.x;
         const double base = track.centre().y + 4.5;
-        m_sheet.text({{x, base},
-                      m_sheet.about.nameOf(node.id),
-                      m_sheet.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+        m_context.text({{x, base},
+                      m_context.about.nameOf(node.id),
+                      m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold},
                      track.x - x - 6, subject);
-        drawQueueTrack(m_sheet, lane, track, true);
-        if (m_sheet.options.request && m_sheet.options.request->asks(node.id)) {
-            m_sheet.frame(track.grown(-2), ColorRole::Cursor);
+        drawQueueTrack(m_context, lane, track, true);
+        if (m_context.options.request && m_context.options.request->asks(node.id)) {
+            m_context.frame(track.grown(-2), ColorRole::Cursor);
         }
     }
 
@@ -162,7 +162,7 @@ private:
     [[nodiscard]] Cell cellAbout(const QueueLane& lane, const trace::NodeState* chooser,
                                  std::string_view meaning) const
     {
-        auto read = [path = std::string(m_sheet.path(meaning)), node = lane.node->id,
+        auto read = [path = std::string(m_context.path(meaning)), node = lane.node->id,
                      place = lane.rowIndex](const Value& state) {
             const auto* value = valueAbout(state, path, node, place);
             return value != nullptr && value->exists() ? describe::toText(*value, {}) : "";
@@ -176,8 +176,8 @@ private:
     {
         auto& column = m_columns.emplace_back(QueueColumn{title});
         column.width =
-            std::max(width, std::min(70.0, m_sheet.measure.width(title, Typeface::Ui, 10.5) + 9));
-        const auto timeout = requestTimeoutOf(m_sheet.about);
+            std::max(width, std::min(70.0, m_context.measure.width(title, Typeface::Ui, 10.5) + 9));
+        const auto timeout = requestTimeoutOf(m_context.about);
         for (std::size_t i = 0; i < m_shown; ++i) {
             const auto& lane = m_lanes[i];
             const bool isKnown = chooser != nullptr && chooser->state.exists();
@@ -196,7 +196,7 @@ private:
         const double factor = meaning == "score" && chooser != nullptr ? scoreFactor(*chooser) : 1;
         addColumn(title, 30, meaning, chooser, [&](const QueueLane& lane) {
             double sum = 0;
-            for (const auto& field : m_sheet.card.fields) {
+            for (const auto& field : m_context.card.fields) {
                 sum += field.meaning == meaning
                     ? amountIn(valueAbout(chooser->state, field.path, lane.node->id, lane.rowIndex))
                     : 0;
@@ -208,13 +208,13 @@ private:
     /// Scores are shown in weights, also if the chooser keeps them in parts of a request.
     [[nodiscard]] double scoreFactor(const trace::NodeState& chooser) const
     {
-        const auto text = m_sheet.path("scoreOfRequest");
+        const auto text = m_context.path("scoreOfRequest");
         std::uint64_t request = 0;
         std::from_chars(text.data(), text.data() + text.size(), request);
         double weights = 0;
         for (const auto& lane : m_queues.lanes) {
             weights += amountIn(
-                valueAbout(chooser.state, m_sheet.path("weight"), lane.node->id, lane.rowIndex));
+                valueAbout(chooser.state, m_context.path("weight"), lane.node->id, lane.rowIndex));
         }
         return request > 0 ? weights / static_cast<double>(request) : 1;
     }
@@ -226,7 +226,7 @@ private:
         for (const auto* send : m_queues.sends) {
             if (send->peer == lane.node->id) {
                 const auto message = send->payload->describe();
-                ++counts[Scope(m_sheet.about, &message).text(m_sheet.path("key"), m_sheet.words)];
+                ++counts[Scope(m_context.about, &message).text(m_context.path("key"), m_context.words)];
             }
         }
         std::vector<std::string> keys;
@@ -244,27 +244,27 @@ private:
     /// Makes the columns, the most important one first.
     void chooseColumns()
     {
-        const auto& words = m_sheet.words;
+        const auto& words = m_context.words;
         const auto& choosers = m_queues.choosers;
         const auto* first = choosers.empty() ? nullptr : choosers.front();
-        if (queueShows(m_sheet, "time") && m_sheet.staging.shows("times")) {
+        if (queueShows(m_context, "time") && m_context.staging.shows("times")) {
             addColumn(words.translate("peak time"), 58, "time", first, timeOfLane);
         }
-        if (queueShows(m_sheet, "share") && m_sheet.staging.shows("shares")) {
+        if (queueShows(m_context, "share") && m_context.staging.shows("shares")) {
             addColumn(words.translate("share"), 48, "share", first,
                       [](const QueueLane& lane) { return inPercent(lane.share.value_or(0)); });
         }
         for (const std::string meaning : {"weight", "score", "reported", "open"}) {
             const bool byName = choosers.size() > 1 && meaning != "score";
             const auto count = byName ? std::min<std::size_t>(choosers.size(), 3) : 1;
-            for (auto i = queueShows(m_sheet, meaning) ? count : 0; i > 0; --i) {
+            for (auto i = queueShows(m_context, meaning) ? count : 0; i > 0; --i) {
                 const auto* chooser = byName ? choosers[i - 1] : first;
                 const auto title = words.translate(meaning);
-                addNumbers(byName ? m_sheet.about.nameOf(chooser->id) + " " + title : title,
+                addNumbers(byName ? m_context.about.nameOf(chooser->id) + " " + title : title,
                            meaning, chooser);
             }
         }
-        if (queueShows(m_sheet, "key")) {
+        if (queueShows(m_context, "key")) {
             addColumn(words.translate("hot key"), 74, {}, first,
                       [&](const QueueLane& lane) { return keysOf(lane); });
         }
@@ -274,12 +274,12 @@ private:
     double drawColumns(double minimum)
     {
         chooseColumns();
-        double right = m_sheet.body.x + m_sheet.body.width;
+        double right = m_context.body.x + m_context.body.width;
         for (auto& column : m_columns) {
             if (right - column.width < minimum) {
                 break;
             }
-            m_sheet.text({{right, m_sheet.body.y + 11},
+            m_context.text({{right, m_context.body.y + 11},
                           column.title,
                           ColorRole::Muted,
                           10.5,
@@ -287,13 +287,13 @@ private:
                           Align::Right},
                          column.width - 2);
             for (std::size_t i = 0; i < m_shown; ++i) {
-                m_sheet.text({{right, y(i) + m_height / 2 + 4},
+                m_context.text({{right, y(i) + m_height / 2 + 4},
                               column.texts[i],
                               column.alarms[i] ? ColorRole::Bad : ColorRole::Text,
                               12,
                               Typeface::Data,
                               Align::Right},
-                             column.width - 2, m_sheet.subjectOf(std::move(column.cells[i])));
+                             column.width - 2, m_context.subjectOf(std::move(column.cells[i])));
             }
             right -= column.width;
         }
@@ -305,19 +305,19 @@ private:
     void drawAnswers(double top)
     {
         constexpr double pitch = 84;
-        const auto& body = m_sheet.body;
-        const TextItem title{{body.x, top + 14}, m_sheet.words.translate("waited"), ColorRole::Muted, 10.5};
-        const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
+        const auto& body = m_context.body;
+        const TextItem title{{body.x, top + 14}, m_context.words.translate("waited"), ColorRole::Muted, 10.5};
+        const double left = body.x + m_context.measure.width(title.text, title.face, title.size) + 10;
         const auto maximum = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
         std::vector<std::tuple<EventId, NodeId, Duration>> answers;
-        m_sheet.visitEventsBackwards(1000, [&](EventId id, const trace::Event& event) {
+        m_context.visitEventsBackwards(1000, [&](EventId id, const trace::Event& event) {
             if (event.kind == trace::Kind::Reply && event.payload && answers.size() < maximum) {
                 const auto reply = event.payload->describe();
-                const Scope scope(m_sheet.about, &reply);
+                const Scope scope(m_context.about, &reply);
                 const auto* node =
-                    heldAs(scope.find(m_sheet.path("servedBy")), describe::ShapeKind::Node);
+                    heldAs(scope.find(m_context.path("servedBy")), describe::ShapeKind::Node);
                 const auto* waited =
-                    heldAs(scope.find(m_sheet.path("waited")), describe::ShapeKind::Duration);
+                    heldAs(scope.find(m_context.path("waited")), describe::ShapeKind::Duration);
                 if (node != nullptr && waited != nullptr) {
                     answers.emplace(answers.begin(), id, node->asNode(), waited->asDuration());
                 }
@@ -325,14 +325,14 @@ private:
             return answers.size() < maximum;
         });
         if (!answers.empty()) {
-            m_sheet.text(title, body.width);
+            m_context.text(title, body.width);
         }
         Rect box{left, top, pitch - 3, 20};
         for (const auto& [id, node, waited] : answers) {
-            const auto subject = m_sheet.subjectOf({node, {}, id});
-            m_sheet.drawing.add(RectItem{box, 5, {ownerColor(m_sheet.about, node), 0.25}}, subject);
-            m_sheet.text({{box.centre().x, top + 14},
-                          m_sheet.about.nameOf(node) + " · " + timeOfLane({.time = waited}),
+            const auto subject = m_context.subjectOf({node, {}, id});
+            m_context.drawing.add(RectItem{box, 5, {ownerColor(m_context.about, node), 0.25}}, subject);
+            m_context.text({{box.centre().x, top + 14},
+                          m_context.about.nameOf(node) + " · " + timeOfLane({.time = waited}),
                           ColorRole::Text,
                           11,
                           Typeface::Ui,
@@ -346,12 +346,12 @@ private:
     [[nodiscard]] std::vector<EventId> choices() const
     {
         auto sends = m_queues.sendIds;
-        if (const auto& request = m_sheet.options.request; request && m_sheet.trace != nullptr) {
+        if (const auto& request = m_context.options.request; request && m_context.trace != nullptr) {
             sends.assign(request->events.rbegin(), request->events.rend());
         }
         std::erase_if(sends, [&](EventId id) {
-            const auto& event = (*m_sheet.trace)[id];
-            return id > m_sheet.state.event || event.kind != trace::Kind::Send
+            const auto& event = (*m_context.trace)[id];
+            return id > m_context.state.event || event.kind != trace::Kind::Send
                 || std::ranges::none_of(m_queues.lanes, [&](const QueueLane& lane) {
                        return lane.node->id == event.peer;
                    });
@@ -362,34 +362,34 @@ private:
     /// The nodes that got the last requests or the shown one, in their order.
     void drawChoices(double top)
     {
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         const TextItem title{
             {body.x, top + 14},
-            m_sheet.words.translate(m_sheet.options.request ? "this request went to" : "recent picks"),
+            m_context.words.translate(m_context.options.request ? "this request went to" : "recent picks"),
             ColorRole::Muted,
             10.5};
-        const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
+        const double left = body.x + m_context.measure.width(title.text, title.face, title.size) + 10;
         constexpr double pitch = 30;
         auto chosen = choices();
         const double room = std::max(body.x + body.width + 3 - left, 0.0);
         chosen.resize(std::min(chosen.size(), static_cast<std::size_t>(room / pitch)));
         std::ranges::reverse(chosen);
         if (!chosen.empty()) {
-            m_sheet.text(title, body.width);
+            m_context.text(title, body.width);
         }
         for (std::size_t place = 0; place < chosen.size(); ++place) {
-            const auto& send = (*m_sheet.trace)[chosen[place]];
+            const auto& send = (*m_context.trace)[chosen[place]];
             const Rect box{left + pitch * static_cast<double>(place), top, pitch - 3, 20};
-            const auto subject = m_sheet.subjectOf({send.node, {}, chosen[place]});
-            m_sheet.drawing.add(RectItem{box,
+            const auto subject = m_context.subjectOf({send.node, {}, chosen[place]});
+            m_context.drawing.add(RectItem{box,
                                          5,
-                                         {ownerColor(m_sheet.about, send.peer), 0.25},
+                                         {ownerColor(m_context.about, send.peer), 0.25},
                                          true,
                                          {ColorRole::Text, 1.3},
                                          place + 1 == chosen.size()},
                                 subject);
-            m_sheet.text({{box.centre().x, top + 14},
-                          m_sheet.about.nameOf(send.peer),
+            m_context.text({{box.centre().x, top + 14},
+                          m_context.about.nameOf(send.peer),
                           ColorRole::Text,
                           11,
                           Typeface::Ui,
@@ -398,7 +398,7 @@ private:
         }
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const Queues& m_queues;
     std::vector<QueueLane> m_lanes; ///< those that are drawn
     bool m_flows;
@@ -410,19 +410,19 @@ private:
 
 /// How many requests begin or are answered in a second, judged by the newest ones. Nothing if there
 /// were only a few. A request that was refused has not left through a server.
-std::optional<std::int64_t> recentRate(const Sheet& sheet, trace::Kind kind)
+std::optional<std::int64_t> recentRate(const BoardContext& context, trace::Kind kind)
 {
     constexpr std::size_t minCount = 8;
     constexpr std::size_t maxCount = 60;
-    if (sheet.trace == nullptr) {
+    if (context.trace == nullptr) {
         return std::nullopt;
     }
-    const analysis::requests::Model model(*sheet.trace, sheet.state.event);
-    const auto since = sheet.state.now - std::chrono::milliseconds(500);
+    const analysis::requests::Model model(*context.trace, context.state.event);
+    const auto since = context.state.now - std::chrono::milliseconds(500);
     std::vector<Instant> times;
     if (kind == trace::Kind::Request) {
         for (const auto id : model.begunSince(since)) {
-            times.push_back((*sheet.trace)[id].at);
+            times.push_back((*context.trace)[id].at);
         }
     } else {
         for (const auto& request : model.endedIn(since, Instant::max())) {
@@ -442,66 +442,66 @@ std::optional<std::int64_t> recentRate(const Sheet& sheet, trace::Kind kind)
 
 /// The counters of the nodes that send the requests, as far as they are above zero. Then how
 /// fast requests come and go.
-void drawQueueTotals(Sheet& sheet)
+void drawQueueTotals(BoardContext& context)
 {
-    const auto senders = sheet.members("senders");
-    double x = sheet.body.x;
+    const auto senders = context.members("senders");
+    double x = context.body.x;
     const auto write = [&](std::string words, ColorRole color, Typeface face) {
-        const TextItem text{{x, sheet.captionLine()}, std::move(words), color, 12, face};
-        const double width = sheet.measure.width(text.text, text.face, text.size);
-        if (x + width <= sheet.body.x + sheet.body.width) {
-            sheet.drawing.add(text);
+        const TextItem text{{x, context.captionLine()}, std::move(words), color, 12, face};
+        const double width = context.measure.width(text.text, text.face, text.size);
+        if (x + width <= context.body.x + context.body.width) {
+            context.drawing.add(text);
             x += width + 18;
         }
     };
-    for (const auto& field : sheet.card.fields) {
+    for (const auto& field : context.card.fields) {
         if (field.meaning != "total" && field.meaning != "badTotal") {
             continue;
         }
         std::uint64_t sum = 0;
         for (const auto* node : senders) {
-            sum += numberIn(Scope(sheet.about, *node).find(field.path)).value_or(0);
+            sum += numberIn(Scope(context.about, *node).find(field.path)).value_or(0);
         }
-        if (sum > 0 && sheet.staging.shows("counts")) {
-            write(sheet.words.named(field.path) + " " + grouped(sum),
+        if (sum > 0 && context.staging.shows("counts")) {
+            write(context.words.named(field.path) + " " + grouped(sum),
                   field.meaning == "total" ? ColorRole::Text : ColorRole::Bad, Typeface::UiBold);
         }
     }
     for (const auto& [kind, word] :
          {std::pair(trace::Kind::Request, "arriving"), std::pair(trace::Kind::Reply, "leaving")}) {
-        if (const auto rate = recentRate(sheet, kind); rate && sheet.staging.shows("rates")) {
-            write(sheet.words.translate(fmt::format("{}: {}/s", word, *rate)), ColorRole::Text, Typeface::Ui);
+        if (const auto rate = recentRate(context, kind); rate && context.staging.shows("rates")) {
+            write(context.words.translate(fmt::format("{}: {}/s", word, *rate)), ColorRole::Text, Typeface::Ui);
         }
     }
 }
 
 } // namespace
 
-void drawQueues(Sheet& sheet)
+void drawQueues(BoardContext& context)
 {
-    const auto queues = queuesOf(sheet);
-    const bool flows = sheet.staging.board == "flow";
+    const auto queues = queuesOf(context);
+    const bool flows = context.staging.board == "flow";
     if (flows) {
-        sheet.centreBody(queueHead + choicesHeight
+        context.centreBody(queueHead + choicesHeight
                          + flowPitch * static_cast<double>(queues.lanes.size()));
     }
-    if (flows || sheet.options.request || !drawQueueRegions(sheet, queues)) {
-        QueueTable(sheet, queues).draw();
+    if (flows || context.options.request || !drawQueueRegions(context, queues)) {
+        QueueTable(context, queues).draw();
     }
-    drawQueueTotals(sheet);
+    drawQueueTotals(context);
     std::vector<std::string> parts;
-    if (!sheet.path("atWork").empty()) {
-        parts = {sheet.words.translate("dot: a request")};
+    if (!context.path("atWork").empty()) {
+        parts = {context.words.translate("dot: a request")};
         if (!flows) {
-            parts.push_back(sheet.words.translate("ring: being served"));
+            parts.push_back(context.words.translate("ring: being served"));
         }
     }
-    if (sheet.showsAges || !parts.empty()) {
+    if (context.showsAges || !parts.empty()) {
         const auto late =
-            std::chrono::round<std::chrono::milliseconds>(requestTimeoutOf(sheet.about) * 2 / 3);
-        parts.push_back(sheet.words.translate("red: over " + trace::millisecondsText(late)));
+            std::chrono::round<std::chrono::milliseconds>(requestTimeoutOf(context.about) * 2 / 3);
+        parts.push_back(context.words.translate("red: over " + trace::millisecondsText(late)));
     }
-    sheet.explain(parts);
+    context.explain(parts);
 }
 
 } // namespace lightcone::render

@@ -46,12 +46,12 @@ struct ReplicaKey
 class Replicas
 {
 public:
-    explicit Replicas(Sheet& sheet)
-        : m_sheet(sheet)
-        , m_copies(sheet)
-        , m_isStar(sheet.path("flow") == "star")
-        , m_top(sheet.body.y + (m_isStar ? 20 : 6))
-        , m_bottom(sheet.body.y + sheet.body.height - 2)
+    explicit Replicas(BoardContext& context)
+        : m_context(context)
+        , m_copies(context)
+        , m_isStar(context.path("flow") == "star")
+        , m_top(context.body.y + (m_isStar ? 20 : 6))
+        , m_bottom(context.body.y + context.body.height - 2)
     {
     }
 
@@ -61,7 +61,7 @@ public:
         chooseKeys();
         for (std::size_t column = 0; column < m_count; ++column) {
             drawBox(column);
-            if (m_sheet.staging.shows("lag")) {
+            if (m_context.staging.shows("lag")) {
                 drawLag(column);
                 drawLagInBytes(column);
             }
@@ -73,7 +73,7 @@ public:
             drawKeyRow(key, y);
             y += m_line * static_cast<double>(key.lines);
         }
-        if (!m_sheet.isAsking()) {
+        if (!m_context.isAsking()) {
             conclude();
         }
         drawLegend();
@@ -86,7 +86,7 @@ private:
     void chooseReplicas()
     {
         // Only the usual five replicas get boxes that are too narrow for some words.
-        const double width = m_sheet.body.width - 24;
+        const double width = m_context.body.width - 24;
         const auto maximum = static_cast<std::size_t>(
             std::max(std::min(5.0, width / minReplicaPitch), width / readableReplicaPitch));
         std::vector<const trace::NodeState*> nodes;
@@ -94,9 +94,9 @@ private:
         for (const auto& log : m_copies.replicas) {
             nodes.push_back(log.node);
         }
-        nodes = m_sheet.shown(std::move(nodes));
+        nodes = m_context.shown(std::move(nodes));
         const auto all = nodes.size();
-        nodes = m_sheet.chosen(std::move(nodes), maximum, maximum);
+        nodes = m_context.chosen(std::move(nodes), maximum, maximum);
         m_count = nodes.size();
         m_foldedNodes = all - m_count;
         std::stable_partition(
@@ -106,10 +106,10 @@ private:
 
     void chooseKeys()
     {
-        const auto& body = m_sheet.body;
-        const bool hasLag = m_copies.newest() != nullptr || !m_sheet.path("lagBytes").empty();
+        const auto& body = m_context.body;
+        const bool hasLag = m_copies.newest() != nullptr || !m_context.path("lagBytes").empty();
         const double foot = hasLag         ? replicaFoot
-            : m_sheet.path("time").empty() ? 2
+            : m_context.path("time").empty() ? 2
                                            : replicaFoot / 2;
         const double height = m_bottom - m_top - replicaHead - foot;
         const auto room = static_cast<std::size_t>(std::max(1.0, height / (21 + remarkSpace())));
@@ -127,7 +127,7 @@ private:
                 break;
             }
             lines += row.lines;
-            names = std::max(names, m_sheet.measure.width(key, Typeface::Data, 13));
+            names = std::max(names, m_context.measure.width(key, Typeface::Data, 13));
             m_keys.push_back(std::move(row));
         }
         m_folded = std::max(keys.size(), m_copies.maxKeyCount()) - m_keys.size();
@@ -166,7 +166,7 @@ private:
 
     void centred(const std::string& text, const Rect& box, double y, ColorRole color, double size = 10.5)
     {
-        m_sheet.text({{box.centre().x, y}, text, color, size, Typeface::Ui, Align::Centre},
+        m_context.text({{box.centre().x, y}, text, color, size, Typeface::Ui, Align::Centre},
                      box.width - 4);
     }
 
@@ -175,27 +175,27 @@ private:
         const auto& node = *m_copies.replicas[column].node;
         const auto box = boxAt(column);
         const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
-        const auto first = m_sheet.drawing.items.size();
+        const auto first = m_context.drawing.items.size();
         const bool crashed = node.life == Life::Crashed;
-        m_sheet.drawing.add(
+        m_context.drawing.add(
             RectItem{box,
                      8,
                      {},
                      false,
                      {crashed ? ColorRole::Bad : ColorRole::Faint, 1, crashed ? Dash::Dashed : Dash::Solid},
                      true});
-        m_sheet.text({{box.centre().x, box.y + 18},
-                      m_sheet.about.nameOf(node.id),
-                      m_sheet.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+        m_context.text({{box.centre().x, box.y + 18},
+                      m_context.about.nameOf(node.id),
+                      m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
                       13,
                       Typeface::UiBold,
                       Align::Centre},
                      box.width - 4, subject);
-        auto role = m_sheet.roleText(node);
+        auto role = m_context.roleText(node);
         role.at = {box.centre().x, box.y + 32};
         role.align = Align::Centre;
-        m_sheet.text(std::move(role), box.width - 4, subject);
-        m_sheet.drawing.name(first, fmt::format("replica {}", node.id.value));
+        m_context.text(std::move(role), box.width - 4, subject);
+        m_context.drawing.name(first, fmt::format("replica {}", node.id.value));
     }
 
     /// The way that writes take: from the primary to each backup, or down the chain.
@@ -213,11 +213,11 @@ private:
                 const double start = boxAt(from).centre().x;
                 const double end = boxAt(to).centre().x;
                 const double y = m_top - 15;
-                m_sheet.drawing.add(PathItem{{{start, m_top}, {start, y}, {end, y}}, stroke});
-                m_sheet.drawing.add(LineItem{{end, y}, {end, m_top - 1}, stroke, true});
+                m_context.drawing.add(PathItem{{{start, m_top}, {start, y}, {end, y}}, stroke});
+                m_context.drawing.add(LineItem{{end, y}, {end, m_top - 1}, stroke, true});
             } else {
                 const double x = boxAt(to).x;
-                m_sheet.drawing.add(
+                m_context.drawing.add(
                     LineItem{{x - m_gap + 1, m_top + 22}, {x - 1, m_top + 22}, stroke, true});
             }
         }
@@ -235,7 +235,7 @@ private:
         std::uint64_t writes = 0;
         while (index < log.last()) {
             const auto* entry = log.at(++index);
-            writes += entry != nullptr && isWrite(m_sheet.about, *entry) ? 1 : 0;
+            writes += entry != nullptr && isWrite(m_context.about, *entry) ? 1 : 0;
         }
         return writes;
     }
@@ -250,7 +250,7 @@ private:
                                       : language::plural(count, " entry", " entries"));
         return count == 0
             ? ""
-            : m_sheet.words.translate(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
+            : m_context.words.translate(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
     }
 
     /// How the replica stands to the newest one, at the foot of its box.
@@ -261,13 +261,13 @@ private:
         if (newest == nullptr || !log.known) {
             return;
         }
-        const auto& words = m_sheet.words;
+        const auto& words = m_context.words;
         std::vector<std::pair<std::string, ColorRole>> lines;
         const auto stray = m_copies.strayFrom(log);
-        if (stray != 0 && !m_sheet.isAsking()) {
+        if (stray != 0 && !m_context.isAsking()) {
             lines.emplace_back(words.translate("differs"), ColorRole::Bad);
         } else if (auto text = behind(log, *newest); stray == 0 && !text.empty()) {
-            const auto* time = m_sheet.field(*log.node, "lagTime");
+            const auto* time = m_context.field(*log.node, "lagTime");
             if (time != nullptr && time->exists() && time->kind() == describe::ShapeKind::Duration
                 && time->asDuration() >= std::chrono::milliseconds(1)) {
                 text += ", " + trace::millisecondsText(time->asDuration());
@@ -281,9 +281,9 @@ private:
             lines.emplace_back(words.translate(m_pitch < 90 ? brief : full),
                                runs ? ColorRole::Cursor : ColorRole::Bad);
         }
-        const auto* waits = m_sheet.field(*log.node, "waitsFor", Facet::WaitingFor);
-        if (runs && !elementsOf(waits).empty() && !m_sheet.isAsking()) {
-            lines.emplace_back(fill(words.waitsFor, {shownText(*waits, m_sheet.about, words)}),
+        const auto* waits = m_context.field(*log.node, "waitsFor", Facet::WaitingFor);
+        if (runs && !elementsOf(waits).empty() && !m_context.isAsking()) {
+            lines.emplace_back(fill(words.waitsFor, {shownText(*waits, m_context.about, words)}),
                                ColorRole::Cursor);
         }
         if (lines.empty() && stray == 0 && runs && log.last() > 0) {
@@ -303,7 +303,7 @@ private:
         const auto& log = m_copies.replicas[column];
         const auto lag = m_copies.lagBytesOf(log);
         const bool strays = m_copies.strays(log);
-        if (!lag || (strays && m_sheet.isAsking())) {
+        if (!lag || (strays && m_context.isAsking())) {
             return;
         }
         const auto text = strays ? "differs"
@@ -313,17 +313,17 @@ private:
                                   ? " B behind"
                                   : language::plural(*lag, " byte behind", " bytes behind"));
         const auto color = *lag > 0 ? ColorRole::Cursor : ColorRole::Good;
-        centred(m_sheet.words.translate(text), boxAt(column), m_bottom - 8, strays ? ColorRole::Bad : color, 11);
+        centred(m_context.words.translate(text), boxAt(column), m_bottom - 8, strays ? ColorRole::Bad : color, 11);
     }
 
     /// Where time orders the versions, a wrong clock matters.
     void drawClock(std::size_t column)
     {
         const auto offset = m_copies.replicas[column].node->clockOffset;
-        if (offset / std::chrono::milliseconds(1) != 0 && !m_sheet.path("time").empty()) {
+        if (offset / std::chrono::milliseconds(1) != 0 && !m_context.path("time").empty()) {
             const auto text =
                 (offset > Duration{} ? "clock +" : "clock ") + trace::millisecondsText(offset);
-            centred(m_sheet.words.translate(text), boxAt(column), m_bottom - 8, ColorRole::Cursor, 11);
+            centred(m_context.words.translate(text), boxAt(column), m_bottom - 8, ColorRole::Cursor, 11);
         }
     }
 
@@ -344,9 +344,9 @@ private:
     void drawKeyRow(const ReplicaKey& row, double top)
     {
         const double height = m_line - remarkSpace() - (m_line > 30 ? 6 : 3);
-        m_sheet.text(
-            {{m_sheet.body.x, top + height / 2 + 4.5}, row.key, ColorRole::Text, 13, Typeface::Data},
-            m_left - m_sheet.body.x - 6);
+        m_context.text(
+            {{m_context.body.x, top + height / 2 + 4.5}, row.key, ColorRole::Text, 13, Typeface::Data},
+            m_left - m_context.body.x - 6);
         for (std::size_t column = 0; column < m_count; ++column) {
             const auto& log = m_copies.replicas[column];
             const auto box = boxAt(column);
@@ -354,14 +354,14 @@ private:
             Rect rect{box.x + 5, top, box.width - 10, height};
             if (values.empty()) {
                 const bool known = m_copies.isKnown(log);
-                m_sheet.cell(rect, {known ? CellStyle::Style::Empty : CellStyle::Style::Unknown}, {},
+                m_context.cell(rect, {known ? CellStyle::Style::Empty : CellStyle::Style::Unknown}, {},
                              {});
             }
             for (std::size_t line = 0; line < std::min(values.size(), row.lines); ++line) {
                 auto held = values[line];
                 if (line + 1 == row.lines && values.size() > row.lines) {
                     held.remark =
-                        m_sheet.words.translate(fmt::format("and {} more", values.size() - row.lines));
+                        m_context.words.translate(fmt::format("and {} more", values.size() - row.lines));
                 }
                 drawValue(held, log, row.key, rect);
                 rect.y += m_line;
@@ -377,15 +377,15 @@ private:
         auto look = styleOf(held, log.node->life == Life::Crashed);
         if (held.is == Is::Old) {
             // Colour alone does not say it.
-            const auto word = m_sheet.words.translate("stale");
-            const double needed = m_sheet.measure.width(word + look.text, Typeface::Data, 12) + 12;
+            const auto word = m_context.words.translate("stale");
+            const double needed = m_context.measure.width(word + look.text, Typeface::Data, 12) + 12;
             look.number = needed <= rect.width ? word : "";
         }
         m_hasComing = m_hasComing || held.is == Is::Coming;
-        m_sheet.cell(rect, look, fmt::format("{} {} {}", node.value, key, held.remark),
+        m_context.cell(rect, look, fmt::format("{} {} {}", node.value, key, held.remark),
                      {node, m_copies.readerOf(key, held.is), {}, key + ": " + held.text});
         if (held.unwritten && !look.struck) {
-            m_sheet.drawing.add(
+            m_context.drawing.add(
                 MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
         centred(held.remark, rect.grown(5), rect.y + rect.height + 11,
@@ -394,19 +394,19 @@ private:
 
     void tell(const std::string& text, ColorRole color)
     {
-        m_sheet.caption(m_sheet.words.translate(text), color, m_sheet.body.x);
+        m_context.caption(m_context.words.translate(text), color, m_context.body.x);
     }
 
     void conclude()
     {
-        for (const auto& node : m_sheet.state.nodes) {
-            if (const auto lost = numberIn(m_sheet.field(node, "lost")).value_or(0); lost > 0) {
+        for (const auto& node : m_context.state.nodes) {
+            if (const auto lost = numberIn(m_context.field(node, "lost")).value_or(0); lost > 0) {
                 tell(fmt::format("acknowledged writes lost: {}", lost), ColorRole::Bad);
             }
         }
         for (const auto& log : m_copies.replicas) {
             if (m_copies.strays(log)) {
-                tell(m_sheet.about.nameOf(log.node->id) + " has diverged", ColorRole::Bad);
+                tell(m_context.about.nameOf(log.node->id) + " has diverged", ColorRole::Bad);
             }
         }
         const auto first = std::ranges::find(m_keys, m_first, &ReplicaKey::key);
@@ -428,12 +428,12 @@ private:
             };
             hasSiblings = hasSiblings || has(Is::Sibling);
             old +=
-                has(Is::Old) ? " " + m_sheet.about.nameOf(m_copies.replicas[column].node->id) : "";
+                has(Is::Old) ? " " + m_context.about.nameOf(m_copies.replicas[column].node->id) : "";
         }
         const auto* newest = m_copies.newest();
         if (hasSiblings) {
             tell(fmt::format("concurrent versions of {}", row.key), ColorRole::Strong);
-        } else if (newest != nullptr && !m_sheet.options.request) {
+        } else if (newest != nullptr && !m_context.options.request) {
             tellOfNewestWrite(*newest);
         } else if (!old.empty()) {
             tell(fmt::format("{} is stale on{}", row.key, old), ColorRole::Cursor);
@@ -448,7 +448,7 @@ private:
         constexpr std::uint64_t furthest = 16;
         auto index = newest.last();
         const auto* entry = newest.at(index);
-        while (entry != nullptr && !isWrite(m_sheet.about, *entry)) {
+        while (entry != nullptr && !isWrite(m_context.about, *entry)) {
             entry = newest.last() - index < furthest ? newest.at(--index) : nullptr;
         }
         if (entry == nullptr) {
@@ -461,31 +461,31 @@ private:
                     && !log.isUnwritten(index));
         });
         const auto all = m_copies.replicas.size();
-        tell(fmt::format("{} is on {} of {} disks", shownText(*entry, m_sheet.about, m_sheet.words),
+        tell(fmt::format("{} is on {} of {} disks", shownText(*entry, m_context.about, m_context.words),
                          disks, all),
              static_cast<std::size_t>(disks) == all ? ColorRole::Good : ColorRole::Cursor);
     }
 
     [[nodiscard]] std::optional<std::uint64_t> parameter(std::string_view meaning) const
     {
-        return numberIn(Scope(m_sheet.about, nullptr).find(m_sheet.path(meaning)));
+        return numberIn(Scope(m_context.about, nullptr).find(m_context.path(meaning)));
     }
 
     /// Names an operation that lacks answers.
     void tellOfQuorums()
     {
         for (const auto& log : m_copies.replicas) {
-            const auto& pairs = elementsOf(m_sheet.field(*log.node, "operations"));
+            const auto& pairs = elementsOf(m_context.field(*log.node, "operations"));
             if (pairs.size() < 2 || log.node->life != Life::Up) {
                 continue;
             }
-            const Scope operation(m_sheet.about, &pairs.back());
-            const bool reads = operation.holds(m_sheet.path("reading"));
+            const Scope operation(m_context.about, &pairs.back());
+            const bool reads = operation.holds(m_context.path("reading"));
             const auto needed = parameter(reads ? "readQuorum" : "writeQuorum");
-            if (needed && operation.holds(m_sheet.path("open"))) {
+            if (needed && operation.holds(m_context.path("open"))) {
                 const auto answers =
-                    operation.text(m_sheet.path(reads ? "readAnswers" : "writeAnswers"), {});
-                tell(fmt::format("{} has {} of {} responses", m_sheet.about.nameOf(log.node->id),
+                    operation.text(m_context.path(reads ? "readAnswers" : "writeAnswers"), {});
+                tell(fmt::format("{} has {} of {} responses", m_context.about.nameOf(log.node->id),
                                  answers, *needed),
                      ColorRole::Cursor);
                 return;
@@ -495,7 +495,7 @@ private:
 
     void drawLegend()
     {
-        const auto& words = m_sheet.words;
+        const auto& words = m_context.words;
         std::vector<std::string> parts;
         if (m_folded > 0) {
             parts.push_back(words.counted(m_folded, "1 more key", "{} more keys"));
@@ -516,10 +516,10 @@ private:
                 m_copies.replicas, [&](const LogRow& log) { return m_copies.isKnown(log); });
             parts.push_back(words.translate(known ? "no data yet" : "unknown"));
         }
-        m_sheet.explain(parts);
+        m_context.explain(parts);
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     Copies m_copies;
     bool m_isStar;
     double m_top;
@@ -538,9 +538,9 @@ private:
 
 } // namespace
 
-void drawReplicas(Sheet& sheet)
+void drawReplicas(BoardContext& context)
 {
-    Replicas(sheet).draw();
+    Replicas(context).draw();
 }
 
 } // namespace lightcone::render

@@ -79,16 +79,16 @@ const Value* replicaContentOf(const Value& entry, int depth = 4)
 
 } // namespace
 
-Copies::Copies(const Sheet& sheet)
-    : m_sheet(sheet)
+Copies::Copies(const BoardContext& context)
+    : m_context(context)
 {
-    for (const auto* node : sheet.members("rows")) {
-        replicas.push_back(logOf(sheet, *node));
+    for (const auto* node : context.members("rows")) {
+        replicas.push_back(logOf(context, *node));
     }
     std::uint64_t newestView = 0;
-    for (const auto& node : sheet.state.nodes) {
-        const auto& members = elementsOf(sheet.field(node, "order", Facet::Order));
-        const auto epoch = numberIn(sheet.field(node, "epoch", Facet::Epoch)).value_or(0);
+    for (const auto& node : context.state.nodes) {
+        const auto& members = elementsOf(context.field(node, "order", Facet::Order));
+        const auto epoch = numberIn(context.field(node, "epoch", Facet::Epoch)).value_or(0);
         if (members.empty() || (!view.empty() && epoch <= newestView)) {
             continue;
         }
@@ -100,7 +100,7 @@ Copies::Copies(const Sheet& sheet)
             }
         }
     }
-    if (sheet.path("flow") != "star") {
+    if (context.path("flow") != "star") {
         std::stable_sort(replicas.begin(), replicas.end(), [&](const auto& a, const auto& b) {
             return std::ranges::find(view, a.node->id) < std::ranges::find(view, b.node->id);
         });
@@ -109,10 +109,10 @@ Copies::Copies(const Sheet& sheet)
 
 const LogRow* Copies::newest() const
 {
-    if (hasVersions() || m_sheet.path("log", Facet::Log).empty() || replicas.empty()) {
+    if (hasVersions() || m_context.path("log", Facet::Log).empty() || replicas.empty()) {
         return nullptr;
     }
-    if (const auto* leader = leaderAmong(m_sheet, replicas)) {
+    if (const auto* leader = leaderAmong(m_context, replicas)) {
         return leader;
     }
     return &*std::ranges::max_element(replicas, {}, [](const LogRow& log) {
@@ -123,27 +123,27 @@ const LogRow* Copies::newest() const
 
 std::uint64_t Copies::strayFrom(const LogRow& log) const
 {
-    const auto* leader = leaderAmong(m_sheet, replicas);
+    const auto* leader = leaderAmong(m_context, replicas);
     return leader != nullptr && leader != &log ? firstReplaced(log, *leader) : 0;
 }
 
 bool Copies::strays(const LogRow& log) const
 {
-    const auto condition = m_sheet.path("strays");
+    const auto condition = m_context.path("strays");
     return condition.empty() ? strayFrom(log) != 0
-                             : Scope(m_sheet.about, *log.node).holds(condition);
+                             : Scope(m_context.about, *log.node).holds(condition);
 }
 
 std::optional<std::uint64_t> Copies::lagBytesOf(const LogRow& log) const
 {
     const bool known =
-        log.node->life == trace::Life::Up && leaderAmong(m_sheet, replicas) != nullptr;
-    return known ? numberIn(m_sheet.field(*log.node, "lagBytes")) : std::nullopt;
+        log.node->life == trace::Life::Up && leaderAmong(m_context, replicas) != nullptr;
+    return known ? numberIn(m_context.field(*log.node, "lagBytes")) : std::nullopt;
 }
 
 const Value* Copies::storeOf(const LogRow& log) const
 {
-    return replicaMapIn(m_sheet.field(*log.node, "store", Facet::Store));
+    return replicaMapIn(m_context.field(*log.node, "store", Facet::Store));
 }
 
 bool Copies::isKnown(const LogRow& log) const
@@ -163,7 +163,7 @@ std::size_t Copies::maxKeyCount() const
 std::vector<std::string> Copies::keys() const
 {
     std::vector<std::string> keys;
-    if (const auto& request = m_sheet.options.request; request && !request->key.empty()) {
+    if (const auto& request = m_context.options.request; request && !request->key.empty()) {
         return {request->key};
     }
     std::set<std::string> seen;
@@ -180,9 +180,9 @@ std::vector<std::string> Copies::keys() const
         }
     }
     for (const auto& log : replicas) {
-        const auto& hints = elementsOf(m_sheet.field(*log.node, "hints"));
+        const auto& hints = elementsOf(m_context.field(*log.node, "hints"));
         for (std::size_t i = 0; i + 1 < hints.size() && i < replicaKeysRead; i += 2) {
-            add(hints[i].findPath(m_sheet.path("hintKey")));
+            add(hints[i].findPath(m_context.path("hintKey")));
         }
     }
     const auto urgent = static_cast<std::ptrdiff_t>(keys.size());
@@ -210,9 +210,9 @@ bool Copies::differIn(const std::string& key) const
 std::string Copies::textOf(const Value* value) const
 {
     if (value == nullptr || value->isEmptyOptional()) {
-        return m_sheet.words.translate("deleted");
+        return m_context.words.translate("deleted");
     }
-    return shownText(*value, m_sheet.about, m_sheet.words);
+    return shownText(*value, m_context.about, m_context.words);
 }
 
 std::uint64_t Copies::lastWriteOf(const LogRow& log, const std::string& key) const
@@ -230,7 +230,7 @@ std::uint64_t Copies::lastWriteOf(const LogRow& log, const std::string& key) con
 
 bool Copies::isComing(const LogRow& log, std::uint64_t index) const
 {
-    const auto applied = numberIn(m_sheet.field(*log.node, "applied", Facet::Applied));
+    const auto applied = numberIn(m_context.field(*log.node, "applied", Facet::Applied));
     return applied && index > *applied;
 }
 
@@ -259,14 +259,14 @@ std::vector<HeldValue> Copies::valuesOf(const LogRow& log, const std::string& ke
     held.unwritten = index != 0 && log.isUnwritten(index);
     const auto* best = newest();
     if (const auto stray = strayFrom(log); stray != 0 && index >= stray) {
-        held.is = m_sheet.isAsking() ? held.is : HeldValue::Is::Stray;
+        held.is = m_context.isAsking() ? held.is : HeldValue::Is::Stray;
     } else if (best != nullptr && isKnown(*best) && held.is == HeldValue::Is::Current
                && finalValueOf(*best, key) != held.text) {
         held.is = HeldValue::Is::Old;
     } else if (const auto lag = lagBytesOf(log);
-               lag && finalValueOf(*leaderAmong(m_sheet, replicas), key) != held.text) {
+               lag && finalValueOf(*leaderAmong(m_context, replicas), key) != held.text) {
         // Copies are polled one after the other, so one that does not lag may even be ahead.
-        held.is = strays(log) && !m_sheet.isAsking() ? HeldValue::Is::Stray
+        held.is = strays(log) && !m_context.isAsking() ? HeldValue::Is::Stray
             : *lag > 0                               ? HeldValue::Is::Old
                                                      : held.is;
     }
@@ -284,11 +284,11 @@ std::vector<Copies::Version> Copies::versionsOf(const LogRow& log, const std::st
         }
     };
     add(replicaValueAt(storeOf(log), key), {});
-    const auto& hints = elementsOf(m_sheet.field(*log.node, "hints"));
+    const auto& hints = elementsOf(m_context.field(*log.node, "hints"));
     for (std::size_t i = 0; i + 1 < hints.size() && i < 2 * replicaKeysRead; i += 2) {
-        const auto* owner = hints[i].findPath(m_sheet.path("hintOwner"));
+        const auto* owner = hints[i].findPath(m_context.path("hintOwner"));
         if (isReplicaKind(owner, ShapeKind::Node)
-            && replicaKeyText(hints[i].findPath(m_sheet.path("hintKey"))) == key) {
+            && replicaKeyText(hints[i].findPath(m_context.path("hintKey"))) == key) {
             add(&hints[i + 1], owner->held().asNode());
         }
     }
@@ -298,7 +298,7 @@ std::vector<Copies::Version> Copies::versionsOf(const LogRow& log, const std::st
 bool Copies::replaces(const Value& newer, const Value& older) const
 {
     const auto at = [&](const Value& version, std::string_view meaning) {
-        const auto path = m_sheet.path(meaning);
+        const auto path = m_context.path(meaning);
         return path.empty() ? nullptr : version.findPath(path);
     };
     if (isReplicaKind(at(newer, "time"), ShapeKind::Instant)
@@ -340,12 +340,12 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
     }
     std::vector<HeldValue> values;
     for (const auto& version : own) {
-        const Scope scope(m_sheet.about, version.value);
+        const Scope scope(m_context.about, version.value);
         HeldValue held{textOf(findDeep(*version.value, Facet::Content))};
-        held.remark = scope.say(m_sheet.path("version"), m_sheet.words);
+        held.remark = scope.say(m_context.path("version"), m_context.words);
         // Timestamps may be a nanosecond apart. Wide boxes have room for all digits.
         const auto* time =
-            m_sheet.path("time").empty() ? nullptr : scope.find(m_sheet.path("time"));
+            m_context.path("time").empty() ? nullptr : scope.find(m_context.path("time"));
         if (time != nullptr && isReplicaKind(time, ShapeKind::Instant) && replicas.size() <= 4) {
             const auto since = time->held().asInstant().time_since_epoch();
             // Not rounded, because the last digit may decide which write wins.
@@ -353,7 +353,7 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
         }
         if (version.heldFor) {
             held.is = HeldValue::Is::Hint;
-            held.remark = m_sheet.words.translate("kept for " + m_sheet.about.nameOf(version.heldFor));
+            held.remark = m_context.words.translate("kept for " + m_context.about.nameOf(version.heldFor));
         } else if (placeOf(version) == current.end()) {
             held.is = HeldValue::Is::Old;
         } else if (current.size() > 1) {
@@ -371,9 +371,9 @@ std::function<std::string(const Value&)> Copies::readerOf(const std::string& key
     const bool isHint = is == HeldValue::Is::Hint;
     if (isHint || is == HeldValue::Is::Coming) {
         // The newest element of the hints or of the log that is about the key.
-        return [key, isHint, hintKey = std::string(m_sheet.path("hintKey")),
-                path = std::string(isHint ? m_sheet.path("hints")
-                                          : m_sheet.path("log", Facet::Log))](const Value& state) {
+        return [key, isHint, hintKey = std::string(m_context.path("hintKey")),
+                path = std::string(isHint ? m_context.path("hints")
+                                          : m_context.path("log", Facet::Log))](const Value& state) {
             const auto& elements = elementsOf(state.findPath(path));
             const std::size_t step = isHint ? 2 : 1;
             for (auto end = elements.size(); end >= step; end -= step) {
@@ -386,7 +386,7 @@ std::function<std::string(const Value&)> Copies::readerOf(const std::string& key
             return std::string();
         };
     }
-    return [key, path = std::string(m_sheet.path("store", Facet::Store))](const Value& state) {
+    return [key, path = std::string(m_context.path("store", Facet::Store))](const Value& state) {
         const auto* value = replicaValueAt(replicaMapIn(state.findPath(path)), key);
         return value != nullptr ? describe::toText(*value) : std::string();
     };

@@ -32,7 +32,7 @@ struct HeldValue
 class Copies
 {
 public:
-    explicit Copies(const Sheet&);
+    explicit Copies(const BoardContext&);
 
     /// In the order of the chain, if they form one.
     std::vector<LogRow> replicas{};
@@ -56,7 +56,7 @@ public:
     [[nodiscard]] std::size_t maxKeyCount() const; ///< of one replica
 
     [[nodiscard]] bool isKnown(const LogRow&) const;
-    [[nodiscard]] bool hasVersions() const { return !m_sheet.path("version").empty(); }
+    [[nodiscard]] bool hasVersions() const { return !m_context.path("version").empty(); }
     [[nodiscard]] std::vector<HeldValue> valuesOf(const LogRow&, const std::string& key) const;
 
     /// Whether two replicas have stored different values for the key.
@@ -84,7 +84,7 @@ private:
     [[nodiscard]] bool isComing(const LogRow&, std::uint64_t index) const;
     [[nodiscard]] std::string textOf(const describe::Value*) const;
 
-    const Sheet& m_sheet;
+    const BoardContext& m_context;
 };
 
 } // namespace lightcone::render

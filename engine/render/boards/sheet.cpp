@@ -18,22 +18,22 @@ using trace::Life;
 
 namespace {
 
-constexpr double sheetMargin = 14;
+constexpr double boardMargin = 14;
 constexpr double titleHeight = 34;
 constexpr double captionHeight = 26;
 constexpr double minPitch = 17;
 constexpr double roleSpace = 70;
 
 /// Under traffic all logs differ by a few entries.
-std::set<NodeId> nodesFarBehind(const Sheet& sheet,
+std::set<NodeId> nodesFarBehind(const BoardContext& context,
                                 const std::vector<const trace::NodeState*>& nodes)
 {
     constexpr std::uint64_t usual = 8;
     std::map<NodeId, std::uint64_t> ends;
     std::uint64_t longest = 0;
     for (const auto* node : nodes) {
-        ends[node->id] = numberIn(sheet.field(*node, "start", Facet::LogStart)).value_or(1)
-            + elementsOf(sheet.field(*node, "log", Facet::Log)).size();
+        ends[node->id] = numberIn(context.field(*node, "start", Facet::LogStart)).value_or(1)
+            + elementsOf(context.field(*node, "log", Facet::Log)).size();
         longest = std::max(longest, ends[node->id]);
     }
     std::set<NodeId> behind;
@@ -47,7 +47,7 @@ std::set<NodeId> nodesFarBehind(const Sheet& sheet,
 
 } // namespace
 
-Sheet::Sheet(const trace::About& theAbout, const trace::ClusterState& theState,
+BoardContext::BoardContext(const trace::About& theAbout, const trace::ClusterState& theState,
              const trace::Trace* theTrace, const TopologyOptions& theOptions,
              const TextMeasure& theMeasure, const node::BoardCard& theCard)
     : about(theAbout)
@@ -58,18 +58,18 @@ Sheet::Sheet(const trace::About& theAbout, const trace::ClusterState& theState,
     , words(theOptions.words)
     , card(theCard)
     , staging(stagingOf(theOptions.words))
-    , body{sheetMargin, titleHeight, options.width - 2 * sheetMargin,
+    , body{boardMargin, titleHeight, options.width - 2 * boardMargin,
            options.height - titleHeight - captionHeight}
 {
 }
 
-std::string_view Sheet::path(std::string_view meaning) const
+std::string_view BoardContext::path(std::string_view meaning) const
 {
     const auto found = std::ranges::find(card.fields, meaning, &node::FieldCard::meaning);
     return found != card.fields.end() ? found->path : std::string_view();
 }
 
-std::string_view Sheet::path(std::string_view meaning, Facet facet) const
+std::string_view BoardContext::path(std::string_view meaning, Facet facet) const
 {
     const auto given = path(meaning);
     const auto& shape = about.card.state;
@@ -78,14 +78,14 @@ std::string_view Sheet::path(std::string_view meaning, Facet facet) const
     return index ? shape->fields[*index].name : given;
 }
 
-const describe::Value* Sheet::field(const trace::NodeState& node, std::string_view meaning,
+const describe::Value* BoardContext::field(const trace::NodeState& node, std::string_view meaning,
                                     Facet facet) const
 {
     const auto where = path(meaning, facet);
     return where.empty() ? nullptr : Scope(about, node).find(where);
 }
 
-std::vector<const trace::NodeState*> Sheet::members(std::string_view meaning) const
+std::vector<const trace::NodeState*> BoardContext::members(std::string_view meaning) const
 {
     std::vector<const trace::NodeState*> nodes;
     for (const auto& member : about.members) {
@@ -98,25 +98,25 @@ std::vector<const trace::NodeState*> Sheet::members(std::string_view meaning) co
     return nodes;
 }
 
-std::vector<const trace::NodeState*> Sheet::shown(std::vector<const trace::NodeState*> nodes) const
+std::vector<const trace::NodeState*> BoardContext::shown(std::vector<const trace::NodeState*> nodes) const
 {
     std::erase_if(nodes, [&](const trace::NodeState* node) { return !staging.shows(node->id); });
     return nodes;
 }
 
-std::string Sheet::ownNameOf(NodeId node) const
+std::string BoardContext::ownNameOf(NodeId node) const
 {
     auto name = about.nameOf(node);
     const auto renamed = std::ranges::find(staging.nodeWords, name, &Renames::value_type::second);
     return renamed != staging.nodeWords.end() ? renamed->first : name;
 }
 
-bool Sheet::showsField(std::string_view meaning, Facet facet) const
+bool BoardContext::showsField(std::string_view meaning, Facet facet) const
 {
     return staging.showsField(path(meaning, facet));
 }
 
-void Sheet::centreBody(double height)
+void BoardContext::centreBody(double height)
 {
     if (!staging.timelinePicture && height < body.height) {
         body.y += std::floor((body.height - height) / 2);
@@ -125,7 +125,7 @@ void Sheet::centreBody(double height)
 }
 
 std::vector<const trace::NodeState*>
-Sheet::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t maximum,
+BoardContext::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t maximum,
               const std::function<std::string(const trace::NodeState&)>& more) const
 {
     constexpr std::size_t minShown = 5;
@@ -165,12 +165,12 @@ Sheet::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std:
     return nodes;
 }
 
-bool Sheet::isHighlighted(NodeId node) const
+bool BoardContext::isHighlighted(NodeId node) const
 {
     return std::ranges::find(options.highlight.nodes, node) != options.highlight.nodes.end();
 }
 
-void Sheet::text(TextItem item, double room, const Subject& subject)
+void BoardContext::text(TextItem item, double room, const Subject& subject)
 {
     item = fit(measure, std::move(item), room);
     if (!item.text.empty()) {
@@ -178,7 +178,7 @@ void Sheet::text(TextItem item, double room, const Subject& subject)
     }
 }
 
-TextItem Sheet::roleText(const trace::NodeState& node) const
+TextItem BoardContext::roleText(const trace::NodeState& node) const
 {
     const bool isUnheard = std::ranges::count(options.unheard, node.id) > 0;
     if (node.life == Life::Crashed || (node.life != Life::Up && !isUnheard)) {
@@ -205,7 +205,7 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
     return {{}, repeatsName ? "" : role.name, plain ? ColorRole::Muted : colorOf(role.tone), 10.5};
 }
 
-Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double bottom)
+Rows BoardContext::rows(std::vector<const trace::NodeState*> nodes, double top, double bottom)
 {
     const auto maximum = static_cast<std::size_t>(std::max(2.0, (bottom - top) / minPitch));
     nodes = shown(std::move(nodes));
@@ -252,13 +252,13 @@ Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double 
     return rows;
 }
 
-Subject Sheet::subjectOf(Cell cell)
+Subject BoardContext::subjectOf(Cell cell)
 {
     cells.push_back(std::move(cell));
     return {Subject::Kind::Cell, cells.back().event, cells.back().node, {}, cells.size() - 1};
 }
 
-void Sheet::cell(const Rect& rect, const CellStyle& look, std::string_view name, Cell cell)
+void BoardContext::cell(const Rect& rect, const CellStyle& look, std::string_view name, Cell cell)
 {
     using Style = CellStyle::Style;
     const double radius = std::min(5.0, rect.height / 4);
@@ -322,12 +322,12 @@ void Sheet::cell(const Rect& rect, const CellStyle& look, std::string_view name,
                  fmt::format("{} {} {} {} {}", name, look.number, look.text, solid, look.struck));
 }
 
-void Sheet::frame(const Rect& around, ColorRole color)
+void BoardContext::frame(const Rect& around, ColorRole color)
 {
     drawing.add(RectItem{around.grown(3), 7, {}, false, {color, 1.8}, true});
 }
 
-void Sheet::caption(const std::string& text, ColorRole color, double x)
+void BoardContext::caption(const std::string& text, ColorRole color, double x)
 {
     if (!staging.shows("conclusions")) {
         return;
@@ -357,7 +357,7 @@ void Sheet::caption(const std::string& text, ColorRole color, double x)
     }
 }
 
-void Sheet::explain(const std::vector<std::string>& parts)
+void BoardContext::explain(const std::vector<std::string>& parts)
 {
     if (!staging.shows("legend")) {
         return;

@@ -49,10 +49,10 @@ struct Rows
 
 /// What a board reads, and what it draws on. Sizes are in units: type has its normal size, and the
 /// body is at least 310 by 130, usually 420 by 250 or more.
-class Sheet
+class BoardContext
 {
 public:
-    Sheet(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+    BoardContext(const trace::About&, const trace::ClusterState&, const trace::Trace*,
           const TopologyOptions&, const TextMeasure&, const node::BoardCard&);
 
     const trace::About& about;
@@ -153,14 +153,14 @@ private:
 };
 
 // One file for each board.
-void drawLogs(Sheet&);
-void drawBallots(Sheet&);
-void drawTransaction(Sheet&);
-void drawSteps(Sheet&);
-void drawKeys(Sheet&);
-void drawReplicas(Sheet&);
-void drawQueues(Sheet&);
-void drawAlgorithm(Sheet&);
-void drawFields(Sheet&);
+void drawLogs(BoardContext&);
+void drawBallots(BoardContext&);
+void drawTransaction(BoardContext&);
+void drawSteps(BoardContext&);
+void drawKeys(BoardContext&);
+void drawReplicas(BoardContext&);
+void drawQueues(BoardContext&);
+void drawAlgorithm(BoardContext&);
+void drawFields(BoardContext&);
 
 } // namespace lightcone::render

@@ -32,10 +32,10 @@ struct StepColumns
     double left = 0;
     double pitch = 0;
 
-    StepColumns(const Sheet& sheet, std::size_t count, std::size_t wanted)
+    StepColumns(const BoardContext& context, std::size_t count, std::size_t wanted)
     {
-        const auto& body = sheet.body;
-        const double widest = sheet.staging.isAlone() ? body.width / 2 + stepGap / 2 : 190;
+        const auto& body = context.body;
+        const double widest = context.staging.isAlone() ? body.width / 2 + stepGap / 2 : 190;
         constexpr double foldRoom = 28;
         const bool fits = static_cast<double>(count) * minStepPitch <= body.width + stepGap;
         const double room = body.width + stepGap - (fits ? 0 : 2 * foldRoom);
@@ -58,11 +58,11 @@ struct StepColumns
 class StepBand
 {
 public:
-    StepBand(Sheet& sheet, const StepChain& chain, std::size_t place, double top, double height)
-        : m_sheet(sheet)
+    StepBand(BoardContext& context, const StepChain& chain, std::size_t place, double top, double height)
+        : m_context(context)
         , m_chain(chain)
         , m_bandIndex(place)
-        , m_columns(sheet, chain.steps.size(), busiestStep())
+        , m_columns(context, chain.steps.size(), busiestStep())
         , m_top(top)
         , m_size(height >= 150 ? 11.5 : 10.5)
         , m_height(std::floor(std::clamp((height - 62) / 2, 14.0, 36.0)))
@@ -80,13 +80,13 @@ public:
             drawUndo(i);
             drawArrows(i);
         }
-        const auto& body = m_sheet.body;
+        const auto& body = m_context.body;
         const double y = m_forward + m_height / 2 + 4;
         if (m_columns.first > 0) {
-            m_sheet.text({{body.x, y}, "+" + grouped(m_columns.first), ColorRole::Muted, 11}, 26);
+            m_context.text({{body.x, y}, "+" + grouped(m_columns.first), ColorRole::Muted, 11}, 26);
         }
         if (const auto rest = m_chain.steps.size() - m_columns.end; rest > 0) {
-            m_sheet.text({{body.x + body.width - 24, y}, "+" + grouped(rest), ColorRole::Muted, 11}, 26);
+            m_context.text({{body.x + body.width - 24, y}, "+" + grouped(rest), ColorRole::Muted, 11}, 26);
         }
     }
 
@@ -134,17 +134,17 @@ private:
 
     void drawTitle()
     {
-        const auto& body = m_sheet.body;
-        const auto type = shownData(m_chain.type, m_sheet.words);
+        const auto& body = m_context.body;
+        const auto type = shownData(m_chain.type, m_context.words);
         const auto name = m_chain.number == 0
             ? type
-            : fmt::format("{} {} · {}", m_sheet.words.named(m_sheet.path("chainWord")),
+            : fmt::format("{} {} · {}", m_context.words.named(m_context.path("chainWord")),
                           m_chain.number, type);
-        m_sheet.text({{body.x, m_top + 10}, name, ColorRole::Text, 11.5, Typeface::UiBold},
+        m_context.text({{body.x, m_top + 10}, name, ColorRole::Text, 11.5, Typeface::UiBold},
                      body.width * 0.6);
         const auto text = status();
-        m_sheet.text({{body.x + body.width, m_top + 10},
-                      m_sheet.words.translate(text.text),
+        m_context.text({{body.x + body.width, m_top + 10},
+                      m_context.words.translate(text.text),
                       text.color,
                       11.5,
                       Typeface::UiBold,
@@ -155,14 +155,14 @@ private:
     void centred(std::size_t index, double y, const std::string& text, ColorRole color, Typeface face,
                  const Subject& subject = {})
     {
-        m_sheet.text(
+        m_context.text(
             {{m_columns.rect(index, 0, 0).centre().x, y}, text, color, m_size, face, Align::Centre},
             m_columns.pitch - 8, subject);
     }
 
     void remark(std::size_t index, double cellTop, const StepRemark& text)
     {
-        centred(index, cellTop + m_height + m_size + 1.5, m_sheet.words.translate(text.text), text.color,
+        centred(index, cellTop + m_height + m_size + 1.5, m_context.words.translate(text.text), text.color,
                 Typeface::UiBold);
     }
 
@@ -182,7 +182,7 @@ private:
             return {action.asks > 1 ? fmt::format("sent {}×", action.asks) : "pending"};
         }
         if (action.is == Is::Done && action.writeStatus == WriteStatus::Writing
-            && m_sheet.staging.shows("disks")) {
+            && m_context.staging.shows("disks")) {
             return {"not on disk", ColorRole::Muted};
         }
         if (action.is == Is::Done && action.asks > 1) {
@@ -204,7 +204,7 @@ private:
             return {"timed out", ColorRole::Bad};
         }
         if (!step.read.empty() && action.writeStatus != WriteStatus::Lost) {
-            return step.dirty ? StepRemark{"dirty read of " + step.read, warningColor(m_sheet.words)}
+            return step.dirty ? StepRemark{"dirty read of " + step.read, warningColor(m_context.words)}
                               : StepRemark{"has read " + step.read, ColorRole::Calm};
         }
         return troubleOf(action);
@@ -216,12 +216,12 @@ private:
         const auto& action = undo ? step.undo : step.action;
         look.struck = look.struck || action.writeStatus == WriteStatus::Lost;
         auto source =
-            cellWrittenBy(step.node, action.event, std::string(m_sheet.path("entries")),
-                          action.reason.empty() ? look.text : m_sheet.words.translate(action.reason));
+            cellWrittenBy(step.node, action.event, std::string(m_context.path("entries")),
+                          action.reason.empty() ? look.text : m_context.words.translate(action.reason));
         if (action.is == Is::Ahead || action.is == Is::Asked) {
             source.read = nullptr; // its service has written nothing of it
         }
-        m_sheet.cell(m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
+        m_context.cell(m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
                      fmt::format("{} {} {} {}", m_bandIndex, index, undo, static_cast<int>(action.is)),
                      std::move(source));
     }
@@ -229,18 +229,18 @@ private:
     void drawAction(std::size_t index)
     {
         const auto& step = m_chain.steps[index];
-        const auto* node = m_sheet.state.node(step.node);
+        const auto* node = m_context.state.node(step.node);
         if (node != nullptr) {
             const bool crashed = node->life == trace::Life::Crashed;
-            const auto name = m_sheet.about.nameOf(step.node);
+            const auto name = m_context.about.nameOf(step.node);
             centred(index, m_forward - 5,
-                    crashed ? fill(absenceWords(m_sheet.about, m_sheet.trace, step.node,
-                                                m_sheet.state.event, m_sheet.words)
+                    crashed ? fill(absenceWords(m_context.about, m_context.trace, step.node,
+                                                m_context.state.event, m_context.words)
                                        .sign,
                                    {name})
                             : name,
                     crashed                        ? ColorRole::Bad
-                        : m_sheet.isHighlighted(step.node) ? ColorRole::Cursor
+                        : m_context.isHighlighted(step.node) ? ColorRole::Cursor
                                                    : ColorRole::Muted,
                     Typeface::Ui, {Subject::Kind::Node, node->lastStep, step.node});
         }
@@ -248,7 +248,7 @@ private:
         CellStyle look{is == Is::Unknown                         ? Style::Unknown
                           : is == Is::Done || is == Is::Refused ? Style::Solid
                                                                 : Style::Dashed,
-                      shownData(step.name, m_sheet.words),
+                      shownData(step.name, m_context.words),
                       is == Is::Done          ? ColorRole::Good
                           : is == Is::Refused ? ColorRole::Bad
                           : is == Is::Asked   ? ColorRole::Cursor
@@ -264,34 +264,34 @@ private:
         const auto is = step.undo.is;
         // At the end of a chain a pivot divides nothing.
         const bool divides =
-            step.pivot && index + 1 < m_chain.steps.size() && m_sheet.staging.shows("pivot");
-        const auto text = m_sheet.words.translate(
-            is == Is::Withdrawn ? "tombstone" : "undo " + shownData(step.name, m_sheet.words));
+            step.pivot && index + 1 < m_chain.steps.size() && m_context.staging.shows("pivot");
+        const auto text = m_context.words.translate(
+            is == Is::Withdrawn ? "tombstone" : "undo " + shownData(step.name, m_context.words));
         if (is != Is::Ahead) {
             cell(index, true,
                  {is == Is::Asked ? Style::Dashed : Style::Solid, text,
                   is == Is::Parked ? ColorRole::Bad : ColorRole::Cursor});
             remark(index, m_back, troubleOf(step.undo));
-        } else if (step.undoable && m_sheet.staging.shows("undo")) {
+        } else if (step.undoable && m_context.staging.shows("undo")) {
             cell(index, true, {Style::Empty, text});
         } else if (divides) {
-            const bool passed = step.action.is == Is::Done && !m_sheet.isAsking();
+            const bool passed = step.action.is == Is::Done && !m_context.isAsking();
             const double y = m_back + m_height / 2 + 4;
-            centred(index, y, m_sheet.words.translate("pivot"), ColorRole::Strong, Typeface::UiBold);
-            centred(index, y + m_size + 3, passed ? m_sheet.words.translate("cannot undo") : "",
+            centred(index, y, m_context.words.translate("pivot"), ColorRole::Strong, Typeface::UiBold);
+            centred(index, y + m_size + 3, passed ? m_context.words.translate("cannot undo") : "",
                     ColorRole::Strong, Typeface::Ui);
         }
         if (divides) {
             const auto rect = m_columns.rect(index, m_forward, m_height);
             const double x = rect.x + rect.width + 4;
-            m_sheet.drawing.add(LineItem{
+            m_context.drawing.add(LineItem{
                 {x, m_forward - 12}, {x, m_back + m_height + 8}, {ColorRole::Strong, 1.5, Dash::Dashed}});
         }
     }
 
     void arrow(Point from, Point to, ColorRole color)
     {
-        m_sheet.drawing.add(LineItem{from, to, {color, 1.6}, true});
+        m_context.drawing.add(LineItem{from, to, {color, 1.6}, true});
     }
 
     /// The arrow to the next step, and the one by which this step's compensation is reached.
@@ -317,7 +317,7 @@ private:
         }
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const StepChain& m_chain;
     std::size_t m_bandIndex;
     StepColumns m_columns;
@@ -329,13 +329,13 @@ private:
 };
 
 /// "seats 5→4→5", without as many old values as it takes to fit.
-std::string stepNumberText(const Sheet& sheet, const StepNumber& number, double room)
+std::string stepNumberText(const BoardContext& context, const StepNumber& number, double room)
 {
     for (auto first = number.values.begin();; ++first) {
-        auto text = fmt::format("{} {}{}", shownData(number.key, sheet.words),
+        auto text = fmt::format("{} {}{}", shownData(number.key, context.words),
                                 first == number.values.begin() ? "" : "→",
                                 fmt::join(first, number.values.end(), "→"));
-        const double width = sheet.measure.width(text, Typeface::Data, 9.5);
+        const double width = context.measure.width(text, Typeface::Data, 9.5);
         if (width <= room) {
             return text;
         }
@@ -346,15 +346,15 @@ std::string stepNumberText(const Sheet& sheet, const StepNumber& number, double 
     }
 }
 
-void drawNumbersOfService(Sheet& sheet, NodeId node, const std::vector<StepNumber>& numbers,
+void drawNumbersOfService(BoardContext& context, NodeId node, const std::vector<StepNumber>& numbers,
                           const Rect& place, bool locks)
 {
-    const auto* state = sheet.state.node(node);
+    const auto* state = context.state.node(node);
     const auto shown = std::min<std::size_t>(numbers.size(), 2);
     const auto more = numbers.size() > shown ? " +" + grouped(numbers.size() - shown) : "";
-    sheet.text({{place.centre().x, place.y + 8},
-                sheet.about.nameOf(node) + more,
-                sheet.isHighlighted(node) ? ColorRole::Cursor : ColorRole::Muted,
+    context.text({{place.centre().x, place.y + 8},
+                context.about.nameOf(node) + more,
+                context.isHighlighted(node) ? ColorRole::Cursor : ColorRole::Muted,
                 10.5,
                 Typeface::Ui,
                 Align::Centre},
@@ -362,16 +362,16 @@ void drawNumbersOfService(Sheet& sheet, NodeId node, const std::vector<StepNumbe
     Rect rect{place.x, place.y + 12, place.width, shown > 1 ? 15.0 : 26.0};
     if (numbers.empty()) {
         const bool unknown = !state->state.exists() && state->life != trace::Life::NotStarted;
-        sheet.cell(rect, {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty}, {}, {});
+        context.cell(rect, {unknown ? CellStyle::Style::Unknown : CellStyle::Style::Empty}, {}, {});
     }
     for (std::size_t i = 0; i < shown; ++i, rect.y += rect.height + 2) {
         const auto& number = numbers[i];
         const auto path =
-            fmt::format("{}.{}", sheet.path("store", describe::Facet::Store), number.key);
-        sheet.cell(rect,
+            fmt::format("{}.{}", context.path("store", describe::Facet::Store), number.key);
+        context.cell(rect,
                    {number.pending ? CellStyle::Style::Dashed : CellStyle::Style::Solid,
-                    stepNumberText(sheet, number, rect.width - 6),
-                    number.pending && locks                          ? warningColor(sheet.words)
+                    stepNumberText(context, number, rect.width - 6),
+                    number.pending && locks                          ? warningColor(context.words)
                         : number.pending || number.values.size() > 1 ? ColorRole::Calm
                                                                      : ColorRole::Faint},
                    fmt::format("{} {}", node.value, number.key),
@@ -381,11 +381,11 @@ void drawNumbersOfService(Sheet& sheet, NodeId node, const std::vector<StepNumbe
 }
 
 /// Returns the first number that is locked.
-std::string drawNumbersOfSteps(Sheet& sheet, const StepFacts& facts, double top)
+std::string drawNumbersOfSteps(BoardContext& context, const StepFacts& facts, double top)
 {
-    const auto& body = sheet.body;
-    const bool locks = CardValue(sheet, &sheet.about.parameters).is("locks");
-    sheet.drawing.add(LineItem{{body.x, top}, {body.x + body.width, top}, {ColorRole::Line, 1}});
+    const auto& body = context.body;
+    const bool locks = CardValue(context, &context.about.parameters).is("locks");
+    context.drawing.add(LineItem{{body.x, top}, {body.x + body.width, top}, {ColorRole::Line, 1}});
     std::size_t busiest = 0;
     std::size_t index = 0;
     std::string locked;
@@ -396,48 +396,48 @@ std::string drawNumbersOfSteps(Sheet& sheet, const StepFacts& facts, double top)
         }
         ++index;
     }
-    const StepColumns columns(sheet, facts.numbers.size(), busiest);
+    const StepColumns columns(context, facts.numbers.size(), busiest);
     index = 0;
     for (const auto& [node, numbers] : facts.numbers) {
-        if (index >= columns.first && index < columns.end && sheet.staging.shows(node)) {
+        if (index >= columns.first && index < columns.end && context.staging.shows(node)) {
             auto place = columns.rect(index, top + 5, 0);
             place.x -= 5;
             place.width += 10;
-            drawNumbersOfService(sheet, node, numbers, place, locks);
+            drawNumbersOfService(context, node, numbers, place, locks);
         }
         ++index;
     }
     if (const auto rest = facts.numbers.size() - (columns.end - columns.first); rest > 0) {
-        sheet.text({{body.x + body.width - 20, top + 34}, "+" + grouped(rest), ColorRole::Muted, 11}, 26);
+        context.text({{body.x + body.width - 20, top + 34}, "+" + grouped(rest), ColorRole::Muted, 11}, 26);
     }
     return locked;
 }
 
 /// The counters that the card calls warnings, and then why a step was refused.
-void drawCaptionsOfSteps(Sheet& sheet, const StepFacts& facts, const std::string& locked)
+void drawCaptionsOfSteps(BoardContext& context, const StepFacts& facts, const std::string& locked)
 {
-    const auto& words = sheet.words;
-    const double right = sheet.body.x + sheet.body.width;
+    const auto& words = context.words;
+    const double right = context.body.x + context.body.width;
     if (!locked.empty()) {
-        sheet.caption(words.translate(shownData(locked, words) + " is locked"), warningColor(words), 0);
+        context.caption(words.translate(shownData(locked, words) + " is locked"), warningColor(words), 0);
     }
-    for (const auto& field : sheet.card.fields) {
+    for (const auto& field : context.card.fields) {
         std::uint64_t count = 0;
-        for (const auto& node : sheet.state.nodes) {
+        for (const auto& node : context.state.nodes) {
             count += field.meaning == "warning"
-                ? numberIn(Scope(sheet.about, node).find(field.path)).value_or(0)
+                ? numberIn(Scope(context.about, node).find(field.path)).value_or(0)
                 : 0;
         }
-        if (count > 0 && !sheet.isAsking()) {
+        if (count > 0 && !context.isAsking()) {
             auto name = spoken(field.path);
             std::ranges::replace(name, '-', ' ');
-            sheet.caption(fmt::format("{} ×{}", words.translate(name), count), warningColor(words), 0);
+            context.caption(fmt::format("{} ×{}", words.translate(name), count), warningColor(words), 0);
         }
     }
     for (const auto& chain : facts.chains) {
         for (const auto& step : chain.steps) {
             if (step.action.is == StepExecution::Is::Refused && !step.action.reason.empty()) {
-                sheet.caption(words.translate(step.action.reason), ColorRole::Bad, right);
+                context.caption(words.translate(step.action.reason), ColorRole::Bad, right);
                 return;
             }
         }
@@ -446,28 +446,28 @@ void drawCaptionsOfSteps(Sheet& sheet, const StepFacts& facts, const std::string
 
 } // namespace
 
-void drawSteps(Sheet& sheet)
+void drawSteps(BoardContext& context)
 {
-    sheet.centreBody(stepNumbersHeight + 2.2 * minChainHeight);
-    const double room = sheet.body.height - stepNumbersHeight;
+    context.centreBody(stepNumbersHeight + 2.2 * minChainHeight);
+    const double room = context.body.height - stepNumbersHeight;
     const auto maximum = static_cast<std::size_t>(std::clamp(room / minChainHeight, 1.0, 3.0));
-    const auto facts = stepFactsOf(sheet, maximum);
+    const auto facts = stepFactsOf(context, maximum);
     if (facts.chains.empty()) {
-        drawProgressOfNodes(sheet);
+        drawProgressOfNodes(context);
         return;
     }
     const double height = std::floor(room / static_cast<double>(facts.chains.size()));
     for (std::size_t i = 0; i < facts.chains.size(); ++i) {
-        StepBand(sheet, facts.chains[i], i, sheet.body.y + height * static_cast<double>(i), height)
+        StepBand(context, facts.chains[i], i, context.body.y + height * static_cast<double>(i), height)
             .draw();
     }
-    drawCaptionsOfSteps(sheet, facts, drawNumbersOfSteps(sheet, facts, sheet.body.y + room));
-    std::vector<std::string> parts{sheet.words.translate("dashed: pending")};
+    drawCaptionsOfSteps(context, facts, drawNumbersOfSteps(context, facts, context.body.y + room));
+    std::vector<std::string> parts{context.words.translate("dashed: pending")};
     if (facts.hidden > 0) {
         parts.insert(parts.begin(),
-                     sheet.words.translate(fmt::format("{} more in progress", facts.hidden)));
+                     context.words.translate(fmt::format("{} more in progress", facts.hidden)));
     }
-    sheet.explain(parts);
+    context.explain(parts);
 }
 
 } // namespace lightcone::render

@@ -15,17 +15,17 @@ struct StepPlans
     std::map<std::pair<NodeId, std::string>, std::string> values{}; ///< at the first start
 };
 
-StepPlans stepPlansOf(const Sheet& sheet)
+StepPlans stepPlansOf(const BoardContext& context)
 {
-    const auto text = CardValue(sheet, &sheet.about.parameters)["plan"].text();
+    const auto text = CardValue(context, &context.about.parameters)["plan"].text();
     const auto parsed =
-        analysis::requests::stepPlansIn(text, sheet.about.card.pictures, sheet.card);
+        analysis::requests::stepPlansIn(text, context.about.card.pictures, context.card);
     const auto nodeNamed = [&](std::string_view name) {
         const auto found =
-            std::ranges::find_if(sheet.about.members, [&](const node::Member& member) {
-                return sheet.ownNameOf(member.id) == name;
+            std::ranges::find_if(context.about.members, [&](const node::Member& member) {
+                return context.ownNameOf(member.id) == name;
             });
-        return found != sheet.about.members.end() ? found->id : NodeId{};
+        return found != context.about.members.end() ? found->id : NodeId{};
     };
     StepPlans plans;
     for (const auto& chain : parsed.chains) {
@@ -43,11 +43,11 @@ StepPlans stepPlansOf(const Sheet& sheet)
 class StepReader
 {
 public:
-    StepReader(const Sheet& sheet, StepPlans plans)
-        : m_sheet(sheet)
+    StepReader(const BoardContext& context, StepPlans plans)
+        : m_context(context)
         , m_plans(std::move(plans))
         , m_past(pastEventsOf(
-              sheet,
+              context,
               {"begin", "ask", "askUndo", "lockedOut", "fails", "undoFails", "record", "end"}))
     {
     }
@@ -57,8 +57,8 @@ public:
         for (const auto& event : m_past.events) {
             replay(event);
         }
-        for (const auto& node : m_sheet.state.nodes) {
-            for (const auto& run : CardValue(m_sheet, &node.state)["chains"].elements()) {
+        for (const auto& node : m_context.state.nodes) {
+            for (const auto& run : CardValue(m_context, &node.state)["chains"].elements()) {
                 noteRun(run);
             }
         }
@@ -66,13 +66,13 @@ public:
             noteEntriesAlone();
         }
         StepFacts facts;
-        auto numbers = concurrentAmong(m_sheet, m_lifetimes);
+        auto numbers = concurrentAmong(m_context, m_lifetimes);
         facts.hidden = numbers.size() - std::min(numbers.size(), maximum);
         numbers.resize(numbers.size() - facts.hidden);
         for (const auto number : numbers) {
             facts.chains.push_back(m_chains[number]);
         }
-        if (!m_sheet.options.request) {
+        if (!m_context.options.request) {
             addOtherTypes(facts.chains, maximum);
         } else if (facts.chains.empty()) {
             std::copy_n(m_plans.chains.begin(), std::min(maximum, m_plans.chains.size()),
@@ -80,14 +80,14 @@ public:
         }
         std::ranges::stable_sort(facts.chains, {},
                                  [](const StepChain& chain) { return chain.number - 1; });
-        auto since = m_sheet.state.event.value + 1;
+        auto since = m_context.state.event.value + 1;
         for (auto& chain : facts.chains) {
             if (chain.number != 0) {
                 since = std::min(since, m_lifetimes[chain.number].first);
                 readStates(chain);
             }
         }
-        for (const auto* node : m_sheet.members("services")) {
+        for (const auto* node : m_context.members("services")) {
             facts.numbers[node->id] = numbersOf(*node, since);
         }
         return facts;
@@ -134,7 +134,7 @@ private:
     void replay(const PastEvent& event)
     {
         const auto meaning = event.meaning;
-        const CardValue whole(m_sheet, &event.value);
+        const CardValue whole(m_context, &event.value);
         const auto value = meaning == "begin" ? whole["begun"]
             : meaning == "record"             ? whole["entry"]
                                               : whole;
@@ -171,7 +171,7 @@ private:
     /// Whether it is a write that a crash took, and its node has started without it.
     [[nodiscard]] bool isGone(const PastEvent& event) const
     {
-        const auto* node = m_sheet.state.node(event.node);
+        const auto* node = m_context.state.node(event.node);
         return event.writeStatus == WriteStatus::Lost && node != nullptr
             && node->life != trace::Life::Crashed;
     }
@@ -217,8 +217,8 @@ private:
     /// For a source that does not tell the state of the node where the chains begin.
     void noteEntriesAlone()
     {
-        for (const auto& node : m_sheet.state.nodes) {
-            for (const auto& entry : CardValue(m_sheet, &node.state)["entries"].elements()) {
+        for (const auto& node : m_context.state.nodes) {
+            for (const auto& entry : CardValue(m_context, &node.state)["entries"].elements()) {
                 chainOf(entry);
             }
         }
@@ -243,8 +243,8 @@ private:
     {
         std::vector<CardValue> marks;
         std::uint64_t tries = 0;
-        for (const auto& node : m_sheet.state.nodes) {
-            const CardValue state(m_sheet, &node.state);
+        for (const auto& node : m_context.state.nodes) {
+            const CardValue state(m_context, &node.state);
             for (const auto* meaning : {"entries", "attempts", "chains"}) {
                 for (const auto& each : state[meaning].elements()) {
                     if (each["number"].number() != chain.number) {
@@ -300,7 +300,7 @@ private:
     void conclude(StepChain& chain) const
     {
         for (auto& step : chain.steps) {
-            const auto* node = m_sheet.state.node(step.node);
+            const auto* node = m_context.state.node(step.node);
             if (step.action.is <= Is::Asked && chain.end == StepChain::End::Completed) {
                 step.action.is = Is::Done;
             } else if (step.action.is == Is::Ahead && (node == nullptr || !node->state.exists())) {
@@ -311,7 +311,7 @@ private:
             chain.steps, [](const ChainStep& step) { return step.action.is != Is::Done; });
         if (chain.end == StepChain::End::None && next != chain.steps.end()
             && next->action.is <= Is::Asked
-            && std::ranges::all_of(m_sheet.state.nodes, [](const auto& node) {
+            && std::ranges::all_of(m_context.state.nodes, [](const auto& node) {
                    return isClient(node.id) || node.state.exists();
                })) {
             chain.end = StepChain::End::Forgotten;
@@ -336,8 +336,8 @@ private:
                                                     std::uint64_t since) const
     {
         const auto changed = changesOf(node.id, since);
-        const auto pending = CardValue(m_sheet, &node.state)["pending"].elements();
-        const CardValue store(m_sheet, m_sheet.field(node, "store", describe::Facet::Store));
+        const auto pending = CardValue(m_context, &node.state)["pending"].elements();
+        const CardValue store(m_context, m_context.field(node, "store", describe::Facet::Store));
         std::vector<StepNumber> numbers;
         for (const auto& [key, value] : store.pairs()) {
             StepNumber number{key.text()};
@@ -366,7 +366,7 @@ private:
             if (event.node != node || event.meaning != "record" || isGone(event)) {
                 continue;
             }
-            for (const auto& change : CardValue(m_sheet, &event.value)["changes"].elements()) {
+            for (const auto& change : CardValue(m_context, &event.value)["changes"].elements()) {
                 const auto key = change["key"].text();
                 auto& values = changed[key];
                 if (event.id.value < since) {
@@ -383,7 +383,7 @@ private:
         return changed;
     }
 
-    const Sheet& m_sheet;
+    const BoardContext& m_context;
     StepPlans m_plans;
     PastEvents m_past;
     std::map<std::uint64_t, StepChain> m_chains{};
@@ -392,10 +392,10 @@ private:
 
 } // namespace
 
-StepFacts stepFactsOf(const Sheet& sheet, std::size_t maximum)
+StepFacts stepFactsOf(const BoardContext& context, std::size_t maximum)
 {
-    auto plans = stepPlansOf(sheet);
-    return plans.chains.empty() ? StepFacts{} : StepReader(sheet, std::move(plans)).read(maximum);
+    auto plans = stepPlansOf(context);
+    return plans.chains.empty() ? StepFacts{} : StepReader(context, std::move(plans)).read(maximum);
 }
 
 } // namespace lightcone::render

@@ -56,9 +56,9 @@ struct StepFacts
 };
 
 /// At most so many chains; none if the card gives no plan.
-StepFacts stepFactsOf(const Sheet&, std::size_t maximum);
+StepFacts stepFactsOf(const BoardContext&, std::size_t maximum);
 
 /// Draws the fields with Facet::Progress, for a card that gives no plan.
-void drawProgressOfNodes(Sheet&);
+void drawProgressOfNodes(BoardContext&);
 
 } // namespace lightcone::render

@@ -17,7 +17,7 @@ struct ProgressMark
 };
 
 /// The field whose enumerators have tones is a step's state, and the first other one its name.
-ProgressMark progressMarkOf(const Sheet& sheet, const describe::Value& step)
+ProgressMark progressMarkOf(const BoardContext& context, const describe::Value& step)
 {
     using describe::ShapeKind;
     using describe::Tone;
@@ -25,7 +25,7 @@ ProgressMark progressMarkOf(const Sheet& sheet, const describe::Value& step)
     const bool isRecord = held.exists() && held.kind() == ShapeKind::Record;
     ProgressMark mark;
     for (const auto& field : isRecord ? std::span(held.children()) : std::span(&held, 1)) {
-        const auto text = CardValue(sheet, &field).text();
+        const auto text = CardValue(context, &field).text();
         if (field.exists() && field.kind() == ShapeKind::Enum && mark.state.empty()) {
             const auto& all = field.shape()->enumerators;
             if (field.asUInt() < all.size() && std::ranges::any_of(all, [](const auto& each) {
@@ -44,47 +44,47 @@ ProgressMark progressMarkOf(const Sheet& sheet, const describe::Value& step)
     return mark;
 }
 
-void drawProgressRow(Sheet& sheet, const Rows& rows, std::size_t row, std::size_t columns)
+void drawProgressRow(BoardContext& context, const Rows& rows, std::size_t row, std::size_t columns)
 {
     using describe::Tone;
     using Style = CellStyle::Style;
     constexpr double gap = 14;
     const auto& node = *rows.nodes[row];
-    const auto path = sheet.path("progress", describe::Facet::Progress);
-    const auto* list = sheet.field(node, "progress", describe::Facet::Progress);
+    const auto path = context.path("progress", describe::Facet::Progress);
+    const auto* list = context.field(node, "progress", describe::Facet::Progress);
     const auto& steps = elementsOf(list);
     const double pitch =
         std::min(130.0, std::floor((rows.right - rows.left + gap) / static_cast<double>(columns)));
     Rect rect{rows.left, rows.y(row), pitch - gap, rows.height};
     if (steps.empty()) {
         const bool unknown = list == nullptr && node.life != trace::Life::NotStarted;
-        sheet.cell(rect, {unknown ? Style::Unknown : Style::Empty}, {}, {});
+        context.cell(rect, {unknown ? Style::Unknown : Style::Empty}, {}, {});
         return;
     }
     // A long list shows the steps up to the last one that has begun.
     std::size_t end = steps.size();
-    while (end > columns && progressMarkOf(sheet, steps[end - 1]).tone == Tone::Neutral) {
+    while (end > columns && progressMarkOf(context, steps[end - 1]).tone == Tone::Neutral) {
         --end;
     }
     const auto first = end - std::min(end, columns);
     for (auto i = first; i < end; ++i, rect.x += pitch) {
         if (i > first) {
             const double y = rect.centre().y;
-            sheet.drawing.add(
+            context.drawing.add(
                 LineItem{{rect.x - gap + 1, y}, {rect.x - 1, y}, {ColorRole::Muted, 1.4}, true});
         }
-        const auto mark = progressMarkOf(sheet, steps[i]);
+        const auto mark = progressMarkOf(context, steps[i]);
         const bool settled =
             mark.tone == Tone::Good || mark.tone == Tone::Bad || mark.tone == Tone::Calm;
         const auto color = mark.tone == Tone::Neutral ? ColorRole::Muted : colorOf(mark.tone);
-        sheet.cell(rect,
+        context.cell(rect,
                    {settled ? Style::Solid : Style::Dashed, mark.name, color,
                     steps.size() > columns ? std::to_string(i + 1) : ""},
                    fmt::format("{} {}", node.id.value, i),
                    cellWrittenBy(node.id, {}, fmt::format("{}.{}", path, i),
                                  mark.name + " " + mark.state));
         if (rows.pitch - rows.height >= 12) {
-            sheet.text({{rect.centre().x, rect.y + rect.height + 10.5},
+            context.text({{rect.centre().x, rect.y + rect.height + 10.5},
                         mark.state,
                         color,
                         10,
@@ -97,22 +97,22 @@ void drawProgressRow(Sheet& sheet, const Rows& rows, std::size_t row, std::size_
 
 } // namespace
 
-void drawProgressOfNodes(Sheet& sheet)
+void drawProgressOfNodes(BoardContext& context)
 {
     constexpr double minPitch = 84;
     const auto rows =
-        sheet.rows(sheet.members("rows"), sheet.body.y + 6, sheet.body.y + sheet.body.height);
+        context.rows(context.members("rows"), context.body.y + 6, context.body.y + context.body.height);
     std::size_t longest = 1;
     for (const auto* node : rows.nodes) {
         longest = std::max(
-            longest, elementsOf(sheet.field(*node, "progress", describe::Facet::Progress)).size());
+            longest, elementsOf(context.field(*node, "progress", describe::Facet::Progress)).size());
     }
     const auto fitting =
         static_cast<std::size_t>(std::max(1.0, (rows.right - rows.left) / minPitch));
     for (std::size_t row = 0; row < rows.nodes.size(); ++row) {
-        drawProgressRow(sheet, rows, row, std::min(longest, fitting));
+        drawProgressRow(context, rows, row, std::min(longest, fitting));
     }
-    sheet.explain({sheet.words.translate("dashed: pending")});
+    context.explain({context.words.translate("dashed: pending")});
 }
 
 } // namespace lightcone::render

@@ -16,11 +16,11 @@ namespace {
 class TransactionBoard
 {
 public:
-    explicit TransactionBoard(Sheet& sheet)
-        : m_sheet(sheet)
-        , m_words(sheet.words)
-        , m_nodes(sheet.shown(sheet.members("rows")))
-        , m_shown(transactionsOf(sheet, sheet.members("rows")))
+    explicit TransactionBoard(BoardContext& context)
+        : m_context(context)
+        , m_words(context.words)
+        , m_nodes(context.shown(context.members("rows")))
+        , m_shown(transactionsOf(context, context.members("rows")))
         , m_count(m_shown.size())
     {
     }
@@ -34,7 +34,7 @@ public:
                 drawLane(row, lane);
             }
         }
-        if (!m_sheet.isAsking() && !sayDisagreement() && !sayDeadlock() && !sayWait()) {
+        if (!m_context.isAsking() && !sayDisagreement() && !sayDeadlock() && !sayWait()) {
             sayCost();
         }
         drawKey();
@@ -54,8 +54,8 @@ private:
     /// Rows keep their places, however many transactions share them.
     void layOutRows()
     {
-        const double top = m_sheet.body.y + 19;
-        const double bottom = m_sheet.body.y + m_sheet.body.height - 14;
+        const double top = m_context.body.y + 19;
+        const double bottom = m_context.body.y + m_context.body.height - 14;
         const auto count = static_cast<double>(std::max<std::size_t>(1, m_nodes.size()));
         const double pitch = std::floor(std::min(78.0, (bottom - top) / count));
         const auto fitting = static_cast<std::size_t>(std::max(1.0, (pitch - 6) / minLane));
@@ -69,11 +69,11 @@ private:
         m_height = std::floor(std::min(32.0, (pitch - 10) / lanes - 3));
         for (std::size_t row = 0; row < m_nodes.size(); ++row) {
             m_tops.push_back(top + pitch * static_cast<double>(row));
-            const auto one = m_sheet.rows({m_nodes[row]}, m_tops.back(), m_tops.back() + 40);
+            const auto one = m_context.rows({m_nodes[row]}, m_tops.back(), m_tops.back() + 40);
             m_left = std::max(m_left, one.left);
             if (row > 0 && m_shown.size() > 1) {
                 const double y = m_tops.back() - 6;
-                m_sheet.drawing.add(LineItem{{m_sheet.body.x, y}, {one.right, y}, {ColorRole::Line, 1}});
+                m_context.drawing.add(LineItem{{m_context.body.x, y}, {one.right, y}, {ColorRole::Line, 1}});
             }
         }
     }
@@ -89,7 +89,7 @@ private:
                                           || part.decision.is != Is::Nothing;
                                   });
         }
-        const auto rows = m_sheet.rows(m_nodes, top, bottom);
+        const auto rows = m_context.rows(m_nodes, top, bottom);
         m_nodes = rows.nodes;
         m_left = rows.left;
         m_height = rows.height;
@@ -100,19 +100,19 @@ private:
 
     void layOutColumns()
     {
-        const auto third = m_sheet.path("threePhases");
+        const auto third = m_context.path("threePhases");
         m_threePhases =
-            !third.empty() && Scope(m_sheet.about, &m_sheet.about.parameters).holds(third);
+            !third.empty() && Scope(m_context.about, &m_context.about.parameters).holds(third);
         const std::array titles{"vote", "pre-commit", "decision", "locks", "data"};
         const std::array shares{0.9, m_threePhases ? 0.9 : 0, 1.0, 0.9, 1.3};
         double x = m_left + (m_shown.size() > 1 ? labelWidth() + 5 : 0);
         const double room =
-            m_sheet.body.x + m_sheet.body.width - x - arrowSpace - gap * (m_threePhases ? 4 : 3);
+            m_context.body.x + m_context.body.width - x - arrowSpace - gap * (m_threePhases ? 4 : 3);
         for (std::size_t i = 0; i < titles.size(); ++i) {
             const double width = std::floor(room * shares[i] / (4.1 + shares[PreCommit]));
             m_columns[i] = {x, 0, width, m_height};
             if (width > 0) {
-                m_sheet.text({{x + width / 2, m_sheet.body.y + 11},
+                m_context.text({{x + width / 2, m_context.body.y + 11},
                               shows(static_cast<Column>(i)) ? m_words.translate(titles[i]) : "",
                               ColorRole::Muted,
                               11,
@@ -128,13 +128,13 @@ private:
     [[nodiscard]] bool shows(Column column) const
     {
         static constexpr std::array parts{"votes", "decisions", "decisions", "locks"};
-        return column == Data || m_sheet.staging.shows(parts.at(column));
+        return column == Data || m_context.staging.shows(parts.at(column));
     }
 
     [[nodiscard]] double labelWidth() const
     {
         const auto widest = fmt::format("T{}", m_shown.back().number);
-        return std::min(48.0, m_sheet.measure.width(widest, Typeface::UiBold, 11));
+        return std::min(48.0, m_context.measure.width(widest, Typeface::UiBold, 11));
     }
 
     [[nodiscard]] Rect rectOf(std::size_t row, std::size_t lane, Column column) const
@@ -153,18 +153,18 @@ private:
         }
         const auto node = m_nodes[row]->id;
         const auto number = m_shown[lane].number;
-        auto path = std::string(m_sheet.path(meaning));
+        auto path = std::string(m_context.path(meaning));
         if (meaning == "store") {
-            path = m_sheet.path(meaning, describe::Facet::Store);
+            path = m_context.path(meaning, describe::Facet::Store);
         } else if (meaning != "locks") {
             path += fmt::format(".{}", number);
-            path += column == Data ? fmt::format(".{}", m_sheet.path("writes")) : "";
+            path += column == Data ? fmt::format(".{}", m_context.path("writes")) : "";
         }
         auto source = cellWrittenBy(node, event, path, look.text);
         if (meaning == "locks") {
             source.read = locksReader(path, number);
         }
-        m_sheet.cell(rectOf(row, lane, column), look,
+        m_context.cell(rectOf(row, lane, column), look,
                      fmt::format("{} {} {}", node.value, meaning == "store" ? 0 : number,
                                  static_cast<int>(column)),
                      std::move(source));
@@ -173,7 +173,7 @@ private:
     /// Reads one transaction's locks, so that those of others do not count as a change.
     [[nodiscard]] decltype(Cell::read) locksReader(std::string path, std::uint64_t number) const
     {
-        return [path = std::move(path), owner = std::string(m_sheet.path("number")),
+        return [path = std::move(path), owner = std::string(m_context.path("number")),
                 number](const describe::Value& state) {
             std::string own;
             for (const auto& lock : elementsOf(state.findPath(path))) {
@@ -189,7 +189,7 @@ private:
         const auto& part = m_shown[lane].parts[node.id];
         if (m_shown.size() > 1) {
             const auto number = m_shown[lane].number;
-            m_sheet.text({{m_left, rectOf(row, lane, Vote).centre().y + 4},
+            m_context.text({{m_left, rectOf(row, lane, Vote).centre().y + 4},
                           fmt::format("T{}", number),
                           termColor(number),
                           11,
@@ -203,7 +203,7 @@ private:
                     cell(row, lane, column, {style});
                 }
             }
-        } else if (coordinatesTransactions(m_sheet, node)) {
+        } else if (coordinatesTransactions(m_context, node)) {
             drawCoordinator(row, lane, part);
         } else {
             // Who has committed has voted yes, even if that is too long ago to be found.
@@ -261,14 +261,14 @@ private:
     void drawRecord(std::size_t row, std::size_t lane, Column column,
                     const VoteOrDecision& position)
     {
-        if (!shows(column) || !m_sheet.staging.shows("disks")) {
+        if (!shows(column) || !m_context.staging.shows("disks")) {
             return;
         }
         const auto rect = rectOf(row, lane, column);
         const auto add = [&](Sign sign, double x) {
             m_signs.at(sign) = true;
-            m_sheet.drawing.add(EllipseItem{{x, rect.y + 1}, 7, 7, {ColorRole::Panel}});
-            m_sheet.drawing.add(markOf(sign, {x, rect.y + 1}));
+            m_context.drawing.add(EllipseItem{{x, rect.y + 1}, 7, 7, {ColorRole::Panel}});
+            m_context.drawing.add(markOf(sign, {x, rect.y + 1}));
         };
         const double corner = rect.x + rect.width - 4;
         if (position.writeStatus == WriteStatus::Lost || position.writeStatus == WriteStatus::Writing) {
@@ -302,25 +302,25 @@ private:
                  part.preCommit, "coordinated");
         }
         drawVoteOrDecision(row, lane, Decision, part.decision, "coordinated");
-        if (m_nodes[row]->life == trace::Life::Crashed || m_sheet.isAsking()
-            || !m_sheet.staging.shows("conclusions")
+        if (m_nodes[row]->life == trace::Life::Crashed || m_context.isAsking()
+            || !m_context.staging.shows("conclusions")
             || (part.decision.forced && part.decision.writeStatus == WriteStatus::Writing)) {
             return;
         }
         std::string memory;
         if (part.unconfirmed.size() == 1) {
-            memory = m_sheet.about.nameOf(part.unconfirmed.front()) + " has not acked";
+            memory = m_context.about.nameOf(part.unconfirmed.front()) + " has not acked";
         } else if (!part.unconfirmed.empty()) {
             memory = fmt::format("{} have not acked", part.unconfirmed.size());
         } else if (!part.open && (part.decision.is != Is::Nothing || !part.asked.empty())) {
             memory = "forgotten";
         }
         const auto rect = rectOf(row, lane, Locks);
-        m_sheet.text({{rect.x + 4, rect.centre().y + 4},
+        m_context.text({{rect.x + 4, rect.centre().y + 4},
                       m_words.translate(memory),
                       part.open ? ColorRole::Cursor : ColorRole::Muted,
                       11},
-                     m_sheet.body.x + m_sheet.body.width - rect.x - 4);
+                     m_context.body.x + m_context.body.width - rect.x - 4);
     }
 
     /// The texts of all keys if they fit into a cell, or else the number of keys.
@@ -329,7 +329,7 @@ private:
     {
         const auto line = fmt::format("{}", fmt::join(texts, " "));
         const bool fits = texts.size() == all
-            && m_sheet.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
+            && m_context.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
         return fits || all <= 1 ? line : m_words.translate(grouped(all) + " keys");
     }
 
@@ -369,9 +369,9 @@ private:
                     return !lock.waits && lock.key == key;
                 })) {
                 const double y = rectOf(row, other, Locks).centre().y;
-                m_sheet.drawing.add(
+                m_context.drawing.add(
                     PathItem{{{edge, from.centre().y}, {out, from.centre().y}, {out, y}}, stroke});
-                m_sheet.drawing.add(LineItem{{out, y}, {edge, y}, stroke, true});
+                m_context.drawing.add(LineItem{{out, y}, {edge, y}, stroke, true});
             }
         }
     }
@@ -400,10 +400,10 @@ private:
         }
         const bool untouched = std::ranges::none_of(
             m_shown, [&](TransactionFacts& each) { return changesData(each.parts[node.id]); });
-        const auto& store = elementsOf(m_sheet.field(node, "store", describe::Facet::Store));
+        const auto& store = elementsOf(m_context.field(node, "store", describe::Facet::Store));
         for (std::size_t i = 0; i + 1 < store.size() && texts.size() < maxKeys; i += 2) {
-            texts.push_back(CardValue(m_sheet, &store[i]).text() + " "
-                            + CardValue(m_sheet, &store[i + 1]).text());
+            texts.push_back(CardValue(m_context, &store[i]).text() + " "
+                            + CardValue(m_context, &store[i + 1]).text());
         }
         const bool shows = lane == 0 && untouched && !texts.empty();
         cell(row, lane, Data,
@@ -414,7 +414,7 @@ private:
 
     bool say(const std::string& text, ColorRole color, Column column)
     {
-        m_sheet.caption(m_words.translate(text), color, m_columns[column].centre().x);
+        m_context.caption(m_words.translate(text), color, m_columns[column].centre().x);
         return true;
     }
 
@@ -429,8 +429,8 @@ private:
             }
             if (deciders.contains(Is::Commit) && deciders.contains(Is::Abort)) {
                 return say(fmt::format("{} has committed, but {} has aborted",
-                                       m_sheet.about.nameOf(deciders[Is::Commit]),
-                                       m_sheet.about.nameOf(deciders[Is::Abort])),
+                                       m_context.about.nameOf(deciders[Is::Commit]),
+                                       m_context.about.nameOf(deciders[Is::Abort])),
                            ColorRole::Bad, Decision);
             }
         }
@@ -462,13 +462,13 @@ private:
     /// "400 ms", or empty if that is unknown or too short to matter.
     [[nodiscard]] std::string ageOf(std::optional<Instant> since, NodeId id) const
     {
-        const auto* node = m_sheet.state.node(id);
+        const auto* node = m_context.state.node(id);
         if (!since || node == nullptr || node->life == trace::Life::Crashed) {
             return {};
         }
-        m_sheet.showsAges = true;
+        m_context.showsAges = true;
         const auto nanos = [](Duration time) { return static_cast<double>(time.count()); };
-        const double sum = nanos(std::max(m_sheet.options.now, m_sheet.state.now) - Instant{})
+        const double sum = nanos(std::max(m_context.options.now, m_context.state.now) - Instant{})
             + nanos(node->clockOffset) - nanos(*since - Instant{});
         const Duration age(static_cast<std::int64_t>(std::clamp(sum, 0.0, 9e18)));
         return age < std::chrono::milliseconds(20)
@@ -493,7 +493,7 @@ private:
                 const auto age = doubt.empty() ? ageOf(part.doubtsSince, node) : "";
                 if (!age.empty()) {
                     doubt =
-                        fmt::format("{} has been in doubt for {}", m_sheet.about.nameOf(node), age);
+                        fmt::format("{} has been in doubt for {}", m_context.about.nameOf(node), age);
                 }
             }
         }
@@ -503,7 +503,7 @@ private:
     void sayCost()
     {
         const auto& facts = m_shown.back();
-        if (m_sheet.staging.shows("cost") && m_count == 1 && facts.whole && !facts.open
+        if (m_context.staging.shows("cost") && m_count == 1 && facts.whole && !facts.open
             && std::ranges::any_of(facts.parts,
                                    [](const auto& each) { return !each.second.asked.empty(); })) {
             say(fmt::format("messages: {} · forced writes: {}", facts.messages, facts.forcedWrites),
@@ -525,24 +525,24 @@ private:
                 m_words.translate(fmt::format("{} more in progress", m_count - m_shown.size())));
         }
         parts.push_back(m_words.translate("dashed: pending"));
-        m_sheet.explain(parts);
+        m_context.explain(parts);
         const std::array meanings{"forced to disk", "not on disk", "lost in the crash",
                                   "manual decision"};
-        Point at{m_sheet.body.x + 6, m_sheet.body.y + m_sheet.body.height - 4};
+        Point at{m_context.body.x + 6, m_context.body.y + m_context.body.height - 4};
         for (const auto sign : {Forced, Writing, Lost, ByHand}) {
             const TextItem text{
                 {at.x + 10, at.y + 3.8}, m_words.translate(meanings.at(sign)), ColorRole::Muted, 10.5};
-            const auto box = boxOf(m_sheet.measure, text);
-            if (m_signs.at(sign) && m_sheet.staging.shows("legend")
-                && box.x + box.width <= m_sheet.body.x + m_sheet.body.width) {
-                m_sheet.drawing.add(markOf(sign, at));
-                m_sheet.drawing.add(text);
+            const auto box = boxOf(m_context.measure, text);
+            if (m_signs.at(sign) && m_context.staging.shows("legend")
+                && box.x + box.width <= m_context.body.x + m_context.body.width) {
+                m_context.drawing.add(markOf(sign, at));
+                m_context.drawing.add(text);
                 at.x = box.x + box.width + 18;
             }
         }
     }
 
-    Sheet& m_sheet;
+    BoardContext& m_context;
     const Words& m_words;
     std::vector<const trace::NodeState*> m_nodes;
     std::vector<TransactionFacts> m_shown; ///< an empty one before the first transaction
@@ -557,10 +557,10 @@ private:
 
 } // namespace
 
-void drawTransaction(Sheet& sheet)
+void drawTransaction(BoardContext& context)
 {
-    sheet.centreBody(33 + 78 * static_cast<double>(sheet.members("rows").size()));
-    TransactionBoard(sheet).draw();
+    context.centreBody(33 + 78 * static_cast<double>(context.members("rows").size()));
+    TransactionBoard(context).draw();
 }
 
 } // namespace lightcone::render

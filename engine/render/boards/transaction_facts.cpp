@@ -11,9 +11,9 @@ namespace {
 class TransactionReader
 {
 public:
-    explicit TransactionReader(const Sheet& sheet)
-        : m_sheet(sheet)
-        , m_past(pastEventsOf(sheet,
+    explicit TransactionReader(const BoardContext& context)
+        : m_context(context)
+        , m_past(pastEventsOf(context,
                               {"start", "begin", "ask", "yes", "no", "readOnly", "preCommit",
                                "preCommitted", "commit", "abort", "givesUp", "commitByHand",
                                "abortByHand", "other"},
@@ -24,7 +24,7 @@ public:
     std::vector<TransactionFacts> read(const std::vector<const trace::NodeState*>& nodes)
     {
         for (const auto* node : nodes) {
-            if (coordinatesTransactions(m_sheet, *node)) {
+            if (coordinatesTransactions(m_context, *node)) {
                 m_coordinators.insert(node->id);
             }
         }
@@ -35,8 +35,8 @@ public:
             findOpen(*node);
         }
         std::vector<TransactionFacts> shown;
-        auto numbers = concurrentAmong(m_sheet, m_lifetimes);
-        if (m_sheet.options.request && !numbers.empty()) {
+        auto numbers = concurrentAmong(m_context, m_lifetimes);
+        if (m_context.options.request && !numbers.empty()) {
             const auto& holders = m_all[numbers.front()].waitsFor;
             numbers.insert(numbers.end(), holders.begin(), holders.end());
         }
@@ -83,7 +83,7 @@ private:
 
     void replay(const PastEvent& event)
     {
-        const CardValue value(m_sheet, &event.value);
+        const CardValue value(m_context, &event.value);
         if (event.meaning == "start") {
             for (const auto& [key, content] : value["startValues"].pairs()) {
                 m_values[{event.node, key.text()}] = content.text();
@@ -176,7 +176,7 @@ private:
 
     void findOpen(const trace::NodeState& node)
     {
-        const CardValue state(m_sheet, &node.state);
+        const CardValue state(m_context, &node.state);
         for (const auto* meaning : {"coordinated", "branches"}) {
             for (const auto& each : state[meaning].pairs()) {
                 // What a crashed node had in memory keeps nobody waiting by itself.
@@ -206,7 +206,7 @@ private:
 
     void readCoordinator(TransactionFacts& facts, const trace::NodeState& node) const
     {
-        const auto own = CardValue(m_sheet, &node.state)["coordinated"].at(facts.number);
+        const auto own = CardValue(m_context, &node.state)["coordinated"].at(facts.number);
         if (!own) {
             return;
         }
@@ -236,7 +236,7 @@ private:
 
     void readParticipant(TransactionFacts& facts, const trace::NodeState& node) const
     {
-        const CardValue state(m_sheet, &node.state);
+        const CardValue state(m_context, &node.state);
         auto& part = facts.parts[node.id];
         for (const auto& lock : state["locks"].elements()) {
             if (lock["number"].number() == facts.number) {
@@ -249,7 +249,7 @@ private:
         const auto outcome = byHand ? byHand : state["outcomes"].at(facts.number);
         if (outcome) {
             const auto& held = outcome.get()->held();
-            const bool commits = held.exists() && held.name() == m_sheet.path("committed");
+            const bool commits = held.exists() && held.name() == m_context.path("committed");
             correct(part.decision, commits ? Is::Commit : Is::Abort, static_cast<bool>(byHand));
         }
         if (!branch) {
@@ -268,15 +268,15 @@ private:
         part.doubtsSince = doubts ? instantIn(branch["since"]) : std::nullopt;
         part.installed = false;
         part.writes.clear();
-        const auto* store = m_sheet.field(node, "store", describe::Facet::Store);
+        const auto* store = m_context.field(node, "store", describe::Facet::Store);
         for (const auto& [key, content] : branch["writes"].pairs()) {
             const auto* before =
                 store != nullptr && store->exists() ? store->find(key.text()) : nullptr;
-            part.writes.push_back({key.text(), CardValue(m_sheet, before).text(), content.text()});
+            part.writes.push_back({key.text(), CardValue(m_context, before).text(), content.text()});
         }
     }
 
-    const Sheet& m_sheet;
+    const BoardContext& m_context;
     PastEvents m_past;
     std::set<NodeId> m_coordinators{};
     std::map<std::uint64_t, TransactionFacts> m_all{};
@@ -286,16 +286,16 @@ private:
 
 } // namespace
 
-bool coordinatesTransactions(const Sheet& sheet, const trace::NodeState& node)
+bool coordinatesTransactions(const BoardContext& context, const trace::NodeState& node)
 {
-    const auto condition = sheet.path("coordinators");
-    return !condition.empty() && Scope(sheet.about, node).holds(condition);
+    const auto condition = context.path("coordinators");
+    return !condition.empty() && Scope(context.about, node).holds(condition);
 }
 
-std::vector<TransactionFacts> transactionsOf(const Sheet& sheet,
+std::vector<TransactionFacts> transactionsOf(const BoardContext& context,
                                              const std::vector<const trace::NodeState*>& nodes)
 {
-    return TransactionReader(sheet).read(nodes);
+    return TransactionReader(context).read(nodes);
 }
 
 } // namespace lightcone::render

@@ -66,9 +66,9 @@ struct TransactionFacts
 };
 
 /// The transactions to show, the most important first.
-std::vector<TransactionFacts> transactionsOf(const Sheet&,
+std::vector<TransactionFacts> transactionsOf(const BoardContext&,
                                              const std::vector<const trace::NodeState*>&);
 
-bool coordinatesTransactions(const Sheet&, const trace::NodeState&);
+bool coordinatesTransactions(const BoardContext&, const trace::NodeState&);
 
 } // namespace lightcone::render

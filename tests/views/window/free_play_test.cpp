@@ -204,7 +204,7 @@ TEST_F(FreePlay, F1ListsEveryKeyThatTheSourcesName)
 {
     window().actions()["keys"]->trigger();
     QStringList listed;
-    for (const auto* label : window().findChild<KeySheet*>()->findChildren<QLabel*>()) {
+    for (const auto* label : window().findChild<ShortcutsDialog*>()->findChildren<QLabel*>()) {
         if (label->textInteractionFlags().testFlag(Qt::TextSelectableByMouse)) {
             listed += label->text().split(QStringLiteral("  "));
         }

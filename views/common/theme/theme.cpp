@@ -219,15 +219,15 @@ QString Theme::styleSheet() const
 {
     static const QRegularExpression comment(QStringLiteral("/\\*.*?\\*/"),
                                             QRegularExpression::DotMatchesEverythingOption);
-    auto sheet = QString::fromUtf8(resource(QStringLiteral(":/theme/window.qss")));
-    sheet.remove(comment);
+    auto context = QString::fromUtf8(resource(QStringLiteral(":/theme/window.qss")));
+    context.remove(comment);
     static const QRegularExpression token(
         QStringLiteral("@([a-z]+)(?:@([0-9]+))?|\\$([0-9.]*[0-9])"));
     QString result;
     qsizetype done = 0;
-    for (auto each = token.globalMatch(sheet); each.hasNext();) {
+    for (auto each = token.globalMatch(context); each.hasNext();) {
         const auto match = each.next();
-        result += QStringView(sheet).mid(done, match.capturedStart() - done);
+        result += QStringView(context).mid(done, match.capturedStart() - done);
         done = match.capturedEnd();
         if (match.hasCaptured(3)) {
             result +=
@@ -247,7 +247,7 @@ QString Theme::styleSheet() const
         }
         check(known, "a token of the theme in window.qss");
     }
-    result += QStringView(sheet).mid(done);
+    result += QStringView(context).mid(done);
     return result;
 }
 

@@ -391,9 +391,9 @@ Result<void> ExperimentPage::write(const QString& path) const
 {
     const auto format = QFileInfo(path).suffix().toLower().toStdString();
     if (format == "png" || format == "pdf") {
-        auto* sheet = m_chart->parentWidget();
-        return common::theme::writePicture(path, sheet->size(),
-                                           [sheet](QPainter& painter) { sheet->render(&painter); });
+        auto* context = m_chart->parentWidget();
+        return common::theme::writePicture(path, context->size(),
+                                           [context](QPainter& painter) { context->render(&painter); });
     }
     if (!m_study || std::ranges::count(search::experiment::fileFormats, format) == 0) {
         return fail(

@@ -67,9 +67,9 @@ MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch
     const auto& about = m_study->branch.trace->about();
     const auto incident =
         explain::incidents::textOf(m_study->incident, about, m_context.say.protocol);
-    auto* sheet = new QFrame;
-    sheet->setProperty("kind", "sheet");
-    auto* rows = new QVBoxLayout(sheet);
+    auto* boardContext = new QFrame;
+    boardContext->setProperty("kind", "sheet");
+    auto* rows = new QVBoxLayout(boardContext);
     rows->setContentsMargins(Space::section, Space::wide, Space::section, Space::wide);
     rows->setSpacing(Space::medium);
     rows->addLayout(head);
@@ -78,7 +78,7 @@ MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch
     rows->addWidget(m_answer);
     rows->addWidget(m_progress);
     rows->addWidget(m_scroll, 1);
-    (new QVBoxLayout(this))->addWidget(sheet);
+    (new QVBoxLayout(this))->addWidget(boardContext);
     if (m_study->found && m_study->found->isDone) {
         present(*m_study->found);
     } else {

@@ -27,14 +27,14 @@ HelpCommands::HelpCommands(const WindowContext& shared, Actions& actions, QWidge
 
 void HelpCommands::showKeys()
 {
-    auto* sheet = new KeySheet(m_shared.theme, m_actions, &m_window);
-    sheet->show();
+    auto* context = new ShortcutsDialog(m_shared.theme, m_actions, &m_window);
+    context->show();
 }
 
 void HelpCommands::showQuestions()
 {
-    auto* sheet = new QuestionSheet(m_shared.theme, m_shared.run, &m_window);
-    sheet->show();
+    auto* context = new QueryHelpDialog(m_shared.theme, m_shared.run, &m_window);
+    context->show();
 }
 
 void HelpCommands::showAbout()

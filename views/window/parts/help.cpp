@@ -76,7 +76,7 @@ QGridLayout* gridIn(QBoxLayout* column, int minimum = 0)
 
 } // namespace
 
-std::vector<KeySheet::ShortcutGroup> KeySheet::focusShortcuts()
+std::vector<ShortcutsDialog::ShortcutGroup> ShortcutsDialog::focusShortcuts()
 {
     const auto row = [](const char* keys, const QString& text) {
         return std::pair(QString::fromUtf8(keys), text);
@@ -135,7 +135,7 @@ std::vector<KeySheet::ShortcutGroup> KeySheet::focusShortcuts()
         {tr("In the manual"), {row("Alt+←", tr("Go back"))}}};
 }
 
-KeySheet::KeySheet(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent)
+ShortcutsDialog::ShortcutsDialog(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent)
     : QDialog(parent)
 {
     setWindowTitle(tr("Keyboard shortcuts"));
@@ -168,7 +168,7 @@ KeySheet::KeySheet(const common::theme::Theme& theme, const Actions& interventio
     column->addStretch(1);
 }
 
-QuestionSheet::QuestionSheet(const common::theme::Theme& theme, const common::run::RunView& run,
+QueryHelpDialog::QueryHelpDialog(const common::theme::Theme& theme, const common::run::RunView& run,
                              QWidget* parent)
     : QDialog(parent)
 {

@@ -12,12 +12,12 @@
 namespace lightcone::window {
 
 /// All shortcuts, by group.
-class KeySheet final : public QDialog
+class ShortcutsDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    KeySheet(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent);
+    ShortcutsDialog(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent);
 
 private:
     /// The keys that only work where the focus is, each with what it does.
@@ -30,12 +30,12 @@ private:
 };
 
 /// Help for the query language, with the names of the open run.
-class QuestionSheet final : public QDialog
+class QueryHelpDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    QuestionSheet(const common::theme::Theme& theme, const common::run::RunView& run,
+    QueryHelpDialog(const common::theme::Theme& theme, const common::run::RunView& run,
                   QWidget* parent);
 };
 

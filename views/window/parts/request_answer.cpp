@@ -82,9 +82,9 @@ void RequestAnswer::read()
 
 void RequestAnswer::say(const QString& text, render::ColorRole color)
 {
-    const auto sheet = QStringLiteral("color: %1;").arg(m_theme.colour(color).name());
-    if (styleSheet() != sheet) {
-        setStyleSheet(sheet);
+    const auto context = QStringLiteral("color: %1;").arg(m_theme.colour(color).name());
+    if (styleSheet() != context) {
+        setStyleSheet(context);
     }
     if (text == accessibleName()) {
         return;

@@ -124,10 +124,10 @@ TEST_P(Themed, OwnersStandOutAndDiffer)
 
 TEST_P(Themed, StyleSheetHasNoTokenLeft)
 {
-    const auto sheet = theme.styleSheet();
-    EXPECT_FALSE(sheet.contains('@'));
-    EXPECT_FALSE(sheet.contains('$'));
-    EXPECT_TRUE(sheet.contains(theme.colour(ColorRole::Panel).name()));
+    const auto context = theme.styleSheet();
+    EXPECT_FALSE(context.contains('@'));
+    EXPECT_FALSE(context.contains('$'));
+    EXPECT_TRUE(context.contains(theme.colour(ColorRole::Panel).name()));
 }
 
 INSTANTIATE_TEST_SUITE_P(Shades, Themed, testing::Values(Mode::Dark, Mode::Light));
@@ -147,9 +147,9 @@ TEST(Theme, SaysWhenItChanges)
 
 TEST(Theme, OnlyTokensDefineColours)
 {
-    QFile sheet(QStringLiteral(":/theme/window.qss"));
-    ASSERT_TRUE(sheet.open(QIODevice::ReadOnly));
-    const QString text = QString::fromUtf8(sheet.readAll());
+    QFile context(QStringLiteral(":/theme/window.qss"));
+    ASSERT_TRUE(context.open(QIODevice::ReadOnly));
+    const QString text = QString::fromUtf8(context.readAll());
     static const QRegularExpression colour(
         QStringLiteral("#[0-9a-fA-F]{3,8}\\b|\\brgba?\\(|\\b(white|black|red|gray|grey)\\b"));
     const auto match = colour.match(text);

@@ -94,9 +94,9 @@ std::vector<RequestRow> sorted(std::vector<RequestRow> rows, const std::string& 
         return sort([](const RequestRow& row) { return row.request.tries; });
     }
     std::string names = "begin, latency, tries";
-    for (const auto& part : analysis::metrics::spentParts) {
+    for (const auto& part : analysis::metrics::breakdownColumns) {
         if (part.name == by) {
-            return sort([&](const RequestRow& row) { return row.spent.*part.value; });
+            return sort([&](const RequestRow& row) { return row.breakdown.*part.value; });
         }
         names += ", " + std::string(part.name);
     }
@@ -108,7 +108,7 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     const trace::formats::Wording wording(trace.about());
     std::cout << fmt::format("  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}", "operation", "issued at",
                              "node", "latency", "tries", "outcome");
-    for (const auto& part : analysis::metrics::spentParts) {
+    for (const auto& part : analysis::metrics::breakdownColumns) {
         std::cout << fmt::format("{:>10}", part.name);
     }
     std::cout << "  request\n";
@@ -118,8 +118,8 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
             analysis::requests::nameOf(row.request.id, trace.about()), toText(row.request.wanted),
             row.node() ? trace.about().nameOf(row.node()) : "-", trace::durationText(row.latency),
             row.request.tries, resultOf(row, trace.about()));
-        for (const auto& part : analysis::metrics::spentParts) {
-            std::cout << fmt::format("{:>10}", trace::durationText(row.spent.*part.value));
+        for (const auto& part : analysis::metrics::breakdownColumns) {
+            std::cout << fmt::format("{:>10}", trace::durationText(row.breakdown.*part.value));
         }
         std::cout << "  " << wording.brief(trace[row.request.begin]) << '\n';
         printCauses(row, trace.about());
@@ -134,7 +134,7 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     const auto& about = trace.about();
     const trace::formats::Wording wording(about);
     std::cout << "operation,wanted,node,latency,tries,outcome,";
-    for (const auto& part : analysis::metrics::spentParts) {
+    for (const auto& part : analysis::metrics::breakdownColumns) {
         std::cout << part.name << ',';
     }
     std::cout << "request\n";
@@ -144,8 +144,8 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
             row.request.wanted.time_since_epoch().count(),
             row.node() ? csvField(about.nameOf(row.node())) : "", row.latency.count(),
             row.request.tries, csvField(resultOf(row, about)));
-        for (const auto& part : analysis::metrics::spentParts) {
-            std::cout << fmt::format("{},", (row.spent.*part.value).count());
+        for (const auto& part : analysis::metrics::breakdownColumns) {
+            std::cout << fmt::format("{},", (row.breakdown.*part.value).count());
         }
         std::cout << csvField(wording.brief(trace[row.request.begin])) << '\n';
     }
@@ -172,8 +172,8 @@ boost::json::object toJson(const RequestRow& row, const analysis::requests::Path
 {
     const auto& about = trace.about();
     boost::json::object spent;
-    for (const auto& part : analysis::metrics::spentParts) {
-        spent[part.name] = (row.spent.*part.value).count();
+    for (const auto& part : analysis::metrics::breakdownColumns) {
+        spent[part.name] = (row.breakdown.*part.value).count();
     }
     const bool hasFailed = row.request.outcome == analysis::requests::Outcome::Failed;
     return {{"operation", analysis::requests::nameOf(row.request.id, about)},

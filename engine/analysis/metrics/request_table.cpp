@@ -20,9 +20,9 @@ void RequestTable::grow(EventId last, Instant now)
     trace::forEach(m_analysis.trace(), EventId(size().value + 1), last,
                    [this](EventId id, const trace::Event& event) {
                        if (const auto* request = m_analysis.see(id, event)) {
-                           m_spent.resize(m_analysis.requests().all().size());
+                           m_breakdowns.resize(m_analysis.requests().all().size());
                            if (request->end == id) {
-                               m_spent[request->number] = sumUp(*request);
+                               m_breakdowns[request->number] = sumUp(*request);
                            }
                        }
                    });
@@ -36,13 +36,13 @@ requests::Path RequestTable::pathOf(const requests::Request& request) const
 
 LatencyBreakdown RequestTable::sumUp(const requests::Request& request)
 {
-    return spentOf(m_analysis.trace(), request, pathOf(request), m_lost[request.id.client]);
+    return latencyBreakdownOf(m_analysis.trace(), request, pathOf(request), m_lost[request.id.client]);
 }
 
 std::vector<RequestRow> RequestTable::rows()
 {
     std::vector<RequestRow> rows;
-    rows.reserve(m_spent.size());
+    rows.reserve(m_breakdowns.size());
     for (const auto& request : m_analysis.requests().all()) {
         if (request.begin && request.isOpen()
             && !m_analysis.requests().running().contains(
@@ -50,7 +50,7 @@ std::vector<RequestRow> RequestTable::rows()
             rows.push_back({request, request.latency(m_now), {.lost = request.latency(m_now)}, {}});
         } else if (request.begin) {
             rows.push_back({request, request.latency(m_now),
-                            request.isOpen() ? sumUp(request) : m_spent[request.number],
+                            request.isOpen() ? sumUp(request) : m_breakdowns[request.number],
                             m_analysis.impactOf(request, m_now)});
         }
     }

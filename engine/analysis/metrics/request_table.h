@@ -14,7 +14,7 @@ struct RequestRow
 {
     requests::Request request;
     Duration latency{}; ///< until now, if it is under way
-    LatencyBreakdown spent{};
+    LatencyBreakdown breakdown{};
     requests::RequestImpact impact{};
 
     /// Who answered; none if nobody did.
@@ -53,7 +53,7 @@ private:
     requests::Analysis m_analysis;
     trace::RequestIndex m_index; ///< read only for a filter
     Instant m_now{};
-    std::vector<LatencyBreakdown> m_spent; ///< of those that have ended, by number
+    std::vector<LatencyBreakdown> m_breakdowns; ///< of those that have ended, by number
     std::map<NodeId, LostTime> m_lost; ///< by client
 };
 

@@ -131,7 +131,7 @@ Duration LostTime::upTo(Instant at) const
     return last.before + (std::min(at, last.to) - last.from);
 }
 
-LatencyBreakdown spentOf(const trace::Trace& trace, const requests::Request& request,
+LatencyBreakdown latencyBreakdownOf(const trace::Trace& trace, const requests::Request& request,
                          const requests::Path& path, LostTime& ofClient)
 {
     const auto lostInLine = ofClient.upTo(request.begun) - ofClient.upTo(request.wanted);

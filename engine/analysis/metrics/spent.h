@@ -26,15 +26,15 @@ struct LatencyBreakdown
 };
 
 /// A part of LatencyBreakdown, for tables.
-struct SpentPart
+struct BreakdownColumn
 {
     std::string_view name;
     Duration LatencyBreakdown::*value;
 };
-inline constexpr std::array spentParts{
-    SpentPart{"queue", &LatencyBreakdown::queue}, SpentPart{"lost", &LatencyBreakdown::lost},
-    SpentPart{"network", &LatencyBreakdown::network}, SpentPart{"disk", &LatencyBreakdown::disk},
-    SpentPart{"others", &LatencyBreakdown::others}};
+inline constexpr std::array breakdownColumns{
+    BreakdownColumn{"queue", &LatencyBreakdown::queue}, BreakdownColumn{"lost", &LatencyBreakdown::lost},
+    BreakdownColumn{"network", &LatencyBreakdown::network}, BreakdownColumn{"disk", &LatencyBreakdown::disk},
+    BreakdownColumn{"others", &LatencyBreakdown::others}};
 
 /// The time that one client has lost so far. What waited for that client has lost it too.
 class LostTime
@@ -56,7 +56,7 @@ private:
 };
 
 /// Pass the requests of a client in order. One that has ended adds to `ofClient`.
-LatencyBreakdown spentOf(const trace::Trace&, const requests::Request&, const requests::Path&,
+LatencyBreakdown latencyBreakdownOf(const trace::Trace&, const requests::Request&, const requests::Path&,
                          LostTime& ofClient);
 
 } // namespace lightcone::analysis::metrics

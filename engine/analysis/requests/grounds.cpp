@@ -86,7 +86,7 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
         return within(waitOf(topic, *mark), {});
     }
     if (mark->kind == MarkKind::ContinuesAs) {
-        spendAnywhere(way, other, {});
+        attributeAcrossNodes(way, other, {});
     }
     addCrash(way, topic.node, timeOf(*mark), EventId(mark->step));
     if (mark->kind == MarkKind::Waits) {
@@ -94,7 +94,7 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
         stall.hasFailed = hasFailed;
         explain(way, stall);
     }
-    spendRest(way, topic, entries, {});
+    attributeIdleWait(way, topic, entries, {});
     addPauses(way, topic.node);
     auto cause = mainCauseOf(way.segments);
     // A node that is paused while it waits in vain does not fail by the pause alone.

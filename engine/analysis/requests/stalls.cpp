@@ -157,7 +157,7 @@ void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, Node
         return;
     }
     Way theirs{std::max(stall.since, way.earliest - DisruptionLog::reach), way.reached};
-    spend(theirs, topic, {});
+    attributeTime(theirs, topic, {});
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
     // is not why it lacks a quorum.
     const auto isOthersDisk = [&](const RootCause& each) {

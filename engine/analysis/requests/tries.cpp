@@ -206,7 +206,7 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
     } else if (m_in.seesCauses && trace[each.sent].kind == Kind::Send) {
         travel(way, each.sent, {});
     } else {
-        spend(way, each.topicOn(each.asked()), {});
+        attributeTime(way, each.topicOn(each.asked()), {});
     }
     // Only its age tells of the time before a real node first read the request.
     way.add(trace[each.request.begin].at, {PathSegment::Kind::Unknown, client});
@@ -234,7 +234,7 @@ void Walk::followHolder(Way& way, const Try& each, NodeId holder)
     const auto until = step ? std::clamp(trace[step].at, way.earliest, end) : end;
     Way there{way.earliest, until};
     if (!hasAnswered) {
-        spend(there, each.topicOn(holder), {});
+        attributeTime(there, each.topicOn(holder), {});
     }
     const auto theirs = mainCauseOf(there.segments);
     if (hasRootCauses(theirs) && !theirs->waits.empty()) {
@@ -265,7 +265,7 @@ void Walk::followRequest(Way& way, const Try& each, EventId arrival, EventId clo
     const auto& event = m_in.trace[arrival];
     path.home = event.node;
     auto part = way.backTo(event.at);
-    spend(part, each.topicOn(event.node), closing);
+    attributeTime(part, each.topicOn(event.node), closing);
     if (!m_in.hasMarks && !m_in.conditions.empty()) {
         followUnmarked(part, each, arrival);
     }

@@ -69,7 +69,7 @@ bool Walk::waitsForVisitor(const Topic& topic, Entries entries) const
 
 /// `closing` is the step at which the way stands, if it stands at one. A nested call explains only
 /// the waits that lead up to it, and returns the step that began them.
-EventId Walk::spend(Way& way, const Topic& topic, EventId closing, bool isNested)
+EventId Walk::attributeTime(Way& way, const Topic& topic, EventId closing, bool isNested)
 {
     const Visit visit(*this, topic);
     auto entries =
@@ -85,7 +85,7 @@ EventId Walk::spend(Way& way, const Topic& topic, EventId closing, bool isNested
         if (isCircle) {
             part.add(part.earliest, {PathSegment::Kind::Unknown, topic.node});
         } else if (!part.isDone()) {
-            spendWait(part, topic, entries, closing);
+            attributeWait(part, topic, entries, closing);
         }
         way.add(std::move(part));
         if (first == nullptr) {
@@ -101,7 +101,7 @@ EventId Walk::spend(Way& way, const Topic& topic, EventId closing, bool isNested
 }
 
 /// Fills the way with the one wait that holds after these marks, or with the lack of one.
-void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId closing)
+void Walk::attributeWait(Way& way, const Topic& topic, Entries entries, EventId closing)
 {
     const auto* mark = waitAfter(entries);
     const bool isForPeers = mark != nullptr && mark->kind == MarkKind::Waits;
@@ -114,16 +114,16 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
     if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
         const auto other = m_in.marks.otherOf(topic, *mark);
         if (mark->needed > 0) {
-            spendAnywhere(way, other, closing);
+            attributeAcrossNodes(way, other, closing);
         } else if (!isVisiting(other)) {
-            spend(way, other, closing);
+            attributeTime(way, other, closing);
         }
     }
     auto rest = way.backTo(way.earliest);
     if (!rest.isDone()) {
         addCrash(rest, topic.node, mark != nullptr ? timeOf(*mark) : way.earliest,
                  EventId(mark != nullptr ? mark->step : 0));
-        spendRest(rest, topic, entries, rest.segments.empty() ? closing : EventId{});
+        attributeIdleWait(rest, topic, entries, rest.segments.empty() ? closing : EventId{});
         addPauses(rest, topic.node);
         way.add(std::move(rest));
     }
@@ -154,7 +154,7 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
 }
 
 /// The part of a wait in which nothing was on its way.
-void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId closing)
+void Walk::attributeIdleWait(Way& way, const Topic& topic, Entries entries, EventId closing)
 {
     const auto* mark = waitAfter(entries);
     if (way.isDone()) {
@@ -172,7 +172,7 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
     } else if (mark->kind == MarkKind::Waits) {
         explain(way, stallOf(topic, entries));
     } else if (mark->kind == MarkKind::WaitsBehind) {
-        spendBehind(way, topic, entries, closing);
+        attributeWaitBehind(way, topic, entries, closing);
     } else {
         PathSegment segment{mark->kind == MarkKind::Works ? PathSegment::Kind::Work : PathSegment::Kind::Timer,
                 topic.node,
@@ -195,7 +195,7 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
     }
 }
 
-void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId closing)
+void Walk::attributeWaitBehind(Way& way, const Topic& topic, Entries entries, EventId closing)
 {
     const auto& mark = markOf(entries[entries.back().wait - 1]);
     const auto other = m_in.marks.otherOf(topic, mark);
@@ -207,7 +207,7 @@ void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId cl
             within(wait, {})};
     auto theirs = way.backTo(way.earliest);
     if (!isVisiting(other)) {
-        spend(theirs, other, closing);
+        attributeTime(theirs, other, closing);
     }
     for (const auto& segment : theirs.segments) {
         if (hasRootCauses(segment.cause)) {
@@ -219,7 +219,7 @@ void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId cl
 }
 
 /// Work that is handed on no longer depends on the nodes that it has left.
-void Walk::spendAnywhere(Way& way, const Topic& topic, EventId closing)
+void Walk::attributeAcrossNodes(Way& way, const Topic& topic, EventId closing)
 {
     while (!way.isDone() && mayGoOn()) {
         const Mark* newest = nullptr;
@@ -240,7 +240,7 @@ void Walk::spendAnywhere(Way& way, const Topic& topic, EventId closing)
         const auto there = topic.on(m_in.trace[EventId(newest->step)].node);
         const Visit visit(*this, there);
         auto part = way.backTo(timeOf(*newest));
-        spendWait(part, there, entries, closing);
+        attributeWait(part, there, entries, closing);
         way.add(std::move(part));
         closing = EventId(newest->step);
     }
@@ -252,7 +252,7 @@ void Walk::followTriggers(Way& way, const Topic& topic, EventId step)
     const auto& trace = m_in.trace;
     while (step && m_in.seesCauses && !way.isDone() && mayGoOn()) {
         if (const auto here = topic.on(trace[step].node); !isVisiting(here)) {
-            step = spend(way, here, step, true);
+            step = attributeTime(way, here, step, true);
         }
         const auto& event = trace[step];
         const auto send = event.kind == trace::Kind::Deliver && !isClient(event.peer)

@@ -86,11 +86,11 @@ private:
     CausePtr whyAnswered(const Try&, bool needsGround);
 
     // walk.cpp
-    EventId spend(Way&, const Topic&, EventId closing, bool isNested = false);
-    void spendWait(Way&, const Topic&, Entries, EventId closing);
-    void spendRest(Way&, const Topic&, Entries, EventId closing);
-    void spendBehind(Way&, const Topic&, Entries, EventId closing);
-    void spendAnywhere(Way&, const Topic&, EventId closing);
+    EventId attributeTime(Way&, const Topic&, EventId closing, bool isNested = false);
+    void attributeWait(Way&, const Topic&, Entries, EventId closing);
+    void attributeIdleWait(Way&, const Topic&, Entries, EventId closing);
+    void attributeWaitBehind(Way&, const Topic&, Entries, EventId closing);
+    void attributeAcrossNodes(Way&, const Topic&, EventId closing);
     void followTriggers(Way&, const Topic&, EventId step);
     void addJointCauses(Way&, const Stall&);
     void travel(Way&, EventId send, EventId delivery);

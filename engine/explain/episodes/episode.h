@@ -194,7 +194,7 @@ struct Episode
     std::vector<NodeId> clients{}; ///< whose requests it has held up
     std::vector<std::string> keys{}; ///< of those requests, or that were locked; in order
     EventId sample{}; ///< the event after which states showed it, or its figures
-    std::map<NodeId, Duration> spent{}; ///< by its requests, if spans tell it; no node: travel
+    std::map<NodeId, Duration> timeByNode{}; ///< by its requests, if spans tell it; no node: travel
     std::vector<std::pair<NodeId, NodeId>> healed{}; ///< the cut links that a partition heals
 
     std::vector<trace::Symptom> symptoms{};

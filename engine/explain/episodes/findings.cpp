@@ -117,8 +117,8 @@ void fold(Episode& into, const Episode& repeat)
     for (const auto& reason : repeat.reasons) {
         addReason(into, reason.cause, reason.weight);
     }
-    for (const auto& [node, time] : repeat.spent) {
-        into.spent[node] += time;
+    for (const auto& [node, time] : repeat.timeByNode) {
+        into.timeByNode[node] += time;
     }
     if (into.type == Type::Outage
         && (into.trigger.kind != repeat.trigger.kind || into.trigger.node != repeat.trigger.node)) {

@@ -228,7 +228,7 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request,
     analysis::requests::addFaults(episode.faults, impact.faults());
     addNode(episode.clients, request.id.client);
     if (m_cluster->source().readsLines) {
-        episode.spent = analysis::requests::timeAtServices(m_cluster->trace(), request);
+        episode.timeByNode = analysis::requests::timeAtServices(m_cluster->trace(), request);
     }
     if (auto key = isHit ? keyOf(request) : std::nullopt) {
         episode.keys = {std::move(*key)};

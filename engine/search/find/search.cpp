@@ -276,7 +276,7 @@ private:
         return !m_problem.empty() || (wantsOne && !m_findings.list.empty());
     }
 
-    [[nodiscard]] Duration spent() const { return Clock::now() - m_begin - m_shrinking; }
+    [[nodiscard]] Duration elapsed() const { return Clock::now() - m_begin - m_shrinking; }
 
     [[nodiscard]] double share() const
     {
@@ -285,7 +285,7 @@ private:
                             : std::min(1.0, static_cast<double>(done) / static_cast<double>(all));
         };
         return std::max(part(m_findings.steps, m_goal.steps),
-                        part(spent().count(), m_goal.time.count()));
+                        part(elapsed().count(), m_goal.time.count()));
     }
 
     /// Whether the runs so far are enough. The answer does not depend on the time.
@@ -298,7 +298,7 @@ private:
 
     [[nodiscard]] bool isOver() const
     {
-        return isStopped() || (m_goal.time != Duration::zero() && spent() >= m_goal.time);
+        return isStopped() || (m_goal.time != Duration::zero() && elapsed() >= m_goal.time);
     }
 
     /// The runs of one round, on all threads. If the search ends meanwhile, the last are missing.
@@ -383,7 +383,7 @@ private:
         Counterexample finding;
         finding.steps = m_findings.steps;
         finding.runs = m_findings.runs;
-        finding.after = spent();
+        finding.after = elapsed();
         finding.asWritten = asWritten;
         const auto before = Clock::now();
         auto lesson = makeLesson();

@@ -13,10 +13,10 @@ using common::run::Wording;
 
 namespace {
 
-Duration spentIn(const RequestRow& row, int column)
+Duration latencyPartOf(const RequestRow& row, int column)
 {
-    const auto part = static_cast<std::size_t>(column - OperationModel::FirstSpent);
-    return row.spent.*analysis::metrics::spentParts.at(part).value;
+    const auto part = static_cast<std::size_t>(column - OperationModel::FirstLatencyPart);
+    return row.breakdown.*analysis::metrics::breakdownColumns.at(part).value;
 }
 
 std::int64_t sortKey(const RequestRow& row, int column)
@@ -44,7 +44,7 @@ std::int64_t sortKey(const RequestRow& row, int column)
     case OperationModel::Begin:
         return row.request.wanted.time_since_epoch().count();
     default:
-        return spentIn(row, column).count();
+        return latencyPartOf(row, column).count();
     }
 }
 
@@ -130,7 +130,7 @@ int OperationModel::rowCount(const QModelIndex& parent) const
 
 int OperationModel::columnCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : FirstSpent + int{analysis::metrics::spentParts.size()};
+    return parent.isValid() ? 0 : FirstLatencyPart + int{analysis::metrics::breakdownColumns.size()};
 }
 
 QString OperationModel::outcomeOf(const RequestRow& row) const
@@ -181,8 +181,8 @@ QString OperationModel::textOf(const RequestRow& row, int column) const
     case Begin:
         return Wording::at(row.request.wanted);
     default:
-        return spentIn(row, column) == Duration::zero() ? QString()
-                                                        : Wording::time(spentIn(row, column));
+        return latencyPartOf(row, column) == Duration::zero() ? QString()
+                                                        : Wording::time(latencyPartOf(row, column));
     }
 }
 
@@ -206,8 +206,8 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
         return m_theme.colour(render::ColorRole::Bad);
     }
     // A part that took most of the time stands out.
-    if (role == Qt::ForegroundRole && column >= FirstSpent) {
-        return m_theme.colour(spentIn(row, column) > row.latency / 2 ? render::ColorRole::Cursor
+    if (role == Qt::ForegroundRole && column >= FirstLatencyPart) {
+        return m_theme.colour(latencyPartOf(row, column) > row.latency / 2 ? render::ColorRole::Cursor
                                                                      : render::ColorRole::Muted);
     }
     return {};
@@ -231,7 +231,7 @@ QVariant OperationModel::headerData(int section, Qt::Orientation orientation, in
             tr("Failed attempts by the client or the node, and the backoff after them"),
             tr("Between the client and the cluster"), tr("Waiting for the node's own disk"),
             tr("Waiting for a quorum, a backup or a backend")}
-            .value(section - FirstSpent);
+            .value(section - FirstLatencyPart);
     default:
         return {};
     }

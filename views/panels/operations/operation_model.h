@@ -41,7 +41,7 @@ public:
         Node,
         Tries,
         Begin,
-        FirstSpent,
+        FirstLatencyPart,
     };
 
     explicit OperationModel(const common::theme::Theme& theme, QObject* parent = nullptr);

@@ -199,9 +199,9 @@ std::string Narrator::waitClause(const analysis::requests::Cause& cause) const
     return waits.empty() ? "" : clause(waits.front());
 }
 
-std::string Narrator::spent() const
+std::string Narrator::timeByNodeText() const
 {
-    std::vector<std::pair<NodeId, Duration>> all(m_episode.spent.begin(), m_episode.spent.end());
+    std::vector<std::pair<NodeId, Duration>> all(m_episode.timeByNode.begin(), m_episode.timeByNode.end());
     std::ranges::stable_sort(all, {}, [](const auto& each) { return -each.second; });
     std::vector<std::string> shares;
     shares.reserve(all.size());

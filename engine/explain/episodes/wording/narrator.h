@@ -57,7 +57,7 @@ private:
     [[nodiscard]] std::string clause(const analysis::requests::Wait&) const;
     [[nodiscard]] std::string clause(std::span<const analysis::requests::RootCause>) const;
     [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::requests::RootCause>) const;
-    [[nodiscard]] std::string spent() const;
+    [[nodiscard]] std::string timeByNodeText() const;
 
     // faults.cpp
     [[nodiscard]] Wording fault() const;

@@ -195,8 +195,8 @@ Wording Narrator::alone() const
     if (!line.empty()) {
         wording.lines.push_back(line);
     }
-    if (!m_episode.spent.empty()) {
-        wording.lines.push_back(spent());
+    if (!m_episode.timeByNode.empty()) {
+        wording.lines.push_back(timeByNodeText());
     } else if (line.empty() && needsCause && !m_episode.follows && valueOf("cause").empty()) {
         wording.lines.push_back(say("The cause is not known."));
     }

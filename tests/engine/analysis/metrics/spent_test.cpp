@@ -50,7 +50,7 @@ protected:
         table.grow(EventId(trace.size()));
         const auto rows = table.rows();
         EXPECT_EQ(rows.size(), 1U);
-        EXPECT_EQ(rows.front().spent.sum(), rows.front().latency);
+        EXPECT_EQ(rows.front().breakdown.sum(), rows.front().latency);
         return rows.front();
     }
 
@@ -67,7 +67,7 @@ TEST_F(SpentTest, TimeGoesToTheNetworkTheDiskAndOtherNodes)
     const auto acknowledged = event(15ms, Kind::Deliver, n1, n2, back);
     answered(16ms, 20ms, acknowledged, request);
     EXPECT_EQ(
-        row().spent,
+        row().breakdown,
         (LatencyBreakdown{.queue = 0ms, .lost = 0ms, .network = 7ms, .disk = 3ms, .others = 6ms}));
     EXPECT_EQ(row().node(), n1);
     EXPECT_EQ(row().request.tries, 1);
@@ -80,7 +80,7 @@ TEST_F(SpentTest, WaitingForAFreeClientCounts)
     const auto request = event(5ms, Kind::Request, c1, n1, EventId(1), first);
     answered(7ms, 8ms, asked(5ms, 7ms, request), request);
     EXPECT_EQ(row().latency, 7ms);
-    EXPECT_EQ(row().spent.queue, 4ms);
+    EXPECT_EQ(row().breakdown.queue, 4ms);
 }
 
 TEST_F(SpentTest, ATryWithoutAnswerIsLostTime)
@@ -89,8 +89,8 @@ TEST_F(SpentTest, ATryWithoutAnswerIsLostTime)
     const auto silent = event(0ms, Kind::Send, c1, n1, request, first, Channel::Request);
     const auto late = event(500ms, Kind::Note, c1, {}, silent, first);
     answered(523ms, 525ms, asked(520ms, 523ms, late), request);
-    EXPECT_EQ(row().spent.lost, 520ms);
-    EXPECT_EQ(row().spent.network, 5ms);
+    EXPECT_EQ(row().breakdown.lost, 520ms);
+    EXPECT_EQ(row().breakdown.network, 5ms);
     EXPECT_EQ(row().request.tries, 2);
 }
 
@@ -114,7 +114,7 @@ TEST_F(SpentTest, ATimeOutOfTheReceivingNodeIsLostTime)
     const auto there = event(202ms, Kind::Deliver, n2, n1, again);
     const auto back = event(205ms, Kind::Send, n2, n1, there);
     answered(206ms, 207ms, event(206ms, Kind::Deliver, n1, n2, back), request);
-    EXPECT_EQ(row().spent, (LatencyBreakdown{.lost = 200ms, .network = 2ms, .others = 5ms}));
+    EXPECT_EQ(row().breakdown, (LatencyBreakdown{.lost = 200ms, .network = 2ms, .others = 5ms}));
 }
 
 TEST_F(SpentTest, ABalancersTimeOutAndThePauseAfterItAreLostTime)
@@ -129,7 +129,7 @@ TEST_F(SpentTest, ABalancersTimeOutAndThePauseAfterItAreLostTime)
     const auto again = event(210ms, Kind::Send, n1, n2, pause, first);
     const auto back = event(214ms, Kind::Send, n2, n1, event(211ms, Kind::Deliver, n2, n1, again));
     answered(215ms, 216ms, event(215ms, Kind::Deliver, n1, n2, back), request);
-    EXPECT_EQ(row().spent, (LatencyBreakdown{.lost = 209ms, .network = 2ms, .others = 5ms}));
+    EXPECT_EQ(row().breakdown, (LatencyBreakdown{.lost = 209ms, .network = 2ms, .others = 5ms}));
 }
 
 TEST_F(SpentTest, WaitingAfterADroppedMessageIsLostTime)
@@ -139,7 +139,7 @@ TEST_F(SpentTest, WaitingAfterADroppedMessageIsLostTime)
     event(3ms, Kind::Drop, n1, n2, out);
     const auto news = event(250ms, Kind::Send, n2, n1, event(250ms, Kind::Timer, n2, {}, {}));
     answered(252ms, 253ms, event(252ms, Kind::Deliver, n1, n2, news), request);
-    EXPECT_EQ(row().spent, (LatencyBreakdown{.lost = 249ms, .network = 2ms, .others = 2ms}));
+    EXPECT_EQ(row().breakdown, (LatencyBreakdown{.lost = 249ms, .network = 2ms, .others = 2ms}));
 }
 
 TEST_F(SpentTest, WaitingForAClientWhoseTryFailsIsLostTime)
@@ -151,7 +151,7 @@ TEST_F(SpentTest, WaitingForAClientWhoseTryFailsIsLostTime)
     event(505ms, Kind::Request, c1, n1, EventId(2), {c1, 2});
     RequestTable table(trace);
     table.grow(EventId(trace.size()));
-    EXPECT_EQ(table.rows().at(1).spent, (LatencyBreakdown{.queue = 5ms, .lost = 400ms}));
+    EXPECT_EQ(table.rows().at(1).breakdown, (LatencyBreakdown{.queue = 5ms, .lost = 400ms}));
 }
 
 TEST_F(SpentTest, WaitingForABatchIsQueueing)
@@ -159,7 +159,7 @@ TEST_F(SpentTest, WaitingForABatchIsQueueing)
     const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
     const auto timer = event(6ms, Kind::Timer, n1, {}, asked(0ms, 1ms, request));
     answered(6ms, 7ms, timer, request);
-    EXPECT_EQ(row().spent, (LatencyBreakdown{.queue = 5ms, .network = 2ms}));
+    EXPECT_EQ(row().breakdown, (LatencyBreakdown{.queue = 5ms, .network = 2ms}));
 }
 
 TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
@@ -171,7 +171,7 @@ TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
     const auto back =
         event(50ms, Kind::Send, n2, n1, event(50ms, Kind::Timer, n2, {}, busy), first);
     answered(51ms, 52ms, event(51ms, Kind::Deliver, n1, n2, back), request);
-    EXPECT_EQ(row().spent, (LatencyBreakdown{.network = 2ms, .others = 50ms}));
+    EXPECT_EQ(row().breakdown, (LatencyBreakdown{.network = 2ms, .others = 50ms}));
 }
 
 TEST_F(SpentTest, OnlyTheTryBeforeAPauseOfTheReceivingNodeIsLost)
@@ -194,7 +194,7 @@ TEST_F(SpentTest, OnlyTheTryBeforeAPauseOfTheReceivingNodeIsLost)
     add(100ms, Is::Retry, n1);
     call(40ms);
     LostTime ofClient;
-    EXPECT_EQ(spentOf(trace, {}, path, ofClient),
+    EXPECT_EQ(latencyBreakdownOf(trace, {}, path, ofClient),
               (LatencyBreakdown{.queue = 3ms, .lost = 122ms, .others = 54ms}));
 }
 

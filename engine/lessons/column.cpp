@@ -273,7 +273,7 @@ private:
         for (std::size_t i = 0; !isLost && i < task.buttons.size(); ++i) {
             add(Kind::Button, told(task.buttons[i].label), fmt::format("taskButton {}", i));
         }
-        add(isLost ? Kind::Wrong : Kind::Standing, m_wording.standing());
+        add(isLost ? Kind::Wrong : Kind::Status, m_wording.statusText());
         if (m_machine.held()) {
             m_column.entries.push_back({Kind::Bar});
         }

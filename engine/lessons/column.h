@@ -13,7 +13,7 @@ struct Entry
         Earlier, ///< muted: the text before, or what is being tried
         Right, ///< the right answer, or that a task is solved
         Wrong, ///< another answer, or why an attempt is lost
-        Standing, ///< what an open task lacks
+        Status, ///< what an open task lacks
         Text,
         Choice,
         Button,

@@ -121,7 +121,7 @@ void LessonMachine::tell()
     if (!branch().can.grow) {
         m_stopIndex = 0;
     }
-    setPhase(Phase::Standing);
+    setPhase(Phase::Reading);
     stop() != nullptr ? stand(m_stopIndex) : goOn();
 }
 
@@ -279,7 +279,7 @@ scenario::pacing::Pacing LessonMachine::pacingOf(EventId from, EventId to) const
 /// A question is about the present state, so its picture stands.
 void LessonMachine::prepareRepeat()
 {
-    if (!m_repeats || m_automatic || m_phase != Phase::Standing || m_stopIndex == 0 || !m_moves) {
+    if (!m_repeats || m_automatic || m_phase != Phase::Reading || m_stopIndex == 0 || !m_moves) {
         return;
     }
     const auto from = shownAt(m_story.stops()[m_stopIndex - 1].at);
@@ -344,7 +344,7 @@ const scenario::pacing::Focus& LessonMachine::focus() const
 bool LessonMachine::needsTime() const
 {
     return m_way ? m_way->pacing.has_value()
-                 : m_phase == Phase::Standing && (m_automatic || m_shown.repeat) && !m_shown.peeked;
+                 : m_phase == Phase::Reading && (m_automatic || m_shown.repeat) && !m_shown.peeked;
 }
 
 void LessonMachine::advance(Duration time)
@@ -475,7 +475,7 @@ void LessonMachine::showCurrentStop()
         m_shown.refusal = scenario::pacing::refusalOf(trace, before, at, m_shown.focus);
     }
     m_elapsed = {};
-    setPhase(asksNow() ? Phase::Asking : Phase::Standing);
+    setPhase(asksNow() ? Phase::Asking : Phase::Reading);
 }
 
 void LessonMachine::goBack()

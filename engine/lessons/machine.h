@@ -80,7 +80,7 @@ class LessonMachine // NOLINT(clang-analyzer-optin.performance.Padding): a windo
 public:
     enum class Phase : std::uint8_t {
         Exploring, ///< the reader plays freely; texts follow the cursor
-        Standing, ///< a text or a verdict is shown
+        Reading, ///< a text or a verdict is shown
         Asking, ///< a question waits for its answer
         Moving, ///< on the way to the next text
         Over, ///< the lesson has ended

@@ -217,7 +217,7 @@ void LessonMachine::land()
     const auto left = *std::exchange(m_left, {});
     readStory();
     m_stopIndex = m_story.stopIndexAt(left.at);
-    setPhase(Phase::Standing);
+    setPhase(Phase::Reading);
     if (left.bookmark.isEnd) {
         end();
     } else {

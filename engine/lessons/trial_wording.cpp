@@ -131,7 +131,7 @@ std::string phrased(const render::Words& words, std::string_view pattern,
     return text;
 }
 
-std::string TrialWording::standing() const
+std::string TrialWording::statusText() const
 {
     const auto& status = trial.status;
     if (!trial.problem.empty()) {

@@ -43,7 +43,7 @@ struct TrialWording
     render::Words words;
 
     /// Why the open task is not solved: a headline, and perhaps a second line.
-    [[nodiscard]] std::string standing() const;
+    [[nodiscard]] std::string statusText() const;
     /// The open task's solution as a reader would do it, with its buttons and the controls.
     [[nodiscard]] std::vector<std::string> solution() const;
     /// Nothing before a choice. The texts of figures are "…" while they are measured.

@@ -322,7 +322,7 @@ private:
             items += element(
                 "li",
                 fmt::format("{}: {}{}", m_words.translate(check.card.name),
-                            m_own(verdictLabels.at(static_cast<std::size_t>(verdict.standing()))),
+                            m_own(verdictLabels.at(static_cast<std::size_t>(verdict.status()))),
                             verdict.text.empty() ? "" : " (" + m_words.translate(verdict.text) + ")"));
         }
         return items.empty() ? items

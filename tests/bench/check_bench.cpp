@@ -150,13 +150,13 @@ private:
     Instant m_now{};
 };
 
-void checkHistory(benchmark::State& state, const Plan& plan, Standing expected)
+void checkHistory(benchmark::State& state, const Plan& plan, VerdictStatus expected)
 {
     const auto history = Store(plan).run();
     std::uint64_t steps = 0;
     for (auto _ : state) {
         const auto result = checkLinearizability(history, Model::Kv);
-        if (result->standing != expected) {
+        if (result->status != expected) {
             state.SkipWithError("another finding than expected");
         }
         steps = result->steps;
@@ -165,18 +165,18 @@ void checkHistory(benchmark::State& state, const Plan& plan, Standing expected)
     state.counters["steps"] = static_cast<double>(steps);
 }
 
-BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_10_keys, Plan{}, Standing::Holds)
+BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_10_keys, Plan{}, VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(checkHistory, the_same_with_five_values, Plan{.values = 5}, Standing::Holds)
+BENCHMARK_CAPTURE(checkHistory, the_same_with_five_values, Plan{.values = 5}, VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(checkHistory, the_same_a_tenth_unknown, Plan{.unknown = 0.1}, Standing::Holds)
+BENCHMARK_CAPTURE(checkHistory, the_same_a_tenth_unknown, Plan{.unknown = 0.1}, VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(checkHistory, the_same_with_a_stale_read, Plan{.lies = true}, Standing::Broken)
+BENCHMARK_CAPTURE(checkHistory, the_same_with_a_stale_read, Plan{.lies = true}, VerdictStatus::Broken)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_one_key, Plan{.keys = 1}, Standing::Holds)
+BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_one_key, Plan{.keys = 1}, VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(checkHistory, a_million_by_50_on_100_keys,
-                  (Plan{.operations = 1'000'000, .keys = 100}), Standing::Holds)
+                  (Plan{.operations = 1'000'000, .keys = 100}), VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
 
 /// Clients that append their name and a number to ten texts, and read them.
@@ -229,7 +229,7 @@ void checkAppends(benchmark::State& state)
 {
     const auto history = appends(static_cast<std::uint64_t>(state.range(0)), 50);
     for (auto _ : state) {
-        if (checkLinearizability(history, Model::Append)->standing != Standing::Holds) {
+        if (checkLinearizability(history, Model::Append)->status != VerdictStatus::Holds) {
             state.SkipWithError("another finding than expected");
         }
     }
@@ -299,7 +299,7 @@ void checkAFileOfAMillion(benchmark::State& state)
         state.counters["MB"] = memoryOf([&] {
             std::ifstream in(path, std::ios::binary);
             const auto history = history::readJepsen(describe::TextSource::of(in));
-            _exit(checkLinearizability(*history, Model::Kv)->standing == Standing::Holds ? 0 : 1);
+            _exit(checkLinearizability(*history, Model::Kv)->status == VerdictStatus::Holds ? 0 : 1);
         });
     }
     std::filesystem::remove(path);

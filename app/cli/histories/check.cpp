@@ -26,7 +26,7 @@ namespace lightcone::cli {
 namespace {
 
 using analysis::checkers::LinearizabilityResult;
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 using Clock = std::chrono::steady_clock;
 
 constexpr double defaultTimeout = 60;
@@ -60,15 +60,15 @@ std::size_t bytesOf(const std::string& text)
     refuse("expected --memory with a size like 500MB or 4GB, found '" + text + "'");
 }
 
-int statusOf(Standing finding)
+int statusOf(VerdictStatus finding)
 {
     switch (finding) {
-    case Standing::Holds:
-    case Standing::Suspect:
+    case VerdictStatus::Holds:
+    case VerdictStatus::Suspect:
         return fine;
-    case Standing::Broken:
+    case VerdictStatus::Broken:
         return failed;
-    case Standing::NotChecked:
+    case VerdictStatus::NotChecked:
         break;
     }
     return gaveUp;
@@ -88,7 +88,7 @@ std::string initialsFor(CheckInput& input, analysis::checkers::Model model,
     std::set<analysis::history::Datum> values;
     std::vector<std::string> single;
     for (const auto& key : result.keys) {
-        if (key.standing != Standing::Holds && key.couldStart.empty()) {
+        if (key.status != VerdictStatus::Holds && key.couldStart.empty()) {
             return {};
         }
         for (const auto& [name, value] : key.couldStart) {
@@ -102,7 +102,7 @@ std::string initialsFor(CheckInput& input, analysis::checkers::Model model,
         history.setInitial(*values.begin());
         const auto again = analysis::checkers::checkLinearizability(history, model, limits);
         history.setInitial(before);
-        if (again && again->standing == Standing::Holds) {
+        if (again && again->status == VerdictStatus::Holds) {
             return initialOption({}, *values.begin());
         }
     }
@@ -134,25 +134,25 @@ void compareOrders(CheckReport& report, const CheckOptions& wanted,
 {
     const auto& input = report.input;
     const auto disagreement = analysis::history::disagreementOf(input.history, input.times);
-    const auto byLines = report.result.standing;
-    const bool holds = byLines == Standing::Holds;
+    const auto byLines = report.result.status;
+    const bool holds = byLines == VerdictStatus::Holds;
     using enum analysis::history::Disagreement::Kind;
     if (!disagreement || (holds && disagreement->kind == OnlyByLines)) {
         return; // the times allow every order that the lines allow
     }
     report.disagreement = disagreement->sentence;
-    if (byLines == Standing::NotChecked) {
+    if (byLines == VerdictStatus::NotChecked) {
         return;
     }
     auto timed = analysis::history::inTimeOrder(input.history, input.times);
     required(setInitials(timed, wanted.initials), input.name);
     const auto byTime =
         required(analysis::checkers::checkLinearizability(timed, report.model, limits), input.name);
-    if (byTime.standing == byLines) {
+    if (byTime.status == byLines) {
         report.disagreement += "; both orders give the same verdict";
-    } else if (byTime.standing == Standing::NotChecked) {
+    } else if (byTime.status == VerdictStatus::NotChecked) {
         report.disagreement += "; the timestamp order was not checked";
-        report.result.standing = holds ? Standing::NotChecked : byLines;
+        report.result.status = holds ? VerdictStatus::NotChecked : byLines;
     } else if (holds || disagreement->kind == Opposite) {
         refuse(Error{fmt::format("{}; the history is linearizable only in {} order: expected "
                                  "--order time or --order lines",
@@ -208,7 +208,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         analysis::checkers::weighOutsideWrites(result, input.history, *trace,
                                                EventId(trace->size()));
     }
-    if (hasGaps && result.standing == Standing::NotChecked) {
+    if (hasGaps && result.status == VerdictStatus::NotChecked) {
         given.warn("undecided: events of the run were lost, so operations may be missing");
         return gaveUp;
     }
@@ -216,13 +216,13 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     if (wanted.order == CountedOrder::Both) {
         compareOrders(report, wanted, limits);
     }
-    if (report.result.standing == Standing::Broken) {
+    if (report.result.status == VerdictStatus::Broken) {
         analysis::checkers::findStarts(input.history, model, limits, report.result);
         report.initials = initialsFor(input, model, limits, report.result);
     }
     if (!input.transactions.empty() && wanted.order != CountedOrder::Time) {
         report.models =
-            analysis::checkers::modelsAfterSearch(input.transactions, report.standing());
+            analysis::checkers::modelsAfterSearch(input.transactions, report.status());
     }
     if (wanted.json) {
         writeJson(report, json);
@@ -230,10 +230,10 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         std::cout << (wanted.several ? path + ": " : "");
         print(report);
     }
-    const auto standing = report.result.standing;
+    const auto status = report.result.status;
     return input.damaged                          ? wrong
-        : hasGaps && standing != Standing::Broken ? gaveUp
-                                                  : statusOf(standing);
+        : hasGaps && status != VerdictStatus::Broken ? gaveUp
+                                                  : statusOf(status);
 }
 
 /// The options of the search for an order imply its workload.

@@ -15,7 +15,7 @@ namespace lightcone::cli {
 namespace {
 
 using analysis::checkers::KeyResult;
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 using analysis::history::Ending;
 using analysis::history::History;
 using analysis::history::Operation;
@@ -100,7 +100,7 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
     const auto& input = report.input;
     const auto& history = input.history;
     const auto& culprit = history.operations()[*worst.culprit];
-    std::cout << (worst.standing == Standing::Broken ? "not linearizable: " : "suspect: ")
+    std::cout << (worst.status == VerdictStatus::Broken ? "not linearizable: " : "suspect: ")
               << analysis::checkers::sentence(history, worst) << '\n';
     printAssumption(report);
     std::cout << fmt::format("  cannot be linearized: {} by {}, {} ({} to {})\n",
@@ -110,7 +110,7 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
         printOrder(report, worst);
     }
     for (const auto& key : report.result.keys) {
-        if (&key != &worst && key.standing == Standing::Broken) {
+        if (&key != &worst && key.status == VerdictStatus::Broken) {
             std::cout << fmt::format("  also not linearizable on {}: {}, {}\n", nameOf(report, key),
                                      analysis::checkers::sentence(history, key),
                                      input.locationText(history.operations()[*key.culprit]));
@@ -139,16 +139,16 @@ void printEvidence(const CheckReport& report)
     }
 }
 
-std::string_view word(Standing finding)
+std::string_view word(VerdictStatus finding)
 {
     switch (finding) {
-    case Standing::Holds:
+    case VerdictStatus::Holds:
         return "linearizable";
-    case Standing::Broken:
+    case VerdictStatus::Broken:
         return "impossible";
-    case Standing::Suspect:
+    case VerdictStatus::Suspect:
         return "suspect";
-    case Standing::NotChecked:
+    case VerdictStatus::NotChecked:
         return "gaveUp";
     }
     return "";
@@ -193,11 +193,11 @@ void writeKey(const CheckInput& input, const KeyResult& key, JsonStream& out)
     const auto& history = input.history;
     out.begin('{');
     writeMembers({{"key", analysis::history::plain(key.key)},
-                  {"verdict", word(key.standing)},
+                  {"verdict", word(key.status)},
                   {"operations", key.operations},
                   {"answered", key.answered}},
                  out);
-    if (key.standing == Standing::NotChecked) {
+    if (key.status == VerdictStatus::NotChecked) {
         writeMembers({{"lacked", key.lackedMemory ? "memory" : "time"}}, out);
     }
     if (key.culprit) {
@@ -229,11 +229,11 @@ void writeKey(const CheckInput& input, const KeyResult& key, JsonStream& out)
 
 } // namespace
 
-Standing CheckReport::standing() const
+VerdictStatus CheckReport::status() const
 {
     const bool vacuous =
-        result.standing == Standing::Holds && !analysis::checkers::observesAnyValue(input.history);
-    return vacuous ? Standing::NotChecked : result.standing;
+        result.status == VerdictStatus::Holds && !analysis::checkers::observesAnyValue(input.history);
+    return vacuous ? VerdictStatus::NotChecked : result.status;
 }
 
 void print(const CheckReport& report)
@@ -243,10 +243,10 @@ void print(const CheckReport& report)
     if (const auto* worst = result.worst(report.input.history)) {
         printImpossible(report, *worst);
     } else {
-        const bool holds = result.standing == Standing::Holds;
+        const bool holds = result.status == VerdictStatus::Holds;
         std::cout << fmt::format("{}: {} by {} on {} ({} unknown, {} failed)\n",
                                  !holds                                     ? "undecided"
-                                     : report.standing() == Standing::Holds ? "linearizable"
+                                     : report.status() == VerdictStatus::Holds ? "linearizable"
                                                                             : "not checked",
                                  language::counted(counts.operations, "operation"),
                                  language::counted(counts.processes.size(), "process", "processes"),
@@ -263,7 +263,7 @@ void print(const CheckReport& report)
         std::cout << "  " << report.disagreement << '\n';
     }
     for (const auto& key : result.keys) {
-        if (key.standing == Standing::NotChecked) {
+        if (key.status == VerdictStatus::NotChecked) {
             std::cout << fmt::format(
                 "  not checked {}: {}, {}\n",
                 key.lackedMemory ? "within " + report.memory + " of memory" : "within the timeout",
@@ -276,8 +276,8 @@ void writeJson(const CheckReport& report, JsonStream& out)
 {
     const auto counts = count(report.input.history);
     out.begin('{');
-    writeMembers({{"verdict", word(report.result.standing)},
-                  {"standing", nameOf(report.standing())},
+    writeMembers({{"verdict", word(report.result.status)},
+                  {"standing", nameOf(report.status())},
                   {"file", report.input.name},
                   {"model", analysis::checkers::nameOf(report.model)},
                   {"operations", counts.operations},

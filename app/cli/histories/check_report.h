@@ -27,7 +27,7 @@ struct CheckReport
     analysis::checkers::CheckedHistory models{};
 
     /// Without a read there is always an order, so nothing was judged.
-    [[nodiscard]] analysis::checkers::Standing standing() const;
+    [[nodiscard]] analysis::checkers::VerdictStatus status() const;
 };
 
 void print(const CheckReport&);

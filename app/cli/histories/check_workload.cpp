@@ -39,7 +39,7 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
     std::cout << fmt::format(
         "{}: {}{}\n",
         status == fine
-            ? (checked.standing() == analysis::checkers::Standing::Holds ? "passed" : "not checked")
+            ? (checked.status() == analysis::checkers::VerdictStatus::Holds ? "passed" : "not checked")
             : status == failed ? "FAILED"
                                : "undecided",
         checked.workload, checked.isolation ? fmt::format(", {}", nameOf(*checked.isolation)) : "");
@@ -66,7 +66,7 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
         std::cout << "  " << sentence << '\n';
     }
     for (const auto& each : checked.verdicts()) {
-        if (status == fine && each.standing() == analysis::checkers::Standing::NotChecked) {
+        if (status == fine && each.status() == analysis::checkers::VerdictStatus::NotChecked) {
             std::cout << fmt::format("  not checked: {}: {}\n", each.rule, each.text);
         }
     }
@@ -142,7 +142,7 @@ int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream
     boost::json::array rules;
     for (const auto& each : checked.verdicts()) {
         rules.push_back(boost::json::object{{"name", each.rule},
-                                            {"standing", nameOf(each.standing())},
+                                            {"standing", nameOf(each.status())},
                                             {"why", each.text},
                                             {"examined", each.examined()}});
     }
@@ -154,7 +154,7 @@ int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream
                                     {"model", checked.isolation ? nameOf(*checked.isolation) : ""},
                                     {"modelAssumed", checked.assumed},
                                     {"strongestModel", nameOf(verdict.holding)},
-                                    {"standing", nameOf(checked.standing())},
+                                    {"standing", nameOf(checked.status())},
                                     {"rules", std::move(rules)},
                                     {"operations", checked.operations},
                                     {"summary", verdict.summary},

@@ -24,7 +24,7 @@
 namespace lightcone::cli {
 namespace {
 
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 
 constexpr std::size_t maxSummariesPrinted = 10;
 constexpr std::size_t maxRunsSummarised = 3;
@@ -34,7 +34,7 @@ constexpr std::size_t maxNodesPrinted = 12;
 struct LogFinding
 {
     std::string name;
-    Standing standing = Standing::NotChecked;
+    VerdictStatus status = VerdictStatus::NotChecked;
     std::string why{};
     std::string rule{}; ///< its sentence
     std::optional<trace::Logged> line{};
@@ -42,13 +42,13 @@ struct LogFinding
 
     [[nodiscard]] std::string_view word() const
     {
-        return isExpectation && standing == Standing::Broken ? "failed" : nameOf(standing);
+        return isExpectation && status == VerdictStatus::Broken ? "failed" : nameOf(status);
     }
 
     /// Returns the verdict as users read it. word() is the JSON value.
     [[nodiscard]] std::string_view label() const
     {
-        return isExpectation && standing == Standing::Broken ? "failed" : verdictLabel(standing);
+        return isExpectation && status == VerdictStatus::Broken ? "failed" : verdictLabel(status);
     }
 };
 
@@ -59,10 +59,10 @@ struct CheckedLog
     std::vector<LogFinding> expectations{};
     std::vector<std::string> summaries{};
 
-    [[nodiscard]] bool has(Standing standing) const
+    [[nodiscard]] bool has(VerdictStatus status) const
     {
-        return std::ranges::count(rules, standing, &LogFinding::standing)
-            + std::ranges::count(expectations, standing, &LogFinding::standing)
+        return std::ranges::count(rules, status, &LogFinding::status)
+            + std::ranges::count(expectations, status, &LogFinding::status)
             > 0;
     }
 };
@@ -85,7 +85,7 @@ CheckedLog checkLog(NumberedRun numbered)
     });
     for (const auto& check : analysis::checkers::checksOf(trace)) {
         checked.rules.push_back(
-            {check.card.name, check.verdict.standing(), check.verdict.text,
+            {check.card.name, check.verdict.status(), check.verdict.text,
              check.card.text + (check.card.source.empty() ? "" : " (" + check.card.source + ")"),
              lineOfEvent(trace, check.verdict.event)});
     }
@@ -106,7 +106,7 @@ void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& 
             ? report->verdict
             : analysis::checkers::Verdict::notChecked(report.error().message);
         const bool isRefused =
-            verdict.standing() == analysis::checkers::Standing::NotChecked && !verdict.isVacuous();
+            verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous();
         checked = checked || !isRefused;
         refusal = refusal || !isRefused ? refusal : fail(verdict.text);
         // Only these end at an event that decides them.
@@ -115,7 +115,7 @@ void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& 
             : expectation.expect.when == When::Eventually;
         log.expectations.push_back(
             {expectation.line,
-             verdict.standing(),
+             verdict.status(),
              verdict.sentence(),
              {},
              lineOfEvent(*run.trace, hasEvent && !isRefused ? report->at : EventId()),
@@ -152,7 +152,7 @@ void printFinding(const LogFinding& finding)
 {
     const auto what = fmt::format("{}: {}{}", finding.label(),
                                   finding.isExpectation ? "expect " : "", finding.name);
-    if (finding.standing <= Standing::Holds) {
+    if (finding.status <= VerdictStatus::Holds) {
         printLogLine("  ", finding.why.empty() ? what : what + ": " + finding.why);
         return;
     }
@@ -296,7 +296,7 @@ void writeWorstLog(const std::vector<CheckedLog>& logs, const std::string& path,
                    const Options& given)
 {
     const auto badness = [](const CheckedLog& log) {
-        return log.has(Standing::Broken) ? 2 : log.has(Standing::Suspect) ? 1 : 0;
+        return log.has(VerdictStatus::Broken) ? 2 : log.has(VerdictStatus::Suspect) ? 1 : 0;
     };
     const auto& worst = std::ranges::max_element(logs, {}, badness)->numbered;
     const session::Recording recording{worst.run.trace, worst.run.states};
@@ -332,10 +332,10 @@ int checkLogs(std::span<const real::logs::Input> inputs, const Options& given)
             printCheckedLog(log, given);
         }
         const bool doubts = given.has("strict")
-            && (log.has(Standing::Suspect)
-                || std::ranges::count(log.expectations, Standing::NotChecked, &LogFinding::standing)
+            && (log.has(VerdictStatus::Suspect)
+                || std::ranges::count(log.expectations, VerdictStatus::NotChecked, &LogFinding::status)
                     > 0);
-        status = log.has(Standing::Broken) || doubts ? failed : status;
+        status = log.has(VerdictStatus::Broken) || doubts ? failed : status;
     }
     std::cout << (given.has("json") ? readable(json) : "");
     return status;

@@ -22,12 +22,12 @@ std::string eventLocationText(const trace::Trace& trace, EventId event)
     return event ? fmt::format(" (#{} at {})", event.value, toText(trace[event].at)) : "";
 }
 
-std::string_view verdictLabel(analysis::checkers::Standing standing)
+std::string_view verdictLabel(analysis::checkers::VerdictStatus status)
 {
-    using analysis::checkers::Standing;
-    return standing == Standing::NotChecked ? "not checked"
-        : standing == Standing::Broken     ? "violated"
-                                           : nameOf(standing);
+    using analysis::checkers::VerdictStatus;
+    return status == VerdictStatus::NotChecked ? "not checked"
+        : status == VerdictStatus::Broken     ? "violated"
+                                           : nameOf(status);
 }
 
 void printLines(const trace::Trace& trace,

@@ -17,7 +17,7 @@ namespace lightcone::cli {
 std::string eventLocationText(const trace::Trace&, EventId);
 
 /// Returns the verdict as users read it. nameOf(Standing) is the JSON value.
-std::string_view verdictLabel(analysis::checkers::Standing);
+std::string_view verdictLabel(analysis::checkers::VerdictStatus);
 
 void printLines(const trace::Trace&, const std::vector<scenario::interpreter::LineReport>&);
 void printRemarks(const std::string& file, const trace::Trace&,

@@ -98,7 +98,7 @@ boost::json::object toJson(const session::Recording& recording)
          evidence.weigh(runner.monitor().checks())) {
         invariants.push_back(boost::json::object{{"name", card.name},
                                                  {"holds", !verdict.isBroken()},
-                                                 {"standing", nameOf(verdict.standing())},
+                                                 {"standing", nameOf(verdict.status())},
                                                  {"examined", verdict.examined()},
                                                  {"event", recorded.value},
                                                  {"how", verdict.text}});

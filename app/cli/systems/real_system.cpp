@@ -16,13 +16,13 @@ namespace lightcone::cli {
 
 namespace {
 
-std::string_view standingOfHistory(const real::systems::Report& report)
+std::string_view verdictStatusOfHistory(const real::systems::Report& report)
 {
-    const auto standing = report.history ? report.history->verdict.standing()
-                                         : analysis::checkers::Standing::NotChecked;
-    return standing == analysis::checkers::Standing::Holds ? "linearizable"
-        : standing == analysis::checkers::Standing::Broken ? "not linearizable"
-                                                           : nameOf(standing);
+    const auto status = report.history ? report.history->verdict.status()
+                                         : analysis::checkers::VerdictStatus::NotChecked;
+    return status == analysis::checkers::VerdictStatus::Holds ? "linearizable"
+        : status == analysis::checkers::VerdictStatus::Broken ? "not linearizable"
+                                                           : nameOf(status);
 }
 
 void printRealRun(const scenario::parser::Plan& plan, const real::systems::Report& report)
@@ -33,7 +33,7 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
     printRemarks(plan.scenario.file, trace, report.remarks);
     for (std::size_t i = 0; i < report.verdicts.size(); ++i) {
         const auto& verdict = report.verdicts[i];
-        std::cout << fmt::format("  {}: {}{}{}{}\n", verdictLabel(verdict.standing()),
+        std::cout << fmt::format("  {}: {}{}{}{}\n", verdictLabel(verdict.status()),
                                  plan.about.card.invariants[i].name,
                                  verdict.text.empty() ? "" : ": ", verdict.text,
                                  eventLocationText(trace, verdict.event));
@@ -42,11 +42,11 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
     if (counts.asked > 0) {
         const auto history =
             report.history ? report.history->verdict : analysis::checkers::Verdict();
-        const bool isUnchecked = history.standing() == analysis::checkers::Standing::NotChecked;
+        const bool isUnchecked = history.status() == analysis::checkers::VerdictStatus::NotChecked;
         std::cout << fmt::format(
             "  {}: {} completed, {} refused, {} with unknown outcome\n  the history is {}{}{}{}\n",
             language::counted(counts.asked, "request"), counts.answered, counts.refused,
-            counts.unknown, isUnchecked ? "not checked" : standingOfHistory(report),
+            counts.unknown, isUnchecked ? "not checked" : verdictStatusOfHistory(report),
             history.text.empty() ? "" : ": ", history.text, eventLocationText(trace, history.event));
     }
     const auto& traffic = report.traffic;
@@ -70,8 +70,8 @@ boost::json::object jsonOfRealRun(const scenario::parser::Plan& plan,
         const auto& verdict = report.verdicts[i];
         invariants.push_back(boost::json::object{
             {"name", plan.about.card.invariants[i].name},
-            {"holds", verdict.standing() == analysis::checkers::Standing::Holds},
-            {"standing", analysis::checkers::nameOf(verdict.standing())},
+            {"holds", verdict.status() == analysis::checkers::VerdictStatus::Holds},
+            {"standing", analysis::checkers::nameOf(verdict.status())},
             {"examined", verdict.examined()},
             {"event", verdict.event.value},
             {"how", describe::asUtf8(verdict.text)}});
@@ -90,7 +90,7 @@ boost::json::object jsonOfRealRun(const scenario::parser::Plan& plan,
             {"remarks", jsonOfRemarks(report.remarks)},
             {"invariants", std::move(invariants)},
             {"history",
-             {{"standing", standingOfHistory(report)},
+             {{"standing", verdictStatusOfHistory(report)},
               {"event", history.event.value},
               {"how", describe::asUtf8(history.text)}}},
             {"requests",

@@ -15,18 +15,18 @@ constexpr std::string_view suspectMark = "suspect: ";
 
 } // namespace
 
-Standing worstOf(const std::vector<Check>& checks)
+VerdictStatus worstOf(const std::vector<Check>& checks)
 {
-    auto worst = Standing::NotChecked;
+    auto worst = VerdictStatus::NotChecked;
     for (const auto& check : checks) {
-        worst = std::max(worst, check.verdict.standing());
+        worst = std::max(worst, check.verdict.status());
     }
     return worst;
 }
 
 std::string recordedText(const Verdict& verdict)
 {
-    return verdict.standing() == Standing::Suspect ? std::string(suspectMark) + verdict.text
+    return verdict.status() == VerdictStatus::Suspect ? std::string(suspectMark) + verdict.text
                                                    : verdict.text;
 }
 
@@ -83,7 +83,7 @@ void RecordedChecks::see(EventId id, const trace::Event& event)
         return;
     }
     auto& check = m_checks[event.tag];
-    if (!check.recorded || verdict->standing() > check.verdict.standing()) {
+    if (!check.recorded || verdict->status() > check.verdict.status()) {
         check.verdict = std::move(*verdict).on(check.card.name);
         check.recorded = id;
     }

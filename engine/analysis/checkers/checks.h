@@ -22,7 +22,7 @@ struct Check
 };
 
 /// The worst standing; NotJudged if there are no checks.
-Standing worstOf(const std::vector<Check>&);
+VerdictStatus worstOf(const std::vector<Check>&);
 
 /// The event that records a verdict that does not hold. rule: its place on the card.
 trace::Event recordOf(const Verdict&, std::uint16_t rule);

@@ -5,23 +5,23 @@
 
 namespace lightcone::analysis::checkers {
 
-std::string_view nameOf(Standing standing)
+std::string_view nameOf(VerdictStatus status)
 {
     constexpr std::array<std::string_view, 4> names{"not judged", "holds", "suspect", "broken"};
-    return names.at(static_cast<std::size_t>(standing));
+    return names.at(static_cast<std::size_t>(status));
 }
 
-Verdict::Verdict(Standing standing, std::string why, EventId at)
+Verdict::Verdict(VerdictStatus status, std::string why, EventId at)
     : text(std::move(why))
     , event(at)
-    , m_standing(standing)
+    , m_status(status)
     , m_vacuous(false)
 {
 }
 
 Verdict Verdict::holds(std::uint64_t examined, std::string lacking)
 {
-    auto verdict = examined > 0 ? Verdict(Standing::Holds, {}, {}) : notChecked(std::move(lacking));
+    auto verdict = examined > 0 ? Verdict(VerdictStatus::Holds, {}, {}) : notChecked(std::move(lacking));
     verdict.m_examined = examined;
     verdict.m_vacuous = examined == 0;
     return verdict;
@@ -29,12 +29,12 @@ Verdict Verdict::holds(std::uint64_t examined, std::string lacking)
 
 Verdict Verdict::broken(std::string how, EventId event)
 {
-    return {Standing::Broken, std::move(how), event};
+    return {VerdictStatus::Broken, std::move(how), event};
 }
 
 Verdict Verdict::suspect(std::string how, EventId event)
 {
-    return {Standing::Suspect, std::move(how), event};
+    return {VerdictStatus::Suspect, std::move(how), event};
 }
 
 Verdict Verdict::doubted(std::string how, std::string_view doubt, EventId event)
@@ -46,7 +46,7 @@ Verdict Verdict::doubted(std::string how, std::string_view doubt, EventId event)
 
 Verdict Verdict::notChecked(std::string why, EventId event)
 {
-    return {Standing::NotChecked, std::move(why), event};
+    return {VerdictStatus::NotChecked, std::move(why), event};
 }
 
 Verdict Verdict::on(std::string_view name) &&

@@ -12,7 +12,7 @@
 namespace lightcone::analysis::checkers {
 
 /// From the best to the worst.
-enum class Standing : std::uint8_t {
+enum class VerdictStatus : std::uint8_t {
     NotChecked,
     Holds,
     Suspect, ///< the evidence contradicts it, but something that was not seen could explain that
@@ -20,7 +20,7 @@ enum class Standing : std::uint8_t {
 };
 
 /// "not judged", "holds", "suspect", "broken".
-std::string_view nameOf(Standing);
+std::string_view nameOf(VerdictStatus);
 
 /// The result of any judge on one rule, with its evidence. Only holds() makes one that holds, and
 /// only if something was examined.
@@ -45,8 +45,8 @@ public:
     /// The same verdict about the rule with that name.
     [[nodiscard]] Verdict on(std::string_view name) &&;
 
-    [[nodiscard]] Standing standing() const { return m_standing; }
-    [[nodiscard]] bool isBroken() const { return m_standing == Standing::Broken; }
+    [[nodiscard]] VerdictStatus status() const { return m_status; }
+    [[nodiscard]] bool isBroken() const { return m_status == VerdictStatus::Broken; }
 
     /// For one that holds; otherwise 0.
     [[nodiscard]] std::uint64_t examined() const { return m_examined; }
@@ -76,10 +76,10 @@ public:
     trace::Explanation explanation; ///< it has no steps if the text says all
 
 private:
-    Verdict(Standing, std::string why, EventId at);
+    Verdict(VerdictStatus, std::string why, EventId at);
 
     std::string m_finding; ///< only if it is doubted
-    Standing m_standing = Standing::NotChecked;
+    VerdictStatus m_status = VerdictStatus::NotChecked;
     std::uint64_t m_examined = 0;
     bool m_vacuous = true;
 };

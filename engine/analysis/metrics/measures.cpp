@@ -174,7 +174,7 @@ std::vector<Reading> readingsOf(const Totals& totals)
                 rows.back().unit = level.time ? Unit::Time : isWhole ? Unit::Count : Unit::Ratio;
             }
         } else {
-            for (const auto& list : totals.ofStates.standings) {
+            for (const auto& list : totals.ofStates.timesInLists) {
                 add(list.path, nanosecondsIn(list.time));
             }
         }

@@ -80,7 +80,7 @@ public:
     void sample(const trace::MemberFields& members, Instant now, OfStates& all)
     {
         for (std::size_t i = 0; i < m_lists.size(); ++i) {
-            all.standings[i].time +=
+            all.timesInLists[i].time +=
                 static_cast<std::int64_t>(m_lists[i].elements) * (now - m_since);
         }
         m_since = now;
@@ -135,7 +135,7 @@ OfStates ofStates(const trace::Trace& trace, const trace::StateSource& states, E
     const auto levels = levelsOf(trace.about().card.state);
     OfStates all;
     for (const auto& list : lists) {
-        all.standings.push_back({list.path});
+        all.timesInLists.push_back({list.path});
     }
     for (const auto& level : levels) {
         all.levels.push_back({level.path, level.time});

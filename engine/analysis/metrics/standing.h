@@ -32,7 +32,7 @@ struct Highest
 /// Measures from the nodes' states.
 struct OfStates
 {
-    std::vector<TimeInList> standings{};
+    std::vector<TimeInList> timesInLists{};
     std::vector<Highest> levels{};
 };
 

@@ -100,7 +100,7 @@ void Configurator::change(const Moment& moment, Configuration configuration, Out
     out.write(m_configuration);
     out.note("works by version {}", m_configuration.version);
     for (const auto backend : m_plan.backends) {
-        Health(m_node).changeStanding(moment, backend, out);
+        Health(m_node).updateStatus(moment, backend, out);
     }
     Health(m_node).markShortage(out);
     tellPeers(out);
@@ -159,8 +159,8 @@ void Configurator::markChange(const Configuration& next, Out& out) const
 {
     for (const auto backend : next.drained) {
         if (!m_configuration.drained.contains(backend)) {
-            out.infers(subjects::standing(Standing::Drained, backend), "outOfUse");
-            out.learns(subjects::standing(Standing::Drained, backend), "drained");
+            out.infers(subjects::backendStatus(Standing::Drained, backend), "outOfUse");
+            out.learns(subjects::backendStatus(Standing::Drained, backend), "drained");
         }
     }
     if (next.weights != m_configuration.weights || !m_weightsToCome.empty()) {

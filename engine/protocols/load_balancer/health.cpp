@@ -76,7 +76,7 @@ void Health::recordProbeResult(const Moment& moment, NodeId backend, bool passed
             upstream.down = true;
         }
     }
-    changeStanding(moment, backend, out);
+    updateStatus(moment, backend, out);
 }
 
 /// Handles a backend's report. A backend that has booted again is cold, even if nobody noticed the
@@ -98,8 +98,8 @@ void Health::heed(const Moment& moment, NodeId backend, const Report& report, Ou
         if (upstream.standing == Standing::SlowStart) {
             out.applies("startsSlowly", backend);
         }
-        out.infers(subjects::standing(Standing::SlowStart, backend), "slowStart");
-        out.learns(subjects::standing(Standing::SlowStart, backend), "", subjects::boot);
+        out.infers(subjects::backendStatus(Standing::SlowStart, backend), "slowStart");
+        out.learns(subjects::backendStatus(Standing::SlowStart, backend), "", subjects::boot);
         markShortage(out);
     }
 }
@@ -161,7 +161,7 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
     }
     upstream.ejected = true;
     ++m_ejections;
-    const auto subject = subjects::standing(Standing::Ejected, backend);
+    const auto subject = subjects::backendStatus(Standing::Ejected, backend);
     out.ends(subject);
     const bool isSwamped = moment.now - failed.sentAt >= parameters().upstreamTimeout
         && upstream.report.waiting >= after && upstream.probesFailed == 0;
@@ -171,7 +171,7 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
     out.note("ejects {} after {} failures in a row", m_plan.nameOf(backend),
              upstream.failuresInRow);
     out.arm(Timer::Readmit, parameters().ejectFor * upstream.ejections, backend.value);
-    changeStanding(moment, backend, out);
+    updateStatus(moment, backend, out);
 }
 
 void Health::readmit(const Moment& moment, NodeId backend, Out& out)
@@ -181,7 +181,7 @@ void Health::readmit(const Moment& moment, NodeId backend, Out& out)
     if (parameters().forgiveEvery > Duration::zero()) {
         m_healthySince[backend] = moment.now;
     }
-    changeStanding(moment, backend, out);
+    updateStatus(moment, backend, out);
 }
 
 /// As in Envoy, each interval in which a backend is healthy takes one ejection off its count. A
@@ -208,7 +208,7 @@ void Health::forgive(const Moment& moment, NodeId backend)
 }
 
 /// Called after every change that affects a backend's standing.
-void Health::changeStanding(const Moment& moment, NodeId backend, Out& out)
+void Health::updateStatus(const Moment& moment, NodeId backend, Out& out)
 {
     auto& upstream = m_backends[backend];
     const auto before = upstream.standing;
@@ -225,9 +225,9 @@ void Health::changeStanding(const Moment& moment, NodeId backend, Out& out)
         if (upstream.standing == Standing::SlowStart) {
             out.applies("startsSlowly", backend);
         }
-        const auto subject = subjects::standing(Standing::SlowStart, backend);
+        const auto subject = subjects::backendStatus(Standing::SlowStart, backend);
         out.ends(subject);
-        out.infers(subject, "slowStart", subjects::standing(before, backend));
+        out.infers(subject, "slowStart", subjects::backendStatus(before, backend));
     }
     if (upstream.standing == before) {
         return;
@@ -304,7 +304,7 @@ void Health::markShortage(Out& out) const
     out.infers(subjects::shortage, "");
     for (const auto& [backend, upstream] : m_backends) {
         if (upstream.standing != Standing::Up) {
-            out.infers(subjects::shortage, "", subjects::standing(upstream.standing, backend));
+            out.infers(subjects::shortage, "", subjects::backendStatus(upstream.standing, backend));
         }
     }
     const auto algorithm = parameters().algorithm;
@@ -321,7 +321,7 @@ void Health::markShortage(Out& out) const
 void Health::markDown(NodeId backend, Out& out) const
 {
     const auto& upstream = m_backends.at(backend);
-    const auto down = subjects::standing(Standing::Down, backend);
+    const auto down = subjects::backendStatus(Standing::Down, backend);
     if (!upstream.down) {
         out.ends(down);
     }

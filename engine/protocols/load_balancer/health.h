@@ -17,7 +17,7 @@ public:
     void recordOutcome(const Moment&, const Errand&, Outcome, Out&);
     void measure(const Moment&, Upstream&, Outcome, Duration took);
     void readmit(const Moment&, NodeId backend, Out&);
-    void changeStanding(const Moment&, NodeId backend, Out&);
+    void updateStatus(const Moment&, NodeId backend, Out&);
     void endSlowStarts(const Moment&, Out&);
     [[nodiscard]] Duration decayed(const Upstream&, Instant now) const;
     void markShortage(Out&) const;

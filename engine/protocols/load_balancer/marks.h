@@ -22,7 +22,7 @@ inline node::Subject attempt(const Errand& job)
 // On a balancer.
 
 /// Why the backend has that standing.
-inline node::Subject standing(Standing which, NodeId backend)
+inline node::Subject backendStatus(Standing which, NodeId backend)
 {
     constexpr std::array<std::string_view, 5> names{"up", "slowStart", "ejected", "down",
                                                     "drained"};

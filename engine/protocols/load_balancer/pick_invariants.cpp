@@ -13,9 +13,9 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-bool isUp(Standing standing)
+bool isUp(Standing status)
 {
-    return standing == Standing::Up || standing == Standing::SlowStart;
+    return status == Standing::Up || status == Standing::SlowStart;
 }
 
 /// Judged by what the balancer knew before the step, and by the operators' settings on its disk.
@@ -28,7 +28,7 @@ public:
         if (!step.isOf(Tier::Balancers)) {
             return std::nullopt;
         }
-        auto& before = m_standings[step.node()];
+        auto& before = m_statuses[step.node()];
         if (step.restarted()) {
             before.clear();
         }
@@ -50,7 +50,7 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_standings); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_statuses); }
 
 private:
     static bool isDrained(const Step& step, NodeId backend)
@@ -61,7 +61,7 @@ private:
         return drained.contains(backend);
     }
 
-    PerNode<PerNode<Standing>> m_standings;
+    PerNode<PerNode<Standing>> m_statuses;
 };
 
 /// The backends that a balancer chooses from, as its last step left them.

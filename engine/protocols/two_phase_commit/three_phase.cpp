@@ -92,7 +92,7 @@ Duration TwoPhaseCommit::decisionTimeoutOf(const Branch& branch) const
     return parameters.inquiry + 3 * rank * parameters.voteTimeout;
 }
 
-Standing TwoPhaseCommit::standingOf(TransactionId id) const
+Standing TwoPhaseCommit::reportedStateOf(TransactionId id) const
 {
     const auto found = m_branches.find(id);
     if (found == m_branches.end()) {
@@ -173,7 +173,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const AskState
         return;
     }
     out.applies("reportsState", id);
-    out.send(from, StateReport{id, message.round, standingOf(id)});
+    out.send(from, StateReport{id, message.round, reportedStateOf(id)});
     if (from < self() && !message.recovered) { // A node with a lower id is about to decide.
         out.arm(Timer::Inquiry, decisionTimeoutOf(found->second), id);
     }
@@ -207,7 +207,7 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
     auto& termination = place->second;
     auto& branch = found->second;
     const auto& reports = termination.reports;
-    const auto standing = [&](Standing wanted) {
+    const auto status = [&](Standing wanted) {
         return std::any_of(reports.begin(), reports.end(),
                            [&](const auto& each) { return each.second == wanted; });
     };
@@ -216,13 +216,13 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
         return;
     }
     if (termination.preCommits) {
-        if (waitedLongEnough || !standing(Standing::Uncertain)) {
+        if (waitedLongEnough || !status(Standing::Uncertain)) {
             out.applies("commitsInstead", id);
             settle(moment, id, Outcome::Committed, out);
         }
         return;
     }
-    const bool committable = branch.phase == Phase::PreCommitted || standing(Standing::Committable);
+    const bool committable = branch.phase == Phase::PreCommitted || status(Standing::Committable);
     if (branch.recovered) {
         // All processes may have crashed. Only if all are back is it certain that none has decided.
         if (reports.size() == asked) {

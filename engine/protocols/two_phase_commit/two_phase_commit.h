@@ -152,7 +152,7 @@ private:
     void settle(const Moment&, TransactionId, Outcome, Out&);
     void hearFromParticipant(const Moment&, TransactionId, Outcome, Out&);
     [[nodiscard]] Duration decisionTimeoutOf(const Branch&) const;
-    [[nodiscard]] Standing standingOf(TransactionId) const;
+    [[nodiscard]] Standing reportedStateOf(TransactionId) const;
 
     // recovery.cpp
     void recoverCoordinator(const Moment&, const Durable&, Out&);

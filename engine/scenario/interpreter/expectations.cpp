@@ -158,16 +158,16 @@ void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
         conclude(line, false, {"does not hold (" + verdict.text + ")"}, port);
         return;
     }
-    if (verdict.standing() == analysis::checkers::Standing::NotChecked && !verdict.isVacuous()) {
+    if (verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous()) {
         conclude(line, false, {.problem = verdict.text}, port);
         return;
     }
     m_queries.erase(line);
     concludeUnbroken(line, verdict.examined(), port);
-    if (verdict.standing() != analysis::checkers::Standing::Holds) {
+    if (verdict.status() != analysis::checkers::VerdictStatus::Holds) {
         remark({m_lines[line].line.position.line, m_states[line].at,
                 fmt::format("'{}' is {}: {}", m_lines[line].text,
-                            verdict.standing() == analysis::checkers::Standing::Suspect
+                            verdict.status() == analysis::checkers::VerdictStatus::Suspect
                                 ? "suspect"
                                 : "not checked",
                             verdict.text)});

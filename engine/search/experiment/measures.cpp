@@ -96,7 +96,7 @@ Figure lostWriteCount(const MeasuredRun& run)
         count +=
             (*run.trace)[loss.at].at >= run.from ? std::max<std::size_t>(loss.writes.size(), 1) : 0;
     }
-    return lost.verdict.standing() == analysis::checkers::Standing::NotChecked
+    return lost.verdict.status() == analysis::checkers::VerdictStatus::NotChecked
         ? std::nullopt
         : Figure(static_cast<double>(count));
 }

@@ -456,7 +456,7 @@ private:
         return changes ? m_say("{a} The scenario changes links or disks later.", {text}) : text;
     }
 
-    [[nodiscard]] std::string standing(std::size_t place) const
+    [[nodiscard]] std::string statusText(std::size_t place) const
     {
         const auto& own = m_outcome.cases[place];
         if (!m_experiment.cases[place].plan) {
@@ -492,7 +492,7 @@ private:
                             any ? figure(own.centre) : "", own.interval ? range(*own.interval) : "",
                             published ? figure(*published) : "", any ? range(own.band) : "",
                             any ? figure(m_study.samples[own.worst].figure) : "", some(own.nevers),
-                            some(own.notApplied + own.withoutFigure), standing(i)});
+                            some(own.notApplied + own.withoutFigure), statusText(i)});
         }
         for (auto column = std::ssize(rows.front()) - 1; column > 0; --column) {
             if (std::all_of(rows.begin() + 1, rows.end(),

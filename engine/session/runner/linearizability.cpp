@@ -28,7 +28,7 @@ linearizationPointsOf(const analysis::history::History& history, const analysis:
                 before = request;
             }
         }
-        if (key.standing == analysis::checkers::Standing::Broken) {
+        if (key.status == analysis::checkers::VerdictStatus::Broken) {
             const auto& culprit = operations[*key.culprit];
             places->impossible.push_back({culprit.request, culprit.reply});
         }
@@ -51,7 +51,7 @@ Linearizability checkOperationHistory(const analysis::history::History& history,
         return found;
     }
     analysis::checkers::weighOutsideWrites(*result, history, trace, last);
-    if (history.incomplete() && result->standing == analysis::checkers::Standing::NotChecked) {
+    if (history.incomplete() && result->status == analysis::checkers::VerdictStatus::NotChecked) {
         found.verdict =
             Verdict::notChecked("events of the run were lost, so operations may be missing");
         return found;
@@ -60,11 +60,11 @@ Linearizability checkOperationHistory(const analysis::history::History& history,
     found.verdict = analysis::checkers::verdictOf(history, *result);
     // Any order explains answers that the history does not understand.
     const auto isOther = [](const auto& each) { return std::string_view(each.error) == ":other"; };
-    if (result->standing == analysis::checkers::Standing::Holds
+    if (result->status == analysis::checkers::VerdictStatus::Holds
         && std::ranges::any_of(history.operations(), isOther)) {
         found.verdict =
             Verdict::notChecked("some answers are not single values, so they cannot be judged");
-    } else if (result->standing == analysis::checkers::Standing::NotChecked) {
+    } else if (result->status == analysis::checkers::VerdictStatus::NotChecked) {
         found.verdict.text =
             std::ranges::any_of(result->keys, &analysis::checkers::KeyResult::lackedMemory)
             ? "the check needs too much memory for the window; use lightcone-cli check with "
@@ -206,7 +206,7 @@ void LinearizabilityChecker::run()
         const auto replaced = [&] { return m_stop || version != m_version; };
         for (std::uint64_t seen = 0; seen != m_events && !replaced() && Clock::now() < end;) {
             seen = m_events;
-            m_wake.wait_until(lock, std::min(end, Clock::now() + m_limits.standing), replaced);
+            m_wake.wait_until(lock, std::min(end, Clock::now() + m_limits.idleTimeout), replaced);
         }
     }
 }

@@ -41,7 +41,7 @@ struct LinearizabilityLimits
     std::chrono::milliseconds rest{250}; ///< the shortest pause between two judgements
     int restFactor =
         30; ///< while the run grows: the pause as a multiple of the last judgement's duration
-    std::chrono::milliseconds standing{
+    std::chrono::milliseconds idleTimeout{
         2500}; ///< a run that has not grown for so long ends the pause
     std::size_t memory = std::size_t{512} << 20; ///< for the search of one key
 };

@@ -56,7 +56,7 @@ LostWrites lostWritesOf(const analysis::checkers::Monitor& monitor, const sim::W
         }
         const auto verdict = monitor.checkAt(i).verdict;
         const bool isSuspended =
-            verdict.standing() == analysis::checkers::Standing::NotChecked && !verdict.isVacuous();
+            verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous();
         auto why = verdict.isBroken() ? "'" + verdict.rule + "' is violated"
             : isSuspended             ? verdict.text
                                       : witness->whyBlind();

@@ -180,7 +180,7 @@ Blocks footerOf(const PageState& page)
     }
     const auto phase = machine.phase();
     Blocks keys{
-        key("←", page.own("Back"), "back", machine.stopIndex() > 0 || phase != Phase::Standing)};
+        key("←", page.own("Back"), "back", machine.stopIndex() > 0 || phase != Phase::Reading)};
     if (phase == Phase::Over) {
         keys.push_back(page.hasNext ? Block{"main", page.own("Next lesson"), "leave"}
                                     : Block{"main", page.own("Play freely"), "free"});

@@ -356,7 +356,7 @@ void PageSession::jumpTo(std::size_t stop)
         settle();
     }
     m_machine.setMoves(m_moves);
-    if (m_machine.phase() == Phase::Standing) {
+    if (m_machine.phase() == Phase::Reading) {
         m_machine.goTo(m_machine.stopIndex()); // now its movement repeats
         settle();
     }

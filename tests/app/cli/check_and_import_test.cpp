@@ -22,7 +22,7 @@ std::string answeredOperation(int process, std::string_view f, std::string_view 
 struct SharedHistory
 {
     std::string text;
-    std::string standing; ///< "wrong": `check` refuses it
+    std::string status; ///< "wrong": `check` refuses it
     std::vector<std::string> words; ///< that both print
 };
 
@@ -97,18 +97,18 @@ std::vector<SharedHistory> sharedHistories()
     };
 }
 
-std::map<std::string, std::string> standingsOfRules(const boost::json::value& rules)
+std::map<std::string, std::string> statusesOfRules(const boost::json::value& rules)
 {
-    std::map<std::string, std::string> standings;
+    std::map<std::string, std::string> statuses;
     for (const auto& rule : rules.as_array()) {
-        standings.emplace(rule.at("name").as_string(), rule.at("standing").as_string());
+        statuses.emplace(rule.at("name").as_string(), rule.at("standing").as_string());
     }
-    return standings;
+    return statuses;
 }
 
 TEST_F(CliTest, CheckAndImportGiveAHistoryTheSameVerdictAndWords)
 {
-    for (const auto& [text, standing, words] : sharedHistories()) {
+    for (const auto& [text, status, words] : sharedHistories()) {
         SCOPED_TRACE(text);
         put("given.edn", text);
         const auto checked = cli("check " + at("given.edn"));
@@ -117,24 +117,24 @@ TEST_F(CliTest, CheckAndImportGiveAHistoryTheSameVerdictAndWords)
             EXPECT_THAT(checked.out + checked.err, HasSubstr(part));
             EXPECT_THAT(imported.out, HasSubstr(part));
         }
-        EXPECT_EQ(checked.status == 1, standing == "broken");
-        EXPECT_EQ(checked.status == 2, standing == "wrong");
-        EXPECT_EQ(imported.status, standing == "broken" ? 1 : 0);
+        EXPECT_EQ(checked.status == 1, status == "broken");
+        EXPECT_EQ(checked.status == 2, status == "wrong");
+        EXPECT_EQ(imported.status, status == "broken" ? 1 : 0);
         const auto runs = boost::json::parse(cli("import --json " + at("given.edn")).out);
-        const auto rules = standingsOfRules((runs.is_array() ? runs.at(0) : runs).at("rules"));
+        const auto rules = statusesOfRules((runs.is_array() ? runs.at(0) : runs).at("rules"));
         ASSERT_FALSE(rules.empty());
-        if (standing == "wrong") {
+        if (status == "wrong") {
             EXPECT_THAT(rules, testing::Each(testing::Pair(testing::_, "not judged")));
             continue;
         }
         const auto json = boost::json::parse(cli("check --json " + at("given.edn")).out);
-        EXPECT_EQ(json.at("standing"), standing.c_str());
+        EXPECT_EQ(json.at("standing"), status.c_str());
         EXPECT_EQ(checked.out.starts_with("passed") || checked.out.starts_with("linearizable"),
-                  standing == "holds");
+                  status == "holds");
         if (const auto* own = json.as_object().if_contains("rules")) {
-            EXPECT_EQ(rules, standingsOfRules(*own));
+            EXPECT_EQ(rules, statusesOfRules(*own));
         } else {
-            EXPECT_EQ(rules.at("Linearizability"), standing);
+            EXPECT_EQ(rules.at("Linearizability"), status);
         }
     }
 }

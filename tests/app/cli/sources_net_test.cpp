@@ -157,7 +157,7 @@ TEST_F(EverySource, ARuleOnReadsNeedsARead)
 
 TEST_F(EverySource, ARuleIsNotJudgedWithSettingsUnderWhichItPromisesNothing)
 {
-    const auto standingWith = [&](const std::string& settings, const char* name) {
+    const auto statusWith = [&](const std::string& settings, const char* name) {
         put("case.scenario",
             "cluster replication " + settings + "\nrun 1s\nrequest get x\nrun 1s\n");
         const auto run = boost::json::parse(cli("run --json " + at("case.scenario")).out).at(0);
@@ -166,10 +166,10 @@ TEST_F(EverySource, ARuleIsNotJudgedWithSettingsUnderWhichItPromisesNothing)
             std::ranges::find_if(rules, [&](const auto& each) { return each.at("name") == name; });
         return std::string(rule->at("standing").as_string());
     };
-    EXPECT_EQ(standingWith("strategy=quorum", "the latest write is seen"), "holds");
-    EXPECT_EQ(standingWith("strategy=quorum r=1", "the latest write is seen"), "not judged");
-    EXPECT_EQ(standingWith("reads=any maxStaleness=1s", "bounded staleness"), "holds");
-    EXPECT_EQ(standingWith("reads=any", "bounded staleness"), "not judged");
+    EXPECT_EQ(statusWith("strategy=quorum", "the latest write is seen"), "holds");
+    EXPECT_EQ(statusWith("strategy=quorum r=1", "the latest write is seen"), "not judged");
+    EXPECT_EQ(statusWith("reads=any maxStaleness=1s", "bounded staleness"), "holds");
+    EXPECT_EQ(statusWith("reads=any", "bounded staleness"), "not judged");
 }
 
 TEST_F(EverySource, NothingHoldsThatWasNotExamined)

@@ -105,7 +105,7 @@ protected:
         const auto result = analysis::checkers::checkLinearizability(
             history.history(), analysis::checkers::Model::Kv, timeout);
         ASSERT_TRUE(result) << result.error().text();
-        ASSERT_NE(result->standing, analysis::checkers::Standing::NotChecked);
+        ASSERT_NE(result->status, analysis::checkers::VerdictStatus::NotChecked);
         const auto* worst = result->worst(history.history());
         if (worst != nullptr) {
             FAIL() << analysis::checkers::sentence(history.history(), *worst) << "\n"

@@ -15,7 +15,7 @@ namespace lightcone::session {
 namespace {
 
 using namespace std::chrono_literals;
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 
 /// A deposed leader answers a read from its own memory.
 trace::TracePtr staleRead(const std::string& settings, const std::string& moreLines = {})
@@ -63,7 +63,7 @@ TEST(Linearizability, FindsTheStaleReadOfADeposedLeader)
     const auto trace = staleRead("mistake=readsFromDeposedLeader");
     LinearizabilityChecker desk({.longest = 2s, .rest = 1ms});
     const auto found = checkedBy(desk, trace, trace->size());
-    ASSERT_EQ(found->verdict.standing(), Standing::Broken);
+    ASSERT_EQ(found->verdict.status(), VerdictStatus::Broken);
     EXPECT_EQ(found->verdict.text, "get x gave 1, where x could only have held 2");
     EXPECT_EQ(found->operations, 3U);
     EXPECT_EQ((*trace)[found->verdict.earlier].kind, trace::Kind::Request);
@@ -88,12 +88,12 @@ TEST(Linearizability, FollowsAGrowingRun)
     const auto before = checkedBy(desk, trace, broken->verdict.event.value - 1);
     EXPECT_EQ(before->verdict.text, analysis::checkers::nothingWasRead)
         << "fewer events: undone, start over";
-    EXPECT_EQ(checkedBy(desk, trace, broken->verdict.event.value)->verdict.standing(),
-              Standing::Broken);
-    EXPECT_EQ(checkedBy(desk, trace, 5)->verdict.standing(), Standing::NotChecked)
+    EXPECT_EQ(checkedBy(desk, trace, broken->verdict.event.value)->verdict.status(),
+              VerdictStatus::Broken);
+    EXPECT_EQ(checkedBy(desk, trace, 5)->verdict.status(), VerdictStatus::NotChecked)
         << "nobody has asked for anything";
     const auto healthy = healthyRun();
-    EXPECT_EQ(checkedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds);
+    EXPECT_EQ(checkedBy(desk, healthy, healthy->size())->verdict.status(), VerdictStatus::Holds);
     EXPECT_FALSE(checkedBy(desk, {}, 0)->applies);
 }
 
@@ -150,7 +150,7 @@ TEST(Linearizability, GivesUpAtItsLimit)
     const auto trace = hardRun();
     LinearizabilityChecker desk({.longest = 50ms, .rest = 1ms});
     const auto found = checkedBy(desk, trace, trace->size());
-    EXPECT_EQ(found->verdict.standing(), Standing::NotChecked);
+    EXPECT_EQ(found->verdict.status(), VerdictStatus::NotChecked);
     EXPECT_THAT(found->verdict.text, testing::HasSubstr("takes too long"));
 }
 
@@ -161,7 +161,7 @@ TEST(Linearizability, CanBeDestroyedDuringAJudgement)
     const auto trace = hardRun();
     desk.setTrace(trace, trace->size());
     const auto healthy = healthyRun();
-    EXPECT_EQ(checkedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds)
+    EXPECT_EQ(checkedBy(desk, healthy, healthy->size())->verdict.status(), VerdictStatus::Holds)
         << "another run comes first";
     desk.setTrace(trace, trace->size());
 }

@@ -46,7 +46,7 @@ protected:
     void open(const char* lesson)
     {
         window->open(scenarios + lesson + ".scenario");
-        ASSERT_TRUE(waitUntil([&] { return player().phase() == Player::Phase::Standing; }));
+        ASSERT_TRUE(waitUntil([&] { return player().phase() == Player::Phase::Reading; }));
     }
 
     [[nodiscard]] Player& player() const { return window->findChild<LessonStage*>()->player(); }
@@ -120,7 +120,7 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
         auto& lesson = player();
         if (lesson.phase() == Player::Phase::Asking) {
             lesson.answer(lesson.line()->choices.front());
-        } else if (lesson.phase() == Player::Phase::Standing) {
+        } else if (lesson.phase() == Player::Phase::Reading) {
             texts = std::max(texts, lesson.stopIndex() + 1);
             lesson.goOn();
         }

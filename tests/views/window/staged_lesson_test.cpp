@@ -49,7 +49,7 @@ protected:
         file.close();
         window->open(file.fileName());
         ASSERT_TRUE(waitUntil([&] {
-            return lesson().player().phase() == pages::lesson::Player::Phase::Standing
+            return lesson().player().phase() == pages::lesson::Player::Phase::Reading
                 && run.state() && run.state()->event == cursor.event()
                 && !nodes().drawing().items.empty();
         }));

@@ -77,7 +77,7 @@ protected:
         window().setWindowState(Qt::WindowNoState);
         window().resize(size);
         window().open(write("lesson.scenario", text));
-        ASSERT_TRUE(reaches(Phase::Standing));
+        ASSERT_TRUE(reaches(Phase::Reading));
     }
 
     [[nodiscard]] const pages::lesson::Player& player() const { return window().lesson(); }
@@ -218,7 +218,7 @@ TEST_F(TryingWindow, ATextThatCitesASectionNamesThePaper)
 {
     open("cluster raft nodes=3\nsay \"Plain.\"\nrun 1ms\nsay \"Cited (§3.4).\"\n");
     EXPECT_EQ(label("Diego Ongaro"), nullptr);
-    goOnTo(Phase::Standing, "Cited");
+    goOnTo(Phase::Reading, "Cited");
     EXPECT_NE(label("Diego Ongaro"), nullptr);
 }
 
@@ -227,7 +227,7 @@ TEST_F(TryingWindow, ALongTextScrolls)
     const auto words = QStringLiteral("Many words. ").repeated(200).toStdString();
     open("cluster raft nodes=3\nsay \"Short.\"\nrun 1ms\nsay \"" + words + "\"\n");
     const auto first = places();
-    goOnTo(Phase::Standing, "Many words.");
+    goOnTo(Phase::Reading, "Many words.");
     EXPECT_EQ(places(), first);
     const auto* bar = panel().findChild<QScrollArea*>()->verticalScrollBar();
     EXPECT_GT(bar->maximum(), bar->value());
@@ -244,7 +244,7 @@ TEST_F(TryingWindow, PageKeysTellALessonInThePresentation)
     QTest::keyClick(&window(), Qt::Key_PageDown);
     EXPECT_EQ(player().phase(), Phase::Moving);
     QTest::keyClick(&window(), Qt::Key_PageUp);
-    EXPECT_EQ(player().phase(), Phase::Standing);
+    EXPECT_EQ(player().phase(), Phase::Reading);
     window().present(false);
     EXPECT_TRUE(panel().isVisible());
 }
@@ -253,7 +253,7 @@ TEST_F(TryingWindow, ALinkLeadsToTheRefusalAndKeepsTheText)
 {
     open("cluster raft nodes=3 seed=5 preVote=false\nsay \"Wait.\"\nrun 1ms\n"
          "fire n1 election\nfire n2 election\nrun 30ms\nsay \"One vote each.\" about n2\n");
-    goOnTo(Phase::Standing, "Show n2's refusal");
+    goOnTo(Phase::Reading, "Show n2's refusal");
     const auto text = run().cursor().event();
     follow("refusal");
     EXPECT_LT(run().cursor().event(), text);
@@ -268,7 +268,7 @@ TEST_F(TryingWindow, ARefusalThatIsOverGetsNoLink)
 {
     open("cluster raft nodes=1 spares=1\nsay \"Wait.\"\nuntil n1.role == leader\nstart n2\n"
          "request addServer n2\nuntil replied\nsay \"It has caught up.\" about n2\n");
-    goOnTo(Phase::Standing, "It has caught up.");
+    goOnTo(Phase::Reading, "It has caught up.");
     EXPECT_EQ(label("refusal"), nullptr);
 }
 
@@ -445,7 +445,7 @@ TEST_F(TryingWindow, ATypedRequestLeavesTheChosenClientOrGoesToTheChosenNode)
 TEST_F(TryingWindow, FiguresAreThoseThatTheLessonChooses)
 {
     window().open(LIGHTCONE_SOURCE_DIR "/resources/scenarios/paxos/two_answers.scenario");
-    ASSERT_TRUE(reaches(Phase::Standing));
+    ASSERT_TRUE(reaches(Phase::Reading));
     goOnTo(Phase::Over);
     click("Paxos's rule");
     ASSERT_TRUE(comesToSay("Answers other than green"));
@@ -511,7 +511,7 @@ run 1ms
 say "Last."
 )");
     EXPECT_EQ(button("Five"), nullptr);
-    goOnTo(Phase::Standing, "Switch now.");
+    goOnTo(Phase::Reading, "Switch now.");
     click("Five");
     ASSERT_TRUE(comesToSay("4 of 5"));
     EXPECT_NE(label("2 of 5"), nullptr);
@@ -519,7 +519,7 @@ say "Last."
     EXPECT_NE(label("in full plus 1"), nullptr);
     EXPECT_EQ(label("Slowest"), nullptr);
     click("Back");
-    ASSERT_TRUE(reaches(Phase::Standing));
+    ASSERT_TRUE(reaches(Phase::Reading));
     EXPECT_EQ(player().line()->text, "Switch now.");
 }
 
@@ -597,10 +597,10 @@ say "A is a leader." about n1
     follow("task");
     ASSERT_TRUE(comesToChoose("Near"));
     EXPECT_TRUE(waitUntil([&] {
-        const auto* standing = label("Not solved yet");
+        const auto* status = label("Not solved yet");
         const auto* request = button("Write y");
-        return standing != nullptr && request != nullptr
-            && standing->y() > request->parentWidget()->y();
+        return status != nullptr && request != nullptr
+            && status->y() > request->parentWidget()->y();
     })) << "what changes stands below the buttons";
     click("Far");
     ASSERT_TRUE(comesToChoose("Far"));
@@ -611,7 +611,7 @@ say "A is a leader." about n1
 TEST_F(TryingWindow, AnOpenLessonIsFollowedAndStaysAtItsStep)
 {
     open(electionLesson);
-    goOnTo(Phase::Standing, "The script says so.");
+    goOnTo(Phase::Reading, "The script says so.");
     auto edited = electionLesson;
     edited.replace(edited.find("The script says so."), 19, "It was planned.");
     edited.insert(edited.find("fire n1"), "say \"A new text.\"\n");
@@ -651,7 +651,7 @@ TEST_F(TryingWindow, ACaptionIsMeasuredOverASecond)
 {
     open("cluster raft nodes=3 seed=5 latency=1ms\nuntil any(role == leader)\nsay \"Calm.\"\n"
          "load loop=open arrivals=even rate=130/s\nrun 2003ms\nsay \"Busy.\"\n");
-    goOnTo(Phase::Standing, "Busy.");
+    goOnTo(Phase::Reading, "Busy.");
     const auto words = panel().findChild<pages::lesson::LoadChart*>()->accessibleName();
     EXPECT_TRUE(words.contains("Responses per second: 130")) << words.toStdString();
     EXPECT_TRUE(words.contains("over the last 1")) << words.toStdString();

@@ -231,16 +231,16 @@ void CompareColumn::addFigure(QGridLayout& grid, const QString& name,
 
 void CompareColumn::setLinearizability(std::size_t side, const session::LinearizabilityPtr& checked)
 {
-    std::vector<analysis::checkers::Standing> all;
+    std::vector<analysis::checkers::VerdictStatus> all;
     for (const auto& check : m_compared->runs.sides.at(side).checks) {
-        all.push_back(check.verdict.standing());
+        all.push_back(check.verdict.status());
     }
     if (checked && checked->applies && !checked->pending) {
-        all.push_back(checked->verdict.standing());
+        all.push_back(checked->verdict.status());
     }
-    const auto broken = std::ranges::count(all, analysis::checkers::Standing::Broken);
-    const auto suspect = std::ranges::count(all, analysis::checkers::Standing::Suspect);
-    const auto held = std::ranges::count(all, analysis::checkers::Standing::Holds);
+    const auto broken = std::ranges::count(all, analysis::checkers::VerdictStatus::Broken);
+    const auto suspect = std::ranges::count(all, analysis::checkers::VerdictStatus::Suspect);
+    const auto held = std::ranges::count(all, analysis::checkers::VerdictStatus::Holds);
     auto& cell = *m_checks.at(side);
     cell.setText(broken > 0        ? tr("%1 violated").arg(broken)
                      : suspect > 0 ? tr("%1 suspect").arg(suspect)

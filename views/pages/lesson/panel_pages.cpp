@@ -73,7 +73,7 @@ void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Pag
         page.right = QStringLiteral("✓  ") + text;
         break;
     case Kind::Wrong:
-    case Kind::Standing:
+    case Kind::Status:
         page.userAnswer = text;
         page.userAnswerKind = entry.kind == Kind::Wrong ? "lessonWrong" : "lessonAnswer";
         break;
@@ -130,7 +130,7 @@ Panel::Page Panel::page() const
     const auto* stop = m_player.stop();
     if (phase == Player::Phase::Over) {
         page.more += link(QStringLiteral("start"), tr("Start again"));
-    } else if (phase == Player::Phase::Standing && stop != nullptr
+    } else if (phase == Player::Phase::Reading && stop != nullptr
                && stop->kind == Stop::Kind::Verdict && !m_player.peeked() && !m_run.staging()) {
         // The timeline has words that a lesson with a stage may not have used yet.
         page.more += link(QStringLiteral("event"),

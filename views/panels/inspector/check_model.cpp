@@ -119,7 +119,7 @@ CheckModel::Row CheckModel::linearizable(const session::Linearizability& lineari
                   "response.")
         + QStringLiteral("\nHerlihy and Wing 1990");
     const bool gaveUp =
-        verdict.standing() == analysis::checkers::Standing::NotChecked && !verdict.isVacuous();
+        verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous();
     row.state = !linearizability.applies ? State::NotApplicable
         : gaveUp                         ? State::GaveUp
                                          : stateOf({{},
@@ -174,11 +174,11 @@ CheckModel::State CheckModel::stateOf(const analysis::checkers::Check& check)
     if (check.pending) {
         return State::Ahead;
     }
-    using analysis::checkers::Standing;
-    const auto standing = check.verdict.standing();
-    return standing == Standing::Broken ? State::Broken
-        : standing == Standing::Suspect ? State::Suspect
-        : standing == Standing::Holds   ? State::Holds
+    using analysis::checkers::VerdictStatus;
+    const auto status = check.verdict.status();
+    return status == VerdictStatus::Broken ? State::Broken
+        : status == VerdictStatus::Suspect ? State::Suspect
+        : status == VerdictStatus::Holds   ? State::Holds
                                         : State::NotChecked;
 }
 

@@ -30,9 +30,9 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
     if (const auto verdict = analysis::checkers::verdictIn(event)) {
         const auto culprit =
             event.cause ? trace::loggedOf((*digest.trace)[event.cause]) : std::nullopt;
-        if (culprit && verdict->standing() >= analysis::checkers::Standing::Suspect) {
-            auto& standing = digest.files[culprit->file].culprits[culprit->line];
-            standing = std::max(standing, verdict->standing());
+        if (culprit && verdict->status() >= analysis::checkers::VerdictStatus::Suspect) {
+            auto& status = digest.files[culprit->file].culprits[culprit->line];
+            status = std::max(status, verdict->status());
         }
         return;
     }

@@ -27,7 +27,7 @@ struct LogFile
     std::string_view text{};
     std::vector<std::pair<std::uint64_t, EventId>> events{}; ///< by line
     std::map<std::uint64_t, std::string> unread{}; ///< by line
-    std::map<std::uint64_t, analysis::checkers::Standing>
+    std::map<std::uint64_t, analysis::checkers::VerdictStatus>
         culprits{}; ///< lines that break a rule, or may
 };
 

@@ -13,7 +13,7 @@
 
 namespace lightcone::panels::logs {
 
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 using common::run::Wording;
 using render::ColorRole;
 
@@ -23,11 +23,11 @@ constexpr std::size_t maxTopicsOffered = 60;
 
 constexpr std::size_t maxClocksListed = 30;
 
-ColorRole colorRoleOfStatus(Standing standing)
+ColorRole colorRoleOfStatus(VerdictStatus status)
 {
-    return standing == Standing::Broken ? ColorRole::Bad
-        : standing == Standing::Suspect ? ColorRole::Cursor
-        : standing == Standing::Holds   ? ColorRole::Good
+    return status == VerdictStatus::Broken ? ColorRole::Bad
+        : status == VerdictStatus::Suspect ? ColorRole::Cursor
+        : status == VerdictStatus::Holds   ? ColorRole::Good
                                         : ColorRole::Muted;
 }
 
@@ -87,11 +87,11 @@ void Findings::offer(bool mapping, std::size_t runs)
     refresh();
 }
 
-QString Findings::nameOf(Standing standing)
+QString Findings::nameOf(VerdictStatus status)
 {
-    return standing == Standing::Broken ? tr("violated")
-        : standing == Standing::Suspect ? tr("suspect")
-        : standing == Standing::Holds   ? tr("holds")
+    return status == VerdictStatus::Broken ? tr("violated")
+        : status == VerdictStatus::Suspect ? tr("suspect")
+        : status == VerdictStatus::Holds   ? tr("holds")
                                         : tr("not checked");
 }
 
@@ -105,7 +105,7 @@ EventId Findings::firstSight() const
     const auto worst = analysis::checkers::worstOf(checks);
     EventId first{};
     for (const auto& check : checks) {
-        if (worst >= Standing::Suspect && check.verdict.standing() == worst) {
+        if (worst >= VerdictStatus::Suspect && check.verdict.status() == worst) {
             first = first ? std::min(first, check.recorded) : check.recorded;
         }
     }
@@ -195,11 +195,11 @@ QString Findings::source() const
 
 QString Findings::rule(const analysis::checkers::Check& check) const
 {
-    const auto standing = check.verdict.standing();
+    const auto status = check.verdict.status();
     return findingsParagraph(
                QStringLiteral("<b>%1</b> · %2")
-                   .arg(inked(colorRoleOfStatus(standing),
-                              tr("%1: %2").arg(translatedText(check.card.name), nameOf(standing))),
+                   .arg(inked(colorRoleOfStatus(status),
+                              tr("%1: %2").arg(translatedText(check.card.name), nameOf(status))),
                         linkTo(subjectOfFinding(*m_run.trace(), check.recorded))),
                6)
         + findingsParagraph(inked(ColorRole::Text, translatedText(check.verdict.text)), 2, 12)
@@ -212,23 +212,23 @@ QString Findings::verdict() const
 {
     const auto& checks = m_run.snapshot().checks;
     auto html = section(tr("CHECKS"));
-    if (analysis::checkers::worstOf(checks) == Standing::NotChecked) {
+    if (analysis::checkers::worstOf(checks) == VerdictStatus::NotChecked) {
         html += findingsParagraph(
             inked(ColorRole::Text,
                   m_offersMapping ? tr("No invariants were checked. If this is a Raft log, mark "
                                        "its terms, roles and votes in the mapping.")
                                   : tr("No invariants were checked in these files.")));
     }
-    for (const auto standing :
-         {Standing::Broken, Standing::Suspect, Standing::Holds, Standing::NotChecked}) {
+    for (const auto status :
+         {VerdictStatus::Broken, VerdictStatus::Suspect, VerdictStatus::Holds, VerdictStatus::NotChecked}) {
         QStringList names;
         for (const auto& check : checks) {
-            if (check.verdict.standing() != standing) {
+            if (check.verdict.status() != status) {
                 continue;
             }
-            if (standing >= Standing::Suspect) {
+            if (status >= VerdictStatus::Suspect) {
                 html += rule(check);
-            } else if (standing == Standing::Holds) {
+            } else if (status == VerdictStatus::Holds) {
                 names << translatedText(check.card.name);
             } else {
                 names << tr("%1 (%2)").arg(translatedText(check.card.name), translatedText(check.verdict.text));
@@ -237,7 +237,7 @@ QString Findings::verdict() const
         if (!names.isEmpty()) {
             html += findingsParagraph(
                 QStringLiteral("<b>%1</b> %2")
-                    .arg(inked(colorRoleOfStatus(standing), tr("%1:").arg(nameOf(standing))),
+                    .arg(inked(colorRoleOfStatus(status), tr("%1:").arg(nameOf(status))),
                          inked(ColorRole::Muted, names.join(QStringLiteral(" · ")))));
         }
     }

@@ -31,7 +31,7 @@ public:
     /// times; otherwise none.
     [[nodiscard]] EventId firstSight() const;
 
-    static QString nameOf(analysis::checkers::Standing standing);
+    static QString nameOf(analysis::checkers::VerdictStatus status);
 
 signals:
     void eventWanted(lightcone::EventId event);

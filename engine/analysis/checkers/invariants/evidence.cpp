@@ -128,7 +128,7 @@ std::vector<Check> Evidence::weigh(std::vector<Check> checks) const
     for (std::size_t i = 0; i < std::min(checks.size(), m_rules.size()); ++i) {
         const auto& rule = m_rules[i];
         auto& check = checks[i];
-        if (!rule.hasRows || check.verdict.standing() != Standing::Holds
+        if (!rule.hasRows || check.verdict.status() != VerdictStatus::Holds
             || (rule.applies && rule.events.empty())) {
             continue;
         }

@@ -41,13 +41,13 @@ public:
     {
         switch (searchUpTo(Subject::everything)) {
         case Found::Order:
-            m_result.standing = Standing::Holds;
+            m_result.status = VerdictStatus::Holds;
             break;
         case Found::GaveUp:
-            m_result.standing = Standing::NotChecked;
+            m_result.status = VerdictStatus::NotChecked;
             return std::move(m_result);
         case Found::None:
-            m_result.standing = Standing::Broken;
+            m_result.status = VerdictStatus::Broken;
             narrow();
             break;
         }
@@ -215,11 +215,11 @@ std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>&
 
 } // namespace
 
-void LinearizabilityResult::include(Standing other)
+void LinearizabilityResult::include(VerdictStatus other)
 {
-    constexpr std::array order{Standing::Holds, Standing::Suspect, Standing::NotChecked,
-                               Standing::Broken};
-    standing = *std::max(std::ranges::find(order, standing), std::ranges::find(order, other));
+    constexpr std::array order{VerdictStatus::Holds, VerdictStatus::Suspect, VerdictStatus::NotChecked,
+                               VerdictStatus::Broken};
+    status = *std::max(std::ranges::find(order, status), std::ranges::find(order, other));
 }
 
 const KeyResult* LinearizabilityResult::worst(const History& history) const
@@ -230,8 +230,8 @@ const KeyResult* LinearizabilityResult::worst(const History& history) const
     };
     for (const auto& key : keys) {
         if (key.culprit
-            && (worst == nullptr || key.standing > worst->standing
-                || (key.standing == worst->standing && endOf(key) < endOf(*worst)))) {
+            && (worst == nullptr || key.status > worst->status
+                || (key.status == worst->status && endOf(key) < endOf(*worst)))) {
             worst = &key;
         }
     }
@@ -241,7 +241,7 @@ const KeyResult* LinearizabilityResult::worst(const History& history) const
 Verdict verdictOf(const History& history, const LinearizabilityResult& result)
 {
     const auto& operations = history.operations();
-    if (result.standing == Standing::NotChecked) {
+    if (result.status == VerdictStatus::NotChecked) {
         return Verdict::notChecked("the search for an order gave up");
     }
     const auto* key = result.worst(history);
@@ -254,7 +254,7 @@ Verdict verdictOf(const History& history, const LinearizabilityResult& result)
                               "no read or write was answered");
     }
     const auto& culprit = operations[*key->culprit];
-    auto verdict = key->standing == Standing::Suspect
+    auto verdict = key->status == VerdictStatus::Suspect
         ? Verdict::suspect(sentence(history, *key), culprit.reply)
         : Verdict::broken(sentence(history, *key), culprit.reply);
     verdict.earlier = culprit.request;
@@ -314,7 +314,7 @@ Result<LinearizabilityResult> checkLinearizability(const History& history, Model
         }
         result.keys.push_back(ObjectChecker(history, part, **subject, end).run());
         result.keys.back().lackedMemory = meter.takeLackOfMemory();
-        result.include(result.keys.back().standing);
+        result.include(result.keys.back().status);
     }
     result.steps = meter.steps();
     return result;
@@ -327,7 +327,7 @@ void findStarts(const History& history, Model model, const SearchLimits& limits,
     Meter meter(limits.steps, limits.memory, limits.stop);
     for (std::size_t i = 0; parts && i < parts->size(); ++i) {
         auto& key = result.keys[i];
-        if (key.standing != Standing::Broken || key.outside != OutsideWrite::None
+        if (key.status != VerdictStatus::Broken || key.outside != OutsideWrite::None
             || history.beganBefore()) {
             continue;
         }

@@ -59,7 +59,7 @@ enum class OutsideWrite : std::uint8_t {
 struct KeyResult
 {
     std::string key; ///< for a MultiRegister the names of its registers
-    Standing standing = Standing::Holds;
+    VerdictStatus status = VerdictStatus::Holds;
 
     /// An order that explains all answers. For an Impossible key, the order that was possible until
     /// the culprit ended. The order omits unknown operations that need not have happened.
@@ -88,13 +88,13 @@ struct KeyResult
 
 struct LinearizabilityResult
 {
-    Standing standing = Standing::Holds;
+    VerdictStatus status = VerdictStatus::Holds;
     std::vector<KeyResult> keys; ///< by key
     std::uint64_t steps = 0;
 
     /// Makes `standing` that of a key, if that is worse. Here not judged is worse than suspect,
     /// because it may hide a breach.
-    void include(Standing);
+    void include(VerdictStatus);
 
     /// The key to look at first: of the worst with a culprit, the one whose culprit ended first;
     /// nullptr if none has one.

@@ -108,17 +108,17 @@ void weighMissingSteps(LinearizabilityResult& result, const History& history, co
         coverage.see(id, event);
         complete = coverage.isCompleteSince(EventId(1)) ? id : complete;
     });
-    result.standing = Standing::NotChecked;
+    result.status = VerdictStatus::NotChecked;
     for (auto& key : result.keys) {
         if (!key.culprit) {
             continue;
         }
         if (history.operations()[*key.culprit].reply > complete
             || trace::capabilitiesOf(trace.about()).othersMayWrite) {
-            key.standing = Standing::Suspect;
+            key.status = VerdictStatus::Suspect;
             key.outside = OutsideWrite::Before;
         }
-        result.standing = std::max(result.standing, key.standing);
+        result.status = std::max(result.status, key.status);
     }
 }
 
@@ -163,12 +163,12 @@ void weighOutsideWrites(LinearizabilityResult& result, const History& history, c
         return;
     }
     const auto unwritten = answersWithoutWriter(history, about);
-    if (unwritten.empty() && !(can.othersMayWrite && result.standing == Standing::Broken)) {
+    if (unwritten.empty() && !(can.othersMayWrite && result.status == VerdictStatus::Broken)) {
         return;
     }
     const OtherWriters others(history, trace, last);
     const auto& operations = history.operations();
-    result.standing = Standing::Holds;
+    result.status = VerdictStatus::Holds;
     for (auto& key : result.keys) {
         const auto answer = unwritten.find(key.key);
         if (answer != unwritten.end()
@@ -176,17 +176,17 @@ void weighOutsideWrites(LinearizabilityResult& result, const History& history, c
                 || operations[answer->second].closed <= operations[*key.culprit].closed)) {
             // A breach stays one where the other writers are only requests of another kind.
             const bool stays = key.culprit && !can.othersMayWrite;
-            key.standing = others.mayExist && !stays ? Standing::Suspect : Standing::Broken;
+            key.status = others.mayExist && !stays ? VerdictStatus::Suspect : VerdictStatus::Broken;
             if (!stays) {
                 key.culprit = answer->second;
                 key.outside = OutsideWrite::OfTheValue;
                 key.couldHold.clear();
             }
         } else if (key.culprit && others.mayExplain(operations[*key.culprit])) {
-            key.standing = Standing::Suspect;
+            key.status = VerdictStatus::Suspect;
             key.outside = OutsideWrite::Before;
         }
-        result.include(key.standing);
+        result.include(key.status);
     }
 }
 

@@ -31,10 +31,10 @@ constexpr std::string_view termIsGuessed = "the term is only inferred";
 void accuse(RuleTally& tally, NodeId node, std::uint64_t place, std::uint64_t earlier,
             const std::string& how, std::string_view doubt)
 {
-    const auto standing = doubt.empty() ? Standing::Broken : Standing::Suspect;
+    const auto status = doubt.empty() ? VerdictStatus::Broken : VerdictStatus::Suspect;
     auto& verdict = tally.worst;
-    if (standing < verdict.standing()
-        || (standing == verdict.standing() && place >= verdict.event.value)) {
+    if (status < verdict.status()
+        || (status == verdict.status() && place >= verdict.event.value)) {
         return;
     }
     verdict = doubt.empty() ? Verdict::broken(how, EventId(place))

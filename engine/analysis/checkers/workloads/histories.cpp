@@ -184,12 +184,12 @@ std::vector<Verdict> CheckedHistory::verdicts() const
     return all;
 }
 
-Standing CheckedHistory::standing() const
+VerdictStatus CheckedHistory::status() const
 {
-    auto worst = Standing::NotChecked;
+    auto worst = VerdictStatus::NotChecked;
     for (const auto& each : verdicts()) {
         worst = each.isBroken() || each.rule != WorkloadChecker::formRule
-            ? std::max(worst, each.standing())
+            ? std::max(worst, each.status())
             : worst;
     }
     return worst;
@@ -265,11 +265,11 @@ bool hasRegisterTransactions(std::string_view text)
     return workload && *workload == "txn-rw-register";
 }
 
-CheckedHistory modelsAfterSearch(std::string_view text, Standing found)
+CheckedHistory modelsAfterSearch(std::string_view text, VerdictStatus found)
 {
     CheckedHistory models{
         .workload = "txn-rw-register", .isolation = Isolation::StrictSerializable, .assumed = true};
-    if (found == Standing::Holds) {
+    if (found == VerdictStatus::Holds) {
         models.verdict.holding = Isolation::StrictSerializable;
     } else if (const auto checked =
                    checkHistoryText(text, {models.workload, Isolation::ReadUncommitted})) {

@@ -43,7 +43,7 @@ struct CheckedHistory
     [[nodiscard]] std::vector<Verdict> verdicts() const;
 
     /// The worst of the verdicts. Answers of the right form alone do not make a history hold.
-    [[nodiscard]] Standing standing() const;
+    [[nodiscard]] VerdictStatus status() const;
 
     /// For a history of transactions: says which model was assumed, and names the strongest that
     /// hold.
@@ -65,7 +65,7 @@ bool hasRegisterTransactions(std::string_view text);
 
 /// Which models hold for such a history, after the search has decided on strict-serializable. The
 /// result has no rules.
-CheckedHistory modelsAfterSearch(std::string_view text, Standing found);
+CheckedHistory modelsAfterSearch(std::string_view text, VerdictStatus found);
 
 /// Whether the run is one of hosted programs.
 bool hasWorkload(const trace::About&);

@@ -430,10 +430,10 @@ public:
             return verdict;
         }
         for (const auto& key : checked->keys) {
-            if (key.standing == checkers::Standing::NotChecked) {
+            if (key.status == checkers::VerdictStatus::NotChecked) {
                 verdict.undecided =
                     fmt::format("key {} could not be judged: its history is too hard", key.key);
-            } else if (key.standing == checkers::Standing::Broken) {
+            } else if (key.status == checkers::VerdictStatus::Broken) {
                 const auto event =
                     key.culprit ? m_history.operations()[*key.culprit].reply : EventId{};
                 verdict.violations.push_back(

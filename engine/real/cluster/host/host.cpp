@@ -38,7 +38,7 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
     , m_faults(m_plan.self, m_plan.setup->ids(), m_dice.fork(faultsPurpose).next())
     , m_roles(m_plan.protocol->card(), m_log)
     , m_feed(
-          storage->incarnation(), [this] { return standing(); }, m_plan.feed,
+          storage->incarnation(), [this] { return snapshot(); }, m_plan.feed,
           [this] { return m_committer->checkpointBytes(); })
     , m_timer(executor)
     , m_clockTimer(executor)
@@ -126,7 +126,7 @@ Result<void> Host::grow(node::SetupPtr setup)
     return {};
 }
 
-NodeSnapshot Host::standing() const
+NodeSnapshot Host::snapshot() const
 {
     NodeSnapshot now;
     now.node = m_node ? m_node->clone() : nullptr;

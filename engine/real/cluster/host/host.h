@@ -242,7 +242,7 @@ private:
         node::PayloadPtr body;
     };
 
-    [[nodiscard]] NodeSnapshot standing() const;
+    [[nodiscard]] NodeSnapshot snapshot() const;
     std::uint64_t append(Input, HybridTime);
     template <class Handler>
     void step(Input, HybridTime, Handler);

@@ -111,27 +111,27 @@ std::uint64_t InputLog::oldest() const
 Checkpoint KeptState::encode(std::span<const std::string> withoutFields) const
 {
     Checkpoint checkpoint{incarnation, entry, time};
-    if (standing.node) {
-        standing.node->encode(checkpoint.state);
+    if (snapshot.node) {
+        snapshot.node->encode(checkpoint.state);
         Bytes tail;
         for (const auto& name : withoutFields) {
-            describe::encode(standing.node->field(name), tail);
+            describe::encode(snapshot.node->field(name), tail);
         }
         check(checkpoint.state.ends_with(tail), "the last fields of the state");
         checkpoint.state.resize(checkpoint.state.size() - tail.size());
     }
-    if (standing.disk) {
-        standing.disk->encode(checkpoint.disk);
+    if (snapshot.disk) {
+        snapshot.disk->encode(checkpoint.disk);
     }
-    checkpoint.dice = stateOf(standing.dice);
-    checkpoint.alarms = standing.alarms;
-    checkpoint.synced = standing.synced;
-    for (const auto& waiting : standing.waiting) {
+    checkpoint.dice = stateOf(snapshot.dice);
+    checkpoint.alarms = snapshot.alarms;
+    checkpoint.synced = snapshot.synced;
+    for (const auto& waiting : snapshot.waiting) {
         PendingWrite write{waiting.sync, {}};
         waiting.record->encode(write.record);
         checkpoint.unsynced.push_back(std::move(write));
     }
-    checkpoint.paused = standing.paused;
+    checkpoint.paused = snapshot.paused;
     return checkpoint;
 }
 
@@ -145,7 +145,7 @@ KeptState InputLog::oldestState() const
 bool InputLog::isSmall(const KeptState& kept) const
 {
     constexpr std::size_t maximum = std::size_t{128} << 10;
-    const auto& node = kept.standing.node;
+    const auto& node = kept.snapshot.node;
     return storedBytes() + (node ? estimatedBytes(node->object()) : 0) <= maximum;
 }
 

@@ -44,7 +44,7 @@ struct KeptState
     std::uint64_t incarnation = 0;
     std::uint64_t entry = 0;
     HybridTime time{};
-    NodeSnapshot standing;
+    NodeSnapshot snapshot;
 
     /// `withoutFields` must be the last ones of the state, in order.
     [[nodiscard]] Checkpoint encode(std::span<const std::string> withoutFields = {}) const;

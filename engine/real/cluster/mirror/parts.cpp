@@ -198,7 +198,7 @@ void World::repeatVerdicts(EventId cause, trace::Sink* sink)
 {
     for (std::size_t place = 0; place < m_monitor.invariants().size(); ++place) {
         auto verdict = m_monitor.checkAt(place).verdict;
-        if (verdict.standing() == analysis::checkers::Standing::Holds || verdict.isVacuous()) {
+        if (verdict.status() == analysis::checkers::VerdictStatus::Holds || verdict.isVacuous()) {
             continue;
         }
         verdict.text.insert(0, verdict.isBroken() ? "before this part: " : "");

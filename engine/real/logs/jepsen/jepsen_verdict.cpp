@@ -13,7 +13,7 @@ namespace lightcone::real::logs {
 
 namespace {
 
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 
 constexpr std::uint64_t maxStepsOfImport = 50'000'000;
 constexpr std::size_t maxMemoryOfImport = std::size_t{1} << 29U;
@@ -39,14 +39,14 @@ std::string doubtAbout(const analysis::history::History& history,
         const auto byTime =
             analysis::checkers::checkLinearizability(analysis::history::inTimeOrder(history, times),
                                                      analysis::checkers::modelFor(history), limits);
-        if (byTime && byTime->standing == Standing::Holds) {
+        if (byTime && byTime->status == VerdictStatus::Holds) {
             return "lines and times disagree, and the order of the times explains all";
         }
     }
     return {};
 }
 
-Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Builder& builder,
+Result<VerdictStatus> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Builder& builder,
                                    std::uint16_t rule)
 {
     std::vector<analysis::history::WrittenTimes> times;
@@ -65,12 +65,12 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
     if (!result) {
         return result.error();
     }
-    if (result->standing == Standing::NotChecked) {
+    if (result->status == VerdictStatus::NotChecked) {
         return fail("the search for an order gave up; lightcone-cli check can search longer");
     }
-    if (result->standing == Standing::Holds && !analysis::checkers::observesAnyValue(*history)) {
+    if (result->status == VerdictStatus::Holds && !analysis::checkers::observesAnyValue(*history)) {
         builder.addNotChecked({}, rule, analysis::checkers::nothingWasRead);
-        return Standing::NotChecked;
+        return VerdictStatus::NotChecked;
     }
     analysis::checkers::findStarts(*history, model, limits, *result);
     std::size_t culprits = 0;
@@ -90,7 +90,7 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
             builder.violation(mark, rule, how);
         }
     }
-    return result->standing;
+    return result->status;
 }
 
 void tellModels(const analysis::checkers::CheckedHistory& checked, Builder& builder)
@@ -115,7 +115,7 @@ void addRulesOf(const analysis::checkers::CheckedHistory& checked, Builder& buil
                 std::ranges::find(checked.rules, violation->rule, &node::InvariantCard::name);
             builder.rule(card != checked.rules.end() ? *card : checked.rules[i]);
         } else if (const auto rule = builder.rule(checked.rules[i]);
-                   verdicts[i].standing() == Standing::NotChecked) {
+                   verdicts[i].status() == VerdictStatus::NotChecked) {
             builder.addNotChecked({}, rule, verdicts[i].text);
         }
     }

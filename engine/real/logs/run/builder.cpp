@@ -445,7 +445,7 @@ void Builder::record(Mark mark, std::uint16_t rule, const analysis::checkers::Ve
 {
     if (verdict.isBroken()) {
         violation(mark, rule, verdict.text);
-    } else if (verdict.standing() != analysis::checkers::Standing::Holds) {
+    } else if (verdict.status() != analysis::checkers::VerdictStatus::Holds) {
         addNotChecked(mark, rule, analysis::checkers::recordedText(verdict));
     }
 }

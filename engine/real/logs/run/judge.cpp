@@ -120,22 +120,22 @@ public:
             auto mark = verdict.event ? toldAt(verdict.event).mark : Mark();
             if (i == 0 && options.onLeaders
                 && (verdict.isVacuous()
-                    || verdict.standing() == analysis::checkers::Standing::Holds)) {
+                    || verdict.status() == analysis::checkers::VerdictStatus::Holds)) {
                 verdict = *options.onLeaders;
                 mark = Mark(static_cast<std::uint32_t>(verdict.event.value));
             }
             if (options.mayHaveOldNodes
-                && verdict.standing() > analysis::checkers::Standing::Holds) {
+                && verdict.status() > analysis::checkers::VerdictStatus::Holds) {
                 verdict = analysis::checkers::Verdict::notChecked(
                     "nodes of the run before may still write, so it is not known whether "
                     + verdict.finding());
             }
             if (i > 0 && options.restartsNodes && !showsStarts(m_builder)
-                && verdict.standing() == analysis::checkers::Standing::Suspect) {
+                && verdict.status() == analysis::checkers::VerdictStatus::Suspect) {
                 verdict = analysis::checkers::Verdict::notChecked(
                     "this test restarts nodes, and no line shows when");
             }
-            if (i == 0 && verdict.standing() == analysis::checkers::Standing::Holds) {
+            if (i == 0 && verdict.status() == analysis::checkers::VerdictStatus::Holds) {
                 tellScope(verdict.examined());
             }
             m_builder.record(mark, rule, verdict);

@@ -187,7 +187,7 @@ void UnreadClaims::tell(Builder& builder, const LeadersByTerm& inferred) const
     auto& options = builder.raftOptions();
     options.unreadLines = m_unreadLines;
     if (!options.onLeaders
-        || options.onLeaders->standing() == analysis::checkers::Standing::Holds) {
+        || options.onLeaders->status() == analysis::checkers::VerdictStatus::Holds) {
         if (auto doubt = weigh(inferred).doubt) {
             options.onLeaders = std::move(doubt);
         }

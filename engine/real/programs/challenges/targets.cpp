@@ -14,7 +14,7 @@ TargetOutcome outcomeOfFurtherTarget(const Target& target, const TargetVerdicts&
     const auto verdict = found != verdicts.end()
         ? found->second
         : Verdict::notChecked("the run has another workload");
-    if (verdict.standing() == analysis::checkers::Standing::Holds) {
+    if (verdict.status() == analysis::checkers::VerdictStatus::Holds) {
         return {target.text, Is::Met, fmt::format("{} examined", verdict.examined())};
     }
     return {target.text, verdict.isBroken() ? Is::Missed : Is::NotChecked, verdict.text,

@@ -414,7 +414,7 @@ void World::runChecks()
     const analysis::checkers::CheckedHistory checked{
         .workload = {}, .rules = m_clients.rules(), .verdict = verdict};
     for (const auto& each : checked.verdicts()) {
-        if (each.standing() == analysis::checkers::Standing::NotChecked) {
+        if (each.status() == analysis::checkers::VerdictStatus::NotChecked) {
             record(each);
         }
     }

@@ -89,7 +89,7 @@ std::string failedCheckOf(const Row& row)
 
 /// A status may go on: "UP 1/3" is about to fall, "DOWN 1/2" to rise; "MAINT (via web/s1)".
 /// It is "UP 1/3" before the first check too, and while a server recovers.
-Standing standingOf(const Row& row)
+Standing serverStatusOf(const Row& row)
 {
     const auto status = row.text("status");
     const auto word = status.substr(0, status.find_first_of(" ("));
@@ -110,7 +110,7 @@ Server serverOf(const Row& row)
     return {row.text("pxname"),
             row.text("svname"),
             row.text("addr"),
-            {.standing = standingOf(row),
+            {.standing = serverStatusOf(row),
              .weight = row.number(row.text("uweight").empty() ? "weight" : "uweight"),
              .inFlight = row.number("scur"),
              .queued = row.number("qcur"),

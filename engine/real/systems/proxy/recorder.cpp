@@ -23,14 +23,14 @@ constexpr Duration noticedSilence = std::chrono::seconds(1);
 /// `onlyStanding`, those that say who leads. Gauges and details never count, because a note for
 /// each of their changes would drown the messages.
 std::string changedFieldsText(const describe::Value& before, const describe::Value& after,
-                              bool onlyStanding, const describe::NodeNames& names)
+                              bool onlyStatus, const describe::NodeNames& names)
 {
     std::string text;
     const auto& fields = after.shape()->fields;
     for (std::size_t i = 0; i < fields.size(); ++i) {
         const auto& value = after.children()[i];
         const auto facet = fields[i].facet;
-        const bool counts = onlyStanding
+        const bool counts = onlyStatus
             ? facet == Facet::Role || facet == Facet::Epoch || facet == Facet::Peer
             : facet != Facet::Level && facet != Facet::Applied && facet != Facet::Detail;
         if (counts && (!before.exists() || before.children()[i] != value)) {

@@ -11,7 +11,7 @@
 
 namespace lightcone::real::systems {
 
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 using trace::Kind;
 using trace::Life;
 
@@ -110,7 +110,7 @@ Run::Run(PlanPtr plan)
     , m_tick(m_loop)
     , m_report{std::make_shared<trace::LoggedStates>(m_recorder.trace(), m_recorder.log())}
     , m_queried(std::make_shared<trace::LoggedStates>(m_recorder.trace(), m_recorder.log()))
-    , m_recorded(about().card.invariants.size(), Standing::NotChecked)
+    , m_recorded(about().card.invariants.size(), VerdictStatus::NotChecked)
 {
     m_report.members.resize(m_pollers.size());
     m_report.verdicts.resize(m_recorded.size());
@@ -356,10 +356,10 @@ void Run::recordVerdicts()
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
         const auto& verdict = m_report.verdicts[i];
         const bool breaksAgain = verdict.isBroken() && verdict.event != before[i].event;
-        if (verdict.standing() <= std::max(m_recorded[i], Standing::Holds) && !breaksAgain) {
+        if (verdict.status() <= std::max(m_recorded[i], VerdictStatus::Holds) && !breaksAgain) {
             continue;
         }
-        m_recorded[i] = verdict.standing();
+        m_recorded[i] = verdict.status();
         if (verdict.isBroken()) {
             m_recorder.journal().record(verdict, i);
             m_report.unexpected = m_report.unexpected
@@ -396,7 +396,7 @@ void Run::stop(std::string problem)
     recordVerdicts();
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
         const auto& verdict = m_report.verdicts[i];
-        if (verdict.standing() != Standing::Holds && !verdict.isBroken()) {
+        if (verdict.status() != VerdictStatus::Holds && !verdict.isBroken()) {
             m_recorder.journal().record(verdict, i);
         }
     }
@@ -520,8 +520,8 @@ std::optional<analysis::checkers::Verdict> Run::checkHistory(EventId last)
 bool Run::Lines::isBroken(const scenario::parser::PlannedLine& line)
 {
     const auto& recorded = m_run.m_recorded;
-    return line.invariant ? recorded[*line.invariant] == Standing::Broken
-                          : std::ranges::count(recorded, Standing::Broken) > 0;
+    return line.invariant ? recorded[*line.invariant] == VerdictStatus::Broken
+                          : std::ranges::count(recorded, VerdictStatus::Broken) > 0;
 }
 
 std::string unknownBytesText(std::uint64_t bytes)

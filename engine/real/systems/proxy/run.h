@@ -174,7 +174,7 @@ private:
     std::shared_ptr<const trace::LoggedStates>
         m_queried; ///< our own, so that it never waits for a reader
     std::unique_ptr<session::LinearizabilityChecker> m_checker;
-    std::vector<analysis::checkers::Standing> m_recorded; ///< by invariant
+    std::vector<analysis::checkers::VerdictStatus> m_recorded; ///< by invariant
     Instant m_begin{};
     EventId m_served{}; ///< the newest event that the script has seen
     EventId m_ticked{};

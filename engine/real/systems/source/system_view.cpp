@@ -133,7 +133,7 @@ std::vector<analysis::checkers::Check> SystemSource::checks() const
                 ? analysis::checkers::Verdict()
                 : verdict;
             checks[i].pending =
-                checks[i].verdict.standing() == analysis::checkers::Standing::NotChecked;
+                checks[i].verdict.status() == analysis::checkers::VerdictStatus::NotChecked;
         }
     }
     return checks;

@@ -22,20 +22,20 @@ const trace::Event aStart{.node = NodeId(1), .kind = trace::Kind::Start};
 
 TEST(Verdict, HoldsOnlyWithEvidence)
 {
-    EXPECT_EQ(Verdict().standing(), Standing::NotChecked);
-    EXPECT_EQ(Verdict::holds(0, "no vote").standing(), Standing::NotChecked);
+    EXPECT_EQ(Verdict().status(), VerdictStatus::NotChecked);
+    EXPECT_EQ(Verdict::holds(0, "no vote").status(), VerdictStatus::NotChecked);
     EXPECT_EQ(Verdict::holds(0, "no vote").text, "no vote");
     EXPECT_TRUE(Verdict::holds(0).isVacuous());
     EXPECT_FALSE(Verdict::notChecked("it gave up").isVacuous());
-    EXPECT_EQ(Verdict::holds(3).standing(), Standing::Holds);
+    EXPECT_EQ(Verdict::holds(3).status(), VerdictStatus::Holds);
     EXPECT_EQ(Verdict::holds(3).examined(), 3U);
 }
 
 TEST(RecordedChecks, NeedSomethingThatWasExamined)
 {
-    EXPECT_EQ(checkAfter("simulated", {}).verdict.standing(), Standing::NotChecked);
+    EXPECT_EQ(checkAfter("simulated", {}).verdict.status(), VerdictStatus::NotChecked);
     EXPECT_EQ(checkAfter("simulated", {aStart}).verdict.examined(), 1U);
-    EXPECT_EQ(checkAfter(trace::programsOrigin, {aStart}).verdict.standing(), Standing::NotChecked)
+    EXPECT_EQ(checkAfter(trace::programsOrigin, {aStart}).verdict.status(), VerdictStatus::NotChecked)
         << "a workload needs answers";
 }
 
@@ -60,10 +60,10 @@ Verdict freshReadsAfter(std::uint16_t request, node::Answer answer, const std::s
 TEST(Evidence, CountsOnlyWhatTestsTheRule)
 {
     EXPECT_EQ(freshReadsAfter(1, node::Answer::Done).examined(), 1U);
-    EXPECT_EQ(freshReadsAfter(0, node::Answer::Done).standing(), Standing::NotChecked);
+    EXPECT_EQ(freshReadsAfter(0, node::Answer::Done).status(), VerdictStatus::NotChecked);
     EXPECT_EQ(freshReadsAfter(0, node::Answer::Done).text,
               "the run contains none of these events: get");
-    EXPECT_EQ(freshReadsAfter(1, node::Answer::Refused).standing(), Standing::NotChecked);
+    EXPECT_EQ(freshReadsAfter(1, node::Answer::Refused).status(), VerdictStatus::NotChecked);
 }
 
 TEST(Evidence, FollowsTheSettings)
@@ -72,7 +72,7 @@ TEST(Evidence, FollowsTheSettings)
               1U);
     EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text!=lease").text,
               "the invariant does not apply with these settings");
-    EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text=leas").standing(), Standing::NotChecked);
+    EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text=leas").status(), VerdictStatus::NotChecked);
 }
 
 TEST(RecordedChecks, KeepTheFirstOfTheWorstRecords)
@@ -80,7 +80,7 @@ TEST(RecordedChecks, KeepTheFirstOfTheWorstRecords)
     const auto gap = recordOf(Verdict::notChecked("a gap"), 0);
     const auto doubt = recordOf(Verdict::suspect("two leaders", EventId(1)), 0);
     const auto suspect = checkAfter("live", {aStart, gap, doubt, gap});
-    EXPECT_EQ(suspect.verdict.standing(), Standing::Suspect);
+    EXPECT_EQ(suspect.verdict.status(), VerdictStatus::Suspect);
     EXPECT_EQ(suspect.verdict.text, "two leaders");
     EXPECT_EQ(suspect.verdict.event, EventId(1));
     EXPECT_EQ(suspect.recorded, EventId(3));

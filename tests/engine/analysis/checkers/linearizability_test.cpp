@@ -296,16 +296,16 @@ TEST(Linearizability, AgreesWithTryingEveryOrder)
 {
     constexpr int rounds = 40'000;
     Dice dice(4711);
-    std::map<Standing, int> seen;
+    std::map<VerdictStatus, int> seen;
     for (int round = 0; round < rounds; ++round) {
         const auto history =
             randomHistory(dice, round % 3 == 0 ? 0.0 : 0.3, 1 + static_cast<unsigned>(round % 4));
         const auto key = checked(history);
         const bool exists = EveryOrder(history, Operation::never - 1).exists();
-        ASSERT_EQ(key.standing, exists ? Standing::Holds : Standing::Broken)
+        ASSERT_EQ(key.status, exists ? VerdictStatus::Holds : VerdictStatus::Broken)
             << "round " << round << "\n"
             << written(history);
-        ++seen[key.standing];
+        ++seen[key.status];
         if (exists) {
             ASSERT_EQ(faultOf(history, key, Operation::never - 1), "") << "round " << round;
             continue;
@@ -320,8 +320,8 @@ TEST(Linearizability, AgreesWithTryingEveryOrder)
         ASSERT_TRUE(EveryOrder(history, end - 1).exists()) << "round " << round;
         ASSERT_EQ(faultOf(history, key, end - 1), "") << "round " << round;
     }
-    EXPECT_GT(seen[Standing::Holds], rounds / 6);
-    EXPECT_GT(seen[Standing::Broken], rounds / 6);
+    EXPECT_GT(seen[VerdictStatus::Holds], rounds / 6);
+    EXPECT_GT(seen[VerdictStatus::Broken], rounds / 6);
 }
 
 TEST(Linearizability, FindsWhatTheKeyCouldHaveHeld)
@@ -331,7 +331,7 @@ TEST(Linearizability, FindsWhatTheKeyCouldHaveHeld)
     for (int round = 0; round < 1'500; ++round) {
         auto history = randomHistory(dice, 0.4, 3);
         const auto key = checked(history);
-        if (key.standing != Standing::Broken
+        if (key.status != VerdictStatus::Broken
             || history.operations()[*key.culprit].action != Action::Read) {
             continue;
         }
@@ -356,7 +356,7 @@ TEST(Linearizability, OverlappingOperationsMayBeOrderedEitherWay)
         scribe.ok(first);
         scribe.ok(second);
         scribe.read(3, value);
-        EXPECT_EQ(checked(scribe.history).standing, Standing::Holds) << value;
+        EXPECT_EQ(checked(scribe.history).status, VerdictStatus::Holds) << value;
     }
 }
 
@@ -371,7 +371,7 @@ TEST(Linearizability, NewOldInversionIsImpossible)
     const auto stale = scribe.read(3, "1");
     scribe.ok(write);
     const auto key = checked(scribe.history);
-    EXPECT_EQ(key.standing, Standing::Broken);
+    EXPECT_EQ(key.status, VerdictStatus::Broken);
     EXPECT_EQ(key.culprit, stale);
     EXPECT_THAT(key.couldHold, ElementsAre(Datum("2")));
     EXPECT_EQ(sentence(scribe.history, key), "read x gave 1, where x could only have held 2");
@@ -400,11 +400,11 @@ TEST(Linearizability, AnUnknownWriteMayHappenLaterOrNever)
         scribe.read(3, "1");
         scribe.read(3, "1");
         scribe.read(3, last);
-        EXPECT_EQ(checked(scribe.history).standing, Standing::Holds);
+        EXPECT_EQ(checked(scribe.history).status, VerdictStatus::Holds);
         const auto once = scribe.read(3, "1");
         const auto key = checked(scribe.history);
         if (last == std::string("1")) {
-            EXPECT_EQ(key.standing, Standing::Holds);
+            EXPECT_EQ(key.status, VerdictStatus::Holds);
             EXPECT_EQ(key.order.size(), 5U) << "the write that nobody saw need not have happened";
         } else {
             EXPECT_EQ(key.culprit, once) << "it happens once";
@@ -445,9 +445,9 @@ TEST(Linearizability, KeysAreJudgedAlone)
     scribe.ok(lost, "2");
     const auto result = checkLinearizability(scribe.history, Model::Register);
     ASSERT_TRUE(result);
-    EXPECT_EQ(result->standing, Standing::Broken);
+    EXPECT_EQ(result->status, VerdictStatus::Broken);
     ASSERT_EQ(result->keys.size(), 2U);
-    EXPECT_EQ(result->keys[0].standing, Standing::Holds);
+    EXPECT_EQ(result->keys[0].status, VerdictStatus::Holds);
     ASSERT_NE(result->worst(scribe.history), nullptr);
     EXPECT_EQ(result->worst(scribe.history)->key, "y");
 }
@@ -457,9 +457,9 @@ TEST(Linearizability, NothingIsKnownOfWhatWasThereBeforeALiveRun)
     Scribe scribe;
     scribe.read(1, "7");
     scribe.read(1, "7");
-    EXPECT_EQ(checked(scribe.history).standing, Standing::Broken);
+    EXPECT_EQ(checked(scribe.history).status, VerdictStatus::Broken);
     scribe.history.setBeganBefore(true);
-    EXPECT_EQ(checked(scribe.history).standing, Standing::Holds);
+    EXPECT_EQ(checked(scribe.history).status, VerdictStatus::Holds);
     const auto other = scribe.read(1, "8");
     EXPECT_EQ(checked(scribe.history).culprit, other);
 }
@@ -504,12 +504,12 @@ TEST(Linearizability, GivesUpWhenItIsToldTo)
     history.setBeganBefore(true);
     const auto result = checkLinearizability(history, Model::CasRegister, {.steps = 5'000});
     ASSERT_TRUE(result);
-    EXPECT_EQ(result->standing, Standing::NotChecked);
+    EXPECT_EQ(result->status, VerdictStatus::NotChecked);
     EXPECT_LE(result->steps, 5'100U);
     int asked = 0;
     const auto stopped =
         checkLinearizability(history, Model::CasRegister, {.stop = [&] { return ++asked == 3; }});
-    EXPECT_EQ(stopped->standing, Standing::NotChecked);
+    EXPECT_EQ(stopped->status, VerdictStatus::NotChecked);
     EXPECT_EQ(asked, 3);
 }
 
@@ -530,13 +530,13 @@ TEST(Linearizability, UnknownOperationsDoNotSlowTheSearch)
     const auto result =
         checkLinearizability(scribe.history, Model::CasRegister, {.steps = 100'000});
     ASSERT_TRUE(result);
-    EXPECT_EQ(result->standing, Standing::Holds);
+    EXPECT_EQ(result->status, VerdictStatus::Holds);
     const auto again = scribe.read(2, "u3");
     const auto impossible =
         checkLinearizability(scribe.history, Model::CasRegister, {.steps = 2'000'000});
-    EXPECT_EQ(impossible->standing,
-              result->keys[0].order.empty() ? Standing::NotChecked : impossible->standing);
-    EXPECT_TRUE(impossible->keys[0].culprit == again || impossible->standing == Standing::Holds);
+    EXPECT_EQ(impossible->status,
+              result->keys[0].order.empty() ? VerdictStatus::NotChecked : impossible->status);
+    EXPECT_TRUE(impossible->keys[0].culprit == again || impossible->status == VerdictStatus::Holds);
 }
 
 // The search must not try 2^50 sets of fifty concurrent writes that nobody reads.
@@ -557,7 +557,7 @@ TEST(Linearizability, UnreadWritesDoNotSlowTheSearch)
     const auto result =
         checkLinearizability(scribe.history, Model::Register, {.steps = 100'000});
     ASSERT_TRUE(result);
-    EXPECT_EQ(result->standing, Standing::Broken);
+    EXPECT_EQ(result->status, VerdictStatus::Broken);
     EXPECT_EQ(result->keys[0].culprit, stale);
 }
 

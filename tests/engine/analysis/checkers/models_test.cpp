@@ -255,16 +255,16 @@ void compareWithEveryOrder(Model model, const RandomModelHistory::Make& make,
 {
     constexpr int rounds = 6'000;
     Dice dice(4711);
-    std::map<Standing, int> seen;
+    std::map<VerdictStatus, int> seen;
     for (int round = 0; round < rounds; ++round) {
         const auto history = RandomModelHistory(dice, round % 3 == 0 ? 0.0 : 0.3, make, lie).run();
         const auto result = checkLinearizability(history, model);
         ASSERT_TRUE(result) << result.error().text();
         const bool exists = EveryModelOrder(history, Operation::never - 1).exists();
-        ASSERT_EQ(result->standing, exists ? Standing::Holds : Standing::Broken)
+        ASSERT_EQ(result->status, exists ? VerdictStatus::Holds : VerdictStatus::Broken)
             << "round " << round << "\n"
             << writtenDown(history);
-        ++seen[result->standing];
+        ++seen[result->status];
         if (const auto* worst = result->worst(history); worst != nullptr) {
             const auto end = history.operations()[*worst->culprit].closed;
             ASSERT_FALSE(EveryModelOrder(history, end).exists()) << "round " << round << "\n"
@@ -272,8 +272,8 @@ void compareWithEveryOrder(Model model, const RandomModelHistory::Make& make,
             ASSERT_TRUE(EveryModelOrder(history, end - 1).exists()) << "round " << round;
         }
     }
-    EXPECT_GT(seen[Standing::Holds], rounds / 6);
-    EXPECT_GT(seen[Standing::Broken], rounds / 20);
+    EXPECT_GT(seen[VerdictStatus::Holds], rounds / 6);
+    EXPECT_GT(seen[VerdictStatus::Broken], rounds / 20);
 }
 
 Operation operationOf(Action action, std::string name, Datum value = {})
@@ -363,17 +363,17 @@ TEST(AppendModel, KnowsTextsAndLists)
                               "{:process 2 :type :ok :f :get :key 1 :value \"abc\"}\n"
                               "{:process 3 :type :invoke :f :get :key 2 :value nil}\n"
                               "{:process 3 :type :ok :f :get :key 2 :value \"\"}\n";
-    EXPECT_EQ(checkedText(texts).standing, Standing::Holds);
+    EXPECT_EQ(checkedText(texts).status, VerdictStatus::Holds);
     const std::string lists = "{:process 0 :type :invoke :f :append :value 12}\n"
                               "{:process 0 :type :ok :f :append :value 12}\n"
                               "{:process 0 :type :invoke :f :append :value \"1 2\"}\n"
                               "{:process 0 :type :ok :f :append :value \"1 2\"}\n"
                               "{:process 2 :type :invoke :f :read}\n"
                               "{:process 2 :type :ok :f :read :value ";
-    EXPECT_EQ(checkedText(lists + "[12 \"1 2\"]}").standing, Standing::Holds);
-    EXPECT_EQ(checkedText(lists + "(12 \"1 2\")}").standing, Standing::Holds);
-    EXPECT_EQ(checkedText(lists + "[1 2 \"1 2\"]}").standing, Standing::Broken);
-    EXPECT_EQ(checkedText(lists + "[12]}").standing, Standing::Broken);
+    EXPECT_EQ(checkedText(lists + "[12 \"1 2\"]}").status, VerdictStatus::Holds);
+    EXPECT_EQ(checkedText(lists + "(12 \"1 2\")}").status, VerdictStatus::Holds);
+    EXPECT_EQ(checkedText(lists + "[1 2 \"1 2\"]}").status, VerdictStatus::Broken);
+    EXPECT_EQ(checkedText(lists + "[12]}").status, VerdictStatus::Broken);
 }
 
 TEST(AppendModel, SaysWhereAValueIsNeitherTextNorList)
@@ -410,12 +410,12 @@ TEST(AppendModel, AReadTellsTheOrderOfManyAppends)
     }
     text += "{:process 5000 :type :invoke :f :read}\n{:process 5000 :type :ok :f :read :value \"";
     const auto result = checkedText(text + read + "\"}");
-    EXPECT_EQ(result.standing, Standing::Holds);
+    EXPECT_EQ(result.status, VerdictStatus::Holds);
     EXPECT_EQ(result.keys.front().order.size(), clients + 1U);
     EXPECT_LT(result.steps, clients * clients + 0U);
     // The last append was answered, so there is no order without it.
-    EXPECT_EQ(checkedText(text + read.substr(0, read.size() - 3) + "\"}").standing,
-              Standing::Broken);
+    EXPECT_EQ(checkedText(text + read.substr(0, read.size() - 3) + "\"}").status,
+              VerdictStatus::Broken);
 }
 
 TEST(MutexModel, TwoProcessesCannotHoldTheMutex)
@@ -426,7 +426,7 @@ TEST(MutexModel, TwoProcessesCannotHoldTheMutex)
                                       "{:process 1 :type :invoke :f :acquire}\n"
                                       "{:process 1 :type :ok :f :acquire}\n",
                                       &history);
-    ASSERT_EQ(result.standing, Standing::Broken);
+    ASSERT_EQ(result.status, VerdictStatus::Broken);
     EXPECT_EQ(sentence(*history, result.keys.front()),
               "acquire, where the mutex could only have been held");
 }
@@ -444,8 +444,8 @@ TEST(MultiRegisterModel, RegistersThatNoTransactionJoinsAreJudgedAlone)
                    &history);
     ASSERT_EQ(result.keys.size(), 2U);
     EXPECT_EQ(result.keys[0].key, ":x :y");
-    EXPECT_EQ(result.keys[0].standing, Standing::Broken);
-    EXPECT_EQ(result.keys[1].standing, Standing::Holds);
+    EXPECT_EQ(result.keys[0].status, VerdictStatus::Broken);
+    EXPECT_EQ(result.keys[1].status, VerdictStatus::Holds);
     EXPECT_THAT(sentence(*history, result.keys[0]),
                 HasSubstr("txn [[:read :x 1] [:read :y nil]] has no place in any order"));
 }
@@ -469,7 +469,7 @@ TEST(InitialValues, AreFoundWhereTheyExplainAll)
         auto history = *history::readJepsen(text);
         const auto model = modelFor(history);
         auto result = *checkLinearizability(history, model);
-        EXPECT_EQ(result.standing, Standing::Broken);
+        EXPECT_EQ(result.status, VerdictStatus::Broken);
         findStarts(history, model, {}, result);
         std::string starts;
         for (const auto& key : result.keys) {
@@ -478,8 +478,8 @@ TEST(InitialValues, AreFoundWhereTheyExplainAll)
                 history.setInitial(name, value);
             }
         }
-        EXPECT_EQ(checkLinearizability(history, model)->standing,
-                  starts.empty() ? Standing::Broken : Standing::Holds);
+        EXPECT_EQ(checkLinearizability(history, model)->status,
+                  starts.empty() ? VerdictStatus::Broken : VerdictStatus::Holds);
         return starts;
     };
     const std::string read = "{:process 0 :type :invoke :f :read}\n";

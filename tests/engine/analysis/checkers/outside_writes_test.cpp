@@ -11,7 +11,7 @@ namespace {
 std::string verdictOnStore(const StoreRun& run)
 {
     const auto verdict = session::linearizabilityOf(run.trace, run.last()).verdict;
-    return std::string(nameOf(verdict.standing())) + ": " + verdict.text;
+    return std::string(nameOf(verdict.status())) + ": " + verdict.text;
 }
 
 StoreRun storeThatLosesX()
@@ -88,16 +88,16 @@ TEST(OutsideWrites, ThatAreFoundLateCorrectTheVerdictOfAGrowingRun)
 {
     auto run = storeThatLosesX();
     session::LinearizabilityChecker checker({.rest = {}, .restFactor = 0});
-    const auto standing = [&] {
+    const auto status = [&] {
         checker.setTrace(run.trace, run.last().value);
         while (!checker.settled()) {
             std::this_thread::yield();
         }
-        return checker.newest()->verdict.standing();
+        return checker.newest()->verdict.status();
     };
-    EXPECT_EQ(standing(), Standing::Broken);
+    EXPECT_EQ(status(), VerdictStatus::Broken);
     run.otherWrites({}, EventId(2));
-    EXPECT_EQ(standing(), Standing::Suspect);
+    EXPECT_EQ(status(), VerdictStatus::Suspect);
 }
 
 } // namespace

@@ -120,7 +120,7 @@ TEST(JepsenInputs, OperationsThatSayNothingNeedNoKey)
     ASSERT_TRUE(history) << history.error().text();
     EXPECT_TRUE(history->keyed());
     const auto result = checkers::checkLinearizability(*history, checkers::modelFor(*history));
-    EXPECT_EQ(result->standing, checkers::Standing::Holds);
+    EXPECT_EQ(result->status, checkers::VerdictStatus::Holds);
     EXPECT_EQ(result->keys.size(), 2U);
     std::ostringstream out;
     writeJepsen(out, *history);

@@ -61,7 +61,7 @@ TEST(Jepsen, ReadsOneOperationALine)
     EXPECT_EQ(operations[3].ending, Ending::Failed);
     ASSERT_EQ(history->marks().size(), 1U);
     EXPECT_THAT(history->marks()[0].text, HasSubstr(":f :kill"));
-    EXPECT_EQ(resultOf(*history).standing, checkers::Standing::Holds);
+    EXPECT_EQ(resultOf(*history).status, checkers::VerdictStatus::Holds);
 }
 
 TEST(Jepsen, ReadsRecordsVectorsAndKeys)
@@ -144,7 +144,7 @@ TEST(Jepsen, WrittenHistoryCanBeRead)
         EXPECT_EQ(out.str(), once.str()) << name;
         EXPECT_EQ(history->operations().size(), again->operations().size());
         EXPECT_EQ(history->marks().size(), again->marks().size());
-        EXPECT_EQ(resultOf(*history).standing, resultOf(*again).standing) << name;
+        EXPECT_EQ(resultOf(*history).status, resultOf(*again).status) << name;
     }
 }
 
@@ -180,7 +180,7 @@ TEST(Jepsen, MissesSurviveWriting)
 TEST(Jepsen, JudgesTheShippedHistories)
 {
     for (const auto* name : {"etcd_like.edn", "one_vector.edn", "many_unknown.edn"}) {
-        EXPECT_EQ(resultOf(*readJepsen(fileText(name))).standing, checkers::Standing::Holds)
+        EXPECT_EQ(resultOf(*readJepsen(fileText(name))).status, checkers::VerdictStatus::Holds)
             << name;
     }
     const auto stale = *readJepsen(fileText("stale_read.edn"));

@@ -133,8 +133,8 @@ TEST_F(TraceHistoryTest, TellsWhatClientsAskedAndWereAnswered)
     EXPECT_EQ(get.at, (*trace)[get.request].at);
     EXPECT_EQ(get.until, (*trace)[get.reply].at);
     EXPECT_TRUE(gathered.operations()[6].deleted);
-    EXPECT_EQ(checkers::checkLinearizability(gathered, checkers::Model::Kv)->standing,
-              checkers::Standing::Holds);
+    EXPECT_EQ(checkers::checkLinearizability(gathered, checkers::Model::Kv)->status,
+              checkers::VerdictStatus::Holds);
     EXPECT_TRUE(hasHistory(trace->about()));
     EXPECT_FALSE(hasHistory(trace::About{}));
 }
@@ -161,12 +161,12 @@ TEST_F(TraceHistoryTest, ValuesWithoutAWriterWereThereBefore)
     start();
     done(ask(1, kv::Get{"x"}), kv::Outcome::NotFound);
     done(ask(1, kv::Get{"x"}), kv::Outcome::Found, "old");
-    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::Model::Kv)->standing,
-              checkers::Standing::Holds);
+    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::Model::Kv)->status,
+              checkers::VerdictStatus::Holds);
     done(ask(1, kv::Put{"x", "new"}), kv::Outcome::Done);
     done(ask(1, kv::Get{"x"}), kv::Outcome::Found, "old");
-    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::Model::Kv)->standing,
-              checkers::Standing::Broken);
+    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::Model::Kv)->status,
+              checkers::VerdictStatus::Broken);
 }
 
 TEST_F(TraceHistoryTest, ALiveRunBeganBeforeAndMayHaveLostEvents)

@@ -235,12 +235,12 @@ TEST_F(ReadingsTest, WithoutStatesThereAreNoGauges)
 
 TEST_F(ReadingsTest, TimeInListsIsAddedUp)
 {
-    const auto standings = ofStates(*wholeTrace, *knownStates, EventId(64)).standings;
-    ASSERT_EQ(standings.size(), 1U) << "a queue is no badge, a log neither";
-    EXPECT_EQ(standings[0].path, "locks");
-    EXPECT_EQ(standings[0].time, 63ms + 39ms) << "one at n1 to the end, one at n2 until it crashes";
-    EXPECT_EQ(ofStates(*wholeTrace, *knownStates, EventId(10)).standings[0].time, 2 * 9ms);
-    EXPECT_EQ(ofStates(*wholeTrace, *knownStates, {}).standings[0].time, 0ms);
+    const auto statuses = ofStates(*wholeTrace, *knownStates, EventId(64)).timesInLists;
+    ASSERT_EQ(statuses.size(), 1U) << "a queue is no badge, a log neither";
+    EXPECT_EQ(statuses[0].path, "locks");
+    EXPECT_EQ(statuses[0].time, 63ms + 39ms) << "one at n1 to the end, one at n2 until it crashes";
+    EXPECT_EQ(ofStates(*wholeTrace, *knownStates, EventId(10)).timesInLists[0].time, 2 * 9ms);
+    EXPECT_EQ(ofStates(*wholeTrace, *knownStates, {}).timesInLists[0].time, 0ms);
 }
 
 TEST_F(ReadingsTest, TheMostThatALevelWasIsKnownAndAtWhom)

@@ -295,9 +295,9 @@ TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
                                                        {"slowStart", "had just recovered"}};
         for (const auto& member : std::span(run.trace->about().members).last(4)) {
             const auto& backend = member.name;
-            const auto standing =
+            const auto status =
                 scope.word(fmt::format("backends.n{}.standing", member.id.value)).value();
-            EXPECT_THAT(text, ContainsRegex(backend + "(, b.| and b.)* " + words.at(standing)));
+            EXPECT_THAT(text, ContainsRegex(backend + "(, b.| and b.)* " + words.at(status)));
         }
         EXPECT_THAT(text, HasSubstr("→ a1 reports a failure to its client. Attempt"));
         ++checked;

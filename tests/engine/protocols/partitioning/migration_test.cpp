@@ -47,7 +47,7 @@ public:
     {
         process.receive(first + 1, Copied{piece.number, piece.shard, piece.attempt, piece.piece});
     }
-    [[nodiscard]] Standing standing() const
+    [[nodiscard]] Standing status() const
     {
         return process.machine().holdings().shards.at(1).standing;
     }
@@ -72,7 +72,7 @@ TEST(Migration, CopiesInPiecesAndHandsOverWhatIsLeft)
     EXPECT_TRUE(piece.last);
     EXPECT_TRUE(piece.cells.empty());
     EXPECT_EQ(piece.sessions.at(clientId(1)).sequence, 5U);
-    EXPECT_EQ(source.standing(), Standing::Frozen);
+    EXPECT_EQ(source.status(), Standing::Frozen);
 }
 
 TEST(Migration, CatchesUpWithWhatIsWrittenMeanwhile)
@@ -99,7 +99,7 @@ TEST(Migration, EndsThoughWritesComeFasterThanItCatchesUp)
 {
     Source source;
     std::uint32_t sequence = 6;
-    for (int round = 0; round < 20 && source.standing() == Standing::Owned; ++round) {
+    for (int round = 0; round < 20 && source.status() == Standing::Owned; ++round) {
         const auto going = source.process.machine().outgoing().at(1);
         for (int key = 0; key < 5; ++key) {
             source.process.receive(
@@ -107,7 +107,7 @@ TEST(Migration, EndsThoughWritesComeFasterThanItCatchesUp)
         }
         source.process.receive(first + 1, Copied{2, 1, going.attempt, going.piece});
     }
-    EXPECT_EQ(source.standing(), Standing::Frozen);
+    EXPECT_EQ(source.status(), Standing::Frozen);
 }
 
 /// Continues until the handover is sent.
@@ -166,7 +166,7 @@ TEST(Migration, AFrozenOwnerThatCrashedHandsOverAgain)
     handOver(source);
     const auto attempt = source.piece().attempt;
     source.process.start();
-    EXPECT_EQ(source.standing(), Standing::Frozen);
+    EXPECT_EQ(source.status(), Standing::Frozen);
     EXPECT_GT(source.piece().attempt, attempt);
     EXPECT_EQ(source.piece().cells, (Cells{{"a", "old"}, {"b", "old"}})) << "from the beginning";
     source.process.receive(1, putOf(6, "a", "new"));
@@ -178,7 +178,7 @@ TEST(Migration, AnOwnerThatCrashedWhileCopyingIsStillTheOwner)
     Source source;
     source.answer(source.piece());
     source.process.start();
-    EXPECT_EQ(source.standing(), Standing::Owned);
+    EXPECT_EQ(source.status(), Standing::Owned);
     source.process.receive(1, getOf(6, "a"));
     EXPECT_TRUE(source.process.sentTo<Done>(1));
     source.process.receive(mapService, Migrate{2, 1, NodeId(first + 1)});

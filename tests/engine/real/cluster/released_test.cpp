@@ -220,7 +220,7 @@ TEST(ReleasedSteps, OfRelease05AreRepeatedToo)
         EXPECT_EQ(form.shapes, announced) << id;
         EXPECT_EQ(form.parameters, bytes) << id;
         KeptState kept;
-        kept.standing.node = protocol.makeNode(NodeId(1), protocol.setup(parameters).value());
+        kept.snapshot.node = protocol.makeNode(NodeId(1), protocol.setup(parameters).value());
         const auto state =
             decodeState(protocol.card(), kept.encode(form.addedFields).state).value();
         EXPECT_EQ(state.children().size() + form.addedFields.size(),

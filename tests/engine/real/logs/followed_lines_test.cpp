@@ -165,7 +165,7 @@ TEST_F(FollowedLines, TriggersAndChecksFireOnceWhileTheUserReadsThePast)
 
     show("b", m_second + winLines(4, 'B', 2));
     EXPECT_EQ(analysis::checkers::worstOf(m_session->snapshot().checks),
-              analysis::checkers::Standing::Broken);
+              analysis::checkers::VerdictStatus::Broken);
     ASSERT_TRUE(test::comesTrue([&] { return watch().recorder().kept.size() == 2; }));
     show("b", routineLines(7, 1));
     Texts reasons;

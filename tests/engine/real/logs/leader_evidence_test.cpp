@@ -11,7 +11,7 @@ using testing::HasSubstr;
 using testing::StartsWith;
 
 /// "holds", "suspect" or "not judged".
-std::string standingOnLeaders(const std::string& log)
+std::string statusOnLeaders(const std::string& log)
 {
     const ForeignRun run(log);
     const auto names = [](const Text& rules) {
@@ -44,8 +44,8 @@ TEST(LeaderEvidence, MessagesShowWhoLeadsATerm)
                     "Server 2 handles &{{Term:{1} LeaderId:{0}}}"),
           std::pair("[2] has a RequestVote from [{0}] at term {1}",
                     "[2] has AppendEntries from [{0}] at term {1}")}) {
-        EXPECT_EQ(standingOnLeaders(threeLeads(campaign, lead, 3)), "holds") << lead;
-        EXPECT_EQ(standingOnLeaders(threeLeads(campaign, lead, 2)), "suspect") << lead;
+        EXPECT_EQ(statusOnLeaders(threeLeads(campaign, lead, 3)), "holds") << lead;
+        EXPECT_EQ(statusOnLeaders(threeLeads(campaign, lead, 2)), "suspect") << lead;
         EXPECT_THAT(ForeignRun(threeLeads(campaign, lead, 3)).run.report.remarks,
                     Contains(HasSubstr("line 2 shows node 3 as the leader of term 1.")));
     }
@@ -55,14 +55,14 @@ TEST(LeaderEvidence, AWinCountsWithoutAColumnOfNodes)
 {
     const auto* other = "the store is saved";
     for (const auto* win : {"{0} becomes leader in term {1}!", "term {1} 500{0} → Leader"}) {
-        EXPECT_EQ(standingOnLeaders(threeLeads(other, win, 3)), "holds") << win;
-        EXPECT_NE(standingOnLeaders(threeLeads(other, win, 2)), "holds") << win;
+        EXPECT_EQ(statusOnLeaders(threeLeads(other, win, 3)), "holds") << win;
+        EXPECT_NE(statusOnLeaders(threeLeads(other, win, 2)), "holds") << win;
     }
 }
 
 TEST(LeaderEvidence, ALineWithoutTheLogsFormCountsToo)
 {
-    EXPECT_EQ(standingOnLeaders("2026/03/01 12:00:01 2 begins vote, term: 2\n"
+    EXPECT_EQ(statusOnLeaders("2026/03/01 12:00:01 2 begins vote, term: 2\n"
                                 "2026/03/01 12:00:01 2 calls 0\n2026/03/01 12:00:01 2 calls 1\n"
                                 "2 became leader\n"),
               "holds");
@@ -81,13 +81,13 @@ TEST(LeaderEvidence, ANodeOfTwoWordsMayStandBeforeTheTime)
 TEST(LeaderEvidence, ALeaderWithoutATermHasThatOfItsCampaign)
 {
     const auto* campaign = "voted for {0} in term {1}";
-    EXPECT_EQ(standingOnLeaders(threeLeads(campaign, "elected leader: {0}", 3)), "holds");
-    EXPECT_EQ(standingOnLeaders(threeLeads(campaign, "elected leader: {0}", 2)), "not judged");
+    EXPECT_EQ(statusOnLeaders(threeLeads(campaign, "elected leader: {0}", 3)), "holds");
+    EXPECT_EQ(statusOnLeaders(threeLeads(campaign, "elected leader: {0}", 2)), "not judged");
 }
 
 TEST(LeaderEvidence, ALateHeartbeatOfAFormerLeaderAccusesNobody)
 {
-    EXPECT_EQ(standingOnLeaders(threeLeads("[2] has a RequestVote from [{0}] at term {1}",
+    EXPECT_EQ(statusOnLeaders(threeLeads("[2] has a RequestVote from [{0}] at term {1}",
                                            "[2] has AppendEntries from [{0}] at term {1}", 3)
                                 + "2026/03/01 12:00:02 [2] has AppendEntries from [0] at term 3\n"),
               "holds");
@@ -97,7 +97,7 @@ TEST(LeaderEvidence, NoEpisodeLacksAWinnerThatMessagesShow)
 {
     const auto log = threeLeads("S{0} starts an election for term {1}",
                                 "S2 has AppendEntries from S{0} at term {1}", 3);
-    EXPECT_EQ(standingOnLeaders(log), "holds");
+    EXPECT_EQ(statusOnLeaders(log), "holds");
     EXPECT_THAT(ForeignRun(log).summaries(),
                 testing::ElementsAre(testing::StartsWith("S3 leads in term 1"),
                                      testing::StartsWith("S0 leads in term 2"),
@@ -114,8 +114,8 @@ TEST(UnreadClaims, AClaimInAnyWordsKeepsTheRuleFromHolding)
             return "12:00:01 S0 is elected for term 1\n12:00:02 S1 sends a vote\n"
                 + fmt::format(fmt::runtime(claim), term) + "\n12:00:04 S0 sends a vote\n";
         };
-        EXPECT_EQ(standingOnLeaders(log(1)), "not judged") << claim;
-        EXPECT_EQ(standingOnLeaders(log(2)), "holds") << claim;
+        EXPECT_EQ(statusOnLeaders(log(1)), "not judged") << claim;
+        EXPECT_EQ(statusOnLeaders(log(2)), "holds") << claim;
     }
 }
 
@@ -125,10 +125,10 @@ TEST(UnreadClaims, WhoElseWritesAShapeDecides)
                                   "000101 VOTE S1 becomes candidate in term 1\n";
     const std::string win = "000110 LEAD S0 becomes leader in term 1\n";
     const auto line = [](int node) { return fmt::format("000110 INFO S{} hums, term 1\n", node); };
-    EXPECT_EQ(standingOnLeaders(campaigns + win + line(0) + line(1)), "not judged");
+    EXPECT_EQ(statusOnLeaders(campaigns + win + line(0) + line(1)), "not judged");
     // The winner has written it as a candidate; two other nodes write it.
-    EXPECT_EQ(standingOnLeaders(campaigns + line(0) + win + line(1)), "holds");
-    EXPECT_EQ(standingOnLeaders(campaigns + win + line(1) + line(2)), "holds");
+    EXPECT_EQ(statusOnLeaders(campaigns + line(0) + win + line(1)), "holds");
+    EXPECT_EQ(statusOnLeaders(campaigns + win + line(1) + line(2)), "holds");
 }
 
 TEST(UnreadClaims, ARuleThatHoldsSaysWhatWasRead)

@@ -54,8 +54,8 @@ TEST(RestoredDisks, TheWritesOfAQuorumStoreAreJudged)
         session::recordScenario(
             planOf("cluster replication strategy=quorum\ndisk n1 save\nrequest put k 1\nrun 1s\n"))
             .value();
-    EXPECT_EQ(session::verdictOnErasedWrites(recording.trace, recording.run->world()).standing(),
-              analysis::checkers::Standing::Holds);
+    EXPECT_EQ(session::verdictOnErasedWrites(recording.trace, recording.run->world()).status(),
+              analysis::checkers::VerdictStatus::Holds);
 }
 
 TEST(RestoredDisks, AreTriedOnlyIfAsked)

@@ -61,11 +61,11 @@ TEST_F(ToldInPanel, KeysGoOnAndBack)
     QTest::keyClick(&panel, Qt::Key_Space);
     EXPECT_EQ(player.phase(), Phase::Moving);
     QTest::keyClick(&panel, Qt::Key_Left);
-    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Reading);
     QTest::keyClick(&panel, Qt::Key_Return);
     EXPECT_EQ(player.phase(), Phase::Moving);
     QTest::keyClick(button("Back"), Qt::Key_Left);
-    EXPECT_EQ(player.phase(), Phase::Standing) << "also while a button has the focus";
+    EXPECT_EQ(player.phase(), Phase::Reading) << "also while a button has the focus";
 }
 
 TEST_F(ToldInPanel, NumbersChooseAnAnswer)

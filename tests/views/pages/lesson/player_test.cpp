@@ -71,7 +71,7 @@ TEST_F(Told, StandsAtEachTextUntilThePersonGoesOn)
     EXPECT_FALSE(player.isNarrating());
     player.goTo(0);
     player.tell();
-    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Reading);
     EXPECT_EQ(player.line()->text, "Three nodes wait.");
     EXPECT_EQ(cursor.event(), EventId(4));
     session->log.clear();
@@ -181,7 +181,7 @@ TEST_F(Told, ExploringReturnsToTheSamePlace)
     EXPECT_FALSE(player.isNarrating());
     cursor.setEvent(EventId(12), run.now());
     player.tell();
-    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Reading);
     EXPECT_EQ(cursor.event(), EventId(4));
 }
 
@@ -195,7 +195,7 @@ TEST_F(Told, ReturningLeavesWhatThePersonTriedOnItsBranch)
     player.tell();
     EXPECT_EQ(last(), "fork @18 lesson");
     settle();
-    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Reading);
     EXPECT_EQ(player.line()->text, "Three nodes wait.");
 }
 
@@ -206,7 +206,7 @@ TEST_F(Told, AutomaticPaceGivesATextItsTime)
     EXPECT_EQ(player.read(), 0);
     player.setAutomatic(true);
     EXPECT_TRUE(QTest::qWaitFor([&] { return player.read() > 0; }, test::longestWait.count()));
-    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Reading);
     EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Moving; },
                                 test::longestWait.count()));
 }

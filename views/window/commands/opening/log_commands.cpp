@@ -38,7 +38,7 @@ const real::logs::Module& importModule()
     return modules::loaded<real::logs::Module>();
 }
 
-analysis::checkers::Standing verdictOfRun(const trace::Trace& trace)
+analysis::checkers::VerdictStatus verdictOfRun(const trace::Trace& trace)
 {
     return analysis::checkers::worstOf(analysis::checkers::checksOf(trace));
 }
@@ -402,7 +402,7 @@ bool LogCommands::askRun(Logs& logs)
     list->header()->setStretchLastSection(false);
     list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    auto worst = analysis::checkers::Standing::Holds;
+    auto worst = analysis::checkers::VerdictStatus::Holds;
     for (const auto& each : logs.runs) {
         const auto verdict = verdictOfRun(*each.trace);
         const auto number = list->topLevelItemCount() + 1;
@@ -410,10 +410,10 @@ bool LogCommands::askRun(Logs& logs)
             list,
             {each.report.name.empty() ? tr("Run %1").arg(number) : q(each.report.name),
              Wording::count(each.report.lines), Wording::count(each.trace->about().members.size()),
-             verdict == analysis::checkers::Standing::Holds
+             verdict == analysis::checkers::VerdictStatus::Holds
                  ? tr("no findings")
                  : panels::logs::Findings::nameOf(verdict)});
-        if (verdict == analysis::checkers::Standing::Broken) {
+        if (verdict == analysis::checkers::VerdictStatus::Broken) {
             row->setForeground(3, m_shared.theme.colour(render::ColorRole::Bad));
         }
         if (number == 1 || verdict > worst) {

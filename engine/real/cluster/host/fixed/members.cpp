@@ -97,10 +97,10 @@ Result<void> checkMembers(Filesystem& files, const std::string& directory,
     if (*stored && haveSameMembers(**stored, wanted)) {
         return {};
     }
-    const auto standing = footing->value_or(FolderFooting{});
-    const bool fits = standing.footing == node::Footing::Blank
+    const auto status = footing->value_or(FolderFooting{});
+    const bool fits = status.footing == node::Footing::Blank
         || (!*stored
-            && (standing.lineage != 0 || !hasMetAnotherMajority(wanted, *setup, *roster, met)));
+            && (status.lineage != 0 || !hasMetAnotherMajority(wanted, *setup, *roster, met)));
     if (fits) {
         return keepMembers(files, directory, wanted);
     }

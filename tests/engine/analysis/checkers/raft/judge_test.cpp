@@ -36,19 +36,19 @@ Fact grantWith(LogEnd own, LogEnd candidate)
 TEST(RaftRules, WithoutEvidenceNothingHolds)
 {
     for (std::size_t rule = 0; rule < ruleCount; ++rule) {
-        EXPECT_EQ(checked(static_cast<Rule>(rule), {takes(n1, Role::Follower, 1)}).standing(),
-                  Standing::NotChecked);
+        EXPECT_EQ(checked(static_cast<Rule>(rule), {takes(n1, Role::Follower, 1)}).status(),
+                  VerdictStatus::NotChecked);
     }
 }
 
 TEST(RaftRules, TheSecondLeaderOfATermIsTheCulprit)
 {
     std::vector facts{takes(n1, Role::Leader, 2), takes(n2, Role::Leader, 3)};
-    EXPECT_EQ(checked(Rule::OneLeader, facts).standing(), Standing::Holds);
+    EXPECT_EQ(checked(Rule::OneLeader, facts).status(), VerdictStatus::Holds);
     facts.push_back(takes(n3, Role::Leader, 2));
     facts.push_back(takes(n1, Role::Leader, 3));
     const auto verdict = checked(Rule::OneLeader, facts);
-    EXPECT_EQ(verdict.standing(), Standing::Broken);
+    EXPECT_EQ(verdict.status(), VerdictStatus::Broken);
     EXPECT_EQ(verdict.event.value, 3U);
     EXPECT_EQ(verdict.earlier.value, 1U);
     EXPECT_EQ(verdict.text, "n3 leads in term 2, and so does n1");
@@ -59,8 +59,8 @@ TEST(RaftRules, ALeaderThatPrintsItsNewTermBeforeItStepsDownIsNotConvicted)
     EXPECT_EQ(checked(Rule::OneLeader,
                      {takes(n1, Role::Candidate, 2), takes(n1, Role::Leader, 2),
                       takes(n2, Role::Leader, 3), takes(n1, Role::Leader, 3)})
-                  .standing(),
-              Standing::Suspect);
+                  .status(),
+              VerdictStatus::Suspect);
 }
 
 TEST(RaftRules, ASecondVoteIsBrokenButSuspectAcrossARestart)
@@ -68,15 +68,15 @@ TEST(RaftRules, ASecondVoteIsBrokenButSuspectAcrossARestart)
     const auto first = does(n1, Action::Grant, n2, 4);
     const auto second = does(n1, Action::Grant, n3, 4);
     const auto boot = does(n1, Action::Boot);
-    EXPECT_EQ(checked(Rule::OneVote, {first, first}).standing(), Standing::Holds);
+    EXPECT_EQ(checked(Rule::OneVote, {first, first}).status(), VerdictStatus::Holds);
     const auto verdict = checked(Rule::OneVote, {first, first, second});
-    EXPECT_EQ(verdict.standing(), Standing::Broken);
+    EXPECT_EQ(verdict.status(), VerdictStatus::Broken);
     EXPECT_EQ(verdict.event.value, 3U);
-    EXPECT_EQ(checked(Rule::OneVote, {first, boot, second}).standing(), Standing::Suspect);
-    EXPECT_EQ(checked(Rule::OneVote, {first, second}, {.seesStarts = false}).standing(),
-              Standing::Suspect);
-    EXPECT_EQ(checked(Rule::OneVote, {asMessage(first), boot, asMessage(second)}).standing(),
-              Standing::Broken);
+    EXPECT_EQ(checked(Rule::OneVote, {first, boot, second}).status(), VerdictStatus::Suspect);
+    EXPECT_EQ(checked(Rule::OneVote, {first, second}, {.seesStarts = false}).status(),
+              VerdictStatus::Suspect);
+    EXPECT_EQ(checked(Rule::OneVote, {asMessage(first), boot, asMessage(second)}).status(),
+              VerdictStatus::Broken);
 }
 
 TEST(RaftRules, ATermFromAnotherLineServesOneVote)
@@ -84,15 +84,15 @@ TEST(RaftRules, ATermFromAnotherLineServesOneVote)
     const auto term = takes(n1, Role::Follower, 4);
     const Fact first{.node = n1, .vote = n2};
     const Fact second{.node = n1, .vote = n3};
-    EXPECT_EQ(checked(Rule::OneVote, {term, first, second}).standing(), Standing::Holds);
-    EXPECT_EQ(checked(Rule::OneVote, {term, first, term, second}).standing(), Standing::Suspect);
+    EXPECT_EQ(checked(Rule::OneVote, {term, first, second}).status(), VerdictStatus::Holds);
+    EXPECT_EQ(checked(Rule::OneVote, {term, first, term, second}).status(), VerdictStatus::Suspect);
 }
 
 TEST(RaftRules, TwoCandidatesThatHeardOneVoterConvictIt)
 {
     const auto verdict = checked(
         Rule::OneVote, {does(n2, Action::HearGrant, n1, 4), does(n3, Action::HearGrant, n1, 4)});
-    EXPECT_EQ(verdict.standing(), Standing::Broken);
+    EXPECT_EQ(verdict.status(), VerdictStatus::Broken);
     EXPECT_EQ(verdict.nodes.at(0), n1);
 }
 
@@ -100,9 +100,9 @@ TEST(RaftRules, PreVotesAreNoVotes)
 {
     auto preVote = does(n1, Action::Grant, n3, 4);
     preVote.preVote = true;
-    EXPECT_EQ(checked(Rule::OneVote, {preVote}).standing(), Standing::NotChecked);
-    EXPECT_EQ(checked(Rule::OneVote, {preVote, does(n1, Action::Grant, n2, 4)}).standing(),
-              Standing::Holds);
+    EXPECT_EQ(checked(Rule::OneVote, {preVote}).status(), VerdictStatus::NotChecked);
+    EXPECT_EQ(checked(Rule::OneVote, {preVote, does(n1, Action::Grant, n2, 4)}).status(),
+              VerdictStatus::Holds);
 }
 
 TEST(RaftRules, ATermFallsOnlyInOneNodesOwnOrder)
@@ -110,40 +110,40 @@ TEST(RaftRules, ATermFallsOnlyInOneNodesOwnOrder)
     const auto high = takes(n1, Role::Follower, 5);
     const auto low = takes(n1, Role::Follower, 4);
 
-    EXPECT_EQ(checked(Rule::TermNeverFalls, {low, takes(n2, Role::Follower, 9), high}).standing(),
-              Standing::Holds);
-    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, low}).standing(), Standing::Broken);
-    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, does(n1, Action::Boot), low}).standing(),
-              Standing::Suspect);
-    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, does(n1, Action::Overlap), low}).standing(),
-              Standing::NotChecked);
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {low, takes(n2, Role::Follower, 9), high}).status(),
+              VerdictStatus::Holds);
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, low}).status(), VerdictStatus::Broken);
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, does(n1, Action::Boot), low}).status(),
+              VerdictStatus::Suspect);
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, does(n1, Action::Overlap), low}).status(),
+              VerdictStatus::NotChecked);
     EXPECT_EQ(
-        checked(Rule::TermNeverFalls, {asMessage(high), does(n1, Action::Boot), low}).standing(),
-        Standing::Broken);
+        checked(Rule::TermNeverFalls, {asMessage(high), does(n1, Action::Boot), low}).status(),
+        VerdictStatus::Broken);
 }
 
 TEST(RaftRules, LogsAreComparedByTermAndThenByIndex)
 {
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {3, 1})}).standing(), Standing::Holds);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 7})}).standing(), Standing::Holds);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 6})}).standing(), Standing::Broken);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {1, 9})}).standing(), Standing::Broken);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({{}, 7}, {{}, 6})}).standing(),
-              Standing::NotChecked);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {3, 1})}).status(), VerdictStatus::Holds);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 7})}).status(), VerdictStatus::Holds);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 6})}).status(), VerdictStatus::Broken);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {1, 9})}).status(), VerdictStatus::Broken);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({{}, 7}, {{}, 6})}).status(),
+              VerdictStatus::NotChecked);
     const Fact earlier{.node = n1, .log = {2, 7}};
-    EXPECT_EQ(checked(Rule::NoOlderLog, {earlier, grantWith({}, {2, 6})}).standing(),
-              Standing::Suspect);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {earlier, grantWith({}, {2, 6})}).status(),
+              VerdictStatus::Suspect);
 }
 
 TEST(RaftRules, ACommitIndexMayFallAtAStart)
 {
     const Fact high{.node = n1, .commit = 8};
     const Fact low{.node = n1, .commit = 3};
-    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, low}).standing(), Standing::Broken);
-    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, does(n1, Action::Gap), low}).standing(),
-              Standing::Suspect);
-    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, does(n1, Action::Boot), low, high}).standing(),
-              Standing::Holds);
+    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, low}).status(), VerdictStatus::Broken);
+    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, does(n1, Action::Gap), low}).status(),
+              VerdictStatus::Suspect);
+    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, does(n1, Action::Boot), low, high}).status(),
+              VerdictStatus::Holds);
 }
 
 } // namespace

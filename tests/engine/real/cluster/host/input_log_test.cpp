@@ -17,13 +17,13 @@ struct Machine
     NodeSnapshot stand()
     {
         ++stands;
-        NodeSnapshot standing;
-        standing.disk = protocol->makeDisk();
-        standing.dice = dice;
-        standing.synced = stands;
-        standing.alarms = {{1, 2, std::chrono::milliseconds(3)}};
-        standing.paused = true;
-        return standing;
+        NodeSnapshot status;
+        status.disk = protocol->makeDisk();
+        status.dice = dice;
+        status.synced = stands;
+        status.alarms = {{1, 2, std::chrono::milliseconds(3)}};
+        status.paused = true;
+        return status;
     }
 
     InputLog feed(InputLogLimits limits = {})

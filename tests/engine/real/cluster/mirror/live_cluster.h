@@ -207,17 +207,17 @@ inline Instant ClusterNode::own() const
 
 inline cluster::NodeSnapshot ClusterNode::stand() const
 {
-    cluster::NodeSnapshot standing;
-    standing.node = m_node ? std::shared_ptr<const node::Node>(m_node->clone()) : nullptr;
-    standing.disk = m_disk->clone();
-    standing.dice = m_dice;
+    cluster::NodeSnapshot status;
+    status.node = m_node ? std::shared_ptr<const node::Node>(m_node->clone()) : nullptr;
+    status.disk = m_disk->clone();
+    status.dice = m_dice;
     for (const auto& [id, due] : m_alarms) {
-        standing.alarms.push_back({id.kind, id.about, due - m_cluster->now});
+        status.alarms.push_back({id.kind, id.about, due - m_cluster->now});
     }
-    standing.synced = m_synced;
-    standing.waiting = {m_writes.begin(), m_writes.end()};
-    standing.paused = m_paused;
-    return standing;
+    status.synced = m_synced;
+    status.waiting = {m_writes.begin(), m_writes.end()};
+    status.paused = m_paused;
+    return status;
 }
 
 inline void ClusterNode::boot(bool again)

@@ -253,9 +253,9 @@ TEST_F(PartlySeen, AWriteThatIsGoneAfterAGapIsTold)
         EXPECT_GE(found(Type::MissedWrite), 1);
         const bool hasSiblings = settings.ends_with("quorum"); // such answers are never judged
         EXPECT_EQ(session::linearizabilityOf(run->trace(), run->world().last(), 100'000)
-                      .verdict.standing(),
-                  hasSiblings ? analysis::checkers::Standing::NotChecked
-                              : analysis::checkers::Standing::Suspect);
+                      .verdict.status(),
+                  hasSiblings ? analysis::checkers::VerdictStatus::NotChecked
+                              : analysis::checkers::VerdictStatus::Suspect);
         if (!check.empty()) {
             EXPECT_THAT(broken(), Contains(check));
         }

@@ -90,7 +90,7 @@ TEST_F(LoadHistoryTest, RecordsRequestsAndAnswers)
     const auto checked =
         analysis::checkers::checkLinearizability(history.history(), analysis::checkers::Model::Kv);
     ASSERT_TRUE(checked);
-    EXPECT_EQ(checked->standing, analysis::checkers::Standing::Holds);
+    EXPECT_EQ(checked->status, analysis::checkers::VerdictStatus::Holds);
 }
 
 TEST_F(LoadHistoryTest, IgnoresOtherRequests)
@@ -106,7 +106,7 @@ TEST_F(LoadHistoryTest, RevealsAStaleRead)
     const auto checked =
         analysis::checkers::checkLinearizability(history.history(), analysis::checkers::Model::Kv);
     ASSERT_TRUE(checked);
-    EXPECT_EQ(checked->standing, analysis::checkers::Standing::Broken);
+    EXPECT_EQ(checked->status, analysis::checkers::VerdictStatus::Broken);
 }
 
 /// A refusal means that nothing happened, unless an earlier attempt may have reached another node.

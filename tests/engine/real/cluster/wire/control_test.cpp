@@ -86,10 +86,10 @@ public:
 
     NodeSnapshot stand()
     {
-        NodeSnapshot standing;
-        standing.disk = disk ? disk : node::findProtocol("raft")->makeDisk();
-        standing.alarms.resize(alarms);
-        return standing;
+        NodeSnapshot status;
+        status.disk = disk ? disk : node::findProtocol("raft")->makeDisk();
+        status.alarms.resize(alarms);
+        return status;
     }
 
     void happen(std::uint64_t count, std::size_t size = 10)

@@ -21,7 +21,7 @@ Report runOnEtcd(const std::string& text)
             << line.text << ": " << line.verdict.sentence();
     }
     for (const auto& finding : report.verdicts) {
-        EXPECT_LE(finding.standing(), analysis::checkers::Standing::Holds) << finding.text;
+        EXPECT_LE(finding.status(), analysis::checkers::VerdictStatus::Holds) << finding.text;
     }
     EXPECT_EQ(report.traffic.unknownBytes, 0U);
     return report;
@@ -40,9 +40,9 @@ TEST_P(EtcdLesson, HoldsOnTheRealThing)
     if (GetParam().starts_with("a_cut_link")) {
         EXPECT_THAT(verdict.text, testing::StartsWith("nothing was read"));
     } else {
-        EXPECT_EQ(verdict.standing(),
-                  GetParam() == "a_stale_read" ? analysis::checkers::Standing::Broken
-                                               : analysis::checkers::Standing::Holds);
+        EXPECT_EQ(verdict.status(),
+                  GetParam() == "a_stale_read" ? analysis::checkers::VerdictStatus::Broken
+                                               : analysis::checkers::VerdictStatus::Holds);
     }
 }
 

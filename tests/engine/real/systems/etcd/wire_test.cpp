@@ -10,7 +10,7 @@
 namespace lightcone::real::systems::etcd {
 namespace {
 
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
@@ -63,8 +63,8 @@ protected:
     {
         std::vector<std::string> all;
         for (const auto& finding : checker->verdicts()) {
-            if (finding.standing() > Standing::Holds) {
-                all.push_back((finding.standing() == Standing::Broken ? "" : "suspect: ")
+            if (finding.status() > VerdictStatus::Holds) {
+                all.push_back((finding.status() == VerdictStatus::Broken ? "" : "suspect: ")
                               + finding.text);
             }
         }
@@ -97,7 +97,7 @@ TEST_F(EtcdWire, AllRulesHoldInTwoElections)
     send(2, 3, Vote{3, true});
     send(3, 2, Heartbeat{3, 0});
     for (const auto& finding : checker->verdicts()) {
-        EXPECT_EQ(finding.standing(), Standing::Holds) << finding.text;
+        EXPECT_EQ(finding.status(), VerdictStatus::Holds) << finding.text;
     }
 }
 

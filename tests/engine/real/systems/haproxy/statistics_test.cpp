@@ -53,14 +53,14 @@ TEST(HaproxyStatistics, CanBeLimitedToOneBackend)
 
 TEST(HaproxyStatistics, CallNoServerHealthyThatIsNotChecked)
 {
-    for (const auto& [status, standing] :
+    for (const auto& [status, verdictStatus] :
          {std::pair("UP", Standing::Up), std::pair("no check", Standing::Unchecked),
           std::pair("UP 1/3,INI", Standing::Unchecked), std::pair("UP 2/3,L7OK", Standing::Up),
           std::pair("NOLB 1/2", Standing::Drained), std::pair("DRAIN (agent)", Standing::Drained),
           std::pair("MAINT(via)", Standing::Maintenance), std::pair("", Standing::Unchecked)}) {
         const auto csv =
             fmt::format("# pxname,svname,type,status,check_status\r\na,b,2,{}\r\n", status);
-        EXPECT_EQ(readStatistics(csv).value().servers.at(0).figures.standing, standing) << status;
+        EXPECT_EQ(readStatistics(csv).value().servers.at(0).figures.standing, verdictStatus) << status;
     }
 }
 

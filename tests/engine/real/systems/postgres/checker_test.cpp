@@ -12,7 +12,7 @@
 namespace lightcone::real::systems::postgres {
 namespace {
 
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 
 Layout sampleLayout(const Parameters& parameters)
 {
@@ -60,9 +60,9 @@ protected:
                         last);
     }
 
-    [[nodiscard]] Standing standing(Rule rule) const
+    [[nodiscard]] VerdictStatus status(Rule rule) const
     {
-        return checker->verdicts()[rule].standing();
+        return checker->verdicts()[rule].status();
     }
 
     Layout layout = sampleLayout({.shards = 2});
@@ -76,9 +76,9 @@ TEST_F(PostgresChecker, AWriteIsLostOnlyAtALaterPollOfItsTimelineOrANewerOne)
     acknowledge({7, 1, 2});
     poll(p1, PrimaryEvidence{2}, before);
     poll(p2, PrimaryEvidence{1});
-    EXPECT_EQ(standing(Durability), Standing::NotChecked);
+    EXPECT_EQ(status(Durability), VerdictStatus::NotChecked);
     poll(p1, PrimaryEvidence{2, {{7, 1}}});
-    EXPECT_EQ(standing(Durability), Standing::Holds);
+    EXPECT_EQ(status(Durability), VerdictStatus::Holds);
     acknowledge({7, 2, 2});
     acknowledge({7, 4, 2});
     poll(p2, PrimaryEvidence{3, {{7, 1}, {8, 9}}});
@@ -94,11 +94,11 @@ TEST_F(PostgresChecker, PollsOfDifferentTimesBreakNothing)
     poll(p1, ShardEvidence{{}, {1}, 90, 1});
     poll(p2, ShardEvidence{{}, {}, 100, 1}, before);
     poll(p2, ShardEvidence{{1}, {}, 100, 1});
-    EXPECT_EQ(standing(Atomicity), Standing::NotChecked);
-    EXPECT_EQ(standing(Money), Standing::NotChecked);
+    EXPECT_EQ(status(Atomicity), VerdictStatus::NotChecked);
+    EXPECT_EQ(status(Money), VerdictStatus::NotChecked);
     poll(p2, ShardEvidence{{}, {1}, 110, 1});
-    EXPECT_EQ(standing(Atomicity), Standing::Holds);
-    EXPECT_EQ(standing(Money), Standing::Holds);
+    EXPECT_EQ(status(Atomicity), VerdictStatus::Holds);
+    EXPECT_EQ(status(Money), VerdictStatus::Holds);
     poll(p2, ShardEvidence{{}, {}, 111, 1});
     EXPECT_EQ(checker->verdicts()[Money].text, "the accounts have 201 in all, and began with 200");
 }

@@ -111,14 +111,14 @@ TEST_F(PostgresCluster, ACancelledCommitHasAnUnknownOutcome)
     EXPECT_THAT(episodesIn(report),
                 testing::AllOf(HasSubstr("A write returned with a warning"),
                                testing::Not(HasSubstr("timed out"))));
-    EXPECT_EQ(report.history->verdict.standing(), analysis::checkers::Standing::Holds);
+    EXPECT_EQ(report.history->verdict.status(), analysis::checkers::VerdictStatus::Holds);
 }
 
 TEST_F(PostgresCluster, KeepsThePreparedTransactionOfItsLesson)
 {
     const auto report = runLesson("a_prepared_transaction");
-    EXPECT_EQ(report.verdicts.at(1).standing(), analysis::checkers::Standing::Holds);
-    EXPECT_EQ(report.verdicts.at(2).standing(), analysis::checkers::Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(1).status(), analysis::checkers::VerdictStatus::Holds);
+    EXPECT_EQ(report.verdicts.at(2).status(), analysis::checkers::VerdictStatus::Holds);
 }
 
 TEST_F(PostgresCluster, ASynchronousFailoverKeepsAllWrites)
@@ -133,7 +133,7 @@ until kind == deliver and msg is Ack and msg.news and to != n1 within 60s
 load stop
 expect history linearizable
 )");
-    EXPECT_EQ(report.verdicts.at(0).standing(), analysis::checkers::Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(0).status(), analysis::checkers::VerdictStatus::Holds);
 }
 
 TEST_F(PostgresCluster, TheCoordinatorRecoversAtEachStep)
@@ -159,7 +159,7 @@ request put x 1
 request get x
 until kind == reply and msg.value == 1 within 60s
 )");
-    EXPECT_EQ(report.verdicts.at(2).standing(), analysis::checkers::Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(2).status(), analysis::checkers::VerdictStatus::Holds);
 }
 
 TEST_F(PostgresCluster, ADecisionByHandDestroysMoney)

@@ -77,11 +77,11 @@ protected:
         return text.value_or("");
     }
 
-    analysis::checkers::Standing history()
+    analysis::checkers::VerdictStatus history()
     {
         std::optional<analysis::checkers::Verdict> verdict;
         await([&, end = last()] { return (verdict = run->checkHistory(end)).has_value(); });
-        return verdict.value_or(analysis::checkers::Verdict()).standing();
+        return verdict.value_or(analysis::checkers::Verdict()).status();
     }
 
     std::optional<systems::Run> run;
@@ -106,13 +106,13 @@ TEST_P(OtherClientsOfEtcd, ChangeItsStoreAndGetItNoAccusation)
     request("put x 2");
     request("get x");
     sees("all(store.x == 2)");
-    EXPECT_EQ(history(), analysis::checkers::Standing::Holds);
+    EXPECT_EQ(history(), analysis::checkers::VerdictStatus::Holds);
     EXPECT_FALSE(analysis::checkers::hasOutsideWrite(events(), {}, last()));
     for (const auto& [call, body] : GetParam().calls) {
         post(call, body);
     }
     request("get x");
-    EXPECT_EQ(history(), analysis::checkers::Standing::Suspect);
+    EXPECT_EQ(history(), analysis::checkers::VerdictStatus::Suspect);
     sees(GetParam().store);
 }
 
@@ -176,11 +176,11 @@ TEST_F(OtherClients, GetRedisNoAccusation)
         request("cas x 1 2");
         request("delete y");
         command({"GET", "x"});
-        EXPECT_EQ(history(), analysis::checkers::Standing::Holds);
+        EXPECT_EQ(history(), analysis::checkers::VerdictStatus::Holds);
         EXPECT_FALSE(analysis::checkers::hasOutsideWrite(events(), {}, last()));
         command(words);
         request("get x");
-        EXPECT_EQ(history(), analysis::checkers::Standing::Suspect) << words.front();
+        EXPECT_EQ(history(), analysis::checkers::VerdictStatus::Suspect) << words.front();
     }
 }
 

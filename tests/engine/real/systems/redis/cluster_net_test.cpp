@@ -7,7 +7,7 @@
 namespace lightcone::real::systems::redis {
 namespace {
 
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 using testing::ContainsRegex;
 
 Report runOnRedis(const std::string& text)
@@ -35,7 +35,7 @@ TEST(RedisCluster, LosesTheWriteOfItsLesson)
                 ContainsRegex("^n1 acknowledged x=2 to c2 at .*; s[123] promoted n[23] without it "
                               "at .*; then c1 read x=1 at n[23]$"));
     ASSERT_TRUE(report.history);
-    EXPECT_EQ(report.history->verdict.standing(), analysis::checkers::Standing::Broken);
+    EXPECT_EQ(report.history->verdict.status(), analysis::checkers::VerdictStatus::Broken);
 }
 
 TEST(RedisCluster, StaysBehindTheProxiesAfterAFailoverAndRestarts)
@@ -58,7 +58,7 @@ until kind == deliver and msg is Ship and from == n2 and to == n1 and msg.entrie
 until kind == deliver and msg is Pong and from == n1 and to == s1 within 60s
 expect history linearizable
 )");
-    EXPECT_EQ(report.verdicts.at(0).standing(), Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(0).status(), VerdictStatus::Holds);
 }
 
 TEST(RedisCluster, AReplicaLagsBehindACutAndGoesOnFromItsOffset)
@@ -80,7 +80,7 @@ heal
 until kind == deliver and msg is PartialSync within 60s
 until n2.store.x == 2 and n2.lagBytes == 0 within 60s
 )");
-    EXPECT_EQ(report.verdicts.at(0).standing(), Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(0).status(), VerdictStatus::Holds);
 }
 
 TEST(RedisCluster, APrimaryThatRestartsEmptyEmptiesItsReplica)

@@ -7,7 +7,7 @@
 namespace lightcone::real::systems::redis {
 namespace {
 
-using analysis::checkers::Standing;
+using analysis::checkers::VerdictStatus;
 using trace::Kind;
 
 /// Event i happens at second i.
@@ -88,16 +88,16 @@ private:
 
 TEST_F(RedisLedger, TellsWhoAcknowledgedAWriteAndWhoWasPromotedWithoutIt)
 {
-    EXPECT_EQ(finding().standing(), Standing::NotChecked);
+    EXPECT_EQ(finding().status(), VerdictStatus::NotChecked);
     put(1, "2");
     send(1, 2, ship("2"), false);
-    EXPECT_EQ(finding().standing(), Standing::Holds);
+    EXPECT_EQ(finding().status(), VerdictStatus::Holds);
     promote(2);
-    EXPECT_EQ(finding().standing(), Standing::Suspect);
+    EXPECT_EQ(finding().status(), VerdictStatus::Suspect);
     read(1, "2");
-    EXPECT_EQ(finding().standing(), Standing::Suspect);
+    EXPECT_EQ(finding().status(), VerdictStatus::Suspect);
     read(2, "1");
-    EXPECT_EQ(finding().standing(), Standing::Broken);
+    EXPECT_EQ(finding().status(), VerdictStatus::Broken);
     EXPECT_EQ(finding().event, EventId(9));
     EXPECT_EQ(finding().text,
               "n1 acknowledged x=2 to c1 at 2 s; s1 promoted n2 without it at 4 s; then c1 read "
@@ -115,7 +115,7 @@ TEST_F(RedisLedger, FindsTheWritesOfAReplacedPrimaryWhenItsLastCopyGoes)
     send(1, 3, ship("2"));
     send(1, 3, ship("3"));
     copy(2, 1);
-    EXPECT_EQ(finding().standing(), Standing::Suspect);
+    EXPECT_EQ(finding().status(), VerdictStatus::Suspect);
     copy(2, 3);
     EXPECT_EQ(finding().text,
               "n1 acknowledged x=2 to c1 at 4 s; s1 had promoted n2 at 1 s, which never got it; "
@@ -135,7 +135,7 @@ TEST_F(RedisLedger, AccusesNoWriteThatThePromotedReplicaHas)
     promote(2);
     read(2, "2");
     copy(2, 1);
-    EXPECT_EQ(finding().standing(), Standing::Holds);
+    EXPECT_EQ(finding().status(), VerdictStatus::Holds);
 }
 
 TEST_F(RedisLedger, DoesNotTakeAnOlderEqualWriteForTheLostOne)
@@ -154,7 +154,7 @@ TEST_F(RedisLedger, AReadOfANewerValueProvesNothing)
     promote(2);
     ask(2, kv::Put{"x", "2"});
     read(2, "2");
-    EXPECT_EQ(finding().standing(), Standing::Suspect);
+    EXPECT_EQ(finding().status(), VerdictStatus::Suspect);
 }
 
 TEST_F(RedisLedger, AReadAfterAnotherClientsWriteProvesNothing)
@@ -163,7 +163,7 @@ TEST_F(RedisLedger, AReadAfterAnotherClientsWriteProvesNothing)
     promote(2);
     add(analysis::checkers::outsideWriteNote(NodeId(2), {}, {}));
     read(2, "7");
-    EXPECT_EQ(finding().standing(), Standing::Suspect);
+    EXPECT_EQ(finding().status(), VerdictStatus::Suspect);
 }
 
 TEST_F(RedisLedger, TakesItsDoubtBackWhenAServerWithTheWriteIsPromoted)
@@ -171,14 +171,14 @@ TEST_F(RedisLedger, TakesItsDoubtBackWhenAServerWithTheWriteIsPromoted)
     put(1, "1");
     promote(2);
     promote(1);
-    EXPECT_EQ(finding().standing(), Standing::Holds);
+    EXPECT_EQ(finding().status(), VerdictStatus::Holds);
 }
 
 TEST_F(RedisLedger, KnowsWhatACrashTakes)
 {
     put(1, "1");
     add({.node = NodeId(1), .kind = Kind::Crash});
-    EXPECT_EQ(finding().standing(), Standing::Holds);
+    EXPECT_EQ(finding().status(), VerdictStatus::Holds);
     begin({.appendOnly = false});
     put(1, "1");
     add({.node = NodeId(1), .kind = Kind::Crash});

@@ -285,7 +285,7 @@ TEST_F(WatchedElsewhere, NoCheckHoldsOfTwoPrimaries)
     const auto branch = run->snapshot().branch();
     const auto history = session::linearizabilityOf(branch.trace, EventId(branch.events));
     EXPECT_FALSE(history.applies);
-    EXPECT_EQ(history.verdict.standing(), analysis::checkers::Standing::NotChecked);
+    EXPECT_EQ(history.verdict.status(), analysis::checkers::VerdictStatus::NotChecked);
 }
 
 TEST_F(WatchedElsewhere, OneNodeLeadsToAllShardsOfRedisClusterWhichGoesDown)

@@ -125,7 +125,7 @@ std::string requestNameOf(const Options& given, const session::Recording& record
     }
     explain::episodes::Finder finder(recording.trace, nullptr);
     finder.grow(EventId(recording.trace->size()));
-    const auto slowest = finder.requestStory({.to = Instant::max()},
+    const auto slowest = finder.explainRequest({.to = Instant::max()},
                                              recording.run ? recording.run->now() : Instant{});
     return slowest ? analysis::requests::nameOf(slowest->request.id, recording.trace->about())
                    : name;

@@ -105,7 +105,7 @@ private:
     void tellText(const LineResult& line)
     {
         if (m_machine.stopIndex() > 0) {
-            const auto& before = m_machine.story().stops()[m_machine.stopIndex() - 1];
+            const auto& before = m_machine.outline().stops()[m_machine.stopIndex() - 1];
             const auto& earlier = m_machine.lines()[before.line];
             add(Kind::Earlier,
                 told(before.kind == Stop::Kind::Verdict ? earlier.because : earlier.text));
@@ -166,7 +166,7 @@ private:
 
     void tellEnd()
     {
-        if (m_machine.story().hasMore()) {
+        if (m_machine.outline().hasMore()) {
             addText(own("The lesson ends here: it no longer matches this run."));
             tellFailedLine();
             return;

@@ -24,7 +24,7 @@ public:
 
     /// Tells the lesson to its end, with the right answers.
     void finish();
-    [[nodiscard]] LessonEnd end() const { return m_machine.storyEnd(); }
+    [[nodiscard]] LessonEnd end() const { return m_machine.lessonEnd(); }
 
     /// Executes a line of the reader at the end of the current branch.
     Result<void> act(std::string_view line);

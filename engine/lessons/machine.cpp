@@ -57,7 +57,7 @@ void LessonMachine::setAutomatic(bool automatic)
 
 const Stop* LessonMachine::stop() const
 {
-    return m_stopIndex < m_story.stops().size() ? &m_story.stops()[m_stopIndex] : nullptr;
+    return m_stopIndex < m_outline.stops().size() ? &m_outline.stops()[m_stopIndex] : nullptr;
 }
 
 const session::LineResult* LessonMachine::line() const
@@ -132,10 +132,10 @@ Bookmark LessonMachine::bookmark() const
     }
     Bookmark mark{.isEnd = m_phase == Phase::Over};
     if (line() != nullptr) {
-        mark = {m_story.textOf(*stop()), line()->text, stop()->kind == Stop::Kind::Verdict,
+        mark = {m_outline.textOf(*stop()), line()->text, stop()->kind == Stop::Kind::Verdict,
                 mark.isEnd};
     }
-    for (const auto text : m_story.texts()) {
+    for (const auto text : m_outline.texts()) {
         if (const auto choice = latestAnswer(text)) {
             mark.answers.emplace(lines()[text].text, *choice);
         }
@@ -146,7 +146,7 @@ Bookmark LessonMachine::bookmark() const
 void LessonMachine::skipTo(Bookmark to)
 {
     // The same words count for more than the same number, because lines may have been added.
-    const auto& texts = m_story.texts();
+    const auto& texts = m_outline.texts();
     const auto isIt = [&](std::size_t line) { return lines()[line].text == to.text; };
     if (to.number >= texts.size() || !isIt(texts[to.number])) {
         const auto same = std::ranges::find_if(texts, isIt);
@@ -163,7 +163,7 @@ void LessonMachine::skipTo(Bookmark to)
 
 bool LessonMachine::isAt(const Bookmark& mark) const
 {
-    return !mark.isEnd && line() != nullptr && m_story.textOf(*stop()) == mark.number
+    return !mark.isEnd && line() != nullptr && m_outline.textOf(*stop()) == mark.number
         && (!mark.isVerdict || !line()->isDecidedByEvent || stop()->kind == Stop::Kind::Verdict);
 }
 
@@ -194,7 +194,7 @@ void LessonMachine::leaveWay()
     m_skip.reset();
     if (std::exchange(m_way, {})) {
         hideNothing();
-        m_stopIndex = m_story.stopIndexAt(m_cursor.event);
+        m_stopIndex = m_outline.stopIndexAt(m_cursor.event);
     }
 }
 
@@ -216,7 +216,7 @@ void LessonMachine::goOn()
     if (m_way || !isTelling() || m_phase == Phase::Over || isReturning() || asksNow()) {
         return;
     }
-    const auto& stops = m_story.stops();
+    const auto& stops = m_outline.stops();
     const auto next = stop() != nullptr ? m_stopIndex + 1 : std::size_t{0};
     if (next < stops.size() && stops[next].at <= shownAt(here())) {
         stand(next);
@@ -252,7 +252,7 @@ void LessonMachine::await()
 {
     auto& way = *m_way;
     if (!way.targetStop) {
-        const Story all(lines(), branch().events);
+        const LessonOutline all(lines(), branch().events);
         const auto next = std::ranges::upper_bound(all.stops(), way.from, {}, &Stop::at);
         if (next == all.stops().end() && !hasFinished()) {
             return;
@@ -282,7 +282,7 @@ void LessonMachine::prepareRepeat()
     if (!m_repeats || m_automatic || m_phase != Phase::Reading || m_stopIndex == 0 || !m_moves) {
         return;
     }
-    const auto from = shownAt(m_story.stops()[m_stopIndex - 1].at);
+    const auto from = shownAt(m_outline.stops()[m_stopIndex - 1].at);
     if (from >= here() || here().value - from.value > maxRepeated) {
         return;
     }
@@ -373,7 +373,7 @@ void LessonMachine::arrive()
     hideNothing();
     if (m_phase == Phase::Trying) {
         m_output.changed = true;
-    } else if (place < m_story.stops().size()) {
+    } else if (place < m_outline.stops().size()) {
         stand(place);
     } else {
         end();
@@ -382,7 +382,7 @@ void LessonMachine::arrive()
 
 void LessonMachine::end()
 {
-    m_stopIndex = m_story.stops().empty() ? 0 : m_story.stops().size() - 1;
+    m_stopIndex = m_outline.stops().empty() ? 0 : m_outline.stops().size() - 1;
     m_shown = {};
     putCursor(last());
     setPhase(Phase::Over);
@@ -398,7 +398,7 @@ void LessonMachine::stand(std::size_t place)
         && lines()[asked].isDecidedByEvent && !latestAnswer(asked)) {
         m_asked = asked;
         hideAfter(shownAt(here()), timeOf(here()));
-        readStory();
+        rebuildOutline();
     }
     putCursor(shownAt(here()));
     showCurrentStop();
@@ -467,7 +467,7 @@ void LessonMachine::showCurrentStop()
     if (const auto* told = line()) {
         const auto& trace = *branch().trace;
         const auto at = here();
-        const auto before = m_stopIndex > 0 ? m_story.stops()[m_stopIndex - 1].at : EventId{};
+        const auto before = m_stopIndex > 0 ? m_outline.stops()[m_stopIndex - 1].at : EventId{};
         m_shown.focus = stop()->kind == Stop::Kind::Verdict
             ? scenario::pacing::focusOn(trace, {&at, 1}, at)
             : told->about.empty() ? scenario::pacing::focusOf(trace, before, at)
@@ -491,7 +491,7 @@ void LessonMachine::goBack()
     if (m_way) {
         const auto from = m_way->from; // the text that was just left
         leaveWay();
-        m_stopIndex = m_story.stopIndexAt(from);
+        m_stopIndex = m_outline.stopIndexAt(from);
     } else if (m_phase != Phase::Over && stop() != nullptr && m_stopIndex > 0) {
         --m_stopIndex;
     }
@@ -507,7 +507,7 @@ void LessonMachine::goTo(std::size_t stop)
     }
     leaveWay();
     leaveQuestion();
-    if (stop >= m_story.stops().size()) {
+    if (stop >= m_outline.stops().size()) {
         return;
     }
     if (isNarrating()) {
@@ -547,10 +547,10 @@ void LessonMachine::answer(const std::string& choice)
 
 void LessonMachine::askAgain(std::size_t line)
 {
-    const auto question = std::ranges::find_if(m_story.stops(), [&](const Stop& each) {
+    const auto question = std::ranges::find_if(m_outline.stops(), [&](const Stop& each) {
         return each.kind == Stop::Kind::Question && each.line == line;
     });
-    if (question == m_story.stops().end() || !isTelling()) {
+    if (question == m_outline.stops().end() || !isTelling()) {
         return;
     }
     const auto at = question->at;
@@ -558,8 +558,8 @@ void LessonMachine::askAgain(std::size_t line)
     leaveQuestion();
     m_asked = line;
     hideAfter(at, timeOf(at)); // later events would reveal the answer
-    readStory();
-    stand(m_story.stopIndexAt(at));
+    rebuildOutline();
+    stand(m_outline.stopIndexAt(at));
 }
 
 Duration LessonMachine::readingTime() const

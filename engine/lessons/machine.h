@@ -181,20 +181,20 @@ public:
     }
     [[nodiscard]] bool isAutomatic() const { return m_automatic; }
     /// Whether the run has texts that can be told.
-    [[nodiscard]] bool hasTexts() const { return !m_story.texts().empty() || m_left; }
+    [[nodiscard]] bool hasTexts() const { return !m_outline.texts().empty() || m_left; }
     /// Whether the run goes on without the scenario's lines.
     [[nodiscard]] bool hasLeftScript() const { return m_left && m_left->script; }
     /// Whether the lesson is over, or was when it was set aside.
     [[nodiscard]] bool hasEnded() const;
     /// The story's branch; nullptr if it was removed.
-    [[nodiscard]] const session::Branch* storyBranch() const;
+    [[nodiscard]] const session::Branch* lessonBranch() const;
     [[nodiscard]] const std::string& scenario() const { return m_lesson->text; }
     /// Where the story stands, or stood when it was set aside.
-    [[nodiscard]] LessonEnd storyEnd() const;
+    [[nodiscard]] LessonEnd lessonEnd() const;
     [[nodiscard]] Bookmark bookmark() const;
 
-    [[nodiscard]] const Story& story() const { return m_story; }
-    [[nodiscard]] const Story::Lines& lines() const { return m_snapshot.lessons; }
+    [[nodiscard]] const LessonOutline& outline() const { return m_outline; }
+    [[nodiscard]] const LessonOutline::Lines& lines() const { return m_snapshot.lessons; }
     /// The present place as an index of Story::stops(); its size before the first.
     [[nodiscard]] std::size_t stopIndex() const { return m_stopIndex; }
     [[nodiscard]] const Stop* stop() const;
@@ -314,7 +314,7 @@ private:
     // machine_run.cpp: the run, and what is shown of it
     void send(LessonCommand);
     void setPhase(Phase);
-    void followStory();
+    void syncWithOutline();
     void takeBranch();
     void settleOnCursor();
     void hideAfter(EventId, Instant);
@@ -322,7 +322,7 @@ private:
     void moveCursor(EventId, Instant);
     void followEnd();
     void putCursor(EventId);
-    void readStory() { m_story = Story(lines(), last().value); }
+    void rebuildOutline() { m_outline = LessonOutline(lines(), last().value); }
     [[nodiscard]] const session::Branch& branch() const;
     [[nodiscard]] EventId last() const;
     [[nodiscard]] Instant now() const;
@@ -362,7 +362,7 @@ private:
 
     std::shared_ptr<const scenario::parser::Scenario> m_lesson =
         std::make_shared<scenario::parser::Scenario>();
-    Story m_story;
+    LessonOutline m_outline;
     std::size_t m_stopIndex = 0;
     Phase m_phase = Phase::Exploring;
     Shown m_shown;

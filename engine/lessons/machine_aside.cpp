@@ -24,7 +24,7 @@ EventId lastInCommon(const trace::Trace& one, const trace::Trace& other, std::ui
 
 } // namespace
 
-const session::Branch* LessonMachine::storyBranch() const
+const session::Branch* LessonMachine::lessonBranch() const
 {
     const auto id = m_left ? m_left->branch : m_snapshot.current;
     const auto found = std::ranges::find(m_snapshot.branches, id, &session::Branch::id);
@@ -36,7 +36,7 @@ bool LessonMachine::hasEnded() const
     return m_phase == Phase::Over || (m_phase == Phase::Trying && m_left && m_left->bookmark.isEnd);
 }
 
-LessonEnd LessonMachine::storyEnd() const
+LessonEnd LessonMachine::lessonEnd() const
 {
     if (m_left) {
         return m_left->end;
@@ -46,11 +46,11 @@ LessonEnd LessonMachine::storyEnd() const
     }
     // A verdict's lines are not known, so the last text or question before it counts.
     auto place = m_stopIndex;
-    while (place > 0 && m_story.stops()[place].kind == Stop::Kind::Verdict) {
+    while (place > 0 && m_outline.stops()[place].kind == Stop::Kind::Verdict) {
         --place;
     }
-    const auto& text = m_story.stops()[place];
-    return {text.at, timeOf(text.at), m_story.textOf(text) + 1};
+    const auto& text = m_outline.stops()[place];
+    return {text.at, timeOf(text.at), m_outline.textOf(text) + 1};
 }
 
 /// Remembers the place in the story.
@@ -60,7 +60,7 @@ void LessonMachine::leave()
     m_shown = {};
     m_skip.reset();
     if (!m_left) {
-        m_left = Left{m_snapshot.current, here(), EventId(branch().events), storyEnd(), bookmark()};
+        m_left = Left{m_snapshot.current, here(), EventId(branch().events), lessonEnd(), bookmark()};
     }
     m_left->returns = false;
 }
@@ -169,7 +169,7 @@ void LessonMachine::takeVariant()
         return;
     }
     followEnd();
-    const auto* story = storyBranch();
+    const auto* story = lessonBranch();
     if (how == Awaited::FromItsEnd || story == nullptr) {
         playOn();
         return;
@@ -189,7 +189,7 @@ void LessonMachine::comeBack()
     leaveWay();
     hideNothing();
     auto& left = *m_left;
-    if (storyBranch() == nullptr) {
+    if (lessonBranch() == nullptr) {
         // The reader has removed the lesson's branch: the first one has its beginning.
         left = {.branch = m_snapshot.branches.front().id, .changed = true, .script = left.script};
     }
@@ -215,8 +215,8 @@ void LessonMachine::land()
         return;
     }
     const auto left = *std::exchange(m_left, {});
-    readStory();
-    m_stopIndex = m_story.stopIndexAt(left.at);
+    rebuildOutline();
+    m_stopIndex = m_outline.stopIndexAt(left.at);
     setPhase(Phase::Reading);
     if (left.bookmark.isEnd) {
         end();

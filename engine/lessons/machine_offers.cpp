@@ -148,7 +148,7 @@ bool LessonMachine::isOffered(std::size_t control) const
     if (which.choices.size() < 2 || !isNarrating() || !branch().can.grow) {
         return false;
     }
-    const auto texts = storyEnd().texts;
+    const auto texts = lessonEnd().texts;
     return hasEnded()
         || (!asksNow() && texts > 0 && texts > firstTextOf(*m_lesson, which).value_or(texts));
 }
@@ -169,7 +169,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
         return;
     }
     holdStill();
-    if (isTelling() && !hasEnded() && storyEnd().texts == m_story.texts().size()) {
+    if (isTelling() && !hasEnded() && lessonEnd().texts == m_outline.texts().size()) {
         // The lines below the last text belong to the lesson, so they run first.
         skipTo({.isEnd = true});
         if (m_skip) {
@@ -180,7 +180,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     const auto& which = offers().controls[control];
     if (!replaces) {
         const bool isWhole = m_way && m_phase == Phase::Trying;
-        m_compared = variationIn(*m_lesson, storyEnd(), *branch().trace,
+        m_compared = variationIn(*m_lesson, lessonEnd(), *branch().trace,
                                  isWhole ? EventId(branch().events) : m_cursor.event,
                                  isWhole ? branch().now : m_cursor.instant);
     } else if (const auto& waiting = *m_trial.comparison; waiting.control != control) {
@@ -191,7 +191,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     m_trial.task = isDone ? std::nullopt : m_trial.task;
     m_trial.mode = Trial::Mode::FreePlay;
     m_trial.comparison = {control, {std::exchange(m_trial.chosen[control], choice), choice}};
-    auto text = scenarioOf(*m_lesson, storyEnd(), withChoice(m_compared, which, choice));
+    auto text = scenarioOf(*m_lesson, lessonEnd(), withChoice(m_compared, which, choice));
     // Without a load, all that a setting changes has happened by now. So it is shown again.
     // A task needs the end at once, because its acts follow there.
     const bool goesOn = which.setting.empty() || hasLoad(text) || m_trial.task;
@@ -205,7 +205,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
 
 void LessonMachine::compare()
 {
-    const auto measure = [lesson = m_lesson, end = storyEnd(), before = m_compared,
+    const auto measure = [lesson = m_lesson, end = lessonEnd(), before = m_compared,
                           compared = m_trial.comparison.value()](const Progress& progress) {
         const auto& control = lesson->offers.controls[compared.control];
         const auto of = [&](std::size_t choice) {
@@ -229,7 +229,7 @@ bool LessonMachine::forksBefore(EventId event) const
 {
     const auto& all = m_snapshot.branches;
     for (auto each = std::ranges::find(all, m_snapshot.current, &session::Branch::id);
-         each != all.end() && &*each != storyBranch() && each->id != each->story
+         each != all.end() && &*each != lessonBranch() && each->id != each->scenarioRoot
          && each->id != m_resumed;
          each = std::ranges::find(all, each->parent, &session::Branch::id)) {
         if (each->forkedAt < event) {
@@ -243,8 +243,8 @@ void LessonMachine::createChecker()
 {
     const auto& trace = branch().trace;
     const EventId all(branch().events);
-    const auto variation = variationIn(*m_lesson, storyEnd(), *trace, {}, {});
-    const auto end = lessonEndIn(*m_lesson, storyEnd(), *trace, all);
+    const auto variation = variationIn(*m_lesson, lessonEnd(), *trace, {}, {});
+    const auto end = lessonEndIn(*m_lesson, lessonEnd(), *trace, all);
     auto made = end ? TaskChecker::of(offers().tasks[m_trial.task.value()], trace, end->event,
                                     !variation.settings.empty())
                     : fail("a line of the lesson fails with these choices");

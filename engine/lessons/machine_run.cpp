@@ -59,7 +59,7 @@ void LessonMachine::hideNothing()
         send({Command::HideNothing});
         m_cursor = m_cursor.followsEnd ? LessonCursor{last(), now()} : m_cursor;
     }
-    readStory();
+    rebuildOutline();
 }
 
 void LessonMachine::moveCursor(EventId event, Instant instant)
@@ -77,7 +77,7 @@ void LessonMachine::followEnd()
 /// At the end of the run the cursor follows new events, so that acts continue this branch.
 void LessonMachine::putCursor(EventId event)
 {
-    const bool nothingAfter = m_stopIndex + 1 >= m_story.stops().size();
+    const bool nothingAfter = m_stopIndex + 1 >= m_outline.stops().size();
     if (!event || event > last() || (nothingAfter && timeOf(last()) == timeOf(event))) {
         followEnd();
     } else {
@@ -96,7 +96,7 @@ void LessonMachine::open(const session::Snapshot& snapshot)
     m_cursor = {};
     m_snapshot = snapshot;
     startOver();
-    m_stopIndex = m_story.stopIndexAt({});
+    m_stopIndex = m_outline.stopIndexAt({});
 }
 
 void LessonMachine::startOver()
@@ -132,7 +132,7 @@ void LessonMachine::see(const session::Snapshot& snapshot,
                         const std::optional<LessonCursor>& cursor)
 {
     const auto trace = branch().trace;
-    const auto story = branch().story;
+    const auto story = branch().scenarioRoot;
     if (snapshot.revision != m_snapshot.revision) {
         m_snapshot = snapshot;
     }
@@ -147,7 +147,7 @@ void LessonMachine::see(const session::Snapshot& snapshot,
         m_cursor = {last(), now()};
     }
     // A variant has a story of its own, but belongs to the lesson.
-    if (branch().story != story && m_phase != Phase::Trying && !isReturning()) {
+    if (branch().scenarioRoot != story && m_phase != Phase::Trying && !isReturning()) {
         startOver();
     }
     if (isAnother) {
@@ -170,7 +170,7 @@ void LessonMachine::engineReported(bool hasExecutedAll)
     if (m_way && !m_way->pacing) {
         await();
     } else if (!m_way && m_phase != Phase::Trying && !isReturning()) {
-        followStory();
+        syncWithOutline();
     }
     skipOn();
     for (const auto& [control, choice] : std::exchange(m_trial.deferred, {})) {
@@ -181,17 +181,17 @@ void LessonMachine::engineReported(bool hasExecutedAll)
 }
 
 /// Follows new texts while the reader plays freely, and answers that were given elsewhere.
-void LessonMachine::followStory()
+void LessonMachine::syncWithOutline()
 {
-    const auto before = m_story.stops();
-    readStory();
+    const auto before = m_outline.stops();
+    rebuildOutline();
     if (m_starting && stop() != nullptr) {
         // The steps that start the nodes may pass further texts. The reader stays at this one.
         m_starting = !hasFinished();
         stand(m_stopIndex);
         return;
     }
-    if (before != m_story.stops() || (m_phase == Phase::Asking) != asksNow()) {
+    if (before != m_outline.stops() || (m_phase == Phase::Asking) != asksNow()) {
         settleOnCursor();
     } else if (!m_snapshot.running) {
         m_output.changed = true;
@@ -209,7 +209,7 @@ void LessonMachine::takeBranch()
     m_starting = false;
     m_put = {};
     m_shown = {};
-    readStory();
+    rebuildOutline();
     if (hasLeftScript()) {
         m_wantsPlay = m_plays;
         m_left->changed = m_left->changed || m_left->branch == m_snapshot.current;
@@ -220,7 +220,7 @@ void LessonMachine::takeBranch()
     }
     m_again.clear();
     if (isNarrating() && branch().trace) {
-        m_stopIndex = m_story.stopIndexAt(m_cursor.event);
+        m_stopIndex = m_outline.stopIndexAt(m_cursor.event);
         moved ? runOn() : showCurrentStop();
     }
 }
@@ -228,14 +228,14 @@ void LessonMachine::takeBranch()
 /// Shows the text of the moment that the reader looks at.
 void LessonMachine::settleOnCursor()
 {
-    readStory();
+    rebuildOutline();
     if (m_shown.peeked && m_cursor.event == m_shown.peeked) {
         return;
     }
-    const auto place = m_story.stopIndexAt(m_cursor.event);
+    const auto place = m_outline.stopIndexAt(m_cursor.event);
     const bool stays = isNarrating() && stop() != nullptr && m_cursor.event == m_put;
     const bool same =
-        stop() != nullptr && place < m_story.stops().size() && m_story.stops()[place].at == here();
+        stop() != nullptr && place < m_outline.stops().size() && m_outline.stops()[place].at == here();
     if (!same && !stays) {
         m_put = {};
         m_stopIndex = place;

@@ -13,7 +13,7 @@ constexpr Duration usualWay = std::chrono::seconds(4);
 
 } // namespace
 
-Story::Story(const Lines& lines, std::uint64_t events)
+LessonOutline::LessonOutline(const Lines& lines, std::uint64_t events)
 {
     const auto told = [&](EventId event) { return event && event.value <= events; };
     for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -35,19 +35,19 @@ Story::Story(const Lines& lines, std::uint64_t events)
     std::ranges::stable_sort(m_stops, {}, &Stop::at);
 }
 
-std::size_t Story::stopIndexAt(EventId event) const
+std::size_t LessonOutline::stopIndexAt(EventId event) const
 {
     const auto after = std::ranges::upper_bound(m_stops, event, {}, &Stop::at);
     return after == m_stops.begin() ? m_stops.size()
                                     : static_cast<std::size_t>(after - m_stops.begin()) - 1;
 }
 
-std::size_t Story::textOf(const Stop& stop) const
+std::size_t LessonOutline::textOf(const Stop& stop) const
 {
     return static_cast<std::size_t>(std::ranges::find(m_texts, stop.line) - m_texts.begin());
 }
 
-Score scoreOf(const Story::Lines& lines, const Answers& answers)
+Score scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
 {
     Score score;
     for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -101,12 +101,12 @@ Duration rounded(Duration time)
     return Duration((time.count() + step / 2) / step * step);
 }
 
-Duration timeLeft(const Story& story, const Story::Lines& lines, std::size_t told,
+Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t told,
                   const Translate& translate)
 {
     Duration left{};
-    for (auto i = told; i < story.texts().size(); ++i) {
-        const auto& line = lines[story.texts()[i]];
+    for (auto i = told; i < outline.texts().size(); ++i) {
+        const auto& line = lines[outline.texts()[i]];
         left += usualWay + timeToRead(line, Stop::Kind::Text, translate);
         if (line.isDecidedByEvent) {
             left += usualWay + timeToRead(line, Stop::Kind::Verdict, translate);

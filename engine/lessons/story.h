@@ -40,15 +40,15 @@ struct Score
 };
 
 /// The places of a lesson, read from the lines of its scenario.
-class Story
+class LessonOutline
 {
 public:
     using Lines = std::vector<session::LineResult>;
 
-    Story() = default;
+    LessonOutline() = default;
 
     /// The lesson has shown the first `events` events. Later events are still to come.
-    Story(const Lines& lines, std::uint64_t events);
+    LessonOutline(const Lines& lines, std::uint64_t events);
 
     /// The stops that the lesson has reached, in run order.
     [[nodiscard]] const std::vector<Stop>& stops() const { return m_stops; }
@@ -72,10 +72,10 @@ private:
     std::size_t m_ahead = 0;
 };
 
-Score scoreOf(const Story::Lines& lines, const Answers& answers);
+Score scoreOf(const LessonOutline::Lines& lines, const Answers& answers);
 
 /// The time that the texts after the first `told` texts take at the automatic pace.
-Duration timeLeft(const Story& story, const Story::Lines& lines, std::size_t told,
+Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t told,
                   const Translate& translate);
 
 /// The pace between two events of a lesson. A message that its stage lines hide takes no time,

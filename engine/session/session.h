@@ -52,7 +52,7 @@ struct Branch
     std::uint64_t events = 0; ///< the number of published events
     Instant now{}; ///< its current virtual time
     Abilities can{};
-    BranchId story{}; ///< equal for branches of the same scenario; none for the one that was opened
+    BranchId scenarioRoot{}; ///< equal for branches of the same scenario; none for the one that was opened
 
     /// The states at its events; nullptr if unknown. They belong to this trace even after an undo.
     std::shared_ptr<const trace::StateSource> states{};

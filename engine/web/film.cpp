@@ -39,12 +39,12 @@ struct Track
     bool ages = false; ///< the newest drawing changes with the time alone
 };
 
-std::vector<Track> tracksOf(const Story& story)
+std::vector<Track> tracksOf(const Storyboard& storyboard)
 {
-    const auto boards = std::min(render::boardsOf(story.trace().about()).size(), maxBoards);
+    const auto boards = std::min(render::boardsOf(storyboard.trace().about()).size(), maxBoards);
     std::vector<Track> tracks;
     for (const bool narrow : {false, true}) {
-        if (story.recording.states) {
+        if (storyboard.recording.states) {
             tracks.push_back({Track::Kind::Nodes, narrow});
             for (std::size_t which = 0; which < boards; ++which) {
                 tracks.push_back({Track::Kind::Board, narrow, which});
@@ -54,23 +54,23 @@ std::vector<Track> tracksOf(const Story& story)
         tracks.push_back({Track::Kind::Timeline, narrow});
     }
     for (auto& track : tracks) {
-        track.steps.resize(story.steps.size());
+        track.steps.resize(storyboard.steps.size());
     }
     return tracks;
 }
 
 /// The room of a track's picture. One that a lesson shows alone gets that of the others too.
-render::Rect trackRectOf(const Track& track, const Story& story, const render::Staging* staged)
+render::Rect trackRectOf(const Track& track, const Storyboard& storyboard, const render::Staging* staged)
 {
     const render::Staging everything;
     const auto& staging = staged != nullptr ? *staged : everything;
-    const auto& about = story.trace().about();
+    const auto& about = storyboard.trace().about();
     const double width = track.narrow ? 374 : 940;
     if (track.kind == Track::Kind::Timeline) {
         const auto lanes = static_cast<double>(about.members.size() + about.clients.size());
         const double wide = staging.isAlone() ? 670 - gaugeBandHeight(staging) : 330;
         const double height = track.narrow ? std::clamp(60 + 34 * lanes, 262.0, 460.0) : wide;
-        const bool isShown = staging.timelinePicture || !story.recording.states;
+        const bool isShown = staging.timelinePicture || !storyboard.recording.states;
         return isShown ? render::Rect{0, 0, width, height} : render::Rect{};
     }
     const bool hasBoth =
@@ -99,22 +99,22 @@ struct Script
     boost::json::array steps;
 };
 
-Script scriptOf(const Story& story, bool onlyStills)
+Script scriptOf(const Storyboard& storyboard, bool onlyStills)
 {
     std::vector<scenario::pacing::Pacing> ways;
     Duration whole{};
     // A story opens on its first step, so there is no way to it.
-    auto from = story.steps.front().at;
-    for (const auto& step : story.steps) {
+    auto from = storyboard.steps.front().at;
+    for (const auto& step : storyboard.steps) {
         whole +=
-            ways.emplace_back(lessons::stagedPacing(story.recording.trace, from, step.at)).length();
+            ways.emplace_back(lessons::stagedPacing(storyboard.recording.trace, from, step.at)).length();
         from = step.at;
     }
     const auto beat = std::max(usualBeat, whole / maxKeyframes);
     Script script;
     for (std::size_t i = 0; i < ways.size(); ++i) {
         const auto& way = ways[i];
-        const auto& step = story.steps[i];
+        const auto& step = storyboard.steps[i];
         const auto beats = 2 * (way.length() / (2 * beat) + 1);
         const bool jumps = i == 0 || onlyStills;
         boost::json::array clock;
@@ -128,11 +128,11 @@ Script scriptOf(const Story& story, bool onlyStills)
                                 {},
                                 step.covered,
                                 step.text.empty()};
-            script.moments.push_back(stands ? Moment::at(story, step) : moving);
+            script.moments.push_back(stands ? Moment::at(storyboard, step) : moving);
             script.beats.push_back({i, number, stands});
             const auto skipped = way.skippedAt(elapsed);
             clock.emplace_back(skipped
-                                   ? story.wording.own(trace::durationText(*skipped) + " later")
+                                   ? storyboard.wording.own(trace::durationText(*skipped) + " later")
                                    : trace::durationText(script.moments.back().now - Instant{}));
         }
         script.steps.push_back(
@@ -172,13 +172,13 @@ void resize(Track& track, std::size_t step, const render::Rect& place)
 
 } // namespace
 
-Result<std::string> filmOf(const Story& story, const Progress& progress, bool onlyStills)
+Result<std::string> filmOf(const Storyboard& storyboard, const Progress& progress, bool onlyStills)
 {
-    auto script = scriptOf(story, onlyStills);
-    auto tracks = tracksOf(story);
+    auto script = scriptOf(storyboard, onlyStills);
+    auto tracks = tracksOf(storyboard);
     FrameStore frameStore;
     const auto filmed =
-        forEachScene(story, script.moments, render::SvgMeasure(), progress,
+        forEachScene(storyboard, script.moments, render::SvgMeasure(), progress,
                      [&](std::size_t i, const Scene& scene) {
                          const auto& beat = script.beats[i];
                          const bool same = beat.number > 2 && !beat.stands
@@ -188,7 +188,7 @@ Result<std::string> filmOf(const Story& story, const Progress& progress, bool on
                                  continue;
                              }
                              if (!same || track.ages) {
-                                 resize(track, beat.step, trackRectOf(track, story, scene.staging()));
+                                 resize(track, beat.step, trackRectOf(track, storyboard, scene.staging()));
                                  track.newest = frameStore.add(drawingOf(scene, track));
                              }
                              track.steps[beat.step].push_back(track.newest);

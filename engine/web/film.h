@@ -8,6 +8,6 @@ namespace lightcone::web {
 
 /// The key drawings of a story for a wide and a narrow screen, as JSON. README.md in this folder
 /// has the format. onlyStills: there is no way from one step to the next.
-Result<std::string> filmOf(const Story&, const Progress& = {}, bool onlyStills = false);
+Result<std::string> filmOf(const Storyboard&, const Progress& = {}, bool onlyStills = false);
 
 } // namespace lightcone::web

@@ -10,20 +10,20 @@ namespace lightcone::web {
 
 namespace {
 
-std::string closingOf(const Story& story, const Neighbours& neighbours)
+std::string closingOf(const Storyboard& storyboard, const Neighbours& neighbours)
 {
-    const auto& own = story.wording.own;
+    const auto& own = storyboard.wording.own;
     std::string out;
-    if (!story.learned.empty()) {
+    if (!storyboard.learned.empty()) {
         out += element("h2", own("What you have learned")) + "<ul>\n";
-        for (const auto& text : story.learned) {
+        for (const auto& text : storyboard.learned) {
             out += element("li", text);
         }
         out += "</ul>\n";
     }
-    if (!story.suggestions.empty()) {
+    if (!storyboard.suggestions.empty()) {
         out += element("h2", own("Try it in Lightcone")) + "<ul>\n";
-        for (const auto& suggestion : story.suggestions) {
+        for (const auto& suggestion : storyboard.suggestions) {
             out += "<li>" + escaped(suggestion.text);
             for (const auto& [name, text] : suggestion.details) {
                 out += "<details>" + element("summary", name) + element("p", text) + "</details>";
@@ -40,12 +40,12 @@ std::string closingOf(const Story& story, const Neighbours& neighbours)
     return out;
 }
 
-std::string sectionOf(const Story& story, std::size_t number)
+std::string sectionOf(const Storyboard& storyboard, std::size_t number)
 {
-    const auto& step = story.steps[number];
-    const auto& own = story.wording.own;
+    const auto& step = storyboard.steps[number];
+    const auto& own = storyboard.wording.own;
     if (step.kind == Step::Kind::Verdict) {
-        const auto question = story.questionOf(number);
+        const auto question = storyboard.questionOf(number);
         return fmt::format("<section{}>\n",
                            question ? fmt::format(R"( data-answers="{}")", *question) : "")
             + element("p", own("You were right."), R"( class="if-right")")
@@ -63,23 +63,23 @@ std::string sectionOf(const Story& story, std::size_t number)
 }
 
 /// notice: markup below the title.
-std::string bodyOf(const Story& story, const Neighbours& neighbours, const std::string& notice)
+std::string bodyOf(const Storyboard& storyboard, const Neighbours& neighbours, const std::string& notice)
 {
-    const auto& own = story.wording.own;
+    const auto& own = storyboard.wording.own;
     const auto label = [&](std::string_view text) {
         return fmt::format(R"( aria-label="{0}" title="{0}")", escaped(own(text)));
     };
     std::string dots;
     std::string sections;
-    for (std::size_t i = 0; i < story.steps.size(); ++i) {
+    for (std::size_t i = 0; i < storyboard.steps.size(); ++i) {
         dots += fmt::format(R"(<a href="#{}"{}></a>)", i + 1, label(fmt::format("Step {}", i + 1)));
-        sections += sectionOf(story, i)
-            + element("p", story.paperOf(story.steps[i]), R"( class="paper")")
-            + (i + 1 == story.steps.size() ? closingOf(story, neighbours) : "") + "</section>\n";
+        sections += sectionOf(storyboard, i)
+            + element("p", storyboard.paperOf(storyboard.steps[i]), R"( class="paper")")
+            + (i + 1 == storyboard.steps.size() ? closingOf(storyboard, neighbours) : "") + "</section>\n";
     }
-    const auto& card = story.trace().about().card;
+    const auto& card = storyboard.trace().about().card;
     const auto place = neighbours.index.empty()
-        ? element("span", story.wording.told(card.title), R"( class="place")")
+        ? element("span", storyboard.wording.told(card.title), R"( class="place")")
         : element("a", "‹ " + neighbours.positionLabel,
                   fmt::format(R"( class="place" href="{}")", address(neighbours.index)));
     const auto picture = [&](std::string_view id, std::string_view name) {
@@ -92,10 +92,10 @@ std::string bodyOf(const Story& story, const Neighbours& neighbours, const std::
         + picture("board", "Data") + picture("timeline", "Messages") + picture("gauges", "Metrics");
     return "<header>\n" + place + "<span id=\"clock\"></span>"
         + element("button", "◐", R"( id="shade")" + label("Light or dark"))
-        + element("h1", story.title) + "<nav id=\"dots\">" + dots + "</nav>\n" + notice
+        + element("h1", storyboard.title) + "<nav id=\"dots\">" + dots + "</nav>\n" + notice
         + "</header>\n" + "<div id=\"pictures\">" + pictures
         + "</div>\n<main id=\"texts\" aria-live=\"polite\">\n"
-        + element("p", story.summary, R"( class="summary")") + sections
+        + element("p", storyboard.summary, R"( class="summary")") + sections
         + element("p", own("The pictures need JavaScript and a browser from 2023 or later."),
                   R"( class="lack")")
         + "</main>\n<footer id=\"film-keys\">\n"
@@ -136,7 +136,7 @@ Result<std::string> linkedPage(const Source& source, const Neighbours& neighbour
     const bool isInSite = source.play && !neighbours.index.empty();
     const Markup none(boost::system::in_place_value);
     const auto stills = scriptElement(source.resources, "player.js", plays);
-    const auto story = stills ? storyOf(source, progress) : stills.error();
+    const auto story = stills ? storyboardOf(source, progress) : stills.error();
     if (!story) {
         return story.error();
     }

@@ -36,7 +36,7 @@ constexpr std::array verdictLabels{"not checked", "holds", "suspect", "violated"
 class ReportWriter
 {
 public:
-    ReportWriter(const Story& run, const explain::episodes::Figures& figures, const Source& source,
+    ReportWriter(const Storyboard& run, const explain::episodes::Figures& figures, const Source& source,
                  const render::Palette& palette)
         : m_run(run)
         , m_figures(figures)
@@ -50,25 +50,25 @@ public:
     {
     }
 
-    Result<std::string> body(const explain::episodes::Story& story, Instant from,
+    Result<std::string> body(const explain::episodes::EpisodeLog& episodeLog, Instant from,
                              const Progress& progress)
     {
-        const auto pictures = picturesOf(story.episodes, progress);
+        const auto pictures = picturesOf(episodeLog.episodes, progress);
         if (!pictures) {
             return pictures.error();
         }
         auto out = "<body class=\"report\">\n" + element("h1", title())
-            + element("p", origin(), R"( class="place")") + overviewOf(story, from);
-        const auto outline = explain::incidents::outlineOf(m_figures.finder(), story);
+            + element("p", origin(), R"( class="place")") + overviewOf(episodeLog, from);
+        const auto outline = explain::incidents::outlineOf(m_figures.finder(), episodeLog);
         for (const auto& entry : outline.entries) {
             const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
             if (incident == nullptr) {
                 const auto& episode = std::get<Episode>(entry);
                 const auto index =
-                    std::ranges::find(story.episodes, episode) - story.episodes.begin();
+                    std::ranges::find(episodeLog.episodes, episode) - episodeLog.episodes.begin();
                 out += sectionOf(episode, pictures->at(static_cast<std::size_t>(index)));
             } else if (incident->range.to >= from) {
-                out += sectionOf(*incident, story, *pictures, progress);
+                out += sectionOf(*incident, episodeLog, *pictures, progress);
             }
         }
         if (progress.cancelled()) {
@@ -78,8 +78,8 @@ public:
             + element(
                    "p",
                    fmt::format(
-                       "{}", fmt::join(explain::episodes::presentOf(story, m_about, m_words), " ")))
-            + checksOf(story.last) + scenarioSection();
+                       "{}", fmt::join(explain::episodes::presentOf(episodeLog, m_about, m_words), " ")))
+            + checksOf(episodeLog.last) + scenarioSection();
         return Result<std::string>(boost::system::in_place_value, out + "</body>");
     }
 
@@ -173,13 +173,13 @@ private:
         return text + explain::episodes::instantText(episode.from, m_about);
     }
 
-    [[nodiscard]] std::string overviewOf(const explain::episodes::Story& story, Instant from) const
+    [[nodiscard]] std::string overviewOf(const explain::episodes::EpisodeLog& episodeLog, Instant from) const
     {
-        render::OverviewOptions options{.now = story.now, .words = m_words};
-        showInOverview(story, m_about, options);
+        render::OverviewOptions options{.now = episodeLog.now, .words = m_words};
+        showInOverview(episodeLog, m_about, options);
         const auto height =
             130 + 34 * static_cast<double>(std::min<std::size_t>(m_about.members.size(), 10));
-        return toSvg(render::overview(m_run.recording.trace, {from, story.now, reportWidth, height},
+        return toSvg(render::overview(m_run.recording.trace, {from, episodeLog.now, reportWidth, height},
                                       options, m_measure),
                      m_palette, m_own("Overview"));
     }
@@ -279,7 +279,7 @@ private:
 
     /// Its episodes add only their evidence and their pictures.
     [[nodiscard]] std::string sectionOf(const explain::incidents::Incident& incident,
-                                        const explain::episodes::Story& story,
+                                        const explain::episodes::EpisodeLog& episodeLog,
                                         const std::vector<std::string>& pictures,
                                         const Progress& progress) const
     {
@@ -301,7 +301,7 @@ private:
                                   m_about, m_words));
         }
         for (const auto index : incident.episodes) {
-            const auto& episode = story.episodes[index];
+            const auto& episode = episodeLog.episodes[index];
             if (episode.kind != explain::episodes::Kind::Outage) {
                 out += "<h3>"
                     + escaped(explain::episodes::wordingOf(episode, m_about, m_words).title)
@@ -329,7 +329,7 @@ private:
                              : element("h2", m_own("Checks")) + "<ul>\n" + items + "</ul>\n";
     }
 
-    const Story& m_run;
+    const Storyboard& m_run;
     const explain::episodes::Figures& m_figures;
     const Source& m_source;
     const trace::About& m_about;
@@ -360,7 +360,7 @@ Result<std::string> report(const Source& source, const Progress& progress)
     if (progress.cancelled()) {
         return fail("cancelled");
     }
-    auto story = figures.story();
+    auto story = figures.episodeLog();
     story.episodes = figures.episodesFrom(source.first);
     ReportWriter writer(*run, figures, source, *palette);
     const auto body = writer.body(story, from, progress);

@@ -49,7 +49,7 @@ std::string searchTermsOf(const lessons::Findable& lesson)
 /// The stage in the middle of a lesson, in the colours of the page's theme.
 std::string coverOf(const Source& source)
 {
-    const auto story = storyOf(source);
+    const auto story = storyboardOf(source);
     if (!story) {
         return {};
     }

@@ -31,13 +31,13 @@ struct Paragraph
     Typeface face = Typeface::Ui;
 };
 
-std::vector<Paragraph> paragraphsOf(const Story& story, std::size_t number)
+std::vector<Paragraph> paragraphsOf(const Storyboard& storyboard, std::size_t number)
 {
-    const auto& step = story.steps[number];
-    std::vector<Paragraph> all{{story.title, 24, ColorRole::Text, Typeface::UiBold}};
+    const auto& step = storyboard.steps[number];
+    std::vector<Paragraph> all{{storyboard.title, 24, ColorRole::Text, Typeface::UiBold}};
     if (step.kind == Step::Kind::Verdict) {
-        if (const auto question = story.questionOf(number)) {
-            all.push_back({story.steps[*question].text, 16, ColorRole::Muted});
+        if (const auto question = storyboard.questionOf(number)) {
+            all.push_back({storyboard.steps[*question].text, 16, ColorRole::Muted});
         }
         all.push_back({step.answer, 21, ColorRole::Good, Typeface::UiBold});
     }
@@ -48,23 +48,23 @@ std::vector<Paragraph> paragraphsOf(const Story& story, std::size_t number)
     for (std::size_t i = 0; step.kind == Step::Kind::Question && i < step.choices.size(); ++i) {
         all.push_back({fmt::format("{}. {}", i + 1, step.choices[i]), 19, ColorRole::Calm});
     }
-    if (auto paper = story.paperOf(step); !paper.empty()) {
+    if (auto paper = storyboard.paperOf(step); !paper.empty()) {
         all.push_back({std::move(paper), 13, ColorRole::Muted});
     }
-    if (number + 1 < story.steps.size()) {
+    if (number + 1 < storyboard.steps.size()) {
         return all;
     }
     const auto heading = [&](bool wanted, std::string_view text) {
         if (wanted) {
-            all.push_back({story.wording.own(text), 15, ColorRole::Muted, Typeface::UiBold});
+            all.push_back({storyboard.wording.own(text), 15, ColorRole::Muted, Typeface::UiBold});
         }
     };
-    heading(!story.learned.empty(), "What you have learned");
-    for (const auto& text : story.learned) {
+    heading(!storyboard.learned.empty(), "What you have learned");
+    for (const auto& text : storyboard.learned) {
         all.push_back({text, 19});
     }
-    heading(!story.suggestions.empty(), "Try it in Lightcone");
-    for (const auto& suggestion : story.suggestions) {
+    heading(!storyboard.suggestions.empty(), "Try it in Lightcone");
+    for (const auto& suggestion : storyboard.suggestions) {
         all.push_back({suggestion.text, 17});
     }
     return all;
@@ -102,14 +102,14 @@ void addTexts(Drawing& slide, const std::vector<Paragraph>& paragraphs, std::siz
 }
 
 /// Fills the slide to the right of `left`.
-void addPictures(Drawing& slide, const Story& story, const Scene& scene, double left)
+void addPictures(Drawing& slide, const Storyboard& storyboard, const Scene& scene, double left)
 {
     Rect place{0, 0, slideWidth - left - 2 * slideMargin, slideHeight - 2 * slideMargin};
     const Staging everything;
     const auto& staging = scene.staging() != nullptr ? *scene.staging() : everything;
-    const bool hasTimeline = staging.timelinePicture || !story.recording.states;
+    const bool hasTimeline = staging.timelinePicture || !storyboard.recording.states;
     Drawing both;
-    if (story.recording.states) {
+    if (storyboard.recording.states) {
         const double above = !hasTimeline                  ? place.height
             : staging.nodesPicture || staging.boardPicture ? place.height / 2 - 4
                                                            : gaugeBandHeight(staging);
@@ -127,7 +127,7 @@ void addPictures(Drawing& slide, const Story& story, const Scene& scene, double 
 class EpisodeSlides
 {
 public:
-    EpisodeSlides(const Story& run, const TextMeasure& measure, const Progress& progress)
+    EpisodeSlides(const Storyboard& run, const TextMeasure& measure, const Progress& progress)
         : m_run(run)
         , m_words(run.wording.pictures)
         , m_measure(measure)
@@ -139,7 +139,7 @@ public:
 
     Result<std::vector<Drawing>> make()
     {
-        const auto& story = m_figures.story();
+        const auto& story = m_figures.episodeLog();
         const auto all = m_figures.episodesFrom(EventId(m_run.from.value + 1));
         const auto begun = m_run.steps.front().at;
         // Scenes come in the order of their events, which need not be that of the episodes.
@@ -209,7 +209,7 @@ private:
 
     [[nodiscard]] Topic opening() const
     {
-        const auto& story = m_figures.story();
+        const auto& story = m_figures.episodeLog();
         OverviewOptions options{.now = story.now, .words = m_words};
         showInOverview(story, m_run.trace().about(), options);
         Topic topic{{{m_run.title, 24, ColorRole::Text, Typeface::UiBold}, {m_run.summary}}};
@@ -248,7 +248,7 @@ private:
         return topic;
     }
 
-    const Story& m_run;
+    const Storyboard& m_run;
     const Words& m_words;
     const TextMeasure& m_measure;
     const Progress& m_progress;
@@ -260,7 +260,7 @@ private:
 Result<std::vector<Drawing>> slides(const Source& source, const TextMeasure& measure,
                                     const Progress& progress)
 {
-    const auto story = storyOf(source, progress);
+    const auto story = storyboardOf(source, progress);
     if (!story) {
         return story.error();
     }

@@ -26,11 +26,11 @@ constexpr std::uint64_t eventsOfAStep = 60;
 constexpr std::uint64_t lookedBack = 2000; ///< events, for the notes of a step
 
 /// The sentence for an event at which a run stops; empty for all others.
-std::string landmarkOf(const Story& story, const trace::Event& event)
+std::string landmarkOf(const Storyboard& storyboard, const trace::Event& event)
 {
-    const auto& words = story.wording.pictures;
+    const auto& words = storyboard.wording.pictures;
     const auto text = [&](const std::string& pattern) {
-        const auto& about = story.trace().about();
+        const auto& about = storyboard.trace().about();
         return render::fill(pattern, {about.nameOf(event.node), about.nameOf(event.peer)});
     };
     switch (event.kind) {
@@ -49,23 +49,23 @@ std::string landmarkOf(const Story& story, const trace::Event& event)
     case Kind::Say:
     case Kind::Ask:
     case Kind::Violation:
-        return story.wording.told(textOf(event));
+        return storyboard.wording.told(textOf(event));
     default:
         return {};
     }
 }
 
 /// The newest notes of the nodes after one event and up to another, one a line.
-std::string notesBetween(const Story& story, EventId after, EventId last)
+std::string notesBetween(const Storyboard& storyboard, EventId after, EventId last)
 {
     std::string notes;
     int found = 0;
     for (auto id = last.value; id > after.value && last.value - id < lookedBack && found < 3;
          --id) {
-        const auto& event = story.trace()[EventId(id)];
+        const auto& event = storyboard.trace()[EventId(id)];
         if (const auto note = event.kind == Kind::Note ? textOf(event) : ""; !note.empty()) {
-            const auto shown = story.wording.told(note);
-            notes.insert(0, "\n" + render::noteOf(story.trace().about(), event.node, note, shown));
+            const auto shown = storyboard.wording.told(note);
+            notes.insert(0, "\n" + render::noteOf(storyboard.trace().about(), event.node, note, shown));
             ++found;
         }
     }
@@ -74,22 +74,22 @@ std::string notesBetween(const Story& story, EventId after, EventId last)
 
 /// A step for each moment with texts or faults. If there are too many, texts and broken promises
 /// stay, and every n-th of the others.
-std::vector<Step> landmarkSteps(const Story& story, EventId last)
+std::vector<Step> landmarkSteps(const Storyboard& storyboard, EventId last)
 {
     constexpr int maxLines = 3;
     std::vector<Step> told;
     std::vector<Step> faults;
     int lines = 0;
-    trace::forEach(story.trace(), EventId(story.from.value + 1), last,
+    trace::forEach(storyboard.trace(), EventId(storyboard.from.value + 1), last,
                    [&](EventId id, const trace::Event& event) {
-                       auto text = landmarkOf(story, event);
+                       auto text = landmarkOf(storyboard, event);
                        if (text.empty()) {
                            return;
                        }
                        if (event.kind == Kind::Say || event.kind == Kind::Ask
                            || event.kind == Kind::Violation) {
                            told.push_back({Step::Kind::Text, std::move(text), id});
-                       } else if (faults.empty() || story.instantOf(faults.back().at) != event.at) {
+                       } else if (faults.empty() || storyboard.instantOf(faults.back().at) != event.at) {
                            faults.push_back({Step::Kind::Text, std::move(text), id});
                            lines = 1;
                        } else {
@@ -108,15 +108,15 @@ std::vector<Step> landmarkSteps(const Story& story, EventId last)
     return told;
 }
 
-std::vector<Step> stepsOfRun(const Story& story, EventId last)
+std::vector<Step> stepsOfRun(const Storyboard& storyboard, EventId last)
 {
-    const auto room = std::max(eventsOfAStep, (last.value - story.from.value) / maxEvenSteps);
+    const auto room = std::max(eventsOfAStep, (last.value - storyboard.from.value) / maxEvenSteps);
     std::vector<Step> steps;
     const auto pass = [&](EventId to) {
         const auto after = steps.empty() ? to : steps.back().at;
         steps.push_back(
             {Step::Kind::Text,
-             trace::durationText(story.instantOf(to) - Instant{}) + notesBetween(story, after, to),
+             trace::durationText(storyboard.instantOf(to) - Instant{}) + notesBetween(storyboard, after, to),
              to});
     };
     const auto approach = [&](EventId to) {
@@ -126,9 +126,9 @@ std::vector<Step> stepsOfRun(const Story& story, EventId last)
             pass(EventId(begin + (to.value - begin) * part / parts));
         }
     };
-    auto landmarks = landmarkSteps(story, last);
+    auto landmarks = landmarkSteps(storyboard, last);
     auto begin =
-        std::min(eventAt(story.trace(), story.instantOf(EventId(story.from.value + 1))), last);
+        std::min(eventAt(storyboard.trace(), storyboard.instantOf(EventId(storyboard.from.value + 1))), last);
     pass(landmarks.empty() ? begin : std::min(begin, landmarks.front().at));
     for (auto& landmark : landmarks) {
         approach(landmark.at);
@@ -183,16 +183,16 @@ std::optional<session::Recording> lessonBehind(const session::Recording& recordi
     return std::move(*again);
 }
 
-void addClosing(Story& story, const scenario::parser::Scenario& scenario, bool solutions)
+void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenario, bool solutions)
 {
-    const auto& wording = story.wording;
+    const auto& wording = storyboard.wording;
     for (const auto& text : scenario.learned) {
-        story.learned.push_back(wording.told(text));
+        storyboard.learned.push_back(wording.told(text));
     }
-    const auto add = [&](std::string text) { story.suggestions.push_back({std::move(text)}); };
+    const auto add = [&](std::string text) { storyboard.suggestions.push_back({std::move(text)}); };
     const auto detail = [&](std::string_view name, const std::string& text) {
         if (!text.empty()) {
-            story.suggestions.back().details.emplace_back(wording.own(name), wording.told(text));
+            storyboard.suggestions.back().details.emplace_back(wording.own(name), wording.told(text));
         }
     };
     for (const auto& each : scenario.offers.tries) {
@@ -215,48 +215,48 @@ void addClosing(Story& story, const scenario::parser::Scenario& scenario, bool s
 }
 
 /// Adds the lesson's texts up to `last`, and what it says in the end.
-void addLesson(Story& story, const session::Recording& lesson, EventId last, bool solutions)
+void addLesson(Storyboard& storyboard, const session::Recording& lesson, EventId last, bool solutions)
 {
-    const auto& wording = story.wording;
+    const auto& wording = storyboard.wording;
     auto texts = lessons::scheduleOf(lesson).texts;
     const bool ends = texts.empty() || texts.back().at <= last;
     for (auto& step : texts) {
-        if (step.at > story.from && step.at <= last) {
+        if (step.at > storyboard.from && step.at <= last) {
             step.text = wording.told(step.text);
             step.answer = wording.told(step.answer);
             for (auto& choice : step.choices) {
                 choice = wording.told(choice);
             }
-            story.steps.push_back(std::move(step));
+            storyboard.steps.push_back(std::move(step));
         }
     }
-    if (story.steps.empty()) {
+    if (storyboard.steps.empty()) {
         return;
     }
-    story.isLesson = true;
+    storyboard.isLesson = true;
     if (ends) {
-        addClosing(story,
+        addClosing(storyboard,
                    lesson.run ? lesson.run->plan().scenario : *session::realScenarioOf(lesson),
                    solutions);
     }
-    if (!story.learned.empty() || !story.suggestions.empty()) {
-        story.steps.push_back({Step::Kind::Text, "", last});
-    } else if (story.instantOf(story.steps.back().at) < story.instantOf(last)) {
-        story.steps.push_back(
-            {Step::Kind::Text, trace::durationText(story.instantOf(last) - Instant{}), last});
+    if (!storyboard.learned.empty() || !storyboard.suggestions.empty()) {
+        storyboard.steps.push_back({Step::Kind::Text, "", last});
+    } else if (storyboard.instantOf(storyboard.steps.back().at) < storyboard.instantOf(last)) {
+        storyboard.steps.push_back(
+            {Step::Kind::Text, trace::durationText(storyboard.instantOf(last) - Instant{}), last});
     }
 }
 
 } // namespace
 
-std::string Story::paperOf(const Step& step) const
+std::string Storyboard::paperOf(const Step& step) const
 {
     const auto& sources = trace().about().card.sources;
     return sources.empty() || step.text.find("§") == std::string::npos ? ""
                                                                        : "§ " + sources.front();
 }
 
-std::optional<std::size_t> Story::questionOf(std::size_t verdict) const
+std::optional<std::size_t> Storyboard::questionOf(std::size_t verdict) const
 {
     for (auto i = verdict; steps[verdict].kind == Step::Kind::Verdict && i-- > 0;) {
         if (steps[i].kind == Step::Kind::Question && steps[i].choices == steps[verdict].choices
@@ -267,7 +267,7 @@ std::optional<std::size_t> Story::questionOf(std::size_t verdict) const
     return std::nullopt;
 }
 
-Result<Story> momentOf(const Source& source)
+Result<Storyboard> momentOf(const Source& source)
 {
     const auto& trace = *source.recording.trace;
     const auto& about = trace.about();
@@ -280,21 +280,21 @@ Result<Story> momentOf(const Source& source)
     if (!wording) {
         return wording.error();
     }
-    Story story{source.recording, std::move(*wording)};
-    story.from = EventId(source.first ? source.first.value - 1 : 0);
-    story.steps.push_back({Step::Kind::Text, "", last});
+    Storyboard storyboard{source.recording, std::move(*wording)};
+    storyboard.from = EventId(source.first ? source.first.value - 1 : 0);
+    storyboard.steps.push_back({Step::Kind::Text, "", last});
     if (const auto scenario = scenario::parser::parseScenario(about.scenario, about.origin)) {
-        story.title = story.wording.told(scenario->title);
-        story.summary = story.wording.told(scenario->summary);
+        storyboard.title = storyboard.wording.told(scenario->title);
+        storyboard.summary = storyboard.wording.told(scenario->summary);
     }
-    if (story.title.empty()) {
-        story.title = about.card.title.empty() ? story.wording.own("A run")
-                                               : story.wording.told(about.card.title);
+    if (storyboard.title.empty()) {
+        storyboard.title = about.card.title.empty() ? storyboard.wording.own("A run")
+                                               : storyboard.wording.told(about.card.title);
     }
-    return story;
+    return storyboard;
 }
 
-Result<Story> storyOf(const Source& source, const Progress& progress)
+Result<Storyboard> storyboardOf(const Source& source, const Progress& progress)
 {
     auto story = momentOf(source);
     if (!story) {

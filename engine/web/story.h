@@ -20,7 +20,7 @@ struct Suggestion
 };
 
 /// What a page or a set of slides tells. Its texts are translated.
-struct Story
+struct Storyboard
 {
     session::Recording recording{};
     Wording wording{};
@@ -47,9 +47,9 @@ struct Story
 
 /// A lesson stops at its texts. Any other run stops at its faults, and in between wherever much has
 /// happened.
-Result<Story> storyOf(const Source&, const Progress& = {});
+Result<Storyboard> storyboardOf(const Source&, const Progress& = {});
 
 /// A story with one step without a text: the source's last event.
-Result<Story> momentOf(const Source&);
+Result<Storyboard> momentOf(const Source&);
 
 } // namespace lightcone::web

@@ -58,7 +58,7 @@ void explainBesidePeers(benchmark::State& state, std::string text, const std::st
     session::saveRecording(session::recordScenario(plan).value(), path).value();
     for ([[maybe_unused]] auto each : state) {
         const auto own = secondsOn(path, [&](const session::Recording& run, EventId last) {
-            benchmark::DoNotOptimize(storyOf(run.trace, run.states, last, {}));
+            benchmark::DoNotOptimize(episodeLogOf(run.trace, run.states, last, {}));
             state.counters["events"] = static_cast<double>(last.value);
         });
         const auto peers = secondsOfPeers(path, number);

@@ -34,14 +34,14 @@ bool EpisodeFeed::isSettled(Duration since) const
     return m_isLast || m_clock - since >= std::chrono::milliseconds(1500);
 }
 
-void EpisodeFeed::tell(const explain::episodes::Story& story, const trace::Trace& trace,
+void EpisodeFeed::tell(const explain::episodes::EpisodeLog& episodeLog, const trace::Trace& trace,
                        Duration clock, bool isLast)
 {
     m_clock = clock;
     m_isLast = isLast;
     // Events get new numbers when a live run drops old ones, but their time of day stays.
     std::map<std::string, Told> kept;
-    for (const auto& episode : story.episodes) {
+    for (const auto& episode : episodeLog.episodes) {
         auto key = fmt::format(
             "{} {} {}", feedTime(trace, episode.from), explain::episodes::toText(episode.kind),
             episode.kind == explain::episodes::Kind::Election ? "" : episode.name());
@@ -61,7 +61,7 @@ void EpisodeFeed::tell(const explain::episodes::Story& story, const trace::Trace
         kept.try_emplace(alias, told);
     }
     m_told = std::move(kept);
-    tellPresent(story, trace);
+    tellPresent(episodeLog, trace);
     m_out.flush();
 }
 
@@ -104,13 +104,13 @@ void EpisodeFeed::tellEpisode(const explain::episodes::Episode& episode, const t
     }
 }
 
-void EpisodeFeed::tellPresent(const explain::episodes::Story& story, const trace::Trace& trace)
+void EpisodeFeed::tellPresent(const explain::episodes::EpisodeLog& episodeLog, const trace::Trace& trace)
 {
     // Figures grow all the time. An outage is news again after 5 s, and whenever that doubles.
-    auto steady = story;
+    auto steady = episodeLog;
     constexpr auto step = std::chrono::seconds(5);
     steady.present.unserved =
-        step * std::bit_floor(static_cast<std::uint32_t>(story.present.unserved / step));
+        step * std::bit_floor(static_cast<std::uint32_t>(episodeLog.present.unserved / step));
     std::vector<std::string> conditions;
     for (auto& each : steady.present.symptoms) {
         each.text =
@@ -120,7 +120,7 @@ void EpisodeFeed::tellPresent(const explain::episodes::Story& story, const trace
     if (std::exchange(m_present, present) != present) {
         m_presentSince = m_clock;
     }
-    const auto sentences = explain::episodes::presentOf(story, trace.about(), {});
+    const auto sentences = explain::episodes::presentOf(episodeLog, trace.about(), {});
     // Conditions have settled already, and the rest may never do so.
     const bool hasNews = std::exchange(m_conditions, conditions) != conditions
         && (m_asJson || m_printedPresent != present);
@@ -130,10 +130,10 @@ void EpisodeFeed::tellPresent(const explain::episodes::Story& story, const trace
     }
     m_printedPresent = present;
     m_newest.clear();
-    const auto time = feedTime(trace, story.now);
+    const auto time = feedTime(trace, episodeLog.now);
     if (m_asJson) {
         m_out << boost::json::serialize(
-            boost::json::object{{"time", time}, {"present", presentJson(story, trace.about())}})
+            boost::json::object{{"time", time}, {"present", presentJson(episodeLog, trace.about())}})
               << '\n';
     } else if (!sentences.empty()) {
         m_out << fmt::format("{:>9}  Now: {}\n", shortFeedTime(time), fmt::join(sentences, " "));

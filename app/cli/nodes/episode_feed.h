@@ -23,7 +23,7 @@ public:
     }
 
     /// clock: any that goes on in real time. isLast: print what is left, settled or not.
-    void tell(const explain::episodes::Story&, const trace::Trace&, Duration clock, bool isLast);
+    void tell(const explain::episodes::EpisodeLog&, const trace::Trace&, Duration clock, bool isLast);
 
 private:
     struct Told
@@ -34,7 +34,7 @@ private:
 
     void tellEpisode(const explain::episodes::Episode&, const trace::Trace&, const std::string& key,
                      Told&);
-    void tellPresent(const explain::episodes::Story&, const trace::Trace&);
+    void tellPresent(const explain::episodes::EpisodeLog&, const trace::Trace&);
     [[nodiscard]] bool isSettled(Duration since) const;
 
     std::ostream& m_out;

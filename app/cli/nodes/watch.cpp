@@ -126,7 +126,7 @@ std::string limitsOfWatch(const session::Following& following)
 Result<void> printEpisodes(session::Session& watched, Duration lasts, const Options& given)
 {
     using Clock = std::chrono::steady_clock;
-    explain::episodes::StoryReader reader;
+    explain::episodes::EpisodeLogReader reader;
     EpisodeFeed feed(std::cout, given.has("json"));
     const bool followsLogs = asksToFollow(given);
     std::map<std::string, std::string> logStates;
@@ -148,7 +148,7 @@ Result<void> printEpisodes(session::Session& watched, Duration lasts, const Opti
         if (!snapshot.branches.empty() && snapshot.branch().events > 0
             && (!followsLogs || !snapshot.branch().trace->about().members.empty())) {
             while (!reader.read(snapshot.branch())) { }
-            feed.tell(reader.story(), *snapshot.branch().trace, Clock::now() - begun, isLast);
+            feed.tell(reader.episodeLog(), *snapshot.branch().trace, Clock::now() - begun, isLast);
         }
         if (stopped || (hasEnded && !snapshot.problem.empty())) {
             return fail(stopped ? snapshot.status.detail : snapshot.problem);

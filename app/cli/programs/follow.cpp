@@ -13,55 +13,55 @@ namespace lightcone::cli {
 
 namespace {
 
-using real::programs::StoryStep;
+using real::programs::ValueStep;
 
 /// The lines of the tree that lead to a step.
-std::string branchesTo(const std::vector<StoryStep>& steps, std::size_t place)
+std::string branchesTo(const std::vector<ValueStep>& steps, std::size_t place)
 {
     std::string lines;
     for (auto at = place; at != 0; at = steps[at].parent) {
         const bool more =
             std::any_of(steps.begin() + static_cast<std::ptrdiff_t>(at) + 1, steps.end(),
-                        [&](const StoryStep& later) { return later.parent == steps[at].parent; });
+                        [&](const ValueStep& later) { return later.parent == steps[at].parent; });
         lines.insert(0, at == place ? (more ? "├─ " : "└─ ") : (more ? "│  " : "   "));
     }
     return lines;
 }
 
-void printStory(const real::programs::Story& story)
+void printValueTree(const real::programs::ValueTree& tree)
 {
     constexpr std::size_t maxListed = 10;
-    std::cout << story.headline << '\n';
-    for (std::size_t i = 0; i < story.steps.size(); ++i) {
-        const auto& step = story.steps[i];
-        std::cout << fmt::format("{}{}{}{} (#{}{})\n", branchesTo(story.steps, i),
-                                 step.is == StoryStep::Is::Bad ? "✗ " : "",
+    std::cout << tree.headline << '\n';
+    for (std::size_t i = 0; i < tree.steps.size(); ++i) {
+        const auto& step = tree.steps[i];
+        std::cout << fmt::format("{}{}{}{} (#{}{})\n", branchesTo(tree.steps, i),
+                                 step.is == ValueStep::Is::Bad ? "✗ " : "",
                                  step.guess ? "Inferred: " : "", step.text, step.event.value,
                                  step.aside.starts_with('+') ? ", " + step.aside : "");
     }
-    if (!story.evidence.empty()) {
-        std::cout << story.evidence << '\n';
+    if (!tree.evidence.empty()) {
+        std::cout << tree.evidence << '\n';
     }
-    if (story.lost.size() > 1 && story.ofCounter) {
+    if (tree.lost.size() > 1 && tree.ofCounter) {
         std::cout << fmt::format("This is finding {} of {}; --value selects another.\n",
-                                 story.subject, story.lost.size());
-    } else if (!story.ofCounter && story.lost != std::vector{story.subject}
-               && !story.lost.empty()) {
-        const std::span listed(story.lost.data(), std::min(story.lost.size(), maxListed));
+                                 tree.subject, tree.lost.size());
+    } else if (!tree.ofCounter && tree.lost != std::vector{tree.subject}
+               && !tree.lost.empty()) {
+        const std::span listed(tree.lost.data(), std::min(tree.lost.size(), maxListed));
         std::cout << fmt::format("Values missing on some nodes: {}{}; --value selects one.\n",
                                  fmt::join(listed, ", "),
-                                 story.lost.size() > maxListed
-                                     ? fmt::format(" and {} more", story.lost.size() - maxListed)
+                                 tree.lost.size() > maxListed
+                                     ? fmt::format(" and {} more", tree.lost.size() - maxListed)
                                      : "");
     }
 }
 
-boost::json::object jsonOfStory(const real::programs::Story& story)
+boost::json::object jsonOfValueTree(const real::programs::ValueTree& tree)
 {
     constexpr std::array states{"plain", "good", "late", "bad"};
     constexpr std::array ways{"came", "lost", "never"};
     boost::json::array steps;
-    for (const auto& step : story.steps) {
+    for (const auto& step : tree.steps) {
         steps.push_back(boost::json::object{
             {"parent", steps.empty() ? boost::json::value() : boost::json::value(step.parent)},
             {"label", step.label},
@@ -71,12 +71,12 @@ boost::json::object jsonOfStory(const real::programs::Story& story)
             {"way", ways[static_cast<std::size_t>(step.way)]},
             {"guess", step.guess}});
     }
-    return {{"value", story.subject},
-            {"text", story.headline},
-            {"cause", story.cause ? boost::json::value(*story.cause) : boost::json::value()},
+    return {{"value", tree.subject},
+            {"text", tree.headline},
+            {"cause", tree.cause ? boost::json::value(*tree.cause) : boost::json::value()},
             {"steps", std::move(steps)},
-            {"evidence", story.evidence},
-            {"lost", boost::json::array(story.lost.begin(), story.lost.end())}};
+            {"evidence", tree.evidence},
+            {"lost", boost::json::array(tree.lost.begin(), tree.lost.end())}};
 }
 
 } // namespace
@@ -95,9 +95,9 @@ int followValue(const Words& arguments)
         real::programs::follow(trace, EventId(trace.size()), given.find<std::int64_t>("value")),
         given.list("file").front());
     if (given.has("json")) {
-        std::cout << readable(jsonOfStory(story));
+        std::cout << readable(jsonOfValueTree(story));
     } else {
-        printStory(story);
+        printValueTree(story);
     }
     return statusOf(recording);
 }

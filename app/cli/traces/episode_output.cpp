@@ -112,10 +112,10 @@ boost::json::object episodeJson(const explain::episodes::Episode& episode,
             {"consequences", std::move(consequences)}};
 }
 
-boost::json::object presentJson(const explain::episodes::Story& story, const trace::About& about)
+boost::json::object presentJson(const explain::episodes::EpisodeLog& episodeLog, const trace::About& about)
 {
-    const auto& present = story.present;
-    return {{"lines", boost::json::value_from(explain::episodes::presentOf(story, about, {}))},
+    const auto& present = episodeLog.present;
+    return {{"lines", boost::json::value_from(explain::episodes::presentOf(episodeLog, about, {}))},
             {"leaders", nodeNamesJson(present.leaders, about)},
             {"service", explain::episodes::toText(present.service)},
             {"conditions", real::cluster::conditionsJson(present.symptoms)},

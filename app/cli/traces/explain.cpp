@@ -27,7 +27,7 @@ namespace {
 using TableOf = std::function<std::optional<explain::incidents::CostTable>(
     const explain::incidents::Incident&)>;
 
-void printStory(const explain::episodes::Story& story, const explain::incidents::Outline& outline,
+void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const explain::incidents::Outline& outline,
                 const TableOf& tableOf, const trace::About& about, bool isUnfolded)
 {
     bool needsGap = false;
@@ -42,15 +42,15 @@ void printStory(const explain::episodes::Story& story, const explain::incidents:
                           : episodeText(std::get<explain::episodes::Episode>(entry), about))
                   << std::flush;
     }
-    const auto present = explain::episodes::presentOf(story, about, {});
+    const auto present = explain::episodes::presentOf(episodeLog, about, {});
     if (!present.empty()) {
-        const auto when = explain::episodes::instantText(story.now, about);
+        const auto when = explain::episodes::instantText(episodeLog.now, about);
         std::cout << fmt::format("\nAt the end{}{}: {}\n", when.empty() ? "" : ", at ", when,
                                  fmt::join(present, " "));
     }
 }
 
-boost::json::object storyJson(const std::string& file, const explain::episodes::Story& story,
+boost::json::object episodeLogJson(const std::string& file, const explain::episodes::EpisodeLog& episodeLog,
                               const explain::incidents::Outline& outline, const TableOf& tableOf,
                               const trace::About& about)
 {
@@ -61,25 +61,25 @@ boost::json::object storyJson(const std::string& file, const explain::episodes::
         }
     }
     boost::json::array all;
-    for (const auto& episode : story.episodes) {
+    for (const auto& episode : episodeLog.episodes) {
         all.emplace_back(episodeJson(episode, about));
     }
     boost::json::array outages;
-    for (const auto& outage : story.outages) {
+    for (const auto& outage : episodeLog.outages) {
         outages.emplace_back(boost::json::array{outage.from.time_since_epoch().count(),
                                                 outage.to.time_since_epoch().count()});
     }
     return {{"file", file},
             {"protocol", about.card.id},
-            {"events", story.last.value},
-            {"nanoseconds", story.now.time_since_epoch().count()},
+            {"events", episodeLog.last.value},
+            {"nanoseconds", episodeLog.now.time_since_epoch().count()},
             {"incidents", std::move(told)},
             {"episodes", std::move(all)},
             {"outages", std::move(outages)},
-            {"present", presentJson(story, about)}};
+            {"present", presentJson(episodeLog, about)}};
 }
 
-boost::json::object requestStoryJson(const explain::episodes::RequestStory& story,
+boost::json::object requestExplanationJson(const explain::episodes::RequestExplanation& story,
                                      const explain::episodes::RequestWording& wording,
                                      const trace::About& about)
 {
@@ -109,14 +109,14 @@ boost::json::object requestStoryJson(const explain::episodes::RequestStory& stor
             {"events", eventNumbersJson(story.shown.events)}};
 }
 
-void printRequestStory(const explain::episodes::RequestStory& story, const trace::Trace& trace,
+void printRequestExplanation(const explain::episodes::RequestExplanation& story, const trace::Trace& trace,
                        bool asJson)
 {
     using Row = render::Strand::Row;
     const auto& about = trace.about();
     const auto wording = explain::episodes::wordingOf(story, trace, {});
     if (asJson) {
-        std::cout << readable(requestStoryJson(story, wording, about));
+        std::cout << readable(requestExplanationJson(story, wording, about));
         return;
     }
     auto lines = wording.lines();
@@ -166,13 +166,13 @@ ToldRange toldRangeOf(const Options& given)
 }
 
 /// What reaches into the range is told whole. Story::episodes stay, because incidents number them.
-void keepWhatTouches(ToldRange range, explain::episodes::Story& story,
+void keepWhatTouches(ToldRange range, explain::episodes::EpisodeLog& episodeLog,
                      explain::incidents::Outline& outline)
 {
     const auto isOutside = [&](const auto& each) {
         return range.misses(each.from, each.to, each.open);
     };
-    std::erase_if(story.outages, isOutside);
+    std::erase_if(episodeLog.outages, isOutside);
     std::erase_if(outline.entries, [&](const explain::incidents::Outline::Entry& entry) {
         const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
         return incident != nullptr
@@ -237,13 +237,13 @@ int explain(const Words& arguments)
     const auto now = recording.run ? recording.run->now() : Instant{};
     if (given.has("request")) {
         const auto name = requestNameOf(given, recording);
-        printRequestStory(required(explain::episodes::requestStoryOf(trace, name, last, now)),
+        printRequestExplanation(required(explain::episodes::explainRequest(trace, name, last, now)),
                           *trace, given.has("json"));
         return report.finish(statusOf(recording));
     }
     explain::episodes::Finder finder(trace, recording.states);
     finder.grow(last);
-    auto story = finder.story(now);
+    auto story = finder.episodeLog(now);
     auto outline = explain::incidents::outlineOf(finder, story);
     keepWhatTouches(range, story, outline);
     const auto tableOf = [&](const explain::incidents::Incident& incident) {
@@ -252,12 +252,12 @@ int explain(const Words& arguments)
             : std::nullopt;
     };
     if (given.has("json")) {
-        auto json = storyJson(given.list("file").front(), story, outline, tableOf, trace->about());
+        auto json = episodeLogJson(given.list("file").front(), story, outline, tableOf, trace->about());
         json["remarks"] = jsonOfRemarks(remarksOnLines(recording));
         json["failures"] = jsonOfFailures(failuresOfLines(recording));
         std::cout << readable(json);
     } else {
-        printStory(story, outline, tableOf, trace->about(), given.has("all"));
+        printEpisodeLog(story, outline, tableOf, trace->about(), given.has("all"));
         printLineOutcomes(recording);
     }
     return report.finish(statusOf(recording));

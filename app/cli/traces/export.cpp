@@ -229,7 +229,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     options.where = excerpt.where;
     if (name == "overview" && recording.trace->size() > 0) {
         const EventId last(recording.trace->size());
-        const auto story = explain::episodes::storyOf(recording.trace, recording.states, last,
+        const auto story = explain::episodes::episodeLogOf(recording.trace, recording.states, last,
                                                       (*recording.trace)[last].at);
         options.overview = {.words = wording.pictures};
         showInOverview(story, recording.trace->about(), *options.overview);

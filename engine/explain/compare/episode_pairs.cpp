@@ -69,8 +69,8 @@ std::vector<Episode> withoutPartner(const EpisodeList& list)
 
 } // namespace
 
-EpisodePairs pairEpisodes(const episodes::Story& left, const trace::About& leftAbout,
-                          const episodes::Story& right, const trace::About& rightAbout)
+EpisodePairs pairEpisodes(const episodes::EpisodeLog& left, const trace::About& leftAbout,
+                          const episodes::EpisodeLog& right, const trace::About& rightAbout)
 {
     EpisodeList ofLeft;
     EpisodeList ofRight;

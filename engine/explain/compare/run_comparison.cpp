@@ -21,7 +21,7 @@ std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant f
     return count;
 }
 
-episodes::Story storyOfSide(const session::RunSoFar& run, const Progress& progress)
+episodes::EpisodeLog episodeLogOfSide(const session::RunSoFar& run, const Progress& progress)
 {
     constexpr std::uint64_t eventsAtOnce = 100'000;
     episodes::Finder finder(run.recording.trace, run.recording.states);
@@ -29,7 +29,7 @@ episodes::Story storyOfSide(const session::RunSoFar& run, const Progress& progre
         read = std::min(run.last(), EventId(read.value + eventsAtOnce));
         finder.grow(read);
     }
-    return finder.story(run.end);
+    return finder.episodeLog(run.end);
 }
 
 RunComparison::Side sideOf(const AlignedRuns& aligned, std::size_t which,
@@ -37,14 +37,14 @@ RunComparison::Side sideOf(const AlignedRuns& aligned, std::size_t which,
 {
     const auto& run = aligned.runs.at(which);
     const auto from = aligned.overlap ? aligned.from : run.begin();
-    RunComparison::Side side{storyOfSide(run, progress), analysis::checkers::checksOf(run.trace())};
+    RunComparison::Side side{episodeLogOfSide(run, progress), analysis::checkers::checksOf(run.trace())};
     side.totals = analysis::metrics::totalsBetween(run.recording.trace, aligned.before(which), from,
                                                    run.end, timeout);
     if (!progress.cancelled()) {
         side.totals.staleReads =
             analysis::metrics::countStaleReads(run.trace(), aligned.before(which), run.last());
     }
-    side.elections = electionsFrom(side.story.episodes, from);
+    side.elections = electionsFrom(side.episodeLog.episodes, from);
     return side;
 }
 
@@ -61,8 +61,8 @@ Result<RunComparison> compareRuns(AlignedRuns aligned, const ComparisonOptions& 
         }
     }
     const auto& [left, right] = comparison.aligned.runs;
-    comparison.episodes = pairEpisodes(comparison.sides[0].story, left.trace().about(),
-                                       comparison.sides[1].story, right.trace().about());
+    comparison.episodes = pairEpisodes(comparison.sides[0].episodeLog, left.trace().about(),
+                                       comparison.sides[1].episodeLog, right.trace().about());
     comparison.divergences =
         analysis::metrics::divergencesOf(left.trace(), right.trace(), options.expectations);
     if (comparison.aligned.sameProtocol()) {

@@ -18,7 +18,7 @@ struct RunComparison
 {
     struct Side
     {
-        episodes::Story story{}; ///< of the whole run
+        episodes::EpisodeLog episodeLog{}; ///< of the whole run
         std::vector<analysis::checkers::Check> checks{}; ///< at its end
 
         // From AlignedRuns::from on:

@@ -257,7 +257,7 @@ struct Present
     friend bool operator==(const Present&, const Present&) = default;
 };
 
-struct Story
+struct EpisodeLog
 {
     EventId last{}; ///< the newest event that was read
     Instant now{};
@@ -276,7 +276,7 @@ struct Story
     std::vector<Instant> slow{}; ///< when requests succeeded late, in order
     std::vector<Instant> stale{}; ///< when reads returned an old value
 
-    friend bool operator==(const Story&, const Story&) = default;
+    friend bool operator==(const EpisodeLog&, const EpisodeLog&) = default;
 };
 
 } // namespace lightcone::explain::episodes

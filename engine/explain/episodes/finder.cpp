@@ -81,7 +81,7 @@ public:
         read(last);
     }
 
-    [[nodiscard]] Story story(Instant now) const
+    [[nodiscard]] EpisodeLog episodeLog(Instant now) const
     {
         now = std::max(now, m_now);
         auto findings = m_findings.all();
@@ -103,9 +103,9 @@ public:
             nameActor(each);
             each.grain = each.logged && each.count == 1 ? each.grain : grain;
         });
-        Story story{size, now, composed(findings, m_cluster), m_analysis.requests().outages(now)};
-        story.findings = std::move(findings);
-        for (auto& each : story.episodes) {
+        EpisodeLog log{size, now, composed(findings, m_cluster), m_analysis.requests().outages(now)};
+        log.findings = std::move(findings);
+        for (auto& each : log.episodes) {
             each.grain = each.logged && each.count == 1 ? each.grain : grain();
         }
         if (!m_inherited.empty()) {
@@ -114,21 +114,21 @@ public:
                 return each.kind == Kind::Start
                     || ((isChange(each) || each.is(Type::Condition)) && each.from == m_begin);
             };
-            std::erase_if(story.episodes, repeatsPast);
-            std::erase_if(story.findings, repeatsPast);
-            story.episodes.insert(story.episodes.begin(), m_inherited.begin(), m_inherited.end());
+            std::erase_if(log.episodes, repeatsPast);
+            std::erase_if(log.findings, repeatsPast);
+            log.episodes.insert(log.episodes.begin(), m_inherited.begin(), m_inherited.end());
         }
-        shorten(story.episodes);
-        story.present.stuck = std::move(stuck);
-        m_faults.describe(story.present);
-        m_elections.describe(story.present);
-        m_service.describe(now, story);
-        story.spells = std::move(spells);
-        m_symptoms.describe(story.present);
-        return story;
+        shorten(log.episodes);
+        log.present.stuck = std::move(stuck);
+        m_faults.describe(log.present);
+        m_elections.describe(log.present);
+        m_service.describe(now, log);
+        log.spells = std::move(spells);
+        m_symptoms.describe(log.present);
+        return log;
     }
 
-    [[nodiscard]] std::shared_ptr<const RequestStory> requestStory(const RequestPick& pick,
+    [[nodiscard]] std::shared_ptr<const RequestExplanation> explainRequest(const RequestPick& pick,
                                                                    Instant now) const
     {
         now = std::max(now, m_now);
@@ -142,7 +142,7 @@ public:
         for (auto& [id, fault] : told.faults) {
             nameActor(fault);
         }
-        return std::make_shared<const RequestStory>(std::move(told));
+        return std::make_shared<const RequestExplanation>(std::move(told));
     }
 
     void inherit(const Trackers& earlier)
@@ -153,7 +153,7 @@ public:
             return;
         }
         const auto shift = *now - *then;
-        m_inherited = earlier.story({}).episodes;
+        m_inherited = earlier.episodeLog({}).episodes;
         if (shift == Duration::zero()) { // the same events with another description
             std::erase_if(m_inherited, [](const Episode& each) { return !each.dropped; });
             return;
@@ -420,22 +420,22 @@ const analysis::requests::Analysis& Finder::facts() const
     return m_trackers->facts();
 }
 
-Story Finder::story(Instant now) const
+EpisodeLog Finder::episodeLog(Instant now) const
 {
-    return m_trackers->story(now);
+    return m_trackers->episodeLog(now);
 }
 
-std::shared_ptr<const RequestStory> Finder::requestStory(const RequestPick& pick, Instant now) const
+std::shared_ptr<const RequestExplanation> Finder::explainRequest(const RequestPick& pick, Instant now) const
 {
-    return m_trackers->requestStory(pick, now);
+    return m_trackers->explainRequest(pick, now);
 }
 
-Story storyOf(const trace::TracePtr& trace, std::shared_ptr<const trace::StateSource> states,
+EpisodeLog episodeLogOf(const trace::TracePtr& trace, std::shared_ptr<const trace::StateSource> states,
               EventId last, Instant now)
 {
     Finder finder(trace, std::move(states));
     finder.grow(last);
-    return finder.story(now);
+    return finder.episodeLog(now);
 }
 
 } // namespace lightcone::explain::episodes

@@ -13,7 +13,7 @@ class Analysis;
 namespace lightcone::explain::episodes {
 
 struct RequestPick;
-struct RequestStory;
+struct RequestExplanation;
 
 /// Reads a trace while it grows, each event once. The story does not depend on the portions in
 /// which it was read. Use it on one thread; the trace may grow on another.
@@ -42,10 +42,10 @@ public:
     [[nodiscard]] const analysis::requests::Analysis& facts() const;
 
     /// `now` may be later than the newest event.
-    [[nodiscard]] Story story(Instant now) const;
+    [[nodiscard]] EpisodeLog episodeLog(Instant now) const;
 
     /// nullptr if no request fits.
-    [[nodiscard]] std::shared_ptr<const RequestStory> requestStory(const RequestPick&,
+    [[nodiscard]] std::shared_ptr<const RequestExplanation> explainRequest(const RequestPick&,
                                                                    Instant now) const;
 
 private:
@@ -53,7 +53,7 @@ private:
     std::unique_ptr<Trackers> m_trackers;
 };
 
-Story storyOf(const trace::TracePtr&, std::shared_ptr<const trace::StateSource>, EventId last,
+EpisodeLog episodeLogOf(const trace::TracePtr&, std::shared_ptr<const trace::StateSource>, EventId last,
               Instant now);
 
 } // namespace lightcone::explain::episodes

@@ -424,17 +424,17 @@ void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
     std::ranges::copy(hanging.all(), std::back_inserter(episodes));
 }
 
-void ServiceTracker::describe(Instant now, Story& story) const
+void ServiceTracker::describe(Instant now, EpisodeLog& episodeLog) const
 {
-    story.slow = m_slow;
-    story.stale = m_stale;
+    episodeLog.slow = m_slow;
+    episodeLog.stale = m_stale;
     if (m_keys.size() <= maxKeys) {
-        story.keysAsked = m_keys.size();
+        episodeLog.keysAsked = m_keys.size();
         for (const auto& [key, owners] : m_keys) {
-            std::ranges::for_each(owners, [&](NodeId owner) { ++story.keysAnswered[owner]; });
+            std::ranges::for_each(owners, [&](NodeId owner) { ++episodeLog.keysAnswered[owner]; });
         }
     }
-    auto& present = story.present;
+    auto& present = episodeLog.present;
     using Service = Present::Service;
     const auto isRecent = [&](std::optional<Instant> at) {
         return at && now - *at <= std::max<Duration>(1s, outageTimeout());

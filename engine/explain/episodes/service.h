@@ -26,7 +26,7 @@ public:
                                         Instant to) const;
 
     void report(Instant now, std::vector<Episode>&) const;
-    void describe(Instant now, Story&) const;
+    void describe(Instant now, EpisodeLog&) const;
 
 private:
     /// The time for which the line has not been empty.

@@ -7,7 +7,7 @@
 
 namespace lightcone::explain::episodes {
 
-void StoryReader::turnTo(const session::Branch& branch)
+void EpisodeLogReader::turnTo(const session::Branch& branch)
 {
     if (m_current && m_current->isLive) {
         m_live = std::move(m_current);
@@ -29,7 +29,7 @@ void StoryReader::turnTo(const session::Branch& branch)
     }
 }
 
-bool StoryReader::read(const session::Branch& branch)
+bool EpisodeLogReader::read(const session::Branch& branch)
 {
     if (!m_current || m_current->trace != branch.trace
         || m_current->finder.size().value > branch.events) {

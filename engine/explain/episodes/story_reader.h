@@ -9,7 +9,7 @@ namespace lightcone::explain::episodes {
 
 /// Follows the story of a session's current branch. When a live run drops its old events, their
 /// episodes stay. Use it on one thread, which need not be the session's.
-class StoryReader
+class EpisodeLogReader
 {
 public:
     /// Reads some more events, up to those that the branch has published. Returns whether it has
@@ -17,10 +17,10 @@ public:
     bool read(const session::Branch&);
 
     /// Of the events that were read. Call read() first.
-    [[nodiscard]] Story story() const { return m_current->finder.story(m_now); }
-    [[nodiscard]] auto requestStory(const RequestPick& pick) const
+    [[nodiscard]] EpisodeLog episodeLog() const { return m_current->finder.episodeLog(m_now); }
+    [[nodiscard]] auto explainRequest(const RequestPick& pick) const
     {
-        return m_current->finder.requestStory(pick, m_now);
+        return m_current->finder.explainRequest(pick, m_now);
     }
     [[nodiscard]] const Finder& finder() const { return m_current->finder; }
 

@@ -25,7 +25,7 @@ Wording wordingOf(const Episode&, const trace::About&, const render::Words&);
 std::string causeText(const analysis::requests::Cause&, const trace::About&, const render::Words&);
 
 /// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
-std::vector<std::string> presentOf(const Story&, const trace::About&, const render::Words&);
+std::vector<std::string> presentOf(const EpisodeLog&, const trace::About&, const render::Words&);
 
 /// "212 ms", "1.3 s": no more exact than the source of the run. Empty if it has no times.
 std::string durationText(Duration, const trace::About&, const render::Words&);

@@ -96,6 +96,6 @@ struct Outline
 constexpr Duration settlingTime = std::chrono::seconds(2);
 
 /// `story` is the finder's, of all the events that it has read.
-Outline outlineOf(const episodes::Finder&, const episodes::Story& story);
+Outline outlineOf(const episodes::Finder&, const episodes::EpisodeLog& episodeLog);
 
 } // namespace lightcone::explain::incidents

@@ -146,19 +146,19 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
 }
 
 void addLines(Incident& incident, const analysis::requests::Analysis& facts,
-              const episodes::Story& story, std::span<const LoadChange> loads)
+              const episodes::EpisodeLog& episodeLog, std::span<const LoadChange> loads)
 {
     const auto isWithin = [&](Instant at) {
         return at >= incident.begins && at <= incident.range.to;
     };
     std::set<EventId> changes;
     auto& lines = incident.lines;
-    for (const auto& finding : story.findings) {
+    for (const auto& finding : episodeLog.findings) {
         // What follows a recovery can come after the harm has ended.
         const bool belongs = isWithin(finding.from)
             || (!isChange(finding) && changes.contains(finding.follows)
                 && finding.from <= incident.range.to + settlingTime);
-        auto line = belongs ? lineOf(finding, facts.trace().about(), story.last) : std::nullopt;
+        auto line = belongs ? lineOf(finding, facts.trace().about(), episodeLog.last) : std::nullopt;
         if (!line) {
             continue;
         }
@@ -166,8 +166,8 @@ void addLines(Incident& incident, const analysis::requests::Analysis& facts,
             changes.insert(finding.parts.begin(), finding.parts.end());
         }
         if (finding.is(Type::Crash, Type::Pause, Type::Partition) && finding.nodes.size() == 1
-            && story.keysAnswered.contains(finding.nodes.front())) {
-            line->keys = story.keysAnswered.at(finding.nodes.front());
+            && episodeLog.keysAnswered.contains(finding.nodes.front())) {
+            line->keys = episodeLog.keysAnswered.at(finding.nodes.front());
         }
         if (lines.empty() || !(joins(lines.back(), *line) || repeatsEarlier(lines, *line))) {
             lines.push_back(std::move(*line));

@@ -42,10 +42,10 @@ Duration timeOfWait(const analysis::requests::Cause& cause, const analysis::requ
 class IncidentFinder
 {
 public:
-    IncidentFinder(const analysis::requests::Analysis& facts, const episodes::Story& story)
+    IncidentFinder(const analysis::requests::Analysis& facts, const episodes::EpisodeLog& episodeLog)
         : m_facts(facts)
         , m_requests(facts.requests())
-        , m_story(story)
+        , m_episodeLog(episodeLog)
         , m_source(trace::capabilitiesOf(facts.trace().about()))
     {
     }
@@ -53,11 +53,11 @@ public:
     std::vector<Incident> find()
     {
         std::vector<Incident> all;
-        const auto stretches = stretchesOf(m_facts, m_story);
-        const auto digest = std::ranges::find(m_story.episodes, Type::Earlier, &Episode::type);
+        const auto stretches = stretchesOf(m_facts, m_episodeLog);
+        const auto digest = std::ranges::find(m_episodeLog.episodes, Type::Earlier, &Episode::type);
         auto earliest = Instant::min();
         for (const auto& stretch : stretches) {
-            const bool isInDigest = digest != m_story.episodes.end() && stretch.to <= digest->to;
+            const bool isInDigest = digest != m_episodeLog.episodes.end() && stretch.to <= digest->to;
             if (!isInDigest && (stretch.repaired || hasCostEpisode(stretch))) {
                 if (auto incident = incidentOf(stretch, earliest, &stretch == &stretches.back());
                     isKnown(incident)) {
@@ -75,7 +75,7 @@ private:
     /// Episodes leave out what is routine, such as the wait for the first leader.
     [[nodiscard]] bool hasCostEpisode(const Stretch& stretch) const
     {
-        return std::ranges::any_of(m_story.episodes, [&](const Episode& each) {
+        return std::ranges::any_of(m_episodeLog.episodes, [&](const Episode& each) {
             return isCost(each) && each.from <= stretch.to && each.to >= stretch.from;
         });
     }
@@ -86,7 +86,7 @@ private:
     {
         const auto isFound = [&](auto... types) {
             return m_source.seesStart
-                || std::ranges::any_of(m_story.findings, [&](const Episode& each) {
+                || std::ranges::any_of(m_episodeLog.findings, [&](const Episode& each) {
                        return each.is(types...) && each.from <= incident.range.to
                            && each.to >= incident.range.from;
                    });
@@ -101,7 +101,7 @@ private:
     Incident incidentOf(const Stretch& stretch, Instant earliest, bool isLast)
     {
         if (!m_loads) {
-            m_loads = loadChangesOf(m_facts.trace(), m_story.last);
+            m_loads = loadChangesOf(m_facts.trace(), m_episodeLog.last);
         }
         const auto& about = m_facts.trace().about();
         Incident incident{.event = stretch.event, .begins = stretch.from};
@@ -119,12 +119,12 @@ private:
         const auto from = std::min(
             incident.begins, std::max(stretch.outageFrom.value_or(incident.begins), earliest));
         incident.range = {from, stretch.to, slowAfterOf(m_facts)};
-        incident.open = stretch.hasOpenFault || (isLast && m_story.now - stretch.to < settlingTime);
+        incident.open = stretch.hasOpenFault || (isLast && m_episodeLog.now - stretch.to < settlingTime);
         incident.isSimulated = !about.scenario.empty() && m_source.seesEachState
             && m_source.seesCauses && !m_source.hasWorkload
             && node::findProtocol(about.card.id) != nullptr;
         addFigures(incident);
-        addLines(incident, m_facts, m_story, *m_loads);
+        addLines(incident, m_facts, m_episodeLog, *m_loads);
         addEnd(incident, stretch);
         incident.typical = typicalOf(incident);
         return incident;
@@ -132,7 +132,7 @@ private:
 
     [[nodiscard]] bool beginsWithFault(const Stretch& stretch) const
     {
-        return std::ranges::any_of(m_story.findings, [&](const Episode& each) {
+        return std::ranges::any_of(m_episodeLog.findings, [&](const Episode& each) {
             return each.kind == episodes::Kind::Fault && each.id() == stretch.event;
         });
     }
@@ -141,9 +141,9 @@ private:
     {
         const auto& range = incident.range;
         auto& impact = incident.impact;
-        impact = impactOf(m_facts.trace(), m_requests, m_story.stale, range, m_story.now);
+        impact = impactOf(m_facts.trace(), m_requests, m_episodeLog.stale, range, m_episodeLog.now);
         // Without marks, only states show a loss.
-        for (const auto& each : m_story.findings) {
+        for (const auto& each : m_episodeLog.findings) {
             if (!m_facts.hasMarks() && each.is(Type::LostWrite) && each.from >= range.from
                 && each.from <= range.to) {
                 impact.lostWrites = std::max(impact.lostWrites, each.amount);
@@ -155,7 +155,7 @@ private:
             {});
         incident.median = middle != nullptr ? middle->latency() : Duration::zero();
         incident.usual = m_facts.usualLatency();
-        incident.keysAsked = m_story.keysAsked;
+        incident.keysAsked = m_episodeLog.keysAsked;
     }
 
     /// An outage leads, unless more requests failed outside of it than it has hit. Failures count
@@ -165,7 +165,7 @@ private:
         const auto& range = incident.range;
         const auto& impact = incident.impact;
         std::uint64_t inOutages = 0;
-        for (const auto& outage : m_story.outages) {
+        for (const auto& outage : m_episodeLog.outages) {
             if (outage.from < range.to && outage.to > range.from) {
                 incident.outages.push_back(outage);
                 inOutages += endedIn({outage.from, outage.to}, [](const Request& each) {
@@ -174,11 +174,11 @@ private:
             }
         }
         const auto fault =
-            std::ranges::find(m_story.findings, episodes::Kind::Fault, &Episode::kind);
-        if (impact.tally.failed > 0 && fault != m_story.findings.end()
+            std::ranges::find(m_episodeLog.findings, episodes::Kind::Fault, &Episode::kind);
+        if (impact.tally.failed > 0 && fault != m_episodeLog.findings.end()
             && fault->from <= incident.begins) {
             incident.before =
-                analysis::metrics::tallyOf(m_requests, {}, fault->from - Duration(1), m_story.now);
+                analysis::metrics::tallyOf(m_requests, {}, fault->from - Duration(1), m_episodeLog.now);
         }
         const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
             / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
@@ -212,7 +212,7 @@ private:
             endedIn({stretch.to, stretch.to + settlingTime}, [&](const Request& each) {
                 return each.outcome == Outcome::Succeeded && each.wanted > stretch.to;
             });
-        if (stretch.impactEnds && m_story.now - stretch.to >= settlingTime && !incident.open
+        if (stretch.impactEnds && m_episodeLog.now - stretch.to >= settlingTime && !incident.open
             && m_source.seesStart && !later.empty()) {
             const auto after = std::ranges::find_if(incident.lines, [&](const Line& each) {
                 return each.kind == Line::Kind::State || each.at > *stretch.impactEnds;
@@ -243,7 +243,7 @@ private:
     [[nodiscard]] std::optional<TypicalRequest> typicalOf(const Incident& incident) const
     {
         const auto& range = incident.range;
-        const auto now = m_story.now;
+        const auto now = m_episodeLog.now;
         const auto isSlow = [&](const Request& each) {
             return (each.isOpen() || each.outcome == Outcome::Succeeded)
                 && each.latency(now) > range.slowAfter;
@@ -284,7 +284,7 @@ private:
 
     const analysis::requests::Analysis& m_facts;
     const analysis::requests::Requests& m_requests;
-    const episodes::Story& m_story;
+    const episodes::EpisodeLog& m_episodeLog;
     trace::Capabilities m_source;
     std::optional<std::vector<LoadChange>> m_loads; ///< read for the first incident
 };
@@ -309,20 +309,20 @@ bool isToldBy(const Incident& incident, const Episode& episode)
 
 } // namespace
 
-Outline outlineOf(const episodes::Finder& finder, const episodes::Story& story)
+Outline outlineOf(const episodes::Finder& finder, const episodes::EpisodeLog& episodeLog)
 {
     const auto& facts = finder.facts();
     const bool seesClients =
         trace::capabilitiesOf(facts.trace().about()).seesTimes && !facts.requests().all().empty();
-    auto incidents = seesClients ? IncidentFinder(facts, story).find() : std::vector<Incident>();
+    auto incidents = seesClients ? IncidentFinder(facts, episodeLog).find() : std::vector<Incident>();
     Outline outline;
-    for (std::size_t i = 0; i < story.episodes.size(); ++i) {
+    for (std::size_t i = 0; i < episodeLog.episodes.size(); ++i) {
         const auto teller = std::ranges::find_if(
-            incidents, [&](const Incident& each) { return isToldBy(each, story.episodes[i]); });
+            incidents, [&](const Incident& each) { return isToldBy(each, episodeLog.episodes[i]); });
         if (teller != incidents.end()) {
             teller->episodes.push_back(i);
         } else {
-            outline.entries.emplace_back(story.episodes[i]);
+            outline.entries.emplace_back(episodeLog.episodes[i]);
         }
     }
     for (auto& incident : incidents) {

@@ -154,18 +154,18 @@ RunCost runCostOf(const trace::Trace& trace, Instant now, std::optional<Duration
     }
     analysis::requests::Requests requests(trace);
     requests.grow(last);
-    episodes::Story story{.last = last, .now = now, .outages = requests.outages(now)};
+    episodes::EpisodeLog episodeLog{.last = last, .now = now, .outages = requests.outages(now)};
     for (const auto index : requests.ended()) {
         const auto& request = requests.all()[index];
         if (!endedInError(request) && request.latency() > *slowAfter) {
-            story.slow.push_back(request.ended);
+            episodeLog.slow.push_back(request.ended);
         }
     }
     for (const auto reply : analysis::requests::Model(trace, last).staleReads()) {
-        story.stale.push_back(trace[reply].at);
+        episodeLog.stale.push_back(trace[reply].at);
     }
-    const auto impact = impactOf(trace, requests, story.stale, {{}, now, *slowAfter}, now);
-    return {impact, *slowAfter, std::move(story)};
+    const auto impact = impactOf(trace, requests, episodeLog.stale, {{}, now, *slowAfter}, now);
+    return {impact, *slowAfter, std::move(episodeLog)};
 }
 
 } // namespace lightcone::explain::incidents

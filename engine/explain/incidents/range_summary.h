@@ -37,7 +37,7 @@ struct RunCost
 {
     Impact impact{};
     Duration slowAfter{};
-    episodes::Story story{}; ///< only its outages, and its slow and stale answers
+    episodes::EpisodeLog episodeLog{}; ///< only its outages, and its slow and stale answers
 };
 
 /// Pass the `slowAfter` of the run that this one is compared with. Finding it takes a whole

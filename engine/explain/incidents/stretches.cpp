@@ -91,18 +91,18 @@ bool isHarmfulError(const analysis::requests::Analysis& facts,
 }
 
 std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
-                                 const episodes::Story& story)
+                                 const episodes::EpisodeLog& episodeLog)
 {
     std::vector<Stretch> all;
-    for (const auto& each : story.findings) {
+    for (const auto& each : episodeLog.findings) {
         if (each.kind == episodes::Kind::Fault && !each.is(Type::Earlier) && !each.logged) {
-            all.push_back(stretchOfFault(each, facts.conditions(), story.now));
+            all.push_back(stretchOfFault(each, facts.conditions(), episodeLog.now));
         } else if (each.is(Type::LostWrite)) {
             all.push_back(
                 {.from = each.from, .to = each.to, .event = each.event, .impactEnds = each.to});
         }
     }
-    for (const auto& outage : story.outages) {
+    for (const auto& outage : episodeLog.outages) {
         if (isRoutine(outage, facts)) {
             continue;
         }
@@ -114,11 +114,11 @@ std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
                        .outageFrom = outage.from,
                        .impactEnds = outage.to});
     }
-    for (const auto at : story.stale) {
+    for (const auto at : episodeLog.stale) {
         all.push_back(
             {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .impactEnds = at});
     }
-    addRequests(all, facts, story.now);
+    addRequests(all, facts, episodeLog.now);
     std::ranges::stable_sort(all, {}, &Stretch::from);
 
     // The harm of one fault may not have shown yet when the next one comes.

@@ -25,6 +25,6 @@ Duration slowAfterOf(const analysis::requests::Analysis&);
 bool isHarmfulError(const analysis::requests::Analysis&, const analysis::requests::Request&);
 
 /// By time. They do not overlap.
-std::vector<Stretch> stretchesOf(const analysis::requests::Analysis&, const episodes::Story&);
+std::vector<Stretch> stretchesOf(const analysis::requests::Analysis&, const episodes::EpisodeLog&);
 
 } // namespace lightcone::explain::incidents

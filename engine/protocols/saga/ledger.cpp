@@ -69,14 +69,14 @@ void Ledger::trim(const Saga& machine, Book& book)
     book.trimAt = 2 * book.facts.size() + 64;
 }
 
-Ledger::Story Ledger::of(const Step& step, SagaId saga, const SagaPlan& plan,
+Ledger::StepCounts Ledger::of(const Step& step, SagaId saga, const SagaPlan& plan,
                          std::size_t index) const
 {
-    Story story;
+    StepCounts counts;
     const auto node = step.plan().nodeOf(plan.steps[index]);
     const auto book = m_books.find(node);
     if (book == m_books.end()) {
-        return story;
+        return counts;
     }
     const auto* disk = step.diskOf(node);
     for (const auto& fact : book->second.facts) {
@@ -85,12 +85,12 @@ Ledger::Story Ledger::of(const Step& step, SagaId saga, const SagaPlan& plan,
         }
         const bool durable = disk != nullptr && fact.index < disk->transactions;
         // The node that makes the step sees its earlier writes, in that order.
-        story.durableActions +=
+        counts.durableActions +=
             fact.effect == Effect::Action && (durable || node == step.node()) ? 1 : 0;
-        story.actions += fact.effect == Effect::Action ? 1 : 0;
-        story.undos += fact.effect == Effect::Undo || fact.effect == Effect::ByHand ? 1 : 0;
+        counts.actions += fact.effect == Effect::Action ? 1 : 0;
+        counts.undos += fact.effect == Effect::Undo || fact.effect == Effect::ByHand ? 1 : 0;
     }
-    return story;
+    return counts;
 }
 
 std::map<SagaId, std::string> Ledger::begun() const

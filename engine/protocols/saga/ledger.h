@@ -43,13 +43,13 @@ public:
     std::vector<std::pair<Fact, const Commit*>> observe(const Step& step);
 
     /// How often a step was done and undone, according to a service that still remembers it.
-    struct Story
+    struct StepCounts
     {
         std::uint32_t actions = 0;
         std::uint32_t durableActions = 0;
         std::uint32_t undos = 0; ///< by a compensation or by hand
     };
-    [[nodiscard]] Story of(const Step& step, SagaId saga, const SagaPlan& plan,
+    [[nodiscard]] StepCounts of(const Step& step, SagaId saga, const SagaPlan& plan,
                            std::size_t index) const;
 
     /// Sagas with at least one completed step, and their types.

@@ -7,7 +7,7 @@ extern "C" const void* lightconeModule()
         programs::workloadCards, programs::planPrograms, programs::startPrograms,
         programs::challenges,    programs::targetsIn,    programs::resultIn,
         programs::valueAt,       programs::stampOf,      programs::follow,
-        programs::drawStory,     programs::searchSeeds,  programs::shrinkFailure,
+        programs::drawValueTree,     programs::searchSeeds,  programs::shrinkFailure,
         programs::repeatRun,     programs::openKeptRun};
     return &module;
 }

@@ -23,7 +23,7 @@ struct Module
     decltype(&programs::valueAt) valueAt;
     decltype(&programs::stampOf) stampOf;
     decltype(&programs::follow) follow;
-    decltype(&programs::drawStory) drawStory;
+    decltype(&programs::drawValueTree) drawValueTree;
     decltype(&programs::searchSeeds) searchSeeds;
     decltype(&programs::shrinkFailure) shrinkFailure;
     decltype(&programs::repeatRun) repeatRun;

@@ -86,7 +86,7 @@ public:
     std::optional<std::string> upTo(EventId last, Instant now)
     {
         m_finder.grow(std::min(last, EventId(m_trace.size())));
-        const auto present = m_finder.story(now).present;
+        const auto present = m_finder.episodeLog(now).present;
         const auto& about = m_trace.about();
         const auto& state = about.card.state;
         std::string text;

@@ -16,7 +16,7 @@ Track& BranchTree::add(std::string name, SourcePtr source, const Track* parent, 
     } else {
         track.parent = parent->id;
         track.forkedAt = forkedAt;
-        track.story = parent->story;
+        track.scenarioRoot = parent->scenarioRoot;
     }
     return track;
 }

@@ -25,7 +25,7 @@ struct Track
     SourcePtr source;
     BranchId parent{};
     EventId forkedAt{};
-    BranchId story{};
+    BranchId scenarioRoot{};
     SourceViewPtr view{}; ///< as it was last published
     bool byAct = false; ///< its first act has created it, so undoing that act removes it
     bool hidden = false; ///< removed by an undo, and kept for a redo

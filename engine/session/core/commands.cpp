@@ -149,17 +149,17 @@ void SessionCore::actTogether(const std::vector<UserAct>& group, EventId at, boo
 }
 
 /// Adds a branch with a scenario of its own, and switches to it.
-void SessionCore::addStory(SourcePtr made, const std::string& name, const Track& parent)
+void SessionCore::addScenarioBranch(SourcePtr made, const std::string& name, const Track& parent)
 {
     auto& track = m_branches.add(name, std::move(made), &parent);
-    track.story = track.id;
+    track.scenarioRoot = track.id;
     m_opensAt = {};
     changeBranch([&] { m_branches.setCurrent(track); });
 }
 
 void SessionCore::addBranch(SourcePtr made, const std::string& name)
 {
-    addStory(std::move(made), name, m_branches.current());
+    addScenarioBranch(std::move(made), name, m_branches.current());
 }
 
 void SessionCore::addFork(SourcePtr made, BranchId parent, EventId at, const std::string& name)
@@ -186,7 +186,7 @@ void SessionCore::addEdit(SourcePtr made, BranchId parent, const EditBranch& edi
     m_branches.forgetUndone(*from);
     auto& track = m_branches.add(edit.name, std::move(made), from, edit.forkedAt);
     track.byEdit = true;
-    track.story = edit.ownStory ? track.id : track.story;
+    track.scenarioRoot = edit.hasOwnScenario ? track.id : track.scenarioRoot;
     changeBranch([&] { m_branches.setCurrent(track); });
     if (replaces) {
         m_branches.remove(*from);
@@ -217,7 +217,7 @@ void SessionCore::advanceVariant(const std::function<bool()>& mustYield)
         return;
     }
     auto* old = m_branches.find(m_variant);
-    addStory(std::move(variant.source), variant.name, m_branches.all().front());
+    addScenarioBranch(std::move(variant.source), variant.name, m_branches.all().front());
     if (old != nullptr && old->name == m_variantName && !holdsWork(*old)) {
         m_branches.remove(*old);
     }

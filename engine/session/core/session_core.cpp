@@ -72,7 +72,7 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
         }
         const auto& view = *next->views.emplace_back(track.view);
         snapshot.branches.push_back({track.id, track.name, track.parent, track.forkedAt, view.trace,
-                                     view.last.value, view.now, track.source->can(), track.story,
+                                     view.last.value, view.now, track.source->can(), track.scenarioRoot,
                                      view.states});
     }
     if (!changed) {

@@ -15,7 +15,7 @@ struct EditBranch
 {
     std::string name;
     EventId forkedAt{};
-    bool ownStory = false;
+    bool hasOwnScenario = false;
     bool amends = false; ///< see keepEdit()
 };
 
@@ -83,7 +83,7 @@ private:
     };
 
     void advanceVariant(const std::function<bool()>& mustYield);
-    void addStory(SourcePtr, const std::string& name, const Track& parent);
+    void addScenarioBranch(SourcePtr, const std::string& name, const Track& parent);
     [[nodiscard]] bool holdsWork(const Track&) const;
     void applySourceUpdate();
     bool prepare();

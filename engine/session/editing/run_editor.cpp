@@ -163,7 +163,7 @@ Result<EditedRun> runWholePlan(const RunSoFar& old, const scenario::parser::Plan
 }
 
 /// Whether views can keep what they know of the nodes and of the lesson.
-bool continuesStory(const trace::About& old, const scenario::parser::Scenario& edited)
+bool continuesScenario(const trace::About& old, const scenario::parser::Scenario& edited)
 {
     const auto narrates = [](const scenario::parser::Scenario& scenario) {
         return scenario.stage || std::ranges::any_of(scenario.lines, [](const auto& line) {
@@ -330,7 +330,7 @@ bool keepEdit(Session& session, const trace::TracePtr& parent, const EditedRun& 
     return branching->addEdit(
         std::make_unique<SimulatedSource>(std::move(simulation),
                                           SimulatedSource::Inherited{{}, run.interventionsDone()}),
-        parent, {name, edited.fork, !continuesStory(parent->about(), run.plan().scenario), amends});
+        parent, {name, edited.fork, !continuesScenario(parent->about(), run.plan().scenario), amends});
 }
 
 } // namespace lightcone::session

@@ -32,7 +32,7 @@ void forEachLine(std::string_view text, Visit visit)
 }
 
 /// A scenario without its interventions and marks; empty if it cannot be read.
-std::string storyOf(const std::string& text)
+std::string baseScenarioOf(const std::string& text)
 {
     const auto parsed = scenario::parser::parseScenario(text);
     return parsed ? withMarks(textOf(*parsed, false), {}) : std::string();
@@ -146,7 +146,7 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
     branch.plan = withStepsOf(*plan, inherits ? releaseOf(parent->plan->about) : marks.release);
     const auto differsFromParent = [&] {
         return parent != nullptr
-            && (storyOf(parent->saved.scenario) != storyOf(branch.saved.scenario)
+            && (baseScenarioOf(parent->saved.scenario) != baseScenarioOf(branch.saved.scenario)
                 || releaseOf(parent->plan->about) != releaseOf(branch.plan->about));
     };
     auto done = runToSavedEnd(branch, differsFromParent() ? nullptr : parent, progress);
@@ -159,7 +159,7 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
         branch.notice = branch.plan->notice;
         done = runToSavedEnd(branch, nullptr, progress);
     }
-    branch.ownStory = differsFromParent();
+    branch.hasOwnScenario = differsFromParent();
     // A fork has the notes of its parent, but people may have changed them since.
     auto& notes = branch.simulation->trace()->annotations();
     for (const auto& each : notes.upTo(EventId(trace::Trace::maxEvents))) {
@@ -174,10 +174,10 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
 std::string sessionText(const std::vector<SavedBranch>& branches)
 {
     auto text = std::ranges::find(branches, true, &SavedBranch::current)->scenario;
-    const auto story = storyOf(text);
+    const auto story = baseScenarioOf(text);
     for (std::size_t place = 1; const auto& branch : branches) {
         const bool sameStory = !story.empty() && branch.scenario.starts_with(story)
-            && storyOf(branch.scenario) == story;
+            && baseScenarioOf(branch.scenario) == story;
         const auto where = branch.current ? inTheFile : sameStory ? actsBelow : scenarioBelow;
         auto name = branch.name;
         std::ranges::replace_if(
@@ -226,7 +226,7 @@ Result<std::vector<SavedBranch>> readBranches(std::string_view text, const std::
     if (std::ranges::count(branches, true, &SavedBranch::current) != 1) {
         return Error{"expected exactly one line '#: branch' with the word 'current'", file};
     }
-    const auto story = storyOf(own);
+    const auto story = baseScenarioOf(own);
     for (std::size_t i = 0; i < branches.size(); ++i) {
         auto& lines = branches[i].scenario;
         lines = branches[i].current ? own : wheres[i] == actsBelow ? story + lines : lines;

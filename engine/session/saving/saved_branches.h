@@ -38,7 +38,7 @@ struct RestoredBranch
     SavedBranch saved;
     scenario::parser::PlanPtr plan{};
     std::unique_ptr<Simulation> simulation{};
-    bool ownStory = false; ///< it runs another scenario than its parent
+    bool hasOwnScenario = false; ///< it runs another scenario than its parent
     std::string notice{}; ///< why it is not as it was saved; empty if it is
 };
 

@@ -101,7 +101,7 @@ private:
     /// Both have a fixed height, so that the buttons below them stay in their places.
     void addPresent()
     {
-        if (!m_page.showsStory()) {
+        if (!m_page.showsEpisodes()) {
             return;
         }
         const auto& words = m_page.wording.pictures;
@@ -116,7 +116,7 @@ private:
         }
         m_blocks.push_back(
             {"present",
-             fmt::format("{} ", fmt::join(presentOf(m_page.story, m_about, words), " "))});
+             fmt::format("{} ", fmt::join(presentOf(m_page.episodeLog, m_about, words), " "))});
         m_blocks.push_back({"newest",
                             fmt::format("{}{}{}", newest.title, newest.lines.empty() ? " " : " · ",
                                         fmt::join(newest.lines, " "))});
@@ -175,7 +175,7 @@ private:
 
     void addEpisodes()
     {
-        if (!m_page.showsStory() || m_page.story.episodes.empty()) {
+        if (!m_page.showsEpisodes() || m_page.episodeLog.episodes.empty()) {
             return;
         }
         m_blocks.push_back({"heading", m_page.own("What happened")});

@@ -347,10 +347,10 @@ void PageSession::jumpTo(std::size_t stop)
     m_machine.setMoves(false);
     m_machine.tell();
     settle();
-    m_machine.goTo(std::min(stop, m_machine.story().stops().size() - 1));
+    m_machine.goTo(std::min(stop, m_machine.outline().stops().size() - 1));
     settle();
     // Each text has at most two stops.
-    for (auto left = 2 * m_machine.story().texts().size() + 1;
+    for (auto left = 2 * m_machine.outline().texts().size() + 1;
          left > 0 && m_machine.stopIndex() < stop && m_machine.phase() != Phase::Over; --left) {
         m_machine.asksNow() ? m_machine.answer({}) : m_machine.goOn();
         settle();

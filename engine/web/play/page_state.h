@@ -21,7 +21,7 @@ struct PageState
     render::Subject selected{};
     std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
     bool hasTraffic = false;
-    explain::episodes::Story story{}; ///< only while showsStory()
+    explain::episodes::EpisodeLog episodeLog{}; ///< only while showsStory()
     explain::incidents::Outline outline{}; ///< of `story`
     std::optional<explain::incidents::Measurement>
         costs{}; ///< of the newest incident, while the run stands
@@ -33,7 +33,7 @@ struct PageState
     /// Whether the reader drives the run, and not the lesson.
     [[nodiscard]] bool isFree() const { return !machine().isTelling() && !machine().isOnItsWay(); }
     /// Episodes speak the protocol's language, which a lesson's stage may not have taught yet.
-    [[nodiscard]] bool showsStory() const { return isFree() && !stage.words().staging; }
+    [[nodiscard]] bool showsEpisodes() const { return isFree() && !stage.words().staging; }
 
     /// One of the page's own texts in its language, with a value for each {}.
     [[nodiscard]] std::string own(std::string_view pattern,

@@ -121,7 +121,7 @@ private:
     std::size_t m_lastStopIndex = 0; ///< in the story, at the last frame
     render::Point m_tapped{};
     Duration m_sinceColumn{};
-    explain::episodes::StoryReader m_reader;
+    explain::episodes::EpisodeLogReader m_reader;
     scenario::parser::LoadWatch m_loads;
     trace::TracePtr m_loadsOf;
     std::map<std::string_view, std::string> m_sent; ///< the parts of the column, by their names
@@ -564,12 +564,12 @@ void Player::Page::readRun()
     }
     m_loads.grow(*shown.trace, session->end().event);
     hasTraffic = m_loads.end() > session->end().instant;
-    if (showsStory()) {
+    if (showsEpisodes()) {
         while (!m_reader.read(shown)) { }
-        story = m_reader.story();
-        outline = explain::incidents::outlineOf(m_reader.finder(), story);
+        episodeLog = m_reader.episodeLog();
+        outline = explain::incidents::outlineOf(m_reader.finder(), episodeLog);
     }
-    chooseTable(shown, showsStory() && !session->plays());
+    chooseTable(shown, showsEpisodes() && !session->plays());
 }
 
 bool Player::Page::isMeasuring() const
@@ -614,7 +614,7 @@ void Player::Page::addColumn(std::string& json)
             m_sent[name] = std::move(text);
         }
     }
-    const auto stops = telling.story().stops().size();
+    const auto stops = telling.outline().stops().size();
     const auto around =
         stage.cardOf(choices.selected).value_or(render::Rect{m_tapped.x, m_tapped.y - 12, 0, 24});
     json += fmt::format(

@@ -42,7 +42,7 @@ std::size_t resumeAttempt(PageSession& session, std::string_view line)
     const auto& branches = session.view().snapshot.branches;
     const auto kept = branches.at(branches.size() - 2).id;
     session.jumpTo(std::numeric_limits<std::size_t>::max());
-    const auto stops = session.machine().story().stops().size();
+    const auto stops = session.machine().outline().stops().size();
     session.machine().resumeTask(number(0), kept, chosen);
     session.settle();
     return stops;

@@ -9,10 +9,10 @@
 
 namespace lightcone::web {
 
-Moment Moment::at(const Story& story, const Step& step)
+Moment Moment::at(const Storyboard& storyboard, const Step& step)
 {
     const auto& focus = step.focus;
-    return {step.at,      story.instantOf(step.at), {}, {focus.nodes, focus.links, focus.messages},
+    return {step.at,      storyboard.instantOf(step.at), {}, {focus.nodes, focus.links, focus.messages},
             step.covered, step.text.empty()};
 }
 
@@ -98,7 +98,7 @@ render::Drawing Scene::timeline(const render::Rect& place) const
     return render::recentSteps(m_index, options, m_measure);
 }
 
-Result<void> forEachScene(const Story& story, std::span<const Moment> moments,
+Result<void> forEachScene(const Storyboard& storyboard, std::span<const Moment> moments,
                           const render::TextMeasure& measure, const Progress& progress,
                           const std::function<void(std::size_t, const Scene&)>& see)
 {
@@ -108,11 +108,11 @@ Result<void> forEachScene(const Story& story, std::span<const Moment> moments,
             events.push_back(moment.event);
         }
     }
-    render::TimelineIndex index(story.recording.trace);
+    render::TimelineIndex index(storyboard.recording.trace);
     scenario::parser::StageDirector director(
-        story.recording.trace, [&](const std::string& text) { return story.wording.told(text); });
-    const bool isStaged = story.isLesson && !director.empty();
-    auto words = story.wording.pictures;
+        storyboard.recording.trace, [&](const std::string& text) { return storyboard.wording.told(text); });
+    const bool isStaged = storyboard.isLesson && !director.empty();
+    auto words = storyboard.wording.pictures;
     std::size_t next = 0;
     const auto show = [&](EventId event, const trace::ClusterState& state) {
         index.grow(event);
@@ -122,19 +122,19 @@ Result<void> forEachScene(const Story& story, std::span<const Moment> moments,
             if (isStaged) {
                 director.setFinished(moment.isClosing);
                 if (auto staging = director.stagingAt(event); staging != words.staging) {
-                    words = story.wording.pictures.staged(std::move(staging));
+                    words = storyboard.wording.pictures.staged(std::move(staging));
                 }
                 gauges = director.gaugesAt(state, moment.now);
             }
             see(next,
-                Scene(story.recording.trace, moment, state, index, measure, words,
+                Scene(storyboard.recording.trace, moment, state, index, measure, words,
                       std::move(gauges)));
         }
         progress.report(static_cast<double>(next) / static_cast<double>(moments.size()));
         return !progress.cancelled();
     };
-    if (story.recording.states) {
-        story.recording.states->visit(events, show);
+    if (storyboard.recording.states) {
+        storyboard.recording.states->visit(events, show);
     } else {
         for (std::size_t i = 0; i < events.size() && show(events[i], {}); ++i) { }
     }

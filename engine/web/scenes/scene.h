@@ -21,7 +21,7 @@ struct Moment
     NodeId selected{};
     std::optional<render::Replay> replay{};
 
-    static Moment at(const Story&, const Step&);
+    static Moment at(const Storyboard&, const Step&);
 };
 
 /// The pictures of one moment, in any size.
@@ -58,7 +58,7 @@ private:
 
 /// Passes the scene of each moment, with its index, to see(). The moments must be in order. The
 /// error says that the work was cancelled.
-Result<void> forEachScene(const Story&, std::span<const Moment>, const render::TextMeasure&,
+Result<void> forEachScene(const Storyboard&, std::span<const Moment>, const render::TextMeasure&,
                           const Progress&,
                           const std::function<void(std::size_t, const Scene&)>& see);
 

@@ -23,7 +23,7 @@ struct ProposedRun : FreeRun
 {
     ProposedRun(const std::string& cluster, const std::string& lines)
         : FreeRun(opening("cluster " + cluster) + lines)
-        , story(explain::episodes::storyOf(trace, recording.states, state.event, state.now))
+        , story(explain::episodes::episodeLogOf(trace, recording.states, state.event, state.now))
     {
     }
 
@@ -65,7 +65,7 @@ struct ProposedRun : FreeRun
         }
     }
 
-    explain::episodes::Story story;
+    explain::episodes::EpisodeLog story;
 };
 
 bool isRedItem(const Item& item)

@@ -192,7 +192,7 @@ TEST(OldSession, SharesNoPastBetweenBranchesWithOtherSteps)
     for (const auto& branch : branches) {
         const bool isNew = branch.saved.name == "new";
         EXPECT_EQ(branch.notice, "");
-        EXPECT_EQ(branch.ownStory, isNew);
+        EXPECT_EQ(branch.hasOwnScenario, isNew);
         EXPECT_EQ(releaseOf(branch.plan->about), isNew ? "" : "0.5");
     }
 }

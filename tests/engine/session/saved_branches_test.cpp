@@ -117,7 +117,7 @@ TEST(SavedBranches, KeepAnswersAndRunsOfOtherScenarios)
     const auto left = watched.rest();
     auto again = openedText(watched.session->asSession({}).value());
     EXPECT_EQ(branchesOf(again.rest()), branchesOf(left));
-    EXPECT_NE(again.rest().branches[0].story, again.rest().branches[1].story);
+    EXPECT_NE(again.rest().branches[0].scenarioRoot, again.rest().branches[1].scenarioRoot);
     again.session->switchTo(BranchId(1));
     EXPECT_FALSE(again.rest().question);
     EXPECT_EQ(again.rest().lessons.at(0).userAnswer, "n 2");

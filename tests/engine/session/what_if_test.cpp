@@ -374,11 +374,11 @@ TEST(EpisodePairs, DifferByKindOrNodesAndNotByTime)
         episode.consequences = std::move(then);
         return episode;
     };
-    explain::episodes::Story left;
+    explain::episodes::EpisodeLog left;
     left.episodes = {
         made(Kind::Fault, 1, 1s, {made(Kind::Outage, 1, 1s)}),
         made(Kind::Fault, 1, 5s, {made(Kind::Election, 2, 6s), made(Kind::CatchUp, 2, 7s)})};
-    explain::episodes::Story right;
+    explain::episodes::EpisodeLog right;
     right.episodes = {
         made(Kind::Fault, 1, 4s, {made(Kind::Election, 3, 6s), made(Kind::CatchUp, 2, 9s)})};
     const auto pairs = explain::compare::pairEpisodes(left, {}, right, {});

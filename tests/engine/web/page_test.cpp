@@ -22,7 +22,7 @@ constexpr auto crashing =
 
 TEST(Story, ALessonStopsAtItsTextsAndEndsWithWhatItOffers)
 {
-    const auto story = storyOf(quiz()).value();
+    const auto story = storyboardOf(quiz()).value();
     EXPECT_THAT(textsOf(story),
                 ElementsAre(HasSubstr("Nobody leads"), HasSubstr("Who will lead?"),
                             HasSubstr("It asks first"), "The value is stored.", ""));
@@ -37,10 +37,10 @@ TEST(Story, ALessonStopsAtItsTextsAndEndsWithWhatItOffers)
 TEST(Story, AStretchOfALessonHasOnlyItsOwnTexts)
 {
     auto source = quiz();
-    const auto whole = storyOf(source).value();
+    const auto whole = storyboardOf(source).value();
     source.first = whole.steps[1].at;
     source.last = whole.steps[2].at;
-    const auto part = storyOf(source).value();
+    const auto part = storyboardOf(source).value();
     EXPECT_THAT(textsOf(part), ElementsAre(whole.steps[1].text, whole.steps[2].text));
     EXPECT_TRUE(part.learned.empty());
 }
@@ -48,13 +48,13 @@ TEST(Story, AStretchOfALessonHasOnlyItsOwnTexts)
 TEST(Story, ATraceAloneGivesTheQuestionsAndWhatIsNotToldYet)
 {
     auto source = quiz();
-    const auto whole = storyOf(source).value();
+    const auto whole = storyboardOf(source).value();
     source.recording.run = nullptr;
-    EXPECT_EQ(storyOf(source)->steps[1].choices, whole.steps[1].choices);
+    EXPECT_EQ(storyboardOf(source)->steps[1].choices, whole.steps[1].choices);
     source.last = whole.steps[0].at;
-    EXPECT_EQ(storyOf(source)->steps.size(), 1);
+    EXPECT_EQ(storyboardOf(source)->steps.size(), 1);
     source.wholeLesson = true;
-    EXPECT_EQ(textsOf(storyOf(source).value()), textsOf(whole));
+    EXPECT_EQ(textsOf(storyboardOf(source).value()), textsOf(whole));
 }
 
 TEST(Story, ATraceThatLeftItsLessonTellsWhatItHas)
@@ -63,21 +63,21 @@ TEST(Story, ATraceThatLeftItsLessonTellsWhatItHas)
     auto about = other.recording.trace->about();
     about.scenario = quiz().recording.trace->about().scenario;
     const auto trace = other.recording.trace->fork(EventId(other.recording.trace->size()), about);
-    EXPECT_THAT(textsOf(storyOf(sourceFor({trace, nullptr})).value()),
+    EXPECT_THAT(textsOf(storyboardOf(sourceFor({trace, nullptr})).value()),
                 AllOf(Contains("Its own text."), Not(Contains("The value is stored."))));
 }
 
 TEST(Story, ARunStopsAtItsFaultsAndSaysItsNotes)
 {
     auto source = runOf(crashing);
-    const auto story = storyOf(source).value();
+    const auto story = storyboardOf(source).value();
     EXPECT_THAT(
         textsOf(story),
         AllOf(Contains("n2 crashed"), Contains("n2 restarted"), Contains(HasSubstr("leader"))));
     EXPECT_TRUE(std::ranges::is_sorted(story.steps, {}, &Step::at));
     EXPECT_EQ(story.steps.back().at.value, story.trace().size());
     source.first = eventAt(story.trace(), Instant(std::chrono::milliseconds(1500)));
-    const auto part = storyOf(source).value();
+    const auto part = storyboardOf(source).value();
     EXPECT_THAT(textsOf(part), AllOf(Not(Contains("n2 crashed")), Contains("n2 restarted")));
     EXPECT_GE(part.steps.front().at, source.first);
 }
@@ -88,7 +88,7 @@ TEST(Story, ARunWithHundredsOfFaultsHasFewSteps)
     for (int i = 0; i < 200; ++i) {
         text += "run 50ms\ncrash n2\nrun 50ms\nrestart n2\n";
     }
-    EXPECT_THAT(storyOf(runOf(text))->steps.size(), AllOf(testing::Gt(10), testing::Lt(40)));
+    EXPECT_THAT(storyboardOf(runOf(text))->steps.size(), AllOf(testing::Gt(10), testing::Lt(40)));
 }
 
 TEST(Page, SaysWhatIsWrong)
@@ -135,7 +135,7 @@ TEST(Page, AllItsOwnWordsAreTranslated)
 /// The tracks of a film: "board 374".
 std::vector<std::string> tracksIn(const Source& source)
 {
-    const auto story = storyOf(source).value();
+    const auto story = storyboardOf(source).value();
     const auto film = boost::json::parse(filmOf(story).value());
     std::vector<std::string> tracks;
     for (const auto& track : film.at("tracks").as_array()) {
@@ -170,7 +170,7 @@ TEST(Film, ShowsTheStageThatTheLessonAsksFor)
     const auto source = runOf(stagedLesson);
     EXPECT_THAT(tracksIn(source),
                 ElementsAre("nodes wide", "timeline wide", "nodes narrow", "timeline narrow"));
-    const auto film = filmOf(storyOf(source).value()).value();
+    const auto film = filmOf(storyboardOf(source).value()).value();
     EXPECT_THAT(film, HasSubstr("first server"));
     const auto heights = [tracks = boost::json::parse(film).at("tracks")](std::size_t track) {
         std::vector<std::int64_t> all;
@@ -214,7 +214,7 @@ TEST(Page, WarnsOfALineThatFails)
 
 TEST(Film, AQuestionCoversItsAnswer)
 {
-    const auto film = boost::json::parse(filmOf(storyOf(quiz()).value()).value());
+    const auto film = boost::json::parse(filmOf(storyboardOf(quiz()).value()).value());
     const auto covers = [&](std::size_t step) {
         const auto drawing = film.at("tracks").at(0).at("steps").at(step).as_array().back();
         std::int64_t item = 0;

@@ -31,7 +31,7 @@ TEST(PlayedLessons, EndWhereTheirStillsDoAndShowTheirMistakes)
         const auto source = sourceOfLesson(lesson);
         Reader reader(source);
         reader.send("step 999");
-        EXPECT_EQ(reader.last.at("step"), storyOf(source)->steps.size());
+        EXPECT_EQ(reader.last.at("step"), storyboardOf(source)->steps.size());
         EXPECT_THAT(reader.texts("narration"),
                     ::testing::Not(::testing::HasSubstr("no longer matches")));
         for (const auto& input : reader.inputs()) {

@@ -32,10 +32,10 @@ inline Source quiz()
         session::openRecording(LIGHTCONE_SOURCE_DIR "/tests/web/quiz.scenario").value());
 }
 
-inline std::vector<std::string> textsOf(const Story& story)
+inline std::vector<std::string> textsOf(const Storyboard& storyboard)
 {
     std::vector<std::string> texts;
-    for (const auto& step : story.steps) {
+    for (const auto& step : storyboard.steps) {
         texts.push_back(step.text);
     }
     return texts;

@@ -66,16 +66,16 @@ protected:
         });
         window().open(file);
         ASSERT_TRUE(
-            testing_support::waitUntil([&] { return panel().isVisible() && panel().story(); }));
+            testing_support::waitUntil([&] { return panel().isVisible() && panel().valueTree(); }));
     }
 
     [[nodiscard]] pages::programs::FollowPanel& panel() const
     {
         return *window().findChild<pages::programs::FollowPanel*>();
     }
-    [[nodiscard]] real::programs::Story story() const
+    [[nodiscard]] real::programs::ValueTree story() const
     {
-        return panel().story().value_or(real::programs::Story{});
+        return panel().valueTree().value_or(real::programs::ValueTree{});
     }
 
     [[nodiscard]] int storyTabs() const

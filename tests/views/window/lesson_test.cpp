@@ -128,7 +128,7 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
     });
     ASSERT_TRUE(ended);
     EXPECT_GT(texts, 8U);
-    EXPECT_FALSE(player().story().hasMore());
+    EXPECT_FALSE(player().outline().hasMore());
     const auto told = run.trace();
     const auto events = run.events();
     common::run::RunView again;
@@ -174,7 +174,7 @@ TEST_F(Opened, EveryLessonOpensOnItsFirstText)
             }));
         }
         ASSERT_NE(player.stop(), nullptr) << path;
-        EXPECT_EQ(player.stop()->line, player.story().texts().front()) << path;
+        EXPECT_EQ(player.stop()->line, player.outline().texts().front()) << path;
     }
     EXPECT_GT(lessons, 100);
 }

@@ -174,7 +174,7 @@ protected:
                 return player().stopIndex() != place || player().phase() == WalkPhase::Over;
             }));
         }
-        EXPECT_FALSE(player().story().hasMore()) << "the story fits its run";
+        EXPECT_FALSE(player().outline().hasMore()) << "the story fits its run";
         photograph(entry.file.stem().string(), QStringLiteral("end"));
     }
 
@@ -362,10 +362,10 @@ TEST_P(RealPathRun, RunsALessonHereOrNamesThePackage)
     EXPECT_TRUE(missing.contains(QString::fromStdString(protocol + "-server")))
         << missing.toStdString();
     ASSERT_TRUE(waitUntil([&] { return player().isTelling(); }));
-    const auto kept = player().storyBranch()->trace;
+    const auto kept = player().lessonBranch()->trace;
     EXPECT_TRUE(open(entries.front(), true).contains(QStringLiteral("bin/")));
     ASSERT_NO_FATAL_FAILURE(take(entries.front()));
-    EXPECT_NE((*player().storyBranch()->trace)[EventId(20)].at, (*kept)[EventId(20)].at);
+    EXPECT_NE((*player().lessonBranch()->trace)[EventId(20)].at, (*kept)[EventId(20)].at);
 }
 
 INSTANTIATE_TEST_SUITE_P(

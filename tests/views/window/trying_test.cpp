@@ -618,7 +618,7 @@ TEST_F(TryingWindow, AnOpenLessonIsFollowedAndStaysAtItsStep)
     write("lesson.scenario", edited);
     ASSERT_TRUE(comesToSay("It was planned."));
     EXPECT_NE(label("Right: It crashes"), nullptr);
-    EXPECT_EQ(player().story().texts().size(), 4U);
+    EXPECT_EQ(player().outline().texts().size(), 4U);
 }
 
 TEST_F(TryingWindow, APageWithoutSolutionsIsTheLessonAlsoWhileASolutionIsShown)

@@ -78,18 +78,18 @@ void RunView::open(std::unique_ptr<session::Session> session)
     auto oldSession = std::exchange(m_session, std::move(session));
     auto oldSnapshot = std::move(m_snapshot);
     auto oldDesk = std::move(m_desk);
-    auto oldStoryWorker = std::move(m_storyWorker);
+    auto oldStoryWorker = std::move(m_episodeWorker);
     auto oldShown = m_shown;
     m_snapshot = m_session ? m_session->snapshot() : session::Snapshot{};
     m_desk = m_session ? std::make_unique<session::LinearizabilityChecker>() : nullptr;
-    m_storyWorker = m_session ? std::make_shared<StoryWorker>() : nullptr;
+    m_episodeWorker = m_session ? std::make_shared<EpisodeWorker>() : nullptr;
     m_limit.reset();
     m_fetches.clear();
     m_staged->m_showsEverything = false;
     Shown next;
     if (!m_snapshot.branches.empty()) {
         const auto& branch = m_snapshot.branch();
-        next = {branch.story, branch.trace, branch.events, branch.now};
+        next = {branch.scenarioRoot, branch.trace, branch.events, branch.now};
     }
     if (m_session) {
         m_timer.start(movingInterval);
@@ -137,7 +137,7 @@ void RunView::show(Shown next, bool anotherRun)
         emit stagingChanged();
     }
     emit linearizabilityChanged();
-    emit storyChanged();
+    emit episodeLogChanged();
     emit selectionChanged();
     emit m_cursor.changed();
     emit stateChanged();
@@ -235,7 +235,7 @@ void RunView::take()
     const auto events = m_limit ? std::min(branch.events, m_limit->first.value) : branch.events;
     const auto now = m_limit ? std::min(branch.now, m_limit->second) : branch.now;
     if (branch.trace != trace() || events < m_shown.events) {
-        Shown next{branch.story, branch.trace, events, now};
+        Shown next{branch.scenarioRoot, branch.trace, events, now};
         if (branch.trace == trace() && state() && state()->event.value <= events) {
             next.state = state();
         }
@@ -245,7 +245,7 @@ void RunView::take()
             return each && !trace::capabilitiesOf(each->about()).seesRequests;
         };
         const bool sameStory =
-            branch.story == m_shown.story && isPolled(branch.trace) == isPolled(trace());
+            branch.scenarioRoot == m_shown.branchId && isPolled(branch.trace) == isPolled(trace());
         const bool otherMembers = trace() && branch.trace
             && branch.trace->about().members.size() != trace()->about().members.size();
         auto looksAt = m_cursor.followsEnd() ? EventId() : m_cursor.event();
@@ -306,11 +306,11 @@ void RunView::updateLinearizability()
     auto branch = m_snapshot.branch();
     branch.events = m_shown.events;
     branch.now = m_shown.now;
-    m_storyWorker->setBranch(branch);
-    if (auto [story, outline] = m_storyWorker->newest(); story != m_shown.happened) {
+    m_episodeWorker->setBranch(branch);
+    if (auto [story, outline] = m_episodeWorker->newest(); story != m_shown.happened) {
         m_shown.happened = std::move(story);
         m_shown.outline = std::move(outline);
-        emit storyChanged();
+        emit episodeLogChanged();
     }
     m_selection->take();
 }
@@ -321,8 +321,8 @@ bool RunView::isFullyChecked() const
         return true;
     }
     const bool isTold = !m_shown.trace
-        || (m_storyWorker->settled() && m_shown.happened
-            && m_shown.happened == m_storyWorker->newest().story);
+        || (m_episodeWorker->settled() && m_shown.happened
+            && m_shown.happened == m_episodeWorker->newest().episodeLog);
     return isTold && m_desk->settled() && m_shown.linearizability == m_desk->newest();
 }
 

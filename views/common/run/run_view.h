@@ -16,7 +16,7 @@
 #include <utility>
 
 namespace lightcone::explain::episodes {
-struct Story;
+struct EpisodeLog;
 }
 
 namespace lightcone::explain::incidents {
@@ -31,7 +31,7 @@ namespace lightcone::common::run {
 
 class Selection;
 class StagedRun;
-class StoryWorker;
+class EpisodeWorker;
 
 /// The open run for all views. It is the only object that polls the session, at most 60 times per
 /// second, and that requests states. The window never waits for the engine.
@@ -131,7 +131,7 @@ public:
     }
 
     /// What has happened on the current branch, as far as it has been read; nullptr before that.
-    [[nodiscard]] const std::shared_ptr<const explain::episodes::Story>& story() const
+    [[nodiscard]] const std::shared_ptr<const explain::episodes::EpisodeLog>& episodeLog() const
     {
         return m_shown.happened;
     }
@@ -197,7 +197,7 @@ signals:
     /// linearizability() has changed.
     void linearizabilityChanged();
     /// story() has changed.
-    void storyChanged();
+    void episodeLogChanged();
     /// selection() has changed, or more is known of it.
     void selectionChanged();
     /// The user has picked a request, maybe the selected one again.
@@ -221,14 +221,14 @@ private:
     /// One trace, and everything that names its events.
     struct Shown
     {
-        session::BranchId story{};
+        session::BranchId branchId{};
         trace::TracePtr trace{};
         std::uint64_t events = 0;
         Instant now{};
         session::StatePtr state{};
         session::StatePtr before{};
         session::LinearizabilityPtr linearizability{};
-        std::shared_ptr<const explain::episodes::Story> happened{};
+        std::shared_ptr<const explain::episodes::EpisodeLog> happened{};
         std::shared_ptr<const explain::incidents::Outline> outline{};
         EventId wanted{};
         EventId wantedBefore{};
@@ -264,7 +264,7 @@ private:
     std::uint64_t m_generation = 0; ///< increases with each change of branch, to ignore outdated
                                     ///< answers
     std::unique_ptr<session::LinearizabilityChecker> m_desk; ///< exists while a run is open
-    std::shared_ptr<StoryWorker> m_storyWorker; ///< exists while a run is open
+    std::shared_ptr<EpisodeWorker> m_episodeWorker; ///< exists while a run is open
     std::shared_ptr<const render::Staging> m_staging;
     std::shared_ptr<StagedRun> m_staged;
     std::shared_ptr<Selection> m_selection;

@@ -41,7 +41,7 @@ Instant instantUnderFaults(const explain::incidents::Incident& incident)
 }
 
 /// A request can take effect after its client has given up.
-bool mayHaveGoneOn(const explain::episodes::RequestStory& story, const RunView& run)
+bool mayHaveGoneOn(const explain::episodes::RequestExplanation& story, const RunView& run)
 {
     const auto read = story.strand.last;
     return story.sequel && read.value < run.events()
@@ -180,7 +180,7 @@ void Selection::pick(const explain::episodes::RequestPick& wanted)
         m_restoredStep = {};
         m_run.updateLinearizability();
         m_isPicking = true;
-        m_run.m_storyWorker->ask(wanted);
+        m_run.m_episodeWorker->ask(wanted);
         m_run.soon();
     }
 }
@@ -210,7 +210,7 @@ void Selection::retell()
         return;
     }
     m_isOutdated = false;
-    m_run.m_storyWorker->ask(m_episode ? StoryWorker::Topic(*m_episode)
+    m_run.m_episodeWorker->ask(m_episode ? EpisodeWorker::Topic(*m_episode)
                                        : explain::episodes::RequestPick{m_request->request.begin});
     m_run.soon();
 }
@@ -236,15 +236,15 @@ void Selection::forgetFigure()
     m_figure.reset();
     m_stops.clear();
     m_isAlone = m_isPicking = m_isOutdated = false;
-    if (m_run.m_storyWorker) {
-        m_run.m_storyWorker->ask(std::nullopt);
+    if (m_run.m_episodeWorker) {
+        m_run.m_episodeWorker->ask(std::nullopt);
     }
 }
 
 /// Its figure stands still while the run plays, so that people can read it.
 void Selection::followEpisode()
 {
-    for (const auto& each : m_run.story()->episodes) {
+    for (const auto& each : m_run.episodeLog()->episodes) {
         if (each.event == m_episode->event && each.kind == m_episode->kind
             && each.name() == m_episode->name()) {
             m_isOutdated = std::exchange(*m_episode, each) != each || m_isOutdated;
@@ -265,14 +265,14 @@ void Selection::followIncident()
 
 void Selection::take()
 {
-    if (m_restored && m_run.story() && m_run.story()->last.value == m_run.events()) {
+    if (m_restored && m_run.episodeLog() && m_run.episodeLog()->last.value == m_run.events()) {
         finishRestoring();
     }
     followIncident();
-    if (m_episode && m_run.story()) {
+    if (m_episode && m_run.episodeLog()) {
         followEpisode();
     }
-    const auto told = m_run.m_storyWorker->answer();
+    const auto told = m_run.m_episodeWorker->answer();
     if (!told) {
         return;
     }

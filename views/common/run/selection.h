@@ -31,7 +31,7 @@ struct TimeRange
 class Selection
 {
 public:
-    using RequestPtr = std::shared_ptr<const explain::episodes::RequestStory>;
+    using RequestPtr = std::shared_ptr<const explain::episodes::RequestExplanation>;
 
     /// From the outside in. A path has at most one of the first two, and one of the next two.
     enum class Level : std::uint8_t { Range, Incident, Episode, Request, Step };

@@ -50,7 +50,7 @@ void Selection::restore(const session::SavedSelection& saved)
 void Selection::finishRestoring()
 {
     const auto saved = *std::exchange(m_restored, std::nullopt);
-    const auto story = m_run.story();
+    const auto story = m_run.episodeLog();
     const auto outline = m_run.outline();
     const auto event = m_run.cursor().event();
     const auto instant = m_run.cursor().instant();

@@ -4,12 +4,12 @@
 
 namespace lightcone::common::run {
 
-StoryWorker::StoryWorker()
+EpisodeWorker::EpisodeWorker()
     : m_worker([this](const Order& order) { return work(order); })
 {
 }
 
-void StoryWorker::setBranch(const session::Branch& branch)
+void EpisodeWorker::setBranch(const session::Branch& branch)
 {
     if (branch.trace
         && (branch.trace != m_asked.branch.trace || branch.events != m_asked.branch.events
@@ -19,7 +19,7 @@ void StoryWorker::setBranch(const session::Branch& branch)
     }
 }
 
-void StoryWorker::ask(std::optional<Topic> topic)
+void EpisodeWorker::ask(std::optional<Topic> topic)
 {
     m_asked.question.reset();
     if (topic && m_asked.branch.trace) {
@@ -30,13 +30,13 @@ void StoryWorker::ask(std::optional<Topic> topic)
     }
 }
 
-std::optional<StoryWorker::Answer> StoryWorker::answer() const
+std::optional<EpisodeWorker::Answer> EpisodeWorker::answer() const
 {
     const std::scoped_lock lock(m_mutex);
     return m_asked.question ? m_asked.question->answer : std::nullopt;
 }
 
-void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant now)
+void EpisodeWorker::tell(Question& question, const trace::Trace& trace, Instant now)
 {
     const auto known = question.answer ? question.answer->request : nullptr;
     if (question.answer && !(known && known->request.isOpen())) {
@@ -44,7 +44,7 @@ void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant no
     }
     Answer told;
     if (const auto* pick = std::get_if<explain::episodes::RequestPick>(&question.topic)) {
-        told.request = m_reader.requestStory(
+        told.request = m_reader.explainRequest(
             known ? explain::episodes::RequestPick{known->request.begin} : *pick);
         if (told.request) {
             told.figure = std::make_shared<explain::episodes::Figure>(
@@ -59,11 +59,11 @@ void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant no
     question.answer = std::move(told);
 }
 
-bool StoryWorker::work(const Order& order)
+bool EpisodeWorker::work(const Order& order)
 {
     const auto& branch = order.branch;
     const bool isDone = m_reader.read(branch);
-    auto story = std::make_shared<const explain::episodes::Story>(m_reader.story());
+    auto story = std::make_shared<const explain::episodes::EpisodeLog>(m_reader.episodeLog());
     if (order.question && story->last.value >= order.question->events) {
         tell(*order.question, *branch.trace, story->now);
     }
@@ -75,11 +75,11 @@ bool StoryWorker::work(const Order& order)
     return !isDone;
 }
 
-StoryWorker::Told StoryWorker::newest() const
+EpisodeWorker::Told EpisodeWorker::newest() const
 {
     const std::scoped_lock lock(m_mutex);
-    return m_told.story && m_trace == m_asked.branch.trace
-            && m_told.story->last.value <= m_asked.branch.events
+    return m_told.episodeLog && m_trace == m_asked.branch.trace
+            && m_told.episodeLog->last.value <= m_asked.branch.events
         ? m_told
         : Told{};
 }

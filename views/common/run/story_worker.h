@@ -13,17 +13,17 @@ namespace lightcone::common::run {
 
 /// Finds the episodes of the branch that is shown, and the figure of what is selected, on a thread
 /// of its own.
-class StoryWorker
+class EpisodeWorker
 {
 public:
-    StoryWorker();
+    EpisodeWorker();
 
     /// The branch has the events and the time that are shown.
     void setBranch(const session::Branch& branch);
 
     struct Told
     {
-        std::shared_ptr<const explain::episodes::Story> story{};
+        std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         std::shared_ptr<const explain::incidents::Outline> outline{};
     };
 
@@ -34,7 +34,7 @@ public:
     using Topic = std::variant<explain::episodes::RequestPick, explain::episodes::Episode>;
     struct Answer
     {
-        std::shared_ptr<const explain::episodes::RequestStory> request{};
+        std::shared_ptr<const explain::episodes::RequestExplanation> request{};
         std::shared_ptr<const explain::episodes::Figure> figure{}; ///< nullptr: no request fits
     };
 
@@ -62,7 +62,7 @@ private:
     void tell(Question& question, const trace::Trace& trace, Instant now);
 
     Order m_asked; ///< for the window's thread
-    explain::episodes::StoryReader m_reader; ///< for the worker's thread
+    explain::episodes::EpisodeLogReader m_reader; ///< for the worker's thread
     mutable std::mutex m_mutex; ///< guards the next two members
     trace::TracePtr m_trace;
     Told m_told;

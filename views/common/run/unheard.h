@@ -24,7 +24,7 @@ inline std::vector<NodeId> unheardNodes(RunView& run)
             }
         }
     }
-    if (const auto& story = run.story()) {
+    if (const auto& story = run.episodeLog()) {
         const auto now = run.cursor().instant();
         if (isAtEnd) {
             std::ranges::copy(story->present.silent, std::back_inserter(nodes));

@@ -96,7 +96,7 @@ std::optional<Offer> Offers::selection() const
         };
     } else if (const auto* incident = m_run.selection().incident();
                incident != nullptr && !incident->episodes.empty()) {
-        find = [story = m_run.story(), indices = incident->episodes](KeptRun run,
+        find = [story = m_run.episodeLog(), indices = incident->episodes](KeptRun run,
                                                                      const Progress& progress) {
             run.states = nullptr;
             const auto figures = run.read(progress);

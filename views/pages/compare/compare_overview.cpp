@@ -28,7 +28,7 @@ CompareOverview::CompareOverview(const common::theme::Theme& theme, const Compar
     m_options.peer = m_peer.get();
     m_options.now = compared.run(which).end;
     m_options.fork = aligned.fork ? std::optional(aligned.from) : std::nullopt;
-    showInOverview(compared.runs.sides.at(which).story, about, m_options);
+    showInOverview(compared.runs.sides.at(which).episodeLog, about, m_options);
     const auto gutter = [&](std::size_t side) {
         return render::overviewGutter(compared.run(side).trace().about(), m_options.words,
                                       m_measure);

@@ -145,11 +145,11 @@ void ComparePage::begin()
     const std::size_t paced = runs.aligned.sameProtocol() ? 1 : 0;
     const auto& trace = m_compared->run(paced).recording.trace;
     const auto broken = m_compared->broken(paced);
-    m_story.emplace(trace, EventId{},
+    m_lessonPacing.emplace(trace, EventId{},
                     broken.empty() ? trace::eventAt(*trace, runs.aligned.endedAt.at(paced))
                                    : broken.front().recorded);
     setView(CompareView::Nodes);
-    goTo(storyEnd());
+    goTo(playbackEnd());
     for (auto* side : m_sides) {
         side->timeline().setLesson(true); // what has just happened, and nothing that will
     }
@@ -170,7 +170,7 @@ void ComparePage::setView(CompareView view)
     (charts ? m_charts->head() : m_sides[0]->head()).addWidget(m_viewBar);
     m_viewBar->show();
     m_momentBar->setVisible(view != CompareView::Overview);
-    if (view != CompareView::Overview && !m_story) {
+    if (view != CompareView::Overview && !m_lessonPacing) {
         QTimer::singleShot(0, this, &ComparePage::frameMessages); // when they have their size
     }
 }

@@ -82,7 +82,7 @@ private:
     void step(int by);
     void refresh();
     [[nodiscard]] std::function<void()> commandOf(const QKeyEvent& key);
-    [[nodiscard]] Instant storyEnd() const;
+    [[nodiscard]] Instant playbackEnd() const;
     [[nodiscard]] Instant end() const { return m_compared->runs.aligned.to; }
     [[nodiscard]] std::uint64_t events() const;
 
@@ -105,7 +105,7 @@ private:
     std::pair<Instant, double> m_sharedScale{}; ///< of the messages: their start, and their zoom
     QTimer m_frames; ///< runs while both runs play
     QElapsedTimer m_sinceFrame;
-    std::optional<scenario::pacing::Pacing> m_story; ///< of a lesson: up to where the runs part
+    std::optional<scenario::pacing::Pacing> m_lessonPacing; ///< of a lesson: up to where the runs part
 };
 
 } // namespace lightcone::pages::compare

@@ -109,9 +109,9 @@ void ComparePage::showPlaying()
                                  render::ColorRole::Background));
 }
 
-Instant ComparePage::storyEnd() const
+Instant ComparePage::playbackEnd() const
 {
-    return m_story ? m_story->instantAt(m_story->length()) : end();
+    return m_lessonPacing ? m_lessonPacing->instantAt(m_lessonPacing->length()) : end();
 }
 
 std::uint64_t ComparePage::events() const
@@ -122,7 +122,7 @@ std::uint64_t ComparePage::events() const
 void ComparePage::play()
 {
     setAlign(Align::Time);
-    if (m_moment == storyEnd() || m_moment == end()) {
+    if (m_moment == playbackEnd() || m_moment == end()) {
         goTo(m_compared->runs.aligned.from);
     }
     m_sinceFrame.start();
@@ -142,11 +142,11 @@ void ComparePage::pause()
 
 void ComparePage::pass(Duration wall)
 {
-    const bool inStory = m_story && m_moment < storyEnd();
-    const auto goal = inStory ? storyEnd() : end();
+    const bool inStory = m_lessonPacing && m_moment < playbackEnd();
+    const auto goal = inStory ? playbackEnd() : end();
     // A story takes seconds however long its run is.
     goTo(inStory && m_pace == common::run::Transport::defaultPace
-               ? std::max(m_story->instantAt(m_story->elapsedAt(m_moment) + wall),
+               ? std::max(m_lessonPacing->instantAt(m_lessonPacing->elapsedAt(m_moment) + wall),
                           m_moment + Duration(1))
                : common::run::Transport::replayed(
                    m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment, goal, wall));
@@ -160,7 +160,7 @@ void ComparePage::choose(Instant moment)
     pause();
     setAlign(Align::Time);
     goTo(moment);
-    if (!m_story && m_sides[0]->timeline().isVisible()) {
+    if (!m_lessonPacing && m_sides[0]->timeline().isVisible()) {
         frameMessages();
     }
 }
@@ -263,7 +263,7 @@ void ComparePage::refresh()
     m_status->setText(m_alignment == Align::Time
                           ? tr("Both runs at %1").arg(Wording::at(m_moment))
                           : tr("Both runs after event %1").arg(Wording::count(m_event.value)));
-    m_column->setResultsShown(!m_story || !isPlaying() || m_moment >= storyEnd());
+    m_column->setResultsShown(!m_lessonPacing || !isPlaying() || m_moment >= playbackEnd());
 }
 
 /// Empty if the key has no meaning here.

@@ -51,7 +51,7 @@ ExperimentPage::ExperimentPage(Context context, const search::experiment::Design
     , m_runner(m_context.engine)
     , m_form(new DesignForm(m_context, design, m_context.engine.clusterOf(design).value()))
     , m_chart(new StudyChart(m_context))
-    , m_story(new RunStory(m_context))
+    , m_runOverview(new RunOverview(m_context))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setAttribute(Qt::WA_StyledBackground);
@@ -217,9 +217,9 @@ QWidget* ExperimentPage::makeRunCard()
     auto* rows = rowsOfNewFrame("sheet");
     rows->addLayout(head);
     rows->addWidget(story);
-    rows->addWidget(m_story, 1);
+    rows->addWidget(m_runOverview, 1);
     connect(m_open, &QPushButton::clicked, this, &ExperimentPage::openSelected);
-    connect(m_story, &RunStory::told, story, [story](const QString& text) {
+    connect(m_runOverview, &RunOverview::told, story, [story](const QString& text) {
         story->setText(
             story->fontMetrics().elidedText(text, Qt::ElideRight, story->width() * 9 / 5));
     });
@@ -360,7 +360,7 @@ void ExperimentPage::select(std::optional<std::size_t> run)
         shown && shown == m_study->outcome.worst ? tr("The worst run. %1").arg(title) : title);
     m_open->setEnabled(shown.has_value());
     m_chart->setSelected(shown);
-    m_story->setScenario(shown ? engine.scenarioOf(m_study->experiment, *shown) : std::string());
+    m_runOverview->setScenario(shown ? engine.scenarioOf(m_study->experiment, *shown) : std::string());
     const auto liked = favourite();
     m_adopt->setVisible(liked.has_value());
     if (liked) {
@@ -384,7 +384,7 @@ void ExperimentPage::openSelected()
 
 bool ExperimentPage::settled() const
 {
-    return !m_isRunning && m_story->settled();
+    return !m_isRunning && m_runOverview->settled();
 }
 
 Result<void> ExperimentPage::write(const QString& path) const

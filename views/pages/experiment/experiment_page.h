@@ -10,7 +10,7 @@ class QTreeWidget;
 namespace lightcone::pages::experiment {
 
 class DesignForm;
-class RunStory;
+class RunOverview;
 class StudyChart;
 
 /// An experiment: its design and result in a column, its chart, and one of its runs. It begins to
@@ -68,7 +68,7 @@ private:
 
     DesignForm* m_form;
     StudyChart* m_chart;
-    RunStory* m_story;
+    RunOverview* m_runOverview;
     QLabel* m_cluster = plainLabel("muted");
     QLabel* m_title = plainLabel("lessonTitle");
     QLabel* m_summary = plainLabel("muted");

@@ -25,7 +25,7 @@ Instant timeOfReseed(const trace::Trace& trace)
 
 } // namespace
 
-RunStory::RunStory(const Context& context)
+RunOverview::RunOverview(const Context& context)
     : m_context(context)
     , m_measure(context.theme)
     , m_worker([this](const std::string& text) { return simulate(text); })
@@ -33,7 +33,7 @@ RunStory::RunStory(const Context& context)
     setMinimumHeight(120);
 }
 
-void RunStory::setScenario(const std::string& text)
+void RunOverview::setScenario(const std::string& text)
 {
     if (std::exchange(m_scenario, text) != text) {
         m_index.reset();
@@ -44,7 +44,7 @@ void RunStory::setScenario(const std::string& text)
 }
 
 /// On the worker's thread.
-bool RunStory::simulate(const std::string& text)
+bool RunOverview::simulate(const std::string& text)
 {
     auto parsed = scenario::parser::parseScenario(text);
     const auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
@@ -66,7 +66,7 @@ bool RunStory::simulate(const std::string& text)
     const auto index = std::make_shared<render::OverviewIndex>(made->trace);
     index->grow();
     const auto story =
-        explain::episodes::storyOf(made->trace, made->states, made->run->last(), made->run->now());
+        explain::episodes::episodeLogOf(made->trace, made->states, made->run->last(), made->run->now());
     QMetaObject::invokeMethod(this, [this, text, index, story, events = made->trace] {
         if (text == m_scenario) {
             m_trace = events;
@@ -77,17 +77,17 @@ bool RunStory::simulate(const std::string& text)
     return false;
 }
 
-void RunStory::tell(const explain::episodes::Story& story)
+void RunOverview::tell(const explain::episodes::EpisodeLog& episodeLog)
 {
     const auto& words = m_context.say.protocol;
-    m_options = {.now = story.now, .words = words};
-    explain::episodes::showInOverview(story, m_trace->about(), m_options);
+    m_options = {.now = episodeLog.now, .words = words};
+    explain::episodes::showInOverview(episodeLog, m_trace->about(), m_options);
     QStringList parts;
     const auto fork = timeOfReseed(*m_trace);
-    for (const auto& episode : story.episodes) {
+    for (const auto& episode : episodeLog.episodes) {
         const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
         if ((episode.kind != explain::episodes::Kind::Start && !isPast)
-            || story.episodes.size() == 1) {
+            || episodeLog.episodes.size() == 1) {
             const auto wording = explain::episodes::wordingOf(episode, m_trace->about(), words);
             QStringList lines;
             std::ranges::transform(wording.lines, std::back_inserter(lines), q);
@@ -99,7 +99,7 @@ void RunStory::tell(const explain::episodes::Story& story)
     update();
 }
 
-void RunStory::paintEvent(QPaintEvent* /*event*/)
+void RunOverview::paintEvent(QPaintEvent* /*event*/)
 {
     if (m_index) {
         const render::OverviewViewport room{

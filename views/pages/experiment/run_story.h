@@ -8,12 +8,12 @@
 namespace lightcone::pages::experiment {
 
 /// The overview of the one run that is selected. Only this run is recorded and explained.
-class RunStory final : public QWidget
+class RunOverview final : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit RunStory(const Context& context);
+    explicit RunOverview(const Context& context);
 
     /// An empty one shows nothing.
     void setScenario(const std::string& text);
@@ -27,7 +27,7 @@ protected:
 
 private:
     bool simulate(const std::string& text);
-    void tell(const explain::episodes::Story& story);
+    void tell(const explain::episodes::EpisodeLog& episodeLog);
 
     const Context& m_context;
     common::theme::FontMeasure m_measure;

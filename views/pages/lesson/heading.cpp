@@ -26,7 +26,7 @@ constexpr double widestRow = 170;
 int textOf(const Player& player)
 {
     const auto* stop = player.stop();
-    return stop == nullptr ? -1 : static_cast<int>(player.story().textOf(*stop));
+    return stop == nullptr ? -1 : static_cast<int>(player.outline().textOf(*stop));
 }
 
 } // namespace
@@ -48,11 +48,11 @@ void Dots::refresh()
     if ((!m_player.isTelling() || m_player.isReturning()) && m_count > 0) {
         return; // the run is not the story's
     }
-    const auto count = static_cast<int>(m_player.story().texts().size());
+    const auto count = static_cast<int>(m_player.outline().texts().size());
     const bool over = m_player.phase() == Player::Phase::Over;
     const int now = over ? count : textOf(m_player);
     int told = 0;
-    for (const auto& stop : m_player.story().stops()) {
+    for (const auto& stop : m_player.outline().stops()) {
         told += stop.kind == Stop::Kind::Verdict ? 0 : 1;
     }
     if (count == m_count && now == m_now && told == m_told) {
@@ -116,7 +116,7 @@ bool Dots::event(QEvent* event)
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
         const int index = indexAt(help->pos());
-        const auto& texts = m_player.story().texts();
+        const auto& texts = m_player.outline().texts();
         if (index >= 0 && index < m_told && m_player.isTelling()
             && static_cast<std::size_t>(index) < texts.size()) {
             const auto line = texts[static_cast<std::size_t>(index)];
@@ -134,11 +134,11 @@ void Dots::mousePressEvent(QMouseEvent* event)
 {
     const int index = indexAt(event->position());
     if (index < 0 || event->button() != Qt::LeftButton || !m_player.isTelling()
-        || static_cast<std::size_t>(index) >= m_player.story().texts().size()) {
+        || static_cast<std::size_t>(index) >= m_player.outline().texts().size()) {
         return;
     }
-    const auto line = m_player.story().texts()[static_cast<std::size_t>(index)];
-    const auto& stops = m_player.story().stops();
+    const auto line = m_player.outline().texts()[static_cast<std::size_t>(index)];
+    const auto& stops = m_player.outline().stops();
     const auto stop = std::ranges::find(stops, line, &Stop::line);
     if (stop != stops.end()) {
         m_player.goTo(static_cast<std::size_t>(stop - stops.begin()));
@@ -190,7 +190,7 @@ void Heading::refresh()
     }
     const int now = textOf(m_player);
     m_left->setText(
-        timeText(timeLeft(m_player.story(), m_player.lines(),
+        timeText(timeLeft(m_player.outline(), m_player.lines(),
                           static_cast<std::size_t>(std::max(now, 0)), m_player.words().translate)));
 }
 

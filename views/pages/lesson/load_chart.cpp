@@ -53,7 +53,7 @@ LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& ru
 /// The time range from the previous text to the displayed moment.
 analysis::metrics::Window LoadChart::window() const
 {
-    const auto& stops = m_player.story().stops();
+    const auto& stops = m_player.outline().stops();
     const bool moves = m_player.phase() == Player::Phase::Moving;
     const auto now = m_player.stopIndex() < stops.size() ? m_player.stopIndex() + (moves ? 1 : 0) : 0;
     const auto from = now > 0 ? m_run.timeOf(stops[now - 1].at) : Instant{};

@@ -62,7 +62,7 @@ void showIfAny(QLabel& label, const QString& text)
 }
 
 /// The recording of a real system cannot go on, so it can only be looked at.
-void leaveStory(Player& player, const common::run::RunView& run)
+void leaveLesson(Player& player, const common::run::RunView& run)
 {
     run.takesActs() ? player.exploreFreely() : player.explore();
 }
@@ -103,7 +103,7 @@ Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Playe
     connect(m_next, &QPushButton::clicked, this,
             [this] { m_player.phase() == Player::Phase::Over ? goOn() : emit nextWanted(); });
     connect(m_automatic, &QCheckBox::toggled, &player, &Player::setAutomatic);
-    connect(m_explore, &QPushButton::clicked, this, [this] { leaveStory(m_player, m_run); });
+    connect(m_explore, &QPushButton::clicked, this, [this] { leaveLesson(m_player, m_run); });
     connect(m_choices, &Choices::chosen, this,
             [this](int index) { m_player.follow("answer " + std::to_string(index)); });
     connect(m_more, &QLabel::linkActivated, this, &Panel::follow);
@@ -229,7 +229,7 @@ void Panel::press()
     if (m_player.phase() != Player::Phase::Over) {
         goOn();
     } else if (m_lesson.nextPath.isEmpty()) {
-        leaveStory(m_player, m_run);
+        leaveLesson(m_player, m_run);
     } else {
         emit nextWanted();
     }

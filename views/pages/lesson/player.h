@@ -17,7 +17,7 @@ namespace lightcone::pages::lesson {
 
 using lessons::rounded;
 using lessons::Stop;
-using lessons::Story;
+using lessons::LessonOutline;
 
 /// Translates a text of the scenario, or returns it unchanged.
 using Translate = std::function<QString(const std::string&)>;
@@ -85,8 +85,8 @@ public:
     using Machine::setRepeats;
     using Machine::skipping;
     using Machine::stop;
-    using Machine::story;
-    using Machine::storyBranch;
+    using Machine::outline;
+    using Machine::lessonBranch;
     using Machine::trial;
     using Machine::typos;
     using Machine::words;

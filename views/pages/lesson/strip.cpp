@@ -128,7 +128,7 @@ void Strip::refresh()
         m_text->setText(text);
     }
     const auto place = m_player.stopIndex();
-    const auto count = m_player.story().stops().size();
+    const auto count = m_player.outline().stops().size();
     m_position->setText(tr("%1 of %2").arg(place + 1).arg(count));
     m_previous->setEnabled(place > 0);
     m_next->setEnabled(place + 1 < count);

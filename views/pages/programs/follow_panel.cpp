@@ -26,7 +26,7 @@ QString inOurWords(const std::string& text)
     return common::run::Glossary::text("program", text);
 }
 
-QString sentenceOf(const real::programs::StoryStep& step)
+QString sentenceOf(const real::programs::ValueStep& step)
 {
     return step.guess ? FollowPanel::tr("Inferred: %1").arg(inOurWords(step.text))
                       : inOurWords(step.text);
@@ -34,66 +34,66 @@ QString sentenceOf(const real::programs::StoryStep& step)
 
 } // namespace
 
-StoryView::StoryView(const common::theme::Theme& theme, QWidget* parent)
+ValueTreeView::ValueTreeView(const common::theme::Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
 {
     setMouseTracking(true);
     setAccessibleName(tr("How the value spread between nodes"));
     parent->installEventFilter(this);
-    connect(&theme, &common::theme::Theme::changed, this, &StoryView::layOut);
+    connect(&theme, &common::theme::Theme::changed, this, &ValueTreeView::layOut);
 }
 
-void StoryView::setStory(const real::programs::Story& story, std::optional<std::size_t> chosen)
+void ValueTreeView::setTree(const real::programs::ValueTree& tree, std::optional<std::size_t> chosen)
 {
-    m_story = story;
+    m_tree = tree;
     m_chosen = chosen;
     layOut();
 }
 
-void StoryView::layOut()
+void ValueTreeView::layOut()
 {
     const auto room = parentWidget()->size();
-    const real::programs::StoryLook look{
+    const real::programs::ValueTreeStyle look{
         static_cast<double>(room.width()), static_cast<double>(room.height()), m_chosen,
         [](const std::string& text) { return inOurWords(text).toStdString(); }};
-    m_drawing = m_story.steps.empty() ? render::Drawing{look.width, look.height, {}}
-                                      : modules::loaded<real::programs::Module>().drawStory(
-                                          m_story, look, common::theme::FontMeasure(m_theme));
+    m_drawing = m_tree.steps.empty() ? render::Drawing{look.width, look.height, {}}
+                                      : modules::loaded<real::programs::Module>().drawValueTree(
+                                          m_tree, look, common::theme::FontMeasure(m_theme));
     resize(static_cast<int>(m_drawing.width), static_cast<int>(m_drawing.height));
     update();
 }
 
-bool StoryView::eventFilter(QObject* watched, QEvent* event)
+bool ValueTreeView::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Resize) {
-        QMetaObject::invokeMethod(this, &StoryView::layOut, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &ValueTreeView::layOut, Qt::QueuedConnection);
     }
     return QWidget::eventFilter(watched, event);
 }
 
-void StoryView::paintEvent(QPaintEvent* /*event*/)
+void ValueTreeView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
     painter.fillRect(rect(), m_theme.colour(render::ColorRole::Background));
     common::theme::Painter(m_theme).paint(painter, m_drawing);
 }
 
-std::optional<std::size_t> StoryView::stepAt(QPointF at) const
+std::optional<std::size_t> ValueTreeView::stepAt(QPointF at) const
 {
     const auto subject = m_drawing.hit({at.x(), at.y()});
     return subject.kind == render::Subject::Kind::Event ? std::optional(subject.count)
                                                         : std::nullopt;
 }
 
-void StoryView::mouseMoveEvent(QMouseEvent* event)
+void ValueTreeView::mouseMoveEvent(QMouseEvent* event)
 {
     const auto step = stepAt(event->position());
     setCursor(step ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    setToolTip(step ? plainTip(sentenceOf(m_story.steps[*step])) : QString());
+    setToolTip(step ? plainTip(sentenceOf(m_tree.steps[*step])) : QString());
 }
 
-void StoryView::mousePressEvent(QMouseEvent* event)
+void ValueTreeView::mousePressEvent(QMouseEvent* event)
 {
     if (const auto step = stepAt(event->position())) {
         emit chosen(static_cast<int>(*step));
@@ -111,7 +111,7 @@ FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Curso
     , m_count(new QLabel(this))
     , m_headline(new QLabel(this))
     , m_scroll(new QScrollArea(this))
-    , m_view(new StoryView(theme, m_scroll->viewport()))
+    , m_view(new ValueTreeView(theme, m_scroll->viewport()))
     , m_steps(new QListWidget(this))
     , m_evidence(new QLabel(this))
     , m_worker([this](Order& order) {
@@ -148,7 +148,7 @@ FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Curso
                                common::theme::Space::small, 0);
     layout->addLayout(makeHead());
     layout->addLayout(body, 1);
-    connect(m_view, &StoryView::chosen, this,
+    connect(m_view, &ValueTreeView::chosen, this,
             [this](int step) { chooseStep(static_cast<std::size_t>(step)); });
     connect(m_steps, &QListWidget::currentRowChanged, this, &FollowPanel::choose);
     connect(m_steps, &QListWidget::itemClicked, this, [this] { choose(m_steps->currentRow()); });
@@ -162,7 +162,7 @@ FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Curso
             order(m_value, Why::Grown);
         }
     });
-    connect(&run, &common::run::RunView::branchChanged, this, &FollowPanel::forgetStory);
+    connect(&run, &common::run::RunView::branchChanged, this, &FollowPanel::clearValueTree);
     connect(&run, &common::run::RunView::changed, this, [this] {
         if (isVisible() && !m_again.isActive()) {
             m_again.start();
@@ -213,10 +213,10 @@ void FollowPanel::follow(std::optional<std::int64_t> value)
 void FollowPanel::clear()
 {
     m_value.reset();
-    forgetStory();
+    clearValueTree();
 }
 
-void FollowPanel::forgetStory()
+void FollowPanel::clearValueTree()
 {
     m_events = 0;
     m_values->clear();
@@ -232,53 +232,53 @@ void FollowPanel::order(std::optional<std::int64_t> value, Why why)
     }
 }
 
-void FollowPanel::take(const Order& order, const Result<real::programs::Story>& story)
+void FollowPanel::take(const Order& order, const Result<real::programs::ValueTree>& tree)
 {
     if (order.number != m_orders
-        || !m_story.take(order.trace, story ? std::optional(*story) : std::nullopt)) {
+        || !m_valueTree.take(order.trace, tree ? std::optional(*tree) : std::nullopt)) {
         return;
     }
-    m_headline->setText(story ? inOurWords(story->headline)
-                              : common::run::errorMessage(story.error(), "program"));
-    m_evidence->setText(story ? inOurWords(story->evidence) : QString());
-    m_view->setStory(m_story->value_or(real::programs::Story{}), std::nullopt);
+    m_headline->setText(tree ? inOurWords(tree->headline)
+                              : common::run::errorMessage(tree.error(), "program"));
+    m_evidence->setText(tree ? inOurWords(tree->evidence) : QString());
+    m_view->setTree(m_valueTree->value_or(real::programs::ValueTree{}), std::nullopt);
     listSteps();
     render::Highlight highlight;
-    if (story) {
-        m_value = story->subject;
+    if (tree) {
+        m_value = tree->subject;
         listValues();
-        for (const auto& step : story->steps) {
+        for (const auto& step : tree->steps) {
             if (step.message) {
                 highlight.messages.push_back(step.message);
             }
         }
     }
     emit highlightChanged(highlight);
-    if (story && order.why != Why::Grown) {
+    if (tree && order.why != Why::Grown) {
         emit told();
-        chooseStep(story->cause.value_or(0));
+        chooseStep(tree->cause.value_or(0));
         showStretch();
     }
 }
 
 void FollowPanel::listValues()
 {
-    if (!*m_story) {
+    if (!*m_valueTree) {
         return;
     }
-    const auto lost = static_cast<int>((*m_story)->lost.size());
-    m_what->setText((*m_story)->ofCounter ? tr("Finding") : tr("Value"));
+    const auto lost = static_cast<int>((*m_valueTree)->lost.size());
+    m_what->setText((*m_valueTree)->ofCounter ? tr("Finding") : tr("Value"));
     m_count->setText(lost == 0                   ? QString()
-                         : (*m_story)->ofCounter ? tr("of %1").arg(lost)
+                         : (*m_valueTree)->ofCounter ? tr("of %1").arg(lost)
                                                  : tr("%1 missing").arg(lost));
     if (m_values->hasFocus() && m_values->lineEdit()->isModified()) {
         return; // the person is typing
     }
     m_values->clear();
-    for (const auto value : (*m_story)->lost) {
+    for (const auto value : (*m_valueTree)->lost) {
         m_values->addItem(QString::number(value));
     }
-    const auto text = QString::number((*m_story)->subject);
+    const auto text = QString::number((*m_valueTree)->subject);
     m_values->setCurrentIndex(m_values->findText(text));
     m_values->setEditText(text);
 }
@@ -288,14 +288,14 @@ void FollowPanel::listSteps()
 {
     const QSignalBlocker quiet(m_steps);
     m_steps->clear();
-    if (!*m_story) {
+    if (!*m_valueTree) {
         return;
     }
-    const auto& steps = (*m_story)->steps;
+    const auto& steps = (*m_valueTree)->steps;
     std::vector<std::size_t> places(steps.size());
     std::iota(places.begin(), places.end(), 0);
     std::ranges::stable_sort(places, {}, [&](std::size_t place) {
-        const bool never = steps[place].way == real::programs::StoryStep::Way::Never;
+        const bool never = steps[place].way == real::programs::ValueStep::Way::Never;
         return std::tuple(never, never && !steps[place].stop,
                           never ? EventId{} : steps[place].event);
     });
@@ -303,8 +303,8 @@ void FollowPanel::listSteps()
         const auto& step = steps[place];
         auto* item = new QListWidgetItem(sentenceOf(step), m_steps);
         item->setData(stepRole, static_cast<qulonglong>(place));
-        const bool bad = step.stop && step.is == real::programs::StoryStep::Is::Bad;
-        const bool behind = step.way == real::programs::StoryStep::Way::Never && !step.stop;
+        const bool bad = step.stop && step.is == real::programs::ValueStep::Is::Bad;
+        const bool behind = step.way == real::programs::ValueStep::Way::Never && !step.stop;
         item->setForeground(m_theme.colour(bad          ? render::ColorRole::Bad
                                                : behind ? render::ColorRole::Muted
                                                         : render::ColorRole::Text));
@@ -314,17 +314,17 @@ void FollowPanel::listSteps()
 /// Lets the timeline show the messages of the story.
 void FollowPanel::showStretch()
 {
-    if (!*m_story || !m_run.trace()) {
+    if (!*m_valueTree || !m_run.trace()) {
         return;
     }
-    auto first = (*m_story)->steps.front().event;
+    auto first = (*m_valueTree)->steps.front().event;
     auto last = first;
-    for (const auto& step : (*m_story)->steps) {
+    for (const auto& step : (*m_valueTree)->steps) {
         if (step.message) {
             first = std::min(first, step.message);
             last = std::max(last,
-                            step.way == real::programs::StoryStep::Way::Came && step.stop
-                                    && !(*m_story)->ofCounter
+                            step.way == real::programs::ValueStep::Way::Came && step.stop
+                                    && !(*m_valueTree)->ofCounter
                                 ? step.message
                                 : step.event);
         }
@@ -350,12 +350,12 @@ void FollowPanel::chooseStep(std::size_t step)
 
 void FollowPanel::choose(int row)
 {
-    if (!*m_story || row < 0) {
+    if (!*m_valueTree || row < 0) {
         return;
     }
     const std::size_t place = m_steps->item(row)->data(stepRole).toULongLong();
-    m_view->setStory(**m_story, place);
-    const auto event = (*m_story)->steps[place].event;
+    m_view->setTree(**m_valueTree, place);
+    const auto event = (*m_valueTree)->steps[place].event;
     if (event && event.value <= m_run.events()) {
         m_cursor.setEvent(event, (*m_run.trace())[event].at);
     }

@@ -19,14 +19,14 @@
 namespace lightcone::pages::programs {
 
 /// The tree of a story. It takes the room of its scroll area, or more if the boxes need it.
-class StoryView final : public QWidget
+class ValueTreeView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    StoryView(const common::theme::Theme& theme, QWidget* parent);
+    ValueTreeView(const common::theme::Theme& theme, QWidget* parent);
 
-    void setStory(const real::programs::Story& story, std::optional<std::size_t> chosen);
+    void setTree(const real::programs::ValueTree& tree, std::optional<std::size_t> chosen);
     [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
 
 signals:
@@ -43,7 +43,7 @@ private:
     [[nodiscard]] std::optional<std::size_t> stepAt(QPointF at) const;
 
     const common::theme::Theme& m_theme;
-    real::programs::Story m_story;
+    real::programs::ValueTree m_tree;
     std::optional<std::size_t> m_chosen;
     render::Drawing m_drawing;
 };
@@ -64,7 +64,7 @@ public:
     /// Forgets the story of another run.
     void clear();
 
-    [[nodiscard]] const std::optional<real::programs::Story>& story() const { return *m_story; }
+    [[nodiscard]] const std::optional<real::programs::ValueTree>& valueTree() const { return *m_valueTree; }
 
 signals:
     /// A story that follow() has asked for is shown.
@@ -87,9 +87,9 @@ private:
     };
 
     QLayout* makeHead();
-    void forgetStory();
+    void clearValueTree();
     void order(std::optional<std::int64_t> value, Why why);
-    void take(const Order& order, const Result<real::programs::Story>& story);
+    void take(const Order& order, const Result<real::programs::ValueTree>& tree);
     void listValues();
     void listSteps();
     void showStretch();
@@ -104,11 +104,11 @@ private:
     QLabel* m_count;
     QLabel* m_headline;
     QScrollArea* m_scroll;
-    StoryView* m_view;
+    ValueTreeView* m_view;
     QListWidget* m_steps;
     QLabel* m_evidence;
     QTimer m_again;
-    common::run::OfTrace<std::optional<real::programs::Story>> m_story{m_run};
+    common::run::OfTrace<std::optional<real::programs::ValueTree>> m_valueTree{m_run};
     std::optional<std::int64_t> m_value; ///< of the newest story; another branch follows it too
     std::uint64_t m_orders = 0;
     std::uint64_t m_events = 0; ///< of the run, at the last order

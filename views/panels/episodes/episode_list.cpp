@@ -116,7 +116,7 @@ EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView
             invalidate();
         }
     });
-    connect(&run, &common::run::RunView::storyChanged, this, &EpisodeList::invalidate);
+    connect(&run, &common::run::RunView::episodeLogChanged, this, &EpisodeList::invalidate);
     connect(&run, &common::run::RunView::selectionChanged, this, [this] {
         markCurrent();
         invalidate();
@@ -186,7 +186,7 @@ void EpisodeList::invalidate()
 {
     m_stale = true;
     // A live run often gets a new trace. Its rows stay until that is being told.
-    const bool waits = m_run.showsRealNodes() && !m_run.story() && !m_rows.empty();
+    const bool waits = m_run.showsRealNodes() && !m_run.episodeLog() && !m_rows.empty();
     if (!m_rest.isActive() && isVisible() && !waits) {
         refresh();
         m_rest.start();
@@ -273,7 +273,7 @@ const explain::episodes::Episode* EpisodeList::episodeOf(std::size_t row) const
     const auto& all = m_shown->entries;
     if (const auto* incident = incidentOf(row)) {
         return incident->episodes.empty() ? nullptr
-                                          : &m_shown->story->episodes[incident->episodes.front()];
+                                          : &m_shown->episodeLog->episodes[incident->episodes.front()];
     }
     return row < all.size() ? &std::get<explain::episodes::Episode>(all[row]) : nullptr;
 }
@@ -303,7 +303,7 @@ void EpisodeList::showTable(const render::Words& words)
     const bool isMeasured = incident != nullptr && hasTable(*incident) && isVisible()
         && !snapshot.question && snapshot.branch().trace == m_run.trace()
         && (!incident->open
-            || (!snapshot.running && m_shown->story->last.value == snapshot.branch().events));
+            || (!snapshot.running && m_shown->episodeLog->last.value == snapshot.branch().events));
     m_costs->ask(isMeasured ? snapshot.branch() : session::Branch{},
                  isMeasured ? incident : nullptr);
     if (isMeasured && !m_costs->idle()) {
@@ -323,7 +323,7 @@ void EpisodeList::refresh()
 {
     m_stale = false;
     const auto& trace = m_run.trace();
-    const auto story = m_shown->story = m_run.story();
+    const auto story = m_shown->episodeLog = m_run.episodeLog();
     render::Words words;
     common::run::Wording::translate(words, trace ? trace->about().card.id : std::string());
     const auto before = std::exchange(m_shown->entries,
@@ -354,13 +354,13 @@ void EpisodeList::refresh()
     showPresent(story.get(), words);
 }
 
-void EpisodeList::showPresent(const explain::episodes::Story* story, const render::Words& words)
+void EpisodeList::showPresent(const explain::episodes::EpisodeLog* episodeLog, const render::Words& words)
 {
     QStringList sentences;
     // The present could reveal the answer to an open question.
-    if (story != nullptr && story->last && !m_run.snapshot().question) {
+    if (episodeLog != nullptr && episodeLog->last && !m_run.snapshot().question) {
         for (const auto& sentence :
-             explain::episodes::presentOf(*story, m_run.trace()->about(), words)) {
+             explain::episodes::presentOf(*episodeLog, m_run.trace()->about(), words)) {
             sentences << q(sentence);
         }
     }
@@ -371,8 +371,8 @@ void EpisodeList::showPresent(const explain::episodes::Story* story, const rende
     m_when->setVisible(!sentences.isEmpty());
     m_present->setVisible(!sentences.isEmpty());
     // Checks say nothing of health, so none is green below an alarm.
-    const bool hasAlarm = story != nullptr
-        && std::ranges::count(story->present.symptoms, trace::Symptom::Level::Alarm,
+    const bool hasAlarm = episodeLog != nullptr
+        && std::ranges::count(episodeLog->present.symptoms, trace::Symptom::Level::Alarm,
                               &trace::Symptom::level)
             > 0;
     m_checks->setVisible(m_run.events() > 0
@@ -436,7 +436,7 @@ void EpisodeList::chooseLine(std::size_t row, std::size_t line)
     }
     // The story has a fault together with what followed it.
     const auto& chosen = incident->lines[line];
-    const auto& all = m_shown->story->episodes;
+    const auto& all = m_shown->episodeLog->episodes;
     const auto whole = std::ranges::find_if(all, [&](const explain::episodes::Episode& each) {
         return each.event == chosen.episode.event && each.type == chosen.episode.type;
     });

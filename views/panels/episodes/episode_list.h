@@ -55,7 +55,7 @@ private:
     /// What the rows were made of.
     struct Shown
     {
-        std::shared_ptr<const explain::episodes::Story> story{};
+        std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         std::vector<explain::incidents::Outline::Entry> entries{};
     };
 
@@ -67,7 +67,7 @@ private:
     [[nodiscard]] const explain::episodes::Episode* episodeOf(std::size_t row) const;
     [[nodiscard]] const explain::incidents::Incident* incidentOf(std::size_t row) const;
     [[nodiscard]] EventId undoableActOf(std::size_t row) const;
-    void showPresent(const explain::episodes::Story* story, const render::Words& words);
+    void showPresent(const explain::episodes::EpisodeLog* episodeLog, const render::Words& words);
     void addRow();
     [[nodiscard]] std::size_t currentRow() const;
     void markCurrent();

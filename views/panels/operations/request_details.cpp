@@ -147,8 +147,8 @@ QString RequestDetails::segmentsHtml() const
 {
     const auto now = m_run.cursor().instant();
     QString rows;
-    for (std::size_t i = 0; i < m_story->segmentGroups.size(); ++i) {
-        const auto& stage = m_story->segmentGroups[i];
+    for (std::size_t i = 0; i < m_request->segmentGroups.size(); ++i) {
+        const auto& stage = m_request->segmentGroups[i];
         const auto& part = m_wording.segmentGroups[i];
         const double shade = now >= stage.from && now < stage.to ? 0.12 : 0;
         rows += QStringLiteral("<tr bgcolor=\"%1\"><td align=right style=\"white-space:nowrap\">%2"
@@ -164,13 +164,13 @@ QString RequestDetails::segmentsHtml() const
 QString RequestDetails::offersHtml() const
 {
     QStringList lines;
-    if (m_story->nextAlike) {
+    if (m_request->nextAlike) {
         lines << link(QStringLiteral("alike"), q(m_wording.alike));
     }
-    if (const auto act = m_story->faults.empty() ? EventId{} : m_story->faults.front().second.act;
+    if (const auto act = m_request->faults.empty() ? EventId{} : m_request->faults.front().second.act;
         act && m_canUndo(act)) {
         lines << link(QStringLiteral("whatIf:%1").arg(act.value),
-                      m_story->faults.size() == 1
+                      m_request->faults.size() == 1
                           ? tr("Rerun without this fault")
                           : tr("Rerun without “%1”").arg(q(m_wording.mainFault)));
     }
@@ -182,11 +182,11 @@ QString RequestDetails::offersHtml() const
 
 void RequestDetails::read()
 {
-    m_story = m_run.selection().request();
-    if (m_story) {
+    m_request = m_run.selection().request();
+    if (m_request) {
         render::Words words;
         common::run::Wording::translate(words, m_run.trace()->about().card.id);
-        m_wording = explain::episodes::wordingOf(*m_story, *m_run.trace(), words);
+        m_wording = explain::episodes::wordingOf(*m_request, *m_run.trace(), words);
         m_title->setText(q(m_wording.title));
         m_head->setText(QStringLiteral("<div style=\"color:%1\"><big><b>%2</b></big></div>"
                                        "<div style=\"margin:3px 0\">%3</div>"
@@ -203,14 +203,14 @@ void RequestDetails::read()
 void RequestDetails::present()
 {
     const auto& cursor = m_run.cursor();
-    const bool tells = m_story && !cursor.message()
-        && (!cursor.node() || cursor.node() == m_story->request.id.client);
+    const bool tells = m_request && !cursor.message()
+        && (!cursor.node() || cursor.node() == m_request->request.id.client);
     if (tells) {
         m_segments->setText(segmentsHtml());
     }
     m_others.setVisible(!tells);
     m_scroll->setVisible(tells);
-    m_back->setVisible(m_story && !tells);
+    m_back->setVisible(m_request && !tells);
 }
 
 void RequestDetails::follow(const QString& link)

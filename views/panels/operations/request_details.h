@@ -47,7 +47,7 @@ private:
     common::run::RunView& m_run;
     QWidget& m_others;
     std::function<bool(EventId)> m_canUndo;
-    common::run::Selection::RequestPtr m_story; ///< of m_wording
+    common::run::Selection::RequestPtr m_request; ///< of m_wording
     explain::episodes::RequestWording m_wording;
     QToolButton* m_back;
     QScrollArea* m_scroll;

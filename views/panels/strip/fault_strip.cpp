@@ -69,7 +69,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
         update();
     });
     connect(&run, &common::run::RunView::changed, this, &FaultStrip::refresh);
-    connect(&run, &common::run::RunView::storyChanged, this, &FaultStrip::refresh);
+    connect(&run, &common::run::RunView::episodeLogChanged, this, &FaultStrip::refresh);
     connect(&run, &common::run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
     connect(&run.cursor(), &common::theme::Cursor::changed, this, qOverload<>(&QWidget::update));
     connect(m_editor, &FaultEditor::began, this, [this] {
@@ -106,7 +106,7 @@ void FaultStrip::refresh()
                                      ? m_input.scale.gutter
                                      : render::overviewGutter(about, order.words, m_measure)};
         order.input = {m_run.trace(),       EventId(m_run.events()),
-                       m_run.now(),         m_run.story(),
+                       m_run.now(),         m_run.episodeLog(),
                        m_editor->preview(), common::run::wholeRunScale(m_run, room)};
     }
     if (order.input != m_input) {
@@ -129,21 +129,21 @@ bool FaultStrip::work(const Order& order)
     }
     m_index->grow(input.last);
     const auto draw = [&](const render::RunStripIndex& index,
-                          const explain::episodes::Story* story) {
+                          const explain::episodes::EpisodeLog* episodeLog) {
         render::OverviewOptions options{
             .peer = &m_index->overview(), .now = input.now, .words = order.words};
-        if (story != nullptr) {
-            showInOverview(*story, input.trace->about(), options);
+        if (episodeLog != nullptr) {
+            showInOverview(*episodeLog, input.trace->about(), options);
         }
         return std::make_shared<const RunStrip>(
             render::runStrip(index, input.scale, options, m_measure));
     };
-    const auto strip = draw(*m_index, input.story.get());
+    const auto strip = draw(*m_index, input.episodeLog.get());
     Picture preview;
     if (input.preview) {
         render::RunStripIndex index(input.preview->edited.run.recording.trace);
         index.grow(trace::newestEvent);
-        preview = draw(index, &input.preview->cost.story);
+        preview = draw(index, &input.preview->cost.episodeLog);
     }
     QMetaObject::invokeMethod(
         this, [this, order, strip, preview] { receive(order, strip, preview); },

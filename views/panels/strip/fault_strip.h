@@ -54,7 +54,7 @@ private:
         trace::TracePtr trace{};
         EventId last{};
         Instant now{};
-        std::shared_ptr<const explain::episodes::Story> story{};
+        std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         DraftResultPtr preview{};
         render::Scale scale{};
         friend bool operator==(const Input&, const Input&) = default;

@@ -47,7 +47,7 @@ RangeDetails::RangeDetails(const common::theme::Theme& theme, common::run::RunVi
         m_worker.order({});
     });
     connect(&run, &common::run::RunView::selectionChanged, this, &RangeDetails::refresh);
-    connect(&run, &common::run::RunView::storyChanged, this, &RangeDetails::refresh);
+    connect(&run, &common::run::RunView::episodeLogChanged, this, &RangeDetails::refresh);
     connect(&run.cursor(), &common::theme::Cursor::changed, this, &RangeDetails::refresh);
     connect(&theme, &common::theme::Theme::changed, this, &RangeDetails::showText);
     refresh();

@@ -39,7 +39,7 @@ Canvas::Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     connect(&run, &common::run::RunView::linearizabilityChanged, this, &Canvas::requestPicture);
     connect(&run, &common::run::RunView::stagingChanged, this,
             [this] { requestPictureNow(Transition::Glide); });
-    connect(&run, &common::run::RunView::storyChanged, this, [this] {
+    connect(&run, &common::run::RunView::episodeLogChanged, this, [this] {
         if (showsOverview()) {
             requestPicture();
         }
@@ -223,9 +223,9 @@ void Canvas::setAboveStrip(bool above)
 }
 
 void Canvas::showPreview(trace::TracePtr trace,
-                         std::shared_ptr<const explain::episodes::Story> story)
+                         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog)
 {
-    m_content.setPreview(std::move(trace), std::move(story));
+    m_content.setPreview(std::move(trace), std::move(episodeLog));
     if (showsOverview()) {
         requestPicture();
     }

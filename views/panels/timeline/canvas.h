@@ -59,7 +59,7 @@ public:
     [[nodiscard]] bool isAboveStrip() const { return m_content.isAboveStrip(); }
 
     /// The overview draws this run in place of the current branch; nullptr ends that.
-    void showPreview(trace::TracePtr trace, std::shared_ptr<const explain::episodes::Story> story);
+    void showPreview(trace::TracePtr trace, std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);
 
     /// The button that is down will neither click nor pan.
     void cancelPress() { m_input.cancelDrag(); }

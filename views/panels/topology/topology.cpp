@@ -109,7 +109,7 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     });
     connect(&run, &common::run::RunView::stagingChanged, this, &Topology::refresh);
     for (const auto signal :
-         {&common::run::RunView::changed, &common::run::RunView::storyChanged}) {
+         {&common::run::RunView::changed, &common::run::RunView::episodeLogChanged}) {
         connect(&run, signal, this, [this] {
             if (common::run::unheardNodes(m_run) != m_shownOptions.unheard) {
                 refresh();

@@ -34,17 +34,17 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
     actions.begin(tr("Run"));
     actions.add("follow", tr("Follow a &value"), {}, [this] { followSelected(); });
     actions.need(real::programs::Module::name, {"follow"});
-    connect(m_follow, &pages::programs::FollowPanel::told, this, &ProgramPanels::showStory);
+    connect(m_follow, &pages::programs::FollowPanel::told, this, &ProgramPanels::showValueTree);
     connect(m_follow, &pages::programs::FollowPanel::highlightChanged, this,
             [this](const render::Highlight& highlight) {
                 *m_highlight = highlight;
-                if (m_storyInFront) {
+                if (m_treeInFront) {
                     emit highlightChanged(highlight);
                 }
             });
     connect(&stage, &Stage::arranged, this, [this] {
         const bool visible = m_stage.isInFront(PanelId::Follow);
-        if (std::exchange(m_storyInFront, visible) != visible) {
+        if (std::exchange(m_treeInFront, visible) != visible) {
             emit highlightChanged(visible ? *m_highlight : render::Highlight{});
         }
     });
@@ -236,21 +236,21 @@ void ProgramPanels::followSelected()
     const auto module = modules::load<real::programs::Module>();
     const auto selected = m_shared.cursor.followsEnd() ? EventId{} : m_shared.cursor.event();
     if (module) {
-        showStory();
+        showValueTree();
         m_follow->follow((*module)->valueAt(*m_shared.run.trace(), selected));
     }
 }
 
 void ProgramPanels::followFinding(EventId violation)
 {
-    const auto module = m_storyInFront ? modules::load<real::programs::Module>() : fail({});
+    const auto module = m_treeInFront ? modules::load<real::programs::Module>() : fail({});
     if (const auto value =
             module ? (*module)->valueAt(*m_shared.run.trace(), violation) : std::nullopt) {
         m_follow->follow(value);
     }
 }
 
-void ProgramPanels::showStory()
+void ProgramPanels::showValueTree()
 {
     m_stage.reveal(PanelId::Follow);
 }

@@ -32,7 +32,7 @@ public:
     void followFinding(EventId violation);
 
     /// The messages of the story, while it is in front.
-    [[nodiscard]] render::Highlight highlight() const { return m_storyInFront ? *m_highlight : render::Highlight{}; }
+    [[nodiscard]] render::Highlight highlight() const { return m_treeInFront ? *m_highlight : render::Highlight{}; }
 
 signals:
     void highlightChanged(const render::Highlight& highlight);
@@ -42,7 +42,7 @@ private:
     void refresh();
     void handleVerdict();
     void followSelected();
-    void showStory();
+    void showValueTree();
     void watchProgram();
     void search(trace::TracePtr failed);
     [[nodiscard]] bool canFollow() const;
@@ -66,7 +66,7 @@ private:
     QAction m_back; ///< from a small run to its challenge
     const real::programs::Challenge* m_shrunkFrom = nullptr;
     common::run::OfTrace<render::Highlight> m_highlight{m_shared.run}; ///< of the story
-    bool m_storyInFront = false;
+    bool m_treeInFront = false;
     QTimer m_watchTimer;
 };
 

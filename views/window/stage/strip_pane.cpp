@@ -43,7 +43,7 @@ StripPane::StripPane(const common::theme::Theme& theme, common::run::RunView& ru
     connect(&editor(), &panels::strip::FaultEditor::previewChanged, this, [this] {
         const auto preview = editor().preview();
         m_canvas.showPreview(preview ? preview->edited.run.recording.trace : nullptr,
-                             {preview, preview ? &preview->cost.story : nullptr});
+                             {preview, preview ? &preview->cost.episodeLog : nullptr});
     });
     connect(&editor(), &panels::strip::FaultEditor::began, this, [this] {
         if (!m_canvas.showsOverview()) {

@@ -13,7 +13,7 @@ namespace {
 class FigureEvents
 {
 public:
-    FigureEvents(const trace::Trace& trace, const Episode& episode, const RequestStory* witness,
+    FigureEvents(const trace::Trace& trace, const Episode& episode, const RequestExplanation* witness,
                  EventId last)
         : m_trace(trace)
         , m_episode(episode)
@@ -257,7 +257,7 @@ private:
     }
 
     /// A request's waits cover only its own time.
-    void addGapsAround(const RequestStory& witness, render::StrandEvents& strand) const
+    void addGapsAround(const RequestExplanation& witness, render::StrandEvents& strand) const
     {
         const auto begin = witness.request.wanted;
         std::set<Instant> instants{begin, begin + witness.latency};
@@ -295,7 +295,7 @@ private:
 
     const trace::Trace& m_trace;
     const Episode& m_episode;
-    const RequestStory* m_witness;
+    const RequestExplanation* m_witness;
     EventId m_last;
     std::set<EventId> m_events{};
     std::set<std::pair<NodeId, NodeId>> m_touched{}; ///< links, and nodes after no node
@@ -303,7 +303,7 @@ private:
 
 } // namespace
 
-render::StrandEvents strandEventsOf(const Episode& episode, const RequestStory* witness,
+render::StrandEvents strandEventsOf(const Episode& episode, const RequestExplanation* witness,
                                     const trace::Trace& trace, EventId last)
 {
     if (episode.dropped || !episode.event || episode.event > last) {

@@ -23,10 +23,10 @@ Figure withKeyOfGuesses(Figure figure, const render::Words& words)
 
 /// The faults of a protocol's own that hit the request, such as a slow backend. A lane's other bars
 /// keep their place.
-void addFaultsOfProtocol(render::Strand& strand, const RequestStory& request,
+void addFaultsOfProtocol(render::Strand& strand, const RequestExplanation& request,
                          const trace::Trace& trace, const render::Words& words)
 {
-    Story faults;
+    EpisodeLog faults;
     for (const auto& each : request.faults) {
         faults.episodes.push_back(each.second);
     }
@@ -71,7 +71,7 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
 
 } // namespace
 
-Figure figureOf(const RequestStory& story, const trace::Trace& trace, const render::Words& words)
+Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, const render::Words& words)
 {
     const auto wording = wordingOf(story, trace, words);
     Figure figure{wording.title,
@@ -98,7 +98,7 @@ Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace
 {
     const auto& about = trace.about();
     const auto pick = witnessOf(episode, trace);
-    const auto witness = pick ? finder.requestStory(*pick, now) : nullptr;
+    const auto witness = pick ? finder.explainRequest(*pick, now) : nullptr;
     const auto wording = wordingOf(episode, about, words);
     const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
     Figure figure{wording.title + (when.empty() ? "" : " · " + when),
@@ -128,12 +128,12 @@ Figures::Figures(trace::TracePtr trace, std::shared_ptr<const trace::StateSource
         m_finder.grow(read);
         progress.report(static_cast<double>(read.value) / static_cast<double>(last.value));
     }
-    m_story = m_finder.story(now);
+    m_episodeLog = m_finder.episodeLog(now);
 }
 
 std::vector<Episode> Figures::episodesFrom(EventId first) const
 {
-    auto all = m_story.episodes;
+    auto all = m_episodeLog.episodes;
     std::erase_if(all, [&](const Episode& each) {
         return first.value > 1 && !each.open && each.to < (*m_trace)[first].at;
     });
@@ -142,22 +142,22 @@ std::vector<Episode> Figures::episodesFrom(EventId first) const
 
 Figure Figures::of(const Episode& episode) const
 {
-    return figureOf(episode, m_finder, *m_trace, m_story.now, m_words);
+    return figureOf(episode, m_finder, *m_trace, m_episodeLog.now, m_words);
 }
 
 Result<std::vector<Figure>> Figures::named(const std::string& request,
                                            const std::string& episode) const
 {
     if (!request.empty()) {
-        const auto found = m_finder.requestStory({.name = request}, m_story.now);
-        const auto story = found ? Result<RequestStory>(*found)
-                                 : requestStoryOf(m_trace, request, m_story.last, m_story.now);
+        const auto found = m_finder.explainRequest({.name = request}, m_episodeLog.now);
+        const auto story = found ? Result<RequestExplanation>(*found)
+                                 : explainRequest(m_trace, request, m_episodeLog.last, m_episodeLog.now);
         if (!story) {
             return story.error();
         }
         return std::vector{figureOf(*story, *m_trace, m_words)};
     }
-    const auto& all = m_story.episodes;
+    const auto& all = m_episodeLog.episodes;
     const auto time = episode.ends_with('s') || episode.ends_with("min") ? parseDuration(episode)
                                                                          : fail("no time");
     const auto when = time ? instantText(Instant(*time), m_trace->about()) : episode;

@@ -26,7 +26,7 @@ struct Figure
     [[nodiscard]] bool hasMessages() const;
 };
 
-Figure figureOf(const RequestStory&, const trace::Trace&, const render::Words&);
+Figure figureOf(const RequestExplanation&, const trace::Trace&, const render::Words&);
 
 /// The finder has read the trace up to `now`.
 Figure figureOf(const Episode&, const Finder&, const trace::Trace&, Instant now,
@@ -40,7 +40,7 @@ public:
     Figures(trace::TracePtr, std::shared_ptr<const trace::StateSource>, EventId last, Instant now,
             render::Words, const Progress& = {});
 
-    [[nodiscard]] const Story& story() const { return m_story; }
+    [[nodiscard]] const EpisodeLog& episodeLog() const { return m_episodeLog; }
     [[nodiscard]] const Finder& finder() const { return m_finder; }
 
     /// The episodes that have not ended before that event.
@@ -57,12 +57,12 @@ private:
     trace::TracePtr m_trace;
     render::Words m_words;
     Finder m_finder;
-    Story m_story;
+    EpisodeLog m_episodeLog;
 };
 
 /// The few events that show an episode: what was done, the messages that led to each result, and
 /// those of one request that suffered. `witness` may be nullptr.
-render::StrandEvents strandEventsOf(const Episode&, const RequestStory* witness,
+render::StrandEvents strandEventsOf(const Episode&, const RequestExplanation* witness,
                                     const trace::Trace&, EventId last);
 
 /// Where figures come from.

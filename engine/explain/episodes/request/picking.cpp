@@ -55,16 +55,16 @@ const analysis::requests::Request* pickedRequest(const analysis::requests::Analy
     return best;
 }
 
-Result<RequestStory> requestStoryOf(const trace::TracePtr& trace, std::string_view name,
+Result<RequestExplanation> explainRequest(const trace::TracePtr& trace, std::string_view name,
                                     EventId last, Instant now)
 {
     Finder finder(trace, nullptr);
     finder.grow(last);
     if (const auto story =
-            name.empty() ? nullptr : finder.requestStory({.name = std::string(name)}, now)) {
+            name.empty() ? nullptr : finder.explainRequest({.name = std::string(name)}, now)) {
         return *story;
     }
-    const auto slowest = finder.requestStory({.to = Instant::max()}, now);
+    const auto slowest = finder.explainRequest({.to = Instant::max()}, now);
     return Error{
         slowest ? fmt::format(
             "the run has no request '{}': expected a name such as {} (the slowest request)", name,

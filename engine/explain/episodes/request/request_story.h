@@ -26,7 +26,7 @@ struct RequestPick
 std::optional<RequestPick> pickOf(const Episode&, const trace::About&);
 
 /// How one request ended, where its time went, and why.
-struct RequestStory
+struct RequestExplanation
 {
     analysis::requests::Request request{};
     Duration latency{};
@@ -60,7 +60,7 @@ struct RequestStory
 };
 
 /// Reads the whole run. `name` is "c2#4", or the number of a Request event.
-Result<RequestStory> requestStoryOf(const trace::TracePtr&, std::string_view name, EventId last,
+Result<RequestExplanation> explainRequest(const trace::TracePtr&, std::string_view name, EventId last,
                                     Instant now);
 
 render::ColorRole colorOf(const SegmentGroup&);
@@ -92,6 +92,6 @@ struct RequestWording
     [[nodiscard]] std::vector<std::string> lines() const;
 };
 
-RequestWording wordingOf(const RequestStory&, const trace::Trace&, const render::Words&);
+RequestWording wordingOf(const RequestExplanation&, const trace::Trace&, const render::Words&);
 
 } // namespace lightcone::explain::episodes

@@ -8,7 +8,7 @@ namespace lightcone::explain::episodes {
 namespace {
 
 /// Gives a path the causes that episodes find in a run without marks.
-void addUnmarkedCauses(RequestStory& story, analysis::requests::Path& path,
+void addUnmarkedCauses(RequestExplanation& story, analysis::requests::Path& path,
                        const ServiceTracker& service, const trace::Trace& trace)
 {
     const auto& request = story.request;
@@ -139,7 +139,7 @@ void addAhead(QueueStay& stay, const trace::Trace& trace, EventId last)
                              [&](const auto& group) { return weights[group.type]; });
 }
 
-void nameFaults(RequestStory& story, const std::vector<Episode>& findings)
+void nameFaults(RequestExplanation& story, const std::vector<Episode>& findings)
 {
     std::map<EventId, Duration> weights;
     for (const auto& stage : story.segmentGroups) {
@@ -163,7 +163,7 @@ void nameFaults(RequestStory& story, const std::vector<Episode>& findings)
                              [&](const auto& each) { return -weights[each.first]; });
 }
 
-void addEnding(RequestStory& story, const analysis::requests::Analysis& facts)
+void addEnding(RequestExplanation& story, const analysis::requests::Analysis& facts)
 {
     const auto& trace = facts.trace();
     const auto& request = story.request;
@@ -184,7 +184,7 @@ void addEnding(RequestStory& story, const analysis::requests::Analysis& facts)
     }
 }
 
-void countAlike(RequestStory& story, const analysis::requests::Analysis& facts)
+void countAlike(RequestExplanation& story, const analysis::requests::Analysis& facts)
 {
     const auto& own = story.request;
     const render::Words words;
@@ -214,7 +214,7 @@ void countAlike(RequestStory& story, const analysis::requests::Analysis& facts)
 
 /// While the node that will answer holds a request, its client's further tries mostly lead to
 /// nothing. Their arrows would hide what matters.
-void setIdleTriesAside(render::StrandEvents& strand, const RequestStory& story,
+void setIdleTriesAside(render::StrandEvents& strand, const RequestExplanation& story,
                        const trace::Trace& trace)
 {
     const auto questionOf = [&](EventId send) {
@@ -251,7 +251,7 @@ void setIdleTriesAside(render::StrandEvents& strand, const RequestStory& story,
 }
 
 /// Its messages, and the changes of the network, the disks and the clocks that its story names.
-render::StrandEvents strandOfRequest(const RequestStory& story,
+render::StrandEvents strandOfRequest(const RequestExplanation& story,
                                      const analysis::requests::Analysis& facts)
 {
     using Is = trace::Kind;
@@ -295,7 +295,7 @@ render::StrandEvents strandOfRequest(const RequestStory& story,
     return strand;
 }
 
-void addEventsOfRequest(RequestStory& story, analysis::requests::Involvement involved,
+void addEventsOfRequest(RequestExplanation& story, analysis::requests::Involvement involved,
                         const trace::Trace& trace)
 {
     auto& shown = story.shown;
@@ -320,14 +320,14 @@ void addEventsOfRequest(RequestStory& story, analysis::requests::Involvement inv
 
 } // namespace
 
-RequestStory tellRequest(const analysis::requests::Analysis& facts, const ServiceTracker& service,
+RequestExplanation tellRequest(const analysis::requests::Analysis& facts, const ServiceTracker& service,
                          const analysis::requests::Request& request,
                          const std::vector<Episode>& findings, Instant now)
 {
     const auto& trace = facts.trace();
     const auto harm = facts.impactOf(request, now);
     auto path = facts.pathOf(request, now);
-    RequestStory story{request,
+    RequestExplanation story{request,
                        request.latency(now),
                        harm.usual > Duration::zero() ? harm.usual : facts.usualLatency(),
                        harm.isSlow(),

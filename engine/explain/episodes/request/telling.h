@@ -10,7 +10,7 @@ const analysis::requests::Request* pickedRequest(const analysis::requests::Analy
                                                  const RequestPick&, Instant now);
 
 /// `findings` has the faults of the run.
-RequestStory tellRequest(const analysis::requests::Analysis&, const ServiceTracker&,
+RequestExplanation tellRequest(const analysis::requests::Analysis&, const ServiceTracker&,
                          const analysis::requests::Request&, const std::vector<Episode>& findings,
                          Instant now);
 

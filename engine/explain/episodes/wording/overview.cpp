@@ -8,7 +8,7 @@
 
 namespace lightcone::explain::episodes {
 
-void showInOverview(const Story& story, const trace::About& about, render::OverviewOptions& options)
+void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, render::OverviewOptions& options)
 {
     const auto add = [&](std::vector<render::ToldSpan>& spans, const Episode& episode) {
         auto text = Narrator(episode, about, options.words).band();
@@ -19,16 +19,16 @@ void showInOverview(const Story& story, const trace::About& about, render::Overv
                  std::move(text)});
         }
     };
-    for (const auto& episode : story.episodes) {
+    for (const auto& episode : episodeLog.episodes) {
         if (episode.kind == Kind::Fault && episode.is(Type::Labelled)) {
             add(options.faults, episode);
         }
     }
-    for (const auto& spell : story.spells) {
+    for (const auto& spell : episodeLog.spells) {
         add(options.states, spell);
     }
     std::ranges::stable_sort(options.states, {}, [](const auto& each) { return each.span.from; });
-    for (const auto& outage : story.outages) {
+    for (const auto& outage : episodeLog.outages) {
         const auto length = outage.to - outage.from;
         const auto covers = [&](const Episode* each) {
             return each->from <= outage.from && each->to >= outage.to;
@@ -42,14 +42,14 @@ void showInOverview(const Story& story, const trace::About& about, render::Overv
         };
         // On real nodes, a short wait without a fault is routine.
         const bool isTold =
-            trace::capabilitiesOf(about).seesStart || std::ranges::any_of(story.episodes, tellsIt);
+            trace::capabilitiesOf(about).seesStart || std::ranges::any_of(episodeLog.episodes, tellsIt);
         if (length >= std::chrono::seconds(1) || isTold) {
             options.gaps.push_back(
                 {outage.from, outage.to, durationText(length, about, options.words)});
         }
     }
-    options.slow = story.slow;
-    options.stale = story.stale;
+    options.slow = episodeLog.slow;
+    options.stale = episodeLog.stale;
 }
 
 } // namespace lightcone::explain::episodes

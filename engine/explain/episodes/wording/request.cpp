@@ -19,9 +19,9 @@ namespace {
 class RequestNarrator
 {
 public:
-    RequestNarrator(const RequestStory& story, const trace::Trace& trace,
+    RequestNarrator(const RequestExplanation& story, const trace::Trace& trace,
                     const render::Words& words)
-        : m_story(story)
+        : m_explanation(story)
         , m_request(story.request)
         , m_trace(trace)
         , m_about(trace.about())
@@ -37,13 +37,13 @@ public:
         RequestWording wording{analysis::requests::nameOf(m_request.id, m_about) + ": "
                                    + render::labelOf(m_trace, m_request.begin, m_words).text,
                                outcome(),
-                               m_story.wentWrong()      ? ColorRole::Bad
-                                   : m_story.isSlow     ? ColorRole::Cursor
+                               m_explanation.wentWrong()      ? ColorRole::Bad
+                                   : m_explanation.isSlow     ? ColorRole::Cursor
                                    : m_request.isOpen() ? ColorRole::Muted
                                                         : ColorRole::Good,
                                remarks()};
-        if (m_story.wentWrong()) {
-            const auto why = clause(m_story.failure);
+        if (m_explanation.wentWrong()) {
+            const auto why = clause(m_explanation.failure);
             // Why its client asked that node, and did not wait longer, is not known.
             const bool wasGivenUp = m_request.outcome == analysis::requests::Outcome::Unknown;
             wording.failure = {
@@ -52,12 +52,12 @@ public:
                         : wasGivenUp ? "Meanwhile, {text}."
                                      : "The cause: {text}.",
                     {{"text", why}}),
-                linksTo(m_story.failure ? m_story.failure->faults : analysis::requests::Faults{})};
+                linksTo(m_explanation.failure ? m_explanation.failure->faults : analysis::requests::Faults{})};
             addSequel(wording.failure);
             addRefusal(wording.failure);
         }
         analysis::requests::Faults linked;
-        for (const auto& stage : m_story.segmentGroups) {
+        for (const auto& stage : m_explanation.segmentGroups) {
             auto faults = stage.faults;
             std::erase_if(faults,
                           [&](EventId each) { return std::ranges::count(linked, each) > 0; });
@@ -65,14 +65,14 @@ public:
             wording.segmentGroups.push_back(
                 {trace::durationText(stage.length()), textOf(stage), linksTo(faults)});
         }
-        if (m_story.alike > 0) {
+        if (m_explanation.alike > 0) {
             wording.alike =
-                say(m_story.sequel           ? "{number} more timed out after the same waits."
-                        : m_story.alike == 1 ? "1 more request ended like this."
+                say(m_explanation.sequel           ? "{number} more timed out after the same waits."
+                        : m_explanation.alike == 1 ? "1 more request ended like this."
                                              : "{number} more requests ended like this.",
-                    {{"number", render::grouped(m_story.alike)}});
+                    {{"number", render::grouped(m_explanation.alike)}});
         }
-        wording.mainFault = m_story.faults.empty() ? "" : titleOf(m_story.faults.front().second);
+        wording.mainFault = m_explanation.faults.empty() ? "" : titleOf(m_explanation.faults.front().second);
         return wording;
     }
 
@@ -118,11 +118,11 @@ private:
         constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown", "Still pending"};
         auto what = m_request.outcome == analysis::requests::Outcome::Failed
             ? capitalised(m_words.translate(m_about.card.pictures.failures[m_request.failure].words))
-            : say(m_story.isStale ? "Read a stale value"
+            : say(m_explanation.isStale ? "Read a stale value"
                                   : names.at(static_cast<std::size_t>(m_request.outcome)));
         return trace::capabilitiesOf(m_about).seesTimes
             ? say("{what} after {time}",
-                  {{"what", what}, {"time", trace::durationText(m_story.latency)}})
+                  {{"what", what}, {"time", trace::durationText(m_explanation.latency)}})
             : what;
     }
 
@@ -147,12 +147,12 @@ private:
                    say("The client tried {number} times.",
                        {{"number", render::grouped(m_request.tries)}}));
         }
-        if (m_story.usual > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
+        if (m_explanation.usual > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
             append(text,
                    say("The baseline latency is {time}.",
-                       {{"time", trace::durationText(m_story.usual)}}));
+                       {{"time", trace::durationText(m_explanation.usual)}}));
         }
-        if (!m_story.isWhole) {
+        if (!m_explanation.isWhole) {
             append(text, say("Only the first and last messages are shown."));
         }
         return text;
@@ -166,10 +166,10 @@ private:
 
     void addSequel(RequestWording::Part& part) const
     {
-        if (!m_story.sequel) {
+        if (!m_explanation.sequel) {
             return;
         }
-        const auto& sequel = *m_story.sequel;
+        const auto& sequel = *m_explanation.sequel;
         const auto event = sequel.effect ? sequel.effect->step : sequel.answer;
         if (!event) {
             append(part.text,
@@ -193,7 +193,7 @@ private:
     /// The rule says why the node did not go on trying.
     void addRefusal(RequestWording::Part& part) const
     {
-        const auto step = m_story.refusal;
+        const auto step = m_explanation.refusal;
         const auto rules =
             step ? render::rulesOfStep(m_trace, step) : std::vector<render::StepRule>();
         if (const auto* rule = mainRuleOf(rules)) {
@@ -215,12 +215,12 @@ private:
     linksTo(const analysis::requests::Faults& faults) const
     {
         std::vector<RequestWording::Link> links;
-        for (const auto& [fault, episode] : m_story.faults) {
+        for (const auto& [fault, episode] : m_explanation.faults) {
             if (std::ranges::count(faults, fault) > 0
                 && std::ranges::count(links, episode.event, &RequestWording::Link::event) == 0) {
                 auto text = dated(titleOf(episode), fault);
-                if (const auto past = m_story.pastFaults.find(fault);
-                    past != m_story.pastFaults.end()) {
+                if (const auto past = m_explanation.pastFaults.find(fault);
+                    past != m_explanation.pastFaults.end()) {
                     text = say("{what} (ended at {time})",
                                {{"what", text}, {"time", instantText(past->second, m_about)}});
                 }
@@ -352,8 +352,8 @@ private:
             return cause && told && !cause->beside.empty() && !told->beside.empty()
                 && !cause->waits.empty() && cause->faults == told->faults;
         };
-        if (!tellsIt(m_story.failure)
-            && std::none_of(m_story.segmentGroups.data(), &group, [&](const SegmentGroup& each) {
+        if (!tellsIt(m_explanation.failure)
+            && std::none_of(m_explanation.segmentGroups.data(), &group, [&](const SegmentGroup& each) {
                    return each.kind != SegmentGroup::Kind::Routine && tellsIt(each.main.cause);
                })) {
             return clause(cause);
@@ -406,7 +406,7 @@ private:
         return text;
     }
 
-    const RequestStory& m_story;
+    const RequestExplanation& m_explanation;
     const analysis::requests::Request& m_request;
     const trace::Trace& m_trace;
     const trace::About& m_about;
@@ -441,7 +441,7 @@ std::vector<std::string> RequestWording::lines() const
     return all;
 }
 
-RequestWording wordingOf(const RequestStory& story, const trace::Trace& trace,
+RequestWording wordingOf(const RequestExplanation& story, const trace::Trace& trace,
                          const render::Words& words)
 {
     return RequestNarrator(story, trace, words).told();

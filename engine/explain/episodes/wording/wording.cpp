@@ -243,13 +243,13 @@ std::vector<std::string> Narrator::under(const Episode& parent) const
     return lines;
 }
 
-std::vector<std::string> presentOf(const Story& story, const trace::About& about,
+std::vector<std::string> presentOf(const EpisodeLog& episodeLog, const trace::About& about,
                                    const render::Words& words)
 {
     using Service = Present::Service;
     const Episode none;
     const Narrator narrator(none, about, words);
-    const auto& present = story.present;
+    const auto& present = episodeLog.present;
     std::vector<std::string> lines;
     const auto tell = [&](const std::vector<NodeId>& nodes, const char* one, const char* several) {
         if (!nodes.empty()) {
@@ -285,8 +285,8 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
                                                      : "No request has succeeded for {time}.",
             {{"time", durationText(present.unserved, about, words)}}));
     }
-    if (present.service == Service::Unserved && !story.outages.empty()
-        && story.outages.back().answers > 0) {
+    if (present.service == Service::Unserved && !episodeLog.outages.empty()
+        && episodeLog.outages.back().answers > 0) {
         lines.push_back(narrator.say("Requests in that time got responses, but failed."));
     }
     tell(present.down, "{node} is down.", "{node} are down.");
@@ -304,7 +304,7 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
                 narrator.sentence(Narrator(episode, about, words).say(meaningOf(*row, "now"))));
         }
     }
-    for (const auto& episode : story.episodes) {
+    for (const auto& episode : episodeLog.episodes) {
         if (episode.open && episode.isCondition) {
             lines.push_back(narrator.sentence(Narrator(episode, about, words).alone().title));
         }

@@ -211,16 +211,16 @@ private:
         }
     }
 
-    static void addStep(Story& story, std::size_t parent, StoryStep step)
+    static void addStep(ValueTree& tree, std::size_t parent, ValueStep step)
     {
         step.parent = parent;
-        step.depth = story.steps.empty() ? 0 : story.steps[parent].depth + 1;
-        story.steps.push_back(std::move(step));
+        step.depth = tree.steps.empty() ? 0 : tree.steps[parent].depth + 1;
+        tree.steps.push_back(std::move(step));
     }
 
-    [[nodiscard]] StoryStep readStep(NodeId node, const Read& read) const
+    [[nodiscard]] ValueStep readStep(NodeId node, const Read& read) const
     {
-        StoryStep step;
+        ValueStep step;
         step.label = fmt::format("{} reads {}", name(node), read.value);
         step.text = read.found
             ? fmt::format("{} reads {} from {}.", name(node), read.value, name(read.key.first))
@@ -232,10 +232,10 @@ private:
         return step;
     }
 
-    [[nodiscard]] StoryStep keyStep(const Key& key, std::optional<std::int64_t> value,
+    [[nodiscard]] ValueStep keyStep(const Key& key, std::optional<std::int64_t> value,
                                     EventId event) const
     {
-        StoryStep step;
+        ValueStep step;
         step.label = value ? fmt::format("{} = {}", key.second, *value) : key.second;
         step.aside = name(key.first);
         step.text = value
@@ -250,7 +250,7 @@ private:
                                       bool guess) const
     {
         Explained told;
-        auto& story = told.story;
+        auto& story = told.tree;
         const auto& basis = second.basis;
         const bool same = basis && first.basis && first.basis->value == basis->value;
         addStep(story, 0,
@@ -262,7 +262,7 @@ private:
             if (reads) {
                 addStep(story, 0, readStep(write->node, *write->basis));
             }
-            StoryStep step;
+            ValueStep step;
             step.label = fmt::format("{} writes {}", name(write->node), write->value);
             step.text = reads ? fmt::format("{} adds {} and writes {}.", name(write->node),
                                             write->value - write->basis->value, write->value)
@@ -275,7 +275,7 @@ private:
             step.event = write->applied;
             step.message = write->send;
             step.node = write->node;
-            step.is = replaces ? StoryStep::Is::Bad : StoryStep::Is::Good;
+            step.is = replaces ? ValueStep::Is::Bad : ValueStep::Is::Good;
             step.stop = replaces;
             step.guess = replaces && guess;
             addStep(story, reads ? story.steps.size() - 1 : 0, std::move(step));
@@ -296,16 +296,16 @@ private:
     [[nodiscard]] Explained staleRead(NodeId node, const Read& read) const
     {
         Explained told;
-        addStep(told.story, 0, keyStep(read.key, read.current, read.answer));
+        addStep(told.tree, 0, keyStep(read.key, read.current, read.answer));
         auto step = readStep(node, read);
-        step.is = StoryStep::Is::Bad;
+        step.is = ValueStep::Is::Bad;
         step.stop = true;
-        addStep(told.story, 0, std::move(step));
-        told.story.cause = 1;
+        addStep(told.tree, 0, std::move(step));
+        told.tree.cause = 1;
         told.clause =
             fmt::format("{} gave {} the old value {} when {} was {}", name(read.key.first),
                         name(node), read.value, read.key.second, read.current);
-        told.story.headline = "The last read is stale; " + told.clause;
+        told.tree.headline = "The last read is stale; " + told.clause;
         return told;
     }
 

@@ -67,22 +67,22 @@ public:
         }
         addRemaining();
         Explained told{{m_value}};
-        StoryStep root;
+        ValueStep root;
         root.label = "client";
         root.text = fmt::format("A client sends {} to {}.", m_value, name(m_origin));
         root.event = m_added.request;
-        told.story.steps.push_back(std::move(root));
+        told.tree.steps.push_back(std::move(root));
         const TreeNode* cause = nullptr;
-        list({}, 0, told.story, cause);
+        list({}, 0, told.tree, cause);
         told.clause = cause != nullptr ? cause->clause : "";
-        told.story.headline = headline(told.clause);
-        told.story.evidence = evidence();
+        told.tree.headline = headline(told.clause);
+        told.tree.evidence = evidence();
         return told;
     }
 
 private:
-    using Is = StoryStep::Is;
-    using Way = StoryStep::Way;
+    using Is = ValueStep::Is;
+    using Way = ValueStep::Way;
 
     /// The lower, the better it explains a loss.
     enum class LossCause : std::uint8_t { Forgot, Ignored, Dropped, Late, Untold, None };
@@ -97,7 +97,7 @@ private:
         NodeId from{};
         EventId got{}; ///< none: it has not, or no message shows when
         bool received = false;
-        StoryStep step{};
+        ValueStep step{};
         LossCause blame = LossCause::None;
         std::string clause{};
     };
@@ -387,7 +387,7 @@ private:
     }
 
     /// Adds the steps below a node, and finds the cause among them.
-    void list(NodeId from, std::size_t parent, Story& story, const TreeNode*& cause) const
+    void list(NodeId from, std::size_t parent, ValueTree& tree, const TreeNode*& cause) const
     {
         for (const auto& [node, place] : m_treeNodes) {
             if (place.from != from) {
@@ -402,12 +402,12 @@ private:
                     || (std::ranges::count(m_holdings->programs, node) == 0 && isLost()));
             if (matters && (cause == nullptr || rank(place) < rank(*cause))) {
                 cause = &place;
-                story.cause = story.steps.size();
+                tree.cause = tree.steps.size();
             }
-            story.steps.push_back(place.step);
-            story.steps.back().parent = parent;
-            story.steps.back().depth = story.steps[parent].depth + 1;
-            list(node, story.steps.size() - 1, story, cause);
+            tree.steps.push_back(place.step);
+            tree.steps.back().parent = parent;
+            tree.steps.back().depth = tree.steps[parent].depth + 1;
+            list(node, tree.steps.size() - 1, tree, cause);
         }
     }
 
@@ -471,7 +471,7 @@ Explained spreadOf(const trace::Trace& trace, const Holdings& holdings, const Ca
                    std::int64_t value)
 {
     auto told = Spread(trace, holdings, carriers, value).tell();
-    auto& story = told.story;
+    auto& story = told.tree;
     if (story.cause) {
         told.clause = (story.steps[*story.cause].guess ? "a guess: " : "") + told.clause;
         story.headline += "; " + told.clause;

@@ -8,7 +8,7 @@ namespace lightcone::real::programs {
 /// A story, and its cause as the end of a verdict's sentence: "it stopped between n1 and n2".
 struct Explained
 {
-    Story story;
+    ValueTree tree;
     std::string clause{}; ///< empty if nothing went wrong
 };
 

@@ -18,7 +18,7 @@ bool isCounterWorkload(std::string_view workload)
     return workload == "g-counter" || workload == "pn-counter";
 }
 
-Result<Story> followCounter(const trace::Trace& trace, EventId last,
+Result<ValueTree> followCounter(const trace::Trace& trace, EventId last,
                             std::optional<std::int64_t> number)
 {
     auto findings = counterFindingsOf(trace, last);
@@ -34,7 +34,7 @@ Result<Story> followCounter(const trace::Trace& trace, EventId last,
         return fail(
             fmt::format("expected a finding number from 1 to {}, found {}", all.size(), wanted));
     }
-    auto story = std::move(all[static_cast<std::size_t>(wanted - 1)].story);
+    auto story = std::move(all[static_cast<std::size_t>(wanted - 1)].tree);
     story.subject = wanted;
     story.ofCounter = true;
     for (std::int64_t i = 1; i <= std::ssize(all); ++i) {
@@ -45,8 +45,8 @@ Result<Story> followCounter(const trace::Trace& trace, EventId last,
 
 void addCause(Verdict& violation, const Explained& told)
 {
-    if (told.story.cause) {
-        violation.event = told.story.steps[*told.story.cause].event;
+    if (told.tree.cause) {
+        violation.event = told.tree.steps[*told.tree.cause].event;
         violation.text += "; " + told.clause;
     }
 }
@@ -69,7 +69,7 @@ void explainCounter(const trace::Trace& trace, std::vector<Verdict>& violations)
 
 } // namespace
 
-Result<Story> follow(const trace::Trace& trace, EventId last, std::optional<std::int64_t> subject)
+Result<ValueTree> follow(const trace::Trace& trace, EventId last, std::optional<std::int64_t> subject)
 {
     const auto& workload = trace.about().card.id;
     if (!canFollow(workload)) {
@@ -90,7 +90,7 @@ Result<Story> follow(const trace::Trace& trace, EventId last, std::optional<std:
         return fail(fmt::format("no client has sent {}: expected a value such as {}", value,
                                 holdings.order.front()));
     }
-    auto story = spreadOf(trace, holdings, Carriers(trace, last, holdings, {value}), value).story;
+    auto story = spreadOf(trace, holdings, Carriers(trace, last, holdings, {value}), value).tree;
     story.lost = std::move(lost);
     return story;
 }

@@ -15,7 +15,7 @@
 namespace lightcone::real::programs {
 
 /// A box of a story's tree, with the line that leads to it.
-struct StoryStep
+struct ValueStep
 {
     enum class Is : std::uint8_t {
         Plain, ///< a client, a service, or a node that has not been read
@@ -44,12 +44,12 @@ struct StoryStep
 };
 
 /// What became of one value, as a tree.
-struct Story
+struct ValueTree
 {
     std::int64_t subject = 0; ///< the value; for a counter, the number of the finding from 1
     bool ofCounter = false;
     std::string headline{};
-    std::vector<StoryStep> steps{}; ///< the root first, and each step before those below it
+    std::vector<ValueStep> steps{}; ///< the root first, and each step before those below it
     std::optional<std::size_t> cause{}; ///< the step that explains best what went wrong
     std::string evidence{}; ///< how the story was read from the messages
     std::vector<std::int64_t> lost{}; ///< all subjects of the run that went wrong
@@ -64,12 +64,12 @@ constexpr bool canFollow(std::string_view workload)
 
 /// Follows a value through the events up to `last`. Without a subject, it takes the first that went
 /// wrong, or else the first.
-Result<Story> follow(const trace::Trace&, EventId last, std::optional<std::int64_t> subject = {});
+Result<ValueTree> follow(const trace::Trace&, EventId last, std::optional<std::int64_t> subject = {});
 
 /// The value of a set that an event is about: a request, a message, or the breach of a rule.
 std::optional<std::int64_t> valueAt(const trace::Trace&, EventId);
 
-struct StoryLook
+struct ValueTreeStyle
 {
     double width = 0;
     double height = 0;
@@ -81,6 +81,6 @@ struct StoryLook
 
 /// The tree, with a legend. It is larger than the look asks for if the boxes need that. The count
 /// of an item's subject is the place of its step.
-render::Drawing drawStory(const Story&, const StoryLook&, const render::TextMeasure&);
+render::Drawing drawValueTree(const ValueTree&, const ValueTreeStyle&, const render::TextMeasure&);
 
 } // namespace lightcone::real::programs

@@ -8,17 +8,17 @@ namespace lightcone::real::programs {
 namespace {
 
 /// Lays a story out from left to right, or from top to bottom if its boxes get more room so.
-class StoryPainter
+class ValueTreePainter
 {
 public:
-    StoryPainter(const Story& story, const StoryLook& look, const render::TextMeasure& measure)
-        : m_story(&story)
+    ValueTreePainter(const ValueTree& tree, const ValueTreeStyle& look, const render::TextMeasure& measure)
+        : m_tree(&tree)
         , m_style(&look)
         , m_measure(&measure)
-        , m_across(story.steps.size())
+        , m_across(tree.steps.size())
     {
         layOutAcross();
-        for (const auto& step : story.steps) {
+        for (const auto& step : tree.steps) {
             m_levels = std::max(m_levels, static_cast<double>(step.depth + 1));
             m_labelWidth = std::max(m_labelWidth, widthOf(step, 1));
         }
@@ -44,10 +44,10 @@ public:
 
     render::Drawing draw()
     {
-        for (std::size_t i = 1; i < m_story->steps.size(); ++i) {
+        for (std::size_t i = 1; i < m_tree->steps.size(); ++i) {
             drawWay(i);
         }
-        for (std::size_t i = 0; i < m_story->steps.size(); ++i) {
+        for (std::size_t i = 0; i < m_tree->steps.size(); ++i) {
             drawBox(i);
         }
         drawLegend();
@@ -57,8 +57,8 @@ public:
 private:
     using ColorRole = render::ColorRole;
     using Point = render::Point;
-    using Is = StoryStep::Is;
-    using Way = StoryStep::Way;
+    using Is = ValueStep::Is;
+    using Way = ValueStep::Way;
 
     static constexpr double margin = 8;
     static constexpr double legendHeight = 28;
@@ -70,7 +70,7 @@ private:
     /// Leaves stand side by side, and every other step in the middle of those below it.
     void layOutAcross()
     {
-        const auto& steps = m_story->steps;
+        const auto& steps = m_tree->steps;
         std::vector<std::pair<double, double>> spans(steps.size(), {1e9, -1});
         for (std::size_t i = 0; i < steps.size(); ++i) {
             if (i + 1 == steps.size() || steps[i + 1].parent != i) {
@@ -93,7 +93,7 @@ private:
     [[nodiscard]] Point minCell(bool downwards) const
     {
         // The root stands alone in its row, so downwards only the others must fit side by side.
-        const double others = m_story->steps.size() > 1 ? widestBelowRoot() : m_labelWidth;
+        const double others = m_tree->steps.size() > 1 ? widestBelowRoot() : m_labelWidth;
         return downwards ? Point{others + 3, boxHeight + 20}
                          : Point{m_labelWidth + 24, boxHeight + 4};
     }
@@ -101,13 +101,13 @@ private:
     [[nodiscard]] double widestBelowRoot() const
     {
         double widest = 0;
-        for (std::size_t i = 1; i < m_story->steps.size(); ++i) {
-            widest = std::max(widest, widthOf(m_story->steps[i], 1));
+        for (std::size_t i = 1; i < m_tree->steps.size(); ++i) {
+            widest = std::max(widest, widthOf(m_tree->steps[i], 1));
         }
         return widest;
     }
 
-    [[nodiscard]] double widthOf(const StoryStep& step, double scale) const
+    [[nodiscard]] double widthOf(const ValueStep& step, double scale) const
     {
         return scale
             * (m_measure->width(m_style->translate(step.label), render::Typeface::UiBold, type)
@@ -116,7 +116,7 @@ private:
 
     [[nodiscard]] render::Rect boxOf(std::size_t place) const
     {
-        const auto& step = m_story->steps[place];
+        const auto& step = m_tree->steps[place];
         const auto depth = static_cast<double>(step.depth);
         const Point at =
             m_downwards ? Point{m_across[place], depth} : Point{depth, m_across[place]};
@@ -128,7 +128,7 @@ private:
 
     [[nodiscard]] render::Subject subjectOf(std::size_t place) const
     {
-        const auto& step = m_story->steps[place];
+        const auto& step = m_tree->steps[place];
         return {render::Subject::Kind::Event, step.event, step.node, {}, place};
     }
 
@@ -152,7 +152,7 @@ private:
     /// A line with right angles; what happened on it stands on its last part.
     void drawWay(std::size_t place)
     {
-        const auto& step = m_story->steps[place];
+        const auto& step = m_tree->steps[place];
         const auto above = boxOf(step.parent);
         const auto box = boxOf(place);
         const Point from = m_downwards ? Point{above.centre().x, above.y + above.height}
@@ -182,7 +182,7 @@ private:
 
     void drawBox(std::size_t place)
     {
-        const auto& step = m_story->steps[place];
+        const auto& step = m_tree->steps[place];
         const auto box = boxOf(place);
         const auto color = colorOf(step.is);
         const bool behind = step.way == Way::Never && !step.stop;
@@ -220,7 +220,7 @@ private:
     {
         Point at{margin, m_drawing.height - legendHeight / 2};
         const auto entry = [&](const auto& test, const std::string& text, const auto& sample) {
-            if (std::ranges::none_of(m_story->steps, test)) {
+            if (std::ranges::none_of(m_tree->steps, test)) {
                 return;
             }
             sample();
@@ -229,7 +229,7 @@ private:
             at.x += 42 + m_measure->width(words, render::Typeface::Ui, type);
         };
         const auto box = [&](Is is, const std::string& text) {
-            entry([is](const StoryStep& step) { return step.is == is; }, text,
+            entry([is](const ValueStep& step) { return step.is == is; }, text,
                   [&] {
                       m_drawing.add(render::RectItem{{at.x + 4, at.y - 5, 16, 10},
                                                      3,
@@ -240,7 +240,7 @@ private:
                   });
         };
         const auto line = [&](Way way, bool guess, const std::string& text) {
-            entry([=](const StoryStep& step) { return guess ? step.guess : step.way == way; }, text,
+            entry([=](const ValueStep& step) { return guess ? step.guess : step.way == way; }, text,
                   [&] {
                       m_drawing.add(render::LineItem{at, {at.x + 20, at.y}, strokeOf(way, guess)});
                       if (way == Way::Lost) {
@@ -248,7 +248,7 @@ private:
                       }
                   });
         };
-        if (!m_story->ofCounter) {
+        if (!m_tree->ofCounter) {
             box(Is::Good, "has value");
             box(Is::Late, "too late");
             box(Is::Bad, "missing");
@@ -258,8 +258,8 @@ private:
         line(Way::Came, true, "inferred");
     }
 
-    const Story* m_story;
-    const StoryLook* m_style;
+    const ValueTree* m_tree;
+    const ValueTreeStyle* m_style;
     const render::TextMeasure* m_measure;
     std::vector<double> m_across; ///< by step, in leaves
     double m_leaves = 0;
@@ -274,11 +274,11 @@ private:
 
 } // namespace
 
-render::Drawing drawStory(const Story& story, const StoryLook& look,
+render::Drawing drawValueTree(const ValueTree& tree, const ValueTreeStyle& look,
                           const render::TextMeasure& measure)
 {
-    return story.steps.empty() ? render::Drawing{look.width, look.height, {}}
-                               : StoryPainter(story, look, measure).draw();
+    return tree.steps.empty() ? render::Drawing{look.width, look.height, {}}
+                               : ValueTreePainter(tree, look, measure).draw();
 }
 
 } // namespace lightcone::real::programs

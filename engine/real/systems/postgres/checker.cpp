@@ -57,7 +57,7 @@ public:
                 std::max(session.confirmed, static_cast<std::size_t>(from - writes.begin()));
             if (from != to && (!first || from->reply < first)) {
                 first = from->reply;
-                story = storyOf(session, *from);
+                story = describeLoss(session, *from);
             }
             lost += static_cast<std::size_t>(to - from);
             writes.erase(from, to);
@@ -101,7 +101,7 @@ private:
         std::size_t confirmed = 0; ///< by a poll
     };
 
-    [[nodiscard]] std::string storyOf(const Session& session, const Write& write) const
+    [[nodiscard]] std::string describeLoss(const Session& session, const Write& write) const
     {
         using describe::asWord;
         const auto& request = node::payloadAs<Request>(*write.request);

@@ -129,7 +129,7 @@ void WriteTracker::checkRead(EventId id, const trace::Event& event, const std::s
     }
     const auto value = seen ? describe::asWord(*seen) : "none";
     lose(id, 1,
-         fmt::format("{}; then {} read {}={} at {}", storyOf(write), nameOf(event.node),
+         fmt::format("{}; then {} read {}={} at {}", describeLoss(write), nameOf(event.node),
                      describe::asWord(key), value, nameOf(reader)));
     write.isOver = true;
     m_doubts.erase(*newest);
@@ -237,7 +237,7 @@ void WriteTracker::discard(EventId id, NodeId server, NodeId source)
     if (first == nullptr) {
         return;
     }
-    auto how = storyOf(*first)
+    auto how = describeLoss(*first)
         + (source
                ? fmt::format("; then {} gave up the last copy for a snapshot of {}", nameOf(server),
                              nameOf(source))
@@ -257,7 +257,7 @@ void WriteTracker::lose(EventId id, std::size_t writes, std::string how)
     m_loss = analysis::checkers::Verdict::broken(std::move(how), id);
 }
 
-std::string WriteTracker::storyOf(const Write& write) const
+std::string WriteTracker::describeLoss(const Write& write) const
 {
     const auto [key, value] = effectOf(write.entry);
     const auto what = value ? describe::asWord(key) + "=" + describe::asWord(*value)
@@ -287,7 +287,7 @@ std::vector<analysis::checkers::Verdict> WriteTracker::verdicts() const
     }
     if (!m_doubts.empty()) {
         const auto& [index, since] = *m_doubts.begin();
-        return {analysis::checkers::Verdict::suspect(storyOf(m_writes[index]), since)};
+        return {analysis::checkers::Verdict::suspect(describeLoss(m_writes[index]), since)};
     }
     return {analysis::checkers::Verdict::holds(m_acknowledged, "no write was acknowledged")};
 }

@@ -68,7 +68,7 @@ private:
     /// The server has given up all writes that `source` lacks; all if there is no source.
     void discard(EventId, NodeId server, NodeId source);
     void lose(EventId, std::size_t writes, std::string how);
-    [[nodiscard]] std::string storyOf(const Write&) const;
+    [[nodiscard]] std::string describeLoss(const Write&) const;
     [[nodiscard]] std::string nameOf(NodeId) const;
 
     const Layout& m_layout;

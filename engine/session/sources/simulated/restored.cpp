@@ -28,10 +28,10 @@ RestoredTree treeOf(std::vector<RestoredBranch> branches)
                 std::move(branch.simulation),
                 SimulatedSource::Inherited{{}, inherited, answers, finder}),
             tree.branches.find(BranchId(static_cast<std::uint32_t>(saved.parent))), forkedAt);
-        track.story = branch.ownStory ? track.id : track.story;
+        track.scenarioRoot = branch.hasOwnScenario ? track.id : track.scenarioRoot;
         track.byAct = track.parent && inherited < acts.size() && acts[inherited].text == saved.name;
         // A variant shares no event with its parent.
-        track.byEdit = branch.ownStory && forkedAt && !track.byAct;
+        track.byEdit = branch.hasOwnScenario && forkedAt && !track.byAct;
         if (saved.current) {
             tree.branches.setCurrent(track);
             const auto marked = readMarks(branch.plan->scenario.text).opensAt;

@@ -59,9 +59,9 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
             }
             ASSERT_EQ(reached - request.wanted, request.latency(Trial::end));
         }
-        const auto story = explain::episodes::storyOf(trace, real.states, last, Trial::end);
+        const auto story = explain::episodes::episodeLogOf(trace, real.states, last, Trial::end);
         EXPECT_EQ(story.outages,
-                  explain::episodes::storyOf(real.trace, real.states, last, Trial::end).outages);
+                  explain::episodes::episodeLogOf(real.trace, real.states, last, Trial::end).outages);
         for (const auto& episode : story.episodes) {
             EXPECT_NE(explain::episodes::wordingOf(episode, trace->about(), {}).title, "");
         }

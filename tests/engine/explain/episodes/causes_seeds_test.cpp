@@ -283,14 +283,14 @@ TEST_P(SeededCauses, DoNotDependOnThePortionsThatAreRead)
         while (finder.size() < run.last()) {
             finder.grow(EventId(finder.size().value + 1 + dice.below(400)));
             std::set<std::tuple<Kind, std::string, EventId>> identities;
-            for (const auto& each : finder.story({}).episodes) {
+            for (const auto& each : finder.episodeLog({}).episodes) {
                 EXPECT_TRUE(identities.emplace(each.kind, each.name(), each.event).second);
                 if (each.kind == Kind::Fault) {
                     faults.insert(each.event);
                 }
             }
         }
-        const auto story = finder.story(run.story.now);
+        const auto story = finder.episodeLog(run.story.now);
         EXPECT_TRUE(story == run.story) << textOf(story, run.trace().about()) << textOf(run);
         EXPECT_EQ(std::ssize(faults),
                   std::ranges::count(story.episodes, Kind::Fault, &Episode::kind));

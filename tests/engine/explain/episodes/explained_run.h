@@ -23,14 +23,14 @@ struct ExplainedRun
             throw std::runtime_error(plan.error().text() + "\n" + text);
         }
         recording = session::recordScenario(*plan).value();
-        story = storyOf(recording.trace, recording.states, last(), recording.run->now());
+        story = episodeLogOf(recording.trace, recording.states, last(), recording.run->now());
     }
 
     [[nodiscard]] const trace::Trace& trace() const { return *recording.trace; }
     [[nodiscard]] EventId last() const { return EventId(trace().size()); }
 
     session::Recording recording;
-    Story story;
+    EpisodeLog story;
 };
 
 /// All episodes, also the nested ones.
@@ -52,18 +52,18 @@ inline std::vector<std::string> namesOf(const std::vector<Episode>& episodes)
 }
 
 /// What a reader sees.
-inline std::string textOf(const Story& story, const trace::About& about,
+inline std::string textOf(const EpisodeLog& episodeLog, const trace::About& about,
                           const render::Words& words = {})
 {
     std::string text;
-    for (const auto& episode : story.episodes) {
+    for (const auto& episode : episodeLog.episodes) {
         const auto wording = wordingOf(episode, about, words);
         text += fmt::format("{} {}\n", instantText(episode.from, about), wording.title);
         for (const auto& line : wording.lines) {
             text += "        " + line + "\n";
         }
     }
-    return text + fmt::format("Now: {}\n", fmt::join(presentOf(story, about, words), " "));
+    return text + fmt::format("Now: {}\n", fmt::join(presentOf(episodeLog, about, words), " "));
 }
 
 inline std::string textOf(const ExplainedRun& run)

@@ -83,7 +83,7 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
     Finder finder(run.recording.trace, nullptr);
     finder.grow(run.last());
     const auto slowest =
-        finder.requestStory({.to = Instant::max(), .prefersFailed = true}, run.story.now);
+        finder.explainRequest({.to = Instant::max(), .prefersFailed = true}, run.story.now);
     std::vector<Error> errors;
     const auto chinese = render::Words::in(std::make_shared<const language::Phrases>(
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios",

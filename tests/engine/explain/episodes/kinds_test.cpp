@@ -68,7 +68,7 @@ TEST(Episodes, AFastClockIsACauseOnlyWithTheMarkOfItsTimeOut)
     EXPECT_THAT(textOf(run), HasSubstr("because the clock of n1 was skewed"));
     auto about = run.trace().about();
     about.card.pictures.waits.clear();
-    const auto story = storyOf(run.trace().fork(run.last(), about), nullptr, run.last(), {});
+    const auto story = episodeLogOf(run.trace().fork(run.last(), about), nullptr, run.last(), {});
     EXPECT_THAT(namesOf(story.episodes), ElementsAre("start", "clock", "elected"));
     EXPECT_THAT(textOf(story, about), HasSubstr("The cause is not known."));
 }
@@ -110,7 +110,7 @@ TEST(Episodes, ABrokenCheckIsNeverNested)
                                                   "/resources/scenarios/paxos/two_answers.scenario")
                                .value();
     const auto story =
-        storyOf(recording.trace, recording.states, EventId(recording.trace->size()), {});
+        episodeLogOf(recording.trace, recording.states, EventId(recording.trace->size()), {});
     const auto broken = std::ranges::find(story.episodes, Kind::BrokenCheck, &Episode::kind);
     ASSERT_TRUE(broken != story.episodes.end());
     EXPECT_EQ((*recording.trace)[broken->event].kind, trace::Kind::Violation);
@@ -213,7 +213,7 @@ TEST(Episodes, ARecordingTellsTheSameAsItsRun)
                                            subject.opening(2), subject.main));
         ASSERT_TRUE(session::saveRecording(run.recording, path));
         const auto saved = session::openRecording(path).value();
-        EXPECT_EQ(textOf(storyOf(saved.trace, saved.states, run.last(), run.story.now),
+        EXPECT_EQ(textOf(episodeLogOf(saved.trace, saved.states, run.last(), run.story.now),
                          saved.trace->about()),
                   textOf(run));
     }
@@ -227,7 +227,7 @@ TEST(Episodes, ACardWithoutRowsGetsTheGeneralKinds)
     auto about = run.trace().about();
     about.card.pictures.episodes.clear();
     const auto story =
-        storyOf(run.trace().fork(run.last(), about), run.recording.states, run.last(), {});
+        episodeLogOf(run.trace().fork(run.last(), about), run.recording.states, run.last(), {});
     EXPECT_THAT(namesOf(flattened(story.episodes)),
                 testing::UnorderedElementsAre("start", "crash", "failover", "outage", "slow",
                                               "restart", "catchUp"));

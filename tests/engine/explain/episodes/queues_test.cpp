@@ -26,7 +26,7 @@ struct QueuedRun : render::FreeRun
 
     [[nodiscard]] std::string storyOf(const std::string& request) const
     {
-        const auto story = requestStoryOf(trace, request, state.event, state.now).value();
+        const auto story = explainRequest(trace, request, state.event, state.now).value();
         return fmt::to_string(fmt::join(wordingOf(story, *trace, options.words).lines(), "\n"));
     }
 

@@ -50,20 +50,20 @@ struct ToldRun : render::FreeRun
         finder.grow(state.event);
     }
 
-    [[nodiscard]] RequestStory tell(const RequestPick& pick) const
+    [[nodiscard]] RequestExplanation tell(const RequestPick& pick) const
     {
-        const auto story = finder.requestStory(pick, {});
+        const auto story = finder.explainRequest(pick, {});
         return story ? *story : throw std::runtime_error("no request fits");
     }
 
-    [[nodiscard]] RequestStory slowest() const { return tell({.to = Instant::max()}); }
+    [[nodiscard]] RequestExplanation slowest() const { return tell({.to = Instant::max()}); }
 
-    [[nodiscard]] std::string text(const RequestStory& story) const
+    [[nodiscard]] std::string text(const RequestExplanation& story) const
     {
         return fmt::to_string(fmt::join(wordingOf(story, *trace, options.words).lines(), "\n"));
     }
 
-    render::Drawing boardOf(const RequestStory& story, std::size_t which = 0)
+    render::Drawing boardOf(const RequestExplanation& story, std::size_t which = 0)
     {
         state = recording.states->at(story.stops.back());
         options.now = state.now;
@@ -113,7 +113,7 @@ TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
 TEST_P(RequestStories, EachFaultWithACostLeadsToARequestThatNamesIt)
 {
     std::size_t offered = 0;
-    for (const auto& episode : run.finder.story({}).episodes) {
+    for (const auto& episode : run.finder.episodeLog({}).episodes) {
         if (const auto pick = pickOf(episode, run.trace->about());
             pick && episode.kind == Kind::Fault) {
             EXPECT_THAT(run.text(run.tell(*pick)),

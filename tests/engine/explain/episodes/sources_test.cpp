@@ -100,7 +100,7 @@ TEST(EpisodeSources, AClosedConnectionIsASilenceOnlyIfNothingFollowsSoon)
     run.add(1200ms, trace::Kind::Crash, 2);
     run.add(1300ms, trace::Kind::Note, 3, trace::contactNoteText(true, {}));
     run.add(4s, trace::Kind::Timer, 3);
-    const auto story = storyOf(run.trace, nullptr, EventId(run.trace->size()), {});
+    const auto story = episodeLogOf(run.trace, nullptr, EventId(run.trace->size()), {});
     EXPECT_THAT(namesOf(story.episodes), testing::ElementsAre("start", "silence", "crash"));
     EXPECT_EQ(story.episodes.at(1).from, Instant(1s));
     EXPECT_EQ(story.present.silent, std::vector{NodeId(1)});
@@ -114,7 +114,7 @@ TEST(EpisodeSources, PollsThatFailInAStallAreNoAlarmsOfTheCluster)
         run.begin();
         run.add(1s, trace::Kind::Note, 1, note);
         run.find(4s, {symptom});
-        return namesOf(storyOf(run.trace, nullptr, EventId(run.trace->size()), {}).findings);
+        return namesOf(episodeLogOf(run.trace, nullptr, EventId(run.trace->size()), {}).findings);
     };
     const auto hasAlarm = testing::Contains(testing::AnyOf("unreached", "leaderless"));
     const trace::Symptom unreached{trace::unreachedSymptom, "n2", "", "n2 is not reached"};
@@ -429,7 +429,7 @@ TEST(EpisodeSources, EachConditionBeginsLastsAndEnds)
     run.find(6s, {odd});
     run.fallSilent(7s, 2);
     run.find(8s, {{trace::unreachedSymptom, "n2"}, {trace::asideSymptom, "n1", "", "no data"}});
-    EXPECT_THAT(namesOf(storyOf(run.trace, nullptr, EventId(run.trace->size()), {}).episodes),
+    EXPECT_THAT(namesOf(episodeLogOf(run.trace, nullptr, EventId(run.trace->size()), {}).episodes),
                 testing::ElementsAre("start", "odd", "over", "odd", "silence", "unseen", "aside"));
     EXPECT_THAT(run.told(),
                 HasSubstr("Now: No leader is known. n2 does not respond. Alarm: no data.\n"));
@@ -442,9 +442,9 @@ session::Recording shippedRecording(const std::string& lesson)
         .value();
 }
 
-Story wholeStoryOf(const session::Recording& recording)
+EpisodeLog wholeStoryOf(const session::Recording& recording)
 {
-    return storyOf(recording.trace, recording.states, EventId(recording.trace->size()), {});
+    return episodeLogOf(recording.trace, recording.states, EventId(recording.trace->size()), {});
 }
 
 TEST(EpisodeSources, APromotedStandbyHasNotCaughtUp)
@@ -512,7 +512,7 @@ TEST(EpisodeSources, TheListOutlivesDroppedEvents)
     Finder finder(rest.trace, nullptr);
     finder.inherit(earlier);
     finder.grow(EventId(rest.trace->size()));
-    const auto story = finder.story({});
+    const auto story = finder.episodeLog({});
     ASSERT_THAT(namesOf(story.episodes), testing::ElementsAre("start", "silence", "answer"));
     EXPECT_EQ(story.episodes[1].from, Instant(-50s));
     EXPECT_TRUE(story.episodes[1].dropped);
@@ -528,7 +528,7 @@ TEST(EpisodeSources, ManyThousandFaultsStayCounted)
         run.add(i * 2s, trace::Kind::Pause, 2);
         run.add(i * 2s + 1s, trace::Kind::Resume, 2);
     }
-    const auto story = storyOf(run.trace, nullptr, EventId(run.trace->size()), {});
+    const auto story = episodeLogOf(run.trace, nullptr, EventId(run.trace->size()), {});
     EXPECT_LE(story.episodes.size(), 40U);
     EXPECT_EQ(story.episodes.front().kind, Kind::Start);
     std::uint64_t pauses = 0;
@@ -574,7 +574,7 @@ TEST(EpisodeSources, SenselessEventsAndRowsDoNoHarm)
                                        dice.below(9)});
             }
         }
-        const auto story = storyOf(trace, nullptr, EventId(trace->size()), {});
+        const auto story = episodeLogOf(trace, nullptr, EventId(trace->size()), {});
         EXPECT_LE(story.episodes.size(), 40U);
         EXPECT_THAT(textOf(story, about), HasSubstr(" earlier episodes"));
     }

@@ -85,7 +85,7 @@ public:
 
     [[nodiscard]] std::string told(Duration now = {}) const
     {
-        return textOf(storyOf(trace, nullptr, EventId(trace->size()), Instant(now)),
+        return textOf(episodeLogOf(trace, nullptr, EventId(trace->size()), Instant(now)),
                       trace->about());
     }
 

@@ -115,7 +115,7 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
         for (Instant now{}; now < endOfRun; now += 70ms) {
             finder.grow(trace::eventAt(*recording.trace, now));
             std::multiset<std::string> lines;
-            for (const auto& entry : outlineOf(finder, finder.story(now)).entries) {
+            for (const auto& entry : outlineOf(finder, finder.episodeLog(now)).entries) {
                 const auto* incident = std::get_if<Incident>(&entry);
                 for (const auto& line :
                      incident != nullptr ? incident->lines : std::vector<Line>()) {

@@ -62,8 +62,8 @@ TEST_F(SummarizedRange, FiguresEqualThoseOfIncidents)
     const auto cost = runCostOf(run.trace(), run.story.now, std::nullopt);
     EXPECT_GT(cost.impact.slow, 0U);
     EXPECT_EQ(cost.impact, summaryOf(0s, 5s).impact);
-    EXPECT_EQ(cost.story.outages, run.story.outages);
-    EXPECT_EQ(cost.story.slow.size(), cost.impact.slow);
+    EXPECT_EQ(cost.episodeLog.outages, run.story.outages);
+    EXPECT_EQ(cost.episodeLog.slow.size(), cost.impact.slow);
 }
 
 } // namespace

@@ -17,7 +17,7 @@ struct ToldRun
     {
         episodes::Finder finder(recording.trace, recording.states);
         finder.grow(EventId(trace().size()));
-        story = finder.story(recording.run->now());
+        story = finder.episodeLog(recording.run->now());
         outline = outlineOf(finder, story);
         for (const auto& entry : outline.entries) {
             if (const auto* incident = std::get_if<Incident>(&entry)) {
@@ -46,7 +46,7 @@ struct ToldRun
     }
 
     session::Recording recording;
-    episodes::Story story;
+    episodes::EpisodeLog story;
     Outline outline;
     std::vector<Incident> incidents;
 };

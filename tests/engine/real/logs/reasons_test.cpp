@@ -246,7 +246,7 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
     const auto& trace = etcd.run.trace;
     Text told;
     for (const auto& each :
-         explain::episodes::storyOf(trace, etcd.run.states, EventId(trace->size()), {}).episodes) {
+         explain::episodes::episodeLogOf(trace, etcd.run.states, EventId(trace->size()), {}).episodes) {
         const auto wording = explain::episodes::wordingOf(each, trace->about(), {});
         told.push_back(fmt::format("{}\n{}", wording.title, fmt::join(wording.lines, "\n")));
     }

@@ -116,7 +116,7 @@ TEST(SpanStory, SaysWhichServiceTookTheTime)
     const auto& trace = *path.run.trace;
     explain::episodes::Finder finder(path.run.trace, nullptr);
     finder.grow(EventId(trace.size()));
-    const auto story = finder.requestStory({.to = Instant::max()}, {});
+    const auto story = finder.explainRequest({.to = Instant::max()}, {});
     EXPECT_THAT(wordingOf(*story, trace, {}).lines(),
                 testing::Contains("   400 ms  bank processed the request."));
     EXPECT_EQ(strandOf(trace, story->strand, {}).lanes.size(), 3U);
@@ -127,7 +127,7 @@ TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
     const auto run = declinedOrder().run;
     const EventId last(run.trace->size());
     const auto story =
-        explain::episodes::storyOf(run.trace, run.states, last, (*run.trace)[last].at);
+        explain::episodes::episodeLogOf(run.trace, run.states, last, (*run.trace)[last].at);
     const auto told = explain::episodes::wordingOf(story.episodes.back(), run.trace->about(), {});
     EXPECT_EQ(told.title, "The request “order” failed");
     EXPECT_THAT(

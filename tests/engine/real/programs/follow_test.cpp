@@ -59,11 +59,11 @@ protected:
         return text;
     }
 
-    [[nodiscard]] const StoryStep& cause() const { return story.steps.at(story.cause.value_or(0)); }
+    [[nodiscard]] const ValueStep& cause() const { return story.steps.at(story.cause.value_or(0)); }
     [[nodiscard]] trace::Kind kindOf(EventId id) const { return (*ended.trace)[id].kind; }
 
     Finished ended;
-    Story story;
+    ValueTree story;
 };
 
 TEST_F(Following, ShowsWhoGotAValueFromWhomAndWhereItStopped)
@@ -176,18 +176,18 @@ TEST_F(Following, AWrongSumWithoutACollisionLeadsToTheOldRead)
 TEST(StoryPicture, TwentyFiveNodesFitThePanelOfASmallWindow)
 {
     for (const std::size_t fan : {2, 3, 5}) {
-        Story story;
+        ValueTree tree;
         const auto add = [&](const auto& self, std::size_t node, std::size_t parent) -> void {
-            const auto place = story.steps.size();
-            story.steps.push_back(
-                {parent, story.steps[parent].depth + 1, "n" + std::to_string(node)});
+            const auto place = tree.steps.size();
+            tree.steps.push_back(
+                {parent, tree.steps[parent].depth + 1, "n" + std::to_string(node)});
             for (auto child = node * fan + 1; child <= node * fan + fan && child < 25; ++child) {
                 self(self, child, place);
             }
         };
-        story.steps.push_back({0, 0, "client"});
+        tree.steps.push_back({0, 0, "client"});
         add(add, 0, 0);
-        const auto drawing = drawStory(story, {640, 240}, render::SvgMeasure());
+        const auto drawing = drawValueTree(tree, {640, 240}, render::SvgMeasure());
         EXPECT_LE(drawing.width, 640) << fan;
         EXPECT_LE(drawing.height, 240) << fan;
         std::set<std::size_t> seen;

@@ -13,7 +13,7 @@ void expectAllFailuresUnder(const std::string& cluster, const std::string& fault
     const auto report = runToEnd(planOf(parsed.value()).value(), [] { return false; });
     ASSERT_EQ(report.problem, "");
     const auto trace = report.states->trace();
-    const auto story = explain::episodes::storyOf(trace, report.states, EventId(trace->size()), {});
+    const auto story = explain::episodes::episodeLogOf(trace, report.states, EventId(trace->size()), {});
     const auto told = std::ranges::find(story.episodes, explain::episodes::Kind::Fault,
                                         &explain::episodes::Episode::kind);
     ASSERT_NE(told, story.episodes.end());

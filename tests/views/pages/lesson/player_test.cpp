@@ -15,20 +15,20 @@ TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
     asked.decidedAt = EventId(12);
     LineResult expected;
     expected.at = EventId(8);
-    const Story::Lines lines{sayLine(2, "One.", EventId(4)), asked, expected,
+    const LessonOutline::Lines lines{sayLine(2, "One.", EventId(4)), asked, expected,
                              sayLine(9, "Two.", EventId(10)), sayLine(11, "Three.")};
-    const Story story(lines, 20);
+    const LessonOutline outline(lines, 20);
     const std::vector<Stop> stops{{Stop::Kind::Text, 0, EventId(4)},
                                   {Stop::Kind::Question, 1, EventId(7)},
                                   {Stop::Kind::Text, 3, EventId(10)},
                                   {Stop::Kind::Verdict, 1, EventId(12)}};
-    EXPECT_EQ(story.stops(), stops);
-    EXPECT_EQ(story.texts(), (std::vector<std::size_t>{0, 1, 3, 4}));
-    EXPECT_TRUE(story.hasMore());
-    EXPECT_EQ(story.stopIndexAt(EventId(3)), stops.size());
-    EXPECT_EQ(story.stopIndexAt(EventId(4)), 0U);
-    EXPECT_EQ(story.stopIndexAt(EventId(11)), 2U);
-    EXPECT_EQ(Story(lines, 9).stops().size(), 2U) << "what is hidden is not told";
+    EXPECT_EQ(outline.stops(), stops);
+    EXPECT_EQ(outline.texts(), (std::vector<std::size_t>{0, 1, 3, 4}));
+    EXPECT_TRUE(outline.hasMore());
+    EXPECT_EQ(outline.stopIndexAt(EventId(3)), stops.size());
+    EXPECT_EQ(outline.stopIndexAt(EventId(4)), 0U);
+    EXPECT_EQ(outline.stopIndexAt(EventId(11)), 2U);
+    EXPECT_EQ(LessonOutline(lines, 9).stops().size(), 2U) << "what is hidden is not told";
 }
 
 TEST(Story, CountsAnswersThatWereDecided)
@@ -40,7 +40,7 @@ TEST(Story, CountsAnswersThatWereDecided)
     wrong.userAnswer = "n2";
     auto open = right;
     open.decidedAt = {};
-    const Story::Lines lines{right, wrong, open, sayLine(9, "b", EventId(9))};
+    const LessonOutline::Lines lines{right, wrong, open, sayLine(9, "b", EventId(9))};
     const auto score = lessons::scoreOf(lines, {});
     EXPECT_EQ(score.decided, 2U);
     EXPECT_EQ(score.right, 1U);
@@ -57,13 +57,13 @@ TEST(Story, SkippedTimeHasTwoDigits)
 
 TEST(Story, TimeLeftShrinksWithEachText)
 {
-    const Story::Lines lines{sayLine(1, "One two three four.", EventId(1)),
+    const LessonOutline::Lines lines{sayLine(1, "One two three four.", EventId(1)),
                              sayLine(2, "One two three four."), askLine(3, "Who leads?")};
-    const Story story(lines, 9);
+    const LessonOutline outline(lines, 9);
     const lessons::Translate same = [](const std::string& text) { return text; };
-    EXPECT_GT(timeLeft(story, lines, 0, same), timeLeft(story, lines, 1, same));
-    EXPECT_GT(timeLeft(story, lines, 1, same), timeLeft(story, lines, 2, same));
-    EXPECT_EQ(timeLeft(story, lines, 3, same), Duration{});
+    EXPECT_GT(timeLeft(outline, lines, 0, same), timeLeft(outline, lines, 1, same));
+    EXPECT_GT(timeLeft(outline, lines, 1, same), timeLeft(outline, lines, 2, same));
+    EXPECT_EQ(timeLeft(outline, lines, 3, same), Duration{});
 }
 
 TEST_F(Told, StandsAtEachTextUntilThePersonGoesOn)

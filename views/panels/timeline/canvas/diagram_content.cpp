@@ -35,10 +35,10 @@ bool DiagramContent::setHighlights(const render::Highlight& highlights)
 }
 
 void DiagramContent::setPreview(trace::TracePtr trace,
-                                std::shared_ptr<const explain::episodes::Story> story)
+                                std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog)
 {
     m_previewTrace = std::move(trace);
-    m_previewStory = std::move(story);
+    m_previewEpisodeLog = std::move(episodeLog);
 }
 
 render::Words DiagramContent::words() const
@@ -86,7 +86,7 @@ render::OverviewOptions DiagramContent::overviewOptions() const
 {
     render::OverviewOptions overview{
         .now = m_run.now(), .selected = m_cursor.node(), .words = words()};
-    if (const auto& story = m_previewTrace ? m_previewStory : m_run.story()) {
+    if (const auto& story = m_previewTrace ? m_previewEpisodeLog : m_run.episodeLog()) {
         showInOverview(*story, m_run.trace()->about(), overview);
     }
     return overview;

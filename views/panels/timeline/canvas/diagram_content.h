@@ -36,7 +36,7 @@ public:
     void setAboveStrip(bool above) { m_isAboveStrip = above; }
 
     /// The overview draws this trace in place of the current branch.
-    void setPreview(trace::TracePtr trace, std::shared_ptr<const explain::episodes::Story> story);
+    void setPreview(trace::TracePtr trace, std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);
     void endPreview() { m_previewTrace.reset(); }
 
     /// Returns the diagram's vocabulary, translated and adapted to a lesson.
@@ -66,7 +66,7 @@ private:
     render::Clocks m_clocks = render::Clocks::None;
     bool m_isAboveStrip = false;
     trace::TracePtr m_previewTrace;
-    std::shared_ptr<const explain::episodes::Story> m_previewStory;
+    std::shared_ptr<const explain::episodes::EpisodeLog> m_previewEpisodeLog;
 };
 
 } // namespace lightcone::panels::timeline

@@ -72,9 +72,9 @@ public:
         return found;
     }
 
-    [[nodiscard]] explain::episodes::Story story() const
+    [[nodiscard]] explain::episodes::EpisodeLog story() const
     {
-        return explain::episodes::storyOf(record.mirrored().trace(), nullptr,
+        return explain::episodes::episodeLogOf(record.mirrored().trace(), nullptr,
                                           EventId(shown().size()), watcher.quietUntil());
     }
 

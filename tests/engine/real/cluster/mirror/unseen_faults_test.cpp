@@ -28,13 +28,13 @@ protected:
 
     ClusterNode& afterLeader(std::size_t places) { return *cluster.nodes[(leader + places) % 3]; }
 
-    [[nodiscard]] explain::episodes::Story story() const
+    [[nodiscard]] explain::episodes::EpisodeLog story() const
     {
         MirroredRun run(plan);
         for (const auto& input : watcher->inputs) {
             run.take(input);
         }
-        return explain::episodes::storyOf(run.trace(), nullptr, EventId(run.trace()->size()), {});
+        return explain::episodes::episodeLogOf(run.trace(), nullptr, EventId(run.trace()->size()), {});
     }
 
     [[nodiscard]] std::string told() const

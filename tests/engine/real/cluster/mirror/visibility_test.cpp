@@ -111,13 +111,13 @@ protected:
         return names;
     }
 
-    static explain::episodes::Story storyIn(const trace::TracePtr& trace)
+    static explain::episodes::EpisodeLog storyIn(const trace::TracePtr& trace)
     {
-        return explain::episodes::storyOf(trace, nullptr, EventId(trace->size()), {});
+        return explain::episodes::episodeLogOf(trace, nullptr, EventId(trace->size()), {});
     }
 
     /// Also fills `run`.
-    explain::episodes::Story story()
+    explain::episodes::EpisodeLog story()
     {
         run = std::make_unique<MirroredRun>(plan);
         for (const auto& input : watcher->inputs) {

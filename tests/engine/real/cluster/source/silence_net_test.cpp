@@ -13,7 +13,7 @@ std::string toldBy(const Session& session)
 {
     const auto branch = session.snapshot().branch();
     return textOf(
-        explain::episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {}),
+        explain::episodes::episodeLogOf(branch.trace, branch.states, EventId(branch.events), {}),
         branch.trace->about());
 }
 

@@ -24,7 +24,7 @@ using testing::HasSubstr;
 std::string episodesIn(const std::shared_ptr<const trace::StateSource>& states,
                        const trace::TracePtr& trace, std::uint64_t events)
 {
-    return explain::episodes::textOf(explain::episodes::storyOf(trace, states, EventId(events), {}),
+    return explain::episodes::textOf(explain::episodes::episodeLogOf(trace, states, EventId(events), {}),
                                      trace->about());
 }
 

@@ -76,7 +76,7 @@ protected:
         const auto holds = until([&] {
             const auto branch = run->snapshot().branch();
             told = textOf(
-                explain::episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {}),
+                explain::episodes::episodeLogOf(branch.trace, branch.states, EventId(branch.events), {}),
                 branch.trace->about());
             return told.find(text, told.find(from)) != std::string::npos;
         });
@@ -428,7 +428,7 @@ backend api
     EXPECT_TRUE(says("Alarm: lb1: api has no server."));
     const auto branch = run->snapshot().branch();
     const auto story =
-        explain::episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {});
+        explain::episodes::episodeLogOf(branch.trace, branch.states, EventId(branch.events), {});
     EXPECT_THAT(explain::episodes::textOf(story, branch.trace->about()),
                 testing::HasSubstr("Requests waited in the queue of lb1"));
 }

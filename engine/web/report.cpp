@@ -123,7 +123,7 @@ private:
             return toSvg(scene.timeline({0, 0, reportWidth, 260}), m_palette, m_own("Timeline"));
         }
         std::string out;
-        for (const auto& band : explain::episodes::bandsOf(figure.strand, reportWidth, m_measure)) {
+        for (const auto& band : explain::episodes::bandsOf(figure.diagram, reportWidth, m_measure)) {
             out += toSvg(band, m_palette, m_own("Timeline"));
         }
         return out + element("p", figure.key, R"( class="place")");

@@ -112,7 +112,7 @@ boost::json::object requestExplanationJson(const explain::episodes::RequestExpla
 void printRequestExplanation(const explain::episodes::RequestExplanation& story, const trace::Trace& trace,
                        bool asJson)
 {
-    using Row = render::Strand::Row;
+    using Row = render::SequenceDiagram::Row;
     const auto& about = trace.about();
     const auto wording = explain::episodes::wordingOf(story, trace, {});
     if (asJson) {
@@ -122,7 +122,7 @@ void printRequestExplanation(const explain::episodes::RequestExplanation& story,
     auto lines = wording.lines();
     lines.insert(lines.begin(), wording.title);
     lines.emplace_back();
-    for (const auto& row : render::strandOf(trace, story.strand, {}).rows) {
+    for (const auto& row : render::sequenceDiagramOf(trace, story.diagramEvents, {}).rows) {
         const auto who = row.peer ? about.nameOf(row.node) + " → " + about.nameOf(row.peer) + ": "
             : row.node            ? about.nameOf(row.node) + ": "
                                   : "";

@@ -16,10 +16,10 @@
 namespace lightcone::render {
 namespace {
 
-class StrandReader
+class SequenceDiagramBuilder
 {
 public:
-    StrandReader(const trace::Trace& trace, const StrandEvents& wanted, const Words& words)
+    SequenceDiagramBuilder(const trace::Trace& trace, const SequenceEvents& wanted, const Words& words)
         : m_trace(trace)
         , m_wanted(wanted)
         , m_words(words)
@@ -27,7 +27,7 @@ public:
     {
     }
 
-    Strand read()
+    SequenceDiagram read()
     {
         collect();
         if (m_events.empty()) {
@@ -40,14 +40,14 @@ public:
         leaveOutTheMiddle();
         addLanes();
         addFaults();
-        std::ranges::stable_sort(m_strand.rows, {}, &Row::event);
+        std::ranges::stable_sort(m_diagram.rows, {}, &Row::event);
         addWaits();
-        return std::move(m_strand);
+        return std::move(m_diagram);
     }
 
 private:
     using Is = trace::Kind;
-    using Row = Strand::Row;
+    using Row = SequenceDiagram::Row;
 
     [[nodiscard]] EventId first() const { return m_events.begin()->first; }
 
@@ -121,7 +121,7 @@ private:
 
     void addToClient(EventId id, const trace::Event& event)
     {
-        auto& bars = m_strand.bars;
+        auto& bars = m_diagram.bars;
         m_nodes.insert(event.node);
         if (event.kind == Is::Request) {
             bars.push_back({event.node, {}, ColorRole::Busy, id});
@@ -166,7 +166,7 @@ private:
     /// The cuts of a partition are one note.
     void addLandmark(EventId id, const trace::Event& event)
     {
-        auto& rows = m_strand.rows;
+        auto& rows = m_diagram.rows;
         const bool goesOn = (event.kind == Is::Cut || event.kind == Is::Heal) && !rows.empty()
             && m_trace[rows.back().event].kind == event.kind
             && m_trace[rows.back().event].at == event.at;
@@ -209,7 +209,7 @@ private:
     /// Repeats keep the words that they have in common.
     void fold(Row row, std::string likeness)
     {
-        auto& rows = m_strand.rows;
+        auto& rows = m_diagram.rows;
         const auto [known, isNew] = m_folds.try_emplace(
             {periodOf(m_trace[row.event].at), row.node, row.peer, row.outcome, std::move(likeness)},
             rows.size());
@@ -231,7 +231,7 @@ private:
     {
         const auto kept =
             std::clamp<std::ptrdiff_t>(3 * std::ssize(m_trace.about().members), 30, 90);
-        auto& rows = m_strand.rows;
+        auto& rows = m_diagram.rows;
         if (std::ssize(rows) <= 2 * kept + 1) {
             return;
         }
@@ -248,16 +248,16 @@ private:
     void addLanes()
     {
         m_nodes.insert(m_wanted.nodes.begin(), m_wanted.nodes.end());
-        for (const auto& row : m_strand.rows) {
+        for (const auto& row : m_diagram.rows) {
             m_nodes.insert({row.node, row.peer});
         }
         m_nodes.erase(NodeId{});
         const auto renamed = withShownNames(m_trace.about(), m_words);
         const auto& about = renamed ? *renamed : m_trace.about();
         for (const auto node : m_nodes) {
-            m_strand.lanes.push_back({node, about.nameOf(node)});
+            m_diagram.lanes.push_back({node, about.nameOf(node)});
         }
-        std::ranges::stable_sort(m_strand.lanes, {}, [&](const Strand::Lane& lane) {
+        std::ranges::stable_sort(m_diagram.lanes, {}, [&](const SequenceDiagram::Lane& lane) {
             const auto member = std::ranges::find(about.members, lane.node, &node::Member::id);
             return member != about.members.end() ? std::int64_t{member->tier} : -1;
         });
@@ -268,7 +268,7 @@ private:
         const auto since = m_wanted.waits.empty()
             ? first()
             : std::min(first(), lastBefore(m_wanted.waits.front().from));
-        for (const auto& change : addFaultBars(m_strand, m_trace, since, m_until, m_words)) {
+        for (const auto& change : addFaultBars(m_diagram, m_trace, since, m_until, m_words)) {
             const auto& event = m_trace[change.front()];
             const bool isOfLife = event.kind <= Is::Resume;
             if (isOfLife
@@ -299,15 +299,15 @@ private:
     }
 
     /// The times without a row that are long beside the whole.
-    [[nodiscard]] std::vector<StrandEvents::Wait> gaps() const
+    [[nodiscard]] std::vector<SequenceEvents::Wait> gaps() const
     {
         std::set<Instant> instants{m_trace[m_until].at};
-        for (const auto& row : m_strand.rows) {
+        for (const auto& row : m_diagram.rows) {
             instants.insert({m_trace[row.event].at, m_trace[std::max(row.event, row.end)].at});
         }
         const auto minimum = std::max<Duration>((*instants.rbegin() - *instants.begin()) / 12,
                                               std::chrono::milliseconds(20));
-        std::vector<StrandEvents::Wait> found;
+        std::vector<SequenceEvents::Wait> found;
         for (auto at = instants.begin(); std::next(at) != instants.end(); ++at) {
             if (*std::next(at) - *at >= minimum) {
                 found.push_back({*at + Duration(1), *std::next(at) - Duration(1)});
@@ -317,11 +317,11 @@ private:
     }
 
     /// Returns whether the wait goes on for long after its last row.
-    bool markGapsIn(const StrandEvents::Wait& wait, EventId end)
+    bool markGapsIn(const SequenceEvents::Wait& wait, EventId end)
     {
         const auto minimum = (wait.to - wait.from) / 4;
         auto reached = wait.from;
-        for (auto& row : m_strand.rows) {
+        for (auto& row : m_diagram.rows) {
             if (row.kind != Row::Kind::Wait && row.event <= end
                 && m_trace[row.event].at >= wait.from) {
                 row.followsGap = row.followsGap || m_trace[row.event].at - reached > minimum;
@@ -336,7 +336,7 @@ private:
         if (!trace::capabilitiesOf(m_trace.about()).seesTimes) {
             return;
         }
-        auto& rows = m_strand.rows;
+        auto& rows = m_diagram.rows;
         for (const auto& wait : m_wanted.waits.empty() ? gaps() : m_wanted.waits) {
             const auto end = lastBefore(wait.to);
             const bool endsWithGap = markGapsIn(wait, end);
@@ -351,7 +351,7 @@ private:
     }
 
     const trace::Trace& m_trace;
-    const StrandEvents& m_wanted;
+    const SequenceEvents& m_wanted;
     const Words& m_words;
     EventId m_last;
     EventId m_until{}; ///< where the strand ends
@@ -362,17 +362,17 @@ private:
     /// The place of the row that takes its repeats.
     std::map<std::tuple<std::size_t, NodeId, NodeId, Row::DeliveryOutcome, std::string>, std::size_t>
         m_folds{};
-    Strand m_strand{};
+    SequenceDiagram m_diagram{};
 };
 
 } // namespace
 
-Strand strandOf(const trace::Trace& trace, const StrandEvents& wanted, const Words& words)
+SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvents& wanted, const Words& words)
 {
-    return StrandReader(trace, wanted, words).read();
+    return SequenceDiagramBuilder(trace, wanted, words).read();
 }
 
-std::string textOf(const Strand::Row& row)
+std::string textOf(const SequenceDiagram::Row& row)
 {
     return row.count > 1 ? row.text + " ×" + grouped(row.count) : row.text;
 }

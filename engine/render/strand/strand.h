@@ -12,7 +12,7 @@
 namespace lightcone::render {
 
 /// What a strand shows.
-struct StrandEvents
+struct SequenceEvents
 {
     /// A time that is shaded and measured. Nothing is folded across its ends.
     struct Wait
@@ -30,11 +30,11 @@ struct StrandEvents
     std::vector<Wait> waits{}; ///< in order; without any, the long gaps between the events
     std::vector<NodeId> nodes{}; ///< that get a lane even without an event
     std::vector<EventId> idleTries{}; ///< of `events`: Sends that are only counted, in a note
-    friend bool operator==(const StrandEvents&, const StrandEvents&) = default;
+    friend bool operator==(const SequenceEvents&, const SequenceEvents&) = default;
 };
 
 /// All its texts are translated, and may hold what people wrote.
-struct Strand
+struct SequenceDiagram
 {
     struct Lane
     {
@@ -80,12 +80,12 @@ struct Strand
     std::vector<Bar> bars{};
 };
 
-Strand strandOf(const trace::Trace&, const StrandEvents&, const Words&);
+SequenceDiagram sequenceDiagramOf(const trace::Trace&, const SequenceEvents&, const Words&);
 
 /// "room ×3"
-std::string textOf(const Strand::Row&);
+std::string textOf(const SequenceDiagram::Row&);
 
-struct StrandLook
+struct SequenceDrawOptions
 {
     /// The drawing fills this size, and is larger if its words or lanes need that.
     double width = 900;
@@ -93,6 +93,6 @@ struct StrandLook
     EventId cursor{}; ///< none: it is not drawn
 };
 
-Drawing drawStrand(const Strand&, const StrandLook&, const TextMeasure&);
+Drawing drawSequenceDiagram(const SequenceDiagram&, const SequenceDrawOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

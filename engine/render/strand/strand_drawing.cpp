@@ -11,11 +11,11 @@
 namespace lightcone::render {
 namespace {
 
-class StrandLayout
+class SequenceLayout
 {
 public:
-    StrandLayout(const Strand& strand, const StrandLook& look, const TextMeasure& measure)
-        : m_strand(strand)
+    SequenceLayout(const SequenceDiagram& diagram, const SequenceDrawOptions& look, const TextMeasure& measure)
+        : m_diagram(diagram)
         , m_options(look)
         , m_measure(measure)
     {
@@ -47,7 +47,7 @@ public:
     }
 
 private:
-    using Row = Strand::Row;
+    using Row = SequenceDiagram::Row;
     static constexpr double type = 11.5;
     static constexpr double line = 14;
     static constexpr double halfBar = 8;
@@ -73,7 +73,7 @@ private:
 
     void layOutLanes()
     {
-        const auto& lanes = m_strand.lanes;
+        const auto& lanes = m_diagram.lanes;
         const auto gaps = static_cast<double>(std::max<std::size_t>(lanes.size(), 2) - 1);
         const double top = 2 * line;
         const double around = top + line + halfBar + foot;
@@ -89,7 +89,7 @@ private:
 
     void orderKnots()
     {
-        const auto& rows = m_strand.rows;
+        const auto& rows = m_diagram.rows;
         m_geometry.resize(rows.size());
         for (std::size_t i = 0; i < rows.size(); ++i) {
             m_knots.push_back({rows[i].event, i});
@@ -116,7 +116,7 @@ private:
     [[nodiscard]] double leadIn() const
     {
         double room = 0;
-        for (const auto& bar : m_strand.bars) {
+        for (const auto& bar : m_diagram.bars) {
             if (bar.to && !m_knots.empty() && bar.to == m_knots.front().event) {
                 room = std::max(room, m_measure.width(bar.text, Typeface::UiBold, 10.5));
             }
@@ -130,7 +130,7 @@ private:
     {
         return before.node == row.node && before.text == row.text
             && (isClient(row.node)
-                || row.event.value > before.event.value + 2 * m_strand.lanes.size());
+                || row.event.value > before.event.value + 2 * m_diagram.lanes.size());
     }
 
     /// `unit` is the width of an arrow. Returns the width of all.
@@ -141,7 +141,7 @@ private:
         EventId lost; // where the last of them was lost
         const Row* before = nullptr; // if it has just begun
         for (auto& knot : m_knots) {
-            const auto& row = m_strand.rows[knot.row];
+            const auto& row = m_diagram.rows[knot.row];
             auto& place = m_geometry[knot.row];
             if (row.followsGap && knot.isEnd == (row.kind == Row::Kind::Wait)) {
                 x += row.kind == Row::Kind::Note ? std::max(unit, 48.0) : 0.8 * unit;
@@ -174,11 +174,11 @@ private:
     /// Of equal messages that fan out or in, one has the words. A bar says what its ends are.
     [[nodiscard]] bool needsWords(std::size_t i) const
     {
-        const auto& rows = m_strand.rows;
+        const auto& rows = m_diagram.rows;
         const auto& row = rows[i];
         if (row.kind != Row::Kind::Message) {
             return row.kind == Row::Kind::Note
-                && std::ranges::none_of(m_strand.bars, [&](const Strand::Bar& bar) {
+                && std::ranges::none_of(m_diagram.bars, [&](const SequenceDiagram::Bar& bar) {
                        return !bar.text.empty() && bar.node == row.node
                            && (bar.from == row.event || bar.to == row.event);
                    });
@@ -190,7 +190,7 @@ private:
     void chooseWords(bool isShort)
     {
         for (std::size_t i = 0; i < m_geometry.size(); ++i) {
-            auto row = m_strand.rows[i];
+            auto row = m_diagram.rows[i];
             const double longest = row.kind == Row::Kind::Note ? 480 : 260;
             const auto text =
                 isShort && row.kind == Row::Kind::Message ? shortForm(row.text) : row.text;
@@ -246,7 +246,7 @@ private:
         int cost = 0;
         for (std::size_t i = 0; i < m_geometry.size(); ++i) {
             const auto& other = m_geometry[i];
-            const auto& row = m_strand.rows[i];
+            const auto& row = m_diagram.rows[i];
             if ((other.box && other.box->overlaps(wide))
                 || (row.outcome == Row::DeliveryOutcome::Lost && box.grown(3).contains(other.to))) {
                 return std::nullopt;
@@ -313,7 +313,7 @@ private:
     void drawWaits()
     {
         for (std::size_t i = 0; i < m_geometry.size(); ++i) {
-            const auto& row = m_strand.rows[i];
+            const auto& row = m_diagram.rows[i];
             const Rect band{m_geometry[i].from.x, 2, m_geometry[i].to.x - m_geometry[i].from.x,
                             m_drawing.height - foot};
             if (row.kind == Row::Kind::Wait) {
@@ -331,14 +331,14 @@ private:
     void drawLanes()
     {
         const double right = m_drawing.width - 4;
-        for (const auto& lane : m_strand.lanes) {
+        for (const auto& lane : m_diagram.lanes) {
             const double y = m_y[lane.node];
             m_drawing.add(LineItem{{m_left, y}, {right, y}, {ColorRole::Line, 1.3}});
             m_drawing.add(fit(m_measure, {{4, y + 4}, lane.name, ColorRole::Text, 12.5, Typeface::UiBold},
                               m_left - 8),
                           {Subject::Kind::Lane, {}, lane.node});
         }
-        for (const auto& bar : m_strand.bars) {
+        for (const auto& bar : m_diagram.bars) {
             const double x = xOf(bar.from);
             const double half = bar.text.empty() ? halfBar / 2 : halfBar;
             const Rect rect{x, m_y[bar.node] - half,
@@ -372,7 +372,7 @@ private:
     void drawArrows()
     {
         for (std::size_t i = 0; i < m_geometry.size(); ++i) {
-            const auto& row = m_strand.rows[i];
+            const auto& row = m_diagram.rows[i];
             const auto& place = m_geometry[i];
             const bool isLost = row.outcome == Row::DeliveryOutcome::Lost;
             const bool isAtCursor =
@@ -402,7 +402,7 @@ private:
     void drawWords()
     {
         for (std::size_t i = 0; i < m_geometry.size(); ++i) {
-            const auto& row = m_strand.rows[i];
+            const auto& row = m_diagram.rows[i];
             if (const auto& box = m_geometry[i].box) {
                 m_drawing.add(
                     RectItem{{box->x - 1, box->y, box->width + 2, line}, 3, {ColorRole::Background, 0.8}},
@@ -415,8 +415,8 @@ private:
         }
     }
 
-    const Strand& m_strand;
-    const StrandLook& m_options;
+    const SequenceDiagram& m_diagram;
+    const SequenceDrawOptions& m_options;
     const TextMeasure& m_measure;
     std::map<NodeId, double> m_y{};
     double m_pitch = 0;
@@ -428,9 +428,9 @@ private:
 
 } // namespace
 
-Drawing drawStrand(const Strand& strand, const StrandLook& look, const TextMeasure& measure)
+Drawing drawSequenceDiagram(const SequenceDiagram& diagram, const SequenceDrawOptions& look, const TextMeasure& measure)
 {
-    return StrandLayout(strand, look, measure).draw();
+    return SequenceLayout(diagram, look, measure).draw();
 }
 
 } // namespace lightcone::render

@@ -11,16 +11,16 @@
 namespace lightcone::render {
 namespace {
 
-class StrandFaults
+class FaultBarBuilder
 {
 public:
-    StrandFaults(Strand& strand, const trace::Trace& trace, const Words& words)
-        : m_strand(strand)
+    FaultBarBuilder(SequenceDiagram& diagram, const trace::Trace& trace, const Words& words)
+        : m_diagram(diagram)
         , m_trace(trace)
         , m_words(words)
         , m_renamed(withShownNames(trace.about(), words))
     {
-        for (const auto& lane : strand.lanes) {
+        for (const auto& lane : diagram.lanes) {
             m_lanes[lane.node];
         }
     }
@@ -168,7 +168,7 @@ private:
     }
 
     /// Without a text if nothing is wrong with the node.
-    [[nodiscard]] Strand::Bar barOf(NodeId node, const trace::LaneChange& life, const Peers& cut,
+    [[nodiscard]] SequenceDiagram::Bar barOf(NodeId node, const trace::LaneChange& life, const Peers& cut,
                                     EventId now) const
     {
         if (life.life == trace::Life::Crashed) {
@@ -184,15 +184,15 @@ private:
         if (life.life == trace::Life::Paused) {
             return {node, m_words.isPaused, ColorRole::Muted, life.event};
         }
-        return cut.contains(node) ? Strand::Bar{node, textOfCuts(node, cut.at(node)), ColorRole::Bad, now,
+        return cut.contains(node) ? SequenceDiagram::Bar{node, textOfCuts(node, cut.at(node)), ColorRole::Bad, now,
                                                 {},   m_words.translate("cut off")}
-                                  : Strand::Bar{};
+                                  : SequenceDiagram::Bar{};
     }
 
     /// Returns whether a bar has begun or ended.
     bool renewBars(EventId now)
     {
-        auto& bars = m_strand.bars;
+        auto& bars = m_diagram.bars;
         const auto cut = cutOff();
         bool changes = false;
         for (auto& [node, lane] : m_lanes) {
@@ -212,7 +212,7 @@ private:
         return changes;
     }
 
-    Strand& m_strand;
+    SequenceDiagram& m_diagram;
     const trace::Trace& m_trace;
     const Words& m_words;
     std::optional<trace::About> m_renamed;
@@ -223,10 +223,10 @@ private:
 
 } // namespace
 
-std::vector<std::vector<EventId>> addFaultBars(Strand& strand, const trace::Trace& trace,
+std::vector<std::vector<EventId>> addFaultBars(SequenceDiagram& diagram, const trace::Trace& trace,
                                                EventId since, EventId until, const Words& words)
 {
-    return StrandFaults(strand, trace, words).read(since, until);
+    return FaultBarBuilder(diagram, trace, words).read(since, until);
 }
 
 } // namespace lightcone::render

@@ -7,7 +7,7 @@ namespace lightcone::render {
 /// Adds a bar wherever a lane was down, silent, paused or cut off between two events. The bars of a
 /// lane do not overlap. Returns the changes that begin or end one there: a single event, or the
 /// cuts or heals of one instant.
-std::vector<std::vector<EventId>> addFaultBars(Strand&, const trace::Trace&, EventId since,
+std::vector<std::vector<EventId>> addFaultBars(SequenceDiagram&, const trace::Trace&, EventId since,
                                                EventId until, const Words&);
 
 } // namespace lightcone::render

@@ -435,7 +435,7 @@ private:
             const auto at = run().timeOf(EventId(m_dice.below(run().events() + 1)));
             run().selection().pick({.from = at, .to = at + std::chrono::seconds(1)});
         } else if (choice == 1) {
-            auto* figure = window().findChild<panels::timeline::StrandView*>()->viewport();
+            auto* figure = window().findChild<panels::timeline::SequenceDiagramView*>()->viewport();
             QTest::mouseClick(figure, Qt::LeftButton, {}, anyPlaceIn(*figure));
         } else if (choice == 2) {
             trigger(anyOf(std::array{"step", "stepBack"}));

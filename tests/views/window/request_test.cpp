@@ -94,15 +94,15 @@ TEST_F(OneRequest, ARowOfTheTableShowsItsStoryMessagesAndBoard)
     EXPECT_THAT(clickTheSlowest(),
                 testing::AllOf(HasSubstr("c1#16"), HasSubstr("Undone after 2.86 s"),
                                HasSubstr("You crashed hotels"), HasSubstr("You paused flights")));
-    auto& strand = the<panels::timeline::StrandView>();
-    EXPECT_TRUE(strand.isVisible() && !the<panels::timeline::Canvas>().isVisible());
+    auto& diagram = the<panels::timeline::SequenceDiagramView>();
+    EXPECT_TRUE(diagram.isVisible() && !the<panels::timeline::Canvas>().isVisible());
     ASSERT_TRUE(waitUntil([&] { return run().state()->event == run().cursor().event(); }));
     EXPECT_THAT(allTexts(the<panels::topology::BoardView>().board().drawing),
                 testing::Contains(HasSubstr("c1#16")));
 
-    QTest::mouseClick(strand.viewport(), Qt::LeftButton, {},
-                      placeOf(strand.drawing(), render::Subject::Kind::Message));
-    EXPECT_TRUE(the<panels::inspector::Inspector>().isVisible() && strand.isVisible());
+    QTest::mouseClick(diagram.viewport(), Qt::LeftButton, {},
+                      placeOf(diagram.drawing(), render::Subject::Kind::Message));
+    EXPECT_TRUE(the<panels::inspector::Inspector>().isVisible() && diagram.isVisible());
     the<QToolButton>("backToRequest").click();
     EXPECT_TRUE(the<QWidget>("requestStory").isVisible());
 
@@ -111,8 +111,8 @@ TEST_F(OneRequest, ARowOfTheTableShowsItsStoryMessagesAndBoard)
     EXPECT_TRUE(the<panels::timeline::Canvas>().isVisible()
                 && the<QWidget>("requestStory").isVisible());
     the<QToolButton>("onlyThisRequest").click();
-    EXPECT_TRUE(strand.isVisible());
-    QTest::keyClick(&strand, Qt::Key_Escape);
+    EXPECT_TRUE(diagram.isVisible());
+    QTest::keyClick(&diagram, Qt::Key_Escape);
     EXPECT_FALSE(run().selection().request());
     ASSERT_TRUE(waitUntil([&] { return run().state()->event == run().cursor().event(); }));
     for (const auto* label : the<panels::inspector::Inspector>().findChildren<QLabel*>()) {

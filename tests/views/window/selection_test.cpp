@@ -135,7 +135,7 @@ TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
     EXPECT_THAT(request, testing::MatchesRegex(incident + " › c[0-9]+#[0-9]+"));
 
     const std::vector<std::function<void()>> ways{
-        [&] { QTest::keyClick(&the<panels::timeline::StrandView>(), Qt::Key_Escape); },
+        [&] { QTest::keyClick(&the<panels::timeline::SequenceDiagramView>(), Qt::Key_Escape); },
         [&] { QTest::mouseClick(&the<panels::topology::Topology>(), Qt::BackButton); },
         [&] { the<QToolButton>("leaveSelection").click(); },
         [&] { emit the<QLabel>("selectionPath").linkActivated("2"); }};
@@ -259,7 +259,7 @@ TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
          "load loop=open rate=20/s arrivals=even keys=64\nat 300ms crash s1\n"
          "at 1500ms request drain s3 from c12 to map\nrun 1m\n");
     clickLine(explain::episodes::Type::Request);
-    ASSERT_TRUE(the<panels::timeline::StrandView>().isVisible());
+    ASSERT_TRUE(the<panels::timeline::SequenceDiagramView>().isVisible());
     std::vector<std::string> sent;
     for (const auto id : run().selection().stops()) {
         if (const auto& event = (*run().trace())[id]; event.kind == trace::Kind::Send) {
@@ -272,14 +272,14 @@ TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
                                testing::Not(testing::Contains("Do"))));
 
     clickLine(explain::episodes::Type::Crash);
-    ASSERT_TRUE(the<panels::timeline::StrandView>().isVisible());
+    ASSERT_TRUE(the<panels::timeline::SequenceDiagramView>().isVisible());
     QGuiApplication::clipboard()->clear();
     window().actions()["export"]->trigger();
     the<dialogs::exports::ExportDialog>().choose("Timeline");
     the<dialogs::exports::ExportDialog>().findChild<QPushButton*>("copy")->click();
     ASSERT_TRUE(waitUntil([] { return !QGuiApplication::clipboard()->image().isNull(); }));
     EXPECT_NEAR(QGuiApplication::clipboard()->image().width(),
-                2 * the<panels::timeline::StrandView>().drawing().width, 2);
+                2 * the<panels::timeline::SequenceDiagramView>().drawing().width, 2);
 }
 
 class CalmWindow : public OneSelection

@@ -84,7 +84,7 @@ TEST_F(TakingAlong, CopyTakesWhatIsSelected)
 
 TEST_F(TakingAlong, AnEpisodeIsOnTheScreenAsItIsCopied)
 {
-    const auto view = [&] { return window().findChild<panels::timeline::StrandView*>(); };
+    const auto view = [&] { return window().findChild<panels::timeline::SequenceDiagramView*>(); };
     const auto shows = [&](const char* word) {
         return waitUntil([&] {
             return view()->isVisible() && std::ranges::count(allTexts(view()->drawing()), word) > 0;

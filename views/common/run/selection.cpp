@@ -11,14 +11,14 @@ namespace lightcone::common::run {
 namespace {
 
 std::vector<EventId> stopsOfEpisode(const explain::episodes::Episode& episode,
-                                    const render::Strand& strand, const trace::Trace& trace)
+                                    const render::SequenceDiagram& diagram, const trace::Trace& trace)
 {
     std::set stops{focusOf(episode, trace).event};
     if (episode.is(explain::episodes::Type::Request) && !episode.dropped) {
         stops.insert(episode.event); // it precedes the request's first message
     }
-    for (const auto& row : strand.rows) {
-        if (row.kind != render::Strand::Row::Kind::Wait) {
+    for (const auto& row : diagram.rows) {
+        if (row.kind != render::SequenceDiagram::Row::Kind::Wait) {
             stops.insert({row.event, row.end});
         }
     }
@@ -43,7 +43,7 @@ Instant instantUnderFaults(const explain::incidents::Incident& incident)
 /// A request can take effect after its client has given up.
 bool mayHaveGoneOn(const explain::episodes::RequestExplanation& story, const RunView& run)
 {
-    const auto read = story.strand.last;
+    const auto read = story.diagramEvents.last;
     return story.sequel && read.value < run.events()
         && (!run.snapshot().running || run.now() - run.timeOf(read) > std::chrono::seconds(1));
 }
@@ -290,7 +290,7 @@ void Selection::take()
     m_request = told->request;
     m_figure = told->figure;
     m_stops =
-        m_request ? m_request->stops : stopsOfEpisode(*m_episode, m_figure->strand, *m_run.trace());
+        m_request ? m_request->stops : stopsOfEpisode(*m_episode, m_figure->diagram, *m_run.trace());
     const bool isNew = std::exchange(m_isPicking, false);
     if (!m_request) {
         m_isAlone = m_figure->hasMessages() && (isNew || m_isAlone) && holdsCursor();

@@ -226,7 +226,7 @@ void RequestDetails::follow(const QString& link)
         emit faultWanted(EventId(number));
     } else if (verb == u"passage" && number < story->segmentGroups.size()) {
         const auto from = story->segmentGroups[number].from;
-        cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->strand.last), from);
+        cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->diagramEvents.last), from);
         m_run.selection().showAlone(true);
     } else if (verb == u"alike") {
         m_run.selection().pick({story->nextAlike});

@@ -16,7 +16,7 @@ namespace lightcone::panels::timeline {
 
 using render::Subject;
 
-StrandView::StrandView(const common::theme::Theme& theme, common::run::RunView& run,
+SequenceDiagramView::SequenceDiagramView(const common::theme::Theme& theme, common::run::RunView& run,
                        QWidget* parent)
     : QAbstractScrollArea(parent)
     , m_theme(theme)
@@ -27,34 +27,34 @@ StrandView::StrandView(const common::theme::Theme& theme, common::run::RunView& 
     viewport()->setMouseTracking(true);
     horizontalScrollBar()->setSingleStep(common::theme::Space::section);
     verticalScrollBar()->setSingleStep(common::theme::Space::section);
-    connect(&theme, &common::theme::Theme::changed, this, &StrandView::layOut);
-    connect(&run, &common::run::RunView::selectionChanged, this, &StrandView::read);
+    connect(&theme, &common::theme::Theme::changed, this, &SequenceDiagramView::layOut);
+    connect(&run, &common::run::RunView::selectionChanged, this, &SequenceDiagramView::read);
     connect(&run, &common::run::RunView::requestPicked, this, [this] {
         horizontalScrollBar()->setValue(0);
         verticalScrollBar()->setValue(0);
     });
-    connect(&run.cursor(), &common::theme::Cursor::changed, this, &StrandView::followCursor);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &SequenceDiagramView::followCursor);
     read();
     run.selection().retell(); // a window that replaces another one speaks another language
 }
 
-void StrandView::read()
+void SequenceDiagramView::read()
 {
     const auto& selection = m_run.selection();
-    *m_strand = selection.isAlone() ? selection.figure()->strand : render::Strand{};
+    *m_diagram = selection.isAlone() ? selection.figure()->diagram : render::SequenceDiagram{};
     setAccessibleName(selection.episode() ? tr("Messages of the episode")
                                           : tr("Messages of the request"));
     layOut();
 }
 
 /// The scroll bars have their room from the start, so that they change no layout when they come.
-void StrandView::layOut()
+void SequenceDiagramView::layOut()
 {
     const int bar = verticalScrollBar()->sizeHint().width();
     const QSizeF room = size() - QSize(bar, bar);
-    *m_drawing = m_strand->lanes.empty()
+    *m_drawing = m_diagram->lanes.empty()
         ? render::Drawing{}
-        : render::drawStrand(*m_strand, {room.width(), room.height(), m_run.cursor().event()},
+        : render::drawSequenceDiagram(*m_diagram, {room.width(), room.height(), m_run.cursor().event()},
                              m_measure);
     horizontalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->width - room.width())));
     horizontalScrollBar()->setPageStep(width());
@@ -63,9 +63,9 @@ void StrandView::layOut()
     viewport()->update();
 }
 
-void StrandView::followCursor()
+void SequenceDiagramView::followCursor()
 {
-    if (m_strand->lanes.empty()) {
+    if (m_diagram->lanes.empty()) {
         return;
     }
     layOut();
@@ -78,18 +78,18 @@ void StrandView::followCursor()
     }
 }
 
-QPoint StrandView::offset() const
+QPoint SequenceDiagramView::offset() const
 {
     return {horizontalScrollBar()->value(), verticalScrollBar()->value()};
 }
 
-Subject StrandView::subjectAt(QPoint at) const
+Subject SequenceDiagramView::subjectAt(QPoint at) const
 {
     const QPointF place = at + offset();
     return m_drawing->hit({place.x(), place.y()});
 }
 
-void StrandView::paintEvent(QPaintEvent*)
+void SequenceDiagramView::paintEvent(QPaintEvent*)
 {
     auto shown = *m_drawing;
     // The names of the lanes stay in view.
@@ -108,18 +108,18 @@ void StrandView::paintEvent(QPaintEvent*)
     common::theme::Painter(m_theme).paint(painter, shown);
 }
 
-void StrandView::resizeEvent(QResizeEvent*)
+void SequenceDiagramView::resizeEvent(QResizeEvent*)
 {
     layOut();
 }
 
-void StrandView::mouseMoveEvent(QMouseEvent* event)
+void SequenceDiagramView::mouseMoveEvent(QMouseEvent* event)
 {
     const auto subject = subjectAt(event->pos());
     viewport()->setCursor(subject.event || subject.node ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
-void StrandView::mousePressEvent(QMouseEvent* event)
+void SequenceDiagramView::mousePressEvent(QMouseEvent* event)
 {
     const auto subject = event->button() == Qt::LeftButton ? subjectAt(event->pos()) : Subject{};
     auto& cursor = m_run.cursor();
@@ -134,7 +134,7 @@ void StrandView::mousePressEvent(QMouseEvent* event)
     }
 }
 
-void StrandView::keyPressEvent(QKeyEvent* event)
+void SequenceDiagramView::keyPressEvent(QKeyEvent* event)
 {
     auto& selection = m_run.selection();
     const int key = selection.isAlone() ? event->key() : 0;
@@ -150,7 +150,7 @@ void StrandView::keyPressEvent(QKeyEvent* event)
     }
 }
 
-bool StrandView::viewportEvent(QEvent* event)
+bool SequenceDiagramView::viewportEvent(QEvent* event)
 {
     if (event->type() != QEvent::ToolTip) {
         return QAbstractScrollArea::viewportEvent(event);

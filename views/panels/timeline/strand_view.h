@@ -9,12 +9,12 @@
 namespace lightcone::panels::timeline {
 
 /// The figure of the selection. It takes the canvas's place while that is shown alone.
-class StrandView final : public QAbstractScrollArea
+class SequenceDiagramView final : public QAbstractScrollArea
 {
     Q_OBJECT
 
 public:
-    StrandView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
+    SequenceDiagramView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     [[nodiscard]] const render::Drawing& drawing() const { return *m_drawing; }
 
@@ -36,7 +36,7 @@ private:
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
     common::theme::FontMeasure m_measure;
-    common::run::OfTrace<render::Strand> m_strand{m_run};
+    common::run::OfTrace<render::SequenceDiagram> m_diagram{m_run};
     common::run::OfTrace<render::Drawing> m_drawing{m_run};
 };
 

@@ -158,8 +158,8 @@ void Timeline::followSelectedRange()
 /// While the selection is shown alone, its messages take the place of the whole run and its tools.
 void Timeline::addRequestView(QWidget& whole, QWidget& tools)
 {
-    auto* strand = new StrandView(m_theme, m_run, this);
-    static_cast<QBoxLayout*>(layout())->addWidget(strand, 1);
+    auto* diagram = new SequenceDiagramView(m_theme, m_run, this);
+    static_cast<QBoxLayout*>(layout())->addWidget(diagram, 1);
     auto* only = new QToolButton(m_head);
     only->setObjectName("onlyThisRequest");
     only->setCheckable(true);
@@ -172,7 +172,7 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
     key->setMinimumWidth(1);
     row->addWidget(key, 1, Qt::AlignRight);
     row->addWidget(only, 0, Qt::AlignRight);
-    const auto refresh = [this, &whole, &tools, strand, only, key] {
+    const auto refresh = [this, &whole, &tools, diagram, only, key] {
         const auto& selection = m_run.selection();
         const auto* figure = selection.figure();
         const bool alone = selection.isAlone();
@@ -188,8 +188,8 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
         only->setChecked(alone);
         whole.setVisible(!alone);
         tools.setVisible(!alone);
-        strand->setVisible(alone);
-        setFocusProxy(alone ? static_cast<QWidget*>(strand) : m_canvas);
+        diagram->setVisible(alone);
+        setFocusProxy(alone ? static_cast<QWidget*>(diagram) : m_canvas);
         if (hadFocus) {
             setFocus();
         }

@@ -49,7 +49,7 @@ bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
     const auto* focus = static_cast<QWidget*>(watched)->focusWidget();
     event->setAccepted(
         focus != nullptr && !m_requests.isAncestorOf(focus)
-        && qobject_cast<const panels::timeline::StrandView*>(focus) == nullptr
+        && qobject_cast<const panels::timeline::SequenceDiagramView*>(focus) == nullptr
         && (focus->property("hasSelectedText").toBool()
             || (focus->inherits("QAbstractScrollArea") && !focus->inherits("QScrollArea"))));
     return event->isAccepted();

@@ -50,8 +50,8 @@ std::vector<dialogs::exports::View> TimelinePanel::exportViews() const
     const auto& selection = m_shared.run.selection();
     const auto& canvas = m_view->canvas();
     if (selection.isAlone()) {
-        const auto* strand = m_view->findChild<panels::timeline::StrandView*>();
-        views.push_back({tr("Timeline"), [drawing = strand->drawing()] { return drawing; }});
+        const auto* diagram = m_view->findChild<panels::timeline::SequenceDiagramView*>();
+        views.push_back({tr("Timeline"), [drawing = diagram->drawing()] { return drawing; }});
     } else if (const auto& prepared = canvas.prepared()) {
         views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; }});
         if (!selection.innerRange() && !canvas.showsOverview()) {

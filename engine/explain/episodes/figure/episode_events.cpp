@@ -22,7 +22,7 @@ public:
     {
     }
 
-    render::StrandEvents choose()
+    render::SequenceEvents choose()
     {
         if (m_episode.kind == Kind::Fault || m_episode.kind == Kind::Recovery) {
             addChanges();
@@ -35,21 +35,21 @@ public:
                 addResult(each);
             }
         }
-        auto strand = m_witness != nullptr ? m_witness->strand : render::StrandEvents{};
-        m_events.insert(strand.events.begin(), strand.events.end());
+        auto diagram = m_witness != nullptr ? m_witness->diagramEvents : render::SequenceEvents{};
+        m_events.insert(diagram.events.begin(), diagram.events.end());
         if (std::ranges::none_of(m_events,
                                  [&](EventId id) { return m_trace[id].kind == Is::Send; })) {
             addFirstMessage();
         }
-        strand.events.assign(m_events.begin(), m_events.end());
-        strand.last = m_last;
+        diagram.events.assign(m_events.begin(), m_events.end());
+        diagram.last = m_last;
         if (m_episode.nodes.size() <= maxPeers) {
-            strand.nodes.insert(strand.nodes.end(), m_episode.nodes.begin(), m_episode.nodes.end());
+            diagram.nodes.insert(diagram.nodes.end(), m_episode.nodes.begin(), m_episode.nodes.end());
         }
-        if (m_witness != nullptr && !strand.waits.empty()) {
-            addGapsAround(*m_witness, strand);
+        if (m_witness != nullptr && !diagram.waits.empty()) {
+            addGapsAround(*m_witness, diagram);
         }
-        return strand;
+        return diagram;
     }
 
 private:
@@ -113,7 +113,7 @@ private:
         if (isOperatorsWrite(result.event)) {
             return false;
         }
-        const auto& own = m_witness->strand.events;
+        const auto& own = m_witness->diagramEvents.events;
         return result.count > 1 || result.cost.failed > 0 || event.request
             || std::ranges::binary_search(own, event.kind == Is::Note ? event.cause : result.event);
     }
@@ -257,21 +257,21 @@ private:
     }
 
     /// A request's waits cover only its own time.
-    void addGapsAround(const RequestExplanation& witness, render::StrandEvents& strand) const
+    void addGapsAround(const RequestExplanation& witness, render::SequenceEvents& diagram) const
     {
         const auto begin = witness.request.wanted;
         std::set<Instant> instants{begin, begin + witness.latency};
-        for (const auto id : strand.events) {
+        for (const auto id : diagram.events) {
             instants.insert(m_trace[id].at);
         }
         // Faults begin and end between two gaps, and not within one.
         const auto first = *instants.begin();
         const auto& changes = m_trace.lanes();
-        std::set<NodeId> shown(strand.nodes.begin(), strand.nodes.end());
-        for (const auto id : strand.events) {
+        std::set<NodeId> shown(diagram.nodes.begin(), diagram.nodes.end());
+        for (const auto id : diagram.events) {
             shown.insert({m_trace[id].node, m_trace[id].peer});
         }
-        for (auto i = changes.after(strand.events.front());
+        for (auto i = changes.after(diagram.events.front());
              i < changes.size() && changes[i].event < witness.request.first; ++i) {
             if (const auto& event = m_trace[changes[i].event];
                 event.kind <= Is::Resume && shown.contains(event.node)) {
@@ -287,10 +287,10 @@ private:
         for (auto from = instants.begin(), to = std::next(from); to != instants.end();
              from = to++) {
             if (*to - *from >= minimum && (*to <= begin || *from >= begin + witness.latency)) {
-                strand.waits.push_back({*from + Duration(1), *to - Duration(1)});
+                diagram.waits.push_back({*from + Duration(1), *to - Duration(1)});
             }
         }
-        std::ranges::sort(strand.waits, {}, &render::StrandEvents::Wait::from);
+        std::ranges::sort(diagram.waits, {}, &render::SequenceEvents::Wait::from);
     }
 
     const trace::Trace& m_trace;
@@ -303,7 +303,7 @@ private:
 
 } // namespace
 
-render::StrandEvents strandEventsOf(const Episode& episode, const RequestExplanation* witness,
+render::SequenceEvents sequenceEventsOf(const Episode& episode, const RequestExplanation* witness,
                                     const trace::Trace& trace, EventId last)
 {
     if (episode.dropped || !episode.event || episode.event > last) {

@@ -15,7 +15,7 @@ namespace {
 
 Figure withKeyOfGuesses(Figure figure, const render::Words& words)
 {
-    if (std::ranges::any_of(figure.strand.rows, &render::Strand::Row::isGuess)) {
+    if (std::ranges::any_of(figure.diagram.rows, &render::SequenceDiagram::Row::isGuess)) {
         figure.key += (figure.key.empty() ? "" : " ") + words.translate("Dotted arrows are inferred.");
     }
     return figure;
@@ -23,7 +23,7 @@ Figure withKeyOfGuesses(Figure figure, const render::Words& words)
 
 /// The faults of a protocol's own that hit the request, such as a slow backend. A lane's other bars
 /// keep their place.
-void addFaultsOfProtocol(render::Strand& strand, const RequestExplanation& request,
+void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanation& request,
                          const trace::Trace& trace, const render::Words& words)
 {
     EpisodeLog faults;
@@ -34,9 +34,9 @@ void addFaultsOfProtocol(render::Strand& strand, const RequestExplanation& reque
     showInOverview(faults, trace.about(), told);
     for (const auto& [node, span, text] : told.faults) {
         if (span.to > request.request.wanted
-            && std::ranges::count(strand.lanes, node, &render::Strand::Lane::node) > 0
-            && std::ranges::count(strand.bars, node, &render::Strand::Bar::node) == 0) {
-            strand.bars.push_back({node, text, render::ColorRole::Bad, span.event,
+            && std::ranges::count(diagram.lanes, node, &render::SequenceDiagram::Lane::node) > 0
+            && std::ranges::count(diagram.bars, node, &render::SequenceDiagram::Bar::node) == 0) {
+            diagram.bars.push_back({node, text, render::ColorRole::Bad, span.event,
                                    span.isOpen() ? EventId{} : trace::eventAt(trace, span.to)});
         }
     }
@@ -76,7 +76,7 @@ Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, cons
     const auto wording = wordingOf(story, trace, words);
     Figure figure{wording.title,
                   {{wording.outcome, {}, wording.color}, {wording.remarks}},
-                  render::strandOf(trace, story.strand, words)};
+                  render::sequenceDiagramOf(trace, story.diagramEvents, words)};
     std::set<EventId> linked;
     const auto add = [&](RequestWording::Part part, render::ColorRole color) {
         for (const auto& link : part.links) {
@@ -84,7 +84,7 @@ Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, cons
         }
         figure.lines.push_back({part.text, part.time, color});
     };
-    addFaultsOfProtocol(figure.strand, story, trace, words);
+    addFaultsOfProtocol(figure.diagram, story, trace, words);
     add(wording.failure, render::ColorRole::Text);
     for (std::size_t i = 0; i < wording.segmentGroups.size(); ++i) {
         add(wording.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
@@ -103,13 +103,13 @@ Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace
     const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
     Figure figure{wording.title + (when.empty() ? "" : " · " + when),
                   {},
-                  render::strandOf(
-                      trace, strandEventsOf(episode, witness.get(), trace, finder.size()), words)};
+                  render::sequenceDiagramOf(
+                      trace, sequenceEventsOf(episode, witness.get(), trace, finder.size()), words)};
     for (const auto& line : wording.lines) {
         figure.lines.push_back({line});
     }
     if (witness) {
-        addFaultsOfProtocol(figure.strand, *witness, trace, words);
+        addFaultsOfProtocol(figure.diagram, *witness, trace, words);
         figure.key = render::fill(words.translate("Only request {} is drawn."),
                                   {analysis::requests::nameOf(witness->request.id, about)});
     }

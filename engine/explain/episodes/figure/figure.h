@@ -20,7 +20,7 @@ struct Figure
 
     std::string title{};
     std::vector<Line> lines{};
-    render::Strand strand{};
+    render::SequenceDiagram diagram{};
     std::string key{}; ///< what a reader must know about the strand; may be empty
 
     [[nodiscard]] bool hasMessages() const;
@@ -62,7 +62,7 @@ private:
 
 /// The few events that show an episode: what was done, the messages that led to each result, and
 /// those of one request that suffered. `witness` may be nullptr.
-render::StrandEvents strandEventsOf(const Episode&, const RequestExplanation* witness,
+render::SequenceEvents sequenceEventsOf(const Episode&, const RequestExplanation* witness,
                                     const trace::Trace&, EventId last);
 
 /// Where figures come from.
@@ -73,7 +73,7 @@ struct Imprint
 };
 
 /// A strand in that width. One that needs more goes on in further bands, as a text does in lines.
-std::vector<render::Drawing> bandsOf(const render::Strand&, double width,
+std::vector<render::Drawing> bandsOf(const render::SequenceDiagram&, double width,
                                      const render::TextMeasure&);
 
 constexpr double figureWidth = 900; ///< about the column of a page

@@ -8,11 +8,11 @@ namespace lightcone::explain::episodes {
 namespace {
 
 /// The rows from `begin` to before `end`, with the bars that reach into them.
-render::Strand partOfStrand(const render::Strand& whole, std::ptrdiff_t begin, std::ptrdiff_t end)
+render::SequenceDiagram sliceOfDiagram(const render::SequenceDiagram& whole, std::ptrdiff_t begin, std::ptrdiff_t end)
 {
-    render::Strand part{whole.lanes, {whole.rows.begin() + begin, whole.rows.begin() + end}};
-    const auto first = std::ranges::min(part.rows, {}, &render::Strand::Row::event).event;
-    const auto last = std::ranges::max(part.rows, {}, &render::Strand::Row::event).event;
+    render::SequenceDiagram part{whole.lanes, {whole.rows.begin() + begin, whole.rows.begin() + end}};
+    const auto first = std::ranges::min(part.rows, {}, &render::SequenceDiagram::Row::event).event;
+    const auto last = std::ranges::max(part.rows, {}, &render::SequenceDiagram::Row::event).event;
     const bool goesOn = end < std::ssize(whole.rows);
     for (auto bar : whole.bars) {
         if ((!goesOn || bar.from <= last) && (begin == 0 || !bar.to || bar.to >= first)) {
@@ -24,13 +24,13 @@ render::Strand partOfStrand(const render::Strand& whole, std::ptrdiff_t begin, s
 }
 
 /// The row near the middle before which the fewest arrows and waits are unfinished.
-std::ptrdiff_t breakOfStrand(const render::Strand& strand)
+std::ptrdiff_t bestSplitRow(const render::SequenceDiagram& diagram)
 {
-    const auto& rows = strand.rows;
+    const auto& rows = diagram.rows;
     const auto size = std::ssize(rows);
     const auto costAt = [&](std::ptrdiff_t place) {
         const auto next = std::ranges::min_element(rows.begin() + place, rows.end(), {},
-                                                   &render::Strand::Row::event)
+                                                   &render::SequenceDiagram::Row::event)
                               ->event;
         return std::pair(
             std::count_if(rows.begin(), rows.begin() + place,
@@ -46,24 +46,24 @@ std::ptrdiff_t breakOfStrand(const render::Strand& strand)
 
 } // namespace
 
-std::vector<render::Drawing> bandsOf(const render::Strand& strand, double width,
+std::vector<render::Drawing> bandsOf(const render::SequenceDiagram& diagram, double width,
                                      const render::TextMeasure& measure)
 {
     constexpr double maxShrunk = 0.9;
-    if (strand.rows.empty() || strand.lanes.empty()) {
+    if (diagram.rows.empty() || diagram.lanes.empty()) {
         return {};
     }
-    auto whole = render::drawStrand(strand, {width}, measure);
-    if (const double factor = width / whole.width; factor >= maxShrunk || strand.rows.size() < 2) {
+    auto whole = render::drawSequenceDiagram(diagram, {width}, measure);
+    if (const double factor = width / whole.width; factor >= maxShrunk || diagram.rows.size() < 2) {
         whole.enlarge(factor, {});
         whole.width = width;
         whole.height = std::ceil(whole.height * factor);
         return {std::move(whole)};
     }
-    const auto middle = breakOfStrand(strand);
-    auto bands = bandsOf(partOfStrand(strand, 0, middle), width, measure);
+    const auto middle = bestSplitRow(diagram);
+    auto bands = bandsOf(sliceOfDiagram(diagram, 0, middle), width, measure);
     std::ranges::move(
-        bandsOf(partOfStrand(strand, middle, std::ssize(strand.rows)), width, measure),
+        bandsOf(sliceOfDiagram(diagram, middle, std::ssize(diagram.rows)), width, measure),
         std::back_inserter(bands));
     return bands;
 }
@@ -103,7 +103,7 @@ render::Drawing drawFigures(std::span<const Figure> figures, const Imprint& impr
                                      render::Align::Right});
             write(line.text, 13.5, ColorRole::Text, Typeface::Ui, 72);
         }
-        for (auto& band : bandsOf(figure.strand, room, measure)) {
+        for (auto& band : bandsOf(figure.diagram, room, measure)) {
             const double top = all.height + margin;
             all.height = top + band.height;
             all.addDrawing(std::move(band), {margin, top});
@@ -117,8 +117,8 @@ render::Drawing drawFigures(std::span<const Figure> figures, const Imprint& impr
 
 bool Figure::hasMessages() const
 {
-    using Row = render::Strand::Row;
-    return std::ranges::count(strand.rows, Row::Kind::Message, &Row::kind) > 0;
+    using Row = render::SequenceDiagram::Row;
+    return std::ranges::count(diagram.rows, Row::Kind::Message, &Row::kind) > 0;
 }
 
 } // namespace lightcone::explain::episodes

@@ -21,7 +21,7 @@ public:
     explicit MermaidWriter(std::span<const Figure> figures)
     {
         for (const auto& figure : figures) {
-            for (const auto& lane : figure.strand.lanes) {
+            for (const auto& lane : figure.diagram.lanes) {
                 if (laneIndexOf(lane.node) == std::ssize(m_lanes)) {
                     m_lanes.push_back(lane);
                 }
@@ -52,8 +52,8 @@ public:
         }
         lines.push_back(figure.key);
         noteAcross(lines);
-        auto rows = figure.strand.rows;
-        for (const auto& bar : figure.strand.bars) {
+        auto rows = figure.diagram.rows;
+        for (const auto& bar : figure.diagram.bars) {
             if (!bar.text.empty()
                 && (!bar.brief.empty() || std::ranges::none_of(rows, [&](const Row& row) {
                        return row.kind == Row::Kind::Note && row.event == bar.from;
@@ -102,8 +102,8 @@ public:
     }
 
 private:
-    using Lane = render::Strand::Lane;
-    using Row = render::Strand::Row;
+    using Lane = render::SequenceDiagram::Lane;
+    using Row = render::SequenceDiagram::Row;
 
     [[nodiscard]] std::ptrdiff_t laneIndexOf(NodeId node) const
     {

@@ -42,7 +42,7 @@ struct RequestExplanation
     std::uint64_t alike = 0; ///< other requests with the same outcome and faults, if it suffered
     EventId nextAlike{}; ///< its Request event
 
-    render::StrandEvents strand{};
+    render::SequenceEvents diagramEvents{};
     render::ShownRequest shown{};
     bool isWhole = true; ///< otherwise these two lack the middle of its events
     std::vector<EventId> stops{}; ///< of stepping within it, in order; never empty

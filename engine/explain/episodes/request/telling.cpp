@@ -214,7 +214,7 @@ void countAlike(RequestExplanation& story, const analysis::requests::Analysis& f
 
 /// While the node that will answer holds a request, its client's further tries mostly lead to
 /// nothing. Their arrows would hide what matters.
-void setIdleTriesAside(render::StrandEvents& strand, const RequestExplanation& story,
+void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation& story,
                        const trace::Trace& trace)
 {
     const auto questionOf = [&](EventId send) {
@@ -226,7 +226,7 @@ void setIdleTriesAside(render::StrandEvents& strand, const RequestExplanation& s
     const auto holder = story.request.isAnswered() ? story.request.by : NodeId{};
     std::set<EventId> idle;
     bool holds = false;
-    for (const auto id : strand.events) {
+    for (const auto id : diagram.events) {
         const auto& event = trace[id];
         if (event.kind != trace::Kind::Send) {
             continue;
@@ -244,31 +244,31 @@ void setIdleTriesAside(render::StrandEvents& strand, const RequestExplanation& s
             idle.erase(cause->waits.front().step);
         }
     }
-    strand.idleTries.assign(idle.begin(), idle.end());
-    std::erase_if(strand.events, [&](EventId id) {
+    diagram.idleTries.assign(idle.begin(), idle.end());
+    std::erase_if(diagram.events, [&](EventId id) {
         return trace[id].kind == trace::Kind::Send && idle.contains(questionOf(id));
     });
 }
 
 /// Its messages, and the changes of the network, the disks and the clocks that its story names.
-render::StrandEvents strandOfRequest(const RequestExplanation& story,
+render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
                                      const analysis::requests::Analysis& facts)
 {
     using Is = trace::Kind;
     const auto& trace = facts.trace();
-    render::StrandEvents strand{story.shown.events, facts.size()};
-    std::erase_if(strand.events, [&](EventId id) {
+    render::SequenceEvents diagram{story.shown.events, facts.size()};
+    std::erase_if(diagram.events, [&](EventId id) {
         return trace[id].kind == Is::Note || trace[id].kind == Is::Deliver;
     });
-    setIdleTriesAside(strand, story, trace);
+    setIdleTriesAside(diagram, story, trace);
     for (const auto& stage : story.segmentGroups) {
         const auto& cause = stage.main.cause;
         if (stage.kind != SegmentGroup::Kind::Routine) {
-            strand.waits.push_back({stage.from, stage.to, colorOf(stage)});
+            diagram.waits.push_back({stage.from, stage.to, colorOf(stage)});
         }
         if (stage.kind == SegmentGroup::Kind::Hindered) {
             for (const auto& rootCause : cause->rootCauses) {
-                addNode(strand.nodes, rootCause.peer ? NodeId{} : rootCause.node);
+                addNode(diagram.nodes, rootCause.peer ? NodeId{} : rootCause.node);
             }
         }
     }
@@ -281,7 +281,7 @@ render::StrandEvents strandOfRequest(const RequestExplanation& story,
                        [&](EventId id, const trace::Event& event) {
                            if ((event.kind >= Is::Cut && event.kind <= Is::Disk)
                                || event.kind == Is::Cpu) {
-                               strand.events.push_back(id);
+                               diagram.events.push_back(id);
                            }
                        });
     };
@@ -289,10 +289,10 @@ render::StrandEvents strandOfRequest(const RequestExplanation& story,
         addChangesAt(trace[fault].at);
         addChangesAt(facts.conditions().endOf(fault));
     }
-    std::ranges::sort(strand.events);
-    strand.events.erase(std::unique(strand.events.begin(), strand.events.end()),
-                        strand.events.end());
-    return strand;
+    std::ranges::sort(diagram.events);
+    diagram.events.erase(std::unique(diagram.events.begin(), diagram.events.end()),
+                        diagram.events.end());
+    return diagram;
 }
 
 void addEventsOfRequest(RequestExplanation& story, analysis::requests::Involvement involved,
@@ -357,7 +357,7 @@ RequestExplanation tellRequest(const analysis::requests::Analysis& facts, const 
     }
     story.isWhole = involved.isWhole;
     addEventsOfRequest(story, std::move(involved), trace);
-    story.strand = strandOfRequest(story, facts);
+    story.diagramEvents = diagramEventsOfRequest(story, facts);
     return story;
 }
 

@@ -37,15 +37,15 @@ std::vector<std::string> expectReadableFigure(const render::Drawing& drawing)
 }
 
 /// The simulator's own links are the oracle for each bar and each message that a cut has lost.
-void expectCutsOfTheStates(const render::Strand& strand, const ExplainedRun& run)
+void expectCutsOfTheStates(const render::SequenceDiagram& diagram, const ExplainedRun& run)
 {
-    for (const auto& row : strand.rows) {
-        if (row.kind != render::Strand::Row::Kind::Message) {
+    for (const auto& row : diagram.rows) {
+        if (row.kind != render::SequenceDiagram::Row::Kind::Message) {
             continue;
         }
         const auto links = run.recording.states->at(row.event).links;
         bool isMarked = false;
-        for (const auto& bar : strand.bars) {
+        for (const auto& bar : diagram.bars) {
             if (!bar.text.empty() && bar.from < row.event && (!bar.to || row.event < bar.to)) {
                 isMarked = isMarked || bar.node == row.node || bar.node == row.peer;
                 EXPECT_TRUE(bar.brief.empty()
@@ -98,9 +98,9 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
             const auto drawing = drawFigures({&figure, 1}, {}, render::SvgMeasure());
             expectReadableFigure(drawing);
             EXPECT_LE(drawing.height, 1300);
-            const auto inWindow = drawStrand(figure.strand, {880, 330}, render::SvgMeasure());
+            const auto inWindow = drawSequenceDiagram(figure.diagram, {880, 330}, render::SvgMeasure());
             EXPECT_THAT(diagnosticsOf(inWindow, render::SvgMeasure()), testing::IsEmpty());
-            expectCutsOfTheStates(figure.strand, run);
+            expectCutsOfTheStates(figure.diagram, run);
             EXPECT_LE(std::ranges::count(mermaid, '\n'), 90);
         }
     }
@@ -114,7 +114,7 @@ TEST(FigureOfEpisode, FoldsTheTriesOfOneRequest)
     const ExplainedRun run("cluster saga clients=4\nload rate=20/s\nrun 1s\ncrash hotels\nrun "
                            "2s\nrestart hotels\nrun 1s\n");
     const auto figures = figuresOfRun(run).named("", "1s").value();
-    EXPECT_EQ(std::ranges::count_if(figures.at(0).strand.lanes,
+    EXPECT_EQ(std::ranges::count_if(figures.at(0).diagram.lanes,
                                     [](const auto& lane) { return isClient(lane.node); }),
               1);
     EXPECT_THAT(
@@ -142,7 +142,7 @@ TEST(FigureOfRequest, NamesTheCutsThatBeganBeforeIt)
         const auto figures = figuresOfRun(run).named("c1#1", "").value();
         const auto texts = expectReadableFigure(drawFigures(figures, {}, render::SvgMeasure()));
         std::vector<std::string> drawn;
-        for (const auto& bar : figures.at(0).strand.bars) {
+        for (const auto& bar : figures.at(0).diagram.bars) {
             if (std::ranges::count(texts, bar.text) > 0) {
                 drawn.push_back(run.trace().about().nameOf(bar.node) + " " + bar.text);
             }
@@ -166,7 +166,7 @@ TEST(FigureOfEpisode, ALeaderThatStepsDownBringsNoLanesOfOtherClients)
     const ExplainedRun run(
         "cluster raft nodes=3 clients=40\nrun 10ms\nfire n1 election\nrun 490ms\n"
         "load loop=open rate=30/s\ncrash n2\nrun 500ms\ncut n1 n3\nrun 1s\nheal\nrun 1s\n");
-    EXPECT_EQ(figuresOfRun(run).named("", "1s").value().at(0).strand.lanes.size(), 4U);
+    EXPECT_EQ(figuresOfRun(run).named("", "1s").value().at(0).diagram.lanes.size(), 4U);
 }
 
 TEST(FigureOfEpisode, ASlowBackendHasABar)
@@ -183,26 +183,26 @@ TEST(FigureOfEpisode, PrefersARequestThatMetNoOtherFault)
     const ExplainedRun run(
         "cluster partitioning clientTimeout=200ms clientPatience=500ms clients=42\n"
         "load loop=open rate=80/s arrivals=even keys=64\nat 1s pause s1\nat 2s crash r2\nrun 2s\n");
-    const auto strand = figuresOfRun(run).named("", "1s").value().front().strand;
-    EXPECT_EQ(std::ranges::count(strand.bars, "paused", &render::Strand::Bar::text), 1);
-    EXPECT_EQ(std::ranges::count(strand.bars, "crashed", &render::Strand::Bar::text), 0);
+    const auto diagram = figuresOfRun(run).named("", "1s").value().front().diagram;
+    EXPECT_EQ(std::ranges::count(diagram.bars, "paused", &render::SequenceDiagram::Bar::text), 1);
+    EXPECT_EQ(std::ranges::count(diagram.bars, "crashed", &render::SequenceDiagram::Bar::text), 0);
 }
 
 TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
 {
     const ExplainedRun run("cluster load_balancer clients=242\nload loop=open rate=240/s\n"
                            "at 1s crash b1\nat 1700ms pause b3\nrun 2s\n");
-    const auto strand = figuresOfRun(run).named("", "1s").value().front().strand;
-    EXPECT_EQ(std::ranges::count(strand.rows, "700 ms", &render::Strand::Row::text), 1);
+    const auto diagram = figuresOfRun(run).named("", "1s").value().front().diagram;
+    EXPECT_EQ(std::ranges::count(diagram.rows, "700 ms", &render::SequenceDiagram::Row::text), 1);
 }
 
 TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
 {
     const ExplainedRun run(
         "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
-    const auto rows = figuresOfRun(run).named("", "1s").value().front().strand.rows;
-    EXPECT_TRUE(std::ranges::any_of(rows, [](const render::Strand::Row& row) {
-        return row.kind == render::Strand::Row::Kind::Wait && row.color == render::ColorRole::Bad
+    const auto rows = figuresOfRun(run).named("", "1s").value().front().diagram.rows;
+    EXPECT_TRUE(std::ranges::any_of(rows, [](const render::SequenceDiagram::Row& row) {
+        return row.kind == render::SequenceDiagram::Row::Kind::Wait && row.color == render::ColorRole::Bad
             && row.followsGap;
     }));
 }
@@ -216,11 +216,11 @@ TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
 
 TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
 {
-    const auto drawing = render::drawStrand({{{NodeId(1), "a"}, {NodeId(2), "b"}, {NodeId(3), "c"}},
+    const auto drawing = render::drawSequenceDiagram({{{NodeId(1), "a"}, {NodeId(2), "b"}, {NodeId(3), "c"}},
                                              {{.node = NodeId(1),
                                                .peer = NodeId(2),
                                                .text = "put",
-                                               .outcome = render::Strand::Row::DeliveryOutcome::Lost,
+                                               .outcome = render::SequenceDiagram::Row::DeliveryOutcome::Lost,
                                                .event = EventId(1),
                                                .end = EventId(2)},
                                               {.node = NodeId(1),
@@ -244,13 +244,13 @@ TEST(FigureOfEpisode, AnElectionHasTheVotesOfAMajority)
     const ExplainedRun run("cluster raft nodes=5\nrun 2s\ncrash leader\nrun 2s\n");
     const auto figure = figuresOfRun(run).of(run.story.episodes.at(1));
     std::set<NodeId> voters;
-    for (const auto& row : figure.strand.rows) {
+    for (const auto& row : figure.diagram.rows) {
         if (row.peer == run.story.present.leaders.at(0) && row.color == render::ColorRole::Good) {
             voters.insert(row.node);
         }
     }
     EXPECT_GE(voters.size(), 2);
-    EXPECT_LE(figure.strand.rows.size(), 24);
+    EXPECT_LE(figure.diagram.rows.size(), 24);
     EXPECT_THAT(mermaidOf({&figure, 1}, {}), testing::HasSubstr(": leader, term 2"));
 }
 
@@ -259,7 +259,7 @@ TEST(FigureOfEpisode, ALongStrandGoesOnInBandsAndLosesNoWord)
     Figure figure{"Long", {}, {{{NodeId(1), "a"}, {NodeId(2), "b"}}}};
     std::vector<std::string> words;
     for (std::uint32_t i = 1; i <= 60; ++i) {
-        figure.strand.rows.push_back(
+        figure.diagram.rows.push_back(
             {.node = NodeId(1 + i % 2),
              .peer = NodeId(2 - i % 2),
              .text = words.emplace_back(fmt::format("message number {}", i)),

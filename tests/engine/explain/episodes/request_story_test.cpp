@@ -134,14 +134,14 @@ TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
         for (const bool inChinese : {false, true}) {
             run.options.words = render::Words::in(inChinese ? chinese : nullptr);
             SCOPED_TRACE(analysis::requests::nameOf(story.request.id, run.trace->about()));
-            const auto strand = strandOf(*run.trace, story.strand, run.options.words);
-            const auto drawing = drawStrand(strand, {880, 330}, measure);
+            const auto diagram = sequenceDiagramOf(*run.trace, story.diagramEvents, run.options.words);
+            const auto drawing = drawSequenceDiagram(diagram, {880, 330}, measure);
             EXPECT_THAT(diagnosticsOf(drawing, measure), IsEmpty());
             EXPECT_LE(drawing.width, 880);
             EXPECT_LE(drawing.height, 330);
             auto texts = allTexts(drawing);
-            for (const auto& row : strand.rows) {
-                if (row.kind != render::Strand::Row::Kind::Note) {
+            for (const auto& row : diagram.rows) {
+                if (row.kind != render::SequenceDiagram::Row::Kind::Note) {
                     EXPECT_THAT(texts, Contains(testing::StartsWith(row.text.substr(0, 2))));
                 }
             }
@@ -196,8 +196,8 @@ The cause: orchestrator waited for hotels to execute its step, but hotels had go
    8.0 ms  It went flights → orchestrator → c1.
 6 more requests ended like this.)");
     std::vector<std::string> lost;
-    for (const auto& row : strandOf(*run.trace, story.strand, {}).rows) {
-        if (row.outcome == render::Strand::Row::DeliveryOutcome::Lost) {
+    for (const auto& row : sequenceDiagramOf(*run.trace, story.diagramEvents, {}).rows) {
+        if (row.outcome == render::SequenceDiagram::Row::DeliveryOutcome::Lost) {
             lost.push_back(textOf(row));
         }
     }

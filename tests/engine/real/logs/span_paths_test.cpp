@@ -119,7 +119,7 @@ TEST(SpanStory, SaysWhichServiceTookTheTime)
     const auto story = finder.explainRequest({.to = Instant::max()}, {});
     EXPECT_THAT(wordingOf(*story, trace, {}).lines(),
                 testing::Contains("   400 ms  bank processed the request."));
-    EXPECT_EQ(strandOf(trace, story->strand, {}).lanes.size(), 3U);
+    EXPECT_EQ(sequenceDiagramOf(trace, story->diagramEvents, {}).lanes.size(), 3U);
 }
 
 TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)

@@ -58,14 +58,14 @@ void printOperations(const Totals& totals)
         std::cout << fmt::format("  {} of the reads returned a stale value\n", totals.staleReads);
     }
     // The patience follows the latency, so earlier outages can be shorter than it is now.
-    const bool fitsAll = std::ranges::all_of(totals.unavailable, [&](const auto& stretch) {
-        return stretch.to - stretch.from > totals.outageThreshold;
+    const bool fitsAll = std::ranges::all_of(totals.unavailable, [&](const auto& interval) {
+        return interval.to - interval.from > totals.outageThreshold;
     });
     const auto rule = fmt::format(" (threshold: {})", trace::durationText(totals.outageThreshold));
     std::cout << fmt::format("  outage: {}{}\n", trace::durationText(totals.unavailableTime),
                              fitsAll ? rule : "");
-    for (const auto& stretch : totals.unavailable) {
-        std::cout << fmt::format("    from {} to {}\n", toText(stretch.from), toText(stretch.to));
+    for (const auto& span : totals.unavailable) {
+        std::cout << fmt::format("    from {} to {}\n", toText(span.from), toText(span.to));
     }
     std::cout << '\n' << latencyHeading();
     for (const auto& kind : totals.kinds) {
@@ -171,9 +171,9 @@ boost::json::object operationsJson(const Totals& totals)
                                                {"failed", kind.failed},
                                                {"latency", latencyJson(kind.latency)}};
     }
-    boost::json::array stretches;
-    for (const auto& stretch : totals.unavailable) {
-        stretches.push_back(boost::json::array{countOf(stretch.from), countOf(stretch.to)});
+    boost::json::array intervals;
+    for (const auto& interval : totals.unavailable) {
+        intervals.push_back(boost::json::array{countOf(interval.from), countOf(interval.to)});
     }
     return {{"wanted", totals.wanted},
             {"done", totals.done},
@@ -194,7 +194,7 @@ boost::json::object operationsJson(const Totals& totals)
             {"unavailable",
              {{"patience", totals.outageThreshold.count()},
               {"nanoseconds", totals.unavailableTime.count()},
-              {"stretches", std::move(stretches)}}}};
+              {"stretches", std::move(intervals)}}}};
 }
 
 boost::json::object toJson(const std::string& file, const session::Recording& recording,

@@ -115,16 +115,16 @@ struct SegmentClassifier
 
 void LostTime::add(Instant from, Instant to)
 {
-    from = m_stretches.empty() ? from : std::max(from, m_stretches.back().to);
+    from = m_intervals.empty() ? from : std::max(from, m_intervals.back().to);
     if (from < to) {
-        m_stretches.push_back({from, to, upTo(from)});
+        m_intervals.push_back({from, to, upTo(from)});
     }
 }
 
 Duration LostTime::upTo(Instant at) const
 {
-    const auto after = std::ranges::upper_bound(m_stretches, at, {}, &Stretch::from);
-    if (after == m_stretches.begin()) {
+    const auto after = std::ranges::upper_bound(m_intervals, at, {}, &LostInterval::from);
+    if (after == m_intervals.begin()) {
         return {};
     }
     const auto& last = *std::prev(after);

@@ -45,14 +45,14 @@ public:
     [[nodiscard]] Duration upTo(Instant) const;
 
 private:
-    struct Stretch
+    struct LostInterval
     {
         Instant from;
         Instant to;
         Duration before;
     };
 
-    std::vector<Stretch> m_stretches;
+    std::vector<LostInterval> m_intervals;
 };
 
 /// Pass the requests of a client in order. One that has ended adds to `ofClient`.

@@ -225,10 +225,10 @@ private:
 };
 
 /// Looks at one stretch of a run, event by event.
-class Stretch final : public ClusterRecorder
+class RangeScanner final : public ClusterRecorder
 {
 public:
-    Stretch(const Query& query, const Past& past, EventId first, EventId last)
+    RangeScanner(const Query& query, const Past& past, EventId first, EventId last)
         : ClusterRecorder(query)
         , m_query(query)
         , m_past(past)
@@ -316,8 +316,8 @@ private:
     std::optional<Error> m_problem;
 };
 
-constexpr std::uint64_t firstStretch = 1 << 14;
-constexpr std::uint64_t longestStretch = 1 << 20;
+constexpr std::uint64_t firstRangeSize = 1 << 14;
+constexpr std::uint64_t maxRangeSize = 1 << 20;
 
 Result<std::vector<EventId>> momentsIn(const Query& query, const Past& past, EventId first,
                                        EventId last, const Progress& progress)
@@ -325,12 +325,12 @@ Result<std::vector<EventId>> momentsIn(const Query& query, const Past& past, Eve
     if (progress.cancelled()) {
         return fail("cancelled");
     }
-    Stretch stretch(query, past, first, last);
-    stretch.scan();
-    if (stretch.problem()) {
-        return *stretch.problem();
+    RangeScanner scanner(query, past, first, last);
+    scanner.scan();
+    if (scanner.problem()) {
+        return *scanner.problem();
     }
-    return stretch.moments();
+    return scanner.moments();
 }
 
 /// Why the query cannot be evaluated on the recorded run; nothing if it can.
@@ -355,7 +355,7 @@ Result<std::optional<EventId>> momentAfter(const Query& query, const Past& past,
     if (auto why = whyNotAsked(query, past)) {
         return std::move(*why);
     }
-    auto length = firstStretch;
+    auto length = firstRangeSize;
     for (auto first = after.value + 1; first <= past.last.value;) {
         const EventId last(std::min(first + length - 1, past.last.value));
         const auto moments =
@@ -368,7 +368,7 @@ Result<std::optional<EventId>> momentAfter(const Query& query, const Past& past,
             return std::optional(*found);
         }
         first = last.value + 1;
-        length = std::min(length * 2, longestStretch);
+        length = std::min(length * 2, maxRangeSize);
     }
     return std::optional<EventId>{};
 }
@@ -377,7 +377,7 @@ void forEachEvent(const Query& query, const Past& past,
                   const std::function<bool(EventId, const Cluster&, bool)>& see)
 {
     EventWalk walk(query, past, see);
-    auto length = firstStretch;
+    auto length = firstRangeSize;
     for (std::uint64_t first = 1; first <= past.last.value && walk.goesOn();) {
         const EventId last(std::min(first + length - 1, past.last.value));
         if (query.asksCluster() && past.states != nullptr) {
@@ -385,7 +385,7 @@ void forEachEvent(const Query& query, const Past& past,
         }
         first = last.value + 1;
         walk.reach(EventId(first));
-        length = std::min(length * 2, longestStretch);
+        length = std::min(length * 2, maxRangeSize);
     }
 }
 
@@ -395,7 +395,7 @@ Result<std::optional<EventId>> momentBefore(const Query& query, const Past& past
     if (auto why = whyNotAsked(query, past)) {
         return std::move(*why);
     }
-    auto length = firstStretch;
+    auto length = firstRangeSize;
     auto last = std::min(before.value - (before ? 1 : 0), past.last.value);
     while (last > 0) {
         const EventId first(last > length ? last - length + 1 : 1);
@@ -408,7 +408,7 @@ Result<std::optional<EventId>> momentBefore(const Query& query, const Past& past
             return std::optional(moments->back());
         }
         last = query.asksPastStates() ? 0 : first.value - 1;
-        length = std::min(length * 2, longestStretch);
+        length = std::min(length * 2, maxRangeSize);
     }
     return std::optional<EventId>{};
 }
@@ -419,17 +419,17 @@ Result<void> addPeriods(const Query& query, const Past& past, EventId after,
     if (auto why = whyNotAsked(query, past)) {
         return std::move(*why);
     }
-    Stretch stretch(query, past, beginningOf(query, EventId(after.value + 1)), past.last);
-    stretch.scan();
-    if (stretch.problem()) {
-        return *stretch.problem();
+    RangeScanner scanner(query, past, beginningOf(query, EventId(after.value + 1)), past.last);
+    scanner.scan();
+    if (scanner.problem()) {
+        return *scanner.problem();
     }
     // An open period ends here, unless the new stretch begins within it.
     const bool open = !periods.empty() && !periods.back().end;
     if (open) {
         periods.back().end = after;
     }
-    for (const auto& period : stretch.periods()) {
+    for (const auto& period : scanner.periods()) {
         if (period.begin <= after && open) {
             periods.back().end = period.end;
         } else if (!period.end || period.end > after) {

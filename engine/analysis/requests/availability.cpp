@@ -33,23 +33,23 @@ void Availability::seeUnrecordedNode(Instant at)
 {
     m_knownSince = at;
     if (m_open == 0) {
-        m_stretch.reset();
-    } else if (m_stretch) {
-        m_stretch = Stretch{{at, at, false, m_stretch->outage.first}};
+        m_candidate.reset();
+    } else if (m_candidate) {
+        m_candidate = CandidateOutage{{at, at, false, m_candidate->outage.first}};
     }
 }
 
 void Availability::seeOpenWait(Instant from, Instant to)
 {
-    if (!m_stretch) {
+    if (!m_candidate) {
         return;
     }
     from = std::max({from, m_knownSince, m_ended.empty() ? from : m_ended.back().to});
-    auto& outage = m_stretch->outage;
+    auto& outage = m_candidate->outage;
     outage.from = std::min(outage.from, from);
     outage.to = std::max(outage.to, to);
-    m_stretch->askedAt = std::min(m_stretch->askedAt, from);
-    m_stretch->longest = std::max(m_stretch->longest, to - from);
+    m_candidate->askedAt = std::min(m_candidate->askedAt, from);
+    m_candidate->longest = std::max(m_candidate->longest, to - from);
 }
 
 void Availability::seePastWait(Outage wait, Instant now)
@@ -69,43 +69,43 @@ void Availability::seePastWait(Outage wait, Instant now)
 
 void Availability::want(const Request& request)
 {
-    if (m_stretch && m_open == 0 && request.wanted - m_stretch->outage.to > longestBreak) {
+    if (m_candidate && m_open == 0 && request.wanted - m_candidate->outage.to > longestBreak) {
         close();
     }
-    if (!m_stretch) {
-        m_stretch = Stretch{{request.wanted, request.wanted, false, request.first}};
+    if (!m_candidate) {
+        m_candidate = CandidateOutage{{request.wanted, request.wanted, false, request.first}};
     }
-    m_stretch->askedAt =
-        std::min(m_stretch->askedAt, m_open == 0 ? m_stretch->outage.from : request.wanted);
+    m_candidate->askedAt =
+        std::min(m_candidate->askedAt, m_open == 0 ? m_candidate->outage.from : request.wanted);
     ++m_open;
 }
 
 void Availability::seeWaiting(Instant now, Instant oldest)
 {
-    if (m_stretch) {
-        m_stretch->longest =
-            std::max(m_stretch->longest, now - std::max(oldest, m_stretch->outage.from));
+    if (m_candidate) {
+        m_candidate->longest =
+            std::max(m_candidate->longest, now - std::max(oldest, m_candidate->outage.from));
     }
 }
 
 void Availability::end(const Request& request)
 {
-    if (!m_stretch || m_open == 0) {
+    if (!m_candidate || m_open == 0) {
         return;
     }
     --m_open;
-    auto& outage = m_stretch->outage;
+    auto& outage = m_candidate->outage;
     outage.to = request.ended;
     if (request.outcome != Outcome::Succeeded) {
-        ++m_stretch->failures;
+        ++m_candidate->failures;
         outage.answers += request.isAnswered() ? 1 : 0;
         return;
     }
     outage.last = request.end;
     // Some requests hang, and the other clients had merely not asked.
-    if (m_stretch->failures == 0 && request.wanted >= m_stretch->askedAt
-        && request.ended - m_stretch->askedAt <= outageThreshold()) {
-        m_stretch.reset();
+    if (m_candidate->failures == 0 && request.wanted >= m_candidate->askedAt
+        && request.ended - m_candidate->askedAt <= outageThreshold()) {
+        m_candidate.reset();
     }
     close();
     if (!m_firstTries.isFull()) {
@@ -121,7 +121,7 @@ void Availability::end(const Request& request)
     }
     m_faultAt.reset();
     if (m_open > 0) {
-        m_stretch = Stretch{{request.ended, request.ended, false, request.end}};
+        m_candidate = CandidateOutage{{request.ended, request.ended, false, request.end}};
     }
 }
 
@@ -132,38 +132,38 @@ void Availability::abandon()
     }
 }
 
-bool Availability::isOutage(const Stretch& stretch) const
+bool Availability::isOutage(const CandidateOutage& candidateOutage) const
 {
-    const auto& outage = stretch.outage;
+    const auto& outage = candidateOutage.outage;
     const auto minimum = outageThreshold();
     // Before the first successes, nobody knows how long one usually takes.
     const bool mayBeUsual =
         !m_fixedThreshold && !m_servedAt && (!m_faultAt || outage.to - *m_faultAt <= minimum);
     return m_source.seesTimes && outage.to - outage.from > (mayBeUsual ? 10 : 1) * minimum
-        && (stretch.longest > minimum || stretch.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
+        && (candidateOutage.longest > minimum || candidateOutage.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
 }
 
 void Availability::close()
 {
-    if (m_stretch && isOutage(*m_stretch)) {
-        m_ended.push_back(m_stretch->outage);
+    if (m_candidate && isOutage(*m_candidate)) {
+        m_ended.push_back(m_candidate->outage);
     }
-    m_stretch.reset();
+    m_candidate.reset();
 }
 
 std::optional<Outage> Availability::current(Instant now, Instant oldest) const
 {
-    if (!m_stretch) {
+    if (!m_candidate) {
         return std::nullopt;
     }
-    auto stretch = *m_stretch;
-    auto& outage = stretch.outage;
+    auto interval = *m_candidate;
+    auto& outage = interval.outage;
     if (m_open > 0) {
         outage.to = std::max(now, outage.to);
-        stretch.longest = std::max(stretch.longest, outage.to - std::max(oldest, outage.from));
+        interval.longest = std::max(interval.longest, outage.to - std::max(oldest, outage.from));
     }
-    outage.open = m_open > 0 || (stretch.failures > 1 && now - outage.to <= longestBreak);
-    return isOutage(stretch) ? std::optional(outage) : std::nullopt;
+    outage.open = m_open > 0 || (interval.failures > 1 && now - outage.to <= longestBreak);
+    return isOutage(interval) ? std::optional(outage) : std::nullopt;
 }
 
 } // namespace lightcone::analysis::requests

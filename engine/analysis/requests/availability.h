@@ -95,7 +95,7 @@ public:
 
 private:
     /// The time since a request last succeeded, if clients have asked since.
-    struct Stretch
+    struct CandidateOutage
     {
         Outage outage{};
         std::uint64_t failures = 0;
@@ -103,7 +103,7 @@ private:
         Instant askedAt = Instant::max(); ///< when the first request was wanted in it
     };
 
-    [[nodiscard]] bool isOutage(const Stretch&) const;
+    [[nodiscard]] bool isOutage(const CandidateOutage&) const;
     void close();
 
     trace::Capabilities m_source;
@@ -114,7 +114,7 @@ private:
     std::optional<Instant> m_repairedAt; ///< the newest recovery since the newest fault
     Instant m_knownSince = Instant::min(); ///< earlier successes may be missing
     std::uint64_t m_open = 0;
-    std::optional<Stretch> m_stretch;
+    std::optional<CandidateOutage> m_candidate;
     std::optional<Instant> m_servedAt;
     std::optional<Instant> m_faultAt; ///< the first since a request has succeeded
     std::vector<Outage> m_ended;

@@ -53,30 +53,30 @@ public:
     std::vector<Incident> find()
     {
         std::vector<Incident> all;
-        const auto stretches = stretchesOf(m_facts, m_episodeLog);
+        const auto intervals = incidentIntervalsOf(m_facts, m_episodeLog);
         const auto digest = std::ranges::find(m_episodeLog.episodes, Type::Earlier, &Episode::type);
         auto earliest = Instant::min();
-        for (const auto& stretch : stretches) {
-            const bool isInDigest = digest != m_episodeLog.episodes.end() && stretch.to <= digest->to;
-            if (!isInDigest && (stretch.repaired || hasCostEpisode(stretch))) {
-                if (auto incident = incidentOf(stretch, earliest, &stretch == &stretches.back());
+        for (const auto& interval : intervals) {
+            const bool isInDigest = digest != m_episodeLog.episodes.end() && interval.to <= digest->to;
+            if (!isInDigest && (interval.repaired || hasCostEpisode(interval))) {
+                if (auto incident = incidentOf(interval, earliest, &interval == &intervals.back());
                     isKnown(incident)) {
                     all.push_back(std::move(incident));
                 }
             }
             // The wait for the first leader is no incident, and does not keep a load from being
             // one.
-            earliest = isInDigest || !all.empty() ? stretch.to + Duration(1) : earliest;
+            earliest = isInDigest || !all.empty() ? interval.to + Duration(1) : earliest;
         }
         return all;
     }
 
 private:
     /// Episodes leave out what is routine, such as the wait for the first leader.
-    [[nodiscard]] bool hasCostEpisode(const Stretch& stretch) const
+    [[nodiscard]] bool hasCostEpisode(const IncidentInterval& interval) const
     {
         return std::ranges::any_of(m_episodeLog.episodes, [&](const Episode& each) {
-            return isCost(each) && each.from <= stretch.to && each.to >= stretch.from;
+            return isCost(each) && each.from <= interval.to && each.to >= interval.from;
         });
     }
 
@@ -98,42 +98,42 @@ private:
     }
 
     /// `earliest` is just after the incident before it.
-    Incident incidentOf(const Stretch& stretch, Instant earliest, bool isLast)
+    Incident incidentOf(const IncidentInterval& interval, Instant earliest, bool isLast)
     {
         if (!m_loads) {
             m_loads = loadChangesOf(m_facts.trace(), m_episodeLog.last);
         }
         const auto& about = m_facts.trace().about();
-        Incident incident{.event = stretch.event, .begins = stretch.from};
-        const auto later = std::ranges::upper_bound(*m_loads, stretch.from, {},
+        Incident incident{.event = interval.event, .begins = interval.from};
+        const auto later = std::ranges::upper_bound(*m_loads, interval.from, {},
                                                     [](const auto& each) { return each.line.at; });
         if (later != m_loads->begin()) {
             const auto& [line, changesRate, isClosed] = *std::prev(later);
             incident.hasClosedLoad = isClosed;
             if (changesRate && line.kind == Line::Kind::LoadRise && line.at >= earliest
-                && !beginsWithFault(stretch)) {
+                && !beginsWithFault(interval)) {
                 incident.event = line.event;
                 incident.begins = line.at;
             }
         }
         const auto from = std::min(
-            incident.begins, std::max(stretch.outageFrom.value_or(incident.begins), earliest));
-        incident.range = {from, stretch.to, slowAfterOf(m_facts)};
-        incident.open = stretch.hasOpenFault || (isLast && m_episodeLog.now - stretch.to < settlingTime);
+            incident.begins, std::max(interval.outageFrom.value_or(incident.begins), earliest));
+        incident.range = {from, interval.to, slowAfterOf(m_facts)};
+        incident.open = interval.hasOpenFault || (isLast && m_episodeLog.now - interval.to < settlingTime);
         incident.isSimulated = !about.scenario.empty() && m_source.seesEachState
             && m_source.seesCauses && !m_source.hasWorkload
             && node::findProtocol(about.card.id) != nullptr;
         addFigures(incident);
         addLines(incident, m_facts, m_episodeLog, *m_loads);
-        addEnd(incident, stretch);
+        addEnd(incident, interval);
         incident.typical = typicalOf(incident);
         return incident;
     }
 
-    [[nodiscard]] bool beginsWithFault(const Stretch& stretch) const
+    [[nodiscard]] bool beginsWithFault(const IncidentInterval& interval) const
     {
         return std::ranges::any_of(m_episodeLog.findings, [&](const Episode& each) {
-            return each.kind == episodes::Kind::Fault && each.id() == stretch.event;
+            return each.kind == episodes::Kind::Fault && each.id() == interval.event;
         });
     }
 
@@ -187,10 +187,10 @@ private:
             impact.tally.errors() <= usual + 2 * inOutages + impact.slow + impact.waiting;
     }
 
-    void addEnd(Incident& incident, const Stretch& stretch) const
+    void addEnd(Incident& incident, const IncidentInterval& interval) const
     {
         const bool endsWithRepair = std::ranges::any_of(incident.lines, [&](const Line& each) {
-            return each.episode.kind == episodes::Kind::Recovery && each.at == stretch.repaired;
+            return each.episode.kind == episodes::Kind::Recovery && each.at == interval.repaired;
         });
         // Harm under a load that is still higher may be that of the load.
         bool isLoadHigher = false;
@@ -198,29 +198,29 @@ private:
             isLoadHigher = line.kind == Line::Kind::LoadRise
                 || (isLoadHigher && line.kind != Line::Kind::LoadFall);
         }
-        if (endsWithRepair && !stretch.hasOpenFault && !isLoadHigher
-            && stretch.to > *stretch.repaired + settlingTime) {
-            const bool hasErrors = stretch.lastError > *stretch.repaired + settlingTime;
+        if (endsWithRepair && !interval.hasOpenFault && !isLoadHigher
+            && interval.to > *interval.repaired + settlingTime) {
+            const bool hasErrors = interval.lastError > *interval.repaired + settlingTime;
             const auto errors = endedIn(incident.range, [](const Request& each) {
                 return each.outcome != Outcome::Succeeded;
             });
             incident.aftermath = {
-                (hasErrors ? errors.back()->ended : stretch.to) - *stretch.repaired, hasErrors};
+                (hasErrors ? errors.back()->ended : interval.to) - *interval.repaired, hasErrors};
         }
         // Only an answer to a later request shows that, and clients of real nodes wait unseen.
         const auto later =
-            endedIn({stretch.to, stretch.to + settlingTime}, [&](const Request& each) {
-                return each.outcome == Outcome::Succeeded && each.wanted > stretch.to;
+            endedIn({interval.to, interval.to + settlingTime}, [&](const Request& each) {
+                return each.outcome == Outcome::Succeeded && each.wanted > interval.to;
             });
-        if (stretch.impactEnds && m_episodeLog.now - stretch.to >= settlingTime && !incident.open
+        if (interval.impactEnds && m_episodeLog.now - interval.to >= settlingTime && !incident.open
             && m_source.seesStart && !later.empty()) {
             const auto after = std::ranges::find_if(incident.lines, [&](const Line& each) {
-                return each.kind == Line::Kind::State || each.at > *stretch.impactEnds;
+                return each.kind == Line::Kind::State || each.at > *interval.impactEnds;
             });
             const auto index = static_cast<std::size_t>(after - incident.lines.begin());
             incident.lines.insert(after,
-                                  {Line::Kind::Recovered, *stretch.impactEnds,
-                                   trace::eventAt(m_facts.trace(), *stretch.impactEnds)});
+                                  {Line::Kind::Recovered, *interval.impactEnds,
+                                   trace::eventAt(m_facts.trace(), *interval.impactEnds)});
             for (auto& suspect : incident.suspects) {
                 suspect.line += suspect.line >= index ? 1 : 0;
             }

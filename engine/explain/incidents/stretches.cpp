@@ -11,7 +11,7 @@ using analysis::requests::Outcome;
 using episodes::Episode;
 using episodes::Type;
 
-Stretch stretchOfFault(const Episode& fault, const analysis::requests::Conditions& conditions,
+IncidentInterval intervalOfFault(const Episode& fault, const analysis::requests::Conditions& conditions,
                        Instant now)
 {
     // A replaced disk acts until its node has caught up.
@@ -23,7 +23,7 @@ Stretch stretchOfFault(const Episode& fault, const analysis::requests::Condition
 }
 
 /// Harm begins when it shows. So a request that is under way at a fault does not come before it.
-void addRequests(std::vector<Stretch>& all, const analysis::requests::Analysis& facts, Instant now)
+void addRequests(std::vector<IncidentInterval>& all, const analysis::requests::Analysis& facts, Instant now)
 {
     const auto slowAfter = slowAfterOf(facts);
     for (const auto& request : facts.requests().all()) {
@@ -59,7 +59,7 @@ bool isRoutine(const analysis::requests::Outage& outage, const analysis::request
     return hasFailures;
 }
 
-void join(Stretch& into, const Stretch& later)
+void join(IncidentInterval& into, const IncidentInterval& later)
 {
     into.to = std::max(into.to, later.to);
     into.repaired = std::max(into.repaired, later.repaired);
@@ -90,13 +90,13 @@ bool isHarmfulError(const analysis::requests::Analysis& facts,
             && !analysis::requests::refusesRoutinely(trace::capabilitiesOf(facts.trace().about())));
 }
 
-std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
+std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Analysis& facts,
                                  const episodes::EpisodeLog& episodeLog)
 {
-    std::vector<Stretch> all;
+    std::vector<IncidentInterval> all;
     for (const auto& each : episodeLog.findings) {
         if (each.kind == episodes::Kind::Fault && !each.is(Type::Earlier) && !each.logged) {
-            all.push_back(stretchOfFault(each, facts.conditions(), episodeLog.now));
+            all.push_back(intervalOfFault(each, facts.conditions(), episodeLog.now));
         } else if (each.is(Type::LostWrite)) {
             all.push_back(
                 {.from = each.from, .to = each.to, .event = each.event, .impactEnds = each.to});
@@ -119,11 +119,11 @@ std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
             {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .impactEnds = at});
     }
     addRequests(all, facts, episodeLog.now);
-    std::ranges::stable_sort(all, {}, &Stretch::from);
+    std::ranges::stable_sort(all, {}, &IncidentInterval::from);
 
     // The harm of one fault may not have shown yet when the next one comes.
     const auto slowAfter = slowAfterOf(facts);
-    std::vector<Stretch> joined;
+    std::vector<IncidentInterval> joined;
     for (const auto& each : all) {
         if (!joined.empty()
             && each.from <= joined.back().to + (each.impactEnds ? settlingTime : slowAfter)) {

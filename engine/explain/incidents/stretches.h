@@ -6,7 +6,7 @@
 namespace lightcone::explain::incidents {
 
 /// A time in which faults act or harm lasts.
-struct Stretch
+struct IncidentInterval
 {
     Instant from{};
     Instant to{};
@@ -25,6 +25,6 @@ Duration slowAfterOf(const analysis::requests::Analysis&);
 bool isHarmfulError(const analysis::requests::Analysis&, const analysis::requests::Request&);
 
 /// By time. They do not overlap.
-std::vector<Stretch> stretchesOf(const analysis::requests::Analysis&, const episodes::EpisodeLog&);
+std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Analysis&, const episodes::EpisodeLog&);
 
 } // namespace lightcone::explain::incidents

@@ -96,8 +96,8 @@ public:
         for (const auto& [gap, rect] : m_gaps) {
             drawGap(*gap, rect);
         }
-        for (const auto& stretch : troubledStretches()) {
-            nameOutcomes(stretch);
+        for (const auto& interval : troubledIntervals()) {
+            nameOutcomes(interval);
         }
     }
 
@@ -212,43 +212,43 @@ private:
     }
 
     /// Columns with trouble that lie close together, the longest stretch first.
-    [[nodiscard]] std::vector<TimeColumn> troubledStretches() const
+    [[nodiscard]] std::vector<TimeColumn> troubledIntervals() const
     {
         constexpr double near = 70;
-        std::vector<TimeColumn> stretches;
+        std::vector<TimeColumn> intervals;
         for (const auto& column : m_columns) {
             if (troubleIn(column).first.empty()) {
                 continue;
             }
-            if (stretches.empty() || column.left > stretches.back().right + near) {
-                stretches.push_back(column);
+            if (intervals.empty() || column.left > intervals.back().right + near) {
+                intervals.push_back(column);
             }
-            stretches.back().to = column.to;
-            stretches.back().right = column.right;
+            intervals.back().to = column.to;
+            intervals.back().right = column.right;
         }
-        std::ranges::stable_sort(stretches, {},
+        std::ranges::stable_sort(intervals, {},
                                  [](const auto& each) { return each.from - each.to; });
-        return stretches;
+        return intervals;
     }
 
-    void nameOutcomes(const TimeColumn& stretch)
+    void nameOutcomes(const TimeColumn& interval)
     {
-        const auto [text, color] = troubleIn(stretch);
-        const auto ended = endedBetween(m_frame.index, stretch.from, stretch.to);
+        const auto [text, color] = troubleIn(interval);
+        const auto ended = endedBetween(m_frame.index, interval.from, interval.to);
         const auto whole = ended < 20
             ? text
             : fill(m_frame.words.translate("of {} requests: {}"), {grouped(ended), text});
         const auto subject =
-            m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(stretch.from), {}, whole);
+            m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(interval.from), {}, whole);
         const double wide = m_frame.measure.width(whole, Typeface::UiBold, OverviewFrame::type);
-        const double middle = (stretch.left + stretch.right) / 2;
+        const double middle = (interval.left + interval.right) / 2;
         if (labelAt(middle - wide / 2, whole, color, subject)) {
             return;
         }
         // The words of a gap may have taken the middle.
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         constexpr double furthest = 70;
-        for (int away = 0; middle + away - width / 2 < stretch.right + furthest; away += 4) {
+        for (int away = 0; middle + away - width / 2 < interval.right + furthest; away += 4) {
             if (labelAt(middle - width / 2 + away, text, color, subject)
                 || labelAt(middle - width / 2 - away, text, color, subject)) {
                 return;

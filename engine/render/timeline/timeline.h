@@ -28,7 +28,7 @@ struct Fold
 
 /// The longest stretches up to `last` that have only routine messages: no fault, note, request or
 /// change of role. In order.
-std::vector<Fold> quietStretches(const trace::Trace&, EventId last);
+std::vector<Fold> quietIntervals(const trace::Trace&, EventId last);
 
 /// The axis "Steps" around one picture: see timelineSteps().
 struct StepAxis

@@ -5,12 +5,12 @@
 
 namespace lightcone::render {
 
-std::vector<Fold> quietStretches(const trace::Trace& trace, EventId last)
+std::vector<Fold> quietIntervals(const trace::Trace& trace, EventId last)
 {
     using trace::Kind;
     constexpr Duration margin = std::chrono::milliseconds(15); // shows what leads to an event
     constexpr std::size_t maximum = 100;
-    std::vector<Fold> stretches;
+    std::vector<Fold> intervals;
     Instant since{};
     std::uint64_t change = 0;
     const auto& lanes = trace.lanes();
@@ -26,15 +26,15 @@ std::vector<Fold> quietStretches(const trace::Trace& trace, EventId last)
             return;
         }
         if (event.at - since > 4 * margin) {
-            stretches.push_back({since + margin, event.at - margin});
+            intervals.push_back({since + margin, event.at - margin});
         }
         since = event.at;
     });
-    std::ranges::stable_sort(stretches, std::ranges::greater{},
+    std::ranges::stable_sort(intervals, std::ranges::greater{},
                              [](const Fold& each) { return each.to - each.from; });
-    stretches.resize(std::min(stretches.size(), maximum));
-    std::ranges::sort(stretches, {}, &Fold::from);
-    return stretches;
+    intervals.resize(std::min(intervals.size(), maximum));
+    std::ranges::sort(intervals, {}, &Fold::from);
+    return intervals;
 }
 
 void drawFolds(Frame& frame)

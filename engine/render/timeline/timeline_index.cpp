@@ -72,7 +72,7 @@ void TimelineIndex::grow(EventId last)
     m_blockEnd.resize(end / blockSize + 1);
     for (auto number = m_size + 1; number <= end; ++number) {
         const auto& event = trace()[EventId(number)];
-        if ((number - 1) % stretchSize == 0) {
+        if ((number - 1) % notableBlockSize == 0) {
             m_instants.push_back(event.at);
         }
         takeIn(EventId(number), event);
@@ -194,9 +194,9 @@ EventId TimelineIndex::firstAtOrAfter(Instant instant) const
 {
     // Search the block first, then within it, because the whole trace does not fit into the
     // processor's cache.
-    const auto stretch = std::ranges::lower_bound(m_instants, instant) - m_instants.begin();
-    std::uint64_t low = stretch > 0 ? static_cast<std::uint64_t>(stretch - 1) * stretchSize + 1 : 1;
-    auto high = std::min(static_cast<std::uint64_t>(stretch) * stretchSize + 1, m_size + 1);
+    const auto interval = std::ranges::lower_bound(m_instants, instant) - m_instants.begin();
+    std::uint64_t low = interval > 0 ? static_cast<std::uint64_t>(interval - 1) * notableBlockSize + 1 : 1;
+    auto high = std::min(static_cast<std::uint64_t>(interval) * notableBlockSize + 1, m_size + 1);
     while (low < high) {
         const auto middle = low + (high - low) / 2;
         if (trace()[EventId(middle)].at < instant) {
@@ -243,13 +243,13 @@ bool isNotableMessage(const TimelineIndex& index, EventId id)
 
 } // namespace
 
-const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t stretch) const
+const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t interval) const
 {
     m_notables.resize(m_instants.size());
-    auto& [checked, found] = m_notables[stretch];
-    const auto begin = stretch * stretchSize + 1;
+    auto& [checked, found] = m_notables[interval];
+    const auto begin = interval * notableBlockSize + 1;
     const auto& changes = trace().lanes();
-    for (; checked < stretchSize && begin + checked <= m_size; ++checked) {
+    for (; checked < notableBlockSize && begin + checked <= m_size; ++checked) {
         const EventId id(begin + checked);
         const auto& event = trace()[id];
         bool notable = event.kind == Kind::Start || event.kind == Kind::Request
@@ -274,8 +274,8 @@ const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t stretc
 EventId TimelineIndex::notableBefore(EventId id) const
 {
     const auto last = std::min(id ? id.value - 1 : 0, m_size);
-    for (auto stretch = (last + stretchSize - 1) / stretchSize; stretch > 0; --stretch) {
-        const auto& found = notablesOf(stretch - 1);
+    for (auto interval = (last + notableBlockSize - 1) / notableBlockSize; interval > 0; --interval) {
+        const auto& found = notablesOf(interval - 1);
         if (const auto count = between(found, {}, EventId(last)).second; count > 0) {
             return EventId(found[count - 1]);
         }
@@ -286,8 +286,8 @@ EventId TimelineIndex::notableBefore(EventId id) const
 EventId TimelineIndex::notableAfter(EventId id, EventId last) const
 {
     last = std::min(last, EventId(m_size));
-    for (auto stretch = id.value / stretchSize; stretch * stretchSize < last.value; ++stretch) {
-        const auto& found = notablesOf(stretch);
+    for (auto interval = id.value / notableBlockSize; interval * notableBlockSize < last.value; ++interval) {
+        const auto& found = notablesOf(interval);
         if (const auto [low, high] = between(found, EventId(id.value + 1), last); low < high) {
             return EventId(found[low]);
         }

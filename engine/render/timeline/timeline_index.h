@@ -126,9 +126,9 @@ private:
     void takeInLanes(EventId last);
     void end(EventId begun, EventId by);
 
-    [[nodiscard]] const std::vector<std::uint32_t>& notablesOf(std::uint64_t stretch) const;
+    [[nodiscard]] const std::vector<std::uint32_t>& notablesOf(std::uint64_t interval) const;
 
-    static constexpr std::uint64_t stretchSize = 256;
+    static constexpr std::uint64_t notableBlockSize = 256;
 
     struct NotableEvents
     {

@@ -19,7 +19,7 @@ using trace::LaneChange;
 using trace::Life;
 
 /// Part of a lane with constant role, epoch and life.
-struct Stretch
+struct LaneInterval
 {
     double from = 0;
     double to = 0;
@@ -29,9 +29,9 @@ struct Stretch
 /// Narrower parts are combined and look like the last of them.
 constexpr double narrowest = 5;
 
-std::vector<Stretch> stretchesOf(const Frame& frame, const std::vector<LaneChange>& changes)
+std::vector<LaneInterval> laneIntervalsOf(const Frame& frame, const std::vector<LaneChange>& changes)
 {
-    std::vector<Stretch> stretches;
+    std::vector<LaneInterval> intervals;
     const auto& scale = frame.scale;
     auto change = std::ranges::upper_bound(changes, frame.first.value, {},
                                            [](const LaneChange& each) { return each.event.value; });
@@ -43,10 +43,10 @@ std::vector<Stretch> stretchesOf(const Frame& frame, const std::vector<LaneChang
         if (change->event > frame.known) {
             break;
         }
-        if (stretches.size() > 1 && crowded) {
+        if (intervals.size() > 1 && crowded) {
             // Skip to the last change within the part that is too narrow.
             const auto from =
-                frame.index.firstAtOrAfter(scale.at(stretches.back().from + narrowest));
+                frame.index.firstAtOrAfter(scale.at(intervals.back().from + narrowest));
             const auto beyond = std::lower_bound(
                 change, changes.end(), from,
                 [](const LaneChange& each, EventId id) { return each.event < id; });
@@ -56,36 +56,36 @@ std::vector<Stretch> stretchesOf(const Frame& frame, const std::vector<LaneChang
         if (x > frame.right) {
             break;
         }
-        if (!stretches.empty()) {
-            stretches.back().to = x;
-            if (x - stretches.back().from < narrowest) {
-                stretches.back().laneState = *change;
+        if (!intervals.empty()) {
+            intervals.back().to = x;
+            if (x - intervals.back().from < narrowest) {
+                intervals.back().laneState = *change;
                 continue;
             }
         }
-        stretches.push_back({x, frame.right, *change});
+        intervals.push_back({x, frame.right, *change});
     }
-    if (!stretches.empty()) {
-        stretches.back().to = frame.right;
+    if (!intervals.empty()) {
+        intervals.back().to = frame.right;
         // A role that has just begun can be seen.
         if (scale.steps && frame.right < scale.width) {
-            stretches.back().to = std::min(scale.width, frame.right + 10);
+            intervals.back().to = std::min(scale.width, frame.right + 10);
         }
     }
-    return stretches;
+    return intervals;
 }
 
 /// Adds the line in the middle to `lines`, because painters draw many lines at once faster.
-void drawStretch(Frame& frame, NodeId node, double y, const Stretch& stretch,
+void drawLaneInterval(Frame& frame, NodeId node, double y, const LaneInterval& interval,
                  std::vector<Item>& lines)
 {
     const double half = std::clamp(frame.laneLayout.spacing * 0.12, 2.5, 4.5);
-    const double width = stretch.to - stretch.from;
-    const Subject subject{Subject::Kind::Lane, stretch.laneState.event, node};
-    const Point from{stretch.from, y};
-    const Point to{stretch.to, y};
+    const double width = interval.to - interval.from;
+    const Subject subject{Subject::Kind::Lane, interval.laneState.event, node};
+    const Point from{interval.from, y};
+    const Point to{interval.to, y};
     auto& drawing = frame.drawing;
-    switch (stretch.laneState.life) {
+    switch (interval.laneState.life) {
     case Life::NotStarted:
         return;
     case Life::Crashed:
@@ -95,19 +95,19 @@ void drawStretch(Frame& frame, NodeId node, double y, const Stretch& stretch,
     case Life::Up:
         break;
     }
-    const bool paused = stretch.laneState.life == Life::Paused;
-    if (standsOut(stretch.laneState) && showsRole(frame.about(), stretch.laneState, frame.options.words)) {
-        const bool leads = stretch.laneState.tone == describe::Tone::Strong;
+    const bool paused = interval.laneState.life == Life::Paused;
+    if (standsOut(interval.laneState) && showsRole(frame.about(), interval.laneState, frame.options.words)) {
+        const bool leads = interval.laneState.tone == describe::Tone::Strong;
         const double thick = leads ? half : half / 2;
-        drawing.add(RectItem{{stretch.from, y - thick, width, 2 * thick},
+        drawing.add(RectItem{{interval.from, y - thick, width, 2 * thick},
                              width > 12 ? thick : 0.0,
-                             {roleColor(frame.about(), stretch.laneState, frame.options.words),
+                             {roleColor(frame.about(), interval.laneState, frame.options.words),
                               paused ? 0.2 : 0.45}},
                     subject);
-    } else if (!frame.scale.steps && stretch.laneState.epoch > 0) {
-        drawing.add(RectItem{{stretch.from, y - half / 2, width, half},
+    } else if (!frame.scale.steps && interval.laneState.epoch > 0) {
+        drawing.add(RectItem{{interval.from, y - half / 2, width, half},
                              0,
-                             {termColor(stretch.laneState.epoch), paused ? 0.06 : 0.14}},
+                             {termColor(interval.laneState.epoch), paused ? 0.06 : 0.14}},
                     subject);
     }
     Stroke stroke{ColorRole::Faint, 1.2, Dash::Solid, paused ? 0.9 : 0.45};
@@ -150,8 +150,8 @@ void drawLanes(Frame& frame)
         if (lane == frame.index.lanes().end()) {
             continue;
         }
-        for (const auto& stretch : stretchesOf(frame, lane->second)) {
-            drawStretch(frame, node, y, stretch, lines);
+        for (const auto& interval : laneIntervalsOf(frame, lane->second)) {
+            drawLaneInterval(frame, node, y, interval, lines);
         }
     }
     std::ranges::move(lines, std::back_inserter(frame.drawing.items));
@@ -159,20 +159,20 @@ void drawLanes(Frame& frame)
 
 namespace {
 
-struct RoleStretch
+struct RoleInterval
 {
-    Stretch stretch;
+    LaneInterval interval;
     double y = 0;
     [[nodiscard]] double rank() const
     {
-        return stretch.to - stretch.from + (stretch.laneState.tone == describe::Tone::Strong ? 1e6 : 0);
+        return interval.to - interval.from + (interval.laneState.tone == describe::Tone::Strong ? 1e6 : 0);
     }
 };
 
 /// The label stays on its band: at the beginning, or at the first free place.
-void labelRole(Frame& frame, const RoleStretch& role)
+void labelRole(Frame& frame, const RoleInterval& role)
 {
-    const auto& [from, to, look] = role.stretch;
+    const auto& [from, to, look] = role.interval;
     const double size = frame.laneLayout.spacing >= 35 ? 11.5 : 10.5;
     const double lift = std::clamp(frame.laneLayout.spacing / 2 - size, 3.0, 5.0) + 0.28 * size;
     const Subject subject{Subject::Kind::Event, look.event, look.node};
@@ -194,25 +194,25 @@ void labelRole(Frame& frame, const RoleStretch& role)
 void labelRoles(Frame& frame)
 {
     constexpr std::size_t maximum = 40;
-    std::vector<RoleStretch> roles;
+    std::vector<RoleInterval> roles;
     for (const auto& [node, changes] : frame.index.lanes()) {
         const auto y = frame.laneY.find(node);
         if (y == frame.laneY.end() || y->second < rulerHeight - 4 || y->second > frame.scale.height
             || frame.groupLanes.contains(node)) {
             continue;
         }
-        const auto stretches = stretchesOf(frame, changes);
-        for (const auto& stretch : stretches) {
+        const auto intervals = laneIntervalsOf(frame, changes);
+        for (const auto& interval : intervals) {
             // Steps have labelled the roles that begin in the picture.
             const bool labelled =
-                frame.scale.steps && frame.xOf(stretch.laneState.event) >= frame.scale.gutter;
-            const double minimum = stretches.size() > maximum || frame.scale.steps ? 24 : 0;
-            if (standsOut(stretch.laneState) && !labelled && stretch.to - stretch.from >= minimum) {
-                roles.push_back({stretch, y->second});
+                frame.scale.steps && frame.xOf(interval.laneState.event) >= frame.scale.gutter;
+            const double minimum = intervals.size() > maximum || frame.scale.steps ? 24 : 0;
+            if (standsOut(interval.laneState) && !labelled && interval.to - interval.from >= minimum) {
+                roles.push_back({interval, y->second});
             }
         }
     }
-    std::ranges::stable_sort(roles, std::ranges::greater{}, &RoleStretch::rank);
+    std::ranges::stable_sort(roles, std::ranges::greater{}, &RoleInterval::rank);
     roles.resize(std::min(roles.size(), maximum));
     for (const auto& role : roles) {
         labelRole(frame, role);

@@ -388,7 +388,7 @@ Pacing::Pacing(trace::TracePtr trace, EventId from, EventId to, const IsSeen& is
     for (const auto& piece : pieces) {
         const auto length = std::max(rounded(piece.length), Duration(1));
         const bool idle = piece.what == Piece::What::Idle;
-        m_stretches.push_back({elapsed, length, piece.from, piece.to, idle});
+        m_segments.push_back({elapsed, length, piece.from, piece.to, idle});
         elapsed += length;
         still = idle ? still + length : Duration::zero();
         m_longestStill = std::max(m_longestStill, still);
@@ -441,27 +441,27 @@ Instant replayedUntil(const std::vector<trace::TracePtr>& traces, Instant now, I
 
 Duration Pacing::length() const
 {
-    return m_stretches.empty() ? Duration::zero()
-                               : m_stretches.back().begin + m_stretches.back().length;
+    return m_segments.empty() ? Duration::zero()
+                               : m_segments.back().begin + m_segments.back().length;
 }
 
-const Pacing::Stretch* Pacing::stretchAt(Duration elapsed) const
+const Pacing::Segment* Pacing::segmentAt(Duration elapsed) const
 {
-    if (m_stretches.empty() || elapsed >= length()) {
+    if (m_segments.empty() || elapsed >= length()) {
         return nullptr;
     }
-    const auto next = std::ranges::upper_bound(m_stretches, elapsed, {}, &Stretch::begin);
-    return next == m_stretches.begin() ? &*next : &*std::prev(next);
+    const auto next = std::ranges::upper_bound(m_segments, elapsed, {}, &Segment::begin);
+    return next == m_segments.begin() ? &*next : &*std::prev(next);
 }
 
 Instant Pacing::instantAt(Duration elapsed) const
 {
-    const auto* stretch = stretchAt(elapsed);
-    if (stretch == nullptr) {
-        return m_stretches.empty() ? m_start : m_stretches.back().to;
+    const auto* interval = segmentAt(elapsed);
+    if (interval == nullptr) {
+        return m_segments.empty() ? m_start : m_segments.back().to;
     }
-    const auto inside = std::max(elapsed - stretch->begin, Duration::zero());
-    return between(stretch->from, stretch->to, count(inside) / count(stretch->length));
+    const auto inside = std::max(elapsed - interval->begin, Duration::zero());
+    return between(interval->from, interval->to, count(inside) / count(interval->length));
 }
 
 EventId Pacing::eventAt(Duration elapsed) const
@@ -488,11 +488,11 @@ EventId Pacing::eventAt(Duration elapsed) const
 
 std::optional<Duration> Pacing::skippedAt(Duration elapsed) const
 {
-    const auto* stretch = stretchAt(elapsed);
-    if (stretch == nullptr || !stretch->idle || stretch->length < rounded(shortestShown)) {
+    const auto* interval = segmentAt(elapsed);
+    if (interval == nullptr || !interval->idle || interval->length < rounded(shortestShown)) {
         return std::nullopt;
     }
-    return stretch->to - stretch->from;
+    return interval->to - interval->from;
 }
 
 Duration Pacing::longestStill() const
@@ -502,15 +502,15 @@ Duration Pacing::longestStill() const
 
 Duration Pacing::elapsedAt(Instant at) const
 {
-    const auto next = std::ranges::upper_bound(m_stretches, at, {}, &Stretch::from);
-    if (next == m_stretches.begin()) {
+    const auto next = std::ranges::upper_bound(m_segments, at, {}, &Segment::from);
+    if (next == m_segments.begin()) {
         return Duration::zero();
     }
-    const auto& stretch = *std::prev(next);
-    const auto inside = std::min(at, stretch.to) - stretch.from;
-    return stretch.begin
-        + rounded(count(inside) / std::max(count(stretch.to - stretch.from), 1.0)
-                  * count(stretch.length));
+    const auto& interval = *std::prev(next);
+    const auto inside = std::min(at, interval.to) - interval.from;
+    return interval.begin
+        + rounded(count(inside) / std::max(count(interval.to - interval.from), 1.0)
+                  * count(interval.length));
 }
 
 } // namespace lightcone::scenario::pacing

@@ -47,7 +47,7 @@ public:
 
 private:
     /// A part of the way with one speed.
-    struct Stretch
+    struct Segment
     {
         Duration begin{}; ///< wall clock
         Duration length{}; ///< wall clock
@@ -56,14 +56,14 @@ private:
         bool idle = false; ///< nothing is on its way
     };
 
-    [[nodiscard]] const Stretch* stretchAt(Duration elapsed) const;
+    [[nodiscard]] const Segment* segmentAt(Duration elapsed) const;
 
     trace::TracePtr m_trace;
     EventId m_from;
     EventId m_to;
     Instant m_start{};
     Duration m_longestStill{};
-    std::vector<Stretch> m_stretches;
+    std::vector<Segment> m_segments;
 };
 
 /// The same pace for a run whose future is not known: the run's time for each second of the wall

@@ -247,7 +247,7 @@ bool isActOf(const trace::Trace& trace, std::uint64_t events, EventId id)
 
 } // namespace
 
-struct Reruns::Stretch
+struct Reruns::ReplayInterval
 {
     RunSoFar past;
     Resumable source;
@@ -264,29 +264,29 @@ Result<Reruns> Reruns::of(const RunSoFar& run, const Resumable& source, EventId 
     if (first <= source.prior.end) {
         return fail("this part of the run used real nodes, so it cannot be rerun");
     }
-    Stretch stretch{run, source, std::max(until, run.trace()[first].at)};
+    ReplayInterval interval{run, source, std::max(until, run.trace()[first].at)};
     PastActs acts(source.view);
-    for (auto id = first; id <= run.last() && run.trace()[id].at <= stretch.until; ++id.value) {
+    for (auto id = first; id <= run.last() && run.trace()[id].at <= interval.until; ++id.value) {
         if (run.trace()[id].kind == trace::Kind::Act) {
             auto past = acts.read(id);
             if (!past) {
                 return past.error();
             }
-            stretch.acts.push_back(std::move(*past));
+            interval.acts.push_back(std::move(*past));
         }
     }
     Reruns reruns;
-    reruns.m_stretch = std::make_shared<const Stretch>(std::move(stretch));
+    reruns.m_interval = std::make_shared<const ReplayInterval>(std::move(interval));
     return reruns;
 }
 
 Result<WhatIf> Reruns::run(const Variant& variant, const Progress& progress) const
 {
-    const auto& past = m_stretch->past;
-    const auto& all = m_stretch->acts;
-    const auto until = m_stretch->until;
+    const auto& past = m_interval->past;
+    const auto& all = m_interval->acts;
+    const auto until = m_interval->until;
     WhatIf whatIf{.fork = EventId(all.front().event.value - 1), .omitted = all.front().act};
-    const auto simulation = m_stretch->source.forkAt(whatIf.fork);
+    const auto simulation = m_interval->source.forkAt(whatIf.fork);
     simulation->leaveScript();
     Reenactment again(past.trace(), *simulation, variant.maxEvents);
     Progress betweenActs = progress;
@@ -320,7 +320,7 @@ Result<WhatIf> Reruns::run(const Variant& variant, const Progress& progress) con
         return done.error();
     }
     simulation->waitUntil(std::max(until, simulation->run().now()));
-    whatIf.run = m_stretch->source.resultOf(*simulation);
+    whatIf.run = m_interval->source.resultOf(*simulation);
     return whatIf;
 }
 

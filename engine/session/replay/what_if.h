@@ -62,8 +62,8 @@ public:
     [[nodiscard]] Result<WhatIf> run(const Variant&, const Progress& = {}) const;
 
 private:
-    struct Stretch;
-    std::shared_ptr<const Stretch> m_stretch;
+    struct ReplayInterval;
+    std::shared_ptr<const ReplayInterval> m_interval;
 };
 
 /// Adds the what-if to a session as a fork of the branch with that trace, and switches to it. False

@@ -23,14 +23,14 @@ Result<void> savePolled(const PolledStates& states, EventId last, const std::fil
     return trace::formats::saveLightcone(file.string(), *states.trace(), last, {.states = &states});
 }
 
-Stretches::Writer writerOfStretch(const PolledRun& run, const Stretch& stretch)
+CaptureManager::Writer captureWriterFor(const PolledRun& run, const CaptureInterval& interval)
 {
-    return [states = run.states(), newest = run.last(), stretch](const auto& file) {
+    return [states = run.states(), newest = run.last(), interval](const auto& file) {
         const auto trace = states->trace();
         const auto part =
-            PolledRun::partOf(*states, trace::eventAt(*trace, stretch.from - Duration(1)),
-                              std::min(trace::eventAt(*trace, stretch.until), newest),
-                              stretch.trigger, "kept because: " + stretch.why);
+            PolledRun::partOf(*states, trace::eventAt(*trace, interval.from - Duration(1)),
+                              std::min(trace::eventAt(*trace, interval.until), newest),
+                              interval.trigger, "kept because: " + interval.why);
         return savePolled(*part.states(), part.last(), file);
     };
 }
@@ -81,16 +81,16 @@ PolledRecord::PolledRecord(trace::About about, trace::TimeOfDay began, Instant o
                            const WatchSettings& settings)
     : m_run(std::move(about), began, origin)
     , m_folder(settings, m_run.trace()->about().card.id)
-    , m_stretches(m_folder.path(),
-                  [this](const Stretch& stretch) { return writerOfStretch(m_run, stretch); })
+    , m_captures(m_folder.path(),
+                  [this](const CaptureInterval& interval) { return captureWriterFor(m_run, interval); })
 {
-    m_stretches.follow(m_run.trace());
+    m_captures.follow(m_run.trace());
     beginPart(origin);
 }
 
 PolledRecord::~PolledRecord()
 {
-    m_stretches.write();
+    m_captures.write();
     if (m_part) {
         (void)m_part->finish();
     }
@@ -104,7 +104,7 @@ void PolledRecord::take(const Poll& poll)
     }
     const bool grown = m_run.trace() != before;
     if (grown) {
-        m_stretches.follow(m_run.trace());
+        m_captures.follow(m_run.trace());
     }
     if (m_part ? grown || weightOf(m_part->run()) >= m_folder.settings().partEvents
                : poll.at >= m_nextTry) {
@@ -115,14 +115,14 @@ void PolledRecord::take(const Poll& poll)
         m_part->take(poll);
     }
     const auto state =
-        m_stretches.asksStates() ? m_run.states()->at(m_run.last()) : trace::ClusterState();
+        m_captures.asksStates() ? m_run.states()->at(m_run.last()) : trace::ClusterState();
     // Until each member has been asked, nobody knows whether there is a leader.
     if (std::ranges::none_of(state.nodes, [this](const trace::NodeState& each) {
             return each.life == trace::Life::NotStarted
                 && !trace::isRemoved(*m_run.trace(), each.id, m_run.last());
         })) {
         const analysis::query::RecordedCluster cluster(state);
-        m_stretches.checkTrigger(&cluster);
+        m_captures.checkTrigger(&cluster);
     }
 }
 
@@ -159,20 +159,20 @@ bool PolledRecord::shorten(bool needed)
 {
     const auto maximum = m_folder.settings().maxEvents;
     const auto weight = weightOf(m_run);
-    if (weight < (needed || m_stretches.waits() ? 4 * maximum : maximum)) {
+    if (weight < (needed || m_captures.waits() ? 4 * maximum : maximum)) {
         return false;
     }
-    m_stretches.write();
+    m_captures.write();
     const auto last = m_run.last();
     if (!m_run.trace()->annotations().upTo(last).empty()) {
         // The flight recording does not have what the user wrote.
-        m_stretches.writeLater("your notes", [states = m_run.states(), last](const auto& file) {
+        m_captures.writeLater("your notes", [states = m_run.states(), last](const auto& file) {
             return savePolled(*states, last, file);
         });
     }
     const auto kept = last.value * (maximum / 4) / weight;
     m_run = PolledRun::partOf(*m_run.states(), EventId(last.value - kept), last);
-    m_stretches.follow(m_run.trace());
+    m_captures.follow(m_run.trace());
     ++m_shortenings;
     return true;
 }
@@ -182,12 +182,12 @@ void PolledRecord::flush(Instant ofWatch)
     if (m_part) {
         handleWriteResult(m_part->flush(), ofWatch);
     }
-    m_stretches.flush(m_run.timeOf(ofWatch), ofWatch.time_since_epoch());
+    m_captures.flush(m_run.timeOf(ofWatch), ofWatch.time_since_epoch());
 }
 
 RecorderStatus PolledRecord::status() const
 {
-    auto status = m_stretches.status();
+    auto status = m_captures.status();
     status.shortenings = m_shortenings;
     if (!m_problem.empty()) {
         status.problem = m_problem;

@@ -31,7 +31,7 @@ public:
     /// Writes what is due. From then on it survives the end of this process.
     void flush(Instant ofWatch);
 
-    Stretches& stretches() { return m_stretches; }
+    CaptureManager& captures() { return m_captures; }
     [[nodiscard]] RecorderStatus status() const;
 
 private:
@@ -47,7 +47,7 @@ private:
     Instant m_nextTry{};
     std::string m_problem;
     std::uint64_t m_shortenings = 0;
-    Stretches m_stretches;
+    CaptureManager m_captures;
 };
 
 } // namespace lightcone::session

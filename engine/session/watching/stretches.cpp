@@ -8,50 +8,50 @@
 
 namespace lightcone::session {
 
-Stretches::Stretches(std::filesystem::path folder, std::function<Writer(const Stretch&)> writerOf)
+CaptureManager::CaptureManager(std::filesystem::path folder, std::function<Writer(const CaptureInterval&)> writerOf)
     : m_folder(std::move(folder))
     , m_writerOf(std::move(writerOf))
 {
 }
 
-void Stretches::follow(trace::TracePtr trace)
+void CaptureManager::follow(trace::TracePtr trace)
 {
     m_trace = std::move(trace);
     arm();
 }
 
-void Stretches::rewind(trace::TracePtr trace)
+void CaptureManager::rewind(trace::TracePtr trace)
 {
     if (!m_replaced) {
         m_replaced = m_trace;
-        m_waited = std::exchange(m_stretch, std::nullopt);
-    } else if (m_stretch) {
-        m_stretch->trigger = std::min(m_stretch->trigger, EventId(trace->size()));
+        m_waited = std::exchange(m_capture, std::nullopt);
+    } else if (m_capture) {
+        m_capture->trigger = std::min(m_capture->trigger, EventId(trace->size()));
     }
     follow(std::move(trace));
     m_held = m_query && !m_query->asksEvents(); // a state that lasts does not begin here
 }
 
-void Stretches::finishRebuild()
+void CaptureManager::finishRebuild()
 {
     if (auto waited = std::exchange(m_waited, std::nullopt)) {
         const auto shift = trace::shiftBetween(*m_replaced, *m_trace);
         waited->trigger = trace::counterpartOf(*m_replaced, waited->trigger, *m_trace);
-        waited->from = std::min(waited->from + shift, m_stretch ? m_stretch->from : Instant::max());
-        waited->until = std::max(waited->until + shift, m_stretch ? m_stretch->until : Instant{});
-        m_stretch = std::move(waited);
+        waited->from = std::min(waited->from + shift, m_capture ? m_capture->from : Instant::max());
+        waited->until = std::max(waited->until + shift, m_capture ? m_capture->until : Instant{});
+        m_capture = std::move(waited);
     }
     m_replaced.reset();
 }
 
-trace::TimeOfDay Stretches::timeOf(EventId event) const
+trace::TimeOfDay CaptureManager::timeOf(EventId event) const
 {
     return trace::beginningOf(*m_trace).value_or(trace::TimeOfDay{})
         + (event ? (*m_trace)[event].at.time_since_epoch() : Duration{});
 }
 
 /// Remembers that the reason holds at the event. False if a rebuilt run only repeats that.
-bool Stretches::isNew(EventId event, const std::string& why)
+bool CaptureManager::isNew(EventId event, const std::string& why)
 {
     constexpr std::size_t maxChecked = 4096;
     const auto at = timeOf(event);
@@ -71,7 +71,7 @@ bool Stretches::isNew(EventId event, const std::string& why)
     return true;
 }
 
-void Stretches::setTrigger(Trigger trigger, std::optional<analysis::query::Query> query)
+void CaptureManager::setTrigger(Trigger trigger, std::optional<analysis::query::Query> query)
 {
     m_status.trigger = std::move(trigger);
     m_status.problem.clear();
@@ -84,7 +84,7 @@ void Stretches::setTrigger(Trigger trigger, std::optional<analysis::query::Query
     arm();
 }
 
-void Stretches::arm()
+void CaptureManager::arm()
 {
     m_trigger.reset();
     if (m_query) {
@@ -92,7 +92,7 @@ void Stretches::arm()
     }
 }
 
-void Stretches::checkTrigger(const analysis::query::Cluster* states)
+void CaptureManager::checkTrigger(const analysis::query::Cluster* states)
 {
     if (!m_trigger) {
         return;
@@ -101,15 +101,15 @@ void Stretches::checkTrigger(const analysis::query::Cluster* states)
     const auto why = !holds ? std::optional(holds.error().message)
         : *holds            ? std::optional(m_query->text())
                             : std::nullopt;
-    if (std::exchange(m_held, why.has_value()) || !why || !isNew(last(), *why) || m_stretch) {
+    if (std::exchange(m_held, why.has_value()) || !why || !isNew(last(), *why) || m_capture) {
         return;
     }
     fire(holds ? Result<EventId>(last()) : holds.error());
 }
 
-void Stretches::fire(const Result<EventId>& event)
+void CaptureManager::fire(const Result<EventId>& event)
 {
-    if (!m_query || m_stretch) {
+    if (!m_query || m_capture) {
         return;
     }
     if (!event) {
@@ -126,7 +126,7 @@ void Stretches::fire(const Result<EventId>& event)
     arm();
 }
 
-void Stretches::keep(EventId event, std::string why)
+void CaptureManager::keep(EventId event, std::string why)
 {
     event = std::min(event, last());
     if (isNew(event, why)) {
@@ -134,25 +134,25 @@ void Stretches::keep(EventId event, std::string why)
     }
 }
 
-void Stretches::cover(EventId event, std::string why)
+void CaptureManager::cover(EventId event, std::string why)
 {
     if (m_folder.empty() || !event) {
         return;
     }
     const auto at = (*m_trace)[event].at;
-    if (!m_stretch) {
-        m_stretch = Stretch{std::move(why), event, at, at};
+    if (!m_capture) {
+        m_capture = CaptureInterval{std::move(why), event, at, at};
     }
-    m_stretch->from = std::min(m_stretch->from, at - m_status.trigger.before);
-    m_stretch->until = std::max(m_stretch->until, at + m_status.trigger.after);
+    m_capture->from = std::min(m_capture->from, at - m_status.trigger.before);
+    m_capture->until = std::max(m_capture->until, at + m_status.trigger.after);
     m_deadline.reset();
 }
 
-void Stretches::moveTo(trace::TracePtr trace, const std::function<EventId(EventId)>& sameEvent)
+void CaptureManager::moveTo(trace::TracePtr trace, const std::function<EventId(EventId)>& sameEvent)
 {
-    if (const auto event = m_stretch ? sameEvent(m_stretch->trigger) : EventId()) {
-        const auto shift = (*trace)[event].at - (*m_trace)[m_stretch->trigger].at;
-        m_stretch = {m_stretch->why, event, m_stretch->from + shift, m_stretch->until + shift};
+    if (const auto event = m_capture ? sameEvent(m_capture->trigger) : EventId()) {
+        const auto shift = (*trace)[event].at - (*m_trace)[m_capture->trigger].at;
+        m_capture = {m_capture->why, event, m_capture->from + shift, m_capture->until + shift};
     } else {
         write();
     }
@@ -160,32 +160,32 @@ void Stretches::moveTo(trace::TracePtr trace, const std::function<EventId(EventI
     m_trigger.reset();
 }
 
-void Stretches::flush(Instant ofRun, Duration now)
+void CaptureManager::flush(Instant ofRun, Duration now)
 {
     if (m_writing.valid() && m_writing.wait_for(Duration{}) != std::future_status::ready) {
         return;
     }
     collect();
-    if (!m_stretch) {
+    if (!m_capture) {
         return;
     }
     constexpr Duration underWay = std::chrono::seconds(1);
     const auto deadline = m_deadline.value_or(now + m_status.trigger.after + underWay);
     m_deadline = deadline;
-    if (ofRun > m_stretch->until || now >= deadline) {
+    if (ofRun > m_capture->until || now >= deadline) {
         write();
     }
 }
 
-void Stretches::write()
+void CaptureManager::write()
 {
-    if (m_stretch) {
-        writeLater(m_stretch->why, m_writerOf(*m_stretch));
-        m_stretch.reset();
+    if (m_capture) {
+        writeLater(m_capture->why, m_writerOf(*m_capture));
+        m_capture.reset();
     }
 }
 
-void Stretches::writeLater(const std::string& why, Writer writer)
+void CaptureManager::writeLater(const std::string& why, Writer writer)
 {
     if (m_folder.empty()) {
         return;
@@ -197,7 +197,7 @@ void Stretches::writeLater(const std::string& why, Writer writer)
 }
 
 /// Waits for the file that is being written.
-void Stretches::collect()
+void CaptureManager::collect()
 {
     if (!m_writing.valid()) {
         return;
@@ -211,11 +211,11 @@ void Stretches::collect()
     m_status.keeping.clear();
 }
 
-RecorderStatus Stretches::status() const
+RecorderStatus CaptureManager::status() const
 {
     auto status = m_status;
-    if (const auto& stretch = m_waited ? m_waited : m_stretch) {
-        status.keeping = stretch->why;
+    if (const auto& interval = m_waited ? m_waited : m_capture) {
+        status.keeping = interval->why;
     }
     return status;
 }

@@ -15,7 +15,7 @@
 namespace lightcone::session {
 
 /// A part of a live run that gets a file of its own.
-struct Stretch
+struct CaptureInterval
 {
     std::string why;
     EventId trigger;
@@ -25,14 +25,14 @@ struct Stretch
 
 /// Judges the trigger of a live run, and has the stretches around it written on another thread. It
 /// reads no clock. For one thread.
-class Stretches
+class CaptureManager
 {
 public:
     /// Runs on another thread.
     using Writer = std::function<Result<void>(const std::filesystem::path&)>;
 
     /// folder: empty if nothing is kept. writerOf: takes what it needs of the run as it is now.
-    Stretches(std::filesystem::path folder, std::function<Writer(const Stretch&)> writerOf);
+    CaptureManager(std::filesystem::path folder, std::function<Writer(const CaptureInterval&)> writerOf);
 
     /// The run has this trace from now on, whose events so far do not trigger. Call write() first
     /// if its events have other numbers.
@@ -58,7 +58,7 @@ public:
     void moveTo(trace::TracePtr, const std::function<EventId(EventId)>& sameEvent);
 
     /// Whether a stretch waits for its end.
-    [[nodiscard]] bool waits() const { return m_stretch.has_value(); }
+    [[nodiscard]] bool waits() const { return m_capture.has_value(); }
 
     /// Writes a stretch that has ended. now: any clock that goes on when the nodes do nothing.
     void flush(Instant ofRun, Duration now);
@@ -91,18 +91,18 @@ private:
     [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
 
     std::filesystem::path m_folder;
-    std::function<Writer(const Stretch&)> m_writerOf;
+    std::function<Writer(const CaptureInterval&)> m_writerOf;
     trace::TracePtr m_trace;
     RecorderStatus m_status;
     std::optional<analysis::query::Query> m_query;
     std::optional<Breakpoint> m_trigger;
     bool m_held = false; ///< the query held after the last step
     unsigned m_triggered = 0;
-    std::optional<Stretch> m_stretch;
+    std::optional<CaptureInterval> m_capture;
     std::optional<Duration> m_deadline; ///< of m_stretch
     std::deque<CheckedInterval> m_checkedIntervals;
     trace::TracePtr m_replaced; ///< while the run is rebuilt
-    std::optional<Stretch> m_waited; ///< in m_replaced
+    std::optional<CaptureInterval> m_waited; ///< in m_replaced
     std::filesystem::path m_file; ///< that m_writing writes
     std::future<Result<void>> m_writing; ///< its destructor waits for the file
 };

@@ -44,7 +44,7 @@ public:
             query = std::move(*parsed);
         }
         change([trigger, query](WatchingSource& live) {
-            live.stretches().setTrigger(trigger, query);
+            live.captures().setTrigger(trigger, query);
         });
         return {};
     }
@@ -52,7 +52,7 @@ public:
     void keep(EventId event, std::string why) override
     {
         change([event, why = std::move(why)](WatchingSource& live) {
-            live.stretches().keep(event, why);
+            live.captures().keep(event, why);
         });
     }
 

@@ -16,7 +16,7 @@ class WatchingSource : public Source
 public:
     using Source::Source;
 
-    virtual Stretches& stretches() = 0;
+    virtual CaptureManager& captures() = 0;
     void setAttention(Attention attention) { m_attention = attention; }
 
     // See LiveWatch. Safe on any thread.

@@ -333,11 +333,11 @@ private:
         if (m_excerpt->states == nullptr) {
             return;
         }
-        constexpr std::uint64_t stretch = 65536;
+        constexpr std::uint64_t interval = 65536;
         while (m_heard < upTo) {
             writeCurves(m_heard);
             const auto first = std::max(m_heard.value + 1, m_excerpt->first.value);
-            const EventId last(std::min(first + stretch - 1, m_excerpt->last.value));
+            const EventId last(std::min(first + interval - 1, m_excerpt->last.value));
             m_nextCurve = 0;
             m_curves.read(*m_excerpt->states, EventId(first), last);
             m_heard = last;

@@ -257,7 +257,7 @@ void FollowPanel::take(const Order& order, const Result<real::programs::ValueTre
     if (tree && order.why != Why::Grown) {
         emit told();
         chooseStep(tree->cause.value_or(0));
-        showStretch();
+        showInterval();
     }
 }
 
@@ -312,7 +312,7 @@ void FollowPanel::listSteps()
 }
 
 /// Lets the timeline show the messages of the story.
-void FollowPanel::showStretch()
+void FollowPanel::showInterval()
 {
     if (!*m_valueTree || !m_run.trace()) {
         return;

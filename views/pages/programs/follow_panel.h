@@ -92,7 +92,7 @@ private:
     void take(const Order& order, const Result<real::programs::ValueTree>& tree);
     void listValues();
     void listSteps();
-    void showStretch();
+    void showInterval();
     void choose(int row);
     void chooseStep(std::size_t step);
 

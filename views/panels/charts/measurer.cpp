@@ -8,7 +8,7 @@ namespace lightcone::panels::charts {
 namespace {
 
 /// The number of events between two updates; takes a few tenths of a second.
-constexpr std::uint64_t stretchOfEvents = 1'000'000;
+constexpr std::uint64_t eventsPerBatch = 1'000'000;
 constexpr int readingsAtOnce = 24;
 
 } // namespace
@@ -35,7 +35,7 @@ public:
             m_version = order.version;
         }
         m_readings->setStates(order.states);
-        m_meter->grow(EventId(std::min(order.events, m_meter->size().value + stretchOfEvents)));
+        m_meter->grow(EventId(std::min(order.events, m_meter->size().value + eventsPerBatch)));
         auto made = std::make_shared<Measurements>();
         made->trace = order.trace;
         made->protocol = order.trace->about().card.id;

@@ -89,7 +89,7 @@ void PlotView::drawForeground(QPainter* painter, const QRectF& rect)
     }
     if (overTime()) {
         paintTimes(*painter, area);
-        paintStretches(*painter, area);
+        paintIntervals(*painter, area);
         paintMarks(*painter, area);
     } else {
         paintPercents(*painter, area);
@@ -110,7 +110,7 @@ void PlotView::paintNothing(QPainter& painter, const QRectF& area) const
 }
 
 /// The timeline's range, and the selection in progress.
-void PlotView::paintStretches(QPainter& painter, const QRectF& area) const
+void PlotView::paintIntervals(QPainter& painter, const QRectF& area) const
 {
     if (m_band) {
         const auto from = std::clamp(xOf(m_band->from), area.left(), area.right());

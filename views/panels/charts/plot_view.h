@@ -109,7 +109,7 @@ private:
     void drawStrokes();
     [[nodiscard]] std::vector<ShownMark> marksIn(const QRectF& area) const;
     void paintNothing(QPainter& painter, const QRectF& area) const;
-    void paintStretches(QPainter& painter, const QRectF& area) const;
+    void paintIntervals(QPainter& painter, const QRectF& area) const;
     void paintMarks(QPainter& painter, const QRectF& area) const;
     void paintTimes(QPainter& painter, const QRectF& area) const;
     void paintPercents(QPainter& painter, const QRectF& area) const;

@@ -35,7 +35,7 @@ Minimap::Minimap(Canvas& canvas, QWidget* parent)
     connect(&canvas, &Canvas::shownChanged, this, qOverload<>(&QWidget::update));
 }
 
-double Minimap::stretch() const
+double Minimap::scaleFactor() const
 {
     const auto& prepared = m_canvas.prepared();
     return prepared && prepared->minimapScale.width > 0 ? width() / prepared->minimapScale.width
@@ -55,7 +55,7 @@ void Minimap::paintEvent(QPaintEvent*)
 void Minimap::moveTo(double x)
 {
     if (const auto& prepared = m_canvas.prepared()) {
-        m_canvas.centreOn(prepared->minimapScale.at((x - m_grip) / stretch()));
+        m_canvas.centreOn(prepared->minimapScale.at((x - m_grip) / scaleFactor()));
     }
 }
 
@@ -66,8 +66,8 @@ void Minimap::mousePressEvent(QMouseEvent* event)
         return;
     }
     const auto& scale = m_canvas.scale();
-    const double from = prepared->minimapScale.x(scale.first) * stretch();
-    const double to = prepared->minimapScale.x(scale.last()) * stretch();
+    const double from = prepared->minimapScale.x(scale.first) * scaleFactor();
+    const double to = prepared->minimapScale.x(scale.last()) * scaleFactor();
     const double x = event->position().x();
     m_grip = x >= from && x <= to ? x - (from + to) / 2 : 0;
     if (m_grip == 0) {

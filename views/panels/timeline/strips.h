@@ -29,7 +29,7 @@ protected:
 
 private:
     void moveTo(double x);
-    [[nodiscard]] double stretch() const;
+    [[nodiscard]] double scaleFactor() const;
 
     Canvas& m_canvas;
     double m_grip = 0; ///< the distance from the centre of the visible range to where the drag

@@ -205,7 +205,7 @@ void TimelineCommands::askNodes()
 /// Without an instant it folds all of them.
 void TimelineCommands::foldQuiet(std::optional<Instant> around)
 {
-    auto folds = render::quietStretches(*m_shared.run.trace(), EventId(m_shared.run.events()));
+    auto folds = render::quietIntervals(*m_shared.run.trace(), EventId(m_shared.run.events()));
     const auto isWanted = [&](const render::Fold& fold) {
         return !around || (fold.from <= *around && *around <= fold.to);
     };

@@ -9,14 +9,14 @@
 
 namespace lightcone::real::cluster {
 
-Result<std::vector<Entry>> entriesOf(const EncodedEntries& stretch)
+Result<std::vector<Entry>> entriesOf(const EncodedEntries& interval)
 {
     std::vector<Entry> entries;
-    ByteReader reader(stretch.entries);
-    for (auto number = stretch.first; number != stretch.first + stretch.count; ++number) {
+    ByteReader reader(interval.entries);
+    for (auto number = interval.first; number != interval.first + interval.count; ++number) {
         if (!reader.ok() || reader.atEnd()) {
             return fail("a batch of inputs ends before the last of its "
-                        + std::to_string(stretch.count) + " entries");
+                        + std::to_string(interval.count) + " entries");
         }
         auto entry = describe::decode<Entry>(reader);
         if (!reader.ok()) {
@@ -32,16 +32,16 @@ Result<std::vector<Entry>> entriesOf(const EncodedEntries& stretch)
     }
     if (!reader.atEnd()) {
         return fail("a batch of inputs continues after the last of its "
-                    + std::to_string(stretch.count) + " entries");
+                    + std::to_string(interval.count) + " entries");
     }
     return entries;
 }
 
-void rewriteForWire3(EncodedEntries& stretch)
+void rewriteForWire3(EncodedEntries& interval)
 {
-    auto entries = entriesOf(stretch).value();
-    stretch.entries.clear();
-    ByteWriter writer(stretch.entries);
+    auto entries = entriesOf(interval).value();
+    interval.entries.clear();
+    ByteWriter writer(interval.entries);
     for (auto& entry : entries) {
         entry.what = forWire3(std::move(entry.what));
         describe::encode(entry, writer);
@@ -152,31 +152,31 @@ bool InputLog::isSmall(const KeptState& kept) const
 EncodedEntries InputLog::read(std::uint64_t from, std::size_t maxBytes) const
 {
     check(from >= oldest(), "an entry that is not forgotten yet");
-    EncodedEntries stretch{from, 0, {}};
+    EncodedEntries interval{from, 0, {}};
     auto block = std::ranges::upper_bound(m_blocks, from, {}, &Block::first);
     if (from > m_last || block == m_blocks.begin()) {
-        return stretch;
+        return interval;
     }
     for (--block; block != m_blocks.end(); ++block) {
         const auto skip = std::max(from, block->first) - block->first;
         const auto begin = skip == 0 ? 0 : block->ends[skip - 1];
-        const auto room = maxBytes - std::min(maxBytes, stretch.entries.size());
+        const auto room = maxBytes - std::min(maxBytes, interval.entries.size());
         // At least one entry, or a large one would block a reader forever.
         auto end = std::ranges::upper_bound(block->ends, begin + room) - block->ends.begin();
         if (std::cmp_less_equal(end, skip)) {
-            if (stretch.count != 0) {
+            if (interval.count != 0) {
                 break;
             }
             end = static_cast<std::ptrdiff_t>(skip) + 1;
         }
         const auto last = static_cast<std::size_t>(end);
-        stretch.entries.append(block->bytes, begin, block->ends[last - 1] - begin);
-        stretch.count += last - skip;
+        interval.entries.append(block->bytes, begin, block->ends[last - 1] - begin);
+        interval.count += last - skip;
         if (last != block->ends.size()) {
             break;
         }
     }
-    return stretch;
+    return interval;
 }
 
 } // namespace lightcone::real::cluster

@@ -34,9 +34,9 @@ LiveRecord::LiveRecord(const scenario::parser::PlanPtr& plan,
     : m_maxEvents(settings.maxEvents)
     , m_mirrored(std::make_unique<mirror::MirroredRun>(plan))
     , m_recorder(settings, cluster)
-    , m_stretches(m_recorder.folder(), [this](const session::Stretch& stretch) {
-        return [view = m_mirrored->view(), stretch](const auto& file) {
-            return save(view, stretch, file);
+    , m_captures(m_recorder.folder(), [this](const session::CaptureInterval& interval) {
+        return [view = m_mirrored->view(), interval](const auto& file) {
+            return save(view, interval, file);
         };
     })
 {
@@ -46,12 +46,12 @@ LiveRecord::LiveRecord(const scenario::parser::PlanPtr& plan,
 LiveRecord::~LiveRecord()
 {
     finishRebuild();
-    m_stretches.write();
+    m_captures.write();
 }
 
 void LiveRecord::arm()
 {
-    m_stretches.follow(m_mirrored->trace());
+    m_captures.follow(m_mirrored->trace());
 }
 
 void LiveRecord::take(const mirror::Input& input)
@@ -73,15 +73,15 @@ void LiveRecord::take(const mirror::Input& input)
                            || event.kind == Kind::Deliver || event.kind == Kind::Drop;
                        m_notable += routine ? 0 : 1;
                        if (event.kind == Kind::Violation) {
-                           m_stretches.keep(
+                           m_captures.keep(
                                id, world.monitor().checkAt(event.tag).card.name + " is broken");
                        }
                    });
     if (world.last() != before) {
-        if (m_stretches.asksStates()) {
+        if (m_captures.asksStates()) {
             m_asked.update(world);
         }
-        m_stretches.checkTrigger(&m_asked.cluster);
+        m_captures.checkTrigger(&m_asked.cluster);
     }
 }
 
@@ -92,7 +92,7 @@ std::deque<mirror::Input> LiveRecord::rewind(Instant time)
     undone.clear();
     m_rebuilt = newest().rewound(time, undone);
     m_recorder.rewind();
-    m_stretches.rewind(m_rebuilt->trace());
+    m_captures.rewind(m_rebuilt->trace());
     return undone;
 }
 
@@ -101,14 +101,14 @@ void LiveRecord::finishRebuild()
     if (m_rebuilt) {
         trace::carryAnnotations(*m_mirrored->trace(), *m_rebuilt->trace());
         m_mirrored = std::move(m_rebuilt);
-        m_stretches.finishRebuild();
+        m_captures.finishRebuild();
     }
 }
 
 bool LiveRecord::shorten(bool needed)
 {
     const auto quarter = m_maxEvents / 4;
-    const auto maximum = needed || m_stretches.waits() ? 4 * m_maxEvents : m_maxEvents;
+    const auto maximum = needed || m_captures.waits() ? 4 * m_maxEvents : m_maxEvents;
     if (m_mirrored->trace()->size() + quarter < maximum) {
         if (m_next && m_next->trace()->size() > 2 * quarter) {
             m_next.reset();
@@ -121,7 +121,7 @@ bool LiveRecord::shorten(bool needed)
     if (m_next->trace()->size() < quarter) {
         return false;
     }
-    m_stretches.write();
+    m_captures.write();
     keepNotes();
     m_mirrored = std::move(m_next);
     ++m_shortenings;
@@ -133,7 +133,7 @@ bool LiveRecord::grow(const scenario::parser::PlanPtr& plan)
 {
     const bool renumbered = m_mirrored->isLaterPart();
     if (renumbered) {
-        m_stretches.write();
+        m_captures.write();
         keepNotes();
     }
     m_next.reset();
@@ -145,7 +145,7 @@ bool LiveRecord::grow(const scenario::parser::PlanPtr& plan)
 
 void LiveRecord::clear()
 {
-    m_stretches.write();
+    m_captures.write();
     keepNotes();
     m_recorder.beginAnew();
     m_next.reset();
@@ -157,7 +157,7 @@ void LiveRecord::clear()
 void LiveRecord::keepNotes()
 {
     if (!m_mirrored->trace()->annotations().upTo(m_mirrored->world().last()).empty()) {
-        m_stretches.writeLater("your notes", [view = m_mirrored->view()](const auto& file) {
+        m_captures.writeLater("your notes", [view = m_mirrored->view()](const auto& file) {
             return saveSimulation(view, file);
         });
     }
@@ -166,23 +166,23 @@ void LiveRecord::keepNotes()
 void LiveRecord::flush(Duration now)
 {
     m_recorder.flush();
-    m_stretches.flush(m_mirrored->world().now(), now);
+    m_captures.flush(m_mirrored->world().now(), now);
 }
 
-Result<void> LiveRecord::save(const mirror::MirroredView& view, const session::Stretch& stretch,
+Result<void> LiveRecord::save(const mirror::MirroredView& view, const session::CaptureInterval& interval,
                               const std::filesystem::path& file)
 {
-    const auto last = std::min(trace::eventAt(*view.trace, stretch.until), EventId(view.events));
-    const auto frame = view.frameAt(trace::eventAt(*view.trace, stretch.from - Duration(1)));
+    const auto last = std::min(trace::eventAt(*view.trace, interval.until), EventId(view.events));
+    const auto frame = view.frameAt(trace::eventAt(*view.trace, interval.from - Duration(1)));
     auto& world = frame->world;
     mirror::MirroredRun mirrored(world);
     view.log->forEach(frame->inputs, [&](const mirror::Input& input) {
-        const bool before = world.last() < stretch.trigger;
+        const bool before = world.last() < interval.trigger;
         world.take(input, nullptr);
         mirrored.take(input);
-        if (before && world.last() >= stretch.trigger) {
+        if (before && world.last() >= interval.trigger) {
             mirrored.take(
-                {.at = input.at, .what = mirror::Remarked{"kept because: " + stretch.why}});
+                {.at = input.at, .what = mirror::Remarked{"kept because: " + interval.why}});
         }
         return world.last() < last;
     });
@@ -191,7 +191,7 @@ Result<void> LiveRecord::save(const mirror::MirroredView& view, const session::S
 
 session::RecorderStatus LiveRecord::status() const
 {
-    auto status = m_stretches.status();
+    auto status = m_captures.status();
     status.shortenings = m_shortenings;
     if (!m_recorder.problem().empty()) {
         status.problem = m_recorder.problem();

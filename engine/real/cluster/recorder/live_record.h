@@ -70,7 +70,7 @@ public:
     /// Writes what is due. now: any clock that goes on when the nodes do nothing.
     void flush(Duration now);
 
-    session::Stretches& stretches() { return m_stretches; }
+    session::CaptureManager& captures() { return m_captures; }
 
     [[nodiscard]] session::RecorderStatus status() const;
 
@@ -80,7 +80,7 @@ public:
 private:
     void arm();
     void keepNotes();
-    static Result<void> save(const mirror::MirroredView&, const session::Stretch&,
+    static Result<void> save(const mirror::MirroredView&, const session::CaptureInterval&,
                              const std::filesystem::path&);
 
     std::uint64_t m_maxEvents;
@@ -92,7 +92,7 @@ private:
     std::uint64_t m_notable = 0;
     std::uint64_t m_shortenings = 0;
     LiveQueryView m_asked;
-    session::Stretches m_stretches;
+    session::CaptureManager m_captures;
 };
 
 } // namespace lightcone::real::cluster

@@ -93,7 +93,7 @@ bool LiveSource::tendPolls(bool isLookedAt)
 /// The trigger goes along, if the other run has what it asks about.
 void LiveSource::showPolls(bool shows)
 {
-    const auto trigger = stretches().status().trigger;
+    const auto trigger = captures().status().trigger;
     auto settings = m_cluster.wanted.watch;
     settings.maxEvents /= 10; // each poll keeps a state
     settings.partEvents /= 10;
@@ -106,11 +106,11 @@ void LiveSource::showPolls(bool shows)
     const auto& about =
         shows ? m_polled->run().trace()->about() : m_record.mirrored().trace()->about();
     if (trigger.query.empty()) {
-        stretches().setTrigger(trigger, std::nullopt);
+        captures().setTrigger(trigger, std::nullopt);
     } else if (auto query = analysis::query::Query::parse(
                    trigger.query,
                    analysis::query::Context::of(about, analysis::query::Scope::Both))) {
-        stretches().setTrigger(trigger, std::move(*query));
+        captures().setTrigger(trigger, std::move(*query));
     } else {
         complain("keep the trigger", query.error().message);
     }

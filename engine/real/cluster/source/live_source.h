@@ -100,9 +100,9 @@ public:
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override;
     void describe(session::Snapshot&) const override;
 
-    session::Stretches& stretches() override
+    session::CaptureManager& captures() override
     {
-        return m_polled ? m_polled->stretches() : m_record.stretches();
+        return m_polled ? m_polled->captures() : m_record.captures();
     }
     [[nodiscard]] bool ownsNodes() const override { return m_cluster.wanted.keeper != nullptr; }
     Result<void> endFaults(const std::vector<std::string>& lines) override

@@ -57,7 +57,7 @@ public:
 
     [[nodiscard]] EventId last() const override { return m_head; }
     [[nodiscard]] Instant now() const override { return (*m_shown->trace)[m_head].at; }
-    session::Stretches& stretches() override { return m_recorder.stretches(); }
+    session::CaptureManager& captures() override { return m_recorder.captures(); }
     void close() override { m_closes = true; }
 
     BackgroundWork tend(bool /*hasForks*/) override
@@ -188,7 +188,7 @@ private:
         if (const auto before = std::exchange(m_shown, newest()); before != m_shown) {
             m_head = std::max(m_shown->sameEvent(*before, m_head), EventId(1));
             if (!m_shown->takeNotesOf(*before)) {
-                stretches().writeLater("your notes", [before](const std::filesystem::path& file) {
+                captures().writeLater("your notes", [before](const std::filesystem::path& file) {
                     return before->save(file.string());
                 });
             }

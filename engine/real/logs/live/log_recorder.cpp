@@ -8,10 +8,10 @@ LogRecorder::LogRecorder(const FollowOptions& options)
     : m_options(options.import)
     , m_newest(std::make_shared<LogRevision>(LogRevision::empty()))
     , m_folder(options.watch, "logs")
-    , m_stretches(m_folder.path(),
-                  [this](const session::Stretch& stretch) { return writerOf(stretch); })
+    , m_captures(m_folder.path(),
+                  [this](const session::CaptureInterval& interval) { return writerOf(interval); })
 {
-    m_stretches.follow(m_newest->run->trace);
+    m_captures.follow(m_newest->run->trace);
     if (!m_folder.path().empty()) {
         noteWrite(m_folder.claim());
     }
@@ -19,7 +19,7 @@ LogRecorder::LogRecorder(const FollowOptions& options)
 
 LogRecorder::~LogRecorder()
 {
-    m_stretches.write();
+    m_captures.write();
     writePart();
 }
 
@@ -27,27 +27,27 @@ void LogRecorder::take(LogRevision revision)
 {
     const auto& before = *m_newest->run;
     const auto& run = *revision.run;
-    if (const auto query = m_stretches.armedQuery(); query.empty()) {
+    if (const auto query = m_captures.armedQuery(); query.empty()) {
         m_trigger.reset();
     } else if (!m_trigger || m_trigger->query() != query) {
         m_trigger.emplace(query, before, before.last());
     }
-    m_stretches.moveTo(run.trace, [&](EventId event) { return run.sameEvent(before, event); });
+    m_captures.moveTo(run.trace, [&](EventId event) { return run.sameEvent(before, event); });
     m_newest = std::make_shared<LogRevision>(std::move(revision));
     for (const auto& check : run.checks) {
         if (check.verdict.isBroken()
             && m_broken.emplace(run.trace->about().card.title, check.card.name).second) {
-            m_stretches.keep(check.recorded, check.card.name + ": " + check.verdict.text);
+            m_captures.keep(check.recorded, check.card.name + ": " + check.verdict.text);
         }
     }
     if (!m_trigger) {
         return;
     }
     if (const auto onsets = m_trigger->findNew(run); !onsets) {
-        m_stretches.fire(onsets.error());
+        m_captures.fire(onsets.error());
     } else {
         for (const auto event : *onsets) {
-            m_stretches.fire(event);
+            m_captures.fire(event);
         }
     }
 }
@@ -55,10 +55,10 @@ void LogRecorder::take(LogRevision revision)
 std::optional<KeptLines::Selection> LogRecorder::shorten(const FollowedRun& shown)
 {
     const auto max = m_folder.settings().maxEvents;
-    if (m_newest->lines.weight() < (m_stretches.waits() ? 4 * max : max)) {
+    if (m_newest->lines.weight() < (m_captures.waits() ? 4 * max : max)) {
         return std::nullopt;
     }
-    m_stretches.write();
+    m_captures.write();
     writePart();
     KeptLines::Selection selection{max / 4};
     for (const auto& note : shown.trace->annotations().upTo(shown.last())) {
@@ -68,14 +68,14 @@ std::optional<KeptLines::Selection> LogRecorder::shorten(const FollowedRun& show
     return selection;
 }
 
-session::Stretches::Writer LogRecorder::writerOf(const session::Stretch& stretch) const
+session::CaptureManager::Writer LogRecorder::writerOf(const session::CaptureInterval& interval) const
 {
-    return [whole = m_newest, options = m_options, stretch](const std::filesystem::path& file) {
-        const KeptLines::Selection selection{whole->lines.weight(), stretch.from};
+    return [whole = m_newest, options = m_options, interval](const std::filesystem::path& file) {
+        const KeptLines::Selection selection{whole->lines.weight(), interval.from};
         const auto run = whole->next(selection, {}, options).run;
         (void)run->takeNotesOf(*whole->run);
         run->trace->annotations().put(trace::Annotation{
-            run->sameEvent(*whole->run, stretch.trigger), {}, "kept because: " + stretch.why});
+            run->sameEvent(*whole->run, interval.trigger), {}, "kept because: " + interval.why});
         return run->save(file.string());
     };
 }
@@ -108,12 +108,12 @@ void LogRecorder::flush(Duration now)
     if (m_part.valid() && m_part.wait_for(Duration{}) == std::future_status::ready) {
         noteWrite(m_part.get());
     }
-    m_stretches.flush((*m_newest->run->trace)[m_newest->run->last()].at, now);
+    m_captures.flush((*m_newest->run->trace)[m_newest->run->last()].at, now);
 }
 
 session::RecorderStatus LogRecorder::status() const
 {
-    auto status = m_stretches.status();
+    auto status = m_captures.status();
     status.shortenings = m_parts;
     status.problem = m_problem.empty() ? status.problem : m_problem;
     return status;

@@ -30,11 +30,11 @@ public:
     /// now: any steady clock.
     void flush(Duration now);
 
-    session::Stretches& stretches() { return m_stretches; }
+    session::CaptureManager& captures() { return m_captures; }
     [[nodiscard]] session::RecorderStatus status() const;
 
 private:
-    [[nodiscard]] session::Stretches::Writer writerOf(const session::Stretch&) const;
+    [[nodiscard]] session::CaptureManager::Writer writerOf(const session::CaptureInterval&) const;
     void writePart();
     void noteWrite(const Result<void>&);
 
@@ -46,7 +46,7 @@ private:
     std::string m_problem;
     std::optional<OnsetFinder> m_trigger;
     std::set<std::pair<std::string, std::string>> m_broken; ///< runs and their rules
-    session::Stretches m_stretches;
+    session::CaptureManager m_captures;
 };
 
 } // namespace lightcone::real::logs

@@ -88,7 +88,7 @@ public:
 
     [[nodiscard]] EventId last() const override { return m_record.head(); }
     [[nodiscard]] Instant now() const override { return m_record.now(); }
-    session::Stretches& stretches() override { return m_record.stretches(); }
+    session::CaptureManager& captures() override { return m_record.captures(); }
 
     BackgroundWork tend(bool /*hasForks*/) override
     {

@@ -90,13 +90,13 @@ TEST(Operations, RoundTripsAreTheMessagesOneAfterTheOther)
 std::vector<std::pair<Duration, Duration>> unavailable(const HandMade& run)
 {
     std::vector<std::pair<Duration, Duration>> all;
-    for (const auto& stretch : totalsOf(run.meter()).unavailable) {
-        all.emplace_back(stretch.from.time_since_epoch(), stretch.to.time_since_epoch());
+    for (const auto& interval : totalsOf(run.meter()).unavailable) {
+        all.emplace_back(interval.from.time_since_epoch(), interval.to.time_since_epoch());
     }
     return all;
 }
 
-using Stretches = std::vector<std::pair<Duration, Duration>>;
+using Intervals = std::vector<std::pair<Duration, Duration>>;
 
 TEST(Unavailable, UnavailableMeansWaitingWithoutAnswers)
 {
@@ -104,7 +104,7 @@ TEST(Unavailable, UnavailableMeansWaitingWithoutAnswers)
     run.operation(0ms, 90ms, 1);
     run.operation(500ms, 510ms, 2); // there was no request before
     run.operation(600ms, 900ms, 3);
-    EXPECT_EQ(unavailable(run), (Stretches{{600ms, 900ms}}));
+    EXPECT_EQ(unavailable(run), (Intervals{{600ms, 900ms}}));
 }
 
 TEST(Unavailable, RefusalsDoNotEndUnavailability)
@@ -115,7 +115,7 @@ TEST(Unavailable, RefusalsDoNotEndUnavailability)
         run.operation(10ms + 20ms * i, 15ms + 20ms * i, 2 + i, Answer::Refused);
     }
     run.operation(410ms, 420ms, 30);
-    EXPECT_EQ(unavailable(run), (Stretches{{10ms, 420ms}}));
+    EXPECT_EQ(unavailable(run), (Intervals{{10ms, 420ms}}));
 }
 
 TEST(Unavailable, EndsWhereClientsGaveUpAndStayedAway)
@@ -123,7 +123,7 @@ TEST(Unavailable, EndsWhereClientsGaveUpAndStayedAway)
     HandMade run;
     run.operation(0ms, 300ms, 1, Answer::Unknown);
     run.operation(5s, 5005ms, 2);
-    EXPECT_EQ(unavailable(run), (Stretches{{0ms, 300ms}}));
+    EXPECT_EQ(unavailable(run), (Intervals{{0ms, 300ms}}));
 }
 
 TEST(Unavailable, GoesOnToTheEndOfTheRun)
@@ -133,7 +133,7 @@ TEST(Unavailable, GoesOnToTheEndOfTheRun)
     run.event(60ms, Kind::Crash, n1);
     EXPECT_THAT(unavailable(run), IsEmpty());
     run.event(400ms, Kind::Crash, n2);
-    EXPECT_EQ(unavailable(run), (Stretches{{50ms, 400ms}}));
+    EXPECT_EQ(unavailable(run), (Intervals{{50ms, 400ms}}));
     EXPECT_EQ(totalsOf(run.meter()).unavailableTime, 350ms);
 }
 

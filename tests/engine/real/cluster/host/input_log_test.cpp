@@ -70,13 +70,13 @@ TEST(InputLog, ReadsAtMostTheGivenBytesButAtLeastOneEntry)
     }
     std::uint64_t next = 1;
     while (next <= 50) {
-        const auto stretch = feed.read(next, 100);
-        ASSERT_GT(stretch.count, 0u);
-        EXPECT_LE(stretch.entries.size(), 100u);
-        const auto read = entriesOf(stretch);
+        const auto interval = feed.read(next, 100);
+        ASSERT_GT(interval.count, 0u);
+        EXPECT_LE(interval.entries.size(), 100u);
+        const auto read = entriesOf(interval);
         ASSERT_TRUE(read) << read.error().text();
         EXPECT_EQ(read->front().number, next);
-        next += stretch.count;
+        next += interval.count;
     }
     EXPECT_EQ(feed.read(7, 1).count, 1u);
 }
@@ -96,8 +96,8 @@ TEST(InputLog, DropsTheOldestButKeepsACompleteHistoryFromACheckpoint)
         ASSERT_LE(feed.size(), 2000u + 500u + 200u);
     }
     EXPECT_GT(forgotten, 1800u);
-    const auto stretch = feed.read(feed.oldestState().entry + 1, 1 << 20);
-    const auto read = entriesOf(stretch);
+    const auto interval = feed.read(feed.oldestState().entry + 1, 1 << 20);
+    const auto read = entriesOf(interval);
     ASSERT_TRUE(read) << read.error().text();
     EXPECT_EQ(read->back().number, 2000u);
 }

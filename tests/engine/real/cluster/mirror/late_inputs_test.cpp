@@ -52,7 +52,7 @@ protected:
     /// Writes what waits.
     std::size_t keptFiles()
     {
-        run.record.stretches().write();
+        run.record.captures().write();
         EXPECT_TRUE(testing::eventually([this] {
             run.record.flush({});
             return run.record.status().keeping.empty();
@@ -203,7 +203,7 @@ TEST_F(LateInputs, ATriggerFiresOnceForEachEvent)
 {
     begin();
     const std::string text = "kind == pause";
-    run.record.stretches().setTrigger(
+    run.record.captures().setTrigger(
         {text, 100ms, 100ms},
         analysis::query::Query::parse(
             text, analysis::query::Context::of(run.plan->about, analysis::query::Scope::Both))

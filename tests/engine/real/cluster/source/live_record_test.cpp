@@ -77,7 +77,7 @@ protected:
 
     void trigger(real::cluster::LiveRecord& record, const std::string& text, Duration around)
     {
-        record.stretches().setTrigger(
+        record.captures().setTrigger(
             {text, around, around},
             analysis::query::Query::parse(
                 text, analysis::query::Context::of(plan->about, analysis::query::Scope::Both))

@@ -169,7 +169,7 @@ TEST_F(PolledForLong, PartsAreWholeAndTheOldestAreRemoved)
 TEST_F(PolledForLong, ATriggerKeepsTheStretchAroundALostLeader)
 {
     const std::string text = "count(role == leader) == 0";
-    begin().stretches().setTrigger(
+    begin().captures().setTrigger(
         {text, 5s, 3s},
         analysis::query::Query::parse(
             text, analysis::query::Context::of(about, analysis::query::Scope::Both))

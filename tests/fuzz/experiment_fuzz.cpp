@@ -11,10 +11,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         lightcone::check(parseDesign(textOf(prepared->design), {}).has_value(),
                          "a written experiment that can be read");
     }
-    if (std::optional<Study> study; mergeInto(study, text) && study) {
-        study->outcome = outcomeOf(study->experiment, study->samples, CompareCases::Now);
+    if (std::optional<ExperimentResults> results; mergeInto(results, text) && results) {
+        results->outcome = outcomeOf(results->experiment, results->samples, CompareCases::Now);
         for (const auto format : fileFormats) {
-            fileOf(*study, format, {});
+            fileOf(*results, format, {});
         }
     }
     return 0;

@@ -19,7 +19,7 @@
 namespace lightcone::cli {
 namespace {
 
-using search::experiment::Study;
+using search::experiment::ExperimentResults;
 
 void addExperimentOptions(Options& given)
 {
@@ -145,7 +145,7 @@ void listExperiments(const Options& given)
     }
 }
 
-void runStudy(Study& study, const Options& given)
+void runExperimentShard(ExperimentResults& results, const Options& given)
 {
     const auto part = given.find("shard").value_or("1/1");
     const auto slash = part.find('/');
@@ -160,40 +160,40 @@ void runStudy(Study& study, const Options& given)
     }
     noteThreads(work.threads != 0 ? work.threads : processorCount());
     const CaughtInterrupts interrupts(CaughtInterrupts::Second::EndsProgram);
-    const ShownWork shown(study.experiment.design.file);
+    const ShownWork shown(results.experiment.design.file);
     required(
-        runMissing(study.experiment, study.samples, work, {shown.work().report, wasInterrupted}));
-    study.outcome =
-        outcomeOf(study.experiment, study.samples,
+        runMissing(results.experiment, results.samples, work, {shown.work().report, wasInterrupted}));
+    results.outcome =
+        outcomeOf(results.experiment, results.samples,
                   work.shards > 1 || wasInterrupted() ? search::experiment::CompareCases::NotYet
                                                       : search::experiment::CompareCases::Now);
 }
 
-Study mergedStudy(const Options& given)
+ExperimentResults mergedResults(const Options& given)
 {
     for (const std::string option : {"vary", "seeds", "measure", "seed", "set", "shard"}) {
         if (given.has(option)) {
             refuse("--merge runs nothing: expected no --" + option);
         }
     }
-    std::optional<Study> study;
+    std::optional<ExperimentResults> results;
     for (const auto& file : given.list("experiment")) {
-        required(mergeInto(study, wholeFile(file)), file);
+        required(mergeInto(results, wholeFile(file)), file);
     }
-    if (!study) {
+    if (!results) {
         refuse("--merge: expected files that experiment --json has written");
     }
-    const auto& outcome = study->outcome =
-        outcomeOf(study->experiment, study->samples, search::experiment::CompareCases::Now);
+    const auto& outcome = results->outcome =
+        outcomeOf(results->experiment, results->samples, search::experiment::CompareCases::Now);
     if (outcome.done < outcome.wanted) {
         refuse(fmt::format("--merge: the files have {} of {} runs: expected all shards",
                            outcome.done, outcome.wanted));
     }
-    return std::move(*study);
+    return std::move(*results);
 }
 
 /// Empty if no file is wanted.
-std::string studyFormatOf(const Options& given)
+std::string resultsFormatOf(const Options& given)
 {
     const auto output = given.find("output");
     if (given.has("scenario-of") && (output || given.has("to") || given.has("json"))) {
@@ -215,16 +215,16 @@ std::string studyFormatOf(const Options& given)
     return format;
 }
 
-void printStudy(const Study& study)
+void printExperimentResults(const ExperimentResults& results)
 {
-    const auto told = tellingOf(study, {});
+    const auto told = tellingOf(results, {});
     const auto print = [](const std::string& line) {
         std::cout << line << (line.empty() ? "" : "\n");
     };
-    const auto& outcome = study.outcome;
+    const auto& outcome = results.outcome;
     print(outcome.broken > 0 ? told.checks + "\n" : "");
-    print(study.experiment.design.title);
-    print(told.cluster + " · " + measureText(study.experiment, {}) + "\n");
+    print(results.experiment.design.title);
+    print(told.cluster + " · " + measureText(results.experiment, {}) + "\n");
     printTable(told.table);
     print("\n"
           + (outcome.hasVerdict ? told.result
@@ -236,17 +236,17 @@ void printStudy(const Study& study)
     print(outcome.broken > 0 ? "" : told.checks);
     if (outcome.worst) {
         print(fmt::format("The worst run (--scenario-of {}): {}", *outcome.worst,
-                          runText(study, *outcome.worst, {})));
+                          runText(results, *outcome.worst, {})));
     }
 }
 
-int statusOfStudy(const Study& study, const Options& given)
+int exitStatusOfResults(const ExperimentResults& results, const Options& given)
 {
-    const auto& outcome = study.outcome;
-    const auto& design = study.experiment.design;
+    const auto& outcome = results.outcome;
+    const auto& design = results.experiment.design;
     for (std::size_t i = 0; i < outcome.held.size(); ++i) {
         if (const auto& line = design.expectations[i]; !outcome.held[i]) {
-            given.warn(Error{"'" + line.text + "' does not hold: " + foundText(study, line, {}),
+            given.warn(Error{"'" + line.text + "' does not hold: " + foundText(results, line, {}),
                              design.file, design.file.empty() ? 0 : line.location.line}
                            .text());
         }
@@ -259,17 +259,17 @@ int statusOfStudy(const Study& study, const Options& given)
 /// `--measure p99,throughput` makes one experiment for each.
 int printEachMeasure(const Options& given, const std::string& list)
 {
-    std::vector<Study> studies;
+    std::vector<ExperimentResults> resultses;
     std::istringstream measures(list);
     for (std::string measure; std::getline(measures, measure, ',');) {
-        studies.push_back({experimentOf(given, measure)});
+        resultses.push_back({experimentOf(given, measure)});
     }
     int status = fine;
-    for (auto& study : studies) {
-        runStudy(study, given);
-        std::cout << (&study == &studies.front() ? "" : "\n");
-        printStudy(study);
-        const int own = statusOfStudy(study, given);
+    for (auto& study : resultses) {
+        runExperimentShard(study, given);
+        std::cout << (&study == &resultses.front() ? "" : "\n");
+        printExperimentResults(study);
+        const int own = exitStatusOfResults(study, given);
         status = status == fine || own == failed ? own : status;
         if (wasInterrupted()) {
             break;
@@ -289,7 +289,7 @@ int runExperiment(const Words& arguments)
         listExperiments(given);
         return fine;
     }
-    const auto format = studyFormatOf(given);
+    const auto format = resultsFormatOf(given);
     const auto measure = given.find("measure");
     const bool onlyPrints =
         format.empty() && !given.has("json") && !given.has("merge") && !given.has("scenario-of");
@@ -303,10 +303,10 @@ int runExperiment(const Words& arguments)
         checkNoInput(*path, "-o", given.list("experiment"));
         output = required(OutputFile::open(*path));
     }
-    auto study = given.has("merge") ? mergedStudy(given) : Study{experimentOf(given, measure)};
+    auto study = given.has("merge") ? mergedResults(given) : ExperimentResults{experimentOf(given, measure)};
     const auto wanted = given.find("scenario-of");
     if (!given.has("merge") && wanted.value_or("worst") == "worst") {
-        runStudy(study, given);
+        runExperimentShard(study, given);
     }
     if (wanted) {
         const auto run = wanted == "worst" ? study.outcome.worst : countIn(*wanted);
@@ -331,9 +331,9 @@ int runExperiment(const Words& arguments)
     if (given.has("json")) {
         std::cout << fileOf(study, "json", {});
     } else if (output || format.empty()) {
-        printStudy(study);
+        printExperimentResults(study);
     }
-    return statusOfStudy(study, given);
+    return exitStatusOfResults(study, given);
 }
 
 } // namespace lightcone::cli

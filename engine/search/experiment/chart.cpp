@@ -33,20 +33,20 @@ double shareOf(std::size_t part, std::size_t whole)
 class FigureAxis
 {
 public:
-    explicit FigureAxis(const Study& study)
-        : m_unit(study.experiment.measure.unit)
+    explicit FigureAxis(const ExperimentResults& results)
+        : m_unit(results.experiment.measure.unit)
     {
         Interval all{never, 0};
         const auto cover = [&](double figure) {
             m_finiteShare = figure == never ? 0.9 : m_finiteShare;
             all = {std::min(all.low, figure), std::max(all.high, figure == never ? 0 : figure)};
         };
-        for (const auto& sample : study.samples) {
+        for (const auto& sample : results.samples) {
             if (sample.isMeasured()) {
                 cover(sample.figure);
             }
         }
-        for (const auto& each : study.experiment.cases) {
+        for (const auto& each : results.experiment.cases) {
             if (each.published) {
                 cover(*each.published);
             }
@@ -94,25 +94,25 @@ private:
 };
 
 /// The ranks that get a dot: both ends, evenly spaced ones between them, and some broken runs.
-std::vector<std::size_t> drawnRanks(const Study& study, const CaseOutcome& own)
+std::vector<std::size_t> drawnRanks(const ExperimentResults& results, const CaseOutcome& own)
 {
     constexpr std::size_t maxDots = 3000;
     const auto count = own.ranked.size();
-    const auto stride = 1 + count * study.outcome.cases.size() / maxDots;
+    const auto stride = 1 + count * results.outcome.cases.size() / maxDots;
     std::vector<std::size_t> ranks;
     for (std::size_t rank = 0, broken = 0; rank < count; ++rank) {
         const auto run = own.ranked[rank];
-        if (rank % stride == 0 || rank + 1 == count || run == study.outcome.worst
-            || (study.samples[run].isBroken() && ++broken <= 20)) {
+        if (rank % stride == 0 || rank + 1 == count || run == results.outcome.worst
+            || (results.samples[run].isBroken() && ++broken <= 20)) {
             ranks.push_back(rank);
         }
     }
     return ranks;
 }
 
-void addValueTicks(Chart& chart, const Study& study, std::size_t columns, const Language& say)
+void addValueTicks(Chart& chart, const ExperimentResults& results, std::size_t columns, const Language& say)
 {
-    const auto& experiment = study.experiment;
+    const auto& experiment = results.experiment;
     for (std::size_t i = 0; i < columns && !experiment.variables.empty(); ++i) {
         const auto& value = experiment.cases[i].values.front();
         const bool runs =
@@ -126,9 +126,9 @@ void addValueTicks(Chart& chart, const Study& study, std::size_t columns, const 
     }
 }
 
-void addCurves(Chart& chart, const Study& study, const FigureAxis& axis, const Language& say)
+void addCurves(Chart& chart, const ExperimentResults& results, const FigureAxis& axis, const Language& say)
 {
-    const auto& experiment = study.experiment;
+    const auto& experiment = results.experiment;
     const auto& varied = experiment.design.variations;
     const auto columns = varied.empty() ? 1 : varied.front().values.size();
     const auto curves = experiment.cases.size() / columns;
@@ -137,9 +137,9 @@ void addCurves(Chart& chart, const Study& study, const FigureAxis& axis, const L
         && std::ranges::all_of(varied.front().values,
                                [](const auto& value) { return ascii::isDigit(value.front()); });
     const auto slot = 0.5 / static_cast<double>(std::max<std::size_t>(columns, 3) * curves);
-    addValueTicks(chart, study, columns, say);
+    addValueTicks(chart, results, columns, say);
     for (std::size_t i = 0; i < experiment.cases.size(); ++i) {
-        const auto& own = study.outcome.cases[i];
+        const auto& own = results.outcome.cases[i];
         const auto curve = i / columns;
         if (i % columns == 0 || !isScale || own.ranked.empty()) {
             chart.series.push_back({varied.size() > 1 && i % columns == 0
@@ -166,26 +166,26 @@ void addCurves(Chart& chart, const Study& study, const FigureAxis& axis, const L
             series.low.push_back({edge, std::max(axis.at(band.low), 0.0)});
             series.high.push_back({edge, std::min(axis.at(band.high), 1.0)});
         }
-        for (const auto rank : drawnRanks(study, own)) {
+        for (const auto rank : drawnRanks(results, own)) {
             const auto run = own.ranked[rank];
             const auto aside = shareOf(run / experiment.cases.size() * 61 % 101, 100) - 0.5;
             chart.dots.push_back(
-                {{x + aside * slot * 0.6, axis.at(study.samples[run].figure)}, series.color, run});
+                {{x + aside * slot * 0.6, axis.at(results.samples[run].figure)}, series.color, run});
         }
     }
 }
 
-void addDistributions(Chart& chart, const Study& study, const FigureAxis& axis, const Language& say)
+void addDistributions(Chart& chart, const ExperimentResults& results, const FigureAxis& axis, const Language& say)
 {
     for (const auto share : {0.0, 0.25, 0.5, 0.75, 1.0}) {
         chart.up.push_back({share, figureText(share, analysis::metrics::Unit::Share, say)});
     }
-    for (std::size_t i = 0; i < study.outcome.cases.size(); ++i) {
-        const auto& own = study.outcome.cases[i];
-        Chart::Series series{caseText(study.experiment, study.experiment.cases[i], say),
+    for (std::size_t i = 0; i < results.outcome.cases.size(); ++i) {
+        const auto& own = results.outcome.cases[i];
+        Chart::Series series{caseText(results.experiment, results.experiment.cases[i], say),
                              seriesColor(i)};
-        for (const auto rank : drawnRanks(study, own)) {
-            const Point at{axis.at(study.samples[own.ranked[rank]].figure),
+        for (const auto rank : drawnRanks(results, own)) {
+            const Point at{axis.at(results.samples[own.ranked[rank]].figure),
                            shareOf(rank + 1, own.ranked.size())};
             series.line.push_back({at.x, series.line.empty() ? 0 : series.line.back().y});
             series.line.push_back(at);
@@ -220,10 +220,10 @@ std::vector<render::TextItem> legendOf(const Chart& chart, double width,
 
 } // namespace
 
-Chart chartOf(const Study& study, ChartKind kind, const Language& say)
+Chart chartOf(const ExperimentResults& results, ChartKind kind, const Language& say)
 {
-    const FigureAxis axis(study);
-    const auto& experiment = study.experiment;
+    const FigureAxis axis(results);
+    const auto& experiment = results.experiment;
     Chart chart{measureText(experiment, say)};
     if (kind == ChartKind::Curve) {
         if (const auto* act = lineInQuestion(experiment.design)) {
@@ -238,14 +238,14 @@ Chart chartOf(const Study& study, ChartKind kind, const Language& say)
             ? say("dot: one run · line: the mean · band: its 95 % interval")
             : say("dot: one run · line: the median · band: 9 of 10 runs");
         chart.up = axis.ticks(say);
-        addCurves(chart, study, axis, say);
+        addCurves(chart, results, axis, say);
     } else {
         chart.key = say("dot: one run · line: the share of runs at or below that value");
         chart.across = axis.ticks(say);
-        addDistributions(chart, study, axis, say);
+        addDistributions(chart, results, axis, say);
     }
     for (auto& dot : chart.dots) {
-        dot.color = study.samples[dot.run].isBroken() ? ColorRole::Bad : dot.color;
+        dot.color = results.samples[dot.run].isBroken() ? ColorRole::Bad : dot.color;
     }
     return chart;
 }

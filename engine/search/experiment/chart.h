@@ -40,7 +40,7 @@ struct Chart
     std::vector<std::pair<render::Point, std::string>> published{};
 };
 
-Chart chartOf(const Study&, ChartKind, const Language&);
+Chart chartOf(const ExperimentResults&, ChartKind, const Language&);
 
 /// Where the plot stands in a picture of that size.
 render::Rect plotOf(const Chart&, double width, double height, const render::TextMeasure&);

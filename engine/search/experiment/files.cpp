@@ -38,10 +38,10 @@ json::value intervalJson(const std::optional<Interval>& interval)
                     : json::value();
 }
 
-json::object caseJson(const Study& study, std::size_t place)
+json::object caseJson(const ExperimentResults& results, std::size_t place)
 {
-    const auto& which = study.experiment.cases[place];
-    const auto& own = study.outcome.cases[place];
+    const auto& which = results.experiment.cases[place];
+    const auto& own = results.outcome.cases[place];
     json::object values;
     for (const auto& each : which.values) {
         values[each.key] = each.value;
@@ -65,7 +65,7 @@ json::object caseJson(const Study& study, std::size_t place)
                     {"band", intervalJson(own.band)},
                     {"worstRun", own.worst}});
     }
-    if (const auto& test = own.againstBest; study.outcome.best && study.outcome.best != place) {
+    if (const auto& test = own.againstBest; results.outcome.best && results.outcome.best != place) {
         all["againstBest"] = json::object{{"worse", own.isWorse},
                                           {"pairs", test.pairs},
                                           {"behind", test.wins},
@@ -75,12 +75,12 @@ json::object caseJson(const Study& study, std::size_t place)
     return all;
 }
 
-json::object runJson(const Study& study, std::size_t run)
+json::object runJson(const ExperimentResults& results, std::size_t run)
 {
-    const auto& sample = study.samples[run];
+    const auto& sample = results.samples[run];
     json::object all{{"run", run},
-                     {"case", run % study.experiment.cases.size()},
-                     {"seed", study.experiment.seedOf(run)},
+                     {"case", run % results.experiment.cases.size()},
+                     {"seed", results.experiment.seedOf(run)},
                      {"events", sample.events},
                      {"failedPercent", sample.failedPercent},
                      {"state", stateWord(sample)},
@@ -99,19 +99,19 @@ json::object runJson(const Study& study, std::size_t run)
 }
 
 /// A line for each member, case and run. The runs never stand in memory as one value.
-std::string jsonFile(const Study& study)
+std::string jsonFile(const ExperimentResults& results)
 {
-    const auto told = tellingOf(study, {});
-    const auto& outcome = study.outcome;
+    const auto told = tellingOf(results, {});
+    const auto& outcome = results.outcome;
     json::array expectations;
     for (std::size_t i = 0; i < outcome.held.size(); ++i) {
-        expectations.push_back(json::object{{"text", study.experiment.design.expectations[i].text},
+        expectations.push_back(json::object{{"text", results.experiment.design.expectations[i].text},
                                             {"held", bool(outcome.held[i])}});
     }
     const json::object head{
-        {"experiment", textOf(study.experiment.design)},
-        {"behaviour", study.experiment.cluster->about.card.behaviour},
-        {"measure", study.experiment.measure.name},
+        {"experiment", textOf(results.experiment.design)},
+        {"behaviour", results.experiment.cluster->about.card.behaviour},
+        {"measure", results.experiment.measure.name},
         {"complete", outcome.done == outcome.wanted},
         {"broken", outcome.broken},
         {"result", told.result},
@@ -129,28 +129,28 @@ std::string jsonFile(const Study& study)
     };
     text += "  \"cases\": [";
     for (std::size_t i = 0; i < outcome.cases.size(); ++i) {
-        addRow(caseJson(study, i));
+        addRow(caseJson(results, i));
     }
     text += "\n  ],\n  \"runs\": [";
-    for (std::size_t run = 0; run < study.samples.size(); ++run) {
-        if (study.samples[run].state != Sample::State::Missing) {
-            addRow(runJson(study, run));
+    for (std::size_t run = 0; run < results.samples.size(); ++run) {
+        if (results.samples[run].state != Sample::State::Missing) {
+            addRow(runJson(results, run));
         }
     }
     text += "\n  ]\n}\n";
     return text;
 }
 
-std::string csvFile(const Study& study)
+std::string csvFile(const ExperimentResults& results)
 {
-    const auto& experiment = study.experiment;
+    const auto& experiment = results.experiment;
     std::string text = "run,";
     for (const auto& each : experiment.design.variations) {
         text += describe::csvField(each.key) + ",";
     }
     text += "seed,state,figure,broken\n";
-    for (std::size_t run = 0; run < study.samples.size(); ++run) {
-        const auto& sample = study.samples[run];
+    for (std::size_t run = 0; run < results.samples.size(); ++run) {
+        const auto& sample = results.samples[run];
         if (sample.state == Sample::State::Missing) {
             continue;
         }
@@ -165,10 +165,10 @@ std::string csvFile(const Study& study)
     return text;
 }
 
-std::string chartFile(const Study& study, ChartKind kind, const ExportStyle& look,
+std::string chartFile(const ExperimentResults& results, ChartKind kind, const ExportStyle& look,
                       const std::vector<std::string>& captions = {})
 {
-    const auto chart = chartOf(study, kind, look.say);
+    const auto chart = chartOf(results, kind, look.say);
     return render::toSvg(drawingOf(chart, captions, render::SvgMeasure()), look.palette,
                          chart.title);
 }
@@ -182,13 +182,13 @@ std::string element(std::string_view tag, std::string_view text)
     return fmt::format("<{0}>{1}</{0}>\n", tag, escaped);
 }
 
-std::string reportFile(const Study& study, const ExportStyle& look)
+std::string reportFile(const ExperimentResults& results, const ExportStyle& look)
 {
     const auto& say = look.say;
-    const auto& design = study.experiment.design;
-    const auto told = tellingOf(study, say);
+    const auto& design = results.experiment.design;
+    const auto told = tellingOf(results, say);
     const auto title =
-        design.title.empty() ? chartOf(study, ChartKind::Curve, say).title : say(design.title);
+        design.title.empty() ? chartOf(results, ChartKind::Curve, say).title : say(design.title);
     auto page = "<!doctype html>\n<html lang=\"" + say.code + R"(">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
@@ -202,7 +202,7 @@ td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
 )";
     page += element("title", title) + element("h1", title) + element("p", told.cluster)
         + element("p", say(design.summary))
-        + element(study.outcome.broken > 0 ? "h2" : "p", told.checks) + element("h2", told.result);
+        + element(results.outcome.broken > 0 ? "h2" : "p", told.checks) + element("h2", told.result);
     for (const auto& remark : told.remarks) {
         page += element("p", remark);
     }
@@ -215,13 +215,13 @@ td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
     }
     page += "</table>\n";
     for (const auto kind : {ChartKind::Curve, ChartKind::Distribution}) {
-        const auto svg = chartFile(study, kind, look);
+        const auto svg = chartFile(results, kind, look);
         page += svg.substr(svg.find("<svg"));
     }
     page += element("h2", say("The experiment")) + element("pre", textOf(design));
-    if (const auto run = study.outcome.worst) {
-        page += element("h2", say("The worst run")) + element("p", runText(study, *run, say))
-            + element("pre", scenarioOf(study.experiment, *run));
+    if (const auto run = results.outcome.worst) {
+        page += element("h2", say("The worst run")) + element("p", runText(results, *run, say))
+            + element("pre", scenarioOf(results.experiment, *run));
     }
     return page + "</html>\n";
 }
@@ -257,52 +257,52 @@ Sample sampleIn(const json::value& run, analysis::metrics::Unit unit)
     return sample;
 }
 
-Result<void> mergeShard(std::optional<Study>& study, const json::value& shard)
+Result<void> mergeShard(std::optional<ExperimentResults>& results, const json::value& shard)
 {
     const std::string_view text = shard.at("experiment").as_string();
-    if (!study) {
+    if (!results) {
         const auto design = parseDesign(text, {});
         const auto prepared = design ? prepare(*design) : design.error();
         if (!prepared) {
             return fail(prepared.error().message);
         }
-        study = Study{*prepared, Samples(prepared->runs())};
+        results = ExperimentResults{*prepared, Samples(prepared->runs())};
     }
-    const auto& experiment = study->experiment;
+    const auto& experiment = results->experiment;
     if (text != textOf(experiment.design)
         || shard.at("behaviour") != experiment.cluster->about.card.behaviour) {
         return fail("expected shards of one experiment, made with this version of its protocol");
     }
     for (const auto& each : shard.at("runs").as_array()) {
         const auto run = each.at("run").to_number<std::size_t>();
-        if (study->samples.at(run).state != Sample::State::Missing
+        if (results->samples.at(run).state != Sample::State::Missing
             || !experiment.caseOf(run).plan) {
             return fail(
                 fmt::format("run {} is a duplicate or unexpected: expected each shard once", run));
         }
-        study->samples[run] = sampleIn(each, experiment.measure.unit);
+        results->samples[run] = sampleIn(each, experiment.measure.unit);
     }
     return {};
 }
 
 } // namespace
 
-std::string fileOf(const Study& study, std::string_view format, const ExportStyle& look)
+std::string fileOf(const ExperimentResults& results, std::string_view format, const ExportStyle& look)
 {
     if (format == "svg") {
-        const auto told = tellingOf(study, look.say);
-        return chartFile(study, look.chart, look, {told.checks, told.result, told.assumptions});
+        const auto told = tellingOf(results, look.say);
+        return chartFile(results, look.chart, look, {told.checks, told.result, told.assumptions});
     }
-    return format == "html" ? reportFile(study, look)
-        : format == "csv"   ? csvFile(study)
-        : format == "json"  ? jsonFile(study)
-                            : textOf(study.experiment.design);
+    return format == "html" ? reportFile(results, look)
+        : format == "csv"   ? csvFile(results)
+        : format == "json"  ? jsonFile(results)
+                            : textOf(results.experiment.design);
 }
 
-Result<void> mergeInto(std::optional<Study>& study, std::string_view text)
+Result<void> mergeInto(std::optional<ExperimentResults>& results, std::string_view text)
 {
     try {
-        return mergeShard(study, json::parse(text));
+        return mergeShard(results, json::parse(text));
     } catch (const std::exception&) {
         return fail("expected the complete output of experiment --json");
     }

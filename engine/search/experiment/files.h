@@ -15,10 +15,10 @@ struct ExportStyle
 };
 
 /// The content of a file in one of the fileFormats.
-std::string fileOf(const Study&, std::string_view format, const ExportStyle&);
+std::string fileOf(const ExperimentResults&, std::string_view format, const ExportStyle&);
 
 /// Adds the runs in the JSON of a shard. The first one also brings the experiment. Any input is
 /// safe.
-Result<void> mergeInto(std::optional<Study>&, std::string_view json);
+Result<void> mergeInto(std::optional<ExperimentResults>&, std::string_view json);
 
 } // namespace lightcone::search::experiment

@@ -62,7 +62,7 @@ enum class CompareCases : bool { NotYet, Now };
 Outcome outcomeOf(const Experiment&, const Samples&, CompareCases);
 
 /// An experiment with its runs so far.
-struct Study
+struct ExperimentResults
 {
     Experiment experiment;
     Samples samples{};

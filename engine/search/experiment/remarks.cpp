@@ -14,10 +14,10 @@ using render::grouped;
 class Remarker
 {
 public:
-    Remarker(const Study& study, const Language& words)
-        : m_study(study)
-        , m_experiment(study.experiment)
-        , m_outcome(study.outcome)
+    Remarker(const ExperimentResults& results, const Language& words)
+        : m_results(results)
+        , m_experiment(results.experiment)
+        , m_outcome(results.outcome)
         , m_say(words)
     {
     }
@@ -92,7 +92,7 @@ private:
             remarks.push_back(m_say(
                 "Runs in which a fault could not be applied are excluded: {a}. The first: {b}.",
                 {counts(&CaseOutcome::notApplied),
-                 m_say(m_study.samples[*run].trouble->notApplied)}));
+                 m_say(m_results.samples[*run].trouble->notApplied)}));
         }
         if (const auto list = counts(&CaseOutcome::withoutFigure); !list.empty()) {
             remarks.push_back(m_say("Runs with nothing to measure are excluded: {a}.", {list}));
@@ -114,7 +114,7 @@ private:
             std::size_t count = 0;
         };
         std::map<std::size_t, Seen> byLine;
-        const auto& samples = m_study.samples;
+        const auto& samples = m_results.samples;
         for (std::size_t run = 0; run < samples.size(); ++run) {
             if (!samples[run].remarks) {
                 continue;
@@ -251,12 +251,12 @@ private:
         for (std::size_t i = 0; i < m_outcome.held.size(); ++i) {
             if (const auto& expected = design.expectations[i]; !m_outcome.held[i]) {
                 remarks.push_back(m_say("“{a}” does not hold: {b}.",
-                                        {expected.text, foundText(m_study, expected, m_say)}));
+                                        {expected.text, foundText(m_results, expected, m_say)}));
             }
         }
     }
 
-    const Study& m_study;
+    const ExperimentResults& m_results;
     const Experiment& m_experiment;
     const Outcome& m_outcome;
     const Language& m_say;
@@ -264,9 +264,9 @@ private:
 
 } // namespace
 
-std::vector<std::string> remarksBesideVerdict(const Study& study, const Language& say)
+std::vector<std::string> remarksBesideVerdict(const ExperimentResults& results, const Language& say)
 {
-    return Remarker(study, say).all();
+    return Remarker(results, say).all();
 }
 
 } // namespace lightcone::search::experiment

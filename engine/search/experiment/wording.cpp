@@ -76,10 +76,10 @@ std::string fullCaseText(const Experiment& experiment, const Case& which, const 
 class Teller
 {
 public:
-    Teller(const Study& study, const Language& words)
-        : m_study(study)
-        , m_experiment(study.experiment)
-        , m_outcome(study.outcome)
+    Teller(const ExperimentResults& results, const Language& words)
+        : m_results(results)
+        , m_experiment(results.experiment)
+        , m_outcome(results.outcome)
         , m_say(words)
     {
     }
@@ -100,7 +100,7 @@ public:
                 ? m_say("Every value that could be measured violates an invariant.")
                 : m_say("Too few runs could be measured for a result.");
         }
-        std::ranges::move(remarksBesideVerdict(m_study, m_say), std::back_inserter(told.remarks));
+        std::ranges::move(remarksBesideVerdict(m_results, m_say), std::back_inserter(told.remarks));
         return told;
     }
 
@@ -157,7 +157,7 @@ private:
         return m_say(
             "An invariant is violated in {a} of {b} runs, first “{c}” with {d} and seed {e}.",
             {grouped(m_outcome.broken), grouped(m_outcome.done),
-             m_say(m_study.samples[run].trouble->broken), name(run % m_outcome.cases.size()),
+             m_say(m_results.samples[run].trouble->broken), name(run % m_outcome.cases.size()),
              std::to_string(m_experiment.seedOf(run))});
     }
 
@@ -277,7 +277,7 @@ private:
         const auto usual = test.showsGain() ? best : other;
         const auto steady = test.showsGain() ? other : best;
         const auto worst = [&](std::size_t place) {
-            return m_study.samples[cases[place].worst].figure;
+            return m_results.samples[cases[place].worst].figure;
         };
         const auto evidence = m_say(
             "It is ahead of {a} in {b} of {c} seeds, but has {d} against {e}, and at worst {f} "
@@ -491,7 +491,7 @@ private:
             rows.push_back({name(i), grouped(own.ranked.size()), some(own.broken),
                             any ? figure(own.centre) : "", own.interval ? range(*own.interval) : "",
                             published ? figure(*published) : "", any ? range(own.band) : "",
-                            any ? figure(m_study.samples[own.worst].figure) : "", some(own.nevers),
+                            any ? figure(m_results.samples[own.worst].figure) : "", some(own.nevers),
                             some(own.notApplied + own.withoutFigure), statusText(i)});
         }
         for (auto column = std::ssize(rows.front()) - 1; column > 0; --column) {
@@ -505,7 +505,7 @@ private:
         return rows;
     }
 
-    const Study& m_study;
+    const ExperimentResults& m_results;
     const Experiment& m_experiment;
     const Outcome& m_outcome;
     const Language& m_say;
@@ -598,10 +598,10 @@ std::string measureText(const Experiment& experiment, const Language& say)
                                            : say("{a}, from {b} on", {text, toText(design.from)});
 }
 
-std::string runText(const Study& study, std::size_t run, const Language& say)
+std::string runText(const ExperimentResults& results, std::size_t run, const Language& say)
 {
-    const auto& experiment = study.experiment;
-    const auto& sample = study.samples[run];
+    const auto& experiment = results.experiment;
+    const auto& sample = results.samples[run];
     auto text = sample.isMeasured() ? figureText(sample.figure, experiment.measure.unit, say)
                                     : say("excluded");
     if (sample.figure == never && experiment.measure.needs != MeasureCard::Needs::Query) {
@@ -616,26 +616,26 @@ std::string runText(const Study& study, std::size_t run, const Language& say)
                 fullCaseText(experiment, experiment.caseOf(run), say), text});
 }
 
-std::string foundText(const Study& study, const Expectation& expected, const Language& say)
+std::string foundText(const ExperimentResults& results, const Expectation& expected, const Language& say)
 {
-    const auto& experiment = study.experiment;
+    const auto& experiment = results.experiment;
     auto places = casesWith(experiment, expected.with);
     if (expected.than.empty()) {
         std::erase_if(places, [&](std::size_t place) {
-            return meets(experiment, study.samples, study.outcome.cases[place], expected);
+            return meets(experiment, results.samples, results.outcome.cases[place], expected);
         });
     } else {
         places.push_back(casesWith(experiment, expected.than).front());
     }
     std::vector<std::string> parts;
     for (const auto place : places) {
-        const auto& own = study.outcome.cases[place];
+        const auto& own = results.outcome.cases[place];
         const auto name = caseText(experiment, experiment.cases[place], say);
         parts.push_back(!experiment.cases[place].plan ? say("{a} cannot run", {name})
                             : !own.isComparable()
                             ? say("too few runs with {a} could be measured", {name})
                             : say("{a} with {b}",
-                                  {figureText(figureFor(study.samples, own, expected),
+                                  {figureText(figureFor(results.samples, own, expected),
                                               experiment.measure.unit, say),
                                    name}));
     }
@@ -643,9 +643,9 @@ std::string foundText(const Study& study, const Expectation& expected, const Lan
     return expected.than.empty() ? text : say("the seeds do not show it ({a})", {text});
 }
 
-Telling tellingOf(const Study& study, const Language& say)
+Telling tellingOf(const ExperimentResults& results, const Language& say)
 {
-    return Teller(study, say).telling();
+    return Teller(results, say).telling();
 }
 
 } // namespace lightcone::search::experiment

@@ -50,10 +50,10 @@ std::string caseText(const Experiment&, const Case&, const Language&);
 std::string measureText(const Experiment&, const Language&);
 
 /// What was measured where an expectation fails: "612 ms with nodes=3".
-std::string foundText(const Study&, const Expectation&, const Language&);
+std::string foundText(const ExperimentResults&, const Expectation&, const Language&);
 
 /// "Seed 87 with nodes=3 · time without answers: 1.15 s"
-std::string runText(const Study&, std::size_t run, const Language&);
+std::string runText(const ExperimentResults&, std::size_t run, const Language&);
 
 /// What window, terminal and report say. A part that does not apply is empty.
 struct Telling
@@ -67,6 +67,6 @@ struct Telling
     std::vector<std::vector<std::string>> table{}; ///< the headings, and a row for each case
 };
 
-Telling tellingOf(const Study&, const Language&);
+Telling tellingOf(const ExperimentResults&, const Language&);
 
 } // namespace lightcone::search::experiment

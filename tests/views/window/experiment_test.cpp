@@ -32,9 +32,9 @@ protected:
     void stopAfter(std::size_t runs) const
     {
         ASSERT_TRUE(waitUntil([&] {
-            return page() != nullptr && page()->study() && page()->study()->outcome.done >= runs;
+            return page() != nullptr && page()->results() && page()->results()->outcome.done >= runs;
         }));
-        if (!page()->study()->outcome.hasVerdict) {
+        if (!page()->results()->outcome.hasVerdict) {
             press("more");
         }
         ASSERT_TRUE(waitUntil([&] { return page()->settled(); }));
@@ -65,9 +65,9 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
                 testing::ContainsRegex("For outage, election timeout .* is better"));
     EXPECT_THAT(text("run"), HasSubstr("The worst run"));
     EXPECT_THAT(text("story"), HasSubstr("Outage of "));
-    auto* chart = page()->findChild<pages::experiment::StudyChart*>();
+    auto* chart = page()->findChild<pages::experiment::ResultsChart*>();
     const auto dot = chart->shown().dots.front();
-    const auto sample = page()->study()->samples[dot.run];
+    const auto sample = page()->results()->samples[dot.run];
     QMouseEvent click(QEvent::MouseButtonPress, chart->positionOf(dot), QPointF(), Qt::LeftButton,
                       Qt::LeftButton, {});
     QApplication::sendEvent(chart->viewport(), &click);
@@ -122,7 +122,7 @@ TEST_F(Experiments, AreChangedSavedAndOpened)
     stopAfter(64);
     EXPECT_EQ(text("result"), result);
     EXPECT_THAT(text("lines"), HasSubstr("flights"));
-    const auto study = page()->study();
+    const auto study = page()->results();
     press("open");
     ASSERT_TRUE(waitUntil([&] { return page() == nullptr && run().events() > 0; }));
     EXPECT_EQ(run().events(), study->samples[study->outcome.worst.value()].events);

@@ -58,8 +58,8 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
     QTest::mouseClick(button("remedies"), Qt::LeftButton);
     const auto text = answer();
     ASSERT_THAT(text, testing::HasSubstr("election timeout = 150 ms (was 300 ms)"));
-    const auto found = page()->study().found.value();
-    EXPECT_EQ(found.baseline.impact, page()->study().incident.impact);
+    const auto found = page()->mitigationSearch().found.value();
+    EXPECT_EQ(found.baseline.impact, page()->mitigationSearch().incident.impact);
     QTest::mouseClick(button("open"), Qt::LeftButton);
     ASSERT_TRUE(
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
@@ -80,7 +80,7 @@ TEST_F(WhatWouldHaveHelped, IsWhatF4AsksOfASelectedIncident)
     run().selection().selectIncident(event);
     window().actions()["whatIf"]->trigger();
     ASSERT_NE(page(), nullptr);
-    EXPECT_EQ(page()->study().incident.event, event);
+    EXPECT_EQ(page()->mitigationSearch().incident.event, event);
 }
 
 TEST_F(WhatWouldHaveHelped, TheLinesOfItsIncidentFollowTheTheme)

@@ -8,7 +8,7 @@
 
 namespace lightcone::pages::experiment {
 
-using StudyPtr = std::shared_ptr<const search::experiment::Study>;
+using ResultsPtr = std::shared_ptr<const search::experiment::ExperimentResults>;
 
 /// What the parts of the page share.
 struct Context

@@ -46,11 +46,11 @@ void showIfAny(QLabel& label, const QString& text)
 } // namespace
 
 ExperimentPage::ExperimentPage(Context context, const search::experiment::Design& design,
-                               const StudyPtr& known)
+                               const ResultsPtr& known)
     : m_context(std::move(context))
     , m_runner(m_context.engine)
     , m_form(new DesignForm(m_context, design, m_context.engine.clusterOf(design).value()))
-    , m_chart(new StudyChart(m_context))
+    , m_chart(new ResultsChart(m_context))
     , m_runOverview(new RunOverview(m_context))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -68,19 +68,19 @@ ExperimentPage::ExperimentPage(Context context, const search::experiment::Design
     stage->addWidget(makeRunCard(), 2);
     both->addLayout(stage, 1);
     connect(m_form, &DesignForm::changed, this, [this] { start(); });
-    connect(&m_runner, &StudyRunner::grew, this, [this](const StudyPtr& grown) {
-        m_study = grown;
+    connect(&m_runner, &ExperimentRunner::grew, this, [this](const ResultsPtr& grown) {
+        m_results = grown;
         m_isRunning = !grown->outcome.hasVerdict;
         refresh();
         emit studied(grown);
     });
-    connect(&m_runner, &StudyRunner::failed, this, [this](const QString& why) {
+    connect(&m_runner, &ExperimentRunner::failed, this, [this](const QString& why) {
         m_problem = common::run::errorMessage(fail(m_context.say(why.toStdString())));
         m_isRunning = false;
         refresh();
     });
     if (known && known->outcome.hasVerdict) {
-        m_study = known;
+        m_results = known;
         showTitle();
         refresh();
     } else {
@@ -147,7 +147,7 @@ QLayout* ExperimentPage::makeButtons()
     add("close", tr("Close"), 1, [this] { close(); });
     m_adopt = add("adopt", {}, 2, [this] {
         if (const auto run = favourite()) {
-            const auto& made = m_study->experiment;
+            const auto& made = m_results->experiment;
             emit runWanted(q(m_context.engine.freeScenarioOf(made, *run)),
                            q(m_context.engine.caseText(made, made.caseOf(*run), m_context.say)),
                            true);
@@ -192,8 +192,8 @@ QWidget* ExperimentPage::makeResults()
     rows->addWidget(m_table, 1);
     m_chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     connect(m_tabs, &QTabBar::currentChanged, this, &ExperimentPage::refresh);
-    connect(m_chart, &StudyChart::picked, this, [this](std::size_t run) { select(run); });
-    connect(m_chart, &StudyChart::opened, this, &ExperimentPage::openSelected);
+    connect(m_chart, &ResultsChart::picked, this, [this](std::size_t run) { select(run); });
+    connect(m_chart, &ResultsChart::opened, this, &ExperimentPage::openSelected);
     connect(m_table, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem* item) {
         if (item != nullptr && item->data(0, Qt::UserRole).isValid()) {
             select(item->data(0, Qt::UserRole).toULongLong());
@@ -229,7 +229,7 @@ QWidget* ExperimentPage::makeRunCard()
 void ExperimentPage::start(search::experiment::Samples known)
 {
     if (known.empty()) {
-        m_study.reset();
+        m_results.reset();
         m_picked.reset();
     }
     m_problem.clear();
@@ -254,11 +254,11 @@ void ExperimentPage::goOn()
         m_runner.stop();
         return;
     }
-    if (const auto& made = m_study->experiment; m_study->outcome.done == m_study->outcome.wanted) {
+    if (const auto& made = m_results->experiment; m_results->outcome.done == m_results->outcome.wanted) {
         m_form->setSeeds(
             std::min(2 * made.design.seeds, search::experiment::maxRuns / made.cases.size()));
     }
-    start(m_study->samples);
+    start(m_results->samples);
 }
 
 search::experiment::ChartKind ExperimentPage::chartKind() const
@@ -270,41 +270,41 @@ search::experiment::ChartKind ExperimentPage::chartKind() const
 void ExperimentPage::refresh()
 {
     const bool isTable = m_tabs->currentIndex() == tableTab;
-    m_chart->setStudy(m_study, chartKind());
+    m_chart->setResults(m_results, chartKind());
     m_chart->setHidden(isTable);
     m_table->setVisible(isTable);
     m_key->setText(isTable ? tr("Click a row to select its worst run") : q(m_chart->shown().key));
     m_progress->setVisible(m_isRunning);
-    m_progress->setMaximum(m_study ? static_cast<int>(m_study->outcome.wanted) : 1);
-    m_progress->setValue(m_study ? static_cast<int>(m_study->outcome.done) : 0);
+    m_progress->setMaximum(m_results ? static_cast<int>(m_results->outcome.wanted) : 1);
+    m_progress->setValue(m_results ? static_cast<int>(m_results->outcome.done) : 0);
     m_more->setText(m_isRunning ? tr("Stop")
-                        : m_study && m_study->outcome.done < m_study->outcome.wanted
+                        : m_results && m_results->outcome.done < m_results->outcome.wanted
                         ? tr("Continue")
                         : tr("More seeds"));
-    m_more->setEnabled(m_isRunning || m_study);
-    m_save->setEnabled(m_study != nullptr);
-    m_export->setEnabled(m_study && !m_isRunning);
+    m_more->setEnabled(m_isRunning || m_results);
+    m_save->setEnabled(m_results != nullptr);
+    m_export->setEnabled(m_results && !m_isRunning);
     showTelling();
     select(m_picked);
 }
 
 void ExperimentPage::showTelling()
 {
-    const auto told = m_study ? m_context.engine.tellingOf(*m_study, m_context.say)
+    const auto told = m_results ? m_context.engine.tellingOf(*m_results, m_context.say)
                               : search::experiment::Telling();
-    const bool isBroken = m_study && m_study->outcome.broken > 0;
+    const bool isBroken = m_results && m_results->outcome.broken > 0;
     QStringList remarks;
     std::ranges::transform(told.remarks, std::back_inserter(remarks), q);
-    if (m_study) {
+    if (m_results) {
         m_cluster->setText(q(told.cluster));
     }
     showIfAny(*m_alarm, isBroken && m_problem.isEmpty() ? q(told.checks) : m_problem);
     showIfAny(*m_result,
               !m_isRunning   ? q(told.result)
-                  : !m_study ? tr("Starting…")
+                  : !m_results ? tr("Starting…")
                              : tr("%1 of %2 runs…")
-                                   .arg(common::run::Wording::count(m_study->outcome.done),
-                                        common::run::Wording::count(m_study->outcome.wanted)));
+                                   .arg(common::run::Wording::count(m_results->outcome.done),
+                                        common::run::Wording::count(m_results->outcome.wanted)));
     showIfAny(*m_remarks, remarks.join(u'\n'));
     showIfAny(*m_checks, isBroken ? QString() : q(told.checks));
     showIfAny(*m_method, q(told.method + "\n" + told.assumptions).trimmed());
@@ -324,7 +324,7 @@ void ExperimentPage::showTable(const search::experiment::Telling& told)
             continue;
         }
         auto* item = new QTreeWidgetItem(m_table, cells);
-        if (const auto& own = m_study->outcome.cases[row - 1]; !own.ranked.empty()) {
+        if (const auto& own = m_results->outcome.cases[row - 1]; !own.ranked.empty()) {
             item->setData(0, Qt::UserRole, qulonglong{own.worst});
         }
     }
@@ -332,9 +332,9 @@ void ExperimentPage::showTable(const search::experiment::Telling& told)
 
 std::optional<std::size_t> ExperimentPage::selected() const
 {
-    return m_picked || !m_study ? m_picked
-        : m_isRunning           ? m_study->outcome.firstBroken
-                                : m_study->outcome.worst;
+    return m_picked || !m_results ? m_picked
+        : m_isRunning           ? m_results->outcome.firstBroken
+                                : m_results->outcome.worst;
 }
 
 /// A run of the case that people have picked, or else of the one that won.
@@ -343,10 +343,10 @@ std::optional<std::size_t> ExperimentPage::favourite() const
     const auto isOfLines = [](const search::experiment::Variable& each) {
         return each.of == search::experiment::Variable::Of::Lines;
     };
-    if (!m_study || std::ranges::all_of(m_study->experiment.variables, isOfLines)) {
+    if (!m_results || std::ranges::all_of(m_results->experiment.variables, isOfLines)) {
         return std::nullopt;
     }
-    return m_picked || !m_study->outcome.hasWinner ? m_picked : m_study->outcome.best;
+    return m_picked || !m_results->outcome.hasWinner ? m_picked : m_results->outcome.best;
 }
 
 void ExperimentPage::select(std::optional<std::size_t> run)
@@ -354,19 +354,19 @@ void ExperimentPage::select(std::optional<std::size_t> run)
     m_picked = run;
     const auto shown = selected();
     const auto& engine = m_context.engine;
-    const auto title = shown ? q(engine.runText(*m_study, *shown, m_context.say))
+    const auto title = shown ? q(engine.runText(*m_results, *shown, m_context.say))
                              : tr("Click a dot to see its run.");
     m_runTitle->setText(
-        shown && shown == m_study->outcome.worst ? tr("The worst run. %1").arg(title) : title);
+        shown && shown == m_results->outcome.worst ? tr("The worst run. %1").arg(title) : title);
     m_open->setEnabled(shown.has_value());
     m_chart->setSelected(shown);
-    m_runOverview->setScenario(shown ? engine.scenarioOf(m_study->experiment, *shown) : std::string());
+    m_runOverview->setScenario(shown ? engine.scenarioOf(m_results->experiment, *shown) : std::string());
     const auto liked = favourite();
     m_adopt->setVisible(liked.has_value());
     if (liked) {
         const auto text =
             tr("Continue with %1")
-                .arg(q(engine.caseText(m_study->experiment, m_study->experiment.caseOf(*liked),
+                .arg(q(engine.caseText(m_results->experiment, m_results->experiment.caseOf(*liked),
                                        m_context.say)));
         m_adopt->setText(
             plainEntry(m_adopt->fontMetrics().elidedText(text, Qt::ElideRight, adoptWidth)));
@@ -377,8 +377,8 @@ void ExperimentPage::select(std::optional<std::size_t> run)
 void ExperimentPage::openSelected()
 {
     if (const auto run = selected()) {
-        emit runWanted(q(m_context.engine.scenarioOf(m_study->experiment, *run)),
-                       q(m_context.engine.runText(*m_study, *run, m_context.say)), false);
+        emit runWanted(q(m_context.engine.scenarioOf(m_results->experiment, *run)),
+                       q(m_context.engine.runText(*m_results, *run, m_context.say)), false);
     }
 }
 
@@ -395,7 +395,7 @@ Result<void> ExperimentPage::write(const QString& path) const
         return common::theme::writePicture(path, context->size(),
                                            [context](QPainter& painter) { context->render(&painter); });
     }
-    if (!m_study || std::ranges::count(search::experiment::fileFormats, format) == 0) {
+    if (!m_results || std::ranges::count(search::experiment::fileFormats, format) == 0) {
         return fail(
             tr("The file name must end in .html, .svg, .png, .pdf, .csv, .json or .scenario.")
                 .toStdString());
@@ -406,7 +406,7 @@ Result<void> ExperimentPage::write(const QString& path) const
         render::Shade::Light);
     return colours ? writeFile(
                path.toStdString(),
-               m_context.engine.fileOf(*m_study, format, {*colours, chartKind(), m_context.say}))
+               m_context.engine.fileOf(*m_results, format, {*colours, chartKind(), m_context.say}))
                    : colours.error();
 }
 

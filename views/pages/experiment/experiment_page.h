@@ -11,7 +11,7 @@ namespace lightcone::pages::experiment {
 
 class DesignForm;
 class RunOverview;
-class StudyChart;
+class ResultsChart;
 
 /// An experiment: its design and result in a column, its chart, and one of its runs. It begins to
 /// run at once, and again after each change. Closing deletes it.
@@ -23,18 +23,18 @@ public:
     /// Requires a design whose cluster can start. `known` may be nullptr; if it has ended or was
     /// stopped, it is only shown.
     ExperimentPage(Context context, const search::experiment::Design& design,
-                   const StudyPtr& known);
+                   const ResultsPtr& known);
     ~ExperimentPage() override;
 
     /// nullptr while there are no runs.
-    [[nodiscard]] const StudyPtr& study() const { return m_study; }
+    [[nodiscard]] const ResultsPtr& results() const { return m_results; }
     [[nodiscard]] bool settled() const;
 
     /// The extension says the format.
     Result<void> write(const QString& path) const;
 
 signals:
-    void studied(const lightcone::pages::experiment::StudyPtr& study);
+    void studied(const lightcone::pages::experiment::ResultsPtr& study);
     /// plays: it has no end, and people go on with it.
     void runWanted(const QString& scenario, const QString& name, bool plays);
     void fileWanted(bool ofResult);
@@ -60,14 +60,14 @@ private:
     [[nodiscard]] search::experiment::ChartKind chartKind() const;
 
     Context m_context;
-    StudyRunner m_runner;
-    StudyPtr m_study;
+    ExperimentRunner m_runner;
+    ResultsPtr m_results;
     bool m_isRunning = false;
     QString m_problem;
     std::optional<std::size_t> m_picked; ///< a run
 
     DesignForm* m_form;
-    StudyChart* m_chart;
+    ResultsChart* m_chart;
     RunOverview* m_runOverview;
     QLabel* m_cluster = plainLabel("muted");
     QLabel* m_title = plainLabel("lessonTitle");

@@ -39,7 +39,7 @@ void addSeparator(QGridLayout& grid)
 
 MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch> study)
     : m_context(std::move(context))
-    , m_study(std::move(study))
+    , m_search(std::move(study))
     , m_progress(new QProgressBar)
     , m_scroll(new QScrollArea)
     , m_worker([this](const MitigationSearch& order) { return search(order); })
@@ -64,9 +64,9 @@ MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch
     auto* head = new QHBoxLayout;
     head->addWidget(plainLabel("lessonTitle", tr("What would have helped?")), 1);
     head->addWidget(back);
-    const auto& about = m_study->branch.trace->about();
+    const auto& about = m_search->branch.trace->about();
     const auto incident =
-        explain::incidents::textOf(m_study->incident, about, m_context.say.protocol);
+        explain::incidents::textOf(m_search->incident, about, m_context.say.protocol);
     auto* boardContext = new QFrame;
     boardContext->setProperty("kind", "sheet");
     auto* rows = new QVBoxLayout(boardContext);
@@ -79,10 +79,10 @@ MitigationPage::MitigationPage(Context context, std::shared_ptr<MitigationSearch
     rows->addWidget(m_progress);
     rows->addWidget(m_scroll, 1);
     (new QVBoxLayout(this))->addWidget(boardContext);
-    if (m_study->found && m_study->found->isDone) {
-        present(*m_study->found);
+    if (m_search->found && m_search->found->isDone) {
+        present(*m_search->found);
     } else {
-        m_worker.order(*m_study);
+        m_worker.order(*m_search);
     }
 }
 
@@ -126,7 +126,7 @@ void MitigationPage::present(const Result<search::experiment::MitigationResults>
         m_answer->setText(common::run::errorMessage(fail(m_context.say(found.error().message))));
         return;
     }
-    m_study->found = *found;
+    m_search->found = *found;
     const auto text = m_context.engine.mitigationsText(*found, m_context.say);
     m_answer->setText(q(text.answer));
     auto* table = new QWidget;
@@ -148,7 +148,7 @@ void MitigationPage::present(const Result<search::experiment::MitigationResults>
     addFigureCells(*grid, 1, text.columns, "small");
     for (std::size_t i = 0; i < text.rows.size(); ++i) {
         addSeparator(*grid);
-        addRow(*grid, text.rows[i], i == 0 ? nullptr : &m_study->found->ranked[i - 1]);
+        addRow(*grid, text.rows[i], i == 0 ? nullptr : &m_search->found->ranked[i - 1]);
     }
     addSeparator(*grid);
     for (const auto& remark : text.remarks) {
@@ -180,7 +180,7 @@ void MitigationPage::addRow(QGridLayout& grid, const search::experiment::Mitigat
         auto* open = new QPushButton(tr("Open this run"));
         open->setObjectName(QStringLiteral("open"));
         open->setAccessibleDescription(q(text.label));
-        open->setProperty("primary", mitigation == m_study->found->winner());
+        open->setProperty("primary", mitigation == m_search->found->winner());
         connect(open, &QPushButton::clicked, this,
                 [this, scenario = q(mitigation->scenario), name = q(text.label)] {
                     emit runWanted(scenario, name);

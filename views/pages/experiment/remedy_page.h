@@ -25,7 +25,7 @@ class MitigationPage final : public QWidget
 public:
     MitigationPage(Context context, std::shared_ptr<MitigationSearch> study);
 
-    [[nodiscard]] const MitigationSearch& study() const { return *m_study; }
+    [[nodiscard]] const MitigationSearch& mitigationSearch() const { return *m_search; }
     [[nodiscard]] bool settled() const;
 
 signals:
@@ -41,7 +41,7 @@ private:
                 const search::experiment::Mitigation* mitigation);
 
     Context m_context;
-    std::shared_ptr<MitigationSearch> m_study;
+    std::shared_ptr<MitigationSearch> m_search;
     QLabel* m_answer = plainLabel("incidentTitle");
     QProgressBar* m_progress;
     QScrollArea* m_scroll;

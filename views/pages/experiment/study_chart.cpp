@@ -11,7 +11,7 @@ namespace lightcone::pages::experiment {
 
 using render::ColorRole;
 
-StudyChart::StudyChart(const Context& context)
+ResultsChart::ResultsChart(const Context& context)
     : QChartView(new QChart)
     , m_context(context)
     , m_measure(context.theme)
@@ -29,25 +29,25 @@ StudyChart::StudyChart(const Context& context)
         axis->hide();
         chart()->addAxis(axis, side);
     }
-    connect(&context.theme, &common::theme::Theme::changed, this, &StudyChart::rebuild);
+    connect(&context.theme, &common::theme::Theme::changed, this, &ResultsChart::rebuild);
 }
 
-void StudyChart::setStudy(StudyPtr study, search::experiment::ChartKind kind)
+void ResultsChart::setResults(ResultsPtr study, search::experiment::ChartKind kind)
 {
-    m_study = std::move(study);
-    m_chart = m_study ? m_context.engine.chartOf(*m_study, kind, m_context.say)
+    m_results = std::move(study);
+    m_chart = m_results ? m_context.engine.chartOf(*m_results, kind, m_context.say)
                       : search::experiment::Chart();
     setAccessibleName(q(m_chart.title));
     rebuild();
 }
 
-void StudyChart::setSelected(std::optional<std::size_t> run)
+void ResultsChart::setSelected(std::optional<std::size_t> run)
 {
     m_selected = run;
     viewport()->update();
 }
 
-void StudyChart::rebuild()
+void ResultsChart::rebuild()
 {
     const auto& look = m_context.theme;
     setBackgroundBrush(look.colour(ColorRole::Panel));
@@ -85,14 +85,14 @@ void StudyChart::rebuild()
     viewport()->update();
 }
 
-QPointF StudyChart::positionOf(const search::experiment::Chart::Dot& dot) const
+QPointF ResultsChart::positionOf(const search::experiment::Chart::Dot& dot) const
 {
     const auto at = search::experiment::toPlotPixels(m_plot, dot.at);
     return {at.x, at.y};
 }
 
 /// A scatter series would make an item for each of thousands of dots.
-void StudyChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
+void ResultsChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
 {
     auto drawing = m_context.engine.dotsAndLabels(m_chart, m_plot, m_measure);
     drawing.width = width();
@@ -107,13 +107,13 @@ void StudyChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
     common::theme::Painter(m_context.theme).paint(*painter, drawing);
 }
 
-void StudyChart::resizeEvent(QResizeEvent* event)
+void ResultsChart::resizeEvent(QResizeEvent* event)
 {
     QChartView::resizeEvent(event);
     rebuild();
 }
 
-std::optional<std::size_t> StudyChart::runAt(QPointF point) const
+std::optional<std::size_t> ResultsChart::runAt(QPointF point) const
 {
     std::optional<std::size_t> run;
     double nearest = 12;
@@ -126,22 +126,22 @@ std::optional<std::size_t> StudyChart::runAt(QPointF point) const
     return run;
 }
 
-void StudyChart::mousePressEvent(QMouseEvent* event)
+void ResultsChart::mousePressEvent(QMouseEvent* event)
 {
     if (const auto run = runAt(event->position())) {
         emit picked(*run);
     }
 }
 
-void StudyChart::mouseMoveEvent(QMouseEvent* event)
+void ResultsChart::mouseMoveEvent(QMouseEvent* event)
 {
     const auto run = runAt(event->position());
     viewport()->setCursor(run ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    setToolTip(run ? plainTip(q(m_context.engine.runText(*m_study, *run, m_context.say)))
+    setToolTip(run ? plainTip(q(m_context.engine.runText(*m_results, *run, m_context.say)))
                    : QString());
 }
 
-void StudyChart::mouseDoubleClickEvent(QMouseEvent* event)
+void ResultsChart::mouseDoubleClickEvent(QMouseEvent* event)
 {
     if (runAt(event->position())) {
         emit opened();
@@ -149,7 +149,7 @@ void StudyChart::mouseDoubleClickEvent(QMouseEvent* event)
 }
 
 /// Up and down go through the runs of a case by their figures, left and right through the cases.
-void StudyChart::keyPressEvent(QKeyEvent* event)
+void ResultsChart::keyPressEvent(QKeyEvent* event)
 {
     const auto key = event->key();
     const auto& dots = m_chart.dots;
@@ -164,7 +164,7 @@ void StudyChart::keyPressEvent(QKeyEvent* event)
     const auto here =
         std::ranges::find(dots, m_selected.value_or(0), &search::experiment::Chart::Dot::run)
         - dots.begin();
-    const auto cases = std::ranges::count_if(m_study->outcome.cases,
+    const auto cases = std::ranges::count_if(m_results->outcome.cases,
                                              [](const auto& each) { return !each.ranked.empty(); });
     const auto step = key == Qt::Key_Up || key == Qt::Key_Down ? 1 : std::ssize(dots) / cases;
     const auto next = here + (key == Qt::Key_Up || key == Qt::Key_Right ? step : -step);

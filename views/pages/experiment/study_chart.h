@@ -7,14 +7,14 @@
 namespace lightcone::pages::experiment {
 
 /// The curve or the distribution. Each dot is a run, which the mouse or the arrow keys choose.
-class StudyChart final : public QChartView
+class ResultsChart final : public QChartView
 {
     Q_OBJECT
 
 public:
-    explicit StudyChart(const Context& context);
+    explicit ResultsChart(const Context& context);
 
-    void setStudy(StudyPtr study, search::experiment::ChartKind kind);
+    void setResults(ResultsPtr study, search::experiment::ChartKind kind);
     void setSelected(std::optional<std::size_t> run);
 
     [[nodiscard]] const search::experiment::Chart& shown() const { return m_chart; }
@@ -38,7 +38,7 @@ private:
 
     const Context& m_context;
     common::theme::FontMeasure m_measure;
-    StudyPtr m_study;
+    ResultsPtr m_results;
     search::experiment::Chart m_chart;
     render::Rect m_plot;
     std::optional<std::size_t> m_selected;

@@ -6,21 +6,21 @@
 
 namespace lightcone::pages::experiment {
 
-StudyRunner::StudyRunner(const search::experiment::Module& engine)
+ExperimentRunner::ExperimentRunner(const search::experiment::Module& engine)
     : m_engine(engine)
     , m_worker([this](Order& order) { return work(order); })
 {
 }
 
-void StudyRunner::start(Result<search::experiment::Design> design,
+void ExperimentRunner::start(Result<search::experiment::Design> design,
                         search::experiment::Samples known)
 {
     m_worker.order({++m_newest, std::move(design), {{}, std::move(known)}});
 }
 
-Result<void> StudyRunner::advance(Order& order)
+Result<void> ExperimentRunner::advance(Order& order)
 {
-    auto& study = order.study;
+    auto& study = order.results;
     if (study.experiment.cases.empty()) {
         auto prepared = order.design ? m_engine.prepare(*order.design) : order.design.error();
         if (!prepared) {
@@ -48,10 +48,10 @@ Result<void> StudyRunner::advance(Order& order)
     return done;
 }
 
-bool StudyRunner::work(Order& order)
+bool ExperimentRunner::work(Order& order)
 {
     const auto done = advance(order);
-    const auto study = std::make_shared<const search::experiment::Study>(order.study);
+    const auto study = std::make_shared<const search::experiment::ExperimentResults>(order.results);
     QMetaObject::invokeMethod(this, [this, done, study, number = order.number] {
         if (number == m_newest && done) {
             emit grew(study);

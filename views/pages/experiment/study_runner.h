@@ -8,12 +8,12 @@
 namespace lightcone::pages::experiment {
 
 /// Does the runs of one experiment at a time on other threads, and reports while they arrive.
-class StudyRunner final : public QObject
+class ExperimentRunner final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit StudyRunner(const search::experiment::Module& engine);
+    explicit ExperimentRunner(const search::experiment::Module& engine);
 
     /// Nothing more is reported of earlier ones. `known`: runs that are done already.
     void start(Result<search::experiment::Design> design, search::experiment::Samples known = {});
@@ -22,7 +22,7 @@ public:
     void stop() { m_stopped = m_newest; }
 
 signals:
-    void grew(const lightcone::pages::experiment::StudyPtr& study);
+    void grew(const lightcone::pages::experiment::ResultsPtr& study);
     void failed(const QString& why);
 
 private:
@@ -30,7 +30,7 @@ private:
     {
         std::uint64_t number;
         Result<search::experiment::Design> design;
-        search::experiment::Study study;
+        search::experiment::ExperimentResults results;
     };
 
     Result<void> advance(Order& order);

@@ -126,7 +126,7 @@ void ExperimentCommands::refresh()
                     run.isOpen() && run.trace() && run.can().repeat
                         ? QString()
                         : tr("Only a simulation can be rerun with other settings."));
-    m_actions["experiment"]->setEnabled(m_study || m_mitigations);
+    m_actions["experiment"]->setEnabled(m_results || m_mitigations);
 }
 
 bool ExperimentCommands::settled() const
@@ -138,7 +138,7 @@ bool ExperimentCommands::settled() const
 
 void ExperimentCommands::takeOver(const ExperimentCommands& old)
 {
-    m_study = old.m_study;
+    m_results = old.m_results;
     m_mitigations = old.m_mitigations;
     m_isOfOpenRun = old.m_isOfOpenRun;
     refresh();
@@ -182,7 +182,7 @@ Result<void> ExperimentCommands::begin(const Result<std::string>& text, const De
     if (work.cancelled() || !design) {
         return work.cancelled() ? Result<void>() : design.error();
     }
-    m_study.reset();
+    m_results.reset();
     m_mitigations.reset();
     m_isOfOpenRun = design->file.empty() && !m_shared.run.isRecorded();
     show(*design);
@@ -191,8 +191,8 @@ Result<void> ExperimentCommands::begin(const Result<std::string>& text, const De
 
 void ExperimentCommands::resume()
 {
-    if (m_study) {
-        show(m_study->experiment.design);
+    if (m_results) {
+        show(m_results->experiment.design);
     } else if (m_mitigations) {
         showMitigations();
     }
@@ -201,8 +201,8 @@ void ExperimentCommands::resume()
 void ExperimentCommands::show(const search::experiment::Design& design)
 {
     auto* page =
-        new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_study);
-    connect(page, &ExperimentPage::studied, this, [this](const auto& study) { m_study = study; });
+        new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_results);
+    connect(page, &ExperimentPage::studied, this, [this](const auto& study) { m_results = study; });
     // Queued, because the page may be gone afterwards.
     connect(page, &ExperimentPage::runWanted, this, &ExperimentCommands::enter,
             Qt::QueuedConnection);
@@ -222,7 +222,7 @@ void ExperimentCommands::findMitigations(const explain::incidents::Incident& inc
         m_mitigations = std::make_shared<pages::experiment::MitigationSearch>(
             pages::experiment::MitigationSearch{branch, incident});
     }
-    m_study.reset();
+    m_results.reset();
     m_isOfOpenRun = !m_shared.run.isRecorded();
     showMitigations();
 }

@@ -194,7 +194,7 @@ TEST(Experiment, RemarksOfRunsComeBackFromShards)
         studied("cluster raft nodes=3\nrun 500ms\nrule drop Vote from c1\nrun 1ms\nseeds "
                 "2\nmeasure ever any(up)");
     EXPECT_THAT(study, hasRemark("'rule drop Vote from c1' did nothing"));
-    std::optional<Study> merged;
+    std::optional<ExperimentResults> merged;
     mergeInto(merged, fileOf(study, "json", {})).value();
     merged->outcome = outcomeOf(merged->experiment, merged->samples, CompareCases::Now);
     EXPECT_EQ(tellingOf(*merged, {}).remarks, tellingOf(study, {}).remarks);

@@ -7,22 +7,22 @@ namespace lightcone::search::experiment {
 namespace {
 
 /// Three cases with made-up figures.
-Study madeUp(std::size_t seeds,
+ExperimentResults madeUp(std::size_t seeds,
              const std::function<double(std::size_t which, std::size_t seed)>& figure,
              const char* measure = "p99")
 {
-    Study study{
+    ExperimentResults results{
         prepare(parseDesign(
                     fmt::format("cluster saga\nrun 1s\nvary retries=1,2,3\nseeds {}\nmeasure {}",
                                 seeds, measure),
                     {})
                     .value())
             .value()};
-    for (std::size_t run = 0; run < study.experiment.runs(); ++run) {
-        study.samples.push_back({Sample::State::Measured, 1, figure(run % 3, run / 3)});
+    for (std::size_t run = 0; run < results.experiment.runs(); ++run) {
+        results.samples.push_back({Sample::State::Measured, 1, figure(run % 3, run / 3)});
     }
-    study.outcome = outcomeOf(study.experiment, study.samples, CompareCases::Now);
-    return study;
+    results.outcome = outcomeOf(results.experiment, results.samples, CompareCases::Now);
+    return results;
 }
 
 TEST(Statistics, IntervalsHaveTheirKnownValues)

@@ -7,15 +7,15 @@
 
 namespace lightcone::search::experiment {
 
-inline Study studied(const Design& design)
+inline ExperimentResults studied(const Design& design)
 {
-    Study study{prepare(design).value()};
-    runMissing(study.experiment, study.samples, {.threads = 1}, {}).value();
-    study.outcome = outcomeOf(study.experiment, study.samples, CompareCases::Now);
-    return study;
+    ExperimentResults results{prepare(design).value()};
+    runMissing(results.experiment, results.samples, {.threads = 1}, {}).value();
+    results.outcome = outcomeOf(results.experiment, results.samples, CompareCases::Now);
+    return results;
 }
 
-inline Study studied(const std::string& text)
+inline ExperimentResults studied(const std::string& text)
 {
     return studied(readDesign(text, "test.scenario", {}).value());
 }
@@ -29,7 +29,7 @@ inline session::Recording recorded(const std::string& text)
 
 inline auto hasRemark(const std::string& part)
 {
-    return testing::ResultOf([](const Study& study) { return tellingOf(study, {}).remarks; },
+    return testing::ResultOf([](const ExperimentResults& results) { return tellingOf(results, {}).remarks; },
                              testing::Contains(testing::HasSubstr(part)));
 }
 

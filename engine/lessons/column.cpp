@@ -56,7 +56,7 @@ public:
 private:
     using Kind = Entry::Kind;
 
-    [[nodiscard]] std::string told(const std::string& text) const { return m_wording.told(text); }
+    [[nodiscard]] std::string translated(const std::string& text) const { return m_wording.translate(text); }
     [[nodiscard]] const trace::Trace& run() const { return *m_machine.snapshot().branch().trace; }
     [[nodiscard]] std::string own(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
@@ -89,7 +89,7 @@ private:
 
     void addOutcome(const std::string& text, bool isExpected)
     {
-        addText(!text.empty() ? told(text)
+        addText(!text.empty() ? translated(text)
                               : own(isExpected ? "That is what happened."
                                                : "This time it went differently."));
     }
@@ -108,15 +108,15 @@ private:
             const auto& before = m_machine.outline().stops()[m_machine.stopIndex() - 1];
             const auto& earlier = m_machine.lines()[before.line];
             add(Kind::Earlier,
-                told(before.kind == Stop::Kind::Verdict ? earlier.because : earlier.text));
+                translated(before.kind == Stop::Kind::Verdict ? earlier.because : earlier.text));
         }
-        addText(told(line.text));
+        addText(translated(line.text));
         if (m_machine.asksNow()) {
             for (std::size_t i = 0; i < line.choices.size(); ++i) {
-                add(Kind::Choice, told(line.choices[i]), fmt::format("answer {}", i));
+                add(Kind::Choice, translated(line.choices[i]), fmt::format("answer {}", i));
             }
         } else if (const auto given = m_machine.latestAnswer(m_machine.stop()->line)) {
-            add(Kind::Note, own("Your answer: {answer}", {told(*given)}));
+            add(Kind::Note, own("Your answer: {answer}", {translated(*given)}));
         }
     }
 
@@ -124,10 +124,10 @@ private:
     {
         const auto given = m_machine.latestAnswer(m_machine.stop()->line);
         const bool isWrong = given && given != line.answer;
-        const auto answer = told(line.answer.value_or(""));
-        add(Kind::Earlier, told(line.text));
+        const auto answer = translated(line.answer.value_or(""));
+        add(Kind::Earlier, translated(line.text));
         if (isWrong) {
-            add(Kind::Wrong, own("Your answer: {answer}", {told(*given)}));
+            add(Kind::Wrong, own("Your answer: {answer}", {translated(*given)}));
         }
         add(Kind::Right, given && !isWrong ? own("Right: {answer}", {answer}) : answer);
         addOutcome(line.because, !isWrong);
@@ -181,7 +181,7 @@ private:
         for (const auto wrong : score.wrong) {
             if (const auto& line = m_machine.lines()[wrong];
                 m_machine.latestAnswer(wrong) != line.answer) {
-                add(Kind::Link, own("Try again: {question}", {told(line.text)}),
+                add(Kind::Link, own("Try again: {question}", {translated(line.text)}),
                     fmt::format("askAgain {}", wrong));
             }
         }
@@ -189,7 +189,7 @@ private:
         std::vector<std::string> byHand;
         for (const auto& each : m_machine.offers().tries) {
             if (each.lines.empty()) {
-                byHand.push_back(told(each.text));
+                byHand.push_back(translated(each.text));
             }
         }
         addList("Try it yourself", byHand);
@@ -223,7 +223,7 @@ private:
 
     void tellTry(const scenario::parser::Try& tried)
     {
-        add(m_machine.isOnItsWay() ? Kind::Text : Kind::Earlier, told(tried.text));
+        add(m_machine.isOnItsWay() ? Kind::Text : Kind::Earlier, translated(tried.text));
         if (!m_machine.isOnItsWay()) {
             const bool hasFailed = m_machine.hasTryFailed();
             addOutcome(hasFailed ? std::string() : tried.then, !hasFailed);
@@ -232,15 +232,15 @@ private:
 
     void tellMistake()
     {
-        addText(own("This run has an injected bug: {mistake}", {told(m_host.mistake->text)}));
+        addText(own("This run has an injected bug: {mistake}", {translated(m_host.mistake->text)}));
         if (m_machine.isOnItsWay()) {
             return;
         }
         const auto before = m_column.entries.size();
         for (const auto& check : m_machine.snapshot().checks) {
             if (check.verdict.isBroken()) {
-                add(Kind::Alarm, own("Violated: {check}", {told(check.card.name)}));
-                add(Kind::Note, told(check.verdict.text));
+                add(Kind::Alarm, own("Violated: {check}", {translated(check.card.name)}));
+                add(Kind::Note, translated(check.verdict.text));
             }
         }
         if (m_column.entries.size() == before && !tellFailedLine()) {
@@ -250,7 +250,7 @@ private:
 
     void tellSolution(const scenario::parser::Task& task)
     {
-        add(Kind::Earlier, told(task.text));
+        add(Kind::Earlier, translated(task.text));
         addText(
             own(m_machine.isOnItsWay() ? "Watch one way to do it." : "That is one way to do it."));
         addList("The steps", m_wording.solution());
@@ -260,7 +260,7 @@ private:
     void tellTask(const scenario::parser::Task& task)
     {
         add(Kind::Earlier, own("Task"));
-        addText(told(task.text));
+        addText(translated(task.text));
         if (m_trial.status.state == TaskStatus::State::Solved) {
             add(Kind::Right, own("Solved"));
             return;
@@ -271,7 +271,7 @@ private:
         const bool isLost = !m_trial.counts || m_trial.status.state == TaskStatus::State::Failed;
         // The standing changes its height with each click, so the buttons come first.
         for (std::size_t i = 0; !isLost && i < task.buttons.size(); ++i) {
-            add(Kind::Button, told(task.buttons[i].label), fmt::format("taskButton {}", i));
+            add(Kind::Button, translated(task.buttons[i].label), fmt::format("taskButton {}", i));
         }
         add(isLost ? Kind::Wrong : Kind::Status, m_wording.statusText());
         if (m_machine.held()) {
@@ -295,7 +295,7 @@ private:
 
     void tellHint(const scenario::parser::Task& task)
     {
-        add(Kind::Note, task.hint.empty() ? task.hint : own("Hint: {hint}", {told(task.hint)}));
+        add(Kind::Note, task.hint.empty() ? task.hint : own("Hint: {hint}", {translated(task.hint)}));
         for (int i = 0; const auto& line : requestsOf(task)) {
             add(Kind::Link,
                 own(scenario::parser::isLineOf<scenario::parser::Load>(line)
@@ -340,7 +340,7 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Wor
     using Kind = OfferGroup::Kind;
     const auto& all = machine.offers();
     const auto& trial = machine.trial();
-    const auto& told = machine.words().translate;
+    const auto& reported = machine.words().translate;
     // While the reader works on a task, its text, buttons and hint need the room.
     const bool isIdle = machine.hasEnded()
         && (!trial.task || trial.mode != Trial::Mode::FreePlay
@@ -352,23 +352,23 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Wor
     };
     for (std::size_t i = 0; i < all.tries.size(); ++i) {
         if (!all.tries[i].lines.empty()) {
-            add(told(all.tries[i].button), fmt::format("try {}", i),
+            add(reported(all.tries[i].button), fmt::format("try {}", i),
                 trial.mode == Trial::Mode::Try && trial.tried == i);
-            groups.back().tips.push_back(told(all.tries[i].text));
+            groups.back().tips.push_back(reported(all.tries[i].text));
         }
     }
     groups.push_back(
         {Kind::Tasks, phrased(words, language::plural(all.tasks.size(), "Task", "Tasks")), isIdle});
     for (std::size_t i = 0; i < all.tasks.size(); ++i) {
-        add((machine.isSolved(i) ? "✓  " : "") + told(all.tasks[i].text), fmt::format("task {}", i),
+        add((machine.isSolved(i) ? "✓  " : "") + reported(all.tasks[i].text), fmt::format("task {}", i),
             trial.task == i);
     }
     for (std::size_t i = 0; i < all.controls.size(); ++i) {
         const auto& control = all.controls[i];
-        groups.push_back({control.isSlider ? Kind::Slider : Kind::Switch, told(control.label),
+        groups.push_back({control.isSlider ? Kind::Slider : Kind::Switch, reported(control.label),
                           machine.isOffered(i)});
         for (std::size_t j = 0; j < control.choices.size(); ++j) {
-            add(told(control.choices[j].label), fmt::format("choose {} {}", i, j),
+            add(reported(control.choices[j].label), fmt::format("choose {} {}", i, j),
                 trial.chosen[i] == j);
         }
     }

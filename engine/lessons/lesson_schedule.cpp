@@ -46,11 +46,11 @@ EventId endOfDecision(const trace::Trace& trace, EventId decided)
     return decided;
 }
 
-ToldText presentTextOf(const LessonMachine& machine, const trace::Trace& trace)
+ScheduledText presentTextOf(const LessonMachine& machine, const trace::Trace& trace)
 {
     const auto& translate = machine.words().translate;
     const auto& line = *machine.line();
-    ToldText text{machine.stop()->kind, translate(line.text), machine.shownAt(machine.stop()->at)};
+    ScheduledText text{machine.stop()->kind, translate(line.text), machine.shownAt(machine.stop()->at)};
     text.stands = machine.readingTime();
     text.focus = machine.focus();
     text.covered = machine.covered();
@@ -58,7 +58,7 @@ ToldText presentTextOf(const LessonMachine& machine, const trace::Trace& trace)
     for (const auto& choice : line.choices) {
         text.choices.push_back(translate(choice));
     }
-    if (text.kind == ToldText::Kind::Verdict) {
+    if (text.kind == ScheduledText::Kind::Verdict) {
         text.text = line.because.empty() ? text.answer : translate(line.because);
         text.at = std::max(text.at, endOfDecision(trace, machine.stop()->at));
     }
@@ -66,7 +66,7 @@ ToldText presentTextOf(const LessonMachine& machine, const trace::Trace& trace)
 }
 
 /// Goes through the lesson as a reader does.
-std::vector<ToldText> textsOf(const session::Recording& recording,
+std::vector<ScheduledText> textsOf(const session::Recording& recording,
                               const scenario::parser::Narration& narration)
 {
     LessonMachine machine;
@@ -74,7 +74,7 @@ std::vector<ToldText> textsOf(const session::Recording& recording,
     machine.setWords({[&](const std::string& text) { return narration(text); }});
     machine.open(snapshotOf(recording));
     machine.tell();
-    std::vector<ToldText> texts;
+    std::vector<ScheduledText> texts;
     while (machine.isTelling() && !machine.hasEnded()) {
         texts.push_back(presentTextOf(machine, *recording.trace));
         machine.asksNow() ? machine.answer(machine.line()->choices.at(0)) : machine.goOn();

@@ -14,7 +14,7 @@
 namespace lightcone::lessons {
 
 /// A text at which a lesson stops.
-struct ToldText
+struct ScheduledText
 {
     using Kind = Stop::Kind;
     Kind kind = Kind::Text;
@@ -31,7 +31,7 @@ struct ToldText
 /// How a lesson is told at the automatic pace.
 struct LessonSchedule
 {
-    std::vector<ToldText> texts;
+    std::vector<ScheduledText> texts;
     Duration longestWait{}; ///< the longest time in which the picture stands still and there is
                             ///< nothing to read
     Duration length{};

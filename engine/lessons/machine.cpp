@@ -464,14 +464,14 @@ void LessonMachine::peek(EventId event)
 void LessonMachine::showCurrentStop()
 {
     m_shown = {};
-    if (const auto* told = line()) {
+    if (const auto* reported = line()) {
         const auto& trace = *branch().trace;
         const auto at = here();
         const auto before = m_stopIndex > 0 ? m_outline.stops()[m_stopIndex - 1].at : EventId{};
         m_shown.focus = stop()->kind == Stop::Kind::Verdict
             ? scenario::pacing::focusOn(trace, {&at, 1}, at)
-            : told->about.empty() ? scenario::pacing::focusOf(trace, before, at)
-                                  : told->about;
+            : reported->about.empty() ? scenario::pacing::focusOf(trace, before, at)
+                                  : reported->about;
         m_shown.refusal = scenario::pacing::refusalOf(trace, before, at, m_shown.focus);
     }
     m_elapsed = {};

@@ -74,10 +74,10 @@ std::string narrationIn(const std::filesystem::path& file, std::string_view lang
             texts.insert(texts.end(), {ask->text, ask->because.value_or("")});
         }
     }
-    const auto told = scenario::parser::Narration::beside(file, language);
+    const auto reported = scenario::parser::Narration::beside(file, language);
     std::string all;
     for (const auto& text : texts) {
-        all += text + " " + (told && told->knows(text) ? (*told)(text) + " " : "");
+        all += text + " " + (reported && reported->knows(text) ? (*reported)(text) + " " : "");
     }
     return all;
 }

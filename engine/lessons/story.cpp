@@ -15,20 +15,20 @@ constexpr Duration usualWay = std::chrono::seconds(4);
 
 LessonOutline::LessonOutline(const Lines& lines, std::uint64_t events)
 {
-    const auto told = [&](EventId event) { return event && event.value <= events; };
+    const auto reported = [&](EventId event) { return event && event.value <= events; };
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto& line = lines[i];
         if (line.kind == session::LineResult::Kind::Expect) {
             continue;
         }
         m_texts.push_back(i);
-        if (line.state == session::LineResult::State::Ahead || !told(line.at)) {
+        if (line.state == session::LineResult::State::Ahead || !reported(line.at)) {
             ++m_ahead;
             continue;
         }
         const bool asks = line.kind == session::LineResult::Kind::Ask;
         m_stops.push_back({asks ? Stop::Kind::Question : Stop::Kind::Text, i, line.at});
-        if (asks && line.isDecidedByEvent && line.userAnswer && told(line.decidedAt)) {
+        if (asks && line.isDecidedByEvent && line.userAnswer && reported(line.decidedAt)) {
             m_stops.push_back({Stop::Kind::Verdict, i, line.decidedAt});
         }
     }
@@ -101,11 +101,11 @@ Duration rounded(Duration time)
     return Duration((time.count() + step / 2) / step * step);
 }
 
-Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t told,
+Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t reported,
                   const Translate& translate)
 {
     Duration left{};
-    for (auto i = told; i < outline.texts().size(); ++i) {
+    for (auto i = reported; i < outline.texts().size(); ++i) {
         const auto& line = lines[outline.texts()[i]];
         left += usualWay + timeToRead(line, Stop::Kind::Text, translate);
         if (line.isDecidedByEvent) {

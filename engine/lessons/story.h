@@ -75,7 +75,7 @@ private:
 Score scoreOf(const LessonOutline::Lines& lines, const Answers& answers);
 
 /// The time that the texts after the first `told` texts take at the automatic pace.
-Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t told,
+Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t reported,
                   const Translate& translate);
 
 /// The pace between two events of a lesson. A message that its stage lines hide takes no time,

@@ -16,7 +16,7 @@ std::string choiceInWords(const TrialWording& wording, const scenario::parser::C
                           const scenario::parser::Choice& choice)
 {
     return phrased(wording.words, "{control}: {choice}",
-                   {wording.told(control.label), wording.told(choice.label)});
+                   {wording.translate(control.label), wording.translate(choice.label)});
 }
 
 /// The first of these lines.
@@ -78,7 +78,7 @@ ComparedFigure comparedFigure(const TrialWording& wording, const Measure& measur
                               std::size_t index, const std::optional<std::array<Figures, 2>>& all)
 {
     auto title = measure.label.empty() ? phrased(wording.words, labelOf(measure.kind))
-                                       : wording.told(measure.label);
+                                       : wording.translate(measure.label);
     if (measure.label.empty() && title[0] >= 'a' && title[0] <= 'z') {
         title[0] = static_cast<char>(title[0] - 'a' + 'A');
     }
@@ -145,7 +145,7 @@ std::string TrialWording::statusText() const
     const bool failed = status.state == TaskStatus::State::Failed;
     const auto why = status.holdsSince && !failed
         ? phrased(words, "Keep it that way for {time}.", {lightcone::toText(status.holdsFor)})
-        : !status.reason.empty() ? told(status.reason)
+        : !status.reason.empty() ? translate(status.reason)
         : status.part.empty()
         ? std::string()
         : phrased(words, failed ? "Not allowed: {part}" : "Still missing: {part}", {status.part});
@@ -169,7 +169,7 @@ std::vector<std::string> TrialWording::solution() const
         });
         const bool isButton = button != task.buttons.end();
         if (isButton || !scenario::parser::isLineOf<scenario::parser::Expect>(rest.front())) {
-            steps.push_back(isButton ? told(button->label) : solutionStep(*this, rest));
+            steps.push_back(isButton ? translate(button->label) : solutionStep(*this, rest));
         }
         rest = rest.subspan(isButton ? button->lines.size() : 1);
     }
@@ -185,7 +185,7 @@ std::optional<ComparedChoices> TrialWording::comparison() const
     const auto& control = offers.controls[number];
     ComparedChoices compared{
         .title = choiceInWords(*this, control, control.choices[choices[1]]),
-        .names = {told(control.choices[choices[0]].label), told(control.choices[choices[1]].label)},
+        .names = {translate(control.choices[choices[0]].label), translate(control.choices[choices[1]].label)},
         .isLessonsOwn = !control.figures.empty(),
         .notes = {spanInWords(words, control)}};
     const auto measures = measuresOf(control);

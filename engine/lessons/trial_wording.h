@@ -39,7 +39,7 @@ struct TrialWording
 {
     const scenario::parser::Offers& offers;
     const Trial& trial;
-    Translate told; ///< for the lesson's texts
+    Translate translate; ///< for the lesson's texts
     render::Words words;
 
     /// Why the open task is not solved: a headline, and perhaps a second line.

@@ -37,7 +37,7 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
     if (run.asked() == line || (result.userAnswer && isOpen)) {
         result.state = State::Waiting;
     } else if (!result.userAnswer || !ask.answer || isOpen) {
-        result.state = State::Told;
+        result.state = State::Narrated;
     } else {
         result.state = *result.userAnswer == *ask.answer ? State::Held : State::Failed;
     }
@@ -58,7 +58,7 @@ std::vector<LineResult> linesOf(const Runner& run, const Answers& answers)
         } else if (const auto* say =
                        scenario::interpreter::statementOf<scenario::parser::Say>(planned)) {
             all.push_back({reports[i].line, say->text,
-                           state.at ? LineResult::State::Told : LineResult::State::Ahead, state.at,
+                           state.at ? LineResult::State::Narrated : LineResult::State::Ahead, state.at,
                            LineResult::Kind::Say,
                            state.about ? *state.about : scenario::pacing::Focus{}});
         } else if (auto result = resultOf(reports[i])) {

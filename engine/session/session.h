@@ -64,7 +64,7 @@ struct LineResult
     /// A question waits until it is answered and, if an event decides it, until that event. Then it
     /// Held if the user's answer is right, and Failed if not. It also Failed if the deciding event
     /// never came: then `decidedAt` is none.
-    enum class State : std::uint8_t { Ahead, Waiting, Held, Failed, Told, NotChecked };
+    enum class State : std::uint8_t { Ahead, Waiting, Held, Failed, Narrated, NotChecked };
     enum class Kind : std::uint8_t { Say, Ask, Expect };
     std::size_t line = 0; ///< in the scenario's text, from 1
     std::string text;

@@ -139,10 +139,10 @@ std::vector<std::string> SymptomLog::update(std::vector<Symptom> found, bool any
         }
     }
     for (const auto& each : found) {
-        const auto told = sameSymptomIn(m_present, each);
-        const bool isNews = told == m_present.end()
+        const auto reported = sameSymptomIn(m_present, each);
+        const bool isNews = reported == m_present.end()
             ? has(m_previous, each)
-            : told->level != each.level || (renewsTexts && told->text != each.text);
+            : reported->level != each.level || (renewsTexts && reported->text != each.text);
         if (isNews && &each == &*sameSymptomIn(found, each)) {
             note({each});
         }

@@ -79,7 +79,7 @@ std::string bodyOf(const Storyboard& storyboard, const Neighbours& neighbours, c
     }
     const auto& card = storyboard.trace().about().card;
     const auto place = neighbours.index.empty()
-        ? element("span", storyboard.wording.told(card.title), R"( class="place")")
+        ? element("span", storyboard.wording.translate(card.title), R"( class="place")")
         : element("a", "‹ " + neighbours.positionLabel,
                   fmt::format(R"( class="place" href="{}")", address(neighbours.index)));
     const auto picture = [&](std::string_view id, std::string_view name) {

@@ -100,15 +100,15 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
         const auto* protocol = node::findProtocol(path.id);
         const auto title = !path.title.empty()
             ? (*paths)(path.title)
-            : wording.told(protocol != nullptr ? protocol->card().title : path.id);
+            : wording.translate(protocol != nullptr ? protocol->card().title : path.id);
         for (auto entry : path.lessons) {
             auto narration = scenario::parser::Narration::beside(entry.file, options.language);
             if (!narration) {
                 return narration.error();
             }
             wording.narration = std::move(*narration);
-            const auto english = std::exchange(entry.title, wording.told(entry.title));
-            entry.summary = wording.told(entry.summary);
+            const auto english = std::exchange(entry.title, wording.translate(entry.title));
+            entry.summary = wording.translate(entry.summary);
             entry.path = (*paths)(path.summary);
             const auto terms = options.play && entry.folder == path.id
                 ? searchTermsOf({entry.topics,
@@ -155,7 +155,7 @@ std::string pageOfPlayground(const std::string& protocol)
 std::string titleOfPlayground(const SiteOptions& options, const std::string& protocol)
 {
     const auto wording = Wording::of(sourceOf(options, {}), protocol).value();
-    return wording.own("Playground: " + wording.told(node::findProtocol(protocol)->card().title));
+    return wording.own("Playground: " + wording.translate(node::findProtocol(protocol)->card().title));
 }
 
 /// The lessons of one path, and the playgrounds of the protocols that have not been listed yet.

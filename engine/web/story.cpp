@@ -49,7 +49,7 @@ std::string landmarkOf(const Storyboard& storyboard, const trace::Event& event)
     case Kind::Say:
     case Kind::Ask:
     case Kind::Violation:
-        return storyboard.wording.told(textOf(event));
+        return storyboard.wording.translate(textOf(event));
     default:
         return {};
     }
@@ -64,7 +64,7 @@ std::string notesBetween(const Storyboard& storyboard, EventId after, EventId la
          --id) {
         const auto& event = storyboard.trace()[EventId(id)];
         if (const auto note = event.kind == Kind::Note ? textOf(event) : ""; !note.empty()) {
-            const auto shown = storyboard.wording.told(note);
+            const auto shown = storyboard.wording.translate(note);
             notes.insert(0, "\n" + render::noteOf(storyboard.trace().about(), event.node, note, shown));
             ++found;
         }
@@ -77,7 +77,7 @@ std::string notesBetween(const Storyboard& storyboard, EventId after, EventId la
 std::vector<Step> landmarkSteps(const Storyboard& storyboard, EventId last)
 {
     constexpr int maxLines = 3;
-    std::vector<Step> told;
+    std::vector<Step> reported;
     std::vector<Step> faults;
     int lines = 0;
     trace::forEach(storyboard.trace(), EventId(storyboard.from.value + 1), last,
@@ -88,7 +88,7 @@ std::vector<Step> landmarkSteps(const Storyboard& storyboard, EventId last)
                        }
                        if (event.kind == Kind::Say || event.kind == Kind::Ask
                            || event.kind == Kind::Violation) {
-                           told.push_back({Step::Kind::Text, std::move(text), id});
+                           reported.push_back({Step::Kind::Text, std::move(text), id});
                        } else if (faults.empty() || storyboard.instantOf(faults.back().at) != event.at) {
                            faults.push_back({Step::Kind::Text, std::move(text), id});
                            lines = 1;
@@ -102,10 +102,10 @@ std::vector<Step> landmarkSteps(const Storyboard& storyboard, EventId last)
                    });
     const auto every = faults.size() / maxFaultSteps + 1;
     for (std::size_t i = 0; i < faults.size(); i += every) {
-        told.push_back(std::move(faults[i]));
+        reported.push_back(std::move(faults[i]));
     }
-    std::ranges::sort(told, {}, &Step::at);
-    return told;
+    std::ranges::sort(reported, {}, &Step::at);
+    return reported;
 }
 
 std::vector<Step> stepsOfRun(const Storyboard& storyboard, EventId last)
@@ -187,29 +187,29 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
 {
     const auto& wording = storyboard.wording;
     for (const auto& text : scenario.learned) {
-        storyboard.learned.push_back(wording.told(text));
+        storyboard.learned.push_back(wording.translate(text));
     }
     const auto add = [&](std::string text) { storyboard.suggestions.push_back({std::move(text)}); };
     const auto detail = [&](std::string_view name, const std::string& text) {
         if (!text.empty()) {
-            storyboard.suggestions.back().details.emplace_back(wording.own(name), wording.told(text));
+            storyboard.suggestions.back().details.emplace_back(wording.own(name), wording.translate(text));
         }
     };
     for (const auto& each : scenario.offers.tries) {
-        add(wording.told(each.text));
+        add(wording.translate(each.text));
         detail("What happens", each.then);
     }
     for (const auto& task : scenario.offers.tasks) {
-        add(wording.own("Task: " + wording.told(task.text)));
+        add(wording.own("Task: " + wording.translate(task.text)));
         detail("Hint", task.hint);
         detail("Solution", solutions ? fmt::to_string(fmt::join(task.solution, "\n")) : "");
     }
     for (const auto& control : scenario.offers.controls) {
         std::vector<std::string> choices;
         for (const auto& choice : control.choices) {
-            choices.push_back(wording.told(choice.label));
+            choices.push_back(wording.translate(choice.label));
         }
-        add(wording.own(fmt::format("Choose “{}”: {}", wording.told(control.label),
+        add(wording.own(fmt::format("Choose “{}”: {}", wording.translate(control.label),
                                     fmt::join(choices, " · "))));
     }
 }
@@ -222,10 +222,10 @@ void addLesson(Storyboard& storyboard, const session::Recording& lesson, EventId
     const bool ends = texts.empty() || texts.back().at <= last;
     for (auto& step : texts) {
         if (step.at > storyboard.from && step.at <= last) {
-            step.text = wording.told(step.text);
-            step.answer = wording.told(step.answer);
+            step.text = wording.translate(step.text);
+            step.answer = wording.translate(step.answer);
             for (auto& choice : step.choices) {
-                choice = wording.told(choice);
+                choice = wording.translate(choice);
             }
             storyboard.steps.push_back(std::move(step));
         }
@@ -284,12 +284,12 @@ Result<Storyboard> momentOf(const Source& source)
     storyboard.from = EventId(source.first ? source.first.value - 1 : 0);
     storyboard.steps.push_back({Step::Kind::Text, "", last});
     if (const auto scenario = scenario::parser::parseScenario(about.scenario, about.origin)) {
-        storyboard.title = storyboard.wording.told(scenario->title);
-        storyboard.summary = storyboard.wording.told(scenario->summary);
+        storyboard.title = storyboard.wording.translate(scenario->title);
+        storyboard.summary = storyboard.wording.translate(scenario->summary);
     }
     if (storyboard.title.empty()) {
         storyboard.title = about.card.title.empty() ? storyboard.wording.own("A run")
-                                               : storyboard.wording.told(about.card.title);
+                                               : storyboard.wording.translate(about.card.title);
     }
     return storyboard;
 }

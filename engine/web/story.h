@@ -10,7 +10,7 @@
 
 namespace lightcone::web {
 
-using Step = lessons::ToldText;
+using Step = lessons::ScheduledText;
 
 /// Something that people can do in the window. Pages and slides only say it.
 struct Suggestion

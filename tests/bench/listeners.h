@@ -69,8 +69,8 @@ private:
         }
         Result<void> onNodeMessage(real::cluster::NodeMessage& message) override
         {
-            if (const auto* told = std::get_if<real::cluster::InputBatch>(&message)) {
-                m_listeners->m_entries += told->stretch.count;
+            if (const auto* reported = std::get_if<real::cluster::InputBatch>(&message)) {
+                m_listeners->m_entries += reported->stretch.count;
             }
             return {};
         }

@@ -366,12 +366,12 @@ void measureWatching(const Plan& plan)
             io, [&] { return listeners.areOpen(); }, 10s);
         const auto before = listeners.entries();
         const auto watched = cluster.load(io, load).perSecond();
-        const auto told = static_cast<double>(listeners.entries() - before)
+        const auto reported = static_cast<double>(listeners.entries() - before)
             / std::chrono::duration<double>(load.lasts + load.warmUp).count();
         shares.push_back(watched / alone);
         std::cout << fmt::format(
             "| {:.0f} | {:.0f} | {:.0f} % | {:.0f}{} |\n", alone, watched, 100 * shares.back(),
-            told,
+            reported,
             listeners.whyClosed().empty() ? "" : ", and was cut off: " + listeners.whyClosed())
                   << std::flush;
     }

@@ -20,9 +20,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (const auto word = real::cluster::readNodeMessage(bytes)) {
         const auto again = real::cluster::readNodeMessage(real::cluster::toBody(*word));
         check(again.has_value(), "a word that was read can be read again");
-        if (const auto* told = std::get_if<real::cluster::InputBatch>(&*word)) {
-            const auto entries = real::cluster::entriesOf(told->stretch);
-            check(!entries || entries->size() == told->stretch.count, "as many as it says");
+        if (const auto* reported = std::get_if<real::cluster::InputBatch>(&*word)) {
+            const auto entries = real::cluster::entriesOf(reported->stretch);
+            check(!entries || entries->size() == reported->stretch.count, "as many as it says");
         }
     }
     if (const auto note = trace::symptomNoteIn(bytes)) {

@@ -116,7 +116,7 @@ public:
     std::map<std::string, const node::RuleCard*, std::less<>> shown;
     std::size_t core = 0;
     RuleNames diagnostics;
-    RuleNames told;
+    RuleNames reported;
 
 private:
     static scenario::parser::PlanPtr planFor(const std::string& text,
@@ -208,8 +208,8 @@ private:
     void fill(const std::string& words, EventId id, std::span<const node::RuleValue> values,
               const describe::Value* after)
     {
-        const auto filled = render::fillTold(words, *m_trace, id, values, {nullptr, after}, {});
-        (filled.isWhole ? told : diagnostics).insert(filled.text);
+        const auto filled = render::fillRuleTemplate(words, *m_trace, id, values, {nullptr, after}, {});
+        (filled.isWhole ? reported : diagnostics).insert(filled.text);
     }
 
     Runner m_runner;
@@ -270,7 +270,7 @@ TEST_P(Algorithms, StepsAndRulesCoverEachOther)
         EXPECT_THAT(run.diagnostics, testing::IsEmpty()) << title;
         EXPECT_FALSE(run.hasFailedLine()) << title;
         EXPECT_LE(run.core, rulesOnAPage) << title;
-        std::erase_if(untold, [&](const auto& each) { return run.told.contains(each); });
+        std::erase_if(untold, [&](const auto& each) { return run.reported.contains(each); });
         std::string mode;
         for (const auto& parameter : runs.lists["mode"]) {
             mode += run.parameters().word(parameter).value_or("?");

@@ -41,7 +41,7 @@ TEST_P(RealLessonFiles, OpenWithAllTheirTextsAndQuestions)
 {
     std::size_t texts = 0;
     for (const auto& line : openFile(file.string()).value()->snapshot().lessons) {
-        EXPECT_THAT(line.state, testing::AnyOf(LineResult::State::Told, LineResult::State::Held))
+        EXPECT_THAT(line.state, testing::AnyOf(LineResult::State::Narrated, LineResult::State::Held))
             << line.text;
         if (line.kind == LineResult::Kind::Ask) {
             EXPECT_GT(line.decidedAt, line.at) << line.text;

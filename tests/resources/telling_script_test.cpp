@@ -15,14 +15,14 @@ namespace {
 using std::chrono::minutes;
 using std::chrono::seconds;
 
-class ToldLesson : public testing::TestWithParam<std::string>
+class ReportedLesson : public testing::TestWithParam<std::string>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(Shipped, ToldLesson, testing::ValuesIn(lessonNames()),
+INSTANTIATE_TEST_SUITE_P(Shipped, ReportedLesson, testing::ValuesIn(lessonNames()),
                          [](const auto& each) { return testName(each.param); });
 
-TEST_P(ToldLesson, HasAGoodPace)
+TEST_P(ReportedLesson, HasAGoodPace)
 {
     const auto recording = performScenario(GetParam());
     const auto file = scenarioFolder() / (GetParam() + ".scenario");

@@ -87,10 +87,10 @@ void LongWatch::report()
     attend();
     const auto before = std::exchange(m_reported, watch->recorder());
     if (m_reported.shortenings != before.shortenings) {
-        emit told(tr("Older events are no longer shown. Open them under File ▸ Flight recorder."));
+        emit statusReported(tr("Older events are no longer shown. Open them under File ▸ Flight recorder."));
     }
     if (m_reported.kept.size() > before.kept.size()) {
-        emit told(tr("The events around the trigger were saved to %1.")
+        emit statusReported(tr("The events around the trigger were saved to %1.")
                       .arg(q(m_reported.kept.back().string())));
     }
     if (!m_reported.problem.empty() && m_reported.problem != before.problem) {

@@ -22,7 +22,7 @@ public:
     [[nodiscard]] session::Attention attention() const { return m_attention; }
 
 signals:
-    void told(const QString& message);
+    void statusReported(const QString& message);
     void warned(const QString& message);
 
 protected:

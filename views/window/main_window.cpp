@@ -192,10 +192,10 @@ void MainWindow::connectRun()
 
     // The banner of a remark goes when an edit has removed its cause.
     connect(&m_shared.run, &common::run::RunView::changed, this,
-            [this, told = std::string()]() mutable {
+            [this, reported = std::string()]() mutable {
                 const auto& remarks = m_shared.run.snapshot().remarks;
-                const auto before = std::exchange(told, remarks.empty() ? "" : remarks.back().text);
-                if (before != told && !before.empty() && m_shared.run.trace()) {
+                const auto before = std::exchange(reported, remarks.empty() ? "" : remarks.back().text);
+                if (before != reported && !before.empty() && m_shared.run.trace()) {
                     m_panels->notice().withdraw(
                         common::run::Wording::protocolText(m_shared.run.trace()->about(), before));
                 }

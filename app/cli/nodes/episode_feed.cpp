@@ -40,7 +40,7 @@ void EpisodeFeed::tell(const explain::episodes::EpisodeLog& episodeLog, const tr
     m_clock = clock;
     m_isLast = isLast;
     // Events get new numbers when a live run drops old ones, but their time of day stays.
-    std::map<std::string, Told> kept;
+    std::map<std::string, PrintedLines> kept;
     for (const auto& episode : episodeLog.episodes) {
         auto key = fmt::format(
             "{} {} {}", feedTime(trace, episode.from), explain::episodes::toText(episode.kind),
@@ -55,39 +55,39 @@ void EpisodeFeed::tell(const explain::episodes::EpisodeLog& episodeLog, const tr
                 && !episode.nodes.empty()
             ? fmt::format("{} {}", episode.name(), episode.nodes.front().value)
             : key;
-        auto& told =
-            kept.try_emplace(key, m_told[m_told.contains(key) ? key : alias]).first->second;
-        tellEpisode(episode, trace, key, told);
-        kept.try_emplace(alias, told);
+        auto& reported =
+            kept.try_emplace(key, m_printedLines[m_printedLines.contains(key) ? key : alias]).first->second;
+        tellEpisode(episode, trace, key, reported);
+        kept.try_emplace(alias, reported);
     }
-    m_told = std::move(kept);
+    m_printedLines = std::move(kept);
     tellPresent(episodeLog, trace);
     m_out.flush();
 }
 
 void EpisodeFeed::tellEpisode(const explain::episodes::Episode& episode, const trace::Trace& trace,
-                              const std::string& key, Told& told)
+                              const std::string& key, PrintedLines& printedLines)
 {
     const auto wording = explain::episodes::wordingOf(episode, trace.about(), {});
-    const bool isNew = told.printed.empty();
-    const auto before = std::exchange(told.waiting, {});
+    const bool isNew = printedLines.printed.empty();
+    const auto before = std::exchange(printedLines.waiting, {});
     const auto isDue = [&](const std::string& text) {
         const auto known = before.find(text);
-        const auto since = told.waiting[text] = known != before.end() ? known->second : m_clock;
+        const auto since = printedLines.waiting[text] = known != before.end() ? known->second : m_clock;
         return (isSettled(since)
                 || (isNew && !episode.symptoms.empty() && episode.consequences.empty()))
-            && told.printed.insert(text).second;
+            && printedLines.printed.insert(text).second;
     };
     // In a log, the title names the winner, which is news at once.
     const bool isUrgent = episode.kind == explain::episodes::Kind::Election
-        && trace::capabilitiesOf(trace.about()).readsLines && !told.printed.contains(wording.title);
+        && trace::capabilitiesOf(trace.about()).readsLines && !printedLines.printed.contains(wording.title);
     const bool hasNewTitle = isDue(wording.title) || isNew || isUrgent;
     std::vector<std::string> lines;
     std::ranges::copy_if(wording.lines, std::back_inserter(lines), isDue);
     if (!hasNewTitle && lines.empty()) {
         return;
     }
-    told.printed.insert(wording.title);
+    printedLines.printed.insert(wording.title);
     const auto time = feedTime(trace, episode.from);
     if (m_asJson) {
         m_out << boost::json::serialize(

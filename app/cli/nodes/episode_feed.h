@@ -26,14 +26,14 @@ public:
     void tell(const explain::episodes::EpisodeLog&, const trace::Trace&, Duration clock, bool isLast);
 
 private:
-    struct Told
+    struct PrintedLines
     {
         std::set<std::string> printed{};
         std::map<std::string, Duration> waiting{}; ///< since when a text has been the same
     };
 
     void tellEpisode(const explain::episodes::Episode&, const trace::Trace&, const std::string& key,
-                     Told&);
+                     PrintedLines&);
     void tellPresent(const explain::episodes::EpisodeLog&, const trace::Trace&);
     [[nodiscard]] bool isSettled(Duration since) const;
 
@@ -41,7 +41,7 @@ private:
     bool m_asJson;
     Duration m_clock{};
     bool m_isLast = false;
-    std::map<std::string, Told> m_told;
+    std::map<std::string, PrintedLines> m_printedLines;
     std::string m_newest; ///< the key of the episode whose lines are at the end of the output
     std::vector<std::string> m_present; ///< its sentences, without what grows all the time
     Duration m_presentSince{};

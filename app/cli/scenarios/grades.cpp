@@ -77,7 +77,7 @@ public:
     GradeReport(const scenario::parser::Plan& lesson, const scenario::parser::Narration& narration)
         : m_lesson(lesson)
         , m_tasks(lesson.scenario.offers.tasks)
-        , m_told(narration)
+        , m_narration(narration)
     {
     }
 
@@ -89,7 +89,7 @@ public:
                 ? fmt::format("at {}, event {}", toText(grade.at), grade.status.event.value)
                 : reasonOf(grade);
             std::cout << fmt::format("{}{:<10}  {}{}\n", indent, resultOf(grade),
-                                     m_told(m_tasks[i].text),
+                                     m_narration(m_tasks[i].text),
                                      remark.empty() ? "" : " (" + remark + ")");
         }
         for (const auto& [question, answer, isRight] : grades.answers) {
@@ -98,8 +98,8 @@ public:
                                          !isRight       ? "answered"
                                              : *isRight ? "right"
                                                         : "wrong",
-                                         m_told(question),
-                                         describe::printableLine(m_told(*answer)));
+                                         m_narration(question),
+                                         describe::printableLine(m_narration(*answer)));
             }
         }
     }
@@ -111,7 +111,7 @@ public:
             const auto& grade = grades.tasks[i];
             const bool solved = grade.is == TaskGrade::Is::Solved;
             tasks.push_back(
-                boost::json::object{{"task", m_told(m_tasks[i].text)},
+                boost::json::object{{"task", m_narration(m_tasks[i].text)},
                                     {"solved", solved},
                                     {"branch", solved ? describe::asUtf8(grade.branch) : ""},
                                     {"event", solved ? grade.status.event.value : 0},
@@ -122,9 +122,9 @@ public:
         boost::json::array answers;
         for (const auto& [question, answer, isRight] : grades.answers) {
             boost::json::object row{
-                {"question", m_told(question)}, {"answer", nullptr}, {"right", nullptr}};
+                {"question", m_narration(question)}, {"answer", nullptr}, {"right", nullptr}};
             if (answer) {
-                row["answer"] = describe::asUtf8(m_told(*answer));
+                row["answer"] = describe::asUtf8(m_narration(*answer));
             }
             if (isRight) {
                 row["right"] = *isRight;
@@ -152,11 +152,11 @@ public:
     {
         Words head{"file", "tasks solved", "answers right"};
         for (std::size_t i = 1; const auto& task : m_tasks) {
-            head.push_back(fmt::format("task {}: {}", i, m_told(task.text)));
+            head.push_back(fmt::format("task {}: {}", i, m_narration(task.text)));
             head.push_back(fmt::format("task {} reason", i++));
         }
         for (std::size_t i = 1; const auto& each : lessons::questionsOf(m_lesson)) {
-            head.push_back(fmt::format("question {}: {}", i, m_told(each.question)));
+            head.push_back(fmt::format("question {}: {}", i, m_narration(each.question)));
             head.push_back(fmt::format("question {} right", i++));
         }
         head.emplace_back("error");
@@ -186,7 +186,7 @@ private:
                 return "the session ends before the goal has held for " + toText(status.holdsFor);
             }
             return !status.reason.empty()
-                ? m_told(status.reason)
+                ? m_narration(status.reason)
                 : fmt::format("'{}' is {}", describe::printableLine(status.part),
                               status.state == lessons::TaskStatus::State::Failed ? "not allowed"
                                                                                  : "missing");
@@ -205,7 +205,7 @@ private:
             cells.insert(cells.end(), {resultOf(grade), reasonOf(grade)});
         }
         for (const auto& [question, answer, isRight] : grades.answers) {
-            cells.push_back(answer ? m_told(*answer) : "");
+            cells.push_back(answer ? m_narration(*answer) : "");
             cells.emplace_back(!isRight ? "" : *isRight ? "yes" : "no");
         }
         return cells;
@@ -222,7 +222,7 @@ private:
 
     const scenario::parser::Plan& m_lesson;
     const std::vector<scenario::parser::Task>& m_tasks;
-    const scenario::parser::Narration& m_told;
+    const scenario::parser::Narration& m_narration;
 };
 
 int statusOfGrades(const Result<lessons::Grades>& grades)

@@ -28,7 +28,7 @@ std::string minutesAndSeconds(Duration time)
                        time / std::chrono::seconds(1) % 60);
 }
 
-using lessons::ToldText;
+using lessons::ScheduledText;
 
 double secondsOf(Duration time)
 {
@@ -36,14 +36,14 @@ double secondsOf(Duration time)
     return std::round(std::chrono::duration<double>(time).count() * digits) / digits;
 }
 
-std::string_view word(ToldText::Kind kind)
+std::string_view word(ScheduledText::Kind kind)
 {
     switch (kind) {
-    case ToldText::Kind::Text:
+    case ScheduledText::Kind::Text:
         return "text";
-    case ToldText::Kind::Question:
+    case ScheduledText::Kind::Question:
         return "question";
-    case ToldText::Kind::Verdict:
+    case ScheduledText::Kind::Verdict:
         return "answer";
     }
     return "";

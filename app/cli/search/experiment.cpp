@@ -217,23 +217,23 @@ std::string resultsFormatOf(const Options& given)
 
 void printExperimentResults(const ExperimentResults& results)
 {
-    const auto told = tellingOf(results, {});
+    const auto reported = tellingOf(results, {});
     const auto print = [](const std::string& line) {
         std::cout << line << (line.empty() ? "" : "\n");
     };
     const auto& outcome = results.outcome;
-    print(outcome.broken > 0 ? told.checks + "\n" : "");
+    print(outcome.broken > 0 ? reported.checks + "\n" : "");
     print(results.experiment.design.title);
-    print(told.cluster + " · " + measureText(results.experiment, {}) + "\n");
-    printTable(told.table);
+    print(reported.cluster + " · " + measureText(results.experiment, {}) + "\n");
+    printTable(reported.table);
     print("\n"
-          + (outcome.hasVerdict ? told.result
+          + (outcome.hasVerdict ? reported.result
                               : fmt::format("{} of {} completed: no conclusion.", outcome.done,
                                             language::counted(outcome.wanted, "run"))));
-    std::ranges::for_each(told.remarks, print);
-    print(told.method);
-    print(told.assumptions);
-    print(outcome.broken > 0 ? "" : told.checks);
+    std::ranges::for_each(reported.remarks, print);
+    print(reported.method);
+    print(reported.assumptions);
+    print(outcome.broken > 0 ? "" : reported.checks);
     if (outcome.worst) {
         print(fmt::format("The worst run (--scenario-of {}): {}", *outcome.worst,
                           runText(results, *outcome.worst, {})));

@@ -54,10 +54,10 @@ boost::json::object episodeLogJson(const std::string& file, const explain::episo
                               const explain::incidents::Outline& outline, const TableOf& tableOf,
                               const trace::About& about)
 {
-    boost::json::array told;
+    boost::json::array reported;
     for (const auto& entry : outline.entries) {
         if (const auto* incident = std::get_if<explain::incidents::Incident>(&entry)) {
-            told.emplace_back(incidentJson(*incident, tableOf(*incident), about));
+            reported.emplace_back(incidentJson(*incident, tableOf(*incident), about));
         }
     }
     boost::json::array all;
@@ -73,7 +73,7 @@ boost::json::object episodeLogJson(const std::string& file, const explain::episo
             {"protocol", about.card.id},
             {"events", episodeLog.last.value},
             {"nanoseconds", episodeLog.now.time_since_epoch().count()},
-            {"incidents", std::move(told)},
+            {"incidents", std::move(reported)},
             {"episodes", std::move(all)},
             {"outages", std::move(outages)},
             {"present", presentJson(episodeLog, about)}};
@@ -140,7 +140,7 @@ void printRequestExplanation(const explain::episodes::RequestExplanation& story,
     }
 }
 
-struct ToldRange
+struct ExplainedRange
 {
     Instant from = Instant::min();
     Instant to = Instant::max();
@@ -151,9 +151,9 @@ struct ToldRange
     }
 };
 
-ToldRange toldRangeOf(const Options& given)
+ExplainedRange explainedRangeOf(const Options& given)
 {
-    ToldRange range;
+    ExplainedRange range;
     range.from = given.has("from") ? Instant(durationOf(given, "from")) : range.from;
     range.to = given.has("to") ? Instant(durationOf(given, "to")) : range.to;
     if (range.from > range.to) {
@@ -166,7 +166,7 @@ ToldRange toldRangeOf(const Options& given)
 }
 
 /// What reaches into the range is told whole. Story::episodes stay, because incidents number them.
-void keepWhatTouches(ToldRange range, explain::episodes::EpisodeLog& episodeLog,
+void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episodeLog,
                      explain::incidents::Outline& outline)
 {
     const auto isOutside = [&](const auto& each) {
@@ -230,7 +230,7 @@ int explain(const Words& arguments)
     given.words("file");
     given.read(arguments);
     ReportFile report(given, arguments);
-    const auto range = toldRangeOf(given);
+    const auto range = explainedRangeOf(given);
     const auto recording = withRightClocks(loadOne(given), given);
     const auto& trace = recording.trace;
     const EventId last(trace->size());

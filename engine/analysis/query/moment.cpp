@@ -14,10 +14,10 @@ namespace lightcone::analysis::query {
 namespace {
 
 /// The nodes' states as a StateSource reports them. Only requested fields are decoded.
-class ToldCluster final : public Cluster
+class ReplayedCluster final : public Cluster
 {
 public:
-    explicit ToldCluster(std::vector<std::string> wanted)
+    explicit ReplayedCluster(std::vector<std::string> wanted)
         : m_wanted(std::move(wanted))
     {
     }
@@ -186,11 +186,11 @@ protected:
     /// All states reported so far belong to events before this one.
     virtual void reach(EventId) = 0;
 
-    ToldCluster& cluster() { return m_cluster; }
+    ReplayedCluster& cluster() { return m_cluster; }
     bool takeReport() { return std::exchange(m_reported, false); }
 
 private:
-    ToldCluster m_cluster;
+    ReplayedCluster m_cluster;
     bool m_reported = false;
 };
 

@@ -376,7 +376,7 @@ void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
         running.episode.values = {{"subject", std::to_string(mark.subject)}};
         running.episode.groups = {marks.peersOf(mark)};
         running.subject = {marks.word(mark.subjectName), mark.subject};
-        running.isTold = false;
+        running.isReported = false;
     }
 }
 
@@ -408,7 +408,7 @@ bool RowTracker::isDeadlocked(const Row& row, EventId id, const trace::Event& ev
 void RowTracker::end(const Key& key, EventId id, Instant at)
 {
     auto running = m_running.extract(key);
-    if (!running.empty() && running.mapped().isTold) {
+    if (!running.empty() && running.mapped().isReported) {
         auto& episode = running.mapped().episode;
         episode.open = false;
         episode.to = at;
@@ -440,11 +440,11 @@ void RowTracker::seeLane(const trace::LaneChange& before, const trace::LaneChang
         if (fits(after) && !goesOn) {
             Running running{episodeOf(row, after.event, event.at, after.node, nullptr)};
             running.episode.open = true;
-            running.isTold = meaningOf(*row.card, "is") != "wait";
+            running.isReported = meaningOf(*row.card, "is") != "wait";
             running.awaited = event.kind == trace::Kind::Deliver ? event.peer : NodeId{};
             if (!meaningOf(*row.card, "subject").empty()) {
                 running.subject = subjectOf(row, nullptr, after.epoch);
-                if (running.isTold) {
+                if (running.isReported) {
                     explain(running, after.node, event.at);
                 }
             }
@@ -457,8 +457,8 @@ void RowTracker::tick(Instant now, Duration timeout)
 {
     m_timeout = timeout;
     for (auto& [key, running] : m_running) {
-        if (!running.isTold && now - running.episode.from > timeout) {
-            running.isTold = true;
+        if (!running.isReported && now - running.episode.from > timeout) {
+            running.isReported = true;
             explain(running, std::get<1>(key), now);
         }
     }
@@ -497,7 +497,7 @@ void RowTracker::sampleLocks(const Key& key, Running& running, EventId id,
 void RowTracker::sample(EventId id, Instant at, const trace::MemberFields& fields)
 {
     for (auto& [key, running] : m_running) {
-        if (running.isTold && !meaningOf(*m_rows[std::get<0>(key)].card, "locks").empty()) {
+        if (running.isReported && !meaningOf(*m_rows[std::get<0>(key)].card, "locks").empty()) {
             sampleLocks(key, running, id, fields);
         }
     }
@@ -566,12 +566,12 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
 void RowTracker::report(Instant now, std::vector<Episode>& episodes) const
 {
     for (const auto& [key, running] : m_running) {
-        if (running.isTold || now - running.episode.from > m_timeout) {
-            auto told = running;
-            if (!told.isTold) {
-                explain(told, std::get<1>(key), now);
+        if (running.isReported || now - running.episode.from > m_timeout) {
+            auto reported = running;
+            if (!reported.isReported) {
+                explain(reported, std::get<1>(key), now);
             }
-            episodes.emplace_back(std::move(told.episode)).to = now;
+            episodes.emplace_back(std::move(reported.episode)).to = now;
         }
     }
 }

@@ -62,7 +62,7 @@ private:
         Episode episode;
         NodeId awaited{};
         node::Subject subject{};
-        bool isTold = true; ///< it has lasted long enough
+        bool isReported = true; ///< it has lasted long enough
     };
 
     /// The row, the node, and the node that its state speaks of or the number of a subject.

@@ -521,9 +521,9 @@ void FaultTracker::report(Instant now, std::vector<Episode>& episodes) const
 {
     const auto newest = m_current ? std::optional(completed(*m_current)) : std::nullopt;
     for (const auto& fault : m_open) {
-        auto& told = episodes.emplace_back(fault);
-        told.open = !newest || lasts(fault);
-        told.to = told.open ? now : newest->from;
+        auto& reported = episodes.emplace_back(fault);
+        reported.open = !newest || lasts(fault);
+        reported.to = reported.open ? now : newest->from;
     }
     for (const auto& [what, episode] : m_unseen) {
         episodes.emplace_back(episode).to = now;

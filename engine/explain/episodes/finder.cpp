@@ -138,11 +138,11 @@ public:
         }
         auto findings = m_findings.all();
         m_faults.report(now, findings);
-        auto told = tellRequest(m_analysis, m_service, *request, findings, now);
-        for (auto& [id, fault] : told.faults) {
+        auto reported = tellRequest(m_analysis, m_service, *request, findings, now);
+        for (auto& [id, fault] : reported.faults) {
             nameActor(fault);
         }
-        return std::make_shared<const RequestExplanation>(std::move(told));
+        return std::make_shared<const RequestExplanation>(std::move(reported));
     }
 
     void inherit(const Trackers& earlier)

@@ -273,7 +273,7 @@ void SymptomTracker::see(EventId id, const trace::Event& event)
         episode.open = true;
         episode.label = symptom.name;
         add(std::move(episode), symptom).parts.push_back(id);
-        m_told.insert(id);
+        m_reported.insert(id);
     }
 }
 
@@ -303,14 +303,14 @@ void SymptomTracker::end(EventId id, const trace::Symptom& symptom, bool isSeen)
     const auto lasts = [&](EventId note) {
         return m_cluster->facts().conditions().symptoms().contains(note);
     };
-    const auto told = std::ranges::find_if_not(m_told, lasts);
-    if (told == m_told.end()) {
+    const auto reported = std::ranges::find_if_not(m_reported, lasts);
+    if (reported == m_reported.end()) {
         return;
     }
     const auto at = m_cluster->trace()[id].at;
     auto begun = symptom; // its words may have changed since
     for (auto& each : m_recent) {
-        if (const auto part = std::ranges::find(each.parts, *told); part != each.parts.end()) {
+        if (const auto part = std::ranges::find(each.parts, *reported); part != each.parts.end()) {
             begun = each.symptoms.at(static_cast<std::size_t>(part - each.parts.begin()));
         }
         if (each.open && std::ranges::none_of(each.parts, lasts)) {
@@ -322,7 +322,7 @@ void SymptomTracker::end(EventId id, const trace::Symptom& symptom, bool isSeen)
         episodeAt(isSeen ? Kind::Recovery : Kind::OfProtocol, Type::Condition, id, at, at);
     episode.label = isSeen ? "over" : "unseen";
     add(std::move(episode), begun);
-    m_told.erase(told);
+    m_reported.erase(reported);
 }
 
 void SymptomTracker::report(Instant now, std::vector<Episode>& episodes) const
@@ -366,7 +366,7 @@ void SymptomTracker::describe(Present& present) const
         if (symptom.name == trace::disconnectedSymptom) {
             present.cutLinks = 0; // each is named
         }
-        if (symptom.name != trace::unreachedSymptom || m_told.contains(note) || isAbsent(symptom)) {
+        if (symptom.name != trace::unreachedSymptom || m_reported.contains(note) || isAbsent(symptom)) {
             present.symptoms.push_back(symptom);
         }
     }

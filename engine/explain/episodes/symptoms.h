@@ -31,7 +31,7 @@ private:
     Cluster* m_cluster;
     Findings* m_findings;
     std::vector<Episode> m_recent; ///< those that last, or that others may still join
-    std::set<EventId> m_told; ///< the symptoms that last and have an episode
+    std::set<EventId> m_reported; ///< the symptoms that last and have an episode
 
     /// From when to when peers have heard a node that was silent to the observer.
     std::map<NodeId, std::map<Instant, Instant>> m_heard;

@@ -31,8 +31,8 @@ Duration timeOfWait(const analysis::requests::Cause& cause, const analysis::requ
     for (const auto& segment : path.segments) {
         if (segment.cause && !segment.cause->waits.empty() && !cause.waits.empty()) {
             const auto& own = segment.cause->waits.back();
-            const auto& told = cause.waits.back();
-            const bool isSame = own.row == told.row && (own.row != 0 || own.peers == told.peers);
+            const auto& reported = cause.waits.back();
+            const bool isSame = own.row == reported.row && (own.row != 0 || own.peers == reported.peers);
             time += isSame ? segment.length() : Duration::zero();
         }
     }
@@ -290,7 +290,7 @@ private:
 };
 
 /// A broken check and what a log says keep their own words.
-bool isToldBy(const Incident& incident, const Episode& episode)
+bool belongsToIncident(const Incident& incident, const Episode& episode)
 {
     if (episode.logged || episode.isCondition || episode.dropped
         || episode.kind == episodes::Kind::Start || episode.kind == episodes::Kind::BrokenCheck) {
@@ -318,7 +318,7 @@ Outline outlineOf(const episodes::Finder& finder, const episodes::EpisodeLog& ep
     Outline outline;
     for (std::size_t i = 0; i < episodeLog.episodes.size(); ++i) {
         const auto teller = std::ranges::find_if(
-            incidents, [&](const Incident& each) { return isToldBy(each, episodeLog.episodes[i]); });
+            incidents, [&](const Incident& each) { return belongsToIncident(each, episodeLog.episodes[i]); });
         if (teller != incidents.end()) {
             teller->episodes.push_back(i);
         } else {

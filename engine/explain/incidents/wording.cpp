@@ -206,7 +206,7 @@ private:
         }
         const auto& episode = line.episode;
         const Narrator narrator(episode, m_about, m_words);
-        auto wording = narrator.told(true);
+        auto wording = narrator.formatWithoutCauses(true);
         IncidentText::Row row{.text = std::move(wording.title), .tone = wording.tone};
         if (line.kind == Line::Kind::Change) {
             row.details = std::move(wording.lines);

@@ -24,8 +24,8 @@ struct ActNarrator
             return after.disturbed ? "No link is cut any more, but messages are still disturbed."
                                    : "The network is repaired.";
         }
-        const auto& told = cardOf(act.verb).narrated;
-        const auto pattern = !act.to ? told.one : act.oneWay ? told.oneWay : told.both;
+        const auto& reported = cardOf(act.verb).narrated;
+        const auto pattern = !act.to ? reported.one : act.oneWay ? reported.oneWay : reported.both;
         return fmt::format(fmt::runtime(pattern), toText(act.from.value()),
                            act.to ? toText(*act.to) : "")
             + (heals ? " Other links are still cut." : "");

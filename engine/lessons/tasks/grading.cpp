@@ -175,11 +175,11 @@ Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view s
                      const std::string& file, const Progress& work)
 {
     const auto branches = session::restoreBranches(session, file, work);
-    const auto told = branches ? planWithAText(lesson) : branches.error();
-    if (!told) {
-        return told.error();
+    const auto reported = branches ? planWithAText(lesson) : branches.error();
+    if (!reported) {
+        return reported.error();
     }
-    LessonDriver driver(*told, work);
+    LessonDriver driver(*reported, work);
     driver.finish();
     Grades grades{std::vector<TaskGrade>(lesson->scenario.offers.tasks.size()),
                   questionsOf(*lesson)};

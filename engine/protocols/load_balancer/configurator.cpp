@@ -129,23 +129,23 @@ void Configurator::tellPeers(Out& out)
     }
 }
 
-void Configurator::onMessage(const Moment& moment, NodeId from, const Configure& told, Out& out)
+void Configurator::onMessage(const Moment& moment, NodeId from, const Configure& reported, Out& out)
 {
     const auto& backends = m_plan.backends;
-    const auto& drained = told.configuration.drained;
-    if (!validateWeights(told.configuration.weights, backends.size())
+    const auto& drained = reported.configuration.drained;
+    if (!validateWeights(reported.configuration.weights, backends.size())
         || !std::includes(backends.begin(), backends.end(), drained.begin(), drained.end())) {
         out.ignoresBecause("the settings do not fit its backends");
         return;
     }
-    if (told.configuration.version > m_configuration.version) {
+    if (reported.configuration.version > m_configuration.version) {
         m_weightsToCome.clear();
         out.disarm(Timer::Weigh);
-        m_known[from] = told.configuration.version;
-        change(moment, told.configuration, out);
+        m_known[from] = reported.configuration.version;
+        change(moment, reported.configuration, out);
     }
     out.applies("sharesSettings", m_configuration.version);
-    out.send(from, Configured{told.configuration.version});
+    out.send(from, Configured{reported.configuration.version});
 }
 
 void Configurator::onMessage(const Moment&, NodeId from, const Configured& known, Out& out)

@@ -46,8 +46,8 @@ public:
             const auto command = m_newest.find(request.client);
             // The answer comes from the log only if this node has executed that slot.
             if (command != m_newest.end() && command->second.sequence == request.sequence
-                && command->second.told.slot <= machine.lastApplied()) {
-                place.waiting.push_back({machine.lastApplied(), command->second.told});
+                && command->second.response.slot <= machine.lastApplied()) {
+                place.waiting.push_back({machine.lastApplied(), command->second.response});
             } else if (isAnsweredAlone(machine, request, result) && isWaitedFor(request)) {
                 verdict = verdict ? verdict : checkRead(step, request, result.value);
                 place.waiting.push_back({machine.lastApplied(),
@@ -57,7 +57,7 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_replicas, m_asks, m_newest, m_told); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_replicas, m_asks, m_newest, m_reported); }
 
 private:
     /// An answer that a client received: from that slot on the key had this value, or a newer one.
@@ -70,7 +70,7 @@ private:
     struct Waiting
     {
         Slot executed = 0; ///< the slot that must be on the node's disk
-        SeenValue told{};
+        SeenValue response{};
     };
     struct ReplicaProgress
     {
@@ -81,7 +81,7 @@ private:
     struct Executed
     {
         std::uint32_t sequence = 0;
-        SeenValue told{};
+        SeenValue response{};
     };
 
     static constexpr std::size_t maxKeys = 4096;
@@ -146,18 +146,18 @@ private:
                 if (!hasLeft(step, step.nodes()[number].id, each.executed)) {
                     return false;
                 }
-                auto& known = m_told[each.told.key];
-                if (known.slot < each.told.slot) {
-                    known = each.told;
+                auto& known = m_reported[each.response.key];
+                if (known.slot < each.response.slot) {
+                    known = each.response;
                 }
                 return true;
             });
         }
         // If there are too many keys, remove those that were read longest ago.
-        if (m_told.size() > maxKeys) {
-            const auto oldest = m_told.begin()->second.slot;
+        if (m_reported.size() > maxKeys) {
+            const auto oldest = m_reported.begin()->second.slot;
             const auto newest = step.machine().lastApplied();
-            std::erase_if(m_told, [&](const auto& each) {
+            std::erase_if(m_reported, [&](const auto& each) {
                 return each.second.slot <= oldest || each.second.slot + maxKeys / 2 < newest;
             });
         }
@@ -166,32 +166,32 @@ private:
     Verdict checkRead(const Step& step, RequestId request, const std::optional<std::string>& value)
     {
         const auto& machine = step.machine();
-        const auto found = m_told.find(machine.readKey());
-        if (found == m_told.end() || machine.lastApplied() >= found->second.slot
+        const auto found = m_reported.find(machine.readKey());
+        if (found == m_reported.end() || machine.lastApplied() >= found->second.slot
             || value == found->second.value) {
             return std::nullopt;
         }
-        const auto& told = found->second;
+        const auto& reported = found->second;
         const bool holdsAgain =
             std::any_of(step.nodes().begin(), step.nodes().end(), [&](const auto& sight) {
                 const auto* other = step.machineOf(sight.id);
-                return other != nullptr && other->lastApplied() >= told.slot
-                    && other->store().get(told.key).value == value;
+                return other != nullptr && other->lastApplied() >= reported.slot
+                    && other->store().get(reported.key).value == value;
             });
         if (holdsAgain) {
             return std::nullopt;
         }
         return fmt::format("{} answers c{} that {} is {}, from the state after slot {}; after slot "
                            "{} somebody was told that it is {}",
-                           nameOf(step.node()), request.client.value - firstClient, told.key,
-                           value.value_or("not there"), machine.lastApplied(), told.slot,
-                           told.value.value_or("not there"));
+                           nameOf(step.node()), request.client.value - firstClient, reported.key,
+                           value.value_or("not there"), machine.lastApplied(), reported.slot,
+                           reported.value.value_or("not there"));
     }
 
     PerPlace<ReplicaProgress> m_replicas;
     std::map<NodeId, std::uint32_t> m_asks; ///< the newest request of each client
     std::map<NodeId, Executed> m_newest;
-    std::map<std::string, SeenValue> m_told;
+    std::map<std::string, SeenValue> m_reported;
 };
 
 /// For a single decree: a client that asks for the value must not get "nothing" after another
@@ -201,8 +201,8 @@ class FreshDecisions
 public:
     Verdict observe(const Step& step)
     {
-        for (std::size_t number = 0; number < step.nodes().size() && !m_isTold; ++number) {
-            m_isTold = m_replicas[number].tells && hasLeft(step, step.nodes()[number].id, 1);
+        for (std::size_t number = 0; number < step.nodes().size() && !m_isReported; ++number) {
+            m_isReported = m_replicas[number].tells && hasLeft(step, step.nodes()[number].id, 1);
         }
         if (step.restarted()) {
             m_replicas[step.place()].tells = false;
@@ -211,13 +211,13 @@ public:
         step.forEachReply<Decision>([&](RequestId request, const Decision& decision) {
             if (decision.value) {
                 m_replicas[step.place()].tells = true;
-            } else if (m_isTold && !m_early.contains(request) && !verdict) {
+            } else if (m_isReported && !m_early.contains(request) && !verdict) {
                 verdict = fmt::format("{} answers c{} that nothing was chosen, and somebody was "
                                       "told of a value before",
                                       nameOf(step.node()), request.client.value - firstClient);
             }
         });
-        if (!m_isTold) {
+        if (!m_isReported) {
             for (const auto& want : step.machine().wants()) {
                 m_early.insert(want.request);
             }
@@ -225,7 +225,7 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_replicas, m_isTold, m_early); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_replicas, m_isReported, m_early); }
 
 private:
     struct AnswerProgress
@@ -234,7 +234,7 @@ private:
     };
 
     PerPlace<AnswerProgress> m_replicas;
-    bool m_isTold = false;
+    bool m_isReported = false;
     std::set<RequestId> m_early; ///< requests from before the first answer
 };
 

@@ -441,7 +441,7 @@ void Saga::undoNext(const Moment& moment, NodeId from, const Told& event, bool r
         return;
     }
     if (from != self()) {
-        markToldFailure(out, event.saga);
+        markReportedFailure(out, event.saga);
     }
     Attempt wanted;
     wanted.saga = event.saga;
@@ -477,7 +477,7 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, O
     }
     m_focus = message.saga;
     out.note("saga {}: {} is withdrawn before it ran", message.saga, message.step);
-    markToldFailure(out, message.saga);
+    markReportedFailure(out, message.saga);
     auto outcome = undoUnrun(*call, out);
     if (!outcome.commit) {
         // With the mistake, nothing is remembered, but the event is sent.

@@ -22,7 +22,7 @@ constexpr node::Subject forwardOf(SagaId saga)
 constexpr SagaId nextSaga = 0;
 
 /// It cannot go forward, for the same reason as on the sender of this step's message.
-inline void markToldFailure(node::Marker& out, SagaId saga, std::string_view what = {})
+inline void markReportedFailure(node::Marker& out, SagaId saga, std::string_view what = {})
 {
     out.ends(forwardOf(saga));
     out.learns(forwardOf(saga), what);

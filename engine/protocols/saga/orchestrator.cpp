@@ -216,7 +216,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
     const auto why = fmt::format("{}: {}", message.step, message.reason);
     if (message.verdict == Verdict::Declined) {
         if (run->steps[run->at].state == StepState::Asked) { // else it was given up before
-            markToldFailure(out, run->saga);
+            markReportedFailure(out, run->saga);
         }
         run->steps[run->at].state = StepState::Refused;
         // With the mistake, the step that was declined is undone like those before it.
@@ -228,7 +228,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
     } else if (run->steps[run->at].state == StepState::Asked && message.tryNumber == run->tries
                && run->failedTry < run->tries) {
         run->failedTry = run->tries; // The network may duplicate it.
-        markToldFailure(out, run->saga);
+        markReportedFailure(out, run->saga);
         tryAgainOrGiveUp(moment, *run, why, out);
     } else {
         out.ignoresBecause("it answers an earlier attempt");

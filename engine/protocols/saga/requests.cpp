@@ -191,7 +191,7 @@ void Saga::request(const Moment& moment, RequestId id, const Cancel& cancel, Out
     if (cancel.saga == nextSaga && !orchestrates()) {
         if (!acceptedBefore(id, out)) {
             out.applies("plansFailure");
-            markToldFailure(out, nextSaga, "told");
+            markReportedFailure(out, nextSaga, "told");
             accept(id, nextSaga, out);
         }
         return;
@@ -222,7 +222,7 @@ void Saga::request(const Moment& moment, RequestId id, const Cancel& cancel, Out
     }
     accept(id, run->saga, out);
     const std::string reason = "a client cancels it";
-    markToldFailure(out, run->saga, "cancelled");
+    markReportedFailure(out, run->saga, "cancelled");
     out.applies("cancels", run->saga);
     if (stepOf(*run).kind == StepKind::Pivot) {
         out.disarm(Timer::BackOff, run->saga);

@@ -114,7 +114,7 @@ void TwoPhaseCommit::count(const Moment& moment, NodeId from, TransactionId id, 
     part->second.vote = ballot;
     m_repeats.answer(id, from);
     if (ballot == Ballot::No) {
-        markToldFailure(out, id);
+        markReportedFailure(out, id);
         out.applies("abortsOnNo", id);
         abort(moment, id, Reason::VotedNo, out);
         return;

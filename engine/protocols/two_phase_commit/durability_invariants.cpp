@@ -59,7 +59,7 @@ private:
     PerNode<Recent<bool>> m_forced;
 };
 
-class LoggedBeforeTold
+class LoggedBeforeSent
 {
 public:
     Verdict observe(const node::Observation& observation)
@@ -307,7 +307,7 @@ void addDurabilityInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
     addInvariant<YesIsDurable>(list, "a yes vote is durable",
                                "A participant votes yes only when its prepare record is on disk.",
                                "Mohan, Lindsay, Obermarck 1986, §2");
-    addInvariant<LoggedBeforeTold>(
+    addInvariant<LoggedBeforeSent>(
         list, "a decision is logged before it is told",
         "A node announces a commit only after the decision is on its own disk. With "
         "variant=presumedCommit, a coordinator also presumes it for a transaction without a "

@@ -26,7 +26,7 @@ inline void markFailure(node::Marker& out, TransactionId id, std::string_view wh
 }
 
 /// It fails for the same reason as on the sender of this step's message.
-inline void markToldFailure(node::Marker& out, TransactionId id)
+inline void markReportedFailure(node::Marker& out, TransactionId id)
 {
     out.ends(subjectOf(id));
     out.learns(subjectOf(id), "");

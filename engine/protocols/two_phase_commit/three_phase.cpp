@@ -284,7 +284,7 @@ void TwoPhaseCommit::hearFromParticipant(const Moment& moment, TransactionId id,
         if (transaction->phase == Phase::Recovering) {
             markFailure(out, id, "undecided", crashOf());
         } else {
-            markToldFailure(out, id);
+            markReportedFailure(out, id);
         }
         abort(moment, id, Reason::Recovered, out);
         return;

@@ -113,7 +113,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const WorkFail
         out.givesUp(subjectOf(message.transaction));
         out.learns(subjectOf(message.transaction), "");
     } else {
-        markToldFailure(out, message.transaction);
+        markReportedFailure(out, message.transaction);
     }
     out.applies("abortsFailedWork");
     // The participant may have sent this before a crash, repeated the work after it, and be voting

@@ -34,10 +34,10 @@ public:
     {
         const auto rules = rulesOfStep(m_trace, step);
         const auto* main = mainRuleOf(rules);
-        auto told = deedOf(Part::Lead, step, main);
-        m_made.title = std::move(told.head);
+        auto reported = deedOf(Part::Lead, step, main);
+        m_made.title = std::move(reported.head);
         const bool leads = main == nullptr || main == rules.data();
-        add({Part::Lead, {}, leads ? std::move(told.text) : ""});
+        add({Part::Lead, {}, leads ? std::move(reported.text) : ""});
         const auto ground = rootCauseOf(step);
         add(ground);
         for (auto& text : sentencesOf(step, rules, leads ? main : nullptr)) {
@@ -199,30 +199,30 @@ private:
     }
 
     /// States are costly, and few sentences need them.
-    std::string toldOf(EventId step, const StepRule& rule)
+    std::string ruleTextOf(EventId step, const StepRule& rule)
     {
-        auto told = fillTold(rule.row->told, m_trace, step, rule.values, {}, m_words);
-        if (!told.isWhole) {
-            told =
-                fillTold(rule.row->told, m_trace, step, rule.values, statesAround(step), m_words);
+        auto reported = fillRuleTemplate(rule.row->told, m_trace, step, rule.values, {}, m_words);
+        if (!reported.isWhole) {
+            reported =
+                fillRuleTemplate(rule.row->told, m_trace, step, rule.values, statesAround(step), m_words);
         }
-        return told.text.empty() ? m_words.translate(rule.row->text) : told.text;
+        return reported.text.empty() ? m_words.translate(rule.row->text) : reported.text;
     }
 
     /// The first sentence without its full stop, and the others.
-    static std::pair<std::string, std::string> titleAndRest(const std::string& told)
+    static std::pair<std::string, std::string> titleAndRest(const std::string& reported)
     {
-        const auto padded = told + " ";
+        const auto padded = reported + " ";
         const std::string_view stop = padded.find("。") < padded.find(". ") ? "。" : ". ";
-        const auto end = std::min(padded.find(stop), told.size());
-        return {told.substr(0, end), told.substr(std::min(end + stop.size(), told.size()))};
+        const auto end = std::min(padded.find(stop), reported.size());
+        return {reported.substr(0, end), reported.substr(std::min(end + stop.size(), reported.size()))};
     }
 
     /// What a step did by one rule. Without a rule, its reason or its first note tells it.
     Account::Line deedOf(Part part, EventId step, const StepRule* rule)
     {
         if (rule != nullptr) {
-            auto [title, rest] = titleAndRest(toldOf(step, *rule));
+            auto [title, rest] = titleAndRest(ruleTextOf(step, *rule));
             return {part, std::move(title), std::move(rest), Link::Event, step};
         }
         Account::Line line{part, triggerOf(step), {}, Link::Event, step};
@@ -326,15 +326,15 @@ private:
     {
         const auto* main = mainRuleOf(rules);
         std::vector<std::string> texts;
-        std::set<const node::RuleCard*> told;
+        std::set<const node::RuleCard*> reported;
         for (const auto& rule : rules) {
-            if (&rule == except || !told.insert(rule.row).second) {
+            if (&rule == except || !reported.insert(rule.row).second) {
                 continue;
             }
             const auto more = std::ranges::count_if(rules, [&](const StepRule& other) {
                 return other.row == rule.row && &other != &rule && &other != except;
             });
-            const auto [title, rest] = titleAndRest(toldOf(step, rule));
+            const auto [title, rest] = titleAndRest(ruleTextOf(step, rule));
             texts.push_back(joined(say(more > 0 ? "{deed} (and {more} similar)." : "{deed}.",
                                        {{"deed", title}, {"more", std::to_string(more)}}),
                                    &rule <= main ? rest : ""));
@@ -383,7 +383,7 @@ private:
         constexpr std::size_t maxReported = 3;
         const auto own = m_trace[fired].node;
         std::set<NodeId> partners{m_trace[set].peer};
-        std::set<NodeId> told;
+        std::set<NodeId> reported;
         trace::forEach(m_trace, set, fired, [&](EventId id, const trace::Event& event) {
             if (event.kind == Is::Send && event.cause == set) {
                 partners.insert(event.peer);
@@ -392,8 +392,8 @@ private:
                 && (event.peer == own || m_trace[event.cause].cause == set);
             const auto other = event.node == own ? event.peer : event.node;
             if ((!isLost && event.kind != Is::Crash && event.kind != Is::Pause) || !other
-                || !partners.contains(other) || told.size() == maxReported
-                || !told.insert(other).second) {
+                || !partners.contains(other) || reported.size() == maxReported
+                || !reported.insert(other).second) {
                 return;
             }
             if (isLost) {
@@ -415,8 +415,8 @@ private:
         for (auto i = lanes.after(fired); !hasGround && i > 0 && !partners.empty(); --i) {
             const auto& change = lanes[i - 1];
             if (change.event <= fired && partners.erase(change.node) > 0
-                && change.life == trace::Life::Paused && told.size() < maxReported
-                && told.insert(change.node).second) {
+                && change.life == trace::Life::Paused && reported.size() < maxReported
+                && reported.insert(change.node).second) {
                 add({Part::Trigger,
                      say("Meanwhile {node} was paused", {{"node", name(change.node)}}),
                      {},
@@ -497,7 +497,7 @@ private:
                 ? "{from} responds to client {to} that it cannot confirm the request."
                 : "{from} sends the result of the request to client {to}.";
         }
-        return fillTold(text, m_trace, send, {}, {}, m_words).text;
+        return fillRuleTemplate(text, m_trace, send, {}, {}, m_words).text;
     }
 
     [[nodiscard]] std::string lossOf(const trace::Event& drop) const
@@ -571,9 +571,9 @@ private:
             }
             first = &change;
         }
-        const bool isTold = first != nullptr && trace::isStep(m_trace[first->event])
+        const bool isReported = first != nullptr && trace::isStep(m_trace[first->event])
             && m_trace[first->event].kind != Is::Start;
-        if (!isTold) {
+        if (!isReported) {
             return {};
         }
         // A backend or a service has always been one.
@@ -602,7 +602,7 @@ private:
 
     /// Of the node's newest use of each rule, those that are rarest and most recent. A rule is
     /// usual if the healthy cluster followed it too, and the core goes before the housekeeping.
-    [[nodiscard]] Steps unusualStepsOf(NodeId id, EventId now, const std::set<EventId>& told) const
+    [[nodiscard]] Steps unusualStepsOf(NodeId id, EventId now, const std::set<EventId>& reported) const
     {
         constexpr std::size_t maxSteps = 5;
         constexpr std::uint64_t maxUsesRead = 5000;
@@ -624,7 +624,7 @@ private:
         }
         Steps steps;
         for (const auto& [rank, use] : ranked) {
-            if (steps.size() < maxSteps && !told.contains(use.first)
+            if (steps.size() < maxSteps && !reported.contains(use.first)
                 && m_trace[use.first].kind != Is::Start) {
                 steps.insert(use);
             }

@@ -9,7 +9,7 @@
 namespace lightcone::render {
 namespace {
 
-struct ToldPlaces
+struct PlaceholderResolver
 {
     const trace::About& about;
     const trace::Event& event;
@@ -65,14 +65,14 @@ std::string shownNameOf(const trace::About& about, NodeId id, const Words& words
     return renamed != names.end() ? renamed->second : id ? about.nameOf(id) : words.translate("none");
 }
 
-FilledTold fillTold(std::string_view told, const trace::Trace& trace, EventId id,
+FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace& trace, EventId id,
                     std::span<const node::RuleValue> values, StepStates states, const Words& words)
 {
     constexpr std::size_t longest = 1000;
-    const ToldPlaces places{trace.about(), trace[id], values, states, words};
+    const PlaceholderResolver places{trace.about(), trace[id], values, states, words};
     // Translated first, so that people's values cannot make another template fit.
-    const auto pattern = words.translate(told.substr(0, longest));
-    FilledTold made;
+    const auto pattern = words.translate(reported.substr(0, longest));
+    FilledTemplate made;
     for (std::string_view rest = pattern; !rest.empty() && made.text.size() < longest;) {
         made.text += trace::takeUpTo(rest, "{");
         if (!rest.empty()) {

@@ -19,7 +19,7 @@ struct StepStates
     const describe::Value* after = nullptr;
 };
 
-struct FilledTold
+struct FilledTemplate
 {
     std::string text;
     bool isWhole = true; ///< otherwise "?" stands for a value that is unknown
@@ -27,7 +27,7 @@ struct FilledTold
 
 /// Translates RuleCard::told for a step, or a row of Pictures::meanings for a message, and fills in
 /// its places.
-FilledTold fillTold(std::string_view told, const trace::Trace&, EventId,
+FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace&, EventId,
                     std::span<const node::RuleValue>, StepStates, const Words&);
 
 } // namespace lightcone::render

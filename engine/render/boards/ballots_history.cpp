@@ -229,9 +229,9 @@ BallotHistory ballotHistoryOf(const BoardContext& context, const std::vector<Nod
     BallotReader reader(context, acceptors, history);
     context.visitEventsBackwards(farthestBallotEvent,
                    [&](EventId id, const trace::Event& event) { return reader.read(id, event); });
-    const bool toldAll = history.complete && !context.path("accepts").empty();
+    const bool reportedAll = history.complete && !context.path("accepts").empty();
     for (const auto& log : logs) {
-        if (!toldAll && std::ranges::find(acceptors, log.node->id) != acceptors.end()) {
+        if (!reportedAll && std::ranges::find(acceptors, log.node->id) != acceptors.end()) {
             addBallotsOfState(context, log, history);
         }
         // A proposer's messages leave only when its ballot is on disk.

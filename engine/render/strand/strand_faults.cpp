@@ -133,17 +133,17 @@ private:
             left[from].insert(to);
             left[to].insert(from);
         }
-        Peers told;
+        Peers reported;
         for (const auto all = left; !left.empty();) {
             const auto maximum = left.extract(std::ranges::max_element(left, {}, [](const auto& each) {
                 return std::tuple(each.second.size(), !isClient(each.first), each.first);
             }));
             for (const auto peer : maximum.mapped()) {
                 left[peer].erase(maximum.key());
-                told.try_emplace(maximum.key(), all.at(maximum.key()));
+                reported.try_emplace(maximum.key(), all.at(maximum.key()));
             }
         }
-        return told;
+        return reported;
     }
 
     [[nodiscard]] std::string textOfCuts(NodeId node, const std::set<NodeId>& peers) const

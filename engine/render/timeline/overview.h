@@ -21,7 +21,7 @@ struct AnswerGap
 };
 
 /// A fault or a node's state that only the story knows.
-struct ToldSpan
+struct LabelledSpan
 {
     NodeId node{};
     TimeSpan span{};
@@ -40,8 +40,8 @@ struct OverviewOptions
     Words words{};
 
     // From the story, like the gaps.
-    std::vector<ToldSpan> faults{};
-    std::vector<ToldSpan> states{};
+    std::vector<LabelledSpan> faults{};
+    std::vector<LabelledSpan> states{};
     std::vector<Instant> slow{}; ///< among the answers
     std::vector<Instant> stale{};
 };

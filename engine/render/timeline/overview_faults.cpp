@@ -211,10 +211,10 @@ void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, Su
 
 /// In the order of their beginnings.
 std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
-                                   const std::map<FaultTarget, TimeSpans>& told)
+                                   const std::map<FaultTarget, TimeSpans>& reported)
 {
     std::vector<FaultBar> all;
-    for (const auto* faults : {&frame.index.faults(), &told}) {
+    for (const auto* faults : {&frame.index.faults(), &reported}) {
         for (const auto& [target, spans] : *faults) {
             if (target.kind == Kind::Cut && frame.stripIndex != nullptr
                 && !frame.stripIndex->cutActs().empty()) {
@@ -276,16 +276,16 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
     frame.title(top + faultHeight / 2, frame.words.translate("faults"), ColorRole::Muted, Typeface::Ui);
     std::vector<std::tuple<Rect, FaultTexts, Subject>> unlabelled;
     std::size_t rows = 1;
-    std::map<FaultTarget, TimeSpans> told;
+    std::map<FaultTarget, TimeSpans> reported;
     for (const auto& fault : frame.options.faults) {
         if (fault.span.event <= frame.index.size()) {
-            told[{Kind::Reply, fault.node, {}, fault.text}].push_back(fault.span);
+            reported[{Kind::Reply, fault.node, {}, fault.text}].push_back(fault.span);
         }
     }
     if (frame.stripIndex != nullptr) {
-        addCutsOfActs(frame, told);
+        addCutsOfActs(frame, reported);
     }
-    for (const auto& bar : faultsInRows(faultsInView(frame, told), maxRows)) {
+    for (const auto& bar : faultsInRows(faultsInView(frame, reported), maxRows)) {
         rows = std::max(rows, bar.row + 1);
         const double width = bar.end - bar.spanBar.from;
         const Rect rect{bar.spanBar.from, top + faultPitch * static_cast<double>(bar.row),

@@ -161,16 +161,16 @@ private:
             rank = std::max<int>(
                 rank, m_frame.barsOf(index.faultsOf(kind, node)).empty() ? Plain : Failed);
         }
-        return std::max<int>(rank, isTold(node) ? Failed : Plain);
+        return std::max<int>(rank, hasNotableMeter(node) ? Failed : Plain);
     }
 
     /// Whether it was busy, or the story knows of a fault or a state that shows in its meter.
-    [[nodiscard]] bool isTold(NodeId node) const
+    [[nodiscard]] bool hasNotableMeter(NodeId node) const
     {
         if (!m_frame.barsOf(m_frame.index.meters().busyOf(node).spans).empty()) {
             return true;
         }
-        const auto isSeen = [&](const ToldSpan& each) {
+        const auto isSeen = [&](const LabelledSpan& each) {
             return each.node == node && each.span.to >= m_frame.scale.first
                 && each.span.from <= m_frame.scale.last();
         };
@@ -184,7 +184,7 @@ private:
     {
         const auto& index = m_frame.index;
         const auto member = std::ranges::find(m_frame.about.members, node, &node::Member::id);
-        std::vector look{static_cast<double>(member->tier), isTold(node) ? node.value : 0.0};
+        std::vector look{static_cast<double>(member->tier), hasNotableMeter(node) ? node.value : 0.0};
         for (const auto& bar : m_partitions) {
             look.push_back(static_cast<double>(index.cutsOf(bar.first).sideOf(node)));
         }
@@ -433,7 +433,7 @@ private:
     }
 
     /// Only the part of it that nothing else covers.
-    void drawState(const ToldSpan& state)
+    void drawState(const LabelledSpan& state)
     {
         const TimeSpans spans{state.span};
         for (auto bar : m_frame.barsOf(spans)) {

@@ -212,8 +212,8 @@ void drawEventsOfSteps(Frame& frame, const AxisLayout& layout)
     for (auto i = low; i < std::min(high, low + maxTicks); ++i) {
         const EventId id(landmarks[i]);
         const auto& event = frame.trace[id];
-        const bool told = isNarration(event) && (lesson || event.kind == Kind::Act);
-        if (const double x = frame.xOf(id); isInView(x) && !told && frame.shows(id)) {
+        const bool reported = isNarration(event) && (lesson || event.kind == Kind::Act);
+        if (const double x = frame.xOf(id); isInView(x) && !reported && frame.shows(id)) {
             drawSignOfStep(frame, id, x);
         }
     }

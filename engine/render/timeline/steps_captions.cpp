@@ -254,14 +254,14 @@ AxisCaption AxisCaptions::ofNote(EventId id) const
     }
     if (const auto step = event.cause; step && trace::isStep(m_frame.trace[step])) {
         const auto effects = m_frame.index.index().effectsOf(step);
-        const bool told = std::ranges::any_of(effects, [&](EventId each) {
+        const bool reported = std::ranges::any_of(effects, [&](EventId each) {
             const auto kind = m_frame.trace[each].kind;
             return (kind == Kind::Note && each < id)
                 || (kind == Kind::Send && each <= m_frame.known
                     && voiceOf(m_frame.trace, each) != Voice::Routine && !m_crowd.has(each)
                     && m_frame.shows(each));
         });
-        if (told || m_frame.trace.reasons().of(step) || !ofRole(step).text.empty()) {
+        if (reported || m_frame.trace.reasons().of(step) || !ofRole(step).text.empty()) {
             return {};
         }
     }

@@ -39,7 +39,7 @@ bool AxisCrowd::isCommon(EventId id) const
     return steps == many;
 }
 
-bool AxisCrowd::isForToldRequest(EventId id) const
+bool AxisCrowd::isForSampledRequest(EventId id) const
 {
     constexpr std::size_t oneIn = 8;
     constexpr int maxAsked = 6;
@@ -79,7 +79,7 @@ bool AxisCrowd::has(EventId id) const
     const auto [known, isNew] = m_known.try_emplace(id, false);
     if (isNew) {
         const bool ofClient = isClient(event.node) && event.kind != Kind::Reply;
-        known->second = (ofClient || isCommon(id)) && !isForToldRequest(id);
+        known->second = (ofClient || isCommon(id)) && !isForSampledRequest(id);
     }
     return known->second;
 }

@@ -97,7 +97,7 @@ public:
     [[nodiscard]] bool isCommon(EventId) const;
 
 private:
-    [[nodiscard]] bool isForToldRequest(EventId) const;
+    [[nodiscard]] bool isForSampledRequest(EventId) const;
 
     const Frame& m_frame;
     mutable std::map<EventId, bool> m_known;

@@ -382,12 +382,12 @@ std::optional<double> pinOf(const Frame& frame, const Bar& bar, const Rect& rect
 {
     const auto& known = frame.options.linearization;
     const auto* point = known ? known->find(bar.request) : nullptr;
-    const bool told = frame.scale.steps && frame.options.lesson;
+    const bool reported = frame.scale.steps && frame.options.lesson;
     if (point == nullptr || bar.count > 1 || rect.height < 5
-        || (told && !frame.staging.shows("order"))) {
+        || (reported && !frame.staging.shows("order"))) {
         return {};
     }
-    const double x = told ? std::min(pinInSteps(frame, *point), bar.to) : frame.scale.x(point->at);
+    const double x = reported ? std::min(pinInSteps(frame, *point), bar.to) : frame.scale.x(point->at);
     return x < frame.scale.gutter || x > frame.scale.width ? std::nullopt : std::optional(x);
 }
 

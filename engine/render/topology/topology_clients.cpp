@@ -13,7 +13,7 @@ namespace {
 constexpr std::uint64_t maxSearchedForClients = 20'000;
 
 /// What the client was told, or whom it waits for.
-Label toldIn(const Exchange& exchange, const trace::Trace& trace, const Words& words)
+Label responseLabelOf(const Exchange& exchange, const trace::Trace& trace, const Words& words)
 {
     if (!exchange.reply) {
         const auto& staging = stagingOf(words);
@@ -35,7 +35,7 @@ Label toldIn(const Exchange& exchange, const trace::Trace& trace, const Words& w
 
 void drawClientCard(Drawing& drawing, const CardContext& context, const Rect& rect,
                     const Subject& subject, const std::string& name, const Label& asked,
-                    const Label& told)
+                    const Label& reported)
 {
     const double left = rect.x + 9;
     const double right = rect.x + rect.width - 7;
@@ -50,7 +50,7 @@ void drawClientCard(Drawing& drawing, const CardContext& context, const Rect& re
                 subject);
     const double end = write({{left, rect.y + 17}, name, ColorRole::Text, 12, Typeface::UiBold});
     write({{end + 6, rect.y + 17}, asked.text, asked.color, 11});
-    write({{left, rect.y + 32}, told.text, told.color, 11});
+    write({{left, rect.y + 32}, reported.text, reported.color, 11});
 }
 
 void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& card,
@@ -130,30 +130,30 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
     for (const auto& [client, rect] : layout.clients) {
         Label asked;
         const auto& staging = stagingOf(words);
-        Label told{staging.nodeNames.contains(client) ? "" : words.translate("client"), ColorRole::Faint};
+        Label reported{staging.nodeNames.contains(client) ? "" : words.translate("client"), ColorRole::Faint};
         if (layout.crowdCount > 0
             && RequestStatuses(context.about, trace, context.state.event, context.state.now)
                    .isUnderLoad()) {
-            told = {words.translate("sending requests"), ColorRole::Muted};
+            reported = {words.translate("sending requests"), ColorRole::Muted};
         } else if (const auto found = exchanges.find(client); found != exchanges.end()
                    && (!found->second.request
                        || staging.showsMessage(*trace, found->second.request))) {
             const auto& exchange = found->second;
             asked = exchange.request ? labelOf(*trace, exchange.request, words) : Label{};
             asked.color = colorNamedBy(asked.text).value_or(ColorRole::Text);
-            told = toldIn(exchange, *trace, words);
+            reported = responseLabelOf(exchange, *trace, words);
         } else if (layout.crowdCount > 0) {
-            told = {};
+            reported = {};
         }
         if (layout.crowdCount > 0) {
             const Subject crowd{Subject::Kind::Bundle, {}, client, {}, layout.crowdCount};
             drawClientCard(drawing, context, rect, crowd,
-                           fill(words.clients, {grouped(layout.crowdCount)}), asked, told);
+                           fill(words.clients, {grouped(layout.crowdCount)}), asked, reported);
             return;
         }
         const Subject subject{Subject::Kind::Node, {}, client};
         drawCardHalo(drawing, context, client, rect, subject);
-        drawClientCard(drawing, context, rect, subject, context.about.nameOf(client), asked, told);
+        drawClientCard(drawing, context, rect, subject, context.about.nameOf(client), asked, reported);
         if (sides.contains(client)) {
             drawClientsSide(drawing, context, rect, subject, sides);
         }

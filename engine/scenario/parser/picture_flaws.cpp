@@ -111,7 +111,7 @@ public:
         for (const auto& row : pictures.meanings) {
             m_where = "the meaning of '" + row.name + "'";
             checkPattern(row.name + " " + row.when);
-            checkTold(row.words, {"from", "to", "message", "parameters"});
+            checkPlaceholders(row.words, {"from", "to", "message", "parameters"});
         }
         std::ranges::for_each(pictures.algorithm, [this](const auto& group) { checkRules(group); });
         return std::move(m_diagnostics);
@@ -272,11 +272,11 @@ private:
         }
     }
 
-    void checkTold(const std::string& told, const std::vector<std::string>& places)
+    void checkPlaceholders(const std::string& reported, const std::vector<std::string>& places)
     {
-        for (auto open = told.find('{'); open != std::string::npos;
-             open = told.find('{', open + 1)) {
-            const auto path = told.substr(open + 1, told.find('}', open) - open - 1);
+        for (auto open = reported.find('{'); open != std::string::npos;
+             open = reported.find('{', open + 1)) {
+            const auto path = reported.substr(open + 1, reported.find('}', open) - open - 1);
             const auto root = path.substr(0, path.find('.'));
             if (std::ranges::count(places, root) == 0) {
                 unknown("place", root, places);
@@ -298,7 +298,7 @@ private:
         for (const auto& rule : group.rules) {
             m_where = "the rule '" + rule.name + "'";
             checkParameters(rule.when);
-            checkTold(rule.told,
+            checkPlaceholders(rule.told,
                       {"node", "from", "1", "2", "3", "message", "before", "after", "parameters"});
             for (const auto& mistake : rule.mistakes) {
                 if (std::ranges::count(mistakes, mistake) == 0) {

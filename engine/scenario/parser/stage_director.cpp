@@ -45,7 +45,7 @@ private:
 struct StageDirector::Progress
 {
     /// A text, and the first event at which the reader has gone on from it.
-    struct Told
+    struct TextSpan
     {
         EventId event{};
         EventId left{};
@@ -54,7 +54,7 @@ struct StageDirector::Progress
     trace::TracePtr trace;
     std::vector<StageStep> steps{};
     std::size_t texts = 0;
-    std::vector<Told> told{};
+    std::vector<TextSpan> textSpans{};
     std::uint64_t read = 0;
     bool finished = false;
 
@@ -62,18 +62,18 @@ struct StageDirector::Progress
     void readUpTo(EventId last)
     {
         const auto isOver = [this] {
-            return told.size() == texts && (texts == 0 || told.back().left);
+            return textSpans.size() == texts && (texts == 0 || textSpans.back().left);
         };
         while (read < std::min(last.value, trace->size()) && !isOver()) {
             const EventId id(++read);
             const auto& event = (*trace)[id];
-            if (!told.empty() && !told.back().left
-                && (event.kind == trace::Kind::Act || event.at > (*trace)[told.back().event].at)) {
-                told.back().left = id;
+            if (!textSpans.empty() && !textSpans.back().left
+                && (event.kind == trace::Kind::Act || event.at > (*trace)[textSpans.back().event].at)) {
+                textSpans.back().left = id;
             }
             if ((event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask)
-                && told.size() < texts) {
-                told.push_back({id});
+                && textSpans.size() < texts) {
+                textSpans.push_back({id});
             }
         }
     }
@@ -82,9 +82,9 @@ struct StageDirector::Progress
     {
         readUpTo(event);
         const auto count = static_cast<std::size_t>(
-            std::ranges::upper_bound(told, event, {}, &Told::event) - told.begin());
+            std::ranges::upper_bound(textSpans, event, {}, &TextSpan::event) - textSpans.begin());
         const bool hasLeft = count > 0
-            && ((told[count - 1].left && told[count - 1].left <= event)
+            && ((textSpans[count - 1].left && textSpans[count - 1].left <= event)
                 || (finished && count == texts));
         return stepOf(2 * count + (hasLeft ? 1 : 0));
     }
@@ -99,7 +99,7 @@ struct StageDirector::Progress
     {
         const auto& gauge = *slot.choices.front();
         if (slot.name.empty() || !gauge.countsEvents() || gauge.moment() <= 2 * texts
-            || told.empty() || (told.back().left && told.back().left <= event)) {
+            || textSpans.empty() || (textSpans.back().left && textSpans.back().left <= event)) {
             return slot;
         }
         const auto& before = stepOf(2 * texts).gauges;
@@ -163,7 +163,7 @@ std::vector<render::Gauge> StageDirector::gaugesAt(const trace::ClusterState& st
         std::set<NodeId> taken;
         for (const auto& choice : m_progress->shownFor(slot, state.event).choices) {
             const auto text = choice->moment() / 2;
-            const auto begun = text > 0 ? m_progress->told.at(text - 1).event : EventId();
+            const auto begun = text > 0 ? m_progress->textSpans.at(text - 1).event : EventId();
             for (auto& gauge : choice->read({trace, cluster, state.event, begun, about})) {
                 if (gauge.node && !step.staging->nodesPicture) {
                     gauge.text = about.nameOf(gauge.node) + ": " + gauge.text;

@@ -101,7 +101,7 @@ json::object runJson(const ExperimentResults& results, std::size_t run)
 /// A line for each member, case and run. The runs never stand in memory as one value.
 std::string jsonFile(const ExperimentResults& results)
 {
-    const auto told = tellingOf(results, {});
+    const auto reported = tellingOf(results, {});
     const auto& outcome = results.outcome;
     json::array expectations;
     for (std::size_t i = 0; i < outcome.held.size(); ++i) {
@@ -114,10 +114,10 @@ std::string jsonFile(const ExperimentResults& results)
         {"measure", results.experiment.measure.name},
         {"complete", outcome.done == outcome.wanted},
         {"broken", outcome.broken},
-        {"result", told.result},
-        {"method", told.method},
-        {"assumptions", told.assumptions},
-        {"remarks", json::array(told.remarks.begin(), told.remarks.end())},
+        {"result", reported.result},
+        {"method", reported.method},
+        {"assumptions", reported.assumptions},
+        {"remarks", json::array(reported.remarks.begin(), reported.remarks.end())},
         {"winner", outcome.hasWinner && outcome.best ? json::value(*outcome.best) : json::value()},
         {"expectations", expectations}};
     std::string text = "{\n";
@@ -186,7 +186,7 @@ std::string reportFile(const ExperimentResults& results, const ExportStyle& look
 {
     const auto& say = look.say;
     const auto& design = results.experiment.design;
-    const auto told = tellingOf(results, say);
+    const auto reported = tellingOf(results, say);
     const auto title =
         design.title.empty() ? chartOf(results, ChartKind::Curve, say).title : say(design.title);
     auto page = "<!doctype html>\n<html lang=\"" + say.code + R"(">
@@ -200,17 +200,17 @@ table { border-collapse: collapse; margin: 1em 0 }
 td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
 </style>
 )";
-    page += element("title", title) + element("h1", title) + element("p", told.cluster)
+    page += element("title", title) + element("h1", title) + element("p", reported.cluster)
         + element("p", say(design.summary))
-        + element(results.outcome.broken > 0 ? "h2" : "p", told.checks) + element("h2", told.result);
-    for (const auto& remark : told.remarks) {
+        + element(results.outcome.broken > 0 ? "h2" : "p", reported.checks) + element("h2", reported.result);
+    for (const auto& remark : reported.remarks) {
         page += element("p", remark);
     }
-    page += element("p", told.method) + element("p", told.assumptions) + "<table>\n";
-    for (const auto& row : told.table) {
+    page += element("p", reported.method) + element("p", reported.assumptions) + "<table>\n";
+    for (const auto& row : reported.table) {
         page += "<tr>";
         for (const auto& cell : row) {
-            page += element(&row == told.table.data() ? "th" : "td", cell);
+            page += element(&row == reported.table.data() ? "th" : "td", cell);
         }
     }
     page += "</table>\n";
@@ -290,8 +290,8 @@ Result<void> mergeShard(std::optional<ExperimentResults>& results, const json::v
 std::string fileOf(const ExperimentResults& results, std::string_view format, const ExportStyle& look)
 {
     if (format == "svg") {
-        const auto told = tellingOf(results, look.say);
-        return chartFile(results, look.chart, look, {told.checks, told.result, told.assumptions});
+        const auto reported = tellingOf(results, look.say);
+        return chartFile(results, look.chart, look, {reported.checks, reported.result, reported.assumptions});
     }
     return format == "html" ? reportFile(results, look)
         : format == "csv"   ? csvFile(results)

@@ -203,7 +203,7 @@ bool tellsOfRegions(const std::string& key)
 }
 
 /// The cluster with the parameters that tell a protocol of its regions, as a new run has them.
-scenario::parser::Cluster withRegionsTold(scenario::parser::Cluster cluster)
+scenario::parser::Cluster withRegionParameters(scenario::parser::Cluster cluster)
 {
     const auto tells = [](const Setting& each) { return tellsOfRegions(each.key); };
     std::erase_if(cluster.settings, tells);
@@ -331,9 +331,9 @@ void applyValue(const Variable& variable, const std::string& value,
     }
     const auto& written = cluster.scenario.cluster;
     if (!valueOf(written.settings, "regions").empty()
-        && std::ranges::is_permutation(written.settings, withRegionsTold(written).settings)
+        && std::ranges::is_permutation(written.settings, withRegionParameters(written).settings)
         && std::ranges::none_of(design.variations, tellsOfRegions, &Variation::key)) {
-        design.cluster = withRegionsTold(design.cluster);
+        design.cluster = withRegionParameters(design.cluster);
     }
     if (variable.of != Variable::Of::Protocol) {
         return;

@@ -87,21 +87,21 @@ public:
     [[nodiscard]] Telling telling() const
     {
         const auto& about = m_experiment.cluster->about;
-        Telling told{.cluster = m_say("{a} · nodes: {b} · clients: {c}",
+        Telling reported{.cluster = m_say("{a} · nodes: {b} · clients: {c}",
                                       {m_say(about.card.title), grouped(about.members.size()),
                                        grouped(about.clients.size())}),
                      .checks = checks(),
                      .assumptions = assumptions(),
                      .table = table()};
         if (m_outcome.best) {
-            addVerdict(*m_outcome.best, told);
+            addVerdict(*m_outcome.best, reported);
         } else if (m_outcome.hasVerdict) {
-            told.result = m_outcome.broken > 0
+            reported.result = m_outcome.broken > 0
                 ? m_say("Every value that could be measured violates an invariant.")
                 : m_say("Too few runs could be measured for a result.");
         }
-        std::ranges::move(remarksBesideVerdict(m_results, m_say), std::back_inserter(told.remarks));
-        return told;
+        std::ranges::move(remarksBesideVerdict(m_results, m_say), std::back_inserter(reported.remarks));
+        return reported;
     }
 
 private:
@@ -297,38 +297,38 @@ private:
     }
 
     /// The first one is the result, unless there is one already.
-    void addTradeOffs(std::size_t best, Telling& told) const
+    void addTradeOffs(std::size_t best, Telling& reported) const
     {
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             if (isTradeOff(i)) {
-                (told.result.empty() ? told.result : told.remarks.emplace_back()) =
+                (reported.result.empty() ? reported.result : reported.remarks.emplace_back()) =
                     tradeOff(best, i);
-                told.method = told.method.empty() ? method(best, i) : told.method;
+                reported.method = reported.method.empty() ? method(best, i) : reported.method;
             }
         }
     }
 
-    void addVictory(std::size_t best, std::size_t other, Telling& told) const
+    void addVictory(std::size_t best, std::size_t other, Telling& reported) const
     {
-        told.result = told.result.empty() ? victory(best, other) : told.result;
-        told.method = method(best, other);
+        reported.result = reported.result.empty() ? victory(best, other) : reported.result;
+        reported.method = method(best, other);
         if (isNeutral()) {
             return;
         }
         if (isWorse(tail(best), tail(other))) {
-            told.remarks.push_back(
+            reported.remarks.push_back(
                 m_say("But {a} is worse in the worst runs: the range of 9 in 10 ends at {b}, "
                       "against {c} with {d}.",
                       {name(best), figure(tail(best)), figure(tail(other)), name(other)}));
         }
-        addEdges(best, told.remarks);
+        addEdges(best, reported.remarks);
         if (const auto better = names(&CaseOutcome::beatsOwn);
             !better.empty() && better != name(best)) {
-            told.remarks.push_back(m_say("Better than yours: {a}.", {better}));
+            reported.remarks.push_back(m_say("Better than yours: {a}.", {better}));
         }
     }
 
-    void addVerdict(std::size_t best, Telling& told) const
+    void addVerdict(std::size_t best, Telling& reported) const
     {
         const auto& cases = m_outcome.cases;
         std::vector<std::string> tied;
@@ -348,27 +348,27 @@ private:
         const auto seeds = grouped(cases[best].ranked.size());
         if (const auto needed = fewestSeeds(m_outcome.pairs);
             rival && cases[best].ranked.size() < needed) {
-            told.result = m_say("For {a}, a verdict needs at least {b} seeds, not {c}: so far {d}.",
+            reported.result = m_say("For {a}, a verdict needs at least {b} seeds, not {c}: so far {d}.",
                                 {what, grouped(needed), seeds, figures});
             return;
         }
-        told.result = withAndWithout();
+        reported.result = withAndWithout();
         if (const auto other = runnerUp()) {
-            addVictory(best, *other, told);
+            addVictory(best, *other, reported);
         }
-        addTradeOffs(best, told);
-        if (rival && told.method.empty()) {
-            told.method = method(best, *rival);
+        addTradeOffs(best, reported);
+        if (rival && reported.method.empty()) {
+            reported.method = method(best, *rival);
         }
-        if (told.result.empty()) {
-            told.result = rival
+        if (reported.result.empty()) {
+            reported.result = rival
                 ? m_say("For {a}, the values cannot be told apart with {b} seeds: {c}.",
                         {what, seeds, figures})
                 : m_say("With {a}: {b}.",
                         {fullCaseText(m_experiment, m_experiment.cases[best], m_say),
                          m_say("{a} for {b}", {figures, what})});
         } else if (rival) {
-            told.remarks.push_back(m_say("With {a} seeds, {b} cannot be told apart from {c}.",
+            reported.remarks.push_back(m_say("With {a} seeds, {b} cannot be told apart from {c}.",
                                          {seeds, name(best), listText(tied, m_say)}));
         }
     }

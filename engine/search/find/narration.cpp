@@ -47,7 +47,7 @@ public:
             }
             const auto role = std::string(sight.node->field(m_field).name());
             m_now[sight.id] = role;
-            m_told.try_emplace(sight.id, role); // The initial role is not reported.
+            m_reported.try_emplace(sight.id, role); // The initial role is not reported.
         }
     }
 
@@ -56,9 +56,9 @@ public:
     {
         std::string text;
         for (const auto& [node, role] : m_now) {
-            if (m_told[node] != role) {
+            if (m_reported[node] != role) {
                 text += scenario::pacing::roleAnnouncement(m_plan.about.nameOf(node), role);
-                m_told[node] = role;
+                m_reported[node] = role;
             }
         }
         return text;
@@ -68,7 +68,7 @@ private:
     const scenario::parser::Plan& m_plan;
     std::string m_field;
     std::map<NodeId, std::string> m_now;
-    std::map<NodeId, std::string> m_told;
+    std::map<NodeId, std::string> m_reported;
 };
 
 /// The leaders of a run, as its episodes know them.
@@ -92,7 +92,7 @@ public:
         std::string text;
         for (const auto leader : present.leaders) {
             const auto epoch = epochOf(leader, last);
-            if (m_told.emplace(epoch, leader).second) {
+            if (m_reported.emplace(epoch, leader).second) {
                 const auto field = state->fieldWith(describe::Facet::Epoch);
                 const auto epochName =
                     render::Words().named(field ? state->fields[*field].name : "term");
@@ -118,7 +118,7 @@ private:
 
     const trace::Trace& m_trace;
     explain::episodes::Finder m_finder;
-    std::set<std::pair<std::uint64_t, NodeId>> m_told;
+    std::set<std::pair<std::uint64_t, NodeId>> m_reported;
 };
 
 bool disturbsMessages(const faults::network::Network& network)
@@ -157,10 +157,10 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
         while (all.size() < lines.size()
                && lines[all.size()].is != scenario::interpreter::LineState::Is::Ahead) {
             const auto& statement = plan->lines[all.size()].line.statement;
-            const bool isTold = std::holds_alternative<scenario::parser::Act>(statement)
+            const bool isReported = std::holds_alternative<scenario::parser::Act>(statement)
                 || std::holds_alternative<scenario::parser::Stop>(statement);
             const auto& network = run.world().network();
-            const auto won = isTold ? leaders.upTo(run.last(), run.now()) : "";
+            const auto won = isReported ? leaders.upTo(run.last(), run.now()) : "";
             all.push_back({{network.hasCuts(), disturbsMessages(network),
                             run.last() && (*trace)[run.last()].kind == trace::Kind::Drop,
                             messageNamedIn(statement, *trace)},

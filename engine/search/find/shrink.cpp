@@ -390,9 +390,9 @@ std::optional<Lesson> shrink(const Draft& draft, const Symptom& violation, const
     }
     auto best = shrinker.best();
     usePlainWords(best, *planOfText(textOf(best)).value());
-    auto told = narrated(best, shrinker.violation(), shrinker.knowsReason());
-    const bool holds = lessonOf(told, violation).has_value();
-    return Lesson{holds ? std::move(told) : textOf(best), shrinker.violation()};
+    auto reported = narrated(best, shrinker.violation(), shrinker.knowsReason());
+    const bool holds = lessonOf(reported, violation).has_value();
+    return Lesson{holds ? std::move(reported) : textOf(best), shrinker.violation()};
 }
 
 Lesson shrink(const scenario::parser::PlanPtr& plan, const Trial& trial, const Progress& work)

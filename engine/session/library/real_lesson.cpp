@@ -211,7 +211,7 @@ std::vector<LineResult> textsIn(const Recording& recording,
         if (ended) {
             continue;
         }
-        text.state = LineResult::State::Told;
+        text.state = LineResult::State::Narrated;
         text.about = queries.focusOf(say != nullptr ? say->about : ask->about, before, text.at);
         if (ask != nullptr) {
             queries.decide(*ask, text);

@@ -172,18 +172,18 @@ private:
             if (victim == nullptr) {
                 continue; // No node matches at this moment.
             }
-            const auto told = eventOf(*simulation.trace(), before, victim->node, !firstAsked);
-            if (!told) {
+            const auto reported = eventOf(*simulation.trace(), before, victim->node, !firstAsked);
+            if (!reported) {
                 continue;
             }
-            if (!firstAsked && (*simulation.trace())[*told].kind == trace::Kind::Request) {
+            if (!firstAsked && (*simulation.trace())[*reported].kind == trace::Kind::Request) {
                 firstAsked = moments.size();
                 if (simulation.run().booting()) {
-                    early = {{}, *told, victim->node};
+                    early = {{}, *reported, victim->node};
                     continue;
                 }
             }
-            add(moments, simulation.run(), *told, victim->node);
+            add(moments, simulation.run(), *reported, victim->node);
         }
         moments.erase(moments.begin(),
                       moments.begin() + static_cast<std::ptrdiff_t>(firstAsked.value_or(0)));

@@ -80,8 +80,8 @@ PolledRun PolledRun::partOf(const PolledStates& whole, EventId after, EventId la
     trace::forEach(trace, EventId(1), after, [&](EventId, const trace::Event& event) {
         if (auto silent = trace::silentAddressOf(about, event)) {
             addresses[silent->address] = std::move(silent->why);
-        } else if (const auto told = trace::symptomNoteOf(about, event)) {
-            told->applyTo(symptoms);
+        } else if (const auto reported = trace::symptomNoteOf(about, event)) {
+            reported->applyTo(symptoms);
         }
     });
     for (const auto& symptom : symptoms) {

@@ -524,7 +524,7 @@ public:
 
 private:
     /// Where the state that the recorder has came from. A damaged file can name a node twice.
-    struct Told
+    struct ReportedState
     {
         std::size_t partIndex = 0;
         std::size_t stateBegin = 0;
@@ -571,7 +571,7 @@ private:
         auto head = headOfPart(part.bytes, m_scratch, m_states.instantOf(id), *m_states.m_trace,
                                *m_states.m_shapes);
         if (!head) {
-            m_told.erase(part.node);
+            m_reported.erase(part.node);
             return;
         }
         head->node.id = part.node;
@@ -579,18 +579,18 @@ private:
             chosenFields(id, *head, part);
             return;
         }
-        const Told now{place, head->stateBegin};
-        const auto [told, isNew] = m_told.try_emplace(part.node, now);
-        if (isNew || told->second.partIndex != place) {
+        const ReportedState now{place, head->stateBegin};
+        const auto [reported, isNew] = m_reported.try_emplace(part.node, now);
+        if (isNew || reported->second.partIndex != place) {
             m_recorder.node(id, head->node, head->shape,
                             part.bytes.read(m_scratch, now.stateBegin));
         } else {
-            tailOf(part.bytes, told->second.stateBegin, now.stateBegin, m_scratch, m_pieces);
+            tailOf(part.bytes, reported->second.stateBegin, now.stateBegin, m_scratch, m_pieces);
             m_recorder.patched(
                 id, head->node, head->shape,
                 m_readsStates ? part.bytes.view().substr(now.stateBegin) : BytesView(), m_pieces);
         }
-        told->second = now;
+        reported->second = now;
     }
 
     const FileStates& m_states;
@@ -600,7 +600,7 @@ private:
     const FieldChooser* m_chooser; ///< if the states are large
     std::map<describe::ShapePtr, describe::ShapePtr> m_chosen;
     Bytes m_scratch;
-    std::map<NodeId, Told> m_told;
+    std::map<NodeId, ReportedState> m_reported;
     std::vector<describe::Piece> m_pieces;
 };
 

@@ -279,10 +279,10 @@ void tailOf(const PatchedBytes& bytes, std::size_t oldBegin, std::size_t newBegi
     tail.clear();
     Bytes scratch;
     std::size_t at = 0; // in the new version
-    auto told = newBegin;
+    auto reported = newBegin;
     const auto freshUpTo = [&](std::size_t end) {
         const auto begin = fresh.size();
-        return BytesView(fresh.append(bytes.read(scratch, told, end - told))).substr(begin);
+        return BytesView(fresh.append(bytes.read(scratch, reported, end - reported))).substr(begin);
     };
     for (const auto& piece : bytes.pieces()) {
         at += piece.fresh.size();
@@ -290,7 +290,7 @@ void tailOf(const PatchedBytes& bytes, std::size_t oldBegin, std::size_t newBegi
             std::max(oldBegin - std::min(oldBegin, piece.from), newBegin - std::min(newBegin, at));
         if (cut < piece.size) {
             tail.push_back({freshUpTo(at + cut), piece.from + cut - oldBegin, piece.size - cut});
-            told = at + piece.size;
+            reported = at + piece.size;
         }
         at += piece.size;
     }

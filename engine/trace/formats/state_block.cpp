@@ -83,7 +83,7 @@ void StateEncoder::begin(EventId id)
 {
     check(id >= m_newest && id.value + 1 >= m_first.value && id.value <= m_trace->size(),
           "states told in the order of events");
-    m_told = true;
+    m_hasStates = true;
     while (id.value >= m_first.value + m_length) {
         cut(EventId(m_first.value + m_length - 1));
     }
@@ -125,10 +125,10 @@ void StateEncoder::cut(EventId last)
 
 void StateEncoder::finish(EventId last)
 {
-    while (m_told && m_first.value + m_length <= last.value) {
+    while (m_hasStates && m_first.value + m_length <= last.value) {
         cut(EventId(m_first.value + m_length - 1));
     }
-    if (m_told && m_first <= last) {
+    if (m_hasStates && m_first <= last) {
         cut(last);
     }
 }
@@ -235,10 +235,10 @@ void StateEncoder::flight(EventId id, EventId message, Instant due, bool held)
     begin(id);
     check(message && message <= id, "a message that was sent");
     const FlightNote note{due, held};
-    const auto told = m_notes.find(message);
+    const auto reported = m_notes.find(message);
     const auto old = m_underWay.flights.find(message);
-    const bool same = told != m_notes.end()
-        ? told->second == note
+    const bool same = reported != m_notes.end()
+        ? reported->second == note
         : old != m_underWay.flights.end() && old->second == note;
     if (same) {
         return;

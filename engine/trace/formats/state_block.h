@@ -93,7 +93,7 @@ private:
 
     const Trace* m_trace;
     describe::ShapeTable* m_shapes;
-    bool m_told = false;
+    bool m_hasStates = false;
     EventId m_first{1};
     EventId m_newest{}; ///< of the newest change
     Bytes m_block;

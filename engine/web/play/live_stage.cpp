@@ -45,7 +45,7 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
         m_trace = session.branch().trace;
         m_index.emplace(m_trace);
         m_director.emplace(m_trace,
-                           [this](const std::string& text) { return m_wording.told(text); });
+                           [this](const std::string& text) { return m_wording.translate(text); });
         m_recent.clear();
     }
     const auto event = session.cursor().event;

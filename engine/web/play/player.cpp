@@ -166,7 +166,7 @@ Result<void> Player::Page::begin(const std::string& text)
     }
     session = std::make_unique<PageSession>(std::move(*tree));
     session->setMoves(m_moves);
-    session->machine().setWords({[this](const std::string& each) { return wording.told(each); }});
+    session->machine().setWords({[this](const std::string& each) { return wording.translate(each); }});
     session->settle();
     select({});
     mistake.reset();
@@ -644,7 +644,7 @@ std::string Player::Page::frame(Duration passed)
         costs->step();
     }
     if (auto problem = session->takeProblem(); !problem.empty()) {
-        notice = wording.own.find(problem).value_or(wording.told(problem));
+        notice = wording.own.find(problem).value_or(wording.translate(problem));
         m_hasInput = true;
     }
     if (machine().asksNow()) {

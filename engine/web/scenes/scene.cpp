@@ -110,7 +110,7 @@ Result<void> forEachScene(const Storyboard& storyboard, std::span<const Moment> 
     }
     render::TimelineIndex index(storyboard.recording.trace);
     scenario::parser::StageDirector director(
-        storyboard.recording.trace, [&](const std::string& text) { return storyboard.wording.told(text); });
+        storyboard.recording.trace, [&](const std::string& text) { return storyboard.wording.translate(text); });
     const bool isStaged = storyboard.isLesson && !director.empty();
     auto words = storyboard.wording.pictures;
     std::size_t next = 0;

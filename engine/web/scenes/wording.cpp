@@ -46,7 +46,7 @@ Result<Wording> Wording::of(const Source& source, std::string_view protocol)
     return wording;
 }
 
-std::string Wording::told(std::string_view text) const
+std::string Wording::translate(std::string_view text) const
 {
     return narration.knows(text) ? narration(text) : pictures.translate(text);
 }

@@ -22,7 +22,7 @@ struct Wording
     static Result<Wording> of(const Source&, std::string_view protocol);
 
     /// A text of the scenario or the protocol.
-    [[nodiscard]] std::string told(std::string_view text) const;
+    [[nodiscard]] std::string translate(std::string_view text) const;
 };
 
 } // namespace lightcone::web

@@ -64,10 +64,10 @@ TEST_F(ChallengeTest, FollowsAValueThroughARecording)
     ASSERT_EQ(cli("run --allow-program " + at("lossy.scenario") + " --record " + at("r.lightcone"))
                   .status,
               1);
-    const auto told = cli("follow " + at("r.lightcone")).out;
-    EXPECT_THAT(told,
+    const auto reported = cli("follow " + at("r.lightcone")).out;
+    EXPECT_THAT(reported,
                 testing::StartsWith("7 is missing on 1 of 3 nodes; it stopped between n2 and n3"));
-    EXPECT_THAT(told,
+    EXPECT_THAT(reported,
                 testing::HasSubstr("      └─ ✗ n2 sent the value to n3, but the link was cut."));
     EXPECT_EQ(boost::json::parse(cli("follow --json " + at("r.lightcone")).out).at("cause"), 3);
     expectComplaint("follow --value 8 " + at("r.lightcone"), "no client has sent 8");

@@ -19,15 +19,15 @@ protected:
 
 TEST_F(ExplainTest, TellsTheEpisodesOfAScenarioAndOfItsRecording)
 {
-    const auto told = cli("explain " + at("crash.scenario"));
-    EXPECT_EQ(told.status, 0) << told.err;
-    EXPECT_THAT(told.out,
+    const auto reported = cli("explain " + at("crash.scenario"));
+    EXPECT_EQ(reported.status, 0) << reported.err;
+    EXPECT_THAT(reported.out,
                 testing::ContainsRegex("1.0 s  Outage of [0-9]+ ms\n.*1.0 s  You crashed n.\n.*"
                                        "n. took over in term 2.*without the crash of n. +0 "));
-    EXPECT_THAT(told.out,
+    EXPECT_THAT(reported.out,
                 testing::ContainsRegex("At the end, at 3.0 s: n. leads. Clients are served."));
     ASSERT_EQ(cli("run --record " + at("a.lightcone") + " " + at("crash.scenario")).status, 0);
-    EXPECT_EQ(cli("explain " + at("a.lightcone")).out, told.out);
+    EXPECT_EQ(cli("explain " + at("a.lightcone")).out, reported.out);
 }
 
 TEST_F(ExplainTest, TellsOneRequestOfAScenarioAndOfItsRecording)
@@ -37,10 +37,10 @@ TEST_F(ExplainTest, TellsOneRequestOfAScenarioAndOfItsRecording)
     std::smatch slowest;
     ASSERT_TRUE(std::regex_search(wrong.err, slowest, std::regex("c[0-9]+#[0-9]+"))) << wrong.err;
     const auto command = "explain --request " + slowest.str() + " ";
-    const auto told = cli(command + at("crash.scenario")).out;
-    EXPECT_THAT(told, testing::ContainsRegex("Succeeded after .*→ You crashed n., at 1.0 s.*lost"));
+    const auto reported = cli(command + at("crash.scenario")).out;
+    EXPECT_THAT(reported, testing::ContainsRegex("Succeeded after .*→ You crashed n., at 1.0 s.*lost"));
     ASSERT_EQ(cli("run --record " + at("a.lightcone") + " " + at("crash.scenario")).status, 0);
-    EXPECT_EQ(cli(command + at("a.lightcone")).out, told);
+    EXPECT_EQ(cli(command + at("a.lightcone")).out, reported);
     const auto json = boost::json::parse(cli(command + "--json " + at("a.lightcone")).out);
     EXPECT_EQ(json.at("slow"), true);
     EXPECT_EQ(json.at("passages").as_array().back().at("kind"), "routine");
@@ -117,10 +117,10 @@ TEST_F(ExplainTest, TakesAHistoryOfJepsen)
         "{:process :nemesis, :type :info, :f :kill, :value {\"n1\" :done}, :time 900000000}\n"
         "{:process 0, :type :invoke, :f :write, :value 2, :time 1000000000}\n"
         "{:process 0, :type :ok, :f :write, :value 2, :time 3500000000}\n");
-    const auto told = cli("explain " + at("history.edn"));
-    EXPECT_THAT(told.out,
+    const auto reported = cli("explain " + at("history.edn"));
+    EXPECT_THAT(reported.out,
                 testing::ContainsRegex("Outage of 2.5 s.*n1 went down\n.*while n1 was down"))
-        << told.err;
+        << reported.err;
 }
 
 TEST_F(ExplainTest, ComplainsOfWrongInput)

@@ -85,13 +85,13 @@ TEST_F(LiveCliTest, WatchTellsEachEpisodeOnce)
     const std::string next = leader == "n1" ? "n2" : "n1";
     ASSERT_EQ(cli("request " + addresses + " transferLeadership " + next).status, 0);
     const auto watch = "watch " + cluster->members.front().control + " --for 3s";
-    const auto told = cli(watch);
-    EXPECT_EQ(told.status, 0) << told.err;
-    EXPECT_THAT(told.out, HasSubstr("Z  " + next + " is elected\n"));
-    EXPECT_THAT(told.out, HasSubstr("Now: " + next + " leads."));
+    const auto reported = cli(watch);
+    EXPECT_EQ(reported.status, 0) << reported.err;
+    EXPECT_THAT(reported.out, HasSubstr("Z  " + next + " is elected\n"));
+    EXPECT_THAT(reported.out, HasSubstr("Now: " + next + " leads."));
     const auto line = leader + " transferred leadership.";
-    EXPECT_THAT(told.out, HasSubstr(line));
-    EXPECT_EQ(told.out.find(line), told.out.rfind(line)) << told.out;
+    EXPECT_THAT(reported.out, HasSubstr(line));
+    EXPECT_EQ(reported.out.find(line), reported.out.rfind(line)) << reported.out;
 
     const auto json = cli(watch + " --json").out;
     EXPECT_EQ(boost::json::parse(json.substr(0, json.find('\n'))).at("episode").at("kind"),
@@ -103,14 +103,14 @@ TEST_F(LiveCliTest, WatchOfALargeStoreBeginsOnce)
     cli("load " + addresses
         + " --mix put:1 --clients 1 --operations 150 --keys 999999 --length 40000");
     const auto watch = "watch " + cluster->members.front().control + " --for ";
-    auto told = cli(watch + "3s");
-    for (int time = 9; time < 100 && told.err.find("up to date") == std::string::npos; time *= 3) {
-        told = cli(watch + std::to_string(time) + "s");
+    auto reported = cli(watch + "3s");
+    for (int time = 9; time < 100 && reported.err.find("up to date") == std::string::npos; time *= 3) {
+        reported = cli(watch + std::to_string(time) + "s");
     }
-    EXPECT_THAT(told.err, HasSubstr("up to date"));
-    EXPECT_THAT(told.out, HasSubstr("is the initial leader\n"));
-    EXPECT_EQ(told.out.find("is the initial leader\n"), told.out.rfind("is the initial leader\n"))
-        << told.out;
+    EXPECT_THAT(reported.err, HasSubstr("up to date"));
+    EXPECT_THAT(reported.out, HasSubstr("is the initial leader\n"));
+    EXPECT_EQ(reported.out.find("is the initial leader\n"), reported.out.rfind("is the initial leader\n"))
+        << reported.out;
 }
 
 TEST_F(LiveCliTest, HealEndsOneFaultOrAll)

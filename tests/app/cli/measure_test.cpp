@@ -183,13 +183,13 @@ TEST_F(MeasureTest, ReportsTheProtocolsGauges)
     EXPECT_THAT(stats.out, ContainsRegex("watch.recovery +[0-9]+ ms +monitor"));
     EXPECT_THAT(stats.out, ContainsRegex("staleReads +0 *\n"));
     const auto json = boost::json::parse(cli("stats --json " + at("lost.scenario")).out);
-    bool told = false;
+    bool reported = false;
     for (const auto& level : json.at("levels").as_array()) {
-        told = told
+        reported = reported
             || (level.at("level") == "watch.unavailable" && level.at("unit") == "nanoseconds"
                 && level.at("most").to_number<double>() > 1e8 && level.at("node") == "monitor");
     }
-    EXPECT_TRUE(told);
+    EXPECT_TRUE(reported);
     const auto compared =
         cli("compare --right acknowledge=sync " + at("lost.scenario") + " " + at("lost.scenario"));
     EXPECT_THAT(compared.out, ContainsRegex("max watch.lostEntries +1 +0"));

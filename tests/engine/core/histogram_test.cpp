@@ -73,9 +73,9 @@ TEST(Histogram, QuantilesHaveTheStatedPrecision)
         for (const auto share : {0.0, 0.1, 0.5, 0.9, 0.99, 0.999, 1.0}) {
             const auto rank = std::max<double>(1, std::ceil(share * static_cast<double>(count)));
             const auto exact = all[static_cast<std::size_t>(rank) - 1];
-            const auto told = seen.quantile(share);
-            EXPECT_GE(told, exact);
-            EXPECT_LE(told, exact + exact / 128 + Duration(1));
+            const auto reported = seen.quantile(share);
+            EXPECT_GE(reported, exact);
+            EXPECT_LE(reported, exact + exact / 128 + Duration(1));
         }
         EXPECT_EQ(seen.least(), all.front());
         EXPECT_EQ(seen.most(), all.back());

@@ -31,7 +31,7 @@ public:
     /// The nodes, the board and the gauges; then the timeline, if it is shown. Events must not
     /// decrease.
     [[nodiscard]] std::vector<Drawing> picturesAt(EventId event, const Screen& screen,
-                                                  const lessons::ToldText* text = nullptr)
+                                                  const lessons::ScheduledText* text = nullptr)
     {
         const auto state = recording.states->at(event);
         TopologyOptions options{.width = screen.width, .now = state.now, .scale = 0};
@@ -63,7 +63,7 @@ public:
 
     session::Recording recording;
     scenario::parser::Narration narration;
-    std::vector<lessons::ToldText> texts;
+    std::vector<lessons::ScheduledText> texts;
     Words words;
     scenario::parser::StageDirector director;
 

@@ -39,7 +39,7 @@ public:
     Words words{};
 
     [[nodiscard]] std::size_t size() const { return m_texts.size(); }
-    [[nodiscard]] const lessons::ToldText& text(std::size_t stop) const { return m_texts.at(stop); }
+    [[nodiscard]] const lessons::ScheduledText& text(std::size_t stop) const { return m_texts.at(stop); }
     [[nodiscard]] const trace::ClusterState& state(std::size_t stop) const
     {
         return m_states.at(stop);
@@ -101,7 +101,7 @@ public:
 
 private:
     session::Recording m_recording;
-    std::vector<lessons::ToldText> m_texts;
+    std::vector<lessons::ScheduledText> m_texts;
     std::vector<trace::ClusterState> m_states;
 };
 

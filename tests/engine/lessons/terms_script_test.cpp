@@ -122,7 +122,7 @@ private:
         }
     }
 
-    void look(StagedLesson& lesson, EventId event, const lessons::ToldText* text)
+    void look(StagedLesson& lesson, EventId event, const lessons::ScheduledText* text)
     {
         std::set<std::string> drawn;
         for (const auto& drawing : lesson.picturesAt(event, laptop, text)) {

@@ -152,11 +152,11 @@ TEST_F(ThreeTransfers, AFileTellsTheSame)
     ASSERT_TRUE(trace::formats::saveLightcone(out, *run.trace, run.state.event));
     const auto step = run.use("commits");
     const auto drawn = allTexts(run.draw(step));
-    const auto told = accountOfStep(run.source(), step);
+    const auto reported = accountOfStep(run.source(), step);
     run.trace = trace::formats::readLightcone(out.str(), "saved.lightcone").value().trace;
     EXPECT_EQ(allTexts(run.draw()), drawn);
     for (const auto part : {Part::Lead, Part::Rule, Part::Trigger}) {
-        EXPECT_EQ(shownText(accountOfStep(run.source(), step), part), shownText(told, part));
+        EXPECT_EQ(shownText(accountOfStep(run.source(), step), part), shownText(reported, part));
     }
 }
 

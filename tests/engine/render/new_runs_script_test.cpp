@@ -35,7 +35,7 @@ struct ProposedRun : FreeRun
                            proposal.loadLine(proposal.rate));
     }
 
-    [[nodiscard]] Drawing told() const
+    [[nodiscard]] Drawing narration() const
     {
         OverviewOptions wanted{.words = options.words};
         showInOverview(story, trace->about(), wanted);
@@ -56,7 +56,7 @@ struct ProposedRun : FreeRun
             std::make_shared<const language::Phrases>(session::chinese(trace->about().card.id));
         for (const bool inChinese : {true, false}) {
             options.words = Words::in(inChinese ? chinese : nullptr);
-            for (const auto& drawing : {nodes(), board(), told()}) {
+            for (const auto& drawing : {nodes(), board(), narration()}) {
                 EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty()) << toText(state.now);
                 for (const auto& each : allTexts(drawing)) {
                     EXPECT_FALSE(inChinese && session::hasEnglish(each)) << each;
@@ -110,7 +110,7 @@ TEST_P(NewRuns, ShowNothingRedWhileTheyAreHealthy)
 {
     ProposedRun run(GetParam().protocol, "run 4s\n");
     EXPECT_EQ(run.story.episodes.size(), 1U) << run.text();
-    EXPECT_TRUE(std::ranges::none_of(run.told().items, isRedItem));
+    EXPECT_TRUE(std::ranges::none_of(run.narration().items, isRedItem));
     for (auto time = 3000ms; time < 3400ms; time += 7ms) {
         run.goTo(time);
         for (const auto& drawing : {run.nodes(), run.board()}) {
@@ -131,7 +131,7 @@ TEST_P(NewRuns, TellWhatEachOfTwoFaultsCost)
     EXPECT_THAT(run.text(), ContainsRegex(faults.story));
     EXPECT_THAT(run.text(), testing::Not(ContainsRegex("queued|not known")));
     for (const auto& pattern : faults.overview) {
-        EXPECT_THAT(allTexts(run.told()), Contains(ContainsRegex(pattern)));
+        EXPECT_THAT(allTexts(run.narration()), Contains(ContainsRegex(pattern)));
     }
     for (const auto time : {2300ms, 4000ms, 5700ms, 9500ms}) {
         run.goTo(time);
@@ -241,7 +241,7 @@ TEST(NewRun, TheMinimapMarksEachFaultButNotItsEnd)
 TEST(NewRun, TheOverviewsWordsStandAtTheirTime)
 {
     const ProposedRun run("paxos", "run 2s\nisolate n3\nrun 3500ms\nheal\nrun 4s\n");
-    const auto drawing = run.told();
+    const auto drawing = run.narration();
     const auto placesOf = [&](const char* pattern) {
         std::vector<double> places;
         for (const auto& item : drawing.items) {

@@ -95,15 +95,15 @@ protected:
 TEST_F(DrivenLesson, StopsAtEachTextQuestionAndVerdict)
 {
     does(&lessons::LessonMachine::tell);
-    std::vector<std::string> told;
-    while (!machine.hasEnded() && told.size() < 9) {
-        told.push_back(machine.stop()->kind == lessons::Stop::Kind::Verdict
+    std::vector<std::string> reported;
+    while (!machine.hasEnded() && reported.size() < 9) {
+        reported.push_back(machine.stop()->kind == lessons::Stop::Kind::Verdict
                            ? machine.line()->because
                            : machine.line()->text);
         machine.asksNow() ? does(&lessons::LessonMachine::answer, "No")
                           : does(&lessons::LessonMachine::goOn);
     }
-    EXPECT_THAT(told,
+    EXPECT_THAT(reported,
                 testing::ElementsAre("One leads.", "It will crash.", "Does another one lead?",
                                      "Two are a majority.", "That was all."));
     EXPECT_EQ(machine.score().wrong.size(), 1U);

@@ -184,7 +184,7 @@ const LineResult& resultOf(const Snapshot& snapshot, std::size_t line)
 }
 
 /// Continues the lesson and waits for the next stop.
-Snapshot toldOn(Watched& watched)
+Snapshot narrationOn(Watched& watched)
 {
     watched.session->tellOn();
     return watched.rest();
@@ -193,12 +193,12 @@ Snapshot toldOn(Watched& watched)
 TEST(LessonSchedule, StopsAtEachTextQuestionAndVerdict)
 {
     Watched watched(lessonText);
-    auto snapshot = toldOn(watched);
+    auto snapshot = narrationOn(watched);
     EXPECT_EQ(resultOf(snapshot, 3).at, EventId(snapshot.branch().events));
     EXPECT_EQ(resultOf(snapshot, 3).about.nodes, std::vector{n1});
     EXPECT_EQ(resultOf(snapshot, 5).state, LineResult::State::Ahead);
 
-    snapshot = toldOn(watched);
+    snapshot = narrationOn(watched);
     ASSERT_TRUE(snapshot.question);
     auto asked = resultOf(snapshot, 5);
     EXPECT_EQ(asked.state, LineResult::State::Waiting);
@@ -209,7 +209,7 @@ TEST(LessonSchedule, StopsAtEachTextQuestionAndVerdict)
     EXPECT_EQ(asked.about.nodes, std::vector{n2});
     EXPECT_EQ(asked.covered, Texts{"round"});
     EXPECT_EQ(asked.userAnswer, std::nullopt);
-    EXPECT_EQ(toldOn(watched).problem, "Answer the question first");
+    EXPECT_EQ(narrationOn(watched).problem, "Answer the question first");
 
     watched.session->answer("n1");
     snapshot = watched.rest();
@@ -217,22 +217,22 @@ TEST(LessonSchedule, StopsAtEachTextQuestionAndVerdict)
     EXPECT_EQ(resultOf(snapshot, 5).state, LineResult::State::Waiting) << "for its event";
     EXPECT_EQ(resultOf(snapshot, 5).userAnswer, "n1");
 
-    snapshot = toldOn(watched);
+    snapshot = narrationOn(watched);
     EXPECT_TRUE(resultOf(snapshot, 7).at) << "the next text comes before the event";
     EXPECT_FALSE(resultOf(snapshot, 5).decidedAt);
-    snapshot = toldOn(watched);
+    snapshot = narrationOn(watched);
     asked = resultOf(snapshot, 5);
     EXPECT_EQ(asked.state, LineResult::State::Failed);
     EXPECT_TRUE(asked.decidedAt);
     EXPECT_LT(asked.decidedAt.value, snapshot.branch().events) << "the verdict is recorded";
     EXPECT_FALSE(resultOf(snapshot, 9).at);
 
-    snapshot = toldOn(watched);
+    snapshot = narrationOn(watched);
     EXPECT_TRUE(resultOf(snapshot, 9).at);
-    snapshot = toldOn(watched);
+    snapshot = narrationOn(watched);
     EXPECT_EQ(snapshot.status.kind, Status::Kind::Over);
     const auto events = snapshot.branch().events;
-    EXPECT_EQ(toldOn(watched).branch().events, events) << "there is nothing more to tell";
+    EXPECT_EQ(narrationOn(watched).branch().events, events) << "there is nothing more to tell";
     watched.session->runFor(seconds(1));
     EXPECT_GT(watched.rest().branch().events, events) << "but the run can go on";
 }
@@ -240,17 +240,17 @@ TEST(LessonSchedule, StopsAtEachTextQuestionAndVerdict)
 TEST(LessonSchedule, AnswersBelongToTheirBranch)
 {
     Watched watched(lessonText);
-    toldOn(watched);
+    narrationOn(watched);
     const auto first = watched.session->snapshot().branch().events;
-    const auto main = toldOn(watched).current;
+    const auto main = narrationOn(watched).current;
     const auto atQuestion = watched.session->snapshot().branch().events;
     watched.session->answer("n3");
-    toldOn(watched);
-    EXPECT_EQ(resultOf(toldOn(watched), 5).state, LineResult::State::Held);
+    narrationOn(watched);
+    EXPECT_EQ(resultOf(narrationOn(watched), 5).state, LineResult::State::Held);
 
     watched.session->fork(EventId(first), "before");
     EXPECT_EQ(resultOf(watched.rest(), 5).userAnswer, std::nullopt);
-    EXPECT_TRUE(toldOn(watched).question) << "it is asked again";
+    EXPECT_TRUE(narrationOn(watched).question) << "it is asked again";
     watched.session->answer("n1");
     EXPECT_EQ(resultOf(watched.rest(), 5).userAnswer, "n1");
     watched.session->switchTo(main);
@@ -265,8 +265,8 @@ TEST(LessonSchedule, AnswersBelongToTheirBranch)
 TEST(LessonSchedule, UndoKeepsAQuestionAndItsAnswer)
 {
     Watched watched(lessonText);
-    toldOn(watched);
-    ASSERT_TRUE(toldOn(watched).question);
+    narrationOn(watched);
+    ASSERT_TRUE(narrationOn(watched).question);
     ASSERT_TRUE(watched.act("cut n1 n2"));
     EXPECT_TRUE(watched.rest().question);
     watched.session->undo();
@@ -287,12 +287,12 @@ TEST(LessonSchedule, DoesNotChangeTheRun)
     const auto expected = performed(ringPlan(lessonText));
     Watched watched(lessonText);
     for (int i = 0; i < 10 && watched.session->snapshot().status.kind != Status::Kind::Over; ++i) {
-        if (toldOn(watched).question) {
+        if (narrationOn(watched).question) {
             watched.session->answer("n1");
         }
     }
-    const auto told = watched.rest();
-    EXPECT_EQ(traceHash(*told.branch().trace), traceHash(*expected.trace));
+    const auto reported = watched.rest();
+    EXPECT_EQ(traceHash(*reported.branch().trace), traceHash(*expected.trace));
     const auto scenario = watched.session->asScenario();
     ASSERT_TRUE(scenario) << scenario.error().text();
     EXPECT_EQ(traceHash(*performed(ringPlan(*scenario)).trace), traceHash(*expected.trace));
@@ -301,16 +301,16 @@ TEST(LessonSchedule, DoesNotChangeTheRun)
 TEST(LessonSchedule, SavesALessonInTheMiddle)
 {
     Watched watched(lessonText);
-    toldOn(watched);
-    toldOn(watched);
+    narrationOn(watched);
+    narrationOn(watched);
     ASSERT_TRUE(watched.act("crash n3"));
     watched.session->answer("n1");
-    toldOn(watched);
-    const auto told = watched.rest();
+    narrationOn(watched);
+    const auto reported = watched.rest();
     const auto scenario = watched.session->asScenario();
     ASSERT_TRUE(scenario);
     const auto replayed = performed(ringPlan(*scenario));
-    EXPECT_EQ(traceHash(*replayed.trace), traceHash(*told.branch().trace)) << *scenario;
+    EXPECT_EQ(traceHash(*replayed.trace), traceHash(*reported.branch().trace)) << *scenario;
     EXPECT_TRUE(replayed.run->failures().empty()) << "the question is still open";
 }
 
@@ -325,10 +325,10 @@ TEST(LessonSchedule, GivesEachTextItsReadingTime)
     ASSERT_EQ(schedule.texts.size(), 5U);
     EXPECT_EQ(schedule.texts[0].text, "The token begins.");
     EXPECT_EQ(schedule.texts[0].stands, milliseconds(1900));
-    EXPECT_EQ(schedule.texts[1].kind, lessons::ToldText::Kind::Question);
+    EXPECT_EQ(schedule.texts[1].kind, lessons::ScheduledText::Kind::Question);
     EXPECT_EQ(schedule.texts[1].stands, milliseconds(1000 + 6 * 300)) << "with its choices";
     EXPECT_EQ(schedule.texts[2].text, "It goes on.");
-    EXPECT_EQ(schedule.texts[3].kind, lessons::ToldText::Kind::Verdict);
+    EXPECT_EQ(schedule.texts[3].kind, lessons::ScheduledText::Kind::Verdict);
     EXPECT_EQ(schedule.texts[3].text, "The ring has one direction.");
     EXPECT_EQ(schedule.texts[3].stands, milliseconds(1000 + 6 * 300)) << "with the answer";
     for (std::size_t i = 1; i < schedule.texts.size(); ++i) {

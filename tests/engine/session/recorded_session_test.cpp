@@ -161,9 +161,9 @@ TEST(RecordedSession, SaysWhyItCannotContinue)
     ASSERT_TRUE(reason);
     EXPECT_NE(reason->find("'ring' is not a protocol"), std::string::npos) << *reason;
     watched.session->play(unbounded);
-    const auto told = watched.until([](const Snapshot& each) { return !each.problem.empty(); });
-    EXPECT_EQ(told.problem, *reason);
-    EXPECT_EQ(told.branches.size(), 1U);
+    const auto reported = watched.until([](const Snapshot& each) { return !each.problem.empty(); });
+    EXPECT_EQ(reported.problem, *reason);
+    EXPECT_EQ(reported.branches.size(), 1U);
 }
 
 TEST(RecordedSession, DoesNotContinueARunThatItCannotRepeat)
@@ -181,8 +181,8 @@ TEST(RecordedSession, DoesNotContinueARunThatItCannotRepeat)
     recording.trace = other;
     Watched watched(recordedSession(recording, known));
     watched.session->play(unbounded);
-    const auto told = watched.until([](const Snapshot& each) { return !each.problem.empty(); });
-    EXPECT_NE(told.problem.find("does not reproduce the trace"), std::string::npos);
+    const auto reported = watched.until([](const Snapshot& each) { return !each.problem.empty(); });
+    EXPECT_NE(reported.problem.find("does not reproduce the trace"), std::string::npos);
 }
 
 TEST(OpenFile, TellsScenariosFromRecordedRuns)

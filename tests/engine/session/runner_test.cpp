@@ -87,7 +87,7 @@ restart n2
 expect eventually n2.round > 6 within 2s
 )"));
     EXPECT_TRUE(done.run->failures().empty()) << done.run->failures().front().text;
-    std::vector<std::string> told;
+    std::vector<std::string> reported;
     Instant crashed;
     Instant restarted;
     Instant replied;
@@ -96,13 +96,13 @@ expect eventually n2.round > 6 within 2s
         const auto* text = node::payloadIf<node::Text>(event.payload.get());
         if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Act
             || event.kind == trace::Kind::Expect) {
-            told.push_back(text->text);
+            reported.push_back(text->text);
         }
         replied = event.kind == trace::Kind::Reply ? event.at : replied;
         crashed = event.kind == trace::Kind::Crash ? event.at : crashed;
         restarted = event.kind == trace::Kind::Restart ? event.at : restarted;
     }
-    EXPECT_EQ(told,
+    EXPECT_EQ(reported,
               (Texts{"It begins.", "request add 5", "crash n2", "expect n2.crashed", "restart n2",
                      "expect eventually n2.round > 6 within 2s"}));
     EXPECT_EQ(crashed, replied + milliseconds(20));

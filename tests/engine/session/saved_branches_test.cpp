@@ -102,7 +102,7 @@ TEST(SavedBranches, ShareTheirPastAndGoOnWithTheScenario)
     again.session->undo();
     EXPECT_EQ(again.rest().branch().events, events);
     again.session->runFor(6s);
-    EXPECT_EQ(again.rest().lessons.at(0).state, LineResult::State::Told);
+    EXPECT_EQ(again.rest().lessons.at(0).state, LineResult::State::Narrated);
 }
 
 TEST(SavedBranches, KeepAnswersAndRunsOfOtherScenarios)

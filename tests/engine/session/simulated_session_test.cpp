@@ -28,7 +28,7 @@ TEST(SimulatedSession, PlaysToTheScenariosEndAndBeyond)
     EXPECT_EQ(snapshot.status.kind, Status::Kind::Over);
     EXPECT_GE(snapshot.branch().now, Instant(milliseconds(200)));
     ASSERT_EQ(snapshot.lessons.size(), 2U);
-    EXPECT_EQ(snapshot.lessons[0].state, LineResult::State::Told);
+    EXPECT_EQ(snapshot.lessons[0].state, LineResult::State::Narrated);
     EXPECT_EQ(snapshot.lessons[0].text, "Hello.");
     EXPECT_EQ(snapshot.lessons[1].state, LineResult::State::Held);
     const auto events = snapshot.branch().events;

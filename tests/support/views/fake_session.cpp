@@ -238,7 +238,7 @@ FakeSession::FakeSession()
         m_snapshot.checks.push_back({invariant, analysis::checkers::Verdict::holds(1)});
     }
     m_snapshot.lessons.push_back(
-        {2, "Three nodes wait.", session::LineResult::State::Told, EventId(4)});
+        {2, "Three nodes wait.", session::LineResult::State::Narrated, EventId(4)});
     m_snapshot.lessons.push_back(
         {4, "count(role == leader) == 1", session::LineResult::State::Held, EventId(11)});
     keepTrace(firstTrace(), "main", {}, {});

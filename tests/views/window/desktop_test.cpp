@@ -58,8 +58,8 @@ TEST_F(RealWindow, UndoShowsTheShorterRunWithItsOwnState)
     ASSERT_TRUE(waitUntil([&] { return run().events() == before; }));
     const auto* notice = window().findChild<Notice*>();
     ASSERT_TRUE(waitUntil([&] { return notice->isVisible(); }));
-    const auto told = notice->findChild<QLabel*>()->text();
-    EXPECT_TRUE(told.contains("and 1 of your notes")) << told.toStdString();
+    const auto reported = notice->findChild<QLabel*>()->text();
+    EXPECT_TRUE(reported.contains("and 1 of your notes")) << reported.toStdString();
     EXPECT_EQ(run().cursor().event().value, before);
     ASSERT_TRUE(waitUntil([&] { return run().state() != nullptr; }));
     EXPECT_EQ(run().state()->event.value, before);

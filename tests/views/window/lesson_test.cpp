@@ -129,7 +129,7 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
     ASSERT_TRUE(ended);
     EXPECT_GT(texts, 8U);
     EXPECT_FALSE(player().outline().hasMore());
-    const auto told = run.trace();
+    const auto reported = run.trace();
     const auto events = run.events();
     common::run::RunView again;
     auto opened = session::openFile((scenarios + "raft/the_leader_crashes.scenario").toStdString());
@@ -143,8 +143,8 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
         return again.events() >= events;
     }));
     for (std::uint64_t id = 1; id <= events; ++id) {
-        ASSERT_EQ((*told)[EventId(id)].at, (*again.trace())[EventId(id)].at) << id;
-        ASSERT_EQ((*told)[EventId(id)].kind, (*again.trace())[EventId(id)].kind) << id;
+        ASSERT_EQ((*reported)[EventId(id)].at, (*again.trace())[EventId(id)].at) << id;
+        ASSERT_EQ((*reported)[EventId(id)].kind, (*again.trace())[EventId(id)].kind) << id;
     }
 }
 

@@ -222,7 +222,7 @@ TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
     ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > 20; }));
     cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
     const QSignalSpy startsOver(&run, &common::run::RunView::opened);
-    const auto told = std::async(std::launch::async, [control = cluster.members.front().control] {
+    const auto reported = std::async(std::launch::async, [control = cluster.members.front().control] {
         const real::cluster::Roster roster{{{NodeId(4), "n4", "127.0.0.1:1", "127.0.0.1:1"}}};
         real::cluster::Admin({{}, {}, real::cluster::explorersHello("test", {}, {})})
             .ask({control}, real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));

@@ -145,14 +145,14 @@ private:
         if (m_minutes <= 0 || isSanitized) {
             return;
         }
-        const auto told = fmt::format("{} ({}) took {} at {} events", m_done["step"],
+        const auto reported = fmt::format("{} ({}) took {} at {} events", m_done["step"],
                                       m_doing.toStdString(), toText(took), m_events);
         if (took > m_longest) {
             m_longest = took;
-            m_longestStep = told;
+            m_longestStep = reported;
         }
         if (took > (isNewWindow ? longestNewWindow : longestStep)) {
-            freezes.push_back("step " + told);
+            freezes.push_back("step " + reported);
             fmt::print(stderr, "{}\n", freezes.back());
         }
     }

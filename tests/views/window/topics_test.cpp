@@ -196,9 +196,9 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
             .value();
     const auto found = modules::loaded<search::find::Module>().shrink(failing, {});
     ASSERT_TRUE(found) << found.error().text();
-    const auto told = scenario::parser::parseScenario(found->scenario).value();
+    const auto reported = scenario::parser::parseScenario(found->scenario).value();
     std::vector<std::string> texts{
-        told.title,
+        reported.title,
         "n3 is leader now, with term 2 and commitIndex 1. n1 is follower now. n3 crashes.",
         "The next Vote from n1 to n2 is late by 5 ms.",
         "From now on each message to n2 may be lost.",
@@ -210,7 +210,7 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
         "Vote from n1 to n2 cannot reach its receiver.",
         "The link between n1 and n2 is healed. Other links are still cut."};
     const auto given = texts.size();
-    for (const auto& line : told.lines) {
+    for (const auto& line : reported.lines) {
         if (const auto* say = std::get_if<scenario::parser::Say>(&line.statement)) {
             texts.push_back(say->text);
         }

@@ -320,10 +320,10 @@ bool RunView::isFullyChecked() const
     if (!m_desk) {
         return true;
     }
-    const bool isTold = !m_shown.trace
+    const bool isReported = !m_shown.trace
         || (m_episodeWorker->settled() && m_shown.happened
             && m_shown.happened == m_episodeWorker->newest().episodeLog);
-    return isTold && m_desk->settled() && m_shown.linearizability == m_desk->newest();
+    return isReported && m_desk->settled() && m_shown.linearizability == m_desk->newest();
 }
 
 void RunView::requestState(EventId event)

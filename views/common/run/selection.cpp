@@ -272,23 +272,23 @@ void Selection::take()
     if (m_episode && m_run.episodeLog()) {
         followEpisode();
     }
-    const auto told = m_run.m_episodeWorker->answer();
-    if (!told) {
+    const auto reported = m_run.m_episodeWorker->answer();
+    if (!reported) {
         return;
     }
-    if (told->figure == m_figure && !m_isPicking) {
+    if (reported->figure == m_figure && !m_isPicking) {
         if (m_request && mayHaveGoneOn(*m_request, m_run)) {
             retell();
         }
         return;
     }
-    if (!told->figure) {
+    if (!reported->figure) {
         forgetFigure();
         emit m_run.selectionChanged();
         return;
     }
-    m_request = told->request;
-    m_figure = told->figure;
+    m_request = reported->request;
+    m_figure = reported->figure;
     m_stops =
         m_request ? m_request->stops : stopsOfEpisode(*m_episode, m_figure->diagram, *m_run.trace());
     const bool isNew = std::exchange(m_isPicking, false);
@@ -307,11 +307,11 @@ void Selection::take()
             && !(checked && checked->linearization
                  && checked->linearization->impossibleAt(m_request->request.begin) != nullptr);
         goToItsEnd();
-        m_run.cursor().setNode(told->request->request.id.client);
+        m_run.cursor().setNode(reported->request->request.id.client);
         selectStep(std::exchange(m_restoredStep, {}));
     }
     emit m_run.selectionChanged();
-    if (isNew && told->request) {
+    if (isNew && reported->request) {
         emit m_run.requestPicked();
     }
 }

@@ -42,21 +42,21 @@ void EpisodeWorker::tell(Question& question, const trace::Trace& trace, Instant 
     if (question.answer && !(known && known->request.isOpen())) {
         return;
     }
-    Answer told;
+    Answer reported;
     if (const auto* pick = std::get_if<explain::episodes::RequestPick>(&question.topic)) {
-        told.request = m_reader.explainRequest(
+        reported.request = m_reader.explainRequest(
             known ? explain::episodes::RequestPick{known->request.begin} : *pick);
-        if (told.request) {
-            told.figure = std::make_shared<explain::episodes::Figure>(
-                explain::episodes::figureOf(*told.request, trace, question.words));
+        if (reported.request) {
+            reported.figure = std::make_shared<explain::episodes::Figure>(
+                explain::episodes::figureOf(*reported.request, trace, question.words));
         }
     } else {
-        told.figure = std::make_shared<explain::episodes::Figure>(
+        reported.figure = std::make_shared<explain::episodes::Figure>(
             explain::episodes::figureOf(std::get<explain::episodes::Episode>(question.topic),
                                         m_reader.finder(), trace, now, question.words));
     }
     const std::scoped_lock lock(m_mutex);
-    question.answer = std::move(told);
+    question.answer = std::move(reported);
 }
 
 bool EpisodeWorker::work(const Order& order)
@@ -71,17 +71,17 @@ bool EpisodeWorker::work(const Order& order)
         explain::incidents::outlineOf(m_reader.finder(), *story));
     const std::scoped_lock lock(m_mutex);
     m_trace = branch.trace;
-    m_told = {std::move(story), std::move(outline)};
+    m_results = {std::move(story), std::move(outline)};
     return !isDone;
 }
 
-EpisodeWorker::Told EpisodeWorker::newest() const
+EpisodeWorker::EpisodeResults EpisodeWorker::newest() const
 {
     const std::scoped_lock lock(m_mutex);
-    return m_told.episodeLog && m_trace == m_asked.branch.trace
-            && m_told.episodeLog->last.value <= m_asked.branch.events
-        ? m_told
-        : Told{};
+    return m_results.episodeLog && m_trace == m_asked.branch.trace
+            && m_results.episodeLog->last.value <= m_asked.branch.events
+        ? m_results
+        : EpisodeResults{};
 }
 
 } // namespace lightcone::common::run

@@ -21,14 +21,14 @@ public:
     /// The branch has the events and the time that are shown.
     void setBranch(const session::Branch& branch);
 
-    struct Told
+    struct EpisodeResults
     {
         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
         std::shared_ptr<const explain::incidents::Outline> outline{};
     };
 
     /// The newest of the last look()'s trace; nullptr if there is none yet.
-    [[nodiscard]] Told newest() const;
+    [[nodiscard]] EpisodeResults newest() const;
     [[nodiscard]] bool settled() const { return m_worker.idle(); }
 
     using Topic = std::variant<explain::episodes::RequestPick, explain::episodes::Episode>;
@@ -65,7 +65,7 @@ private:
     explain::episodes::EpisodeLogReader m_reader; ///< for the worker's thread
     mutable std::mutex m_mutex; ///< guards the next two members
     trace::TracePtr m_trace;
-    Told m_told;
+    EpisodeResults m_results;
     Worker<Order> m_worker; ///< last, because it uses the members above
 };
 

@@ -117,11 +117,11 @@ QString Wording::narration(const trace::About& about, const std::string& text)
     if (!Glossary::of(about.card.id)) {
         return q(text);
     }
-    QString told;
+    QString reported;
     for (const auto part : scenario::pacing::splitAnnouncements(text)) {
-        told += protocolText(about, std::string(part));
+        reported += protocolText(about, std::string(part));
     }
-    return told;
+    return reported;
 }
 
 void Wording::translate(render::Words& words, const std::string& protocol)

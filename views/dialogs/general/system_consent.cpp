@@ -63,7 +63,7 @@ public:
         const auto module = modules::load<real::systems::Module>();
         const auto plan = module ? (*module)->planSystem(scenario) : module.error();
         const auto lesson = session::realLessonAt(scenario.file);
-        const bool told =
+        const bool reported =
             std::ranges::any_of(scenario.lines, [](const scenario::parser::Line& line) {
                 return std::holds_alternative<scenario::parser::Say>(line.statement)
                     || std::holds_alternative<scenario::parser::Ask>(line.statement);
@@ -73,7 +73,7 @@ public:
         }
         QMessageBox box(QMessageBox::NoIcon, tr("A real system"), {}, QMessageBox::Cancel, parent);
         box.setTextFormat(Qt::PlainText);
-        box.setText(plan ? whatStarts(*plan, told) : whyNot(scenario, plan.error()));
+        box.setText(plan ? whatStarts(*plan, reported) : whyNot(scenario, plan.error()));
         box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
         auto* start = plan ? box.addButton(tr("Run it here"), QMessageBox::AcceptRole) : nullptr;
         auto* show =
@@ -93,8 +93,8 @@ public:
         if (start == nullptr || box.clickedButton() != start) {
             return {};
         }
-        return [hosted = *module, shown = *plan, told](const Progress& progress) {
-            return told ? hosted->recordSystem(shown, progress) : hosted->startSystem(shown);
+        return [hosted = *module, shown = *plan, reported](const Progress& progress) {
+            return reported ? hosted->recordSystem(shown, progress) : hosted->startSystem(shown);
         };
     }
 };

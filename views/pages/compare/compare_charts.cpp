@@ -69,7 +69,7 @@ void CompareCharts::addPanel(const Topic& topic)
     panel->setMoment(m_runs[0]->cursor().instant());
     connect(m_log, &QToolButton::toggled, panel, &Panel::setLog);
     connect(panel, &Panel::picked, this, &CompareCharts::picked);
-    connect(panel, &Panel::told, this, &CompareCharts::told);
+    connect(panel, &Panel::statusReported, this, &CompareCharts::statusReported);
     connect(panel, &Panel::exportWanted, this, [this, panel] { emit exportWanted(panel); });
     connect(panel, &Panel::closed, this, [this, panel] {
         std::erase(m_panels, panel);

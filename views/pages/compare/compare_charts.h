@@ -41,7 +41,7 @@ signals:
     void picked(lightcone::Instant moment);
 
     /// The result of a chart's command.
-    void told(const QString& sentence);
+    void statusReported(const QString& sentence);
     void exportWanted(lightcone::panels::charts::Panel* chart);
 
 protected:

@@ -121,7 +121,7 @@ void ComparePage::connectSides()
         goTo(found);
     });
     connect(m_charts, &CompareCharts::picked, this, &ComparePage::choose);
-    connect(m_charts, &CompareCharts::told, m_status, &QLabel::setText);
+    connect(m_charts, &CompareCharts::statusReported, m_status, &QLabel::setText);
     connect(m_charts, &CompareCharts::exportWanted, this, &ComparePage::exportWanted);
     connect(&m_theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }

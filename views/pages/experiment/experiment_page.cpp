@@ -219,7 +219,7 @@ QWidget* ExperimentPage::makeRunCard()
     rows->addWidget(story);
     rows->addWidget(m_runOverview, 1);
     connect(m_open, &QPushButton::clicked, this, &ExperimentPage::openSelected);
-    connect(m_runOverview, &RunOverview::told, story, [story](const QString& text) {
+    connect(m_runOverview, &RunOverview::summaryReady, story, [story](const QString& text) {
         story->setText(
             story->fontMetrics().elidedText(text, Qt::ElideRight, story->width() * 9 / 5));
     });
@@ -290,34 +290,34 @@ void ExperimentPage::refresh()
 
 void ExperimentPage::showTelling()
 {
-    const auto told = m_results ? m_context.engine.tellingOf(*m_results, m_context.say)
+    const auto reported = m_results ? m_context.engine.tellingOf(*m_results, m_context.say)
                               : search::experiment::Telling();
     const bool isBroken = m_results && m_results->outcome.broken > 0;
     QStringList remarks;
-    std::ranges::transform(told.remarks, std::back_inserter(remarks), q);
+    std::ranges::transform(reported.remarks, std::back_inserter(remarks), q);
     if (m_results) {
-        m_cluster->setText(q(told.cluster));
+        m_cluster->setText(q(reported.cluster));
     }
-    showIfAny(*m_alarm, isBroken && m_problem.isEmpty() ? q(told.checks) : m_problem);
+    showIfAny(*m_alarm, isBroken && m_problem.isEmpty() ? q(reported.checks) : m_problem);
     showIfAny(*m_result,
-              !m_isRunning   ? q(told.result)
+              !m_isRunning   ? q(reported.result)
                   : !m_results ? tr("Starting…")
                              : tr("%1 of %2 runs…")
                                    .arg(common::run::Wording::count(m_results->outcome.done),
                                         common::run::Wording::count(m_results->outcome.wanted)));
     showIfAny(*m_remarks, remarks.join(u'\n'));
-    showIfAny(*m_checks, isBroken ? QString() : q(told.checks));
-    showIfAny(*m_method, q(told.method + "\n" + told.assumptions).trimmed());
-    showTable(told);
+    showIfAny(*m_checks, isBroken ? QString() : q(reported.checks));
+    showIfAny(*m_method, q(reported.method + "\n" + reported.assumptions).trimmed());
+    showTable(reported);
 }
 
-void ExperimentPage::showTable(const search::experiment::Telling& told)
+void ExperimentPage::showTable(const search::experiment::Telling& reported)
 {
     const QSignalBlocker quiet(m_table);
     m_table->clear();
-    for (std::size_t row = 0; row < told.table.size(); ++row) {
+    for (std::size_t row = 0; row < reported.table.size(); ++row) {
         QStringList cells;
-        std::ranges::transform(told.table[row], std::back_inserter(cells), q);
+        std::ranges::transform(reported.table[row], std::back_inserter(cells), q);
         if (row == 0) {
             m_table->setColumnCount(static_cast<int>(cells.size()));
             m_table->setHeaderLabels(cells);

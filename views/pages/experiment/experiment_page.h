@@ -52,7 +52,7 @@ private:
     void goOn();
     void refresh();
     void showTelling();
-    void showTable(const search::experiment::Telling& told);
+    void showTable(const search::experiment::Telling& reported);
     void select(std::optional<std::size_t> run);
     void openSelected();
     [[nodiscard]] std::optional<std::size_t> selected() const;

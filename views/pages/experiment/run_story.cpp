@@ -38,7 +38,7 @@ void RunOverview::setScenario(const std::string& text)
     if (std::exchange(m_scenario, text) != text) {
         m_index.reset();
         m_worker.order(text);
-        emit told({});
+        emit summaryReady({});
         update();
     }
 }
@@ -56,7 +56,7 @@ bool RunOverview::simulate(const std::string& text)
         QMetaObject::invokeMethod(this, [this, text] {
             if (text == m_scenario) {
                 m_scenario.clear();
-                emit told(q(m_context.say(MemoryWatch::problem)));
+                emit summaryReady(q(m_context.say(MemoryWatch::problem)));
             }
         });
     }
@@ -95,7 +95,7 @@ void RunOverview::tell(const explain::episodes::EpisodeLog& episodeLog)
                                       : tr("%1: %2").arg(q(wording.title), lines.join(u' ')));
         }
     }
-    emit told(parts.join(QStringLiteral(" · ")));
+    emit summaryReady(parts.join(QStringLiteral(" · ")));
     update();
 }
 

@@ -20,7 +20,7 @@ public:
     [[nodiscard]] bool settled() const { return m_scenario.empty() || m_index; }
 
 signals:
-    void told(const QString& story);
+    void summaryReady(const QString& story);
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -51,11 +51,11 @@ void Dots::refresh()
     const auto count = static_cast<int>(m_player.outline().texts().size());
     const bool over = m_player.phase() == Player::Phase::Over;
     const int now = over ? count : textOf(m_player);
-    int told = 0;
+    int reported = 0;
     for (const auto& stop : m_player.outline().stops()) {
-        told += stop.kind == Stop::Kind::Verdict ? 0 : 1;
+        reported += stop.kind == Stop::Kind::Verdict ? 0 : 1;
     }
-    if (count == m_count && now == m_now && told == m_told) {
+    if (count == m_count && now == m_now && reported == m_reachedCount) {
         return;
     }
     if (count != m_count) {
@@ -63,7 +63,7 @@ void Dots::refresh()
         updateGeometry();
     }
     m_now = now;
-    m_told = told;
+    m_reachedCount = reported;
     setAccessibleName(over ? tr("Lesson finished").arg(count)
                            : tr("Step %1 of %2").arg(std::max(now, 0) + 1).arg(count));
     update();
@@ -104,7 +104,7 @@ void Dots::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     for (int i = 0; i < m_count; ++i) {
-        const auto color = i == m_now ? ColorRole::Cursor : i < m_told ? ColorRole::Good : ColorRole::Line;
+        const auto color = i == m_now ? ColorRole::Cursor : i < m_reachedCount ? ColorRole::Good : ColorRole::Line;
         const auto dot = dotAt(i);
         painter.setBrush(m_theme.colour(color));
         painter.drawRoundedRect(dot, dot.height() / 2, dot.height() / 2);
@@ -117,7 +117,7 @@ bool Dots::event(QEvent* event)
         const auto* help = static_cast<QHelpEvent*>(event);
         const int index = indexAt(help->pos());
         const auto& texts = m_player.outline().texts();
-        if (index >= 0 && index < m_told && m_player.isTelling()
+        if (index >= 0 && index < m_reachedCount && m_player.isTelling()
             && static_cast<std::size_t>(index) < texts.size()) {
             const auto line = texts[static_cast<std::size_t>(index)];
             QToolTip::showText(help->globalPos(),

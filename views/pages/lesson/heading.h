@@ -35,7 +35,7 @@ private:
     Player& m_player;
     int m_count = 0;
     int m_now = -1; ///< the present text; -1 before the first
-    int m_told = 0;
+    int m_reachedCount = 0;
 };
 
 /// The top of the column: the lesson's number and title, its dots, and the time that is left.

@@ -255,7 +255,7 @@ void FollowPanel::take(const Order& order, const Result<real::programs::ValueTre
     }
     emit highlightChanged(highlight);
     if (tree && order.why != Why::Grown) {
-        emit told();
+        emit valueTreeShown();
         chooseStep(tree->cause.value_or(0));
         showInterval();
     }

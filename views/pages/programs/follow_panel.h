@@ -68,7 +68,7 @@ public:
 
 signals:
     /// A story that follow() has asked for is shown.
-    void told();
+    void valueTreeShown();
     void highlightChanged(const render::Highlight& highlight);
 
 protected:

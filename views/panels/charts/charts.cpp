@@ -240,7 +240,7 @@ void Charts::showTopics(const std::vector<Topic>& topics)
             }
         });
         connect(panel, &Panel::closed, this, [this, panel] { toggle(panel->topic()); });
-        connect(panel, &Panel::told, this, &Charts::told);
+        connect(panel, &Panel::statusReported, this, &Charts::statusReported);
         connect(panel, &Panel::exportWanted, this, [this, panel] { emit exportWanted(panel); });
         kept.push_back(panel);
     }

@@ -57,7 +57,7 @@ signals:
     void chosenChanged();
     /// The user wants the operations behind this percentile of the latency.
     void percentileChosen(double percentile);
-    void told(const QString& sentence);
+    void statusReported(const QString& sentence);
     /// The user wants to export this chart; nullptr: all of them.
     void exportWanted(lightcone::panels::charts::Panel* chart);
 

@@ -140,7 +140,7 @@ void Panel::fillMenu(QMenu& menu)
     menu.addAction(tr("Copy the data"), this, [this] {
         m_model->show(m_topic, m_left, m_right);
         QGuiApplication::clipboard()->setText(m_model->csv());
-        emit told(tr("The data was copied to the clipboard."));
+        emit statusReported(tr("The data was copied to the clipboard."));
     });
     menu.addSeparator();
     menu.addAction(tr("Close this chart"), this, &Panel::closed);

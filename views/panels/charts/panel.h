@@ -49,7 +49,7 @@ signals:
     void closed();
 
     /// The result of a command, in one sentence.
-    void told(const QString& sentence);
+    void statusReported(const QString& sentence);
 
     void exportWanted();
 

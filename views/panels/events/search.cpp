@@ -51,7 +51,7 @@ void Search::stop()
     m_thread.join();
     m_thread = {};
     m_stop = false;
-    m_told = false;
+    m_progressQueued = false;
     m_found.clear();
     m_wanted = 0;
     m_checkedCount = 0;
@@ -63,7 +63,7 @@ std::uint64_t Search::take(std::vector<std::uint64_t>& found)
     const std::scoped_lock lock(m_mutex);
     found.insert(found.end(), m_found.begin(), m_found.end());
     m_found.clear();
-    m_told = false;
+    m_progressQueued = false;
     return m_checkedCount;
 }
 
@@ -103,8 +103,8 @@ void Search::work(analysis::query::Query question, trace::TracePtr trace)
         found.clear();
         m_checkedCount = filter.processedCount();
         m_problem = filter.problem() ? filter.problem()->message : std::string();
-        if (!m_told) {
-            m_told = true;
+        if (!m_progressQueued) {
+            m_progressQueued = true;
             QMetaObject::invokeMethod(this, &Search::progressed, Qt::QueuedConnection);
         }
     }

@@ -61,7 +61,7 @@ private:
     std::uint64_t m_checkedCount = 0;
     std::string m_problem;
     bool m_stop = false;
-    bool m_told = false; ///< progressed() is queued
+    bool m_progressQueued = false; ///< progressed() is queued
 };
 
 } // namespace lightcone::panels::events

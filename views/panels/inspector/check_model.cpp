@@ -62,7 +62,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
     using Lesson = session::LineResult;
     for (const auto& lesson : m_run.snapshot().lessons) {
         // Narration cannot fail, and a user's prediction does not check the run.
-        if (lesson.kind != Lesson::Kind::Expect || lesson.state == Lesson::State::Told) {
+        if (lesson.kind != Lesson::Kind::Expect || lesson.state == Lesson::State::Narrated) {
             continue;
         }
         Row row;

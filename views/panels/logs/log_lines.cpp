@@ -186,14 +186,14 @@ void LogLines::follow()
     }
     const auto& trace = *digest->trace;
     const auto near = eventWithLine(trace, event);
-    const auto told = near ? near : digest->firstLine;
-    const auto logged = told ? trace::loggedOf(trace[told]) : std::nullopt;
+    const auto reported = near ? near : digest->firstLine;
+    const auto logged = reported ? trace::loggedOf(trace[reported]) : std::nullopt;
     if (!logged) {
         m_location->setText(tr("This event has no log line."));
         m_text->setExtraSelections({});
         return;
     }
-    m_location->setText(common::run::Evidence::sourceLocation(trace, told));
+    m_location->setText(common::run::Evidence::sourceLocation(trace, reported));
     m_location->setToolTip(plainTip(q(logged->file)));
     showLine(logged->file, logged->line);
 }

@@ -53,18 +53,18 @@ void WindowCommands::addSourceCommands()
     auto& logPanels = m_panels.logPanels();
 
     m_files = new FileCommands(m_shared, m_actions, m_window);
-    connect(m_files, &FileCommands::told, this, &WindowCommands::tellUntilChanged);
+    connect(m_files, &FileCommands::statusReported, this, &WindowCommands::tellUntilChanged);
     m_exports = new ExportCommands(m_shared, m_actions, *m_files, m_panels, m_window);
     m_logs = new LogCommands(m_shared, m_actions, *m_files, logPanels.digester(), m_window);
     logPanels.connectTo(*m_logs, *m_files, m_actions);
     const auto* figures =
         new FigureCommands(m_shared, m_actions, m_window, *stage.panel(PanelId::Requests).content);
-    connect(figures, &FigureCommands::told, &notice, &Notice::tell);
+    connect(figures, &FigureCommands::statusReported, &notice, &Notice::tell);
     new TextCommands(m_shared, m_actions, *m_files);
     m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { m_window.close(); });
 
     m_live = new LiveCommands(m_shared, m_actions, *m_files, m_window);
-    connect(m_live, &LiveCommands::told, &notice, &Notice::tell);
+    connect(m_live, &LiveCommands::statusReported, &notice, &Notice::tell);
     connect(m_live, &LiveCommands::warned, &notice, &Notice::warn);
     connect(m_logs, &LogCommands::followed, m_live, &LiveCommands::connected);
 
@@ -84,7 +84,7 @@ void WindowCommands::addRunCommands()
     m_runCommands =
         new RunCommands(m_shared, m_actions, *m_files, m_panels, *m_programPanels, m_window);
     m_faults = new FaultCommands(m_shared, m_actions, m_window);
-    connect(m_faults, &FaultCommands::told, &notice, &Notice::tell);
+    connect(m_faults, &FaultCommands::statusReported, &notice, &Notice::tell);
     // Queued, because the same change of the run withdraws the sentence of the undo before.
     connect(m_faults, &FaultCommands::undone, this, &WindowCommands::tellUntilChanged,
             Qt::QueuedConnection);
@@ -92,7 +92,7 @@ void WindowCommands::addRunCommands()
     m_branches = new BranchCommands(m_shared, m_actions, *m_files, *m_faults, m_window);
     m_navigation = new NavigationCommands(m_shared, m_actions, m_panels, m_window);
     connect(new TimelineCommands(m_shared, m_actions, m_panels.timeline().canvas()),
-            &TimelineCommands::told, &notice, &Notice::tell);
+            &TimelineCommands::statusReported, &notice, &Notice::tell);
 
     m_compare = new CompareCommands(m_shared, m_actions, *m_files, m_window);
     m_experiments = new ExperimentCommands(m_shared, m_actions, *m_files, m_window);
@@ -101,7 +101,7 @@ void WindowCommands::addRunCommands()
         m_panels.lesson().tell(false);
         m_panels.timeline().showOverview();
     });
-    connect(m_experiments, &ExperimentCommands::told, &notice, &Notice::tell);
+    connect(m_experiments, &ExperimentCommands::statusReported, &notice, &Notice::tell);
     m_panels.lesson().offer(*m_actions["breakIt"]);
 }
 

@@ -279,7 +279,7 @@ void ExperimentCommands::enter(const QString& scenario, const QString& name, boo
     if (plays) {
         QTimer::singleShot(0, this, [this] { m_shared.transport.play(); });
     }
-    emit told(tr("%1. Shift+F4 returns to the experiment.").arg(name));
+    emit statusReported(tr("%1. Shift+F4 returns to the experiment.").arg(name));
 }
 
 void ExperimentCommands::askFile(bool ofResult)

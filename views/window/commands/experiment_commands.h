@@ -54,7 +54,7 @@ signals:
     void pageOpened(QWidget* page);
     void closedWithoutRun();
     void enteringRun();
-    void told(const QString& sentence);
+    void statusReported(const QString& sentence);
 
 private:
     using Designer = std::function<Result<search::experiment::Design>(

@@ -106,7 +106,7 @@ void FaultCommands::heal()
     const bool isCut = std::ranges::any_of(links, &trace::LinkState::cut);
     act(isChanged && !isCut ? QStringLiteral("network reset") : QStringLiteral("heal"));
     if (isChanged && isCut) {
-        emit told(tr("Some links are still slow or lossy. Heal again to restore them too."));
+        emit statusReported(tr("Some links are still slow or lossy. Heal again to restore them too."));
     }
 }
 
@@ -142,7 +142,7 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
         }
     }
     if (lines.empty()) {
-        emit told(tr("There are no known faults to repair."));
+        emit statusReported(tr("There are no known faults to repair."));
     } else if (const auto done = run.session().actTogether(lines, at)) {
         emit run.acted();
         run.soon();

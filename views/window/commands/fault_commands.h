@@ -47,7 +47,7 @@ public:
     void refresh();
 
 signals:
-    void told(const QString& sentence);
+    void statusReported(const QString& sentence);
     void undone(const QString& sentence);
 
 private:

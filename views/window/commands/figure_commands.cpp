@@ -68,7 +68,7 @@ void FigureCommands::copy(const dialogs::exports::Format& format)
         *m_newest, [this](const Result<dialogs::exports::Product>& product) {
             if (product) {
                 dialogs::exports::copyToClipboard(*product);
-                emit told(tr("Copied the diagram to the clipboard."));
+                emit statusReported(tr("Copied the diagram to the clipboard."));
             } else {
                 emit m_shared.run.failed(common::run::errorText(product.error()));
             }

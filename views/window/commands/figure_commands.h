@@ -19,7 +19,7 @@ public:
                    const QWidget& requests);
 
 signals:
-    void told(const QString& message);
+    void statusReported(const QString& message);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

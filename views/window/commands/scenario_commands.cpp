@@ -106,7 +106,7 @@ void ScenarioCommands::reload(const QString& text)
         m_reloaded = text;
         m_hadWork ? document.replace(text) : document.edit(text);
     } else if (m_hadWork || document.isAhead()) {
-        emit m_files.told(
+        emit m_files.statusReported(
             tr("%1 has changed on disk. It is not reloaded, because this session has unsaved work.")
                 .arg(QFileInfo(document.file().path()).fileName()));
     } else if (const auto plan = session::planOf(document.file().path().toStdString()); !plan) {

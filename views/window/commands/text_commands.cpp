@@ -40,7 +40,7 @@ void TextCommands::copy()
         return;
     }
     QGuiApplication::clipboard()->setText(q(session::openingAt(*scenario, *run.trace(), here)));
-    emit m_files.told(tr("Copied. Edit ▸ Open from clipboard opens this run at event %1.")
+    emit m_files.statusReported(tr("Copied. Edit ▸ Open from clipboard opens this run at event %1.")
                           .arg(common::run::Wording::count(here.value)));
 }
 

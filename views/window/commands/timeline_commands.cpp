@@ -210,7 +210,7 @@ void TimelineCommands::foldQuiet(std::optional<Instant> around)
         return !around || (fold.from <= *around && *around <= fold.to);
     };
     if (std::ranges::none_of(folds, isWanted)) {
-        emit told(tr("Nothing to fold: a quiet interval needs 60 ms without a request, fault, note "
+        emit statusReported(tr("Nothing to fold: a quiet interval needs 60 ms without a request, fault, note "
                      "or role change."));
         return;
     }
@@ -225,7 +225,7 @@ void TimelineCommands::beginArrow(EventId from)
 {
     *m_arrowFrom = from;
     m_canvas.pick();
-    emit told(tr("Click the arrow's target event, or go to it and press Enter. Esc cancels."));
+    emit statusReported(tr("Click the arrow's target event, or go to it and press Enter. Esc cancels."));
 }
 
 void TimelineCommands::askText(EventId event, EventId to)

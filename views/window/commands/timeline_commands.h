@@ -23,7 +23,7 @@ public:
     void fill(QMenu& menu, QPoint at);
 
 signals:
-    void told(const QString& message);
+    void statusReported(const QString& message);
 
 private:
     void refresh();

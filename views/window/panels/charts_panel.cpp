@@ -37,7 +37,7 @@ ChartsPanel::ChartsPanel(PanelSet& panels, RequestsPanel& requests)
 void ChartsPanel::connectTo(WindowCommands& commands)
 {
     using panels::charts::Charts;
-    connect(m_view, &Charts::told, &m_panels.notice(), &Notice::tell);
+    connect(m_view, &Charts::statusReported, &m_panels.notice(), &Notice::tell);
     connect(m_view, &Charts::exportWanted, &commands.exports(), &ExportCommands::askExportOfChart);
     connect(m_view, &Charts::chosenChanged, this,
             [this] { m_shared.settings.setCharts(m_view->chosen()); });

@@ -34,7 +34,7 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
     actions.begin(tr("Run"));
     actions.add("follow", tr("Follow a &value"), {}, [this] { followSelected(); });
     actions.need(real::programs::Module::name, {"follow"});
-    connect(m_follow, &pages::programs::FollowPanel::told, this, &ProgramPanels::showValueTree);
+    connect(m_follow, &pages::programs::FollowPanel::valueTreeShown, this, &ProgramPanels::showValueTree);
     connect(m_follow, &pages::programs::FollowPanel::highlightChanged, this,
             [this](const render::Highlight& highlight) {
                 *m_highlight = highlight;

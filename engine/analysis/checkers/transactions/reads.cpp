@@ -113,7 +113,7 @@ private:
         if (other.transaction == Transactions::nobody) {
             other = {m_transaction, access.version};
         } else if (!std::exchange(other.counted, true) && m_analysis.counts("lost-update")) {
-            const auto told = [&](std::string_view who, std::uint32_t written) {
+            const auto reported = [&](std::string_view who, std::uint32_t written) {
                 return fmt::format("{}, and then {} {}", m_analysis.read(who, *own.firstRead),
                                    m_lists ? "appended" : "wrote", m_analysis.value(written));
             };
@@ -122,7 +122,7 @@ private:
                 fmt::format("two transactions changed the same state of key {}",
                             m_analysis.key(access.version)),
                 {other.transaction, m_transaction},
-                {{0, 0, told("T1", other.written)}, {1, 1, told("T2", access.version)}});
+                {{0, 0, reported("T1", other.written)}, {1, 1, reported("T2", access.version)}});
         }
     }
 
@@ -140,29 +140,29 @@ private:
         bool repeats = false;
         for (const auto version : m_history.valuesOf(read)) {
             const auto writer = m_analysis.writerOf(version);
-            const auto told = [&](std::string_view form) {
+            const auto reported = [&](std::string_view form) {
                 return fmt::format(fmt::runtime(form), m_analysis.key(version),
                                    m_analysis.value(version));
             };
             if (std::exchange(m_seenBy[version], &read) == &read) {
                 if (!std::exchange(repeats, true)) {
-                    reportRead("duplicate-elements", read, told("key {} has {} twice"));
+                    reportRead("duplicate-elements", read, reported("key {} has {} twice"));
                 }
             } else if (writer == Transactions::nobody) {
                 if (m_lists) {
-                    reportRead("garbage-read", read, told("key {} has {}, which nobody appended"));
+                    reportRead("garbage-read", read, reported("key {} has {}, which nobody appended"));
                 } else {
                     m_unwritten.add(version);
                 }
             } else if (writer == m_transaction && !m_writtenYet[version]) {
                 if (m_lists) {
-                    reportRead("future-read", read, told("key {} has {} before it is appended"));
+                    reportRead("future-read", read, reported("key {} has {} before it is appended"));
                 } else {
                     m_early.add(version);
                 }
             } else if (m_analysis.ended(writer, history::Ending::Failed)
                        && m_analysis.counts("G1a")) {
-                m_analysis.report("G1a", told("key {} shows {}, which a failed transaction wrote"),
+                m_analysis.report("G1a", reported("key {} shows {}, which a failed transaction wrote"),
                                   {writer, m_transaction},
                                   {{0, 0, m_analysis.wrote("T1", version) + ", and failed"},
                                    {0, 1, m_analysis.read("T2", read)}});

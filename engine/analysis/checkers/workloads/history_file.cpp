@@ -258,7 +258,7 @@ private:
 /// Looks at operations until one tells the workload.
 struct WorkloadSigns
 {
-    std::string_view told{}; ///< for certain
+    std::string_view detected{}; ///< for certain
     bool adds = false;
     bool repeats = false; ///< a number was added twice
     std::set<std::string> added{};
@@ -277,15 +277,15 @@ struct WorkloadSigns
             steps = true;
             unnamed = unnamed || f.empty();
             const auto appends = [](const auto& each) { return each.children[0].text == "append"; };
-            told = std::ranges::any_of(value->children, appends) ? "txn-list-append" : "";
+            detected = std::ranges::any_of(value->children, appends) ? "txn-list-append" : "";
         } else if (f == "echo" || f == "broadcast" || f == "generate") {
-            told = f == "echo" ? "echo" : f == "generate" ? "unique-ids" : "broadcast";
+            detected = f == "echo" ? "echo" : f == "generate" ? "unique-ids" : "broadcast";
         } else if (f == "send" || f == "poll" || f == "assign") {
-            told = "kafka";
+            detected = "kafka";
         } else if (f == "transfer" || (read && value->kind == edn::Kind::Map)) {
             accounts = accounts != 0 ? accounts : entry.map.line;
         } else if (read && adds && value->kind != edn::Kind::Nil) {
-            told = value->kind == edn::Kind::Integer ? "pn-counter" : "g-set";
+            detected = value->kind == edn::Kind::Integer ? "pn-counter" : "g-set";
         } else if (f == "add") {
             // A set has no reason to be given an element twice.
             const bool again = entry.type == JepsenEntry::Type::Invoke && value != nullptr
@@ -294,7 +294,7 @@ struct WorkloadSigns
             repeats = repeats || again;
         } else if (const auto action = history::actionOf(f); action != history::Action::Other
                    && action != history::Action::Read && action != history::Action::Transaction) {
-            told = linearizableWorkload;
+            detected = linearizableWorkload;
         }
         ++seen;
     }
@@ -320,10 +320,10 @@ Result<std::string_view> workloadOf(describe::TextSource source, const HistoryOp
         if (!entry.isOfNemesis()) {
             signs.see(entry);
         }
-        return signs.told.empty() && (signs.adds || signs.seen < enough);
+        return signs.detected.empty() && (signs.adds || signs.seen < enough);
     });
-    if (!signs.told.empty()) {
-        return signs.told;
+    if (!signs.detected.empty()) {
+        return signs.detected;
     }
     if (signs.accounts != 0) {
         return fail(findWorkloadDefinition("bank").error().message, signs.accounts);

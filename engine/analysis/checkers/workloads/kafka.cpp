@@ -115,7 +115,7 @@ private:
         return m_history[operation].interval.ending == history::Ending::Ok;
     }
 
-    [[nodiscard]] std::string told(const std::string& who, std::string_view key, Sighting at) const
+    [[nodiscard]] std::string describeSighting(const std::string& who, std::string_view key, Sighting at) const
     {
         const auto& operation = m_history[at.operation];
         const auto message = briefly(at.entry->message);
@@ -170,7 +170,7 @@ private:
                                      describe(each.operation, key)});
             }
             anomaly.steps.push_back({anomaly.steps.empty() ? place : anomaly.steps.back().to, place,
-                                     told(witnesses[place].label, key, each)});
+                                     describeSighting(witnesses[place].label, key, each)});
         }
         m_findings.anomalies.push_back(std::move(anomaly));
     }

@@ -29,9 +29,9 @@ public:
         } else {
             addResult(m_episode);
         }
-        std::set<std::string> told;
+        std::set<std::string> reported;
         for (const auto& each : m_episode.consequences) {
-            if (!each.dropped && told.insert(each.name()).second) {
+            if (!each.dropped && reported.insert(each.name()).second) {
                 addResult(each);
             }
         }

@@ -30,9 +30,9 @@ void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanat
     for (const auto& each : request.faults) {
         faults.episodes.push_back(each.second);
     }
-    render::OverviewOptions told{.words = words};
-    showInOverview(faults, trace.about(), told);
-    for (const auto& [node, span, text] : told.faults) {
+    render::OverviewOptions reported{.words = words};
+    showInOverview(faults, trace.about(), reported);
+    for (const auto& [node, span, text] : reported.faults) {
         if (span.to > request.request.wanted
             && std::ranges::count(diagram.lanes, node, &render::SequenceDiagram::Lane::node) > 0
             && std::ranges::count(diagram.bars, node, &render::SequenceDiagram::Bar::node) == 0) {
@@ -53,10 +53,10 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
             longest = &each;
         }
     }
-    const auto& told = longest != nullptr ? *longest : episode;
-    if (pick && !told.dropped && !told.reasons.empty()
-        && !told.reasons.front().cause.waits.empty()) {
-        const auto& wait = told.reasons.front().cause.waits.front();
+    const auto& reported = longest != nullptr ? *longest : episode;
+    if (pick && !reported.dropped && !reported.reasons.empty()
+        && !reported.reasons.front().cause.waits.empty()) {
+        const auto& wait = reported.reasons.front().cause.waits.front();
         if (isClient(wait.node) && wait.step && trace[wait.step].request) {
             pick->name = analysis::requests::nameOf(trace[wait.step].request, trace.about());
         }

@@ -127,7 +127,7 @@ bool continuesGroup(const SegmentGroup& before, const SegmentGroup& next)
     };
     const auto covers = [](const SegmentGroup& one, const SegmentGroup& other) {
         return one.faults == other.faults
-            || (hasWordsOfCard(one.main) && one.told > other.told / 3
+            || (hasWordsOfCard(one.main) && one.mainDuration > other.mainDuration / 3
                 && std::ranges::includes(one.faults, other.faults));
     };
     return topicOfGroup(before) == topicOfGroup(next)
@@ -147,7 +147,7 @@ void joinEqualGroups(std::vector<SegmentGroup>& all)
         while (!joined.empty() && continuesGroup(joined.back(), each)) {
             const auto& last = joined.back();
             absorbGroup(each, last);
-            each.told += last.told;
+            each.mainDuration += last.mainDuration;
             analysis::requests::addFaults(each.faults, last.faults);
             if (rankOf(last.main) >= rankOf(each.main)) {
                 each.main = last.main;
@@ -175,7 +175,7 @@ void dropShortGroups(std::vector<SegmentGroup>& all, Duration minimum)
         for (std::size_t i = 0; i < all.size(); ++i) {
             if (i > 0 && i + 1 < all.size() && goes(kept.back(), all[i], all[i + 1])) {
                 absorbGroup(kept.back(), all[i]);
-                kept.back().told += all[i].length();
+                kept.back().mainDuration += all[i].length();
             } else {
                 kept.push_back(all[i]);
             }
@@ -208,7 +208,7 @@ void joinClosestGroups(std::vector<SegmentGroup>& all)
     for (std::size_t i = 1; i + 1 < all.size(); ++i) {
         best = lossAt(i) < lossAt(best) ? i : best;
     }
-    if (all[best + 1].told > all[best].told) {
+    if (all[best + 1].mainDuration > all[best].mainDuration) {
         std::swap(all[best], all[best + 1]);
     }
     absorbGroup(all[best], all[best + 1]);
@@ -261,7 +261,7 @@ void reviseRoutines(std::vector<SegmentGroup>& all, std::span<const PathSegment>
             each = all.erase(each);
             continue;
         } else if (waited > each->length() / 2) {
-            each->told = each->length() - waited;
+            each->mainDuration = each->length() - waited;
         }
         ++each;
     }
@@ -292,10 +292,10 @@ void addQueue(SegmentGroup& group, std::span<const PathSegment> segments)
     auto& queue = group.queue;
     for (const auto& segment : segments) {
         // A moment in a queue is beside the point of a passage that tells another wait.
-        const bool isTold = isInQueue(group.main)
+        const bool isReported = isInQueue(group.main)
             || (hasRootCauses(segment.cause)
                 && std::ranges::any_of(segment.cause->rootCauses, &RootCause::delays));
-        if (isTold && isInQueue(segment) && segment.to > group.from && segment.from < group.to
+        if (isReported && isInQueue(segment) && segment.to > group.from && segment.from < group.to
             && segment.length() > queue.to - queue.from) {
             queue = {segment.resource, segment.node, segment.peer, segment.from, segment.to, segment.event};
         }

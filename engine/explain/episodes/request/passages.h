@@ -41,7 +41,7 @@ struct SegmentGroup
     Instant from{};
     Instant to{};
     analysis::requests::PathSegment main{}; ///< the one that stands for all
-    Duration told{}; ///< the time of the legs that are like it
+    Duration mainDuration{}; ///< the time of the legs that are like it
     analysis::requests::Faults faults{};
     std::vector<NodeId> route{}; ///< of its messages; unless it is routine, whom its client tried
     Duration disks{};

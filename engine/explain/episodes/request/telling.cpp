@@ -31,7 +31,7 @@ void addUnmarkedCauses(RequestExplanation& story, analysis::requests::Path& path
 }
 
 /// How often the node asked, and how its wait ended.
-void addTries(SegmentGroup& group, Instant toldUntil, const analysis::requests::Involvement& involved,
+void addTries(SegmentGroup& group, Instant reportedUntil, const analysis::requests::Involvement& involved,
               const trace::Trace& trace)
 {
     const auto& cause = group.main.cause;
@@ -62,7 +62,7 @@ void addTries(SegmentGroup& group, Instant toldUntil, const analysis::requests::
         }
     }
     for (const auto step : involved.abandonedWaits) {
-        if (trace[step].at <= toldUntil && trace[step].at > nearItsEnd) {
+        if (trace[step].at <= reportedUntil && trace[step].at > nearItsEnd) {
             group.gaveUp = trace[step].node;
             group.triedAgain = {};
         }

@@ -16,7 +16,7 @@ public:
     Narrator(const Episode&, const trace::About&, const render::Words&);
 
     /// Without its consequences and its causes.
-    [[nodiscard]] Wording told(bool isNested) const;
+    [[nodiscard]] Wording formatWithoutCauses(bool isNested) const;
 
     /// Without its consequences.
     [[nodiscard]] Wording alone() const;

@@ -10,7 +10,7 @@ namespace lightcone::explain::episodes {
 
 void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, render::OverviewOptions& options)
 {
-    const auto add = [&](std::vector<render::ToldSpan>& spans, const Episode& episode) {
+    const auto add = [&](std::vector<render::LabelledSpan>& spans, const Episode& episode) {
         auto text = Narrator(episode, about, options.words).band();
         if (!text.empty() && !episode.nodes.empty() && !episode.dropped) {
             spans.push_back(
@@ -41,9 +41,9 @@ void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, ren
                        }));
         };
         // On real nodes, a short wait without a fault is routine.
-        const bool isTold =
+        const bool isReported =
             trace::capabilitiesOf(about).seesStart || std::ranges::any_of(episodeLog.episodes, tellsIt);
-        if (length >= std::chrono::seconds(1) || isTold) {
+        if (length >= std::chrono::seconds(1) || isReported) {
             options.gaps.push_back(
                 {outage.from, outage.to, durationText(length, about, options.words)});
         }

@@ -31,7 +31,7 @@ public:
     {
     }
 
-    [[nodiscard]] RequestWording told() const
+    [[nodiscard]] RequestWording formatAll() const
     {
         using render::ColorRole;
         RequestWording wording{analysis::requests::nameOf(m_request.id, m_about) + ": "
@@ -197,9 +197,9 @@ private:
         const auto rules =
             step ? render::rulesOfStep(m_trace, step) : std::vector<render::StepRule>();
         if (const auto* rule = mainRuleOf(rules)) {
-            const auto told = fillTold(rule->row->told, m_trace, step, rule->values, {}, m_words);
-            if (told.isWhole && !told.text.empty()) {
-                part.links.push_back({told.text, step});
+            const auto reported = fillRuleTemplate(rule->row->told, m_trace, step, rule->values, {}, m_words);
+            if (reported.isWhole && !reported.text.empty()) {
+                part.links.push_back({reported.text, step});
             }
         }
     }
@@ -348,9 +348,9 @@ private:
     [[nodiscard]] std::string newPartOf(const SegmentGroup& group) const
     {
         const auto& cause = group.main.cause;
-        const auto tellsIt = [&](const analysis::requests::CausePtr& told) {
-            return cause && told && !cause->beside.empty() && !told->beside.empty()
-                && !cause->waits.empty() && cause->faults == told->faults;
+        const auto tellsIt = [&](const analysis::requests::CausePtr& reported) {
+            return cause && reported && !cause->beside.empty() && !reported->beside.empty()
+                && !cause->waits.empty() && cause->faults == reported->faults;
         };
         if (!tellsIt(m_explanation.failure)
             && std::none_of(m_explanation.segmentGroups.data(), &group, [&](const SegmentGroup& each) {
@@ -382,8 +382,8 @@ private:
                 : say("{one}; {other}", {{"one", text}, {"other", queueClause(group.queue)}});
         }
         text = text.empty() ? plain(segment) : text;
-        text = group.told < group.length() / 4 * 3
-            ? say(group.told < group.length() / 2 ? "Among other things, {text}."
+        text = group.mainDuration < group.length() / 4 * 3
+            ? say(group.mainDuration < group.length() / 2 ? "Among other things, {text}."
                                                       : "Mainly, {text}.",
                   {{"text", text}})
             : m_narrator.sentence(m_words.phrases ? text : capitalised(text));
@@ -444,7 +444,7 @@ std::vector<std::string> RequestWording::lines() const
 RequestWording wordingOf(const RequestExplanation& story, const trace::Trace& trace,
                          const render::Words& words)
 {
-    return RequestNarrator(story, trace, words).told();
+    return RequestNarrator(story, trace, words).formatAll();
 }
 
 } // namespace lightcone::explain::episodes

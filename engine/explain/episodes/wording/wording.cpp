@@ -139,7 +139,7 @@ bool Narrator::hasDuration() const
     return trace::capabilitiesOf(m_about).seesTimes && m_episode.to > m_episode.from;
 }
 
-Wording Narrator::told(bool isNested) const
+Wording Narrator::formatWithoutCauses(bool isNested) const
 {
     if (is(Type::Condition)) {
         return ofSymptoms();
@@ -182,7 +182,7 @@ Wording Narrator::told(bool isNested) const
 
 Wording Narrator::alone() const
 {
-    auto wording = told(false);
+    auto wording = formatWithoutCauses(false);
     if (auto why = because(); !why.empty()) {
         wording.lines.insert(wording.lines.begin(), std::move(why));
         return wording;
@@ -212,7 +212,7 @@ std::vector<std::string> Narrator::under(const Episode& parent) const
     if (parent.kind == Kind::Start || (is(Type::Backlog) && !m_episode.open && has(Type::Slow))) {
         return {};
     }
-    auto wording = told(true);
+    auto wording = formatWithoutCauses(true);
     auto lines = std::move(wording.lines);
     const bool hasFailed = failuresIn(m_episode.cost) > 0 && !is(Type::Outage);
     // The first answer's reason need not be that of most, and their cause follows.

@@ -221,8 +221,8 @@ ClusterHealth Admin::survey()
                 status != nullptr && status->is_object()) {
                 member.status = statusFrom(status->get_object());
             }
-            if (const auto* told = json.find_pointer("/needs", ignored)) {
-                needs = *told;
+            if (const auto* reported = json.find_pointer("/needs", ignored)) {
+                needs = *reported;
             }
         } else {
             const auto& why = answers[controlOf(each)].whyNot;

@@ -125,7 +125,7 @@ struct Need
 
 /// The voters change while the cluster runs, so no card names them.
 std::vector<Need> needsOf(const ClusterHealth& health, const std::vector<std::string>& voters,
-                          const boost::json::value& told)
+                          const boost::json::value& reported)
 {
     constexpr std::size_t maxNeeds = 16;
     std::vector<Need> needs;
@@ -142,7 +142,7 @@ std::vector<Need> needsOf(const ClusterHealth& health, const std::vector<std::st
     if (!voters.empty()) {
         add([](const MemberHealth& member) { return member.votes; }, std::ssize(voters) / 2 + 1);
     }
-    for (const auto& each : told.is_array() ? told.get_array() : boost::json::array()) {
+    for (const auto& each : reported.is_array() ? reported.get_array() : boost::json::array()) {
         boost::system::error_code ignored;
         const auto* among = each.find_pointer("/among", ignored);
         const auto* count = each.find_pointer("/count", ignored);

@@ -542,21 +542,21 @@ private:
     void carryOut(std::size_t place, const node::Client::Finish& what)
     {
         const auto waiting = waitingOf(place, what.request);
-        const auto told = std::move(*waiting);
+        const auto reported = std::move(*waiting);
         m_waiting[place].erase(waiting);
-        Answered answered{what.request, what.answer, what.by, what.body, told.tries, told.triedAt};
+        Answered answered{what.request, what.answer, what.by, what.body, reported.tries, reported.triedAt};
         if (what.answer == node::Answer::Unknown && what.by) {
             answered.body = node::makePayload(node::Refusal{std::string(node::lostSession)});
-        } else if (mayBeExecuted(told, what)) {
+        } else if (mayBeExecuted(reported, what)) {
             answered.answer = node::Answer::Unknown;
         }
-        if (told.onAnswered) {
-            told.onAnswered(answered);
+        if (reported.onAnswered) {
+            reported.onAnswered(answered);
         }
     }
 
     /// A refusal speaks only for the attempt that it answers.
-    static bool mayBeExecuted(const Waiting& told, const node::Client::Finish& what)
+    static bool mayBeExecuted(const Waiting& reported, const node::Client::Finish& what)
     {
         if (what.answer == node::Answer::Done) {
             return false;
@@ -564,8 +564,8 @@ private:
         const auto* refusal = node::payloadIf<node::Refusal>(what.body.get());
         const auto cause =
             refusal != nullptr ? causeOfRefusal(refusal->reason) : RefusalCause::Other;
-        return (told.unanswered > 0 && !told.readOnly) || cause == RefusalCause::LargeAnswer
-            || (told.tries > 1 && cause == RefusalCause::DiskFull);
+        return (reported.unanswered > 0 && !reported.readOnly) || cause == RefusalCause::LargeAnswer
+            || (reported.tries > 1 && cause == RefusalCause::DiskFull);
     }
 
     void wakeFor(const node::Client& client)

@@ -315,13 +315,13 @@ private:
             if (m_connection->queued() >= m_limits.window) {
                 return true; // wait until the explorer has read some of this
             }
-            InputBatch told{feed.read(m_next, m_limits.perFrame)};
+            InputBatch reported{feed.read(m_next, m_limits.perFrame)};
             if (m_wire < deadlineWire) { // It can only repeat steps that read no deadline.
-                rewriteForWire3(told.stretch);
+                rewriteForWire3(reported.stretch);
             }
-            m_next += told.stretch.count;
+            m_next += reported.stretch.count;
             news = true;
-            say(told);
+            say(reported);
         }
         return news;
     }

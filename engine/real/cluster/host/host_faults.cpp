@@ -24,9 +24,9 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
         return fail("the node replaces a lost one, and waits for its peers before it boots");
     }
     // The input log records a fault before its consequences, and only if it can be injected.
-    FaultInForce told{.line = line, .by = by};
+    FaultInForce reported{.line = line, .by = by};
     const Tell tell = [&] {
-        told.entry = static_cast<std::int64_t>(append(FaultInjected{by, line}, tick()));
+        reported.entry = static_cast<std::int64_t>(append(FaultInjected{by, line}, tick()));
         m_log(LogLevel::Warning, "fault injected", {{"by", by}, {"line", line}});
     };
     const auto* removal = std::get_if<faults::network::RemoveRule>(&fault);
@@ -44,7 +44,7 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
     const auto meant = removal != nullptr ? m_ledger.endOf(removal->rule).value_or(fault) : fault;
     auto done = std::visit([&](const auto& each) { return apply(each, tell); }, meant);
     if (done && !std::holds_alternative<faults::network::Crash>(meant)) {
-        m_ledger.enter(meant, std::move(told), m_faults.network(), *m_plan.setup);
+        m_ledger.enter(meant, std::move(reported), m_faults.network(), *m_plan.setup);
     }
     return done;
 }

@@ -63,7 +63,7 @@ void InputMerge::joined(NodeId node, cluster::Checkpoint checkpoint, Duration no
     }
 }
 
-void InputMerge::told(NodeId node, std::vector<cluster::Entry> entries, Duration now)
+void InputMerge::addEntries(NodeId node, std::vector<cluster::Entry> entries, Duration now)
 {
     if (auto* log = find(node)) {
         for (auto& entry : entries) {
@@ -71,7 +71,7 @@ void InputMerge::told(NodeId node, std::vector<cluster::Entry> entries, Duration
             log->newest = log->clock.read(entry);
             // A busy explorer or a slow network must not look like a pause of the nodes.
             const auto way = now - Duration(believable(entry.now.time_since_epoch().count()));
-            const auto drift = (now - std::exchange(log->toldAt, now)) / 1000; // of two clocks
+            const auto drift = (now - std::exchange(log->entriesReceivedAt, now)) / 1000; // of two clocks
             log->quickest = std::min(log->quickest, way - drift) + drift;
             const auto delay = way - log->quickest;
             log->lagsUntil = delay > m_settings.hold ? now + m_settings.silence : Duration::min();

@@ -50,7 +50,7 @@ public:
 
     // Input of a node
     void joined(NodeId, cluster::Checkpoint, Duration now);
-    void told(NodeId, std::vector<cluster::Entry>, Duration now);
+    void addEntries(NodeId, std::vector<cluster::Entry>, Duration now);
     void hint(NodeId, const Hint&, Duration now);
     void missed(NodeId, std::string why, Duration now);
 
@@ -132,7 +132,7 @@ private:
         std::optional<Duration> hybridAhead{}; ///< the same for its hybrid time
         NodeClock clock{};
         Duration quickest = Duration::max(); ///< of arrivals minus the node's monotonic times
-        Duration toldAt{};
+        Duration entriesReceivedAt{};
         Duration lagsUntil = Duration::min(); ///< its watermarks are late, as its entries were
         Duration lag{}; ///< the delay of its newest entry
         bool yielded = false; ///< inputs with later hybrid times went before its next one

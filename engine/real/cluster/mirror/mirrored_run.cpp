@@ -114,9 +114,9 @@ void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace, cons
         network = network || event.kind == Kind::Act;
         if (event.node && !isClient(event.node)) {
             touched.insert(event.node);
-        } else if (const auto told = trace::symptomNoteOf(trace.about(), event)) {
+        } else if (const auto reported = trace::symptomNoteOf(trace.about(), event)) {
             network = true;
-            if (const auto node = trace::memberNamed(trace.about(), told->symptom.node)) {
+            if (const auto node = trace::memberNamed(trace.about(), reported->symptom.node)) {
                 touched.insert(node);
             }
         }

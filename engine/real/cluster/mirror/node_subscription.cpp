@@ -32,8 +32,8 @@ Result<bool> NodeSubscription::hear(cluster::NodeMessage& word, Duration now, st
     if (const auto* piece = std::get_if<cluster::CheckpointPart>(&word)) {
         return piece->id == 0 ? hear(*piece, now) : Result<bool>(false);
     }
-    if (const auto* told = std::get_if<cluster::InputBatch>(&word)) {
-        return hear(*told, now);
+    if (const auto* reported = std::get_if<cluster::InputBatch>(&word)) {
+        return hear(*reported, now);
     }
     if (const auto* missing = std::get_if<cluster::InputsMissing>(&word)) {
         return hear(*missing, now);
@@ -68,18 +68,18 @@ Result<bool> NodeSubscription::hear(const cluster::CheckpointPart& piece, Durati
     return true;
 }
 
-Result<bool> NodeSubscription::hear(const cluster::InputBatch& told, Duration now)
+Result<bool> NodeSubscription::hear(const cluster::InputBatch& reported, Duration now)
 {
-    auto entries = cluster::entriesOf(told.stretch);
+    auto entries = cluster::entriesOf(reported.stretch);
     if (!entries) {
         return entries.error();
     }
-    if (!m_position || told.stretch.first != m_position->entry + 1) {
-        return fail(fmt::format("received entry {}, expected entry {}", told.stretch.first,
+    if (!m_position || reported.stretch.first != m_position->entry + 1) {
+        return fail(fmt::format("received entry {}, expected entry {}", reported.stretch.first,
                                 m_position ? m_position->entry + 1 : 0));
     }
-    m_position->entry += told.stretch.count;
-    m_merge->told(m_node, std::move(*entries), now);
+    m_position->entry += reported.stretch.count;
+    m_merge->addEntries(m_node, std::move(*entries), now);
     return true;
 }
 

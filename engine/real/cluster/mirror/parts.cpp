@@ -29,7 +29,7 @@ World World::withoutPast() const
     world.m_network = World(m_plan).m_network;
     for (auto& member : world.m_members) {
         member.anchor = member.lastStep = member.act = {};
-        member.toldOffset = {};
+        member.reportedOffset = {};
         member.whyUnheard.reset();
         member.ownActs.clear();
         for (auto& alarm : member.alarms) {
@@ -203,12 +203,12 @@ void World::repeatVerdicts(EventId cause, trace::Sink* sink)
         }
         verdict.text.insert(0, verdict.isBroken() ? "before this part: " : "");
         verdict.event = cause;
-        const auto told = record(sink, [&] {
+        const auto reported = record(sink, [&] {
             auto event = analysis::checkers::recordOf(verdict, static_cast<std::uint16_t>(place));
             event.at = m_now;
             return event;
         });
-        m_monitor.recorded(place, told);
+        m_monitor.recorded(place, reported);
     }
 }
 

@@ -176,9 +176,9 @@ std::optional<Duration> ClockOffset::watermark(std::int64_t theirs, std::int64_t
     m_offset = m_offset > -offsetBelowNotice && m_offset < offsetBelowNotice
         ? Duration::zero()
         : std::chrono::round<milliseconds>(m_offset);
-    const auto change = m_told ? m_offset - *m_told : m_offset;
-    if (!m_told || change >= offsetWorthTelling || change <= -offsetWorthTelling) {
-        m_told = m_offset;
+    const auto change = m_reportedOffset ? m_offset - *m_reportedOffset : m_offset;
+    if (!m_reportedOffset || change >= offsetWorthTelling || change <= -offsetWorthTelling) {
+        m_reportedOffset = m_offset;
         return m_offset;
     }
     return std::nullopt;

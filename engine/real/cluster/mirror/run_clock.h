@@ -110,7 +110,7 @@ private:
     std::deque<Sample> m_best; ///< each arrived later than the previous one and shows a smaller
                                ///< offset
     Duration m_offset{};
-    std::optional<Duration> m_told;
+    std::optional<Duration> m_reportedOffset;
 };
 
 } // namespace lightcone::real::cluster::mirror

@@ -97,9 +97,9 @@ void World::take(const Input& input, trace::Sink* sink)
         return;
     }
     if (const auto* remark = std::get_if<Remarked>(&input.what)) {
-        if (const auto told = trace::symptomNoteIn(remark->text)) {
+        if (const auto reported = trace::symptomNoteIn(remark->text)) {
             const auto before = m_symptoms;
-            told->applyTo(m_symptoms);
+            reported->applyTo(m_symptoms);
             if (m_symptoms == before) {
                 return; // a part repeats it, and this world has seen the part before
             }
@@ -127,10 +127,10 @@ void World::take(const Input& input, trace::Sink* sink)
 void World::tellClock(Member& member, trace::Sink* sink)
 {
     const auto offset = member.offset;
-    if (std::chrono::abs(offset - member.toldOffset) < minClockError) {
+    if (std::chrono::abs(offset - member.reportedOffset) < minClockError) {
         return;
     }
-    member.toldOffset = offset;
+    member.reportedOffset = offset;
     const auto size = std::chrono::abs(offset);
     note(member.id, {},
          size < minClockError
@@ -380,14 +380,14 @@ void World::suspend(const Member& member, std::string_view why, trace::Sink* sin
     const auto& members = m_plan->setup->members;
     const auto found = std::ranges::find(members, member.id, &node::Member::id);
     for (const auto place : m_monitor.suspend(fmt::format("{} {}", found->name, why))) {
-        const auto told = record(sink, [&] {
+        const auto reported = record(sink, [&] {
             Event event{member.lastStep, m_now, {}, {}, Kind::Note};
             event.detail = trace::notCheckedDetail;
             event.tag = static_cast<std::uint16_t>(place);
             event.payload = node::makePayload(node::Text{m_monitor.checkAt(place).verdict.text});
             return event;
         });
-        m_monitor.recorded(place, told);
+        m_monitor.recorded(place, reported);
     }
 }
 

@@ -187,7 +187,7 @@ private:
         bool stopping = false;
         bool stopped = false; ///< it stopped cleanly: its input log is complete
         Duration offset{}; ///< of its machine's clock
-        Duration toldOffset{}; ///< the offset in the newest note about it
+        Duration reportedOffset{}; ///< the offset in the newest note about it
         sim::ClockCondition clock{}; ///< injected clock faults
         sim::DiskCondition diskCondition{};
         std::optional<std::string> whyUnheard{};

@@ -120,8 +120,8 @@ session::Following followingFor(const ClusterHealth& health, std::uint64_t maxBy
     // So much is repeated in well under a second.
     constexpr std::uint64_t quickBytes = 2'000'000;
     constexpr std::uint64_t quickInputs = 50'000;
-    const auto count = [](std::int64_t told) { // sums of these cannot overflow
-        return static_cast<std::uint64_t>(std::clamp<std::int64_t>(told, 0, std::int64_t{1} << 50));
+    const auto count = [](std::int64_t reported) { // sums of these cannot overflow
+        return static_cast<std::uint64_t>(std::clamp<std::int64_t>(reported, 0, std::int64_t{1} << 50));
     };
     std::uint64_t bytes = 0;
     std::uint64_t inputs = 0;

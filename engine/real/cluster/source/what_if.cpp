@@ -58,10 +58,10 @@ analysis::checkers::Monitor monitorOf(const mirror::World& live, sim::World& wor
     monitor.forget(*plan.protocol, plan.setup);
     const std::string why = "some nodes' states are unknown where the simulation begins";
     for (const auto place : monitor.suspend(why)) {
-        sim::Annotation told{trace::Kind::Note, why};
-        told.detail = trace::notCheckedDetail;
-        told.tag = static_cast<std::uint16_t>(place);
-        const bool done = world.apply(told, {}, &sink).has_value();
+        sim::Annotation reported{trace::Kind::Note, why};
+        reported.detail = trace::notCheckedDetail;
+        reported.tag = static_cast<std::uint16_t>(place);
+        const bool done = world.apply(reported, {}, &sink).has_value();
         check(done, "a remark can always be made");
         monitor.recorded(place, world.last());
     }
@@ -85,8 +85,8 @@ void endWhatWasWatched(const mirror::World& live, sim::World& world, trace::Trac
     }
     const auto note = [&](std::string_view text, NodeId node,
                           trace::Kind kind = trace::Kind::Note) {
-        const sim::Annotation told{kind, std::string(text), {}, node};
-        const bool done = world.apply(told, {}, &trace).has_value();
+        const sim::Annotation reported{kind, std::string(text), {}, node};
+        const bool done = world.apply(reported, {}, &trace).has_value();
         check(done, "a remark can always be made");
     };
     if (hadClients) {

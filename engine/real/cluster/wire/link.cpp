@@ -246,12 +246,12 @@ void Link::reject(Instant now, const Rejected& rejected)
 {
     check(!m_dialed && (m_phase == Phase::HelloReceived || m_phase == Phase::Greeting),
           "somebody to reject");
-    Rejected told = rejected;
-    told.reason = shortened(told.reason);
-    push(FrameKind::Rejected, toBody(told));
+    Rejected reported = rejected;
+    reported.reason = shortened(reported.reason);
+    push(FrameKind::Rejected, toBody(reported));
     m_phase = Phase::Parting;
     m_phaseSince = now;
-    m_ended = LinkEnded{"refused: " + told.reason, told.code};
+    m_ended = LinkEnded{"refused: " + reported.reason, reported.code};
 }
 
 void Link::close(Instant now, const std::string& why)

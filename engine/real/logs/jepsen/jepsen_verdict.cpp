@@ -125,10 +125,10 @@ void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked, const
                        Builder& builder)
 {
     addRulesOf(checked, builder);
-    std::set<std::string> told;
+    std::set<std::string> reported;
     std::size_t count = 0;
     for (const auto& violation : checked.verdict.violations) {
-        const bool isFirstOfRule = told.insert(violation.rule).second;
+        const bool isFirstOfRule = reported.insert(violation.rule).second;
         if (++count > maxCulprits && !isFirstOfRule) {
             continue;
         }

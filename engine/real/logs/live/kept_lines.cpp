@@ -24,10 +24,10 @@ std::set<EventId> keyEventsOf(const FollowedRun& run, EventId last)
         if (event.kind != Kind::Note && event.kind != Kind::Send && event.kind != Kind::Deliver) {
             keys.insert(id);
         }
-        if (const auto told = event.kind == Kind::Say
+        if (const auto reported = event.kind == Kind::Say
                 ? explain::episodes::storedEpisodeOf(trace, id)
                 : std::nullopt) {
-            keys.insert(told->evidence.begin(), told->evidence.end());
+            keys.insert(reported->evidence.begin(), reported->evidence.end());
         }
     });
     for (const auto& check : run.checks) {

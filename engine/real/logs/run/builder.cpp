@@ -83,7 +83,7 @@ void addAfterword(Draft& draft, Mark after, Entry entry, std::string_view text)
 /// trace.
 void orderRaftFacts(Draft& draft)
 {
-    const auto byRank = [&](const Builder::Told& one, const Builder::Told& other) {
+    const auto byRank = [&](const Builder::EventFacts& one, const Builder::EventFacts& other) {
         return draft.ranks[one.mark.value] < draft.ranks[other.mark.value];
     };
     const auto starts = [&](Mark mark) {
@@ -94,16 +94,16 @@ void orderRaftFacts(Draft& draft)
         return entry.kind == Kind::Crash && !entry.text.empty()
             && entry.detail != static_cast<std::uint8_t>(trace::CrashReason::Stopped);
     };
-    std::vector<bool> told(draft.size() + 1);
-    const auto complete = [&](Builder::Told& each) {
-        each.facts.restarted |= !told[each.mark.value] && starts(each.mark);
+    std::vector<bool> reported(draft.size() + 1);
+    const auto complete = [&](Builder::EventFacts& each) {
+        each.facts.restarted |= !reported[each.mark.value] && starts(each.mark);
         each.facts.clue = dies(each.mark) ? Clue::Fatal : each.facts.clue;
-        told[each.mark.value] = true;
+        reported[each.mark.value] = true;
     };
     std::ranges::for_each(draft.facts, complete);
     for (const auto mark : draft.order) {
-        if (!told[mark.value] && (starts(mark) || dies(mark))) {
-            complete(draft.facts.emplace_back(Builder::Told{mark, {}}));
+        if (!reported[mark.value] && (starts(mark) || dies(mark))) {
+            complete(draft.facts.emplace_back(Builder::EventFacts{mark, {}}));
         }
     }
     if (std::ranges::is_sorted(draft.facts, byRank)) {
@@ -116,7 +116,7 @@ void orderRaftFacts(Draft& draft)
         places.emplace_back(draft.ranks[each.mark.value], places.size());
     }
     std::ranges::sort(places);
-    std::vector<Builder::Told> ordered;
+    std::vector<Builder::EventFacts> ordered;
     ordered.reserve(places.size());
     for (const auto& place : places) {
         ordered.push_back(std::move(draft.facts[place.second]));
@@ -529,7 +529,7 @@ Result<Run> Builder::finish(const Progress& progress)
     return draft.error ? *draft.error : writeRun(draft, halfOfProgress(progress, 0.5));
 }
 
-std::span<const Builder::Told> Builder::facts() const
+std::span<const Builder::EventFacts> Builder::facts() const
 {
     return m_draft->facts;
 }

@@ -219,7 +219,7 @@ public:
     Result<Run> finish(const Progress& = {});
 
     // For judgeRaft() and summariseLog(), while finish() runs.
-    struct Told
+    struct EventFacts
     {
         Mark mark;
         RaftFacts facts;
@@ -237,7 +237,7 @@ public:
 
     /// All facts in the order of the trace, which keeps each node's own order of lines. Each
     /// Start and Restart is among them as `restarted`.
-    [[nodiscard]] std::span<const Told> facts() const;
+    [[nodiscard]] std::span<const EventFacts> facts() const;
     [[nodiscard]] Seen seen(Mark) const;
     [[nodiscard]] std::pair<Mark, Mark> endsOf(NodeId) const; ///< of its lane; none without lines
     [[nodiscard]] Mark lineBefore(NodeId, std::uint32_t rank) const; ///< none if it is far back

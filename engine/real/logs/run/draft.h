@@ -158,7 +158,7 @@ struct Draft
     NameTable fieldNames;
     std::vector<describe::Facet> facets{};
     std::vector<FieldSetting> settings{};
-    std::vector<Builder::Told> facts{};
+    std::vector<Builder::EventFacts> facts{};
 
     /// Verdicts and remarks, by the event that they follow. They are on no lane.
     std::multimap<Mark, Mark> afterwords{};

@@ -31,29 +31,29 @@ std::optional<analysis::checkers::raft::Role> roleForRules(std::optional<RaftRol
     return std::nullopt;
 }
 
-void fillFact(analysis::checkers::raft::Fact& fact, const RaftFacts& told)
+void fillFact(analysis::checkers::raft::Fact& fact, const RaftFacts& reported)
 {
-    fact.term = told.term;
-    fact.role = roleForRules(told.role);
-    fact.vote = told.vote.value_or(NodeId());
+    fact.term = reported.term;
+    fact.role = roleForRules(reported.role);
+    fact.vote = reported.vote.value_or(NodeId());
 
-    fact.log = {told.lastTerm, told.lastIndex};
-    fact.commit = told.commit;
-    fact.peerLog = {told.candidateTerm, told.candidateIndex};
-    fact.action = told.action;
-    fact.peer = told.peer;
-    fact.ballot = told.ballot;
-    fact.preVote = told.preVote;
+    fact.log = {reported.lastTerm, reported.lastIndex};
+    fact.commit = reported.commit;
+    fact.peerLog = {reported.candidateTerm, reported.candidateIndex};
+    fact.action = reported.action;
+    fact.peer = reported.peer;
+    fact.ballot = reported.ballot;
+    fact.preVote = reported.preVote;
 
-    if (told.action != Action::None) {
+    if (reported.action != Action::None) {
         return;
     }
-    if (told.refused) {
+    if (reported.refused) {
         fact.action = Action::Refuse;
-        fact.peer = told.refused;
-    } else if (told.timedOut) {
+        fact.peer = reported.refused;
+    } else if (reported.timedOut) {
         fact.action = Action::Campaign;
-    } else if (fact.vote && told.candidateTerm) {
+    } else if (fact.vote && reported.candidateTerm) {
         // Only a line that names the candidate's log is certain to be the moment of the vote.
         fact.action = Action::Grant;
         fact.peer = fact.vote;
@@ -68,7 +68,7 @@ public:
         : m_builder(builder)
         , m_checker({showsStarts(builder)}, [&builder](NodeId node) { return builder.nameOf(node); })
         , m_onlyCampaignsHaveTerms(
-              std::ranges::all_of(builder.facts(), [](const Builder::Told& each) {
+              std::ranges::all_of(builder.facts(), [](const Builder::EventFacts& each) {
                   return !each.facts.term || (each.facts.termIsGuess && each.facts.timedOut);
               }))
     {
@@ -76,13 +76,13 @@ public:
 
     void listen()
     {
-        for (const auto& [mark, told] : m_builder.facts()) {
+        for (const auto& [mark, reported] : m_builder.facts()) {
             const analysis::checkers::raft::Fact plain{.node = m_builder.seen(mark).node,
                                                        .position = ++m_factCount};
             if (isClient(plain.node)) {
                 continue;
             }
-            for (const auto action : {told.seam, told.restarted ? Action::Boot : Action::None}) {
+            for (const auto action : {reported.seam, reported.restarted ? Action::Boot : Action::None}) {
                 if (action != Action::None) {
                     auto fact = plain;
                     fact.action = action;
@@ -90,11 +90,11 @@ public:
                 }
             }
             auto fact = plain;
-            fillFact(fact, told);
+            fillFact(fact, reported);
             if (m_onlyCampaignsHaveTerms) {
                 carryTerm(fact);
             } else {
-                weighTerm(fact, told.termIsGuess);
+                weighTerm(fact, reported.termIsGuess);
             }
             m_checker.add(fact);
         }
@@ -113,11 +113,11 @@ public:
             const auto rule = m_builder.rule(
                 {std::string(card.name), std::string(card.sentence), std::string(card.section)});
             if (verdict.earlier) {
-                const auto place = m_builder.seen(toldAt(verdict.earlier).mark).location;
+                const auto place = m_builder.seen(factsAt(verdict.earlier).mark).location;
                 verdict.text +=
                     fmt::format(" (against {}:{})", m_builder.fileOf(place), place.line);
             }
-            auto mark = verdict.event ? toldAt(verdict.event).mark : Mark();
+            auto mark = verdict.event ? factsAt(verdict.event).mark : Mark();
             if (i == 0 && options.onLeaders
                 && (verdict.isVacuous()
                     || verdict.status() == analysis::checkers::VerdictStatus::Holds)) {
@@ -165,7 +165,7 @@ private:
     /// A log without a single start may be one that leaves them out.
     static bool showsStarts(const Builder& builder)
     {
-        return std::ranges::any_of(builder.facts(), [&](const Builder::Told& each) {
+        return std::ranges::any_of(builder.facts(), [&](const Builder::EventFacts& each) {
             return each.facts.restarted && !builder.seen(each.mark).text.empty();
         });
     }
@@ -207,7 +207,7 @@ private:
         }
     }
 
-    [[nodiscard]] const Builder::Told& toldAt(EventId place) const
+    [[nodiscard]] const Builder::EventFacts& factsAt(EventId place) const
     {
         return m_builder.facts()[place.value - 1];
     }
@@ -219,7 +219,7 @@ private:
             return false;
         }
         const auto endsOf = [this](EventId place) {
-            return m_builder.endsOf(m_builder.seen(toldAt(place).mark).node);
+            return m_builder.endsOf(m_builder.seen(factsAt(place).mark).node);
         };
         const auto end = m_builder.seen(endsOf(verdict.earlier).second);
         const auto begin = m_builder.seen(endsOf(verdict.event).first);
@@ -230,7 +230,7 @@ private:
                                                          bool mayBeSeveral) const
     {
         const auto isGuess = [this](EventId place) {
-            return place && (toldAt(place).facts.isGuess || toldAt(place).facts.termIsGuess);
+            return place && (factsAt(place).facts.isGuess || factsAt(place).facts.termIsGuess);
         };
         const bool isInferred = isGuess(verdict.event) || isGuess(verdict.earlier);
         if (!verdict.isBroken() || (!isInferred && !mayBeSeveral)) {

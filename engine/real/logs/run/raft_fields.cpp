@@ -54,8 +54,8 @@ private:
 void setRaftFields(Draft& draft)
 {
     std::vector<RaftFieldSetter> nodes(draft.laneCount());
-    for (const auto& told : draft.facts) {
-        nodes[draft.laneNumber(draft[told.mark].node)].take(draft, told.mark, told.facts);
+    for (const auto& reported : draft.facts) {
+        nodes[draft.laneNumber(draft[reported.mark].node)].take(draft, reported.mark, reported.facts);
     }
 }
 

@@ -118,9 +118,9 @@ private:
 
     bool handOver()
     {
-        const auto told = std::ranges::find(
+        const auto reported = std::ranges::find(
             m_campaigns, Clue::TakeOver, [](const Campaign* each) { return each->trigger.clue; });
-        const auto received = told != m_campaigns.end() ? (*told)->trigger : Cited();
+        const auto received = reported != m_campaigns.end() ? (*reported)->trigger : Cited();
         auto sent = m_former != nullptr ? m_former->handOver : Cited();
         const bool reachesWinner =
             received || !sent.peer || m_winner == nullptr || sent.peer == m_winner->node;

@@ -249,8 +249,8 @@ private:
     [[nodiscard]] Explained collision(const Key& key, const Write& first, const Write& second,
                                       bool guess) const
     {
-        Explained told;
-        auto& story = told.tree;
+        Explained reported;
+        auto& story = reported.tree;
         const auto& basis = second.basis;
         const bool same = basis && first.basis && first.basis->value == basis->value;
         addStep(story, 0,
@@ -284,29 +284,29 @@ private:
         const auto writes =
             fmt::format("{} wrote {} at #{} and {} wrote {} at #{}", name(first.node), first.value,
                         first.applied.value, name(second.node), second.value, second.applied.value);
-        told.clause = fmt::format("{}two writes collided: {}{}", guess ? "a guess: " : "", writes,
+        reported.clause = fmt::format("{}two writes collided: {}{}", guess ? "a guess: " : "", writes,
                                   same ? fmt::format(", both after reading {}", basis->value) : "");
-        story.headline = "An increment is lost; " + told.clause;
+        story.headline = "An increment is lost; " + reported.clause;
         story.evidence = basis ? "A write counts as based on a read if their values differ by an "
                                  "increment that was pending at the node."
                                : "The second write makes the counter smaller.";
-        return told;
+        return reported;
     }
 
     [[nodiscard]] Explained staleRead(NodeId node, const Read& read) const
     {
-        Explained told;
-        addStep(told.tree, 0, keyStep(read.key, read.current, read.answer));
+        Explained reported;
+        addStep(reported.tree, 0, keyStep(read.key, read.current, read.answer));
         auto step = readStep(node, read);
         step.is = ValueStep::Is::Bad;
         step.stop = true;
-        addStep(told.tree, 0, std::move(step));
-        told.tree.cause = 1;
-        told.clause =
+        addStep(reported.tree, 0, std::move(step));
+        reported.tree.cause = 1;
+        reported.clause =
             fmt::format("{} gave {} the old value {} when {} was {}", name(read.key.first),
                         name(node), read.value, read.key.second, read.current);
-        told.tree.headline = "The last read is stale; " + told.clause;
-        return told;
+        reported.tree.headline = "The last read is stale; " + reported.clause;
+        return reported;
     }
 
     const trace::Trace* m_trace;

@@ -66,18 +66,18 @@ public:
             classifyReceiver(node, place);
         }
         addRemaining();
-        Explained told{{m_value}};
+        Explained reported{{m_value}};
         ValueStep root;
         root.label = "client";
         root.text = fmt::format("A client sends {} to {}.", m_value, name(m_origin));
         root.event = m_added.request;
-        told.tree.steps.push_back(std::move(root));
+        reported.tree.steps.push_back(std::move(root));
         const TreeNode* cause = nullptr;
-        list({}, 0, told.tree, cause);
-        told.clause = cause != nullptr ? cause->clause : "";
-        told.tree.headline = headline(told.clause);
-        told.tree.evidence = evidence();
-        return told;
+        list({}, 0, reported.tree, cause);
+        reported.clause = cause != nullptr ? cause->clause : "";
+        reported.tree.headline = headline(reported.clause);
+        reported.tree.evidence = evidence();
+        return reported;
     }
 
 private:
@@ -470,13 +470,13 @@ private:
 Explained spreadOf(const trace::Trace& trace, const Holdings& holdings, const Carriers& carriers,
                    std::int64_t value)
 {
-    auto told = Spread(trace, holdings, carriers, value).tell();
-    auto& story = told.tree;
+    auto reported = Spread(trace, holdings, carriers, value).tell();
+    auto& story = reported.tree;
     if (story.cause) {
-        told.clause = (story.steps[*story.cause].guess ? "a guess: " : "") + told.clause;
-        story.headline += "; " + told.clause;
+        reported.clause = (story.steps[*story.cause].guess ? "a guess: " : "") + reported.clause;
+        story.headline += "; " + reported.clause;
     }
-    return told;
+    return reported;
 }
 
 } // namespace lightcone::real::programs

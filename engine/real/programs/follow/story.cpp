@@ -43,11 +43,11 @@ Result<ValueTree> followCounter(const trace::Trace& trace, EventId last,
     return story;
 }
 
-void addCause(Verdict& violation, const Explained& told)
+void addCause(Verdict& violation, const Explained& reported)
 {
-    if (told.tree.cause) {
-        violation.event = told.tree.steps[*told.tree.cause].event;
-        violation.text += "; " + told.clause;
+    if (reported.tree.cause) {
+        violation.event = reported.tree.steps[*reported.tree.cause].event;
+        violation.text += "; " + reported.clause;
     }
 }
 

@@ -190,7 +190,7 @@ private:
         Instant changedAt{}; ///< when a message last changed its role, term or leader
         Term matchedIn = 0; ///< in this term, its log is its leader's up to `matched`
         Index matched = 0;
-        Index toldCommit = 0; ///< by the newest AppendEntries that it has received
+        Index reportedCommit = 0; ///< by the newest AppendEntries that it has received
     };
 
     [[nodiscard]] bool isMember(NodeId id) const { return id && id.value <= m_members.size(); }
@@ -305,7 +305,7 @@ private:
         become(member, Role::Follower, answer.term, leader);
         if (answer.success && of(leader).state.term == answer.term) {
             copyLog(member, of(leader), answer.index);
-            raiseCommit(member, std::min(answer.index, member.toldCommit));
+            raiseCommit(member, std::min(answer.index, member.reportedCommit));
         }
     }
     template <class Other>
@@ -330,7 +330,7 @@ private:
             grew(answer->index > state.matchIndex[sender]);
             state.matchIndex[sender] = std::max(state.matchIndex[sender], answer->index);
         } else if (const auto* append = std::get_if<AppendEntries>(&message)) {
-            member.toldCommit = append->leaderCommit;
+            member.reportedCommit = append->leaderCommit;
         }
     }
 

@@ -140,7 +140,7 @@ public:
 
     void tellAborted(TransactionId number, NodeId client, EventId reply)
     {
-        m_transfers[number].toldAborted = client;
+        m_transfers[number].abortReportedTo = client;
         checkAbort(number, reply);
     }
 
@@ -186,7 +186,7 @@ private:
         std::set<NodeId> abortedAt{};
         NodeId witness{}; ///< the first shard that has committed it, or a client that was told so
         EventId witnessed{};
-        NodeId toldAborted{};
+        NodeId abortReportedTo{};
     };
 
     struct Sums
@@ -215,10 +215,10 @@ private:
     void checkAbort(TransactionId number, EventId event)
     {
         const auto& transfer = m_transfers[number];
-        if (transfer.toldAborted && !transfer.committedAt.empty()) {
+        if (transfer.abortReportedTo && !transfer.committedAt.empty()) {
             reportViolation(fmt::format("{} T{}, but {} was told that it is aborted",
                                claimOf(*transfer.committedAt.begin()), number,
-                               nameIn(m_layout, transfer.toldAborted)),
+                               nameIn(m_layout, transfer.abortReportedTo)),
                    event);
         }
     }

@@ -16,7 +16,7 @@ std::vector<OutsideWriteDetector::Found> OutsideWriteDetector::see(EventId id,
 {
     using trace::Kind;
     std::vector<Found> found;
-    if (m_toldAnyKey) {
+    if (m_reportedAnyKey) {
         return found;
     }
     if (event.kind == Kind::Request && event.payload) {
@@ -116,19 +116,19 @@ OutsideWriteDetector::polled(NodeId member, const std::optional<ChangeCount>& ch
 bool OutsideWriteDetector::dependsOnPollsOf(NodeId member) const
 {
     const auto account = m_accounts.find(member);
-    return !m_toldAnyKey && account != m_accounts.end() && account->second.series;
+    return !m_reportedAnyKey && account != m_accounts.end() && account->second.series;
 }
 
 std::optional<OutsideWriteDetector::Found> OutsideWriteDetector::once(Found found)
 {
     constexpr std::size_t maxReportedKeys = 100;
-    if (m_toldAnyKey || (found.key && !m_toldKeys.insert(*found.key).second)) {
+    if (m_reportedAnyKey || (found.key && !m_reportedKeys.insert(*found.key).second)) {
         return std::nullopt;
     }
-    if (m_toldKeys.size() > maxReportedKeys) {
+    if (m_reportedKeys.size() > maxReportedKeys) {
         found.key.reset();
     }
-    m_toldAnyKey = !found.key;
+    m_reportedAnyKey = !found.key;
     return found;
 }
 

@@ -67,8 +67,8 @@ private:
     std::multiset<Effect> m_unlogged; ///< our writes that no entry has shown yet
     std::set<std::pair<std::uint64_t, std::uint64_t>> m_positions; ///< of the entries so far
     std::map<NodeId, Account> m_accounts;
-    std::set<std::string> m_toldKeys;
-    bool m_toldAnyKey = false;
+    std::set<std::string> m_reportedKeys;
+    bool m_reportedAnyKey = false;
 };
 
 } // namespace lightcone::real::systems

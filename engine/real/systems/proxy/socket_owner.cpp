@@ -45,10 +45,10 @@ std::optional<std::uint64_t> inodeByNetlink(std::uint16_t from, std::uint16_t to
         nlmsghdr head;
         inet_diag_msg body;
     } answer{};
-    const bool told = link.isOpen() && ::send(link.number(), &request, sizeof request, 0) > 0
+    const bool reported = link.isOpen() && ::send(link.number(), &request, sizeof request, 0) > 0
         && ::recv(link.number(), &answer, sizeof answer, MSG_DONTWAIT) == sizeof answer
         && answer.head.nlmsg_type == SOCK_DIAG_BY_FAMILY;
-    return told ? std::optional<std::uint64_t>(answer.body.idiag_inode) : std::nullopt;
+    return reported ? std::optional<std::uint64_t>(answer.body.idiag_inode) : std::nullopt;
 }
 
 /// Reads the table of all sockets, which takes milliseconds.
@@ -99,8 +99,8 @@ bool processHasSocket(int id, const std::string& target)
 
 std::optional<std::uint64_t> inodeOfSocket(std::uint16_t from, std::uint16_t to)
 {
-    const auto told = inodeByNetlink(from, to);
-    const auto inode = told ? *told : inodeByTable(from, to);
+    const auto reported = inodeByNetlink(from, to);
+    const auto inode = reported ? *reported : inodeByTable(from, to);
     return inode != 0 ? std::optional(inode) : std::nullopt;
 }
 

@@ -23,9 +23,9 @@ std::optional<LineResult> lessonOf(EventId number, const trace::Event& event)
     using Kind = LineResult::Kind;
     switch (event.kind) {
     case trace::Kind::Say:
-        return LineResult{0, trace::textOf(event), State::Told, number, Kind::Say};
+        return LineResult{0, trace::textOf(event), State::Narrated, number, Kind::Say};
     case trace::Kind::Ask:
-        return LineResult{0, trace::textOf(event), State::Told, number, Kind::Ask};
+        return LineResult{0, trace::textOf(event), State::Narrated, number, Kind::Ask};
     case trace::Kind::Expect:
         return LineResult{0, trace::textOf(event),
                           event.detail == trace::notCheckedDetail ? State::NotChecked

@@ -178,27 +178,27 @@ private:
 
     bool happens(const Operation& each, Datum& held) const
     {
-        const bool told = endOf(each) != Operation::never;
+        const bool reported = endOf(each) != Operation::never;
         switch (each.action) {
         case Action::Read:
-            return !told || held == each.value;
+            return !reported || held == each.value;
         case Action::Write:
             held = each.value;
             return true;
         case Action::Cas:
             if (each.missed) {
-                return !told || held == each.found;
+                return !reported || held == each.found;
             }
             if (held == each.expected) {
                 held = each.value;
                 return true;
             }
-            return !told;
+            return !reported;
         case Action::Delete:
             if (each.missed) {
-                return !told || !held;
+                return !reported || !held;
             }
-            if (told && each.deleted && !held) {
+            if (reported && each.deleted && !held) {
                 return false;
             }
             held.reset();

@@ -57,12 +57,12 @@ std::string txnText(const std::vector<TxnStep>& steps)
 }
 
 /// Performs an operation in the simplest way. Returns false if its known answer would differ.
-bool perform(const Operation& operation, bool told, Held& held)
+bool perform(const Operation& operation, bool reported, Held& held)
 {
     auto& object = held[""];
     switch (operation.action) {
     case Action::Read:
-        return !told || plain(object.value_or("")) == plain(operation.value.value_or(""));
+        return !reported || plain(object.value_or("")) == plain(operation.value.value_or(""));
     case Action::Write:
         object = operation.value;
         return true;
@@ -79,7 +79,7 @@ bool perform(const Operation& operation, bool told, Held& held)
         for (const auto& step : stepsOf(operation)) {
             if (step.writes) {
                 held[step.reg] = step.value;
-            } else if (told && held[step.reg] != step.value) {
+            } else if (reported && held[step.reg] != step.value) {
                 return false;
             }
         }

@@ -52,7 +52,7 @@ TEST_P(SingleFaults, EachIsToldWithWhatFollowed)
         {"close {0}", "run 1ms", "close", ""},
     };
     const auto& subject = GetParam();
-    std::string told;
+    std::string reported;
     for (const auto& each : faults) {
         const auto lines = fmt::format(fmt::runtime(each.fault + "\nrun 2s\n" + each.repairing),
                                        subject.main, subject.other);
@@ -64,9 +64,9 @@ TEST_P(SingleFaults, EachIsToldWithWhatFollowed)
         EXPECT_EQ(changes.front().name(), each.name);
         EXPECT_FALSE(changes.front().open) << lines;
         EXPECT_EQ(changes.back().name(), each.recovery.empty() ? each.name : each.recovery);
-        told += fmt::format("# {}\n{}\n", lines.substr(0, lines.find('\n')), textOf(run));
+        reported += fmt::format("# {}\n{}\n", lines.substr(0, lines.find('\n')), textOf(run));
     }
-    expectGolden(told, "episodes/" + subject.name + ".txt");
+    expectGolden(reported, "episodes/" + subject.name + ".txt");
 }
 
 } // namespace

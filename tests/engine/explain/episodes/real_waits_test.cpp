@@ -30,21 +30,21 @@ protected:
 TEST_F(RealWaits, IdleClientsCostAFaultNothing)
 {
     run.add(2990ms, trace::Kind::Crash, 2);
-    EXPECT_THAT(run.told(9s), Not(testing::ContainsRegex("Outage of|No responses")));
+    EXPECT_THAT(run.narration(9s), Not(testing::ContainsRegex("Outage of|No responses")));
     run.serve(15s);
-    EXPECT_THAT(run.told(), Not(testing::ContainsRegex("Outage of|No responses")));
+    EXPECT_THAT(run.narration(), Not(testing::ContainsRegex("Outage of|No responses")));
 }
 
 TEST_F(RealWaits, AStandstillCostsWhatARequestWaited)
 {
     standStill(3s);
     run.add(8s, trace::Kind::Resume, 1);
-    EXPECT_THAT(run.told(), Not(testing::ContainsRegex("Outage of|No responses")));
+    EXPECT_THAT(run.narration(), Not(testing::ContainsRegex("Outage of|No responses")));
     run.serveLate(8s, 2s);
     EXPECT_THAT(
-        run.told(),
+        run.narration(),
         HasSubstr("3.0 s Process pause of 5.0 s on n1\n        No responses were seen for 2.0 s"));
-    EXPECT_THAT(run.told(), HasSubstr("n1 was paused"));
+    EXPECT_THAT(run.narration(), HasSubstr("n1 was paused"));
 }
 
 TEST_F(RealWaits, TheOldestRequestCountsAlsoIfItIsReadLast)
@@ -54,7 +54,7 @@ TEST_F(RealWaits, TheOldestRequestCountsAlsoIfItIsReadLast)
     run.serveLate(8s, 0s);
     run.serveLate(8010ms, 2s);
     run.serveLate(8020ms, 4s);
-    EXPECT_THAT(run.told(), HasSubstr("No responses were seen for 4.0 s"));
+    EXPECT_THAT(run.narration(), HasSubstr("No responses were seen for 4.0 s"));
 }
 
 TEST_F(RealWaits, AnOldRequestIsNoOutageWhileOthersWereServed)
@@ -63,8 +63,8 @@ TEST_F(RealWaits, AnOldRequestIsNoOutageWhileOthersWereServed)
     run.serve(3s);
     run.add(5s, trace::Kind::Resume, 1);
     run.serveLate(5s, 1900ms);
-    EXPECT_THAT(run.told(), Not(testing::ContainsRegex("Outage of|No responses")));
-    EXPECT_THAT(run.told(), HasSubstr("1.9 s"));
+    EXPECT_THAT(run.narration(), Not(testing::ContainsRegex("Outage of|No responses")));
+    EXPECT_THAT(run.narration(), HasSubstr("1.9 s"));
 }
 
 TEST_F(RealWaits, ACopyThatIsReadAfterTheAnswerProvesTheWait)
@@ -74,7 +74,7 @@ TEST_F(RealWaits, ACopyThatIsReadAfterTheAnswerProvesTheWait)
     run.serve(6010ms);
     run.add(20s, trace::Kind::Resume, 1);
     run.add(20s, trace::Kind::Note, clientId(2).value, trace::ageNoteText(17s));
-    EXPECT_THAT(run.told(), HasSubstr("No responses were seen for 3.0 s"));
+    EXPECT_THAT(run.narration(), HasSubstr("No responses were seen for 3.0 s"));
 }
 
 TEST_F(RealWaits, ARequestWaitsThroughALongStandstill)
@@ -83,7 +83,7 @@ TEST_F(RealWaits, ARequestWaitsThroughALongStandstill)
     standStill(3s);
     run.add(33s, trace::Kind::Resume, 1);
     run.add(33s, trace::Kind::Reply, clientId(1).value, {}, request);
-    EXPECT_THAT(run.told(), HasSubstr("No responses were seen for 30"));
+    EXPECT_THAT(run.narration(), HasSubstr("No responses were seen for 30"));
 }
 
 TEST_F(RealWaits, AClientThatNeverReturnsHasWaitedUntilItsLastTry)
@@ -93,8 +93,8 @@ TEST_F(RealWaits, AClientThatNeverReturnsHasWaitedUntilItsLastTry)
     run.add(3s, trace::Kind::Send, clientId(1).value);
     run.add(8s, trace::Kind::Send, clientId(1).value);
     run.add(60s, trace::Kind::Restart, 2);
-    EXPECT_THAT(run.told(1h), HasSubstr("No responses were seen for 5.0 s"));
-    EXPECT_THAT(run.told(1h), HasSubstr("No requests are being observed."));
+    EXPECT_THAT(run.narration(1h), HasSubstr("No responses were seen for 5.0 s"));
+    EXPECT_THAT(run.narration(1h), HasSubstr("No requests are being observed."));
 }
 
 } // namespace

@@ -42,9 +42,9 @@ void PrintTo(const TwoFaults& each, std::ostream* out) // NOLINT(*-identifier-na
     *out << each.name;
 }
 
-struct ToldRun : render::FreeRun
+struct ReportedRun : render::FreeRun
 {
-    explicit ToldRun(const std::string& text)
+    explicit ReportedRun(const std::string& text)
         : FreeRun(text)
     {
         finder.grow(state.event);
@@ -77,7 +77,7 @@ struct ToldRun : render::FreeRun
 class RequestStories : public testing::TestWithParam<TwoFaults>
 {
 protected:
-    ToldRun run{GetParam().scenario()};
+    ReportedRun run{GetParam().scenario()};
 };
 
 TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
@@ -173,14 +173,14 @@ INSTANTIATE_TEST_SUITE_P(AfterTwoFaults, RequestStories,
                          testing::ValuesIn(test::sampleOf(twoFaults)),
                          [](const auto& each) { return each.param.name; });
 
-ToldRun toldRun(const std::string& name)
+ReportedRun narrationRun(const std::string& name)
 {
-    return ToldRun(std::ranges::find(twoFaults, name, &TwoFaults::name)->scenario());
+    return ReportedRun(std::ranges::find(twoFaults, name, &TwoFaults::name)->scenario());
 }
 
 TEST(ARequestsStory, SaysWhichFaultUndidASagaAndWhichDelayedIt)
 {
-    auto run = toldRun("saga");
+    auto run = narrationRun("saga");
     const auto story = run.slowest();
     EXPECT_EQ(run.text(story), R"(Undone after 2.86 s
 The response was “compensated”. The client tried 7 times. The baseline latency is 32 ms.
@@ -207,7 +207,7 @@ The cause: orchestrator waited for hotels to execute its step, but hotels had go
 
 TEST(ARequestsStory, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
 {
-    const auto run = toldRun("commit");
+    const auto run = narrationRun("commit");
     EXPECT_THAT(wordingOf(run.slowest(), *run.trace, {}).failure.text,
                 HasSubstr("p2 had gone down; in addition, tm1 was paused"));
 }
@@ -235,7 +235,7 @@ TEST(ARequestsStory, IsToldWhileItWaitsAndWhenItsClientGivesUp)
                               "request write x 1\nrun 1s\n";
     for (const auto& [more, outcome] :
          {std::pair("", "Still pending"), {"run 3s", "Outcome unknown"}}) {
-        const ToldRun run(hangs + more);
+        const ReportedRun run(hangs + more);
         EXPECT_THAT(run.text(run.slowest()),
                     testing::AllOf(testing::StartsWith(outcome), HasSubstr("tm1 was paused"),
                                    HasSubstr("You paused tm1, at 1.0 s")));
@@ -243,12 +243,12 @@ TEST(ARequestsStory, IsToldWhileItWaitsAndWhenItsClientGivesUp)
 }
 
 /// The traffic of New run, one fault from 1.6 s to 4.8 s, and another from 2.7 s to 5.8 s.
-struct NewRunStories : ToldRun
+struct NewRunStories : ReportedRun
 {
     using Acts = std::array<std::string_view, 4>;
 
     NewRunStories(const std::string& protocol, const Acts& acts)
-        : ToldRun(scenarioOf("cluster " + protocol + " seed=1", acts))
+        : ReportedRun(scenarioOf("cluster " + protocol + " seed=1", acts))
     {
         requests.grow(state.event);
     }
@@ -355,7 +355,7 @@ TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
 TEST(ARequestsStory, DoesNotCallAWriteExecutedThatACrashHasLost)
 {
     for (const bool crashes : {false, true}) {
-        const ToldRun run(fmt::format("cluster partitioning tokens=6 clientPatience=500ms\nrun 1s\n"
+        const ReportedRun run(fmt::format("cluster partitioning tokens=6 clientPatience=500ms\nrun 1s\n"
                                       "disk s2 slow=1s\nrequest put k22 7\nrun 50ms\n{}\nrun "
                                       "5s\n{}\ndisk s2 ok\nrun 1s\nrequest get k22\nrun 1s\n",
                                       crashes ? "crash s2" : "", crashes ? "restart s2" : ""));
@@ -510,7 +510,7 @@ TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
 
 TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
 {
-    const ToldRun run(
+    const ReportedRun run(
         "cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 clientTimeout=1s "
         "clientPatience=1s clients=242\nload loop=open rate=240/s keys=64\n"
         "at #4191 +663.892us crash b1\nat #7880 +1.285187ms request slow 10 from c242 to b3\n"
@@ -522,7 +522,7 @@ TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
 
 TEST(AStoryOfNewRun, TellsNoSlowStartThatEndedWhileAQueueFilled)
 {
-    const ToldRun run(R"(cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 )"
+    const ReportedRun run(R"(cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 )"
                       R"(clientTimeout=1s clientPatience=1s clients=242
 load loop=open rate=240/s keys=64
 at #3141 +832.612us crash b1
@@ -546,7 +546,7 @@ TEST(AStoryOfNewRun, StaysWithTheOrchestratorWhileItsClientTriesAPausedService)
 TEST(ARequestsBoard, ShowsItsSagaOrTransactionAmongMany)
 {
     for (const auto& [name, word] : {std::pair("saga", "saga"), {"commit", "transaction"}}) {
-        auto run = toldRun(name);
+        auto run = narrationRun(name);
         const auto story = run.slowest();
         ASSERT_THAT(story.shown.work, Not(IsEmpty()));
         const auto texts = allTexts(run.boardOf(story));
@@ -558,21 +558,21 @@ TEST(ARequestsBoard, ShowsItsSagaOrTransactionAmongMany)
 
 TEST(ARequestsBoard, ShowsItsKeyOrBackends)
 {
-    auto shards = toldRun("shards");
+    auto shards = narrationRun("shards");
     EXPECT_THAT(allTexts(shards.boardOf(shards.tell({.name = "c1#17"}))),
                 testing::IsSupersetOf({"k19", "queried", "this request is for k19"}));
-    auto copies = toldRun("primary");
+    auto copies = narrationRun("primary");
     EXPECT_THAT(
         allTexts(copies.boardOf(copies.tell({.name = "c6#1"}))),
         testing::AllOf(Contains("k3"), Contains(testing::MatchesRegex("k[0-9]+")).Times(1)));
-    auto balancer = toldRun("balancer");
+    auto balancer = narrationRun("balancer");
     EXPECT_THAT(fmt::to_string(fmt::join(allTexts(balancer.boardOf(balancer.slowest())), " ")),
                 ContainsRegex("this request went to b2 b4 [^b]"));
 }
 
 TEST(ARequestsBoard, ShowsItsEntryAndSlotAfterLaterOnes)
 {
-    ToldRun run("cluster paxos nodes=3\nrun 1s\nrequest put x 7\nrun 1s\nload rate=50/s\nrun 1s\n");
+    ReportedRun run("cluster paxos nodes=3\nrun 1s\nrequest put x 7\nrun 1s\nload rate=50/s\nrun 1s\n");
     for (std::size_t i = 0; i < render::boardsOf(run.trace->about()).size(); ++i) {
         run.options.request.reset();
         EXPECT_THAT(allTexts(run.board(i)), Not(Contains("x=7")));
@@ -584,7 +584,7 @@ TEST(ARequestsBoard, ShowsItsEntryAndSlotAfterLaterOnes)
 
 TEST(ARequestsBoard, ATermOfAnOldElectionDoesNotBringItsFaultsBack)
 {
-    const ToldRun run(R"(cluster raft seed=55 clientTimeout=300ms clientPatience=2s clients=62 )"
+    const ReportedRun run(R"(cluster raft seed=55 clientTimeout=300ms clientPatience=2s clients=62 )"
                       R"(electionTimeoutLow=300ms electionTimeoutHigh=600ms
 until perhaps any(up and role == leader) within 26.12618759s
 load loop=open rate=30/s arrivals=even keys=8 mix="put:2 get:1"

@@ -24,7 +24,7 @@ TEST(EpisodeSources, AWatchKnowsNeitherCrashesNorCauses)
     run.report(9s, 2, true, 5);
     run.fallSilent(10s, 1); // its poll times out only after the election
     run.report(20s, 1, false, 5);
-    EXPECT_EQ(run.told(),
+    EXPECT_EQ(run.narration(),
               "0.0 s n1 is the initial leader\n"
               "10.0 s n1 stops responding\n"
               "        n1 gives no answer: refused.\n"
@@ -38,7 +38,7 @@ TEST(EpisodeSources, AMemberThatNeverAnsweredDoesNotStopAnswering)
     WrittenRun run(trace::watchedOrigin);
     run.report(0s, 1, true, 4);
     run.fallSilent(0s, 2);
-    EXPECT_THAT(run.told(), HasSubstr("0.0 s n2 does not respond\n"));
+    EXPECT_THAT(run.narration(), HasSubstr("0.0 s n2 does not respond\n"));
 }
 
 TEST(EpisodeSources, AWatchAccusesNoMemberThatItDoesNotAsk)
@@ -47,7 +47,7 @@ TEST(EpisodeSources, AWatchAccusesNoMemberThatItDoesNotAsk)
     run.report(0s, 1, true, 4);
     run.fallSilent(0s, 2, trace::noAddressReason);
     run.fallSilent(0s, 3, trace::noAddressReason);
-    EXPECT_EQ(run.told(),
+    EXPECT_EQ(run.narration(),
               "0.0 s n1 is the initial leader\n"
               "0.0 s n2 and n3 are not polled\n"
               "Now: n1 leads. n2 and n3 are not polled.\n");
@@ -59,10 +59,10 @@ TEST(EpisodeSources, AWatchWithoutALeaderNamesTheAddressesThatDoNotAnswer)
     run.report(0s, 1, false, 4);
     run.add(1s, trace::Kind::Note, 0, trace::addressNoteText({"[::1]:2", "a: refused"}));
     run.add(1s, trace::Kind::Note, 0, trace::addressNoteText({"b:3", "refused"}));
-    EXPECT_THAT(run.told(),
+    EXPECT_THAT(run.narration(),
                 HasSubstr("No member responds at [::1]:2\n        The reason: a: refused.\n"));
     run.add(2s, trace::Kind::Note, 0, trace::addressNoteText({"[::1]:2"}));
-    EXPECT_THAT(run.told(), HasSubstr("Now: No leader is known. No member responds at b:3.\n"));
+    EXPECT_THAT(run.narration(), HasSubstr("Now: No leader is known. No member responds at b:3.\n"));
 }
 
 TEST(EpisodeSources, ASilentRealLeaderStopsAnsweringAndBelievesNothing)
@@ -72,10 +72,10 @@ TEST(EpisodeSources, ASilentRealLeaderStopsAnsweringAndBelievesNothing)
         WrittenRun run(trace::realNodesOrigin);
         run.begin();
         run.report(1s, 2, true, 5);
-        EXPECT_THAT(run.told(), Not(HasSubstr("believes")));
+        EXPECT_THAT(run.narration(), Not(HasSubstr("believes")));
         run.add(9s, trace::Kind::Note, 1, note);
         EXPECT_THAT(
-            run.told(),
+            run.narration(),
             testing::AllOf(
                 HasSubstr("9.0 s n1 stops responding\n"),
                 HasSubstr("        n2 took over in term 5.\n"),
@@ -83,7 +83,7 @@ TEST(EpisodeSources, ASilentRealLeaderStopsAnsweringAndBelievesNothing)
                     "Now: n2 leads. No requests are being observed. n1 does not respond.\n")));
         run.add(12s, trace::Kind::Note, 1, trace::contactNoteText(true, {}));
         run.add(12s, trace::Kind::Timer, 1);
-        EXPECT_THAT(run.told(),
+        EXPECT_THAT(run.narration(),
                     testing::AllOf(HasSubstr("12.0 s n1 responds again\n"),
                                    HasSubstr("n1 still believes that it leads."),
                                    Not(HasSubstr("does not respond"))));
@@ -104,7 +104,7 @@ TEST(EpisodeSources, AClosedConnectionIsASilenceOnlyIfNothingFollowsSoon)
     EXPECT_THAT(namesOf(story.episodes), testing::ElementsAre("start", "silence", "crash"));
     EXPECT_EQ(story.episodes.at(1).from, Instant(1s));
     EXPECT_EQ(story.present.silent, std::vector{NodeId(1)});
-    EXPECT_THAT(run.told(), HasSubstr("Now: No leader is known."));
+    EXPECT_THAT(run.narration(), HasSubstr("Now: No leader is known."));
 }
 
 TEST(EpisodeSources, PollsThatFailInAStallAreNoAlarmsOfTheCluster)
@@ -132,7 +132,7 @@ TEST(EpisodeSources, ContactIsNotBackIfTheLateRecordEnds)
         run.begin();
         run.add(1s, trace::Kind::Note, 2, std::string(trace::heardLatePrefix));
         run.add(4s, trace::Kind::Note, 2, trace::contactNoteText(isBack, "reset"));
-        EXPECT_EQ(run.told().find("Contact is restored") != std::string::npos, isBack);
+        EXPECT_EQ(run.narration().find("Contact is restored") != std::string::npos, isBack);
     }
 }
 
@@ -143,7 +143,7 @@ TEST(EpisodeSources, AnInvitationToConnectAgainIsNoSilence)
     const auto note =
         run.add(1s, trace::Kind::Note, 1,
                 trace::contactNoteText(false, "it said: " + std::string(trace::newMemberReason)));
-    EXPECT_THAT(run.told(), HasSubstr("Now: n1 leads."));
+    EXPECT_THAT(run.narration(), HasSubstr("Now: n1 leads."));
     EXPECT_FALSE(trace::laneAtContact(*run.trace, note));
 }
 
@@ -154,11 +154,11 @@ TEST(EpisodeSources, ALogIsNobodysActAndProvesNoSilence)
     run.add(5s, trace::Kind::Crash, 1, {}, run.add(5s, trace::Kind::Act, 0, "nemesis kill"));
     run.report(6s, 2, true, 5);
     run.report(500s, 3, true, 6);
-    EXPECT_THAT(run.told(), HasSubstr("5.0 s n1 went down\n        n2 took over in term 5.\n"));
-    EXPECT_THAT(run.told(),
+    EXPECT_THAT(run.narration(), HasSubstr("5.0 s n1 went down\n        n2 took over in term 5.\n"));
+    EXPECT_THAT(run.narration(),
                 HasSubstr("n3 is elected\n        n3 leads in term 6. The previous leader was n2.\n"
                           "        The cause is not known.\n"));
-    EXPECT_THAT(run.told(), Not(testing::AnyOf(HasSubstr("You"), HasSubstr("because"))));
+    EXPECT_THAT(run.narration(), Not(testing::AnyOf(HasSubstr("You"), HasSubstr("because"))));
 }
 
 TEST(EpisodeSources, ARandomFaultIsTheNemesisAndNotYou)
@@ -168,7 +168,7 @@ TEST(EpisodeSources, ARandomFaultIsTheNemesisAndNotYou)
     run.trace->record(act, {{}, Instant(1s), {}, {}, trace::Kind::Act, trace::actOfNemesis});
     run.add(1s, trace::Kind::Crash, 1, {}, act);
     run.add(2s, trace::Kind::Crash, 2, {}, run.add(2s, trace::Kind::Act, 0, "crash n2"));
-    EXPECT_THAT(run.told(),
+    EXPECT_THAT(run.narration(),
                 testing::AllOf(HasSubstr("The nemesis crashed n1"), HasSubstr("You crashed n2")));
 }
 
@@ -179,7 +179,7 @@ TEST(EpisodeSources, AnotherOperatorIsNotYou)
     const EventId act(run.trace->size() + 1);
     run.trace->record(act, {{}, Instant(1s), {}, {}, trace::Kind::Act, trace::actOfOperator});
     run.add(1s, trace::Kind::Pause, 2, {}, act);
-    EXPECT_THAT(run.told(), HasSubstr("An operator paused n2"));
+    EXPECT_THAT(run.narration(), HasSubstr("An operator paused n2"));
 }
 
 TEST(EpisodeSources, ALessonsOwnFailedStepIsNotYours)
@@ -196,7 +196,7 @@ TEST(EpisodeSources, ABrokenCheckIsToldWithItsEarliestFinding)
     const auto late = run.add(4s, trace::Kind::Timer, 1);
     run.add(9s, trace::Kind::Violation, 1, "100 is missing", late);
     run.add(9s, trace::Kind::Violation, 1, "29 is missing", early);
-    EXPECT_THAT(run.told(), HasSubstr("29 is missing"));
+    EXPECT_THAT(run.narration(), HasSubstr("29 is missing"));
 }
 
 TEST(EpisodeSources, ALessonsOwnCrashIsNotYours)
@@ -219,7 +219,7 @@ TEST(EpisodeSources, ASecondLeaderOfOneTermIsNoSuccessor)
     WrittenRun run(trace::importedOrigin);
     run.begin();
     run.report(2s, 2, true, 4);
-    EXPECT_THAT(run.told(), HasSubstr("2.0 s n2 leads in term 4, and so does n1\n"));
+    EXPECT_THAT(run.narration(), HasSubstr("2.0 s n2 leads in term 4, and so does n1\n"));
 }
 
 TEST(EpisodeSources, ARealNodeThatEndsByItselfWasNotCrashedByYou)
@@ -229,7 +229,7 @@ TEST(EpisodeSources, ARealNodeThatEndsByItselfWasNotCrashedByYou)
     run.add(1s, trace::Kind::Crash, 2);
     run.add(2s, trace::Kind::Crash, 3, {}, run.add(2s, trace::Kind::Act, 0, "crash n3"));
     EXPECT_THAT(
-        run.told(),
+        run.narration(),
         testing::AllOf(HasSubstr("1.0 s n2 went down\n"), HasSubstr("2.0 s You crashed n3\n")));
 }
 
@@ -239,9 +239,9 @@ TEST(EpisodeSources, ARedirectToANodeBeforeItsRecordIsNoOutage)
     run.begin();
     run.add(1s, trace::Kind::Request, clientId(1).value);
     run.add(1s, trace::Kind::Deliver, clientId(1).value);
-    EXPECT_THAT(run.told(6s), HasSubstr("No responses were seen"));
+    EXPECT_THAT(run.narration(6s), HasSubstr("No responses were seen"));
     run.add(1100ms, trace::Kind::Note, 3, std::string(trace::lateRecordNote));
-    EXPECT_THAT(run.told(6s), Not(testing::ContainsRegex("Outage of|No responses")));
+    EXPECT_THAT(run.narration(6s), Not(testing::ContainsRegex("Outage of|No responses")));
 }
 
 TEST(EpisodeSources, ARequestOnItsWayToALeaderThatCrashesHasACause)
@@ -258,14 +258,14 @@ TEST(EpisodeSources, ARequestOnItsWayToALeaderThatCrashesHasACause)
     reply.detail = static_cast<std::uint8_t>(node::Answer::Unknown);
     run.trace->record(EventId(run.trace->size() + 1), std::move(reply));
     run.serve(8s);
-    EXPECT_THAT(run.told(), HasSubstr("n1 had gone down"));
+    EXPECT_THAT(run.narration(), HasSubstr("n1 had gone down"));
 }
 
 TEST(EpisodeSources, ASilenceWithoutClientsIsNoOutage)
 {
     WrittenRun run(trace::realNodesOrigin);
     run.add(0s, trace::Kind::Note, 1, std::string(trace::unheardNote));
-    EXPECT_THAT(run.told(9s), Not(testing::ContainsRegex("Outage of|No responses")));
+    EXPECT_THAT(run.narration(9s), Not(testing::ContainsRegex("Outage of|No responses")));
 }
 
 TEST(EpisodeSources, AShortStallOfRealNodesIsRoutine)
@@ -275,7 +275,7 @@ TEST(EpisodeSources, AShortStallOfRealNodesIsRoutine)
         run.serve(1s);
         const auto request = run.add(3s, trace::Kind::Request, clientId(1).value);
         run.add(3s + stall, trace::Kind::Reply, clientId(1).value, {}, request);
-        EXPECT_EQ(testing::Value(run.told(), testing::ContainsRegex("Outage of|No responses")),
+        EXPECT_EQ(testing::Value(run.narration(), testing::ContainsRegex("Outage of|No responses")),
                   stall > 1s);
     }
 }
@@ -289,8 +289,8 @@ TEST(EpisodeSources, AnOutageIsOfASilenceOnlyIfItBeginsShortlyBefore)
         const auto request = run.add(3s, trace::Kind::Request, clientId(1).value);
         run.add(noticed, trace::Kind::Note, 1, std::string(trace::unheardNote));
         run.add(8s, trace::Kind::Reply, clientId(1).value, {}, request);
-        EXPECT_EQ(testing::Value(run.told(), HasSubstr("initial leader\n3.0 s")), noticed > 7s)
-            << run.told();
+        EXPECT_EQ(testing::Value(run.narration(), HasSubstr("initial leader\n3.0 s")), noticed > 7s)
+            << run.narration();
     }
 }
 
@@ -334,7 +334,7 @@ TEST(EpisodeSources, NodesThatFallSilentTogetherAreOneFault)
     run.add(3s, trace::Kind::Request, clientId(1).value);
     run.add(5s, trace::Kind::Note, 2, std::string(trace::unheardNote));
     run.add(5100ms, trace::Kind::Note, 3, std::string(trace::unheardNote));
-    EXPECT_THAT(run.told(9s), HasSubstr("n2 and n3 stop responding\n        No responses"));
+    EXPECT_THAT(run.narration(9s), HasSubstr("n2 and n3 stop responding\n        No responses"));
 }
 
 TEST(EpisodeSources, ANodeThatOnlyTheObserverMissesCostsNothing)
@@ -352,10 +352,10 @@ TEST(EpisodeSources, ANodeThatOnlyTheObserverMissesCostsNothing)
         run.add(16s, trace::Kind::Note, 1, std::string(trace::heardAgainNote));
         run.serveLate(16s, 13s);
         run.serve(16010ms);
-        EXPECT_EQ(testing::Value(run.told(), HasSubstr("heard by other nodes")), heardFrom == 5s);
-        EXPECT_NE(testing::Value(run.told(), testing::ContainsRegex("Outage of|No responses")),
+        EXPECT_EQ(testing::Value(run.narration(), HasSubstr("heard by other nodes")), heardFrom == 5s);
+        EXPECT_NE(testing::Value(run.narration(), testing::ContainsRegex("Outage of|No responses")),
                   heardFrom == 5s)
-            << run.told();
+            << run.narration();
     }
 }
 
@@ -371,7 +371,7 @@ TEST(EpisodeSources, AnObserverThatLosesAllNodesKnowsOfNoOutage)
         run.add(16s, trace::Kind::Note, node, std::string(trace::heardAgainNote));
     }
     run.serve(16s);
-    EXPECT_THAT(run.told(),
+    EXPECT_THAT(run.narration(),
                 testing::AllOf(HasSubstr("has lost all nodes"),
                                Not(testing::ContainsRegex("Outage of|No responses"))));
 }
@@ -392,7 +392,7 @@ TEST(EpisodeSources, AConditionEndsInTheWordsOfItsBeginning)
     run.find(1s, {{"stuck", "n1", "", "saga 9"}});
     run.find(9s, {{"stuck", "n1", "", "saga 10"}});
     run.find(20s, {});
-    EXPECT_THAT(run.told(), HasSubstr("Resolved: saga 9"));
+    EXPECT_THAT(run.narration(), HasSubstr("Resolved: saga 9"));
 }
 
 TEST(EpisodeSources, LostConnectionsExplainWhatCameJustBeforeThem)
@@ -400,14 +400,14 @@ TEST(EpisodeSources, LostConnectionsExplainWhatCameJustBeforeThem)
     WrittenRun run(trace::realNodesOrigin);
     run.begin();
     run.report(21s, 2, true, 5);
-    EXPECT_THAT(run.told(25s), Not(HasSubstr("not known")));
-    EXPECT_THAT(run.told(40s), HasSubstr("The cause is not known."));
+    EXPECT_THAT(run.narration(25s), Not(HasSubstr("not known")));
+    EXPECT_THAT(run.narration(40s), HasSubstr("The cause is not known."));
     const auto* lost = trace::disconnectedSymptom;
     run.find(29s, {{lost, "n2", "n1"}, {lost, "n1", "n2"}, {lost, "n1", "n3"}, {lost, "n3", "n1"}});
-    EXPECT_THAT(run.told(),
+    EXPECT_THAT(run.narration(),
                 HasSubstr("n1 is cut off. Alarm: n1 has no connection to n2 and n3.\n"));
     run.find(50s, {});
-    EXPECT_EQ(run.told(),
+    EXPECT_EQ(run.narration(),
               "0.0 s n1 is the initial leader\n"
               "29.0 s Alarm: n1 has no connection to n2 and n3\n"
               "        n2 took over in term 5.\n"
@@ -424,14 +424,14 @@ TEST(EpisodeSources, EachConditionBeginsLastsAndEnds)
     run.find(2s, {}, 1);
     run.find(3s, {odd});
     run.find(4s, {}, 1);
-    EXPECT_THAT(run.told(), HasSubstr("Now: n1 leads. Alarm: over: x [y z].\n"));
+    EXPECT_THAT(run.narration(), HasSubstr("Now: n1 leads. Alarm: over: x [y z].\n"));
     run.find(5s, {}, 1);
     run.find(6s, {odd});
     run.fallSilent(7s, 2);
     run.find(8s, {{trace::unreachedSymptom, "n2"}, {trace::asideSymptom, "n1", "", "no data"}});
     EXPECT_THAT(namesOf(episodeLogOf(run.trace, nullptr, EventId(run.trace->size()), {}).episodes),
                 testing::ElementsAre("start", "odd", "over", "odd", "silence", "unseen", "aside"));
-    EXPECT_THAT(run.told(),
+    EXPECT_THAT(run.narration(),
                 HasSubstr("Now: No leader is known. n2 does not respond. Alarm: no data.\n"));
 }
 
@@ -472,11 +472,11 @@ TEST(EpisodeSources, RequestsThatGetSlowerAreToldUpToTheSlowest)
             slowest = std::max(slowest, event.at - trace[event.cause].at);
         }
     });
-    Duration told{};
+    Duration reported{};
     for (const auto& episode : flattened(wholeStoryOf(run).episodes)) {
-        told = std::max(told, episode.cost.latency);
+        reported = std::max(reported, episode.cost.latency);
     }
-    EXPECT_EQ(told, slowest);
+    EXPECT_EQ(reported, slowest);
 }
 
 TEST(EpisodeSources, NoTimeIsMoreExactThanItsSource)
@@ -494,7 +494,7 @@ TEST(EpisodeSources, NoTimeIsMoreExactThanItsSource)
         log.report(7s, 1 + (i + 1) % 3, true, 5 + i);
     }
     log.report(9s, 2, true, 8);
-    EXPECT_THAT(log.told(), HasSubstr("4 leader changes in about 2 s\n"));
+    EXPECT_THAT(log.narration(), HasSubstr("4 leader changes in about 2 s\n"));
 }
 
 TEST(EpisodeSources, TheListOutlivesDroppedEvents)

@@ -83,7 +83,7 @@ public:
         }
     }
 
-    [[nodiscard]] std::string told(Duration now = {}) const
+    [[nodiscard]] std::string narration(Duration now = {}) const
     {
         return textOf(episodeLogOf(trace, nullptr, EventId(trace->size()), Instant(now)),
                       trace->about());

@@ -13,7 +13,7 @@ using testing::StartsWith;
 /// The run must have one incident.
 std::string storyOfOne(const std::string& scenario, bool withTable = true)
 {
-    const ToldRun run(scenario);
+    const ReportedRun run(scenario);
     EXPECT_EQ(run.incidents.size(), 1U);
     const auto table = withTable ? run.tableOf(run.incidents.at(0)) : CostTable{};
     return run.printed(run.incidents.at(0), withTable ? &table : nullptr);
@@ -26,12 +26,12 @@ TEST(Incidents, AHealthyRunAndARunWithoutClientsHaveNone)
 {
     for (const auto& protocol : test::trialProtocols) {
         EXPECT_THAT(
-            ToldRun("cluster " + protocol + " clients=3\nload rate=3/s keys=99\nrun 1500ms\n")
+            ReportedRun("cluster " + protocol + " clients=3\nload rate=3/s keys=99\nrun 1500ms\n")
                 .incidents,
             testing::IsEmpty())
             << protocol;
     }
-    const ToldRun idle("cluster raft\nrun 1s\ncrash leader\nrun 1s\n");
+    const ReportedRun idle("cluster raft\nrun 1s\ncrash leader\nrun 1s\n");
     EXPECT_THAT(idle.incidents, testing::IsEmpty());
     EXPECT_EQ(idle.outline.entries.size(), 2U);
 }
@@ -43,7 +43,7 @@ TEST(Incidents, FaultsThatOverlapAreOneAndTheOthersAreTwo)
                    + "at 1s crash n2\nat 2s pause n3\nat 3s restart n2\nat 4s resume n3\nrun 3s\n"),
         AllOf(StartsWith("Outage of 1."), HasSubstr("Caused by both faults.\n"),
               HasSubstr("8 other seeds agree."), HasSubstr("Clients are served as before")));
-    const ToldRun apart(
+    const ReportedRun apart(
         busyRaft + "at 1s crash n1\nat 2s restart n1\nat 3s pause n1\nat 4s resume n1\nrun 3s\n");
     ASSERT_EQ(apart.incidents.size(), 2U);
     EXPECT_FALSE(apart.incidents[0].open || apart.incidents[1].open);
@@ -154,13 +154,13 @@ TEST(Incidents, HarmUnderALoadThatIsStillHigherIsNotToldAsAnAftermath)
 
 TEST(Incidents, TheEndOfADriftIsNoSuspect)
 {
-    const ToldRun run(busyRaft + "at 1s clock n2 drift=2\nat 2s clock n2 drift=1\nrun 1s\n");
+    const ReportedRun run(busyRaft + "at 1s clock n2 drift=2\nat 2s clock n2 drift=1\nrun 1s\n");
     EXPECT_EQ(run.incidents.at(0).suspects.size(), 1U);
 }
 
 TEST(Incidents, AChangeBackToThePlannedNetworkIsNoFault)
 {
-    const ToldRun run(
+    const ReportedRun run(
         "cluster raft bandwidth=1MB/s clients=9\nload loop=open rate=20/s length=9000\n"
         "at 1s network bandwidth=9kB/s\nat 2s network bandwidth=1MB/s\nrun 1s\n");
     EXPECT_EQ(run.incidents.at(0).suspects.size(), 1U);
@@ -170,14 +170,14 @@ TEST(Incidents, AChangeBackToThePlannedNetworkIsNoFault)
 
 TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
 {
-    const ToldRun run(busyRaft + "at 1s crash n1\nrun 1s\n");
+    const ReportedRun run(busyRaft + "at 1s crash n1\nrun 1s\n");
     const auto& incident = run.incidents.at(0);
     const auto table =
         Measurement(session::RunSoFar::of(run.recording), fail("it differs"), incident).table();
     EXPECT_THAT(run.printed(incident, &table),
                 HasSubstr("cannot be repeated to measure the impact of each fault: it differs."));
 
-    const ToldRun busy("cluster raft nodes=5 clients=60\nload rate=max\nat 1s clock n1 "
+    const ReportedRun busy("cluster raft nodes=5 clients=60\nload rate=max\nat 1s clock n1 "
                        "skew=+1ns\nat 1s clock n2 skew=+1ns\n"
                        "at 1s clock n3 skew=+1ns\nat 1s clock n4 skew=+1ns\nat 1s clock n5 "
                        "skew=+1ns\nat 1s disk n1 slow=2\nat #600000 stop\n");
@@ -201,7 +201,7 @@ at 10s stop
 
 TEST(Incidents, ClientsAreServedFromTheEndOfTheHarmAndNotOfTheFault)
 {
-    const ToldRun run(busyRaft + "at 1s crash n1\nat 4s restart n1\nat 7s stop\n");
+    const ReportedRun run(busyRaft + "at 1s crash n1\nat 4s restart n1\nat 7s stop\n");
     const auto& lines = run.incidents.at(0).lines;
     const auto recovered = std::ranges::find(lines, Line::Kind::Recovered, &Line::kind);
     ASSERT_NE(recovered, lines.end());
@@ -219,7 +219,7 @@ TEST(Incidents, TheConclusionIsAboutTheHeadline)
 
 TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)
 {
-    const ToldRun run(busyRaft
+    const ReportedRun run(busyRaft
                       + "at 1s crash n1\nat 1200ms pause n2\nat 1400ms cut n2 n3\nat 2s restart "
                         "n1\nat 2200ms resume n2\nat 2400ms heal\nrun 3s\n");
     const auto text = textOf(run.incidents.at(0), run.trace().about(), {});

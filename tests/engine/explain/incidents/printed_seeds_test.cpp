@@ -29,9 +29,9 @@ test::Trial trialOf(const std::string& protocol, std::uint64_t seed)
 
 /// No request of the load that got no answer or was refused, no stale read and no outage without
 /// aborts is left out, and no time is told twice. Healthy runs have aborts too.
-void checkRanges(const ToldRun& run)
+void checkRanges(const ReportedRun& run)
 {
-    const auto isTold = [&](Instant from, Instant to) {
+    const auto isReported = [&](Instant from, Instant to) {
         return std::ranges::any_of(run.incidents, [&](const Incident& each) {
             return each.range.from <= from && to <= each.range.to;
         });
@@ -39,14 +39,14 @@ void checkRanges(const ToldRun& run)
     const auto all = test::askedIn(run.trace(), run.story.now);
     for (const auto& asked : all) {
         EXPECT_TRUE((asked.outcome != "unknown" && asked.outcome != "refused" && !asked.isStale)
-                    || isTold(asked.ended, asked.ended))
+                    || isReported(asked.ended, asked.ended))
             << asked.first;
     }
     for (const auto& outage : test::outagesOf(all)) {
         const bool hasAborts = std::ranges::any_of(all, [&](const test::Asked& each) {
             return each.outcome == "failed" && each.ended >= outage.from && each.ended <= outage.to;
         });
-        EXPECT_TRUE(hasAborts || isTold(outage.to, outage.to)) << lightcone::toText(outage.from);
+        EXPECT_TRUE(hasAborts || isReported(outage.to, outage.to)) << lightcone::toText(outage.from);
     }
     for (std::size_t i = 1; i < run.incidents.size(); ++i) {
         EXPECT_LT(run.incidents[i - 1].range.to, run.incidents[i].range.from);
@@ -61,7 +61,7 @@ std::size_t wordsIn(const std::string& text)
 }
 
 /// All that `explain` prints beside the tables, but for its column of times.
-std::size_t wordsOfStory(const ToldRun& run)
+std::size_t wordsOfStory(const ReportedRun& run)
 {
     const auto& about = run.trace().about();
     auto text =
@@ -87,7 +87,7 @@ TEST_P(PrintedNumbers, EqualARecount)
         const auto trial = trialOf(GetParam(), seed);
         const auto scenario = trial.text(trial.all(), endOfRun);
         SCOPED_TRACE(test::replayCommand(seed) + "\n" + scenario);
-        const ToldRun run(scenario);
+        const ReportedRun run(scenario);
         checkRanges(run);
         for (const auto& incident : run.incidents) {
             const auto table =
@@ -141,7 +141,7 @@ TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostEightyWords)
         for (std::uint64_t seed = 1; seed <= 15; ++seed) {
             const auto trial = trialOf(protocol, seed);
             if (trial.faults.size() == 2 || trial.faults.size() == 3) {
-                lengths.push_back(wordsOfStory(ToldRun(trial.text(trial.all(), endOfRun))));
+                lengths.push_back(wordsOfStory(ReportedRun(trial.text(trial.all(), endOfRun))));
             }
         }
     }

@@ -14,7 +14,7 @@ namespace lightcone::explain::incidents {
 class Recount
 {
 public:
-    Recount(const test::Trial& trial, const ToldRun& run, const Incident& incident)
+    Recount(const test::Trial& trial, const ReportedRun& run, const Incident& incident)
         : m_trial(trial)
         , m_run(run)
         , m_incident(incident)
@@ -30,8 +30,8 @@ public:
     void checkStory() const
     {
         const auto text = textOf(m_incident, m_run.trace().about(), {});
-        auto told = text.summary;
-        told.push_back(text.headline + ".");
+        auto reported = text.summary;
+        reported.push_back(text.headline + ".");
         std::set<std::string> untold;
         for (const auto* name : {"unknown", "refused", "failed", "slow", "waiting", "stale reads",
                                  "outage", "lost writes"}) {
@@ -40,7 +40,7 @@ public:
             }
         }
         EXPECT_EQ(text.headline == "No request failed or was slow", untold.empty());
-        for (const auto& sentence : told) {
+        for (const auto& sentence : reported) {
             untold.erase(checkFigure(sentence));
         }
         EXPECT_THAT(untold, testing::IsEmpty());
@@ -479,7 +479,7 @@ private:
     }
 
     const test::Trial& m_trial;
-    const ToldRun& m_run;
+    const ReportedRun& m_run;
     const Incident& m_incident;
     std::vector<test::Asked> m_all;
     Duration m_usual;

@@ -10,9 +10,9 @@
 namespace lightcone::explain::incidents {
 
 /// A scenario that has run, with its incidents.
-struct ToldRun
+struct ReportedRun
 {
-    explicit ToldRun(const std::string& scenario)
+    explicit ReportedRun(const std::string& scenario)
         : recording(test::recorded(scenario))
     {
         episodes::Finder finder(recording.trace, recording.states);

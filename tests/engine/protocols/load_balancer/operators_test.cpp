@@ -79,12 +79,12 @@ TEST(Operators, TheOtherBalancersAreToldUntilTheyKnow)
 {
     Driven balancer(2, two());
     balancer.ask(Weigh{{1, 2, 3}});
-    const auto told = balancer.sentTo<Configure>(3);
-    ASSERT_TRUE(told);
+    const auto reported = balancer.sentTo<Configure>(3);
+    ASSERT_TRUE(reported);
     balancer.fire(Timer::Probe);
     EXPECT_TRUE(balancer.sentTo<Configure>(3)) << "again";
     Driven other(3, two());
-    other.receive(2, *told);
+    other.receive(2, *reported);
     EXPECT_EQ(other.machine().configuration().weights, (std::vector<std::uint32_t>{1, 2, 3}));
     EXPECT_EQ(other.disk().configuration.version, 1U);
     balancer.receive(3, *other.sentTo<Configured>(2));

@@ -325,9 +325,9 @@ TEST(PaperSynod, EachAcceptorMayTellAllLearners)
     parameters.learning = Learning::Everyone;
     Process acceptor(3, parameters);
     acceptor.receive(2, acceptOf(decreeOf(2, "green")));
-    const auto told = acceptor.sent<Accepted>();
-    ASSERT_EQ(told.size(), 4U);
-    for (const auto& [to, message] : told) {
+    const auto reported = acceptor.sent<Accepted>();
+    ASSERT_EQ(reported.size(), 4U);
+    for (const auto& [to, message] : reported) {
         EXPECT_EQ(message.entries[0], decreeOf(2, "green"));
     }
 }

@@ -180,12 +180,12 @@ TEST(ReplicationInvariants, LossesAreReported)
     kept.lease(2, viewOf(2, {2, 3}));
     EXPECT_EQ(kept.problem(), "n2 takes over without write 1, which it had told n1 that it has");
 
-    Watched told("losses are reported", primaryBackup(Acknowledge::Async));
-    begin(told);
-    told.lease(2, viewOf(2, {2, 3}));
-    told.receive(1, 2, shipOf(viewOf(2, {2, 3}), {putOf(2, "other")}));
-    EXPECT_EQ(told.problem(), "");
-    EXPECT_EQ(countOf(told.at(1).lost()), 1U);
+    Watched reported("losses are reported", primaryBackup(Acknowledge::Async));
+    begin(reported);
+    reported.lease(2, viewOf(2, {2, 3}));
+    reported.receive(1, 2, shipOf(viewOf(2, {2, 3}), {putOf(2, "other")}));
+    EXPECT_EQ(reported.problem(), "");
+    EXPECT_EQ(countOf(reported.at(1).lost()), 1U);
 
     Watched untold("losses are reported", primaryBackup(Acknowledge::Async));
     begin(untold);

@@ -174,11 +174,11 @@ TEST_F(ClientTest, OutcomeIsUnknownWithoutAMajority)
 TEST_F(ClientTest, NoCallbackFollowsItsDestruction)
 {
     auto client = opened(plan());
-    bool told = false;
-    client->submit(client->addClient(), request("put x 1"), [&](const Answered&) { told = true; });
+    bool reported = false;
+    client->submit(client->addClient(), request("put x 1"), [&](const Answered&) { reported = true; });
     client.reset();
     cluster.runUntil([] { return false; }, std::chrono::milliseconds(50));
-    EXPECT_FALSE(told);
+    EXPECT_FALSE(reported);
 }
 
 class LoadTest : public ClientTest

@@ -34,7 +34,7 @@ protected:
 
     static Texts timesOf(const logs::Run& run)
     {
-        return toldOf(run, [](EventId, const trace::Event& event, const trace::Logged& logged) {
+        return narrationOf(run, [](EventId, const trace::Event& event, const trace::Logged& logged) {
             return fmt::format("{} at {} by {}", logged.line, toText(event.at),
                                toText(logged.moved));
         });
@@ -218,7 +218,7 @@ TEST_F(ImportBuilder, AnyInputKeepsEachLanesOrderAndSurvivesAFile)
     const auto run = builder.finish().value();
     std::map<NodeId, std::uint64_t> lastLines;
     const auto own =
-        toldOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
+        narrationOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
             if (!logged.text.empty()) {
                 EXPECT_LT(std::exchange(lastLines[event.node], logged.line), logged.line);
             }

@@ -253,7 +253,7 @@ Run jepsenFolderWith(const std::string& name, const std::string& log)
 Texts kindsBeside(const Run& run)
 {
     using trace::Kind;
-    return toldOf(run, [](EventId, const trace::Event& event, const trace::Logged&) {
+    return narrationOf(run, [](EventId, const trace::Event& event, const trace::Logged&) {
         return std::string(event.kind == Kind::Request     ? "request"
                                : event.kind == Kind::Reply ? "reply"
                                : event.kind == Kind::Crash ? "crash"

@@ -48,7 +48,7 @@ struct Failover
     }
 
     /// The summary of term 3, from all logs or from one.
-    [[nodiscard]] std::string told(std::optional<std::size_t> only = {}) const
+    [[nodiscard]] std::string narration(std::optional<std::size_t> only = {}) const
     {
         const auto all = files();
         for (const auto& each : ForeignRun(only ? ForeignFiles{all.at(*only)} : all).summaries()) {
@@ -60,7 +60,7 @@ struct Failover
     }
 };
 
-constexpr std::string_view toldToTakeOver =
+constexpr std::string_view reportedToTakeOver =
     "20 B [term 2] received MsgTimeoutNow from A and starts an election to get leadership.";
 
 TEST(ElectionReasons, TheLeadersOwnLineIsTheReasonAndIsQuoted)
@@ -76,7 +76,7 @@ TEST(ElectionReasons, TheLeadersOwnLineIsTheReasonAndIsQuoted)
         {"10 etcd Version: 3.4.0", "restarted, and the logs do not show why it had stopped."},
     };
     for (const auto& [line, reason] : cases) {
-        EXPECT_THAT(Failover{{line}}.told(),
+        EXPECT_THAT(Failover{{line}}.narration(),
                     AllOf(HasSubstr("\nn1, the leader of term 2, " + reason),
                           HasSubstr("(a.log:8)"), Not(HasSubstr("The log of"))))
             << line;
@@ -90,15 +90,15 @@ TEST(ElectionReasons, EachLogOfAHandOverSaysOnlyWhatItKnows)
                          "20.002 A became follower at term 3",
                          "20.02 raft.node: A elected leader B at term 3"},
                         {},
-                        toldToTakeOver};
-    EXPECT_THAT(stop.told(),
+                        reportedToTakeOver};
+    EXPECT_THAT(stop.narration(),
                 AllOf(HasSubstr("was shut down, and transferred leadership."),
                       HasSubstr("There was no leader for 8 ms.")));
-    EXPECT_THAT(stop.told(0), HasSubstr("was shut down, and transferred leadership."));
+    EXPECT_THAT(stop.narration(0), HasSubstr("was shut down, and transferred leadership."));
     EXPECT_THAT(
-        stop.told(1),
+        stop.narration(1),
         HasSubstr("transferred leadership.\nThe log of aaaaaaaaaaaa is needed to find the cause."));
-    EXPECT_THAT(stop.told(2),
+    EXPECT_THAT(stop.narration(2),
                 HasSubstr("The logs show no reason.\nThe log of aaaaaaaaaaaa is needed"));
 }
 
@@ -115,7 +115,7 @@ TEST(ElectionReasons, LinesThatCannotBeTheReasonAreNotTakenForIt)
         {{}, {"19 removed member C from cluster 77"}},
     };
     for (const auto& each : cases) {
-        EXPECT_THAT(each.told(), HasSubstr("\nThe heartbeats of n1, the leader of term 2, stopped"))
+        EXPECT_THAT(each.narration(), HasSubstr("\nThe heartbeats of n1, the leader of term 2, stopped"))
             << testing::PrintToString(each.ofLeader) << testing::PrintToString(each.ofWinner);
     }
 }
@@ -124,8 +124,8 @@ TEST(ElectionReasons, TwoCampaignsHaveNoDurationAndTwoNamesAreNoName)
 {
     const Failover twice{
         {}, {"12 B is starting a new election at term 2", "12 B became candidate at term 3"}};
-    EXPECT_THAT(twice.told(), Not(HasSubstr("campaigned for")));
-    EXPECT_THAT(Failover{etcdStart("30", "A", "other", 2)}.told(),
+    EXPECT_THAT(twice.narration(), Not(HasSubstr("campaigned for")));
+    EXPECT_THAT(Failover{etcdStart("30", "A", "other", 2)}.narration(),
                 testing::ContainsRegex("aaaaaaaaaaaa, the (previous )?leader"));
 }
 
@@ -133,7 +133,7 @@ TEST(ElectionReasons, AHandOverThatFailsIsNoReason)
 {
     const Failover alone{{"18 A [term 2] starts to transfer leadership to B",
                           "19 A stepped down to follower since quorum is not active"}};
-    EXPECT_THAT(alone.told(), HasSubstr("lost its quorum"));
+    EXPECT_THAT(alone.narration(), HasSubstr("lost its quorum"));
 }
 
 TEST(ElectionReasons, ThePanicOfAnotherProgramIsNoCrash)
@@ -145,9 +145,9 @@ TEST(ElectionReasons, ThePanicOfAnotherProgramIsNoCrash)
 
 TEST(ElectionReasons, AnotherMemberKnowsOfARemovalOrOfALostConnection)
 {
-    EXPECT_THAT((Failover{{}, {"19 removed member A from cluster 77"}}.told(1)),
+    EXPECT_THAT((Failover{{}, {"19 removed member A from cluster 77"}}.narration(1)),
                 HasSubstr("was removed from the cluster."));
-    EXPECT_THAT((Failover{{}, {"19 peer A became inactive"}}.told()),
+    EXPECT_THAT((Failover{{}, {"19 peer A became inactive"}}.narration()),
                 HasSubstr("could not be reached by n2.\nThe log of n1 ends at 12:00:01.100,"));
 }
 
@@ -211,7 +211,7 @@ TEST(ElectionReasons, NoTermOrDurationIsInvented)
 
 TEST(ElectionReasons, HashicorpsLeaderStepsDownOrIsShutDown)
 {
-    const auto told = [](const std::string& line) {
+    const auto reported = [](const std::string& line) {
         const auto at = [](int second, const std::string& text) {
             return fmt::format("2026-03-01T12:00:{:02}.000Z [INFO]  {}\n", second, text);
         };
@@ -231,10 +231,10 @@ TEST(ElectionReasons, HashicorpsLeaderStepsDownOrIsShutDown)
             .summaries()
             .back();
     };
-    EXPECT_THAT(told("agent: Caught: signal=terminated"),
+    EXPECT_THAT(reported("agent: Caught: signal=terminated"),
                 StartsWith("b:1 won term 3\na:1, the leader of term 2, was shut down."));
-    EXPECT_THAT(told("agent: Caught: signal=hangup"), HasSubstr("heartbeats of a:1"));
-    EXPECT_THAT(told("agent.server.raft: failed to contact quorum of nodes, stepping down"),
+    EXPECT_THAT(reported("agent: Caught: signal=hangup"), HasSubstr("heartbeats of a:1"));
+    EXPECT_THAT(reported("agent.server.raft: failed to contact quorum of nodes, stepping down"),
                 HasSubstr("lost its quorum"));
 }
 
@@ -244,14 +244,14 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
         Failover{{"19 received terminated signal, shutting down...", "19.5 stopped peer B"}}
             .files());
     const auto& trace = etcd.run.trace;
-    Text told;
+    Text reported;
     for (const auto& each :
          explain::episodes::episodeLogOf(trace, etcd.run.states, EventId(trace->size()), {}).episodes) {
         const auto wording = explain::episodes::wordingOf(each, trace->about(), {});
-        told.push_back(fmt::format("{}\n{}", wording.title, fmt::join(wording.lines, "\n")));
+        reported.push_back(fmt::format("{}\n{}", wording.title, fmt::join(wording.lines, "\n")));
     }
-    EXPECT_EQ(told.size(), 2U);
-    EXPECT_EQ(told, etcd.summaries());
+    EXPECT_EQ(reported.size(), 2U);
+    EXPECT_EQ(reported, etcd.summaries());
     EXPECT_EQ(etcd.nodesOf(trace::Kind::Crash), Text{"n1"});
 }
 

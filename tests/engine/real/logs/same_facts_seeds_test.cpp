@@ -84,11 +84,11 @@ Text factsOfElections(const ForeignRun& run)
 {
     auto facts = run.each(trace::Kind::Say, [](EventId, const trace::Event& event) {
         std::istringstream lines(ForeignRun::textOf(event));
-        std::string told;
+        std::string reported;
         for (std::string line; std::getline(lines, line);) {
-            told += line.find("“") == line.npos ? line.substr(0, line.find(" ends at")) + "\n" : "";
+            reported += line.find("“") == line.npos ? line.substr(0, line.find(" ends at")) + "\n" : "";
         }
-        return told + std::to_string(event.at.time_since_epoch() / std::chrono::seconds(1));
+        return reported + std::to_string(event.at.time_since_epoch() / std::chrono::seconds(1));
     });
     for (const auto& member : run.run.trace->about().members) {
         facts.push_back(fmt::format("{} {} {}", member.name, run.last(member.name, "role"),

@@ -128,10 +128,10 @@ TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
     const EventId last(run.trace->size());
     const auto story =
         explain::episodes::episodeLogOf(run.trace, run.states, last, (*run.trace)[last].at);
-    const auto told = explain::episodes::wordingOf(story.episodes.back(), run.trace->about(), {});
-    EXPECT_EQ(told.title, "The request “order” failed");
+    const auto reported = explain::episodes::wordingOf(story.episodes.back(), run.trace->about(), {});
+    EXPECT_EQ(reported.title, "The request “order” failed");
     EXPECT_THAT(
-        told.lines,
+        reported.lines,
         testing::ElementsAre(
             "The cause: the call “charge” from orders to payment failed.",
             "Time spent: stock (32 ms), payment (16 ms), orders (8 ms) and network (6 ms)."));

@@ -39,7 +39,7 @@ inline Run runOfText(const std::string& text, std::string_view mapping = {})
 }
 
 template <class Words>
-Texts toldOf(const Run& run, Words words)
+Texts narrationOf(const Run& run, Words words)
 {
     Texts texts;
     forEach(*run.trace, EventId(1), EventId(run.trace->size()),
@@ -55,7 +55,7 @@ Texts toldOf(const Run& run, Words words)
 /// "n1 text" for the events that a line gave, in the order of the trace.
 inline Texts linesOfRun(const Run& run)
 {
-    return toldOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
+    return narrationOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
         const bool isLine = logged.line != 0 && !logged.text.empty() && !isNotChecked(event)
             && event.kind != trace::Kind::Say && event.kind != trace::Kind::Violation;
         return isLine ? run.trace->about().nameOf(event.node) + " " + logged.text : "";
@@ -66,7 +66,7 @@ inline Texts linesOfRun(const Run& run)
 inline Texts arrowsOfRun(const Run& run)
 {
     const auto& trace = *run.trace;
-    return toldOf(run, [&](EventId id, const trace::Event& event, const trace::Logged& logged) {
+    return narrationOf(run, [&](EventId id, const trace::Event& event, const trace::Logged& logged) {
         return event.kind != trace::Kind::Deliver
             ? ""
             : fmt::format("{}:{} {} {}:{}", trace.about().nameOf(event.peer),
@@ -88,7 +88,7 @@ inline Texts nodesOfRun(const Run& run)
 /// "broken 17 one vote a term", "suspect 17 …".
 inline Texts accusationsOf(const Run& run)
 {
-    return toldOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
+    return narrationOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
         const bool broken = event.kind == trace::Kind::Violation;
         const bool suspect = isNotChecked(event) && trace::textOf(event).starts_with("suspect");
         return broken || suspect

@@ -17,7 +17,7 @@ constexpr const char* wildTestBegins = "Test (2A): one ...\n";
 
 Texts wildSummariesOf(const Run& run)
 {
-    return toldOf(run, [](EventId, const trace::Event& event, const trace::Logged&) {
+    return narrationOf(run, [](EventId, const trace::Event& event, const trace::Logged&) {
         return event.kind == trace::Kind::Say ? trace::textOf(event) : "";
     });
 }

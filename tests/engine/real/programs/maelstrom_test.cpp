@@ -35,11 +35,11 @@ struct Tellers
     bool repairsOnRead = false;
     std::map<std::string, json::array> values{};
 
-    void tell(Rehearsal& run, const std::string& from, const json::array& told) const
+    void tell(Rehearsal& run, const std::string& from, const json::array& reported) const
     {
         for (const auto& node : nodes) {
             if (node != from) {
-                run.write(from, node, R"({"type":"tell","values":)" + jsonText(told) + "}");
+                run.write(from, node, R"({"type":"tell","values":)" + jsonText(reported) + "}");
             }
         }
     }

@@ -113,10 +113,10 @@ TEST_F(OwnNodes, ShowTheirMessagesNotesAndStates)
     tell("a");
     ASSERT_TRUE(hears("a"));
     const auto trace = now().branch().trace;
-    const auto told = all(Kind::Deliver, "tell").at(0);
-    EXPECT_EQ((*trace)[told].payload->describe().find("word")->asText(), "a");
+    const auto reported = all(Kind::Deliver, "tell").at(0);
+    EXPECT_EQ((*trace)[reported].payload->describe().find("word")->asText(), "a");
     EXPECT_EQ((*trace)[all(Kind::Note).at(0)].payload->describe().find("text")->asText(), "got a");
-    const auto before = now().branch().states->at(EventId(told.value - 1));
+    const auto before = now().branch().states->at(EventId(reported.value - 1));
     EXPECT_EQ(before.nodes[1].state.find("heard")->asText(), "");
     EXPECT_TRUE(now().checks.front().pending);
     act("stop");
@@ -219,15 +219,15 @@ TEST_F(OwnNodes, GetOnlyWhatIsPickedByHand)
     act("drop " + flight(0));
     act("duplicate " + flight(0));
     EXPECT_TRUE(all(Kind::Deliver, "tell").empty());
-    const auto told = flight(0);
-    act("delay " + told + " 10m");
-    EXPECT_EQ(flight(2), told);
-    act("pick " + told);
+    const auto reported = flight(0);
+    act("delay " + reported + " 10m");
+    EXPECT_EQ(flight(2), reported);
+    act("pick " + reported);
     EXPECT_TRUE(hears("b"));
     EXPECT_TRUE(all(Kind::Reply).empty()) << "no client gives up while the person thinks";
-    session->act("pick " + told, last()).value();
+    session->act("pick " + reported, last()).value();
     EXPECT_TRUE(
-        test::comesTrue([&] { return now().problem == "message " + told + " is not in flight"; }));
+        test::comesTrue([&] { return now().problem == "message " + reported + " is not in flight"; }));
     session->step(1);
     EXPECT_TRUE(flies(1));
 }

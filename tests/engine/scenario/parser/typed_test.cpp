@@ -240,10 +240,10 @@ TEST(LetName, StandsForItsNodeInEachKindOfQuery)
     expectPasses(start + "expect always old.up\nlet old = n1\ncrash old\nrun 5s");
     EXPECT_THAT(timedActsOf(*typedRun(start + "crash (term == old.term and id == old)").trace),
                 testing::ElementsAre("1 s crash (term == n3.term and id == n3)"));
-    const auto told =
+    const auto reported =
         typedRun(start + "say \"It leads.\" about old\nsay \"It too.\" about (id == old)");
     for (const auto line : {2U, 3U}) {
-        EXPECT_THAT(told.run->lines()[line].about->nodes, testing::ElementsAre(NodeId(3)));
+        EXPECT_THAT(reported.run->lines()[line].about->nodes, testing::ElementsAre(NodeId(3)));
     }
     EXPECT_THAT(typedRun(start + "expect old.crashed").run->failures().at(0).sentence(),
                 testing::HasSubstr("old.crashed is false"));

@@ -28,7 +28,7 @@ std::string clickedSession(const std::string& start, const std::map<int, std::st
     return session::scenarioOf(*plan, simulation.view());
 }
 
-MitigationResults mitigationsOf(const explain::incidents::ToldRun& run)
+MitigationResults mitigationsOf(const explain::incidents::ReportedRun& run)
 {
     return findMitigations(session::RunSoFar::of(run.recording),
                         run.incidents.at(run.incidents.size() - 1), {}, [](const MitigationResults&) {})
@@ -87,7 +87,7 @@ TEST_P(MitigationsIn, AClickedFaultHaveTheFiguresOfPlainRuns)
                                    protocol, settings, clients, load),
                        {{1220, fmt::format("crash {}", victim)}, {1920, "restart (not up)"}}, 2500);
     ASSERT_THAT(saved, testing::ContainsRegex("at #[0-9]+ crash"));
-    const explain::incidents::ToldRun run(saved);
+    const explain::incidents::ReportedRun run(saved);
     const auto found = mitigationsOf(run);
     EXPECT_EQ(found.baseline.impact, run.incidents.back().impact);
     EXPECT_EQ(recorded(found.baseline.scenario).trace->size(), run.trace().size());
@@ -108,7 +108,7 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
     const std::string own =
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=300ms electionTimeoutHigh=400ms";
     const auto* fault = "at 1510ms crash leader";
-    const auto found = mitigationsOf(explain::incidents::ToldRun(text(own, 7, fault)));
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(text(own, 7, fault)));
     ASSERT_EQ(found.impactMetric, Column::Outage);
     ASSERT_NE(found.winner(), nullptr);
     const auto& winner = *found.winner();
@@ -152,7 +152,7 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
 
 TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
 {
-    const auto found = mitigationsOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster saga clients=20 clientPatience=300ms\nload loop=open "
         "arrivals=even rate=10/s\nat 590ms crash orchestrator\nat 2s stop\n"));
     EXPECT_EQ(found.winner(), nullptr);
@@ -164,7 +164,7 @@ TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
 
 TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
 {
-    const auto found = mitigationsOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster replication acknowledge=async clients=20\nload loop=open arrivals=even rate=20/s "
         "mix=put:1\nat 400ms cut n1 n2\ncut n1 n3\nat 600ms crash n1\nat 1500ms stop\n"));
     EXPECT_EQ(found.impactMetric, Column::LostWrites);
@@ -177,7 +177,7 @@ TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
 
 TEST(Remedy, AShorterOutageIsNotBoughtWithLostWrites)
 {
-    const auto found = mitigationsOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster replication clients=20\nload loop=open arrivals=even rate=20/s mix=put:1\nat "
         "400ms cut n1 n2\ncut n1 n3\nat 800ms crash n1\nat 1700ms stop\n"));
     EXPECT_EQ(std::ranges::count(found.ranked, "async", &Mitigation::value), 0);
@@ -188,7 +188,7 @@ TEST(Remedy, AShorterOutageIsNotBoughtWithLostWrites)
 
 TEST(Remedy, ARetryStormIsEnded)
 {
-    const auto found = mitigationsOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster load_balancer release=0.5 backends=1 service=constant serviceTime=50ms "
         "cancels=false retryBudget=10 clients=40 clientTimeout=2s clientPatience=2s\n"
         "load loop=open arrivals=even rate=15/s\nat 500ms pause b1\nat 900ms resume b1\nat 3s "
@@ -225,7 +225,7 @@ TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
 
 TEST(Remedy, GivingTheVictimsKeysToAnotherNodeIsNoHelp)
 {
-    const auto found = mitigationsOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster partitioning tokens=6 clientTimeout=100ms clientPatience=200ms clients=20\n"
         "load loop=open rate=60/s arrivals=even keys=64\nat 300ms crash s3\nat 1200ms stop\n"));
     EXPECT_EQ(mitigationIn(found, "routers"), nullptr) << "their number only shifts the ring";
@@ -238,7 +238,7 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
                                 "upstreamTimeout=40ms clients=9 clientPatience=300ms backends=";
     const std::string lines =
         "\nload loop=open arrivals=even rate=5/s\nat 0.5s crash b1 for 1s # why\nat 9s stop\n";
-    const auto found = mitigationsOf(explain::incidents::ToldRun(cluster + "1" + lines));
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(cluster + "1" + lines));
     const auto* more = mitigationIn(found, "backends");
     ASSERT_NE(more, nullptr);
     EXPECT_EQ(more->scenario, cluster + "2" + lines);
@@ -251,7 +251,7 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
 
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)
 {
-    const auto found = mitigationsOf(explain::incidents::ToldRun(
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster raft nodes=3 clients=9 clientTimeout=50ms electionTimeoutLow=300ms "
         "electionTimeoutHigh=400ms\nat 800ms load loop=open arrivals=even rate=20/s\nat 1220ms "
         "crash leader\nat 2220ms stop\n"));

@@ -92,13 +92,13 @@ TEST(Statistics, AValueThatWinsMostSeedsButHasTheWorseTailIsToldAsThat)
     const auto figure = [](std::size_t which, std::size_t seed) {
         return which != 1 ? 10.0 : seed % 5 == 0 ? 100 : 9;
     };
-    const auto told = tellingOf(madeUp(100, figure, "mean p99"), {});
-    EXPECT_THAT(told.result,
+    const auto reported = tellingOf(madeUp(100, figure, "mean p99"), {});
+    EXPECT_THAT(reported.result,
                 testing::ContainsRegex("retries=2.* is usually better, but worse in the worst "
                                        "runs. It is ahead of retries=1 in 80 of 100 seeds"));
-    EXPECT_EQ(told.table[2].back(), "usually ahead");
+    EXPECT_EQ(reported.table[2].back(), "usually ahead");
     EXPECT_THAT(
-        told.remarks,
+        reported.remarks,
         testing::Contains("With 100 seeds, retries=1 cannot be told apart from retries=3."));
     EXPECT_THAT(madeUp(100, figure), hasRemark("But retries=2 is worse in the worst runs"));
     const auto tidy = [](std::size_t which, std::size_t seed) {

@@ -19,8 +19,8 @@ std::string narrationOf(const std::string& lines)
 /// What is said about the last line.
 std::string lastSentenceOf(const std::string& lines)
 {
-    const auto told = scenario::parser::parseScenario(narrationOf(lines)).value();
-    return std::get<scenario::parser::Say>(told.lines.at(told.lines.size() - 2).statement).text;
+    const auto reported = scenario::parser::parseScenario(narrationOf(lines)).value();
+    return std::get<scenario::parser::Say>(reported.lines.at(reported.lines.size() - 2).statement).text;
 }
 
 TEST(Narration, TheNetworkIsRepairedOnlyWhenItIs)

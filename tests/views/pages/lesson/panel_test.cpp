@@ -14,10 +14,10 @@ namespace {
 
 using Phase = Player::Phase;
 
-class ToldInPanel : public Told
+class ReportedInPanel : public Reported
 {
 protected:
-    ToldInPanel()
+    ReportedInPanel()
     {
         panel.resize(330, 760);
         panel.show();
@@ -55,7 +55,7 @@ protected:
     Panel panel{theme, run, player};
 };
 
-TEST_F(ToldInPanel, KeysGoOnAndBack)
+TEST_F(ReportedInPanel, KeysGoOnAndBack)
 {
     EXPECT_TRUE(shows("Three nodes wait."));
     QTest::keyClick(&panel, Qt::Key_Space);
@@ -68,7 +68,7 @@ TEST_F(ToldInPanel, KeysGoOnAndBack)
     EXPECT_EQ(player.phase(), Phase::Reading) << "also while a button has the focus";
 }
 
-TEST_F(ToldInPanel, NumbersChooseAnAnswer)
+TEST_F(ReportedInPanel, NumbersChooseAnAnswer)
 {
     toQuestion();
     ASSERT_EQ(player.phase(), Phase::Asking);
@@ -82,7 +82,7 @@ TEST_F(ToldInPanel, NumbersChooseAnAnswer)
     EXPECT_EQ(session->log[session->log.size() - 2], "answer n2");
 }
 
-TEST_F(ToldInPanel, VerdictShowsAnswerReasonAndEvent)
+TEST_F(ReportedInPanel, VerdictShowsAnswerReasonAndEvent)
 {
     toQuestion();
     button("n2")->click();
@@ -102,7 +102,7 @@ TEST_F(ToldInPanel, VerdictShowsAnswerReasonAndEvent)
     EXPECT_EQ(wanted[0][0].value<EventId>(), decided);
 }
 
-TEST_F(ToldInPanel, EndShowsTheScoreAndWhatComesNext)
+TEST_F(ReportedInPanel, EndShowsTheScoreAndWhatComesNext)
 {
     panel.setLesson({"An election",
                      "Raft",
@@ -129,7 +129,7 @@ TEST_F(ToldInPanel, EndShowsTheScoreAndWhatComesNext)
     EXPECT_EQ(next.count(), 1);
 }
 
-TEST_F(ToldInPanel, ScreenReadersHearTheText)
+TEST_F(ReportedInPanel, ScreenReadersHearTheText)
 {
     EXPECT_EQ(panel.accessibleDescription(), "Three nodes wait.");
     toQuestion();
@@ -137,7 +137,7 @@ TEST_F(ToldInPanel, ScreenReadersHearTheText)
     EXPECT_TRUE(panel.accessibleDescription().contains("with its key"));
 }
 
-TEST_F(Told, StripFollowsTheCursorWhileThePersonPlays)
+TEST_F(Reported, StripFollowsTheCursorWhileThePersonPlays)
 {
     Strip strip(theme, cursor, run, player);
     cursor.setEvent(EventId(3), run.now());
@@ -152,7 +152,7 @@ TEST_F(Told, StripFollowsTheCursorWhileThePersonPlays)
     EXPECT_TRUE(strip.isHidden());
 }
 
-TEST_F(Told, StripAsksWhileThePersonPlays)
+TEST_F(Reported, StripAsksWhileThePersonPlays)
 {
     Strip strip(theme, cursor, run, player);
     cursor.setFollowsEnd(true);

@@ -66,7 +66,7 @@ TEST(Story, TimeLeftShrinksWithEachText)
     EXPECT_EQ(timeLeft(outline, lines, 3, same), Duration{});
 }
 
-TEST_F(Told, StandsAtEachTextUntilThePersonGoesOn)
+TEST_F(Reported, StandsAtEachTextUntilThePersonGoesOn)
 {
     EXPECT_FALSE(player.isNarrating());
     player.goTo(0);
@@ -82,7 +82,7 @@ TEST_F(Told, StandsAtEachTextUntilThePersonGoesOn)
     EXPECT_EQ(player.phase(), Phase::Moving);
 }
 
-TEST_F(Told, EventsAppearOnlyWhenTheyAreTold)
+TEST_F(Reported, EventsAppearOnlyWhenTheyAreTold)
 {
     player.tell();
     player.goOn();
@@ -96,7 +96,7 @@ TEST_F(Told, EventsAppearOnlyWhenTheyAreTold)
     EXPECT_EQ(player.phase(), Phase::Asking);
 }
 
-TEST_F(Told, AnswerLeadsToTheEventThatDecides)
+TEST_F(Reported, AnswerLeadsToTheEventThatDecides)
 {
     player.tell();
     player.goOn();
@@ -118,7 +118,7 @@ TEST_F(Told, AnswerLeadsToTheEventThatDecides)
     EXPECT_EQ(player.score().wrong, std::vector<std::size_t>{1});
 }
 
-TEST_F(Told, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
+TEST_F(Reported, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
 {
     player.tell();
     player.goOn();
@@ -142,7 +142,7 @@ TEST_F(Told, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
     EXPECT_EQ(run.events(), end);
 }
 
-TEST_F(Told, BackShowsTheTextBefore)
+TEST_F(Reported, BackShowsTheTextBefore)
 {
     player.tell();
     player.goOn();
@@ -159,7 +159,7 @@ TEST_F(Told, BackShowsTheTextBefore)
     EXPECT_EQ(player.line()->text, "Three nodes wait.") << "back from the way";
 }
 
-TEST_F(Told, EndsWhenNothingMoreIsTold)
+TEST_F(Reported, EndsWhenNothingMoreIsTold)
 {
     player.tell();
     player.goOn();
@@ -173,7 +173,7 @@ TEST_F(Told, EndsWhenNothingMoreIsTold)
     EXPECT_EQ(player.line()->text, "That was all.");
 }
 
-TEST_F(Told, ExploringReturnsToTheSamePlace)
+TEST_F(Reported, ExploringReturnsToTheSamePlace)
 {
     player.goTo(0);
     player.tell();
@@ -185,7 +185,7 @@ TEST_F(Told, ExploringReturnsToTheSamePlace)
     EXPECT_EQ(cursor.event(), EventId(4));
 }
 
-TEST_F(Told, ReturningLeavesWhatThePersonTriedOnItsBranch)
+TEST_F(Reported, ReturningLeavesWhatThePersonTriedOnItsBranch)
 {
     player.goTo(0);
     player.tell();
@@ -199,7 +199,7 @@ TEST_F(Told, ReturningLeavesWhatThePersonTriedOnItsBranch)
     EXPECT_EQ(player.line()->text, "Three nodes wait.");
 }
 
-TEST_F(Told, AutomaticPaceGivesATextItsTime)
+TEST_F(Reported, AutomaticPaceGivesATextItsTime)
 {
     player.goTo(0);
     player.tell();
@@ -211,7 +211,7 @@ TEST_F(Told, AutomaticPaceGivesATextItsTime)
                                 test::longestWait.count()));
 }
 
-TEST_F(Told, ReducedMotionJumps)
+TEST_F(Reported, ReducedMotionJumps)
 {
     theme.setReducedMotion(true);
     player.tell();

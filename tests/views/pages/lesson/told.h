@@ -20,7 +20,7 @@ inline LineResult sayLine(std::size_t line, const std::string& text, EventId at 
     message.line = line;
     message.text = text;
     message.kind = LineResult::Kind::Say;
-    message.state = at ? LineResult::State::Told : LineResult::State::Ahead;
+    message.state = at ? LineResult::State::Narrated : LineResult::State::Ahead;
     message.at = at;
     return message;
 }
@@ -39,10 +39,10 @@ inline LineResult askLine(std::size_t line, const std::string& text, EventId at 
 
 /// A lesson of two texts with a question between them. The first text stands at event 4, the end of
 /// the run is event 18.
-class Told : public testing::Test
+class Reported : public testing::Test
 {
 protected:
-    Told()
+    Reported()
     {
         auto made = std::make_unique<testing_support::FakeSession>();
         session = made.get();
@@ -82,7 +82,7 @@ protected:
         session->change([&](session::Snapshot& snapshot) {
             auto& lesson = snapshot.lessons[line];
             lesson.at = at;
-            lesson.state = LineResult::State::Told;
+            lesson.state = LineResult::State::Narrated;
             if (lesson.kind == LineResult::Kind::Ask) {
                 lesson.state = LineResult::State::Waiting;
                 snapshot.question = session::Question{lesson.line, lesson.text, lesson.choices};

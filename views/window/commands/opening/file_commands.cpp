@@ -464,7 +464,7 @@ void FileCommands::announce(const QString& path, const QString& sentence)
 {
     emit saved();
     addRecent(path);
-    emit told(sentence.arg(path));
+    emit statusReported(sentence.arg(path));
 }
 
 bool FileCommands::hasUnsavedWork() const

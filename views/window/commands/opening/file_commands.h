@@ -134,7 +134,7 @@ signals:
     void logPasted(const QString& text);
     void saved();
     void recentChanged();
-    void told(const QString& message);
+    void statusReported(const QString& message);
     void clusterWanted(const QString& file);
 
 private:

@@ -43,7 +43,7 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
     actions.add("continueAsSimulation", tr("Continue as &simulation"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
     auto* watch = new LongWatch(shared.run, shared.cursor, this);
-    connect(watch, &LongWatch::told, this, &LiveCommands::told);
+    connect(watch, &LongWatch::statusReported, this, &LiveCommands::statusReported);
     connect(watch, &LongWatch::warned, this, &LiveCommands::warned);
 }
 

@@ -28,7 +28,7 @@ public:
 
 signals:
     void connected(const QString& title);
-    void told(const QString& message);
+    void statusReported(const QString& message);
     void warned(const QString& message);
 
 private:

@@ -46,7 +46,7 @@ struct FaultLedger::Entering
         describe::NodeNames names;
         names.name = [this](NodeId id) { return setup.member(id)->name; };
         row.end = std::move(end);
-        row.told.ending = sim::toLine(action, names, {});
+        row.reported.ending = sim::toLine(action, names, {});
     }
     void endsWith(const auto& end) { endsWith(end, end); }
 
@@ -55,7 +55,7 @@ struct FaultLedger::Entering
     void operator()(const faults::network::ClearRules&) { }
     void operator()(const faults::network::AddRule&)
     {
-        row.told.rule = network.rules().back().name;
+        row.reported.rule = network.rules().back().name;
     }
     void operator()(const faults::network::Resume&) { set({Kind::Pause}, false); }
 
@@ -132,19 +132,19 @@ struct FaultLedger::Entering
     }
 };
 
-void FaultLedger::enter(const Fault& fault, FaultInForce told,
+void FaultLedger::enter(const Fault& fault, FaultInForce reported,
                         const faults::network::Network& network, const node::Setup& setup)
 {
     constexpr std::size_t longestLine = 2000; // all of them must fit into the frame of a status
-    told.line = printable(told.line.empty()
+    reported.line = printable(reported.line.empty()
                               ? "a fault without a line"
-                              : describe::asUtf8(describe::utf8Prefix(told.line, longestLine)));
-    Entering entering{*this, network, setup, {std::move(told)}};
+                              : describe::asUtf8(describe::utf8Prefix(reported.line, longestLine)));
+    Entering entering{*this, network, setup, {std::move(reported)}};
     std::visit(entering, fault);
     m_rows.push_back(std::move(entering.row));
     std::erase_if(m_rows, [&](const Row& row) {
         return row.settings.empty()
-            && std::ranges::count(network.rules(), row.told.rule,
+            && std::ranges::count(network.rules(), row.reported.rule,
                                   &faults::network::Network::ActiveRule::name)
             == 0;
     });
@@ -153,7 +153,7 @@ void FaultLedger::enter(const Fault& fault, FaultInForce told,
 std::optional<Fault> FaultLedger::endOf(const std::string& line) const
 {
     const auto found = std::ranges::find_if(
-        m_rows, [&](const Row& row) { return row.told.rule.empty() && row.told.line == line; });
+        m_rows, [&](const Row& row) { return row.reported.rule.empty() && row.reported.line == line; });
     return found != m_rows.end() ? std::optional(found->end) : std::nullopt;
 }
 
@@ -167,7 +167,7 @@ FaultLedger::healsOf(const std::string& line, const node::Setup& setup) const
         for (const auto& [kind, from, to] : row.settings) {
             const bool isBoth = std::ranges::count(row.settings, Setting{kind, to, from}) > 0;
             // Both ends must write the same line, so that observers see one act.
-            if (row.told.line == line && kind == Setting::Kind::Cut && (!isBoth || from < to)
+            if (row.reported.line == line && kind == Setting::Kind::Cut && (!isBoth || from < to)
                 && setup.member(from) != nullptr && setup.member(to) != nullptr) {
                 const faults::network::Heal heal{
                     from, to, isBoth ? trace::Direction::Both : trace::Direction::OneWay};
@@ -182,9 +182,9 @@ void FaultLedger::addTo(NodeStatus& status, const faults::network::Network& netw
                         const node::Setup& setup) const
 {
     for (std::size_t rules = 0; const auto& row : m_rows) {
-        auto& told = status.faults.emplace_back(row.told);
-        if (!told.rule.empty()) {
-            told.ending = sim::toLine(faults::network::RemoveRule{std::to_string(++rules)}, {}, {});
+        auto& reported = status.faults.emplace_back(row.reported);
+        if (!reported.rule.empty()) {
+            reported.ending = sim::toLine(faults::network::RemoveRule{std::to_string(++rules)}, {}, {});
         }
     }
     for (const auto& peer : setup.members) {

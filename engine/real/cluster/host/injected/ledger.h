@@ -23,7 +23,7 @@ public:
     }
 
     /// The node has applied this fault, and its network is now as given. `told` has no ending yet.
-    void enter(const Fault&, FaultInForce told, const faults::network::Network&,
+    void enter(const Fault&, FaultInForce reported, const faults::network::Network&,
                const node::Setup&);
 
     /// What ends the fault that has this line, unless it is a message rule.
@@ -48,7 +48,7 @@ private:
 
     struct Row
     {
-        FaultInForce told;
+        FaultInForce reported;
         Fault end{};
         std::vector<Setting> settings{};
     };

@@ -48,9 +48,9 @@ public:
         tick();
         EXPECT_TRUE(testing::eventually([&] {
             tick();
-            const auto told = describe::fromBytes<Digests>(m_check.digests());
-            return told && told->newest.back().index == m_log.size()
-                && told->newest.back().history == historyAt(*m_node, m_log.size());
+            const auto reported = describe::fromBytes<Digests>(m_check.digests());
+            return reported && reported->newest.back().index == m_log.size()
+                && reported->newest.back().history == historyAt(*m_node, m_log.size());
         }));
     }
 

@@ -78,7 +78,7 @@ public:
                                           EventId(shown().size()), watcher.quietUntil());
     }
 
-    [[nodiscard]] std::string told() const
+    [[nodiscard]] std::string narration() const
     {
         return explain::episodes::textOf(story(), plan->about);
     }

@@ -45,7 +45,7 @@ protected:
         for (const auto& each : explain::episodes::flattened(story.episodes)) {
             EXPECT_TRUE(each.kind == explain::episodes::Kind::Start
                         || each.kind == explain::episodes::Kind::OfProtocol)
-                << run.told();
+                << run.narration();
         }
     }
 
@@ -82,12 +82,12 @@ TEST_F(LateInputs, AStallIsNotKnownAndThenFilledIn)
     const auto note = run.shown()[unknown().at(0)];
     EXPECT_LT(std::chrono::abs(note.at - Instant(2s)), 100ms);
     EXPECT_EQ(render::absenceWords(run.plan->about, note, {}).state, "no contact");
-    EXPECT_THAT(run.told(), HasSubstr("Lightcone loses contact"));
+    EXPECT_THAT(run.narration(), HasSubstr("Lightcone loses contact"));
     expectNoHarm();
     run.watcher.setStalled(leader, false);
     run.pass(1s);
     EXPECT_THAT(unknown(), ::testing::IsEmpty());
-    EXPECT_THAT(run.told(), ::testing::ContainsRegex("had no contact with n. for 4"));
+    EXPECT_THAT(run.narration(), ::testing::ContainsRegex("had no contact with n. for 4"));
     expectNoHarm();
 }
 
@@ -101,9 +101,9 @@ TEST_F(LateInputs, AHostWhoseLinkWasDownRemainsTheCause)
     run.pass(2s);
     run.watcher.setStalled(leader, false);
     run.pass(1s);
-    EXPECT_THAT(run.told(), ::testing::ContainsRegex("other nodes reached n. for (3.9|4)"));
-    EXPECT_THAT(run.told(), HasSubstr("took over"));
-    EXPECT_THAT(run.told(), Not(HasSubstr("cause is not known")));
+    EXPECT_THAT(run.narration(), ::testing::ContainsRegex("other nodes reached n. for (3.9|4)"));
+    EXPECT_THAT(run.narration(), HasSubstr("took over"));
+    EXPECT_THAT(run.narration(), Not(HasSubstr("cause is not known")));
 }
 
 TEST_F(LateInputs, AnOutageInAStallIsToldAfterwards)
@@ -139,7 +139,7 @@ TEST_F(LateInputs, ACrashStandsAtTheLastSignOfLifeAndHasAnInterval)
     run.pass(1s);
     EXPECT_LT(std::chrono::abs(run.shown()[run.all(Kind::Crash).at(0)].at - Instant(5s)), 100ms);
     EXPECT_EQ(run.shown()[run.all(Kind::Restart).at(0)].at, Instant(7s));
-    EXPECT_THAT(run.told(),
+    EXPECT_THAT(run.narration(),
                 ::testing::AllOf(HasSubstr("may be up to 2."), HasSubstr("loses contact"),
                                  Not(HasSubstr("filled in"))));
 }
@@ -158,8 +158,8 @@ TEST_F(LateInputs, StoppedNodesOfAnEarlierReleaseReturnWhenTheyRunAgain)
         run.watcher.setMuted(place, false);
     }
     run.pass(2s);
-    EXPECT_THAT(run.told(), ::testing::ContainsRegex("11.0.s [^\n]* again"));
-    EXPECT_THAT(run.told(), Not(HasSubstr("filled in")));
+    EXPECT_THAT(run.narration(), ::testing::ContainsRegex("11.0.s [^\n]* again"));
+    EXPECT_THAT(run.narration(), Not(HasSubstr("filled in")));
 }
 
 TEST_F(LateInputs, TheRunBeginsEarlierForAnOlderRecord)
@@ -177,7 +177,7 @@ TEST_F(LateInputs, TheRunBeginsEarlierForAnOlderRecord)
     EXPECT_EQ(run.timeOf(run.shown()[starts.at(0)].at), 0s);
     EXPECT_EQ(run.timeOf(run.shown()[starts.at(1)].at), 3s);
     EXPECT_EQ(run.shown().annotations().upTo(starts.at(2)).at(0).event, starts[1]);
-    EXPECT_THAT(run.told(), Not(HasSubstr("contact")));
+    EXPECT_THAT(run.narration(), Not(HasSubstr("contact")));
 }
 
 TEST_F(LateInputs, NotesFollowAndTheOldTraceStays)

@@ -71,7 +71,7 @@ TEST(InputMerge, SaysHowFarItIsBehind)
     InputMerge merge({NodeId(1)}, {});
     merge.opened(NodeId(1), {});
     EXPECT_EQ(merge.behind(seconds(1)), Duration::zero());
-    merge.told(NodeId(1), {at(0), at(40)}, seconds(1));
+    merge.addEntries(NodeId(1), {at(0), at(40)}, seconds(1));
     EXPECT_EQ(merge.behind(seconds(3)), seconds(42));
     EXPECT_FALSE(merge.hasCaughtUp());
 }

@@ -120,18 +120,18 @@ private:
     void expectNothingFalse()
     {
         using trace::Kind;
-        ASSERT_THAT(all(Kind::Violation), ::testing::IsEmpty()) << told();
+        ASSERT_THAT(all(Kind::Violation), ::testing::IsEmpty()) << narration();
         for (const auto kind : {Kind::Crash, Kind::Restart, Kind::Pause, Kind::Resume}) {
             for (const auto id : all(kind)) {
                 ASSERT_TRUE(
                     std::ranges::any_of(m_changes, [&](auto& each) { return shows(id, each); }))
                     << toText(timeOf(shown()[id].at)) << "\n"
-                    << told();
+                    << narration();
             }
         }
         for (const auto& [term, id] : shownLeaders()) {
             const auto [place, at] = leaders.at(term);
-            ASSERT_TRUE(shows(id, {shown()[id].kind, place, at})) << toText(at) << "\n" << told();
+            ASSERT_TRUE(shows(id, {shown()[id].kind, place, at})) << toText(at) << "\n" << narration();
         }
         for (const auto id : all(Kind::Reply)) {
             const auto& reply = shown()[id];
@@ -140,7 +140,7 @@ private:
                             && isAt(id, cluster.node(reply.peer).served.at(reply.request)))
                     << toText(timeOf(reply.at)) << " for " << toText(asked.at(reply.request))
                     << "\n"
-                    << told();
+                    << narration();
             }
         }
         for (const auto& outage : story().outages) {
@@ -149,7 +149,7 @@ private:
                     ASSERT_FALSE(at > timeOf(outage.from) + m_error
                                  && at < timeOf(outage.to) - m_error)
                         << "served at " << toText(at) << "\n"
-                        << told();
+                        << narration();
                 }
             }
         }
@@ -170,10 +170,10 @@ private:
                 std::ranges::count_if(all(change.kind), [&](auto id) { return shows(id, change); }),
                 1)
                 << toText(change.at) << "\n"
-                << told();
+                << narration();
         }
         for (const auto& [term, won] : leaders) {
-            ASSERT_TRUE(shownLeaders().contains(term) || !hasCome(won.first, won.second)) << told();
+            ASSERT_TRUE(shownLeaders().contains(term) || !hasCome(won.first, won.second)) << narration();
         }
         std::set<RequestId> answered;
         for (const auto id : all(trace::Kind::Reply)) {

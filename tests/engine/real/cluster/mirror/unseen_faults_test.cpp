@@ -37,7 +37,7 @@ protected:
         return explain::episodes::episodeLogOf(run.trace(), nullptr, EventId(run.trace()->size()), {});
     }
 
-    [[nodiscard]] std::string told() const
+    [[nodiscard]] std::string narration() const
     {
         return explain::episodes::textOf(story(), watcher->trace->about());
     }
@@ -60,15 +60,15 @@ TEST_P(UnseenFaults, TwoSlowDisksAreWhyALeaderStepsDown)
     watch(2s, true);
     const std::array followers{"n2 and n3", "n1 and n3", "n1 and n2"};
     EXPECT_THAT(
-        told(),
+        narration(),
         ::testing::HasSubstr(std::string("the disks of ") + followers.at(leader) + " were slow"));
 }
 
 TEST_P(UnseenFaults, AFrozenLeaderHasNoSlowDisk)
 {
     freezeLeader();
-    EXPECT_THAT(told(), ::testing::HasSubstr("The previous leader was"));
-    EXPECT_THAT(told(), ::testing::Not(::testing::HasSubstr("disk")));
+    EXPECT_THAT(narration(), ::testing::HasSubstr("The previous leader was"));
+    EXPECT_THAT(narration(), ::testing::Not(::testing::HasSubstr("disk")));
 }
 
 TEST_P(UnseenFaults, OneSlowDiskIsNotWhyAFrozenLeaderIsMissed)
@@ -76,7 +76,7 @@ TEST_P(UnseenFaults, OneSlowDiskIsNotWhyAFrozenLeaderIsMissed)
     afterLeader(1).slowDisk(600ms);
     watch(1s + GetParam() * 70ms, true);
     freezeLeader();
-    EXPECT_THAT(told(), ::testing::Not(::testing::HasSubstr("because the disk")));
+    EXPECT_THAT(narration(), ::testing::Not(::testing::HasSubstr("because the disk")));
 }
 
 TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
@@ -94,11 +94,11 @@ TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
     watch(1s, true);
     const auto late = story();
     for (const auto& each : explain::episodes::flattened(late.episodes)) {
-        EXPECT_LT(each.cost.unserved, 1s) << told();
+        EXPECT_LT(each.cost.unserved, 1s) << narration();
         EXPECT_FALSE(each.is(explain::episodes::Type::Elected) && (each.former || each.follows))
-            << told();
+            << narration();
     }
-    EXPECT_THAT(told(), ::testing::HasSubstr("did before is not recorded"));
+    EXPECT_THAT(narration(), ::testing::HasSubstr("did before is not recorded"));
     EXPECT_EQ(late.present.leaders.size(), 1U);
 }
 

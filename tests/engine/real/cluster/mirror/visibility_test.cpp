@@ -133,14 +133,14 @@ protected:
 
     static void expectRemoved(const trace::TracePtr& trace, NodeId id)
     {
-        const auto told = storyIn(trace);
-        EXPECT_TRUE(told.present.removed == std::vector{id});
+        const auto reported = storyIn(trace);
+        EXPECT_TRUE(reported.present.removed == std::vector{id});
         EXPECT_EQ(
-            told.present.down.size() + told.present.silent.size() + told.present.unseen.size(), 0U);
-        for (const auto& each : told.findings) {
+            reported.present.down.size() + reported.present.silent.size() + reported.present.unseen.size(), 0U);
+        for (const auto& each : reported.findings) {
             EXPECT_FALSE(each.kind == explain::episodes::Kind::Fault && each.open) << each.name();
         }
-        EXPECT_EQ(render::unstartedWords(trace->about(), trace.get(), id, told.last, {}),
+        EXPECT_EQ(render::unstartedWords(trace->about(), trace.get(), id, reported.last, {}),
                   "removed");
         render::OverviewIndex overview(trace);
         overview.grow();

@@ -479,15 +479,15 @@ TEST(LiveSession, SimulationKeepsLinkAndDiskFaults)
                              "disk n2 slow=4ms", "rule drop RequestVote from n3"}) {
         ASSERT_TRUE(run.act(line, EventId(run.snapshot().branch().events))) << line;
     }
-    const auto told = [&](Kind kind) {
+    const auto reported = [&](Kind kind) {
         return countOf(run, [kind](const auto& event) { return event.kind == kind; });
     };
     ASSERT_TRUE(eventually([&] {
-        return told(Kind::Cut) == 2 && told(Kind::Link) == 1 && told(Kind::Disk) == 1
-            && told(Kind::Rule) == 1;
+        return reported(Kind::Cut) == 2 && reported(Kind::Link) == 1 && reported(Kind::Disk) == 1
+            && reported(Kind::Rule) == 1;
     })) << run.snapshot().problem
-        << fmt::format(" {} cuts, {} links, {} disks, {} rules", told(Kind::Cut), told(Kind::Link),
-                       told(Kind::Disk), told(Kind::Rule));
+        << fmt::format(" {} cuts, {} links, {} disks, {} rules", reported(Kind::Cut), reported(Kind::Link),
+                       reported(Kind::Disk), reported(Kind::Rule));
     run.fork(EventId(run.snapshot().branch().events), "what if");
     ASSERT_TRUE(eventually([&] { return run.snapshot().branches.size() == 2; }))
         << run.snapshot().problem;

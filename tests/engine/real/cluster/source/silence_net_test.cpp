@@ -9,7 +9,7 @@
 namespace lightcone::session {
 namespace {
 
-std::string toldBy(const Session& session)
+std::string narrationBy(const Session& session)
 {
     const auto branch = session.snapshot().branch();
     return textOf(
@@ -20,7 +20,7 @@ std::string toldBy(const Session& session)
 bool comesToTell(const Session& session, const char* text)
 {
     return real::cluster::testing::eventually(
-        [&] { return toldBy(session).find(text) != std::string::npos; }, std::chrono::seconds(60));
+        [&] { return narrationBy(session).find(text) != std::string::npos; }, std::chrono::seconds(60));
 }
 
 TEST(SilentNodes, AreRecordedWhileTheirConnectionsStayOpen)
@@ -47,7 +47,7 @@ TEST(SilentNodes, AreRecordedWhileTheirConnectionsStayOpen)
     ASSERT_TRUE(allHave(trace::isStep));
     EXPECT_TRUE(nodes.run([&] { return allHaveNote(trace::unheardNote); })); // it blocks them
     EXPECT_TRUE(allHaveNote(trace::heardAgainNote));
-    EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("loses contact")));
+    EXPECT_THAT(narrationBy(*session), ::testing::Not(::testing::HasSubstr("loses contact")));
 }
 
 TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
@@ -87,8 +87,8 @@ TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)
         session->fork(EventId(session->snapshot().branch().events), std::to_string(branches));
         ASSERT_TRUE(real::cluster::testing::eventually(
             [&] { return session->snapshot().branches.size() == branches; }));
-        EXPECT_THAT(toldBy(*session), ::testing::HasSubstr("No requests are being observed"));
-        EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("injected by ann")));
+        EXPECT_THAT(narrationBy(*session), ::testing::HasSubstr("No requests are being observed"));
+        EXPECT_THAT(narrationBy(*session), ::testing::Not(::testing::HasSubstr("injected by ann")));
     }
 }
 
@@ -127,7 +127,7 @@ TEST(WatchedNodes, DoNotLagBeforeTheirRecordBegins)
     ASSERT_TRUE(hasApplied(NodeId(3)));
     const auto session = real::cluster::connect(nodes.plan(), {}).value();
     ASSERT_TRUE(comesToTell(*session, "n3 is back"));
-    EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("behind")));
+    EXPECT_THAT(narrationBy(*session), ::testing::Not(::testing::HasSubstr("behind")));
 }
 
 } // namespace

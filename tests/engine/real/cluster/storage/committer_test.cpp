@@ -78,7 +78,7 @@ protected:
             std::move(storage), context.get_executor(),
             [this](std::uint64_t upTo) {
                 EXPECT_FALSE(failure) << "nothing is durable after a failure";
-                told.push_back(upTo);
+                reported.push_back(upTo);
                 EXPECT_EQ(committer->synced(), upTo);
                 EXPECT_EQ(linesOn(committer->disk()).size(), upTo + linesBefore);
             },
@@ -129,7 +129,7 @@ protected:
     boost::asio::executor_work_guard<boost::asio::io_context::executor_type> alive{
         context.get_executor()};
     std::unique_ptr<Committer> committer;
-    std::vector<std::uint64_t> told;
+    std::vector<std::uint64_t> reported;
     std::optional<Error> failure;
     std::size_t linesBefore = 0;
     int syncsAtStart = 0;
@@ -149,7 +149,7 @@ TEST_P(CommitterTest, OneSyncCoversAllQueuedWrites)
     EXPECT_EQ(committer->synced(), 0U);
     gate.open();
     untilSynced(101);
-    EXPECT_EQ(told.back(), 101U);
+    EXPECT_EQ(reported.back(), 101U);
     EXPECT_EQ(gate.logSyncs(), syncsAtStart + 2);
 }
 
@@ -189,7 +189,7 @@ TEST_P(CommitterTest, AfterAFailureNothingIsAcknowledged)
     committer.reset();
     context.restart();
     context.poll();
-    EXPECT_THAT(told, ElementsAre(1));
+    EXPECT_THAT(reported, ElementsAre(1));
 }
 
 TEST_P(CommitterTest, InjectedFullDiskStopsIt)
@@ -199,7 +199,7 @@ TEST_P(CommitterTest, InjectedFullDiskStopsIt)
     committer->write(line("x"), Sync::Forced);
     until([&] { return failure.has_value(); });
     EXPECT_THAT(failure->message, HasSubstr("the disk is full (an injected fault)"));
-    EXPECT_TRUE(told.empty());
+    EXPECT_TRUE(reported.empty());
 }
 
 /// A limit of the operating system: the file cannot grow, but the process must survive.
@@ -230,7 +230,7 @@ TEST_P(CommitterTest, FileSizeLimitStopsIt)
     until([&] { return failure.has_value(); });
     ASSERT_EQ(::setrlimit(RLIMIT_FSIZE, &before), 0);
     EXPECT_THAT(failure->message, HasSubstr("File too large"));
-    const auto acknowledged = told.back();
+    const auto acknowledged = reported.back();
     EXPECT_LT(acknowledged, 101U);
     committer.reset();
     EXPECT_GE(linesOn(openStorage()->disk()).size(), acknowledged);
@@ -278,7 +278,7 @@ TEST_P(CommitterTest, QueuedWritesAreDurableAtTheEnd)
     committer.reset();
     context.restart();
     context.poll();
-    const auto heard = told.size();
+    const auto heard = reported.size();
     EXPECT_EQ(heard, 0U) << "no callback comes after the end";
     EXPECT_EQ(linesOn(openStorage()->disk()).size(), 50U);
 }

@@ -65,8 +65,8 @@ public:
     [[nodiscard]] std::vector<Entry> entries() const
     {
         std::vector<Entry> found;
-        for (const auto& told : all<InputBatch>()) {
-            auto read = entriesOf(told.stretch);
+        for (const auto& reported : all<InputBatch>()) {
+            auto read = entriesOf(reported.stretch);
             EXPECT_TRUE(read) << read.error().text();
             found.insert(found.end(), read->begin(), read->end());
         }

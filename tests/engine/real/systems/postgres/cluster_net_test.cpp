@@ -266,17 +266,17 @@ TEST_F(PostgresCluster, IsWatchedOverTlsAndTellsItsSlotsAndPreparedTransactions)
 
     watch.authority = foreign.path("own.pem");
     const auto watched = watchSystem(watch, {}).value();
-    std::string told;
+    std::string reported;
     for (const auto end = cluster.loop.now() + std::chrono::seconds(60);
-         (told.find("n1 had a prepared") == std::string::npos
-          || told.find("Alarm") == std::string::npos)
+         (reported.find("n1 had a prepared") == std::string::npos
+          || reported.find("Alarm") == std::string::npos)
          && cluster.loop.now() < end;
          cluster.turn()) {
         const auto branch = watched->snapshot().branch();
-        told = episodesIn(branch.states, branch.trace, branch.events);
+        reported = episodesIn(branch.states, branch.trace, branch.events);
     }
-    EXPECT_THAT(told, HasSubstr("n1 had a prepared transaction for more than a second"));
-    EXPECT_THAT(told, HasSubstr("Alarm: n1: slot forgotten is inactive"));
+    EXPECT_THAT(reported, HasSubstr("n1 had a prepared transaction for more than a second"));
+    EXPECT_THAT(reported, HasSubstr("Alarm: n1: slot forgotten is inactive"));
 }
 
 TEST_F(PostgresCluster, AWatchFollowsTheStreamsThatServersReport)
@@ -316,21 +316,21 @@ TEST_F(PostgresCluster, AWatchFollowsTheStreamsThatServersReport)
                 + " PUBLICATION p WITH (copy_data = false)");
     const auto watched = watchSystem(watch, {}).value();
     const auto tells = [&](const std::string& pattern) {
-        std::string told;
-        const auto fits = [&] { return testing::Value(told, ContainsRegex(pattern)); };
+        std::string reported;
+        const auto fits = [&] { return testing::Value(reported, ContainsRegex(pattern)); };
         for (const auto end = cluster.loop.now() + std::chrono::seconds(60);
              !fits() && cluster.loop.now() < end; cluster.turn()) {
             const auto branch = watched->snapshot().branch();
             const auto& about = branch.trace->about();
-            told = episodesIn(branch.states, branch.trace, branch.events);
+            reported = episodesIn(branch.states, branch.trace, branch.events);
             for (const auto& node : branch.states->at(EventId(branch.events)).nodes) {
                 if (node.state.exists()) {
-                    told += about.nameOf(node.id) + " from "
+                    reported += about.nameOf(node.id) + " from "
                         + describe::toText(*node.state.find("sources"), about.names());
                 }
             }
         }
-        return testing::AssertionResult(fits()) << told;
+        return testing::AssertionResult(fits()) << reported;
     };
     // Both clusters have a server that calls itself n1.
     ASSERT_TRUE(

@@ -72,15 +72,15 @@ protected:
     /// Waits until the story has the text after `from`.
     testing::AssertionResult says(const std::string& text, const std::string& from = "Now:")
     {
-        std::string told;
+        std::string reported;
         const auto holds = until([&] {
             const auto branch = run->snapshot().branch();
-            told = textOf(
+            reported = textOf(
                 explain::episodes::episodeLogOf(branch.trace, branch.states, EventId(branch.events), {}),
                 branch.trace->about());
-            return told.find(text, told.find(from)) != std::string::npos;
+            return reported.find(text, reported.find(from)) != std::string::npos;
         });
-        return testing::AssertionResult(holds) << told;
+        return testing::AssertionResult(holds) << reported;
     }
 
     static std::string wordsIn(const trace::Trace& trace)

@@ -35,15 +35,15 @@ public:
     ColumnWriter(const LessonMachine& machine, const ColumnHost& host)
         : m_machine(machine)
         , m_host(host)
-        , m_trial(machine.trial())
-        , m_wording{machine.offers(), m_trial, machine.words().translate, host.words}
+        , m_attempt(machine.attempt())
+        , m_wording{machine.offers(), m_attempt, machine.words().translate, host.words}
     {
     }
 
     Column write()
     {
         if (!m_machine.isTelling()) {
-            tellTrial();
+            addAttempt();
         } else if (m_machine.hasEnded()) {
             tellEnd();
         } else if (const auto* line = m_machine.line()) {
@@ -196,16 +196,16 @@ private:
         add(Kind::Note, m_host.howToAct);
     }
 
-    void tellTrial()
+    void addAttempt()
     {
         const auto& all = m_machine.offers();
         if (m_host.mistake != nullptr) {
             tellMistake();
-        } else if (m_trial.task) {
-            const auto& task = all.tasks[*m_trial.task];
-            m_trial.mode == Trial::Mode::Solution ? tellSolution(task) : tellTask(task);
-        } else if (m_trial.mode == Trial::Mode::Try) {
-            tellTry(all.tries[m_trial.tried]);
+        } else if (m_attempt.task) {
+            const auto& task = all.tasks[*m_attempt.task];
+            m_attempt.mode == AttemptState::Mode::Solution ? tellSolution(task) : tellTask(task);
+        } else if (m_attempt.mode == AttemptState::Mode::Try) {
+            tellTry(all.tries[m_attempt.tried]);
         } else if (const auto compared = m_wording.comparison()) {
             addText(compared->title);
             addFigures();
@@ -261,14 +261,14 @@ private:
     {
         add(Kind::Earlier, own("Task"));
         addText(translated(task.text));
-        if (m_trial.status.state == TaskStatus::State::Solved) {
+        if (m_attempt.status.state == TaskStatus::State::Solved) {
             add(Kind::Right, own("Solved"));
             return;
         }
-        if (m_machine.isSolved(m_trial.task.value_or(0))) {
+        if (m_machine.isSolved(m_attempt.task.value_or(0))) {
             add(Kind::Right, own("You solved it before, and that counts. In this attempt:"));
         }
-        const bool isLost = !m_trial.counts || m_trial.status.state == TaskStatus::State::Failed;
+        const bool isLost = !m_attempt.counts || m_attempt.status.state == TaskStatus::State::Failed;
         // The standing changes its height with each click, so the buttons come first.
         for (std::size_t i = 0; !isLost && i < task.buttons.size(); ++i) {
             add(Kind::Button, translated(task.buttons[i].label), fmt::format("taskButton {}", i));
@@ -277,14 +277,14 @@ private:
         if (m_machine.held()) {
             m_column.entries.push_back({Kind::Bar});
         }
-        if (m_trial.showsHint) {
+        if (m_attempt.showsHint) {
             tellHint(task);
         }
         if (!isLost) {
             addFigures();
             add(Kind::Note, m_host.howToAct);
         }
-        if (!m_trial.showsHint && !(task.hint.empty() && requestsOf(task).empty())) {
+        if (!m_attempt.showsHint && !(task.hint.empty() && requestsOf(task).empty())) {
             add(Kind::Link, own("Show a hint"), "hint");
         }
         if (!task.solution.empty()) {
@@ -308,7 +308,7 @@ private:
 
     const LessonMachine& m_machine;
     const ColumnHost& m_host;
-    const Trial& m_trial;
+    const AttemptState& m_attempt;
     TrialWording m_wording;
     Column m_column;
 };
@@ -339,11 +339,11 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Wor
 {
     using Kind = OfferGroup::Kind;
     const auto& all = machine.offers();
-    const auto& trial = machine.trial();
+    const auto& trial = machine.attempt();
     const auto& reported = machine.words().translate;
     // While the reader works on a task, its text, buttons and hint need the room.
     const bool isIdle = machine.hasEnded()
-        && (!trial.task || trial.mode != Trial::Mode::FreePlay
+        && (!trial.task || trial.mode != AttemptState::Mode::FreePlay
             || trial.status.state == TaskStatus::State::Solved);
     std::vector<OfferGroup> groups{{Kind::Tries, phrased(words, "Try it"), isIdle}};
     const auto add = [&](std::string text, std::string input, bool isOn) {
@@ -353,7 +353,7 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Wor
     for (std::size_t i = 0; i < all.tries.size(); ++i) {
         if (!all.tries[i].lines.empty()) {
             add(reported(all.tries[i].button), fmt::format("try {}", i),
-                trial.mode == Trial::Mode::Try && trial.tried == i);
+                trial.mode == AttemptState::Mode::Try && trial.tried == i);
             groups.back().tips.push_back(reported(all.tries[i].text));
         }
     }
@@ -378,7 +378,7 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Wor
 std::vector<std::string> follow(LessonMachine& machine, std::string_view input)
 {
     const auto& all = machine.offers();
-    const auto task = machine.trial().task;
+    const auto task = machine.attempt().task;
     std::string verb;
     auto index = std::string::npos;
     auto choice = std::string::npos;

@@ -134,7 +134,7 @@ void LessonDriver::choose(const scenario::parser::Setting& setting)
 
 Result<TaskStatus> LessonDriver::attempt(std::size_t task, const Variation& variation)
 {
-    const auto& trial = m_machine.trial();
+    const auto& trial = m_machine.attempt();
     m_problem = "the lesson has no such task, or no text";
     m_machine.startTask(task);
     settle();

@@ -46,7 +46,7 @@ struct Bookmark
 };
 
 /// What the reader does with a lesson's tries, tasks and controls.
-struct Trial
+struct AttemptState
 {
     enum class Mode : std::uint8_t { FreePlay, Try, Solution };
 
@@ -231,7 +231,7 @@ public:
     [[nodiscard]] std::vector<scenario::parser::ExerciseDiagnostic> typos() const;
     /// Whether a control can be used now: from the text that speaks of it.
     [[nodiscard]] bool isOffered(std::size_t control) const;
-    [[nodiscard]] const Trial& trial() const { return m_trial; }
+    [[nodiscard]] const AttemptState& attempt() const { return m_attempt; }
     /// How much of the time has passed for which the task's step must hold, from 0 to 1.
     [[nodiscard]] std::optional<double> held() const;
     /// Whether a line of the try did not come true. The lesson's own lines do not count.
@@ -339,7 +339,7 @@ private:
     void land();
 
     // machine_offers.cpp: tries, tasks and controls
-    void forgetTrial();
+    void resetAttempt();
     void compare();
     void dropChecker();
     void createChecker();
@@ -381,7 +381,7 @@ private:
     bool m_plays = false; ///< set aside, the run goes on, also on another branch
     bool m_wantsPlay = false; ///< as soon as the engine has executed all commands
 
-    Trial m_trial;
+    AttemptState m_attempt;
     session::BranchId m_resumed{}; ///< it shares no events with the story, but has the same ones
     bool m_hurries = false;
     std::set<std::size_t> m_solved;

@@ -106,8 +106,8 @@ void LessonMachine::acted()
         setAside();
         m_waits = m_plays = m_wantsPlay = true;
         // A solution that the reader goes on from is not the reader's own.
-        m_trial.task = m_trial.mode == Trial::Mode::Solution ? std::nullopt : m_trial.task;
-        m_trial.mode = Trial::Mode::FreePlay;
+        m_attempt.task = m_attempt.mode == AttemptState::Mode::Solution ? std::nullopt : m_attempt.task;
+        m_attempt.mode = AttemptState::Mode::FreePlay;
     }
     if (m_left && m_left->branch == m_snapshot.current) {
         m_left->changed = true;

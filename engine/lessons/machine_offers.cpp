@@ -40,11 +40,11 @@ std::vector<scenario::parser::ExerciseDiagnostic> LessonMachine::typos() const
     return plan ? typosInOffers(**plan) : offers().typos;
 }
 
-void LessonMachine::forgetTrial()
+void LessonMachine::resetAttempt()
 {
-    m_trial = {};
+    m_attempt = {};
     for (const auto& control : offers().controls) {
-        m_trial.chosen.push_back(control.initial);
+        m_attempt.chosen.push_back(control.initial);
     }
     dropChecker();
     ++m_jobs.at(static_cast<std::size_t>(LessonJob::Kind::Comparing));
@@ -57,9 +57,9 @@ void LessonMachine::startTry(std::size_t index)
         return;
     }
     const auto& tried = offers().tries.at(index);
-    forgetTrial();
-    m_trial.mode = Trial::Mode::Try;
-    m_trial.tried = index;
+    resetAttempt();
+    m_attempt.mode = AttemptState::Mode::Try;
+    m_attempt.tried = index;
     showVariant(lessonWith(*m_lesson, tried.lines, tried.then), m_words.translate(tried.button),
                 Awaited::FromWhereItParts);
 }
@@ -67,7 +67,7 @@ void LessonMachine::startTry(std::size_t index)
 void LessonMachine::showOtherRun(std::string scenario, std::string name)
 {
     if (hasEnded()) {
-        forgetTrial();
+        resetAttempt();
         showVariant(std::move(scenario), std::move(name), Awaited::FromWhereItParts);
     }
 }
@@ -86,10 +86,10 @@ void LessonMachine::startTask(std::size_t index)
     if (!hasEnded() || index >= offers().tasks.size()) {
         return;
     }
-    const bool hint = m_trial.showsHint && m_trial.task == index;
-    forgetTrial();
-    m_trial.task = index;
-    m_trial.showsHint = hint;
+    const bool hint = m_attempt.showsHint && m_attempt.task == index;
+    resetAttempt();
+    m_attempt.task = index;
+    m_attempt.showsHint = hint;
     setAside();
     m_variant = Awaited::Nothing;
     m_plays = m_wantsPlay = false;
@@ -111,9 +111,9 @@ void LessonMachine::resumeTask(std::size_t index, session::BranchId branch,
         || !std::ranges::equal(chosen, offers().controls, fits)) {
         return;
     }
-    forgetTrial();
-    m_trial.task = index;
-    m_trial.chosen = chosen;
+    resetAttempt();
+    m_attempt.task = index;
+    m_attempt.chosen = chosen;
     m_resumed = branch;
     setAside();
     send({.kind = Command::SwitchTo, .number = branch.value});
@@ -122,20 +122,20 @@ void LessonMachine::resumeTask(std::size_t index, session::BranchId branch,
 
 void LessonMachine::showHint()
 {
-    m_trial.showsHint = m_output.changed = true;
+    m_attempt.showsHint = m_output.changed = true;
 }
 
 void LessonMachine::showSolution()
 {
-    const auto task = m_trial.task;
+    const auto task = m_attempt.task;
     if (!task) {
         return;
     }
-    forgetTrial();
-    m_trial.task = task;
-    m_trial.mode = Trial::Mode::Solution;
+    resetAttempt();
+    m_attempt.task = task;
+    m_attempt.mode = AttemptState::Mode::Solution;
     for (std::size_t i = 0; i < offers().controls.size(); ++i) {
-        m_trial.chosen[i] = choiceAfter(offers().tasks[*task].solution, offers().controls[i]);
+        m_attempt.chosen[i] = choiceAfter(offers().tasks[*task].solution, offers().controls[i]);
     }
     showVariant(lessonWith(*m_lesson, offers().tasks[*task].solution),
                 render::fill(m_words.solution, {std::to_string(*task + 1)}),
@@ -159,13 +159,13 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
         return;
     }
     // If the previous choice has not run yet, this one replaces it.
-    const bool replaces = m_variant != Awaited::Nothing && m_trial.comparison;
+    const bool replaces = m_variant != Awaited::Nothing && m_attempt.comparison;
     // Any other choice continues the current branch. A pending command may switch that branch.
     if (m_phase == Phase::Trying && m_waits && !replaces) {
-        m_trial.deferred.emplace_back(control, choice);
+        m_attempt.deferred.emplace_back(control, choice);
         return;
     }
-    if (choice == m_trial.chosen[control]) {
+    if (choice == m_attempt.chosen[control]) {
         return;
     }
     holdStill();
@@ -183,18 +183,18 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
         m_compared = variationIn(*m_lesson, lessonEnd(), *branch().trace,
                                  isWhole ? EventId(branch().events) : m_cursor.event,
                                  isWhole ? branch().now : m_cursor.instant);
-    } else if (const auto& waiting = *m_trial.comparison; waiting.control != control) {
+    } else if (const auto& waiting = *m_attempt.comparison; waiting.control != control) {
         m_compared = withChoice(m_compared, offers().controls[waiting.control], waiting.choices[1]);
     }
     const bool isDone =
-        m_trial.mode == Trial::Mode::Solution || m_trial.status.state == TaskStatus::State::Solved;
-    m_trial.task = isDone ? std::nullopt : m_trial.task;
-    m_trial.mode = Trial::Mode::FreePlay;
-    m_trial.comparison = {control, {std::exchange(m_trial.chosen[control], choice), choice}};
+        m_attempt.mode == AttemptState::Mode::Solution || m_attempt.status.state == TaskStatus::State::Solved;
+    m_attempt.task = isDone ? std::nullopt : m_attempt.task;
+    m_attempt.mode = AttemptState::Mode::FreePlay;
+    m_attempt.comparison = {control, {std::exchange(m_attempt.chosen[control], choice), choice}};
     auto text = scenarioOf(*m_lesson, lessonEnd(), withChoice(m_compared, which, choice));
     // Without a load, all that a setting changes has happened by now. So it is shown again.
     // A task needs the end at once, because its acts follow there.
-    const bool goesOn = which.setting.empty() || hasLoad(text) || m_trial.task;
+    const bool goesOn = which.setting.empty() || hasLoad(text) || m_attempt.task;
     showVariant(std::move(text),
                 render::fill(m_words.choice,
                              {m_words.translate(which.label),
@@ -206,7 +206,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
 void LessonMachine::compare()
 {
     const auto measure = [lesson = m_lesson, end = lessonEnd(), before = m_compared,
-                          compared = m_trial.comparison.value()](const Progress& progress) {
+                          compared = m_attempt.comparison.value()](const Progress& progress) {
         const auto& control = lesson->offers.controls[compared.control];
         const auto of = [&](std::size_t choice) {
             return figuresOf(*lesson, end, before, control, choice, progress);
@@ -245,14 +245,14 @@ void LessonMachine::createChecker()
     const EventId all(branch().events);
     const auto variation = variationIn(*m_lesson, lessonEnd(), *trace, {}, {});
     const auto end = lessonEndIn(*m_lesson, lessonEnd(), *trace, all);
-    auto made = end ? TaskChecker::of(offers().tasks[m_trial.task.value()], trace, end->event,
+    auto made = end ? TaskChecker::of(offers().tasks[m_attempt.task.value()], trace, end->event,
                                     !variation.settings.empty())
                     : fail("a line of the lesson fails with these choices");
     m_taskCheck.trace = trace;
-    m_trial.status = {};
-    m_trial.counts = !variation.isShown && !(end && forksBefore(end->event));
-    m_trial.problem = made ? std::string() : made.error().message;
-    if (made && m_trial.counts) {
+    m_attempt.status = {};
+    m_attempt.counts = !variation.isShown && !(end && forksBefore(end->event));
+    m_attempt.problem = made ? std::string() : made.error().message;
+    if (made && m_attempt.counts) {
         m_taskCheck.checker = std::make_shared<TaskChecker>(std::move(*made));
         m_taskCheck.after = end->event;
     }
@@ -262,7 +262,7 @@ void LessonMachine::createChecker()
 /// Time stands still once no further event is possible, but a step may have to last.
 void LessonMachine::waitForStep()
 {
-    const auto& status = m_trial.status;
+    const auto& status = m_attempt.status;
     if (!status.holdsSince || !m_snapshot.finished || m_limit) {
         return;
     }
@@ -278,11 +278,11 @@ void LessonMachine::hurry()
 {
     using session::Pace;
     m_hurries = m_hurries && m_snapshot.running;
-    const bool holds = m_trial.status.holdsSince.has_value();
+    const bool holds = m_attempt.status.holdsSince.has_value();
     if (!m_plays || m_waits || !m_snapshot.running || holds == m_hurries) {
         return;
     }
-    const auto seconds = std::chrono::duration<double>(m_trial.status.holdsFor).count();
+    const auto seconds = std::chrono::duration<double>(m_attempt.status.holdsFor).count();
     const Pace quick{Pace::Kind::Scaled, std::max(seconds / 4, 0.125)};
     if (!holds) {
         send({Command::StartPlayback}); // at the reader's pace again
@@ -294,7 +294,7 @@ void LessonMachine::hurry()
 
 std::optional<double> LessonMachine::held() const
 {
-    const auto& status = m_trial.status;
+    const auto& status = m_attempt.status;
     if (!status.holdsSince) {
         return std::nullopt;
     }
@@ -308,7 +308,7 @@ void LessonMachine::checkTask()
     if (m_taskCheck.trace && m_taskCheck.trace != branch().trace) {
         dropChecker();
     }
-    if (!m_trial.task || m_trial.mode != Trial::Mode::FreePlay || m_taskCheck.isBusy || m_waits
+    if (!m_attempt.task || m_attempt.mode != AttemptState::Mode::FreePlay || m_taskCheck.isBusy || m_waits
         || !branch().states) {
         return;
     }
@@ -317,8 +317,8 @@ void LessonMachine::checkTask()
     }
     const auto& checked = m_taskCheck.checkedUpTo;
     const bool isNew =
-        !checked || last() > checked->first || (m_trial.status.holdsSince && now() > checked->second);
-    if (!m_taskCheck.checker || m_trial.status.state != TaskStatus::State::Open
+        !checked || last() > checked->first || (m_attempt.status.holdsSince && now() > checked->second);
+    if (!m_taskCheck.checker || m_attempt.status.state != TaskStatus::State::Open
         || last() < m_taskCheck.after) {
         return;
     }
@@ -343,22 +343,22 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
         return;
     }
     if (const auto* figures = std::get_if<std::array<Figures, 2>>(&outcome)) {
-        m_trial.comparison.value().figures = *figures;
+        m_attempt.comparison.value().figures = *figures;
         m_output.changed = true;
         return;
     }
     const auto& status = std::get<TaskStatus>(outcome);
     m_taskCheck.isBusy = false;
     m_output.changed =
-        std::exchange(m_trial.status, status) != status || status.holdsSince || m_output.changed;
-    if (status.state == TaskStatus::State::Solved && m_trial.task) {
+        std::exchange(m_attempt.status, status) != status || status.holdsSince || m_output.changed;
+    if (status.state == TaskStatus::State::Solved && m_attempt.task) {
         playOn(false);
         send({Command::StopPlayback});
-        if (m_solved.insert(*m_trial.task).second) {
+        if (m_solved.insert(*m_attempt.task).second) {
             // The grader needs this run, which an undo or the next choice would take away.
             send({.kind = Command::Fork,
                   .event = last(),
-                  .text = "✓ " + render::fill(m_words.task, {std::to_string(*m_trial.task + 1)})});
+                  .text = "✓ " + render::fill(m_words.task, {std::to_string(*m_attempt.task + 1)})});
             send({.kind = Command::SwitchTo, .number = m_snapshot.current.value});
         }
     }
@@ -369,7 +369,7 @@ void LessonMachine::jobsLost()
 {
     dropChecker();
     checkTask();
-    if (m_trial.comparison && !m_trial.comparison->figures) {
+    if (m_attempt.comparison && !m_attempt.comparison->figures) {
         compare();
     }
 }

@@ -39,7 +39,7 @@ void LessonMachine::send(LessonCommand command)
 void LessonMachine::setPhase(Phase phase)
 {
     if (std::exchange(m_phase, phase) == Phase::Trying && phase != Phase::Trying) {
-        forgetTrial();
+        resetAttempt();
     }
     m_output.changed = true;
 }
@@ -124,7 +124,7 @@ void LessonMachine::startOver()
         m_first.clear();
         m_solved.clear();
     }
-    forgetTrial();
+    resetAttempt();
     setPhase(Phase::Exploring);
 }
 
@@ -173,7 +173,7 @@ void LessonMachine::engineReported(bool hasExecutedAll)
         syncWithOutline();
     }
     skipOn();
-    for (const auto& [control, choice] : std::exchange(m_trial.deferred, {})) {
+    for (const auto& [control, choice] : std::exchange(m_attempt.deferred, {})) {
         choose(control, choice);
     }
     checkTask();

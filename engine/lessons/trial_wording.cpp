@@ -133,11 +133,11 @@ std::string phrased(const render::Words& words, std::string_view pattern,
 
 std::string TrialWording::statusText() const
 {
-    const auto& status = trial.status;
-    if (!trial.problem.empty()) {
-        return phrased(words, "This task cannot be checked: {why}", {trial.problem});
+    const auto& status = attempt.status;
+    if (!attempt.problem.empty()) {
+        return phrased(words, "This task cannot be checked: {why}", {attempt.problem});
     }
-    if (!trial.counts) {
+    if (!attempt.counts) {
         return phrased(words,
                        "This run does not count: it continues an example or a solution, or changes "
                        "earlier events.");
@@ -160,7 +160,7 @@ std::string TrialWording::statusText() const
 
 std::vector<std::string> TrialWording::solution() const
 {
-    const auto& task = offers.tasks.at(trial.task.value());
+    const auto& task = offers.tasks.at(attempt.task.value());
     std::vector<std::string> steps;
     for (auto rest = std::span(task.solution); !rest.empty();) {
         const auto button = std::ranges::find_if(task.buttons, [&](const auto& each) {
@@ -178,10 +178,10 @@ std::vector<std::string> TrialWording::solution() const
 
 std::optional<ComparedChoices> TrialWording::comparison() const
 {
-    if (!trial.comparison) {
+    if (!attempt.comparison) {
         return std::nullopt;
     }
-    const auto& [number, choices, figures] = *trial.comparison;
+    const auto& [number, choices, figures] = *attempt.comparison;
     const auto& control = offers.controls[number];
     ComparedChoices compared{
         .title = choiceInWords(*this, control, control.choices[choices[1]]),

@@ -38,7 +38,7 @@ struct ComparedChoices
 struct TrialWording
 {
     const scenario::parser::Offers& offers;
-    const Trial& trial;
+    const AttemptState& attempt;
     Translate translate; ///< for the lesson's texts
     render::Words words;
 

@@ -190,8 +190,8 @@ public:
         keepBest(maxFinalists, 1);
         grown(result());
         measureCosts(0.7);
-        const auto finalists = m_trials.size();
-        while (!m_trials.empty() && !m_trials.front().mitigation.isConfirmed
+        const auto finalists = m_candidates.size();
+        while (!m_candidates.empty() && !m_candidates.front().mitigation.isConfirmed
                && m_result.freshSeeds < maxFreshSeeds) {
             grown(result());
             confirm(risk / static_cast<double>(finalists));
@@ -206,7 +206,7 @@ private:
         auto made = m_result;
         made.baseline = m_baseline.mitigation;
         for (const bool isConfirmed : {true, false}) {
-            for (const auto& trial : m_trials) {
+            for (const auto& trial : m_candidates) {
                 if (trial.mitigation.isConfirmed == isConfirmed) {
                     made.ranked.push_back(trial.mitigation);
                 }
@@ -225,21 +225,21 @@ private:
             }
             for (const auto& value : otherValuesOf(variable, cluster)) {
                 if (const auto plan = clusterWith(variable, value, cluster)) {
-                    m_trials.push_back({{variable, value}, *plan});
+                    m_candidates.push_back({{variable, value}, *plan});
                 }
             }
         }
     }
 
     /// Calls `work` for the baseline and each trial, on all threads. The progress rises to `share`.
-    void forEachTrial(double share, const std::function<void(MitigationCandidate&)>& work)
+    void forEachCandidate(double share, const std::function<void(MitigationCandidate&)>& work)
     {
-        const auto jobs = m_trials.size() + 1;
+        const auto jobs = m_candidates.size() + 1;
         const auto before = std::exchange(m_share, share);
         std::vector<std::string> errors(jobs);
         m_pool.run(jobs, [&](std::size_t job, unsigned thread) {
             try {
-                work(job == 0 ? m_baseline : m_trials[job - 1]);
+                work(job == 0 ? m_baseline : m_candidates[job - 1]);
             } catch (const std::bad_alloc&) {
                 errors[job] = outOfMemory;
             } catch (const std::exception& error) {
@@ -260,7 +260,7 @@ private:
     void sampleUpTo(std::size_t seeds, double share)
     {
         const explain::incidents::Range all{{}, m_run.end, m_result.range.slowAfter};
-        forEachTrial(share, [&](MitigationCandidate& trial) {
+        forEachCandidate(share, [&](MitigationCandidate& trial) {
             for (auto seed = trial.samples.size(); seed < seeds && !m_progress.cancelled();
                  ++seed) {
                 const auto made = rerun(m_run, *trial.plan, seed, Faults::Kept, m_progress);
@@ -283,12 +283,12 @@ private:
     /// The trials of one setting are still neighbours.
     void noteTried()
     {
-        for (auto trial = m_trials.begin(); trial != m_trials.end();) {
+        for (auto trial = m_candidates.begin(); trial != m_candidates.end();) {
             const auto& variable = trial->mitigation.variable;
             bool hasRun = false;
             bool differs = false;
             for (;
-                 trial != m_trials.end() && trial->mitigation.variable.card.name == variable.card.name;
+                 trial != m_candidates.end() && trial->mitigation.variable.card.name == variable.card.name;
                  ++trial) {
                 const auto& sample = trial->samples.front();
                 hasRun = hasRun || sample.has_value();
@@ -373,13 +373,13 @@ private:
     void dropNeedlesslyLarge()
     {
         std::vector<Mitigation> sufficient;
-        for (const auto& trial : m_trials) {
+        for (const auto& trial : m_candidates) {
             if (trial.mitigation.impact.of(m_result.impactMetric) == 0
                 && drawbackOf(trial) == Mitigation::Drawback::None) {
                 sufficient.push_back(trial.mitigation);
             }
         }
-        std::erase_if(m_trials, [&](const MitigationCandidate& trial) {
+        std::erase_if(m_candidates, [&](const MitigationCandidate& trial) {
             return std::ranges::any_of(sufficient, [&](const Mitigation& each) {
                 return isSmallerChange(each, trial.mitigation);
             });
@@ -392,7 +392,7 @@ private:
     {
         std::multimap<std::pair<double, double>, MitigationCandidate, std::greater<>> ranked;
         const auto seeds = gainsOf(m_baseline, first).size();
-        for (auto& trial : std::exchange(m_trials, {})) {
+        for (auto& trial : std::exchange(m_candidates, {})) {
             if (const auto gains = gainsOf(trial, first);
                 gains.size() == seeds && sum(gains) > 0 && !onlyShiftsImpact(gains)) {
                 // Among equals, fewer other requests should suffer.
@@ -403,22 +403,22 @@ private:
             }
         }
         for (auto& each : ranked) {
-            m_trials.push_back(std::move(each.second));
+            m_candidates.push_back(std::move(each.second));
         }
     }
 
     void keepBest(std::size_t count, int perParameter)
     {
         std::map<std::string, int> uses;
-        for (auto& trial : std::exchange(m_trials, {})) {
+        for (auto& trial : std::exchange(m_candidates, {})) {
             const auto& keys = trial.mitigation.variable.card.parameters;
-            if (m_trials.size() < count && std::ranges::all_of(keys, [&](const auto& key) {
+            if (m_candidates.size() < count && std::ranges::all_of(keys, [&](const auto& key) {
                     return uses[key] < perParameter;
                 })) {
                 for (const auto& key : keys) {
                     ++uses[key];
                 }
-                m_trials.push_back(std::move(trial));
+                m_candidates.push_back(std::move(trial));
             }
         }
     }
@@ -450,10 +450,10 @@ private:
 
     void rejectDrawbacks()
     {
-        for (auto& trial : std::exchange(m_trials, {})) {
+        for (auto& trial : std::exchange(m_candidates, {})) {
             trial.mitigation.drawback = drawbackOf(trial);
             if (trial.mitigation.drawback == Mitigation::Drawback::None) {
-                m_trials.push_back(std::move(trial));
+                m_candidates.push_back(std::move(trial));
             } else {
                 m_result.rejected.push_back(std::move(trial.mitigation));
             }
@@ -463,7 +463,7 @@ private:
     void measureCosts(double share)
     {
         const auto from = m_result.range.from;
-        forEachTrial(share, [&](MitigationCandidate& trial) {
+        forEachCandidate(share, [&](MitigationCandidate& trial) {
             auto& costs = trial.mitigation.costs;
             costs.fill(0.0);
             for (std::size_t seed = 0; seed < firstFreshSeed; ++seed) {
@@ -506,7 +506,7 @@ private:
             trial.mitigation.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);
         };
         checker(m_baseline);
-        std::ranges::for_each(m_trials, checker);
+        std::ranges::for_each(m_candidates, checker);
     }
 
     const TimedRun& m_run;
@@ -514,7 +514,7 @@ private:
     const explain::incidents::Incident& m_incident;
     const Progress& m_progress;
     MitigationCandidate m_baseline;
-    std::vector<MitigationCandidate> m_trials;
+    std::vector<MitigationCandidate> m_candidates;
     double m_share = 0;
     support::ThreadPool m_pool{0};
 };

@@ -58,7 +58,7 @@ Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom violation)
             tryControl({Control::Of::Line, line.position.line});
         }
         if (actOfKind<scenario::parser::Request>(line) != nullptr
-            && !attempt.trial.unserved.contains(i)) {
+            && !attempt.result.unserved.contains(i)) {
             m_served.push_back(line.position.line);
         }
     }
@@ -93,7 +93,7 @@ bool Reason::explains(const Draft& draft, const Attempt& attempt, std::size_t& t
         return index < draft.lines.size()
             && std::ranges::count(m_served, draft.lines[index].position.line) > 0;
     };
-    return mayExplain(draft) && std::ranges::none_of(attempt.trial.unserved, wasServed)
+    return mayExplain(draft) && std::ranges::none_of(attempt.result.unserved, wasServed)
         && std::ranges::all_of(m_controls, [&](const Control& control) {
                return holdsWithout(draft, control, trials);
            });
@@ -120,8 +120,8 @@ bool Reason::holdsWithout(Draft draft, const Control& control, std::size_t& tria
         break;
     }
     const auto attempt = tryPossibleLines(draft, m_violation);
-    trials += attempt.trials;
-    return attempt.trial.held;
+    trials += attempt.runCount;
+    return attempt.result.held;
 }
 
 } // namespace lightcone::search::find

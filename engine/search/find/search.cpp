@@ -175,7 +175,7 @@ private:
             : Symptom{m_goal.invariant};
         const auto plan = written.question ? watchingFor(wanted.what, *written.plan)
                                            : Result<scenario::parser::PlanPtr>(written.plan);
-        const auto trial = plan ? tryOut(*plan, &wanted) : Trial{};
+        const auto trial = plan ? tryOut(*plan, &wanted) : AttemptResult{};
         if (trial.violation && isNewViolation(*trial.violation)) {
             add(true, [&] {
                 return m_goal.shrinks ? shrink(*plan, trial, m_work)

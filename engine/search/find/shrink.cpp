@@ -59,21 +59,21 @@ public:
     /// Lines that can no longer be executed and lines after the breach are removed.
     bool accept(Draft draft)
     {
-        if (m_trials >= m_maxAttempts || m_work.cancelled()
+        if (m_attempts >= m_maxAttempts || m_work.cancelled()
             || (m_reason && !m_reason->mayExplain(draft))) {
             return false;
         }
         const auto attempt = tryPossibleLines(draft, m_wanted);
-        m_trials += attempt.trials;
+        m_attempts += attempt.runCount;
         if (!attempt.shows(m_wanted)) {
             return false;
         }
-        dropUnreached(draft, attempt.trial.reached);
-        if (m_reason && !m_reason->explains(draft, attempt, m_trials)) {
+        dropUnreached(draft, attempt.result.reached);
+        if (m_reason && !m_reason->explains(draft, attempt, m_attempts)) {
             return false;
         }
         m_best = std::move(draft);
-        m_violation = *attempt.trial.violation;
+        m_violation = *attempt.result.violation;
         m_plan = attempt.plan;
         return true;
     }
@@ -91,7 +91,7 @@ public:
                 break;
             }
         }
-        m_maxAttempts = m_trials + maxShrinkAttempts; // A new budget, so that the final pass always runs.
+        m_maxAttempts = m_attempts + maxShrinkAttempts; // A new budget, so that the final pass always runs.
         if (!spreadDeliveries(1ms)) {
             spreadDeliveries(10us);
         }
@@ -307,7 +307,7 @@ private:
 
     Symptom m_wanted;
     const Progress& m_work;
-    std::size_t m_trials = 0;
+    std::size_t m_attempts = 0;
     std::size_t m_maxAttempts = maxShrinkAttempts;
     Draft m_best;
     Symptom m_violation;
@@ -395,11 +395,11 @@ std::optional<Lesson> shrink(const Draft& draft, const Symptom& violation, const
     return Lesson{holds ? std::move(reported) : textOf(best), shrinker.violation()};
 }
 
-Lesson shrink(const scenario::parser::PlanPtr& plan, const Trial& trial, const Progress& work)
+Lesson shrink(const scenario::parser::PlanPtr& plan, const AttemptResult& result, const Progress& work)
 {
-    const auto& violation = trial.violation.value();
+    const auto& violation = result.violation.value();
     const auto flat =
-        flatDraftOf(plan, violation, violation.isInvariant ? std::nullopt : std::optional(trial.line));
+        flatDraftOf(plan, violation, violation.isInvariant ? std::nullopt : std::optional(result.line));
     auto lesson = flat ? shrink(*flat, violation, work) : std::nullopt;
     if (!lesson && plan->interventions.empty()) {
         // The scenario fails only with its original waits.

@@ -24,7 +24,7 @@ struct Lesson
 std::optional<Lesson> shrink(const Draft&, const Symptom&, const Progress& = {});
 
 /// The same for a scenario and its trial, which has a breach.
-Lesson shrink(const scenario::parser::PlanPtr&, const Trial&, const Progress& = {});
+Lesson shrink(const scenario::parser::PlanPtr&, const AttemptResult&, const Progress& = {});
 
 /// The same for any failing scenario. A broken invariant comes before a line that fails. Returns an
 /// error if the scenario does not fail.

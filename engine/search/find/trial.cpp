@@ -49,13 +49,13 @@ public:
     }
 
     /// Returns whether the run is to end.
-    bool seesFailure(const session::Runner& run, Trial& trial)
+    bool seesFailure(const session::Runner& run, AttemptResult& result)
     {
         const auto& lines = run.lines();
         for (; m_next < lines.size() && lines[m_next].is != Is::Ahead; ++m_next) {
             const auto& line = run.plan().lines[m_next];
             if (std::holds_alternative<scenario::parser::Act>(line.line.statement)) {
-                trial.stuck = lines[m_next].is == Is::Failed ? std::optional(m_next) : trial.stuck;
+                result.stuck = lines[m_next].is == Is::Failed ? std::optional(m_next) : result.stuck;
             } else if (m_wanted == nullptr
                            ? !std::holds_alternative<scenario::parser::Say>(line.line.statement)
                            : m_wanted->what == line.text) {
@@ -68,11 +68,11 @@ public:
         }
         for (const auto i : m_open) {
             if (lines[i].is == Is::Failed && wasChecked(run, i)) {
-                trial.violation = m_wanted != nullptr ? *m_wanted : Symptom{run.plan().lines[i].text};
-                trial.violation->isInvariant = false;
-                trial.violation->how = "it failed";
-                trial.violation->at = run.now();
-                trial.line = i;
+                result.violation = m_wanted != nullptr ? *m_wanted : Symptom{run.plan().lines[i].text};
+                result.violation->isInvariant = false;
+                result.violation->how = "it failed";
+                result.violation->at = run.now();
+                result.line = i;
                 return true;
             }
             m_held = m_held || lines[i].is == Is::Held;
@@ -80,7 +80,7 @@ public:
         std::erase_if(m_open, [&](std::size_t i) {
             return lines[i].is == Is::Held || lines[i].is == Is::Failed;
         });
-        return trial.stuck.has_value();
+        return result.stuck.has_value();
     }
 
     /// At the end of a run. A line that watches the whole run, or a question, is still open then.
@@ -155,7 +155,7 @@ std::string textOf(const Draft& draft)
     return text;
 }
 
-Trial tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
+AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
 {
     const bool checksInvariants = wanted == nullptr || wanted->isInvariant;
     std::shared_ptr<trace::Trace> trace;
@@ -164,28 +164,28 @@ Trial tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
     }
     const session::RunOutput output{trace.get(), trace};
     session::Runner run(plan);
-    Trial trial;
+    AttemptResult result;
     LineWatch watch(wanted);
     bool ends = false;
     while (!ends && !run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
         if (checksInvariants && run.monitor().anyBroken()) {
-            trial.violation = brokenInvariant(run, wanted);
+            result.violation = brokenInvariant(run, wanted);
         }
-        ends = trial.violation || watch.seesFailure(run, trial);
+        ends = result.violation || watch.seesFailure(run, result);
     }
-    trial.held = !ends && run.over() && watch.hasHeld();
-    if (trial.violation && trial.violation->anomaly() != Anomaly::None) {
-        trial.violation->how =
-            checkAnomaly(trial.violation->anomaly(), run.world(), run.monitor(), trace).text;
+    result.held = !ends && run.over() && watch.hasHeld();
+    if (result.violation && result.violation->anomaly() != Anomaly::None) {
+        result.violation->how =
+            checkAnomaly(result.violation->anomaly(), run.world(), run.monitor(), trace).text;
     }
-    if (trial.violation && !checksInvariants) {
-        trial.unserved = unservedLinesOf(run, *trace);
+    if (result.violation && !checksInvariants) {
+        result.unserved = unservedLinesOf(run, *trace);
     }
-    trial.reached = static_cast<std::size_t>(
+    result.reached = static_cast<std::size_t>(
         std::ranges::count_if(run.lines(), [](const scenario::interpreter::LineState& line) {
             return line.is != scenario::interpreter::LineState::Is::Ahead;
         }));
-    return trial;
+    return result;
 }
 
 Attempt tryPossibleLines(Draft& draft, const Symptom& wanted)
@@ -193,12 +193,12 @@ Attempt tryPossibleLines(Draft& draft, const Symptom& wanted)
     for (std::size_t trials = 1;; ++trials) {
         const auto parsed = scenario::parser::parseScenario(textOf(draft));
         const auto plan = parsed ? prepare(*parsed) : fail({});
-        Attempt attempt{.trials = trials};
+        Attempt attempt{.runCount = trials};
         std::optional<std::size_t> useless;
         if (plan) {
             attempt.plan = *plan;
-            attempt.trial = tryOut(*plan, &wanted);
-            useless = attempt.trial.stuck;
+            attempt.result = tryOut(*plan, &wanted);
+            useless = attempt.result.stuck;
         } else if (plan.error().line >= 2) { // The first line is the cluster.
             useless = plan.error().line - 2;
         }

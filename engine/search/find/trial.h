@@ -59,7 +59,7 @@ auto* actOfKind(auto& line)
 }
 
 /// A run up to the first breach or to its end.
-struct Trial
+struct AttemptResult
 {
     std::optional<Symptom> violation{};
     std::optional<std::size_t> stuck{}; ///< the line whose act could not be done; it ends the run
@@ -73,17 +73,17 @@ struct Trial
 
 /// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
 /// invariant, the run ends at the first violated invariant. Lines count as in Plan::lines.
-Trial tryOut(const scenario::parser::PlanPtr&, const Symptom* wanted = nullptr);
+AttemptResult tryOut(const scenario::parser::PlanPtr&, const Symptom* wanted = nullptr);
 
 struct Attempt
 {
     scenario::parser::PlanPtr plan{}; ///< nullptr if the draft is no scenario
-    Trial trial{};
-    std::size_t trials = 0;
+    AttemptResult result{};
+    std::size_t runCount = 0;
 
     [[nodiscard]] bool shows(const Symptom& wanted) const
     {
-        return trial.violation && trial.violation->isLike(wanted);
+        return result.violation && result.violation->isLike(wanted);
     }
 };
 

@@ -49,7 +49,7 @@ lessons::ColumnHost hostOf(const PageState& page)
     for (const auto& text : page.lesson.learned) {
         host.learned.push_back(page.wording.translate(text));
     }
-    if (page.machine().trial().task) { // it names no act, because the task may forbid it
+    if (page.machine().attempt().task) { // it names no act, because the task may forbid it
         host.howToAct = page.own("Choose a node or a link to see what you can do to it.");
     } else if (page.isFree() && !page.session->view().canUndo) {
         host.howToAct = page.own("Choose a node to crash it, or a link to cut it. Drag a line "
@@ -116,7 +116,7 @@ std::pair<Blocks, Blocks> narrationOf(const PageState& page)
                      text, input});
         }
     }
-    const bool isSolved = machine.trial().status.state == lessons::TaskStatus::State::Solved;
+    const bool isSolved = machine.attempt().status.state == lessons::TaskStatus::State::Solved;
     if (isSolved) {
         blocks.push_back({"button", page.own("Save the session"), "save"});
     }
@@ -129,10 +129,10 @@ std::pair<Blocks, Blocks> narrationOf(const PageState& page)
 Blocks offersOf(const PageState& page)
 {
     using Kind = lessons::OfferGroup::Kind;
-    const auto& trial = page.machine().trial();
+    const auto& trial = page.machine().attempt();
     // Free play needs the room for its tools. Back leads to the offers again.
     if (page.isFree() && page.choices.showsEverything && !trial.task && !trial.comparison
-        && trial.mode == lessons::Trial::Mode::FreePlay && !page.mistake) {
+        && trial.mode == lessons::AttemptState::Mode::FreePlay && !page.mistake) {
         return {};
     }
     // The column is read from the top, so the controls, which appear first, stand there.

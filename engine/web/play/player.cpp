@@ -210,7 +210,7 @@ void Player::Page::resume(const std::string& work, std::string_view attempt)
 /// Gives the session to the browser after each achievement, and each input to an attempt.
 void Player::Page::keepWork()
 {
-    const auto attempt = attemptLineOf(machine().trial());
+    const auto attempt = attemptLineOf(machine().attempt());
     const auto achieved = achievementOf(machine()) + attempt;
     if (m_isOwn && machine().isNarrating() && std::exchange(m_kept, achieved) != achieved) {
         m_work = session->view().asSession({}).value();
@@ -521,13 +521,13 @@ void Player::Page::take(std::string_view verb, const Arguments& arguments)
 {
     m_hasInput = true;
     // During a task, the address names the lesson's end.
-    if (std::exchange(m_followsWork, verb == "work") && verb == "step" && machine().trial().task
+    if (std::exchange(m_followsWork, verb == "work") && verb == "step" && machine().attempt().task
         && std::cmp_greater(arguments.number(0).value_or(0), m_stops)) {
         return;
     }
     if (verb != "size" && verb != "motion" && verb != "drag" && !m_isStarting) {
         notice.clear();
-        m_kept += machine().trial().task ? "?" : "";
+        m_kept += machine().attempt().task ? "?" : "";
     }
     if (verb == "tap" || verb == "drag" || verb == "act") {
         session->machine().holdStill();

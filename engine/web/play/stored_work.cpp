@@ -14,13 +14,13 @@ constexpr std::string_view attemptHead = "#: attempt ";
 
 } // namespace
 
-std::string attemptLineOf(const lessons::Trial& trial)
+std::string attemptLineOf(const lessons::AttemptState& attemptState)
 {
-    if (!trial.task || trial.mode != lessons::Trial::Mode::FreePlay || !trial.counts
-        || trial.status.state != lessons::TaskStatus::State::Open) {
+    if (!attemptState.task || attemptState.mode != lessons::AttemptState::Mode::FreePlay || !attemptState.counts
+        || attemptState.status.state != lessons::TaskStatus::State::Open) {
         return {};
     }
-    return fmt::format("{}{} {} \n", attemptHead, *trial.task, fmt::join(trial.chosen, " "));
+    return fmt::format("{}{} {} \n", attemptHead, *attemptState.task, fmt::join(attemptState.chosen, " "));
 }
 
 std::string_view takeAttemptLine(std::string_view& stored)
@@ -64,8 +64,8 @@ std::string achievementOf(const lessons::LessonMachine& machine)
     for (std::size_t i = 0; i < machine.offers().tasks.size(); ++i) {
         achieved += machine.isSolved(i) ? "t" : "";
     }
-    achieved += machine.trial().mode == lessons::Trial::Mode::Solution ? "s" : "";
-    return achieved + std::to_string(machine.trial().status.step);
+    achieved += machine.attempt().mode == lessons::AttemptState::Mode::Solution ? "s" : "";
+    return achieved + std::to_string(machine.attempt().status.step);
 }
 
 } // namespace lightcone::web

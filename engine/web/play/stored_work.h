@@ -12,7 +12,7 @@ namespace lightcone::web {
 class PageSession;
 
 /// Empty unless an attempt is under way that can still solve its task.
-std::string attemptLineOf(const lessons::Trial&);
+std::string attemptLineOf(const lessons::AttemptState&);
 
 /// Takes that line from the front of what the browser kept, if it is there.
 std::string_view takeAttemptLine(std::string_view& stored);

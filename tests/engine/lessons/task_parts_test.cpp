@@ -208,11 +208,11 @@ TEST(TaskParts, ASolutionIsListedAsAReaderWouldDoIt)
         "# task: T.\n#   goal: n1.crashed\n#   button: Save\n#   do: request put x 1\n"
         "#   solution: request put x 1; until replied; until n2.store.x == 1; crash n1; heal;\n"
         "#     until n2.role == leader; expect n1.crashed\n");
-    const lessons::Trial trial{.task = 0};
+    const lessons::AttemptState attemptState{.task = 0};
     render::Staging staging{.nodeWords = {{"n1", "server 1"}}};
     const lessons::TrialWording wording{
         lesson.offers,
-        trial,
+        attemptState,
         std::identity(),
         {.staging = std::make_shared<render::Staging>(std::move(staging))}};
     EXPECT_THAT(wording.solution(),

@@ -77,7 +77,7 @@ protected:
 
     [[nodiscard]] std::array<lessons::Figures, 2> figures() const
     {
-        return machine.trial().comparison.value().figures.value();
+        return machine.attempt().comparison.value().figures.value();
     }
 
     [[nodiscard]] lessons::Variation variation() const
@@ -240,7 +240,7 @@ TEST_F(DrivenLesson, ASolutionThatWasShownSolvesNothing)
     EXPECT_FALSE(machine.isSolved(0));
     does(&lessons::LessonMachine::startTask, 0U);
     ASSERT_TRUE(driver.act("crash (up)"));
-    EXPECT_EQ(machine.trial().status.state, TaskState::Open);
+    EXPECT_EQ(machine.attempt().status.state, TaskState::Open);
     ASSERT_TRUE(driver.act("crash (up)"));
     EXPECT_TRUE(machine.isSolved(0));
 }
@@ -301,9 +301,9 @@ TEST(LessonTasks, AChoiceDoesNotContinueTheBranchThatTheEngineHasNotLeftYet)
     machine.choose(0, 1);
     machine.choose(0, 2);
     driver.settle();
-    EXPECT_THAT(machine.trial().chosen, testing::ElementsAre(2));
-    EXPECT_TRUE(machine.trial().counts);
-    EXPECT_EQ(machine.trial().status.state, TaskState::Open);
+    EXPECT_THAT(machine.attempt().chosen, testing::ElementsAre(2));
+    EXPECT_TRUE(machine.attempt().counts);
+    EXPECT_EQ(machine.attempt().status.state, TaskState::Open);
     ASSERT_TRUE(driver.act("crash n2"));
     EXPECT_TRUE(machine.isSolved(0));
 }
@@ -318,7 +318,7 @@ lessons::Figures figuresOfOtherChoice(const std::string& lines)
     driver.finish();
     driver.machine().choose(0, 1);
     driver.settle();
-    return driver.machine().trial().comparison.value().figures.value()[1];
+    return driver.machine().attempt().comparison.value().figures.value()[1];
 }
 
 TEST(LessonControls, AWaitInVainIsSaidAndTheLinesGoOn)

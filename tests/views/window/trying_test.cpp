@@ -450,10 +450,10 @@ TEST_F(TryingWindow, FiguresAreThoseThatTheLessonChooses)
     click("Paxos's rule");
     ASSERT_TRUE(comesToSay("Answers other than green"));
     ASSERT_TRUE(waitUntil([&] {
-        const auto& compared = player().trial().comparison;
+        const auto& compared = player().attempt().comparison;
         return compared && compared->figures;
     }));
-    const auto figures = player().trial().comparison.value().figures.value();
+    const auto figures = player().attempt().comparison.value().figures.value();
     EXPECT_GT(figures[0].readings.at(0).number, 0);
     EXPECT_EQ(figures[1].readings.at(0).number, 0);
 }
@@ -463,7 +463,7 @@ TEST_F(TryingWindow, AControlGoesOnFromTheSameTimeAndComparesBothChoices)
     open(loadLesson);
     goOnTo(Phase::Over);
     const auto end = run().now();
-    const auto& compared = player().trial().comparison;
+    const auto& compared = player().attempt().comparison;
     const auto figures = [&] {
         EXPECT_TRUE(waitUntil([&] { return compared && compared->figures; }));
         return compared.value().figures.value();

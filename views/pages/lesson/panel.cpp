@@ -145,7 +145,7 @@ void Panel::build()
     // The control in use stays under the pointer when tries and tasks appear above it.
     auto* bar = m_offerScroll->verticalScrollBar();
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
-        bar->setValue(m_player.trial().comparison ? maximum : bar->value());
+        bar->setValue(m_player.attempt().comparison ? maximum : bar->value());
     });
     m_heading->setContentsMargins(0, 0, scrollBarWidth, 0);
     column->addWidget(m_heading);

@@ -44,7 +44,7 @@ QString Panel::howToAct() const
     if (m_run.staging() && !m_run.staging()->nodesPicture) {
         return tr("To act on a node or a link yourself, click “Show everything”.");
     }
-    if (m_player.trial().task
+    if (m_player.attempt().task
         && m_player.phase() == Player::Phase::Trying) { // it may forbid a crash
         return tr("Right-click a node or a link to see its actions.");
     }

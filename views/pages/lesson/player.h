@@ -87,7 +87,7 @@ public:
     using Machine::stop;
     using Machine::outline;
     using Machine::lessonBranch;
-    using Machine::trial;
+    using Machine::attempt;
     using Machine::typos;
     using Machine::words;
 

@@ -48,7 +48,7 @@ void Coverage::see(EventId id, const Event& event)
         && event.detail != static_cast<std::uint8_t>(CrashReason::Stopped);
     if (update(event)) {
         m_missesSteps = std::ranges::any_of(m_members, [](const auto& each) {
-            return each.second.isInGap || (each.second.isUnheard && !each.second.isDown);
+            return each.second.isInGap || (each.second.isSilent && !each.second.isDown);
         });
     }
     if (m_missesSteps || isKill) {
@@ -63,7 +63,7 @@ bool Coverage::update(const Event& event)
     } else if (event.kind == Kind::Crash || isRemoval(*m_about, event)) {
         m_members[event.node] = {.isDown = true};
     } else if (const auto contact = contactOf(*m_about, event)) {
-        m_members[event.node].isUnheard = contact == Contact::Closed || contact == Contact::Silent;
+        m_members[event.node].isSilent = contact == Contact::Closed || contact == Contact::Silent;
     } else if (const auto known = isStep(event) ? m_members.find(event.node) : m_members.end();
                known != m_members.end()) {
         known->second.isInGap = known->second.isDown = false;

@@ -36,7 +36,7 @@ public:
 private:
     struct Member
     {
-        bool isUnheard = false;
+        bool isSilent = false;
         bool isInGap = false;
         bool isDown = false;
     };

@@ -23,7 +23,7 @@ enum class Contact : std::uint8_t { Heard, Closed, Silent };
 constexpr std::string_view sendsNothing = "it sends nothing";
 constexpr std::string_view connectedAgainNote = "the explorer is connected again";
 constexpr std::string_view heardAgainNote = "the explorer hears it again";
-constexpr std::string_view unheardNote = "the explorer hears nothing from it";
+constexpr std::string_view silentNote = "the explorer hears nothing from it";
 constexpr std::string_view lostConnectionPrefix = "the explorer lost the connection: ";
 /// With this reason a node asks its explorers to greet it again. That is no loss of contact.
 constexpr std::string_view newMemberReason = "the cluster has a new member: connect again";
@@ -36,7 +36,7 @@ inline std::string contactNoteText(bool isHeard, std::string_view why)
         return std::string(why);
     }
     if (why == sendsNothing) {
-        return std::string(isHeard ? heardAgainNote : unheardNote);
+        return std::string(isHeard ? heardAgainNote : silentNote);
     }
     return isHeard ? std::string(connectedAgainNote)
                    : std::string(lostConnectionPrefix).append(why);
@@ -60,7 +60,7 @@ inline std::optional<Contact> contactOf(const About& about, const Event& event)
     if (text == connectedAgainNote || text == heardAgainNote || text.starts_with(heardLatePrefix)) {
         return Contact::Heard;
     }
-    return text == unheardNote ? std::optional(Contact::Silent) : std::nullopt;
+    return text == silentNote ? std::optional(Contact::Silent) : std::nullopt;
 }
 
 /// How a timeline draws the node from a change of contact on: as a polled member without an answer,

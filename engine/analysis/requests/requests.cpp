@@ -272,19 +272,19 @@ void Requests::seeContact(const trace::Event& event)
 {
     const auto contact = trace::contactOf(m_trace->about(), event);
     if (contact == trace::Contact::Heard || event.kind == trace::Kind::Crash) {
-        m_unheard.erase(event.node);
+        m_silentSince.erase(event.node);
         return;
     }
-    const auto sender = m_unheard.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
-    if (sender != m_unheard.end() && event.at - sender->second > Availability::minOutageThreshold) {
+    const auto sender = m_silentSince.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
+    if (sender != m_silentSince.end() && event.at - sender->second > Availability::minOutageThreshold) {
         m_availability.seeUnrecordedNode(event.at); // it still runs
-    } else if (!contact || !m_unheard.emplace(event.node, event.at).second) {
+    } else if (!contact || !m_silentSince.emplace(event.node, event.at).second) {
         return;
     }
     auto count = std::erase_if(m_running, [this](std::uint32_t number) {
         const EventId newest(m_exchanged[m_newest[number]].event);
         const auto holder = newest ? (*m_trace)[newest].node : NodeId{};
-        return isClient(holder) || m_unheard.contains(holder);
+        return isClient(holder) || m_silentSince.contains(holder);
     });
     for (; count > 0; --count) {
         m_availability.abandon();

@@ -79,7 +79,7 @@ private:
     std::set<std::uint32_t> m_running;
     std::map<EventId, std::uint32_t> m_inLine; ///< by note
     boost::unordered_flat_map<std::uint64_t, std::uint32_t> m_numbers; ///< only for look-ups
-    std::map<NodeId, Instant> m_unheard; ///< since when the observer lacks a node's record
+    std::map<NodeId, Instant> m_silentSince; ///< since when the observer lacks a node's record
     std::vector<Exchanged> m_exchanged{{}};
     std::vector<std::uint32_t> m_newest; ///< by request: a place in m_exchanged
     Instant m_sweptAt{};

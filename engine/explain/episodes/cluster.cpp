@@ -194,7 +194,7 @@ std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
 {
     std::vector<NodeId> left;
     for (const auto& member : m_members) {
-        if (!onlyUp || member.isUp() || (member.isUnrecorded && !member.unheard)) {
+        if (!onlyUp || member.isUp() || (member.isUnrecorded && !member.contactLostNote)) {
             left.push_back(member.id);
         }
     }

@@ -40,13 +40,13 @@ public:
         bool inGap = false;
         EventId step{}; ///< its newest
         Instant steppedAt{};
-        EventId unheard{}; ///< the note since which the explorer hears nothing from a real node
+        EventId contactLostNote{}; ///< the note since which the explorer hears nothing from a real node
         bool isUnrecorded = false; ///< only its peers' records show that it runs
         bool isRemoved = false;
 
         [[nodiscard]] bool isUp() const
         {
-            return lane.life == trace::Life::Up && !isStopped && !unheard;
+            return lane.life == trace::Life::Up && !isStopped && !contactLostNote;
         }
     };
 

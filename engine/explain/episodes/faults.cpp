@@ -237,7 +237,7 @@ void FaultTracker::seeRemoval(EventId id, const trace::Event& event)
         return;
     }
     finish();
-    if (member->lane.event || member->isUnrecorded || member->unheard) {
+    if (member->lane.event || member->isUnrecorded || member->contactLostNote) {
         auto& episode = current(Kind::Recovery, Type::Removed, id, event);
         addNode(episode.nodes, event.node);
         if (member->isUnrecorded) {
@@ -321,7 +321,7 @@ void FaultTracker::seeContact(EventId id, const trace::Event& event)
         return;
     }
     if (!isCrash && contact != trace::Contact::Heard) {
-        member->unheard = member->unheard ? member->unheard : id;
+        member->contactLostNote = member->contactLostNote ? member->contactLostNote : id;
         return;
     }
     const bool wasSilent = m_cluster->has(Wrong::Silent, member->id);
@@ -329,7 +329,7 @@ void FaultTracker::seeContact(EventId id, const trace::Event& event)
         finish();
         setSilent(member->id, id, false);
     }
-    member->unheard = {};
+    member->contactLostNote = {};
     if (wasSilent && !isCrash) {
         addNode(current(Kind::Recovery, Type::Answer, id, event).nodes, member->id);
         finish();
@@ -341,12 +341,12 @@ void FaultTracker::seeContact(EventId id, const trace::Event& event)
 void FaultTracker::tellSilences(EventId id, const trace::Event& event)
 {
     for (const auto& member : m_cluster->members()) {
-        if (!member.unheard || m_cluster->has(Wrong::Silent, member.id)) {
+        if (!member.contactLostNote || m_cluster->has(Wrong::Silent, member.id)) {
             continue;
         }
-        const auto& note = m_cluster->trace()[member.unheard];
+        const auto& note = m_cluster->trace()[member.contactLostNote];
         if (event.at - note.at >= trace::silentAfter
-            || (member.unheard == id
+            || (member.contactLostNote == id
                 && trace::contactOf(m_cluster->about(), note) == trace::Contact::Silent)) {
             finish();
             setSilent(member.id, id, true);
@@ -354,8 +354,8 @@ void FaultTracker::tellSilences(EventId id, const trace::Event& event)
             m_current->event = id;
             m_current->nodes = {member.id};
             m_current->text = trace::textOf(note);
-            m_current->evidence = member.step ? std::vector{member.step, member.unheard}
-                                              : std::vector{member.unheard};
+            m_current->evidence = member.step ? std::vector{member.step, member.contactLostNote}
+                                              : std::vector{member.contactLostNote};
             finish();
             return; // an event identifies one episode
         }
@@ -541,7 +541,7 @@ void FaultTracker::describe(Present& present) const
             present.removed.push_back(member.id);
         } else if (m_cluster->has(Wrong::Down, member.id)) {
             present.down.push_back(member.id);
-        } else if (member.unheard || m_cluster->has(Wrong::Silent, member.id)) {
+        } else if (member.contactLostNote || m_cluster->has(Wrong::Silent, member.id)) {
             present.silent.push_back(member.id);
         } else if (m_cluster->has(Wrong::Paused, member.id)) {
             present.paused.push_back(member.id);

@@ -115,7 +115,7 @@ bool mayStillLead(Cluster& cluster)
 {
     const auto* leader = cluster.find(cluster.leader);
     return cluster.leads(cluster.leader)
-        || (cluster.seesSilenceLate() && leader != nullptr && leader->unheard);
+        || (cluster.seesSilenceLate() && leader != nullptr && leader->contactLostNote);
 }
 
 /// How long the node was neither paused nor down.
@@ -190,7 +190,7 @@ bool SymptomTracker::isAbsent(const trace::Symptom& symptom) const
 {
     const auto* member = m_cluster->find(trace::memberNamed(m_cluster->about(), symptom.node));
     return symptom.name == trace::unreachedSymptom && member != nullptr
-        && (member->unheard || (!m_heardLate.empty() && member->lane.event)
+        && (member->contactLostNote || (!m_heardLate.empty() && member->lane.event)
             || member->lane.life == trace::Life::Crashed);
 }
 
@@ -218,7 +218,7 @@ void SymptomTracker::seeContact(EventId id, const trace::Event& event)
 void SymptomTracker::seeDelivery(const trace::Event& event)
 {
     const auto* sender = m_cluster->find(event.peer);
-    if (sender == nullptr || !sender->unheard) {
+    if (sender == nullptr || !sender->contactLostNote) {
         return;
     }
     auto& times = m_heard[event.peer];

@@ -180,7 +180,7 @@ void BoardContext::text(TextItem item, double room, const Subject& subject)
 
 TextItem BoardContext::roleText(const trace::NodeState& node) const
 {
-    const bool isUnheard = std::ranges::count(options.unheard, node.id) > 0;
+    const bool isUnheard = std::ranges::count(options.silentNodes, node.id) > 0;
     if (node.life == Life::Crashed || (node.life != Life::Up && !isUnheard)) {
         const auto down = absenceWords(about, trace, node.id, state.event, words).state;
         return {{},

@@ -66,7 +66,7 @@ struct TopologyOptions
     /// The names of state fields that cards hide behind a "?" while a question about them is open.
     std::vector<std::string> covered{};
     /// Real nodes from which nothing is heard. Their states are old, and are drawn so.
-    std::vector<NodeId> unheard{};
+    std::vector<NodeId> silentNodes{};
 
     /// The size of cards and their type, compared with the window's other texts. Zero: as large as
     /// the room allows.

@@ -130,7 +130,7 @@ public:
         , m_role(roleOf(context.about, node, m_words))
         , m_isCovered(context.covers(node.state, Facet::Role))
         , m_isOld(node.life != Life::Crashed
-                  && std::ranges::count(context.options.unheard, node.id) > 0)
+                  && std::ranges::count(context.options.silentNodes, node.id) > 0)
         , m_down(node.life == Life::Crashed || node.life == Life::NotStarted || m_isOld)
         , m_left(rect.x + (rect.width < 90 ? 6 : 9))
         , m_right(rect.x + rect.width - (m_left - rect.x))

@@ -45,7 +45,7 @@ std::map<NodeId, std::string> likenessOf(const trace::About& about,
         likeness[member.id] = fmt::format(
             "{} {} {} {} {} {} {} {} {}", member.tier, member.role, static_cast<int>(node.life),
             roleOf(about, node, {}).name, shownEpochOf(about, node).value_or(0), node.disk,
-            node.clockOffset.count(), node.clockRate, std::ranges::count(options.unheard, node.id));
+            node.clockOffset.count(), node.clockRate, std::ranges::count(options.silentNodes, node.id));
     }
     for (const auto& region : about.regions) {
         for (const auto node : region.nodes) {

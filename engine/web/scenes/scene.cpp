@@ -45,7 +45,7 @@ render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
             std::ranges::upper_bound(changes, m_state.event, {}, &trace::LaneChange::event);
         if (next != changes.begin() && std::prev(next)->life == trace::Life::Crashed
             && trace::contactOf(m_trace->about(), (*m_trace)[std::prev(next)->event])) {
-            options.unheard.push_back(node);
+            options.silentNodes.push_back(node);
         }
     }
     options.gauges = m_gauges;

@@ -252,9 +252,9 @@ TEST_F(LogsInTheWindow, ALeaderThatIsReplacedAfterItsLastLineLooksOld)
               logOfOneLeader
                   + "009000 TIMR S1 starts election at T2\n009020 LEAD S1 becomes leader at T2\n"));
     EXPECT_TRUE(
-        waitUntil([&] { return common::run::unheardNodes(run()) == std::vector{NodeId(1)}; }));
+        waitUntil([&] { return common::run::silentNodes(run()) == std::vector{NodeId(1)}; }));
     clickOn(*lines().findChild<QPlainTextEdit*>(), "S2 votes");
-    EXPECT_TRUE(common::run::unheardNodes(run()).empty());
+    EXPECT_TRUE(common::run::silentNodes(run()).empty());
 }
 
 TEST_F(LogsInTheWindow, ShowTheLinesThatWereNotUnderstood)

@@ -11,7 +11,7 @@ namespace lightcone::common::run {
 
 /// The real nodes from which nothing is heard at the cursor. In logs, these are the leaders that
 /// were replaced after their last line.
-inline std::vector<NodeId> unheardNodes(RunView& run)
+inline std::vector<NodeId> silentNodes(RunView& run)
 {
     using State = session::LiveNode::State;
     std::vector<NodeId> nodes;

@@ -80,7 +80,7 @@ void BoardView::refresh(render::TopologyOptions options)
     const bool sameSize = options.width == m_options.width && options.height == m_options.height;
     const bool same = sameSize && *m_state == shownState() && options.highlight == m_options.highlight
         && options.selected == m_options.selected && options.covered == m_options.covered
-        && options.unheard == m_options.unheard && options.words.phrases == m_options.words.phrases
+        && options.silentNodes == m_options.silentNodes && options.words.phrases == m_options.words.phrases
         && options.words.staging == m_options.words.staging && options.gauges == m_options.gauges
         && (!m_board->showsAges
             || (options.now == m_options.now && options.replay == m_options.replay));

@@ -111,7 +111,7 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     for (const auto signal :
          {&common::run::RunView::changed, &common::run::RunView::episodeLogChanged}) {
         connect(&run, signal, this, [this] {
-            if (common::run::unheardNodes(m_run) != m_shownOptions.unheard) {
+            if (common::run::silentNodes(m_run) != m_shownOptions.silentNodes) {
                 refresh();
             }
         });
@@ -151,7 +151,7 @@ render::TopologyOptions Topology::options() const
     options.highlight = *m_highlight;
     options.replay = *m_replay;
     options.covered = m_covered;
-    options.unheard = common::run::unheardNodes(m_run);
+    options.silentNodes = common::run::silentNodes(m_run);
     options.scale = m_scale;
     options.zoom = m_zoom;
     Wording::translate(options.words,
@@ -191,7 +191,7 @@ bool Topology::isShown(const render::TopologyOptions& wanted) const
     return *m_shownState == m_board->shownState() && wanted.width == shown.width
         && wanted.height == shown.height && wanted.selected == shown.selected
         && wanted.hovered == shown.hovered && wanted.highlight == shown.highlight
-        && wanted.covered == shown.covered && wanted.unheard == shown.unheard
+        && wanted.covered == shown.covered && wanted.silentNodes == shown.silentNodes
         && wanted.scale == shown.scale && wanted.zoom == shown.zoom && wanted.replay == shown.replay
         && wanted.falling == shown.falling && wanted.words.phrases == shown.words.phrases
         && wanted.words.staging == shown.words.staging && wanted.gauges == shown.gauges

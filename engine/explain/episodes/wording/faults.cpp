@@ -36,7 +36,7 @@ Wording Narrator::fault() const
         : m_episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk, Type::Cpu, Type::Rule)
         ? condition()
         : Wording{lifeTitle()};
-    if (!m_episode.text.empty() && m_episode.text != trace::unheardNote
+    if (!m_episode.text.empty() && m_episode.text != trace::silentNote
         && (is(Type::Silence) || is(Type::Crash) || is(Type::Pause))) {
         wording.lines.push_back(is(Type::Silence) ? sentence(render::noteOf(
                                     m_about, isOne() ? m_episode.nodes.front() : NodeId{},

@@ -30,7 +30,7 @@ World World::withoutPast() const
     for (auto& member : world.m_members) {
         member.anchor = member.lastStep = member.act = {};
         member.reportedOffset = {};
-        member.whyUnheard.reset();
+        member.whyUnreachable.reset();
         member.ownActs.clear();
         for (auto& alarm : member.alarms) {
             alarm = {alarm.id, {}, alarm.armed - passed, alarm.due - passed};
@@ -113,11 +113,11 @@ std::vector<Input> World::silences() const
             input.at = inputTime();
             input.what = Hint{Hint::Kind::Settings, member.settings}.stored();
         }
-        if (member.whyUnheard && member.life != Life::Crashed) {
+        if (member.whyUnreachable && member.life != Life::Crashed) {
             auto& input = inputs.emplace_back();
             input.node = member.id;
             input.at = inputTime();
-            input.what = ReachabilityChanged{false, *member.whyUnheard};
+            input.what = ReachabilityChanged{false, *member.whyUnreachable};
         }
     }
     for (const auto& symptom : m_symptoms) {

@@ -22,7 +22,7 @@ using trace::NodeState;
 bool World::hears(NodeId id) const
 {
     const auto* member = find(id);
-    return member != nullptr && !member->whyUnheard && member->life != Life::Crashed;
+    return member != nullptr && !member->whyUnreachable && member->life != Life::Crashed;
 }
 
 sim::DiskCondition World::diskConditionOf(NodeId id) const

@@ -445,7 +445,7 @@ void World::take(Member& member, const ProcessEnded& gone, trace::Sink* sink)
     if (member.life == Life::Crashed || member.life == Life::NotStarted) {
         return;
     }
-    if (member.whyUnheard && trace::crashIntervalIn(gone.why)) {
+    if (member.whyUnreachable && trace::crashIntervalIn(gone.why)) {
         forgetFlights(member.id, m_now, trace::unknownDelivery, sink); // their record died with it
     }
     if (!gone.why.empty() && !member.act) {
@@ -515,10 +515,10 @@ void World::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, tra
 
 void World::take(Member& member, const ReachabilityChanged& heard, trace::Sink* sink)
 {
-    if (!heard.heard && member.whyUnheard == heard.why) {
+    if (!heard.heard && member.whyUnreachable == heard.why) {
         return; // a part repeats it, and this world has seen the part before
     }
-    member.whyUnheard = heard.heard ? std::nullopt : std::optional(heard.why);
+    member.whyUnreachable = heard.heard ? std::nullopt : std::optional(heard.why);
     note(member.id, {}, trace::contactNoteText(heard.heard, heard.why), sink);
 }
 

@@ -190,7 +190,7 @@ private:
         Duration reportedOffset{}; ///< the offset in the newest note about it
         sim::ClockCondition clock{}; ///< injected clock faults
         sim::DiskCondition diskCondition{};
-        std::optional<std::string> whyUnheard{};
+        std::optional<std::string> whyUnreachable{};
         node::SetupPtr setup{};
         std::string settings{}; ///< in which that differs from the plan
         bool isNewProcess = false; ///< until it boots or joins

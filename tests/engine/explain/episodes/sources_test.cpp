@@ -120,7 +120,7 @@ TEST(EpisodeSources, PollsThatFailInAStallAreNoAlarmsOfTheCluster)
     const trace::Symptom unreached{trace::unreachedSymptom, "n2", "", "n2 is not reached"};
     EXPECT_THAT(namesWith("all is well", unreached), hasAlarm);
     EXPECT_THAT(namesWith(std::string(trace::heardLatePrefix), unreached), testing::Not(hasAlarm));
-    EXPECT_THAT(namesWith(std::string(trace::unheardNote),
+    EXPECT_THAT(namesWith(std::string(trace::silentNote),
                           {trace::leaderlessSymptom, "", "", "no member leads"}),
                 testing::Not(hasAlarm));
 }
@@ -264,7 +264,7 @@ TEST(EpisodeSources, ARequestOnItsWayToALeaderThatCrashesHasACause)
 TEST(EpisodeSources, ASilenceWithoutClientsIsNoOutage)
 {
     WrittenRun run(trace::realNodesOrigin);
-    run.add(0s, trace::Kind::Note, 1, std::string(trace::unheardNote));
+    run.add(0s, trace::Kind::Note, 1, std::string(trace::silentNote));
     EXPECT_THAT(run.narration(9s), Not(testing::ContainsRegex("Outage of|No responses")));
 }
 
@@ -287,7 +287,7 @@ TEST(EpisodeSources, AnOutageIsOfASilenceOnlyIfItBeginsShortlyBefore)
         run.begin();
         run.serve(1s);
         const auto request = run.add(3s, trace::Kind::Request, clientId(1).value);
-        run.add(noticed, trace::Kind::Note, 1, std::string(trace::unheardNote));
+        run.add(noticed, trace::Kind::Note, 1, std::string(trace::silentNote));
         run.add(8s, trace::Kind::Reply, clientId(1).value, {}, request);
         EXPECT_EQ(testing::Value(run.narration(), HasSubstr("initial leader\n3.0 s")), noticed > 7s)
             << run.narration();
@@ -332,8 +332,8 @@ TEST(EpisodeSources, NodesThatFallSilentTogetherAreOneFault)
     run.begin();
     run.serve(1s);
     run.add(3s, trace::Kind::Request, clientId(1).value);
-    run.add(5s, trace::Kind::Note, 2, std::string(trace::unheardNote));
-    run.add(5100ms, trace::Kind::Note, 3, std::string(trace::unheardNote));
+    run.add(5s, trace::Kind::Note, 2, std::string(trace::silentNote));
+    run.add(5100ms, trace::Kind::Note, 3, std::string(trace::silentNote));
     EXPECT_THAT(run.narration(9s), HasSubstr("n2 and n3 stop responding\n        No responses"));
 }
 
@@ -343,8 +343,8 @@ TEST(EpisodeSources, ANodeThatOnlyTheObserverMissesCostsNothing)
         WrittenRun run(trace::realNodesOrigin);
         run.begin();
         run.serve(1s);
-        run.add(4900ms, trace::Kind::Note, 3, std::string(trace::unheardNote));
-        run.add(5s, trace::Kind::Note, 1, std::string(trace::unheardNote));
+        run.add(4900ms, trace::Kind::Note, 3, std::string(trace::silentNote));
+        run.add(5s, trace::Kind::Note, 1, std::string(trace::silentNote));
         for (Duration at = heardFrom; at < 16s; at += 500ms) {
             run.trace->record(EventId(run.trace->size() + 1),
                               {{}, Instant(at), NodeId(2), NodeId(1), trace::Kind::Deliver});
@@ -365,7 +365,7 @@ TEST(EpisodeSources, AnObserverThatLosesAllNodesKnowsOfNoOutage)
     run.begin();
     run.serve(1s);
     for (const auto node : {1U, 2U, 3U}) {
-        run.add(5s, trace::Kind::Note, node, std::string(trace::unheardNote));
+        run.add(5s, trace::Kind::Note, node, std::string(trace::silentNote));
     }
     for (const auto node : {1U, 2U, 3U}) {
         run.add(16s, trace::Kind::Note, node, std::string(trace::heardAgainNote));

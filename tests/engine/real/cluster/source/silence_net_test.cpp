@@ -45,7 +45,7 @@ TEST(SilentNodes, AreRecordedWhileTheirConnectionsStayOpen)
         return allHave([&](const auto& event) { return trace::textOf(event) == text; });
     };
     ASSERT_TRUE(allHave(trace::isStep));
-    EXPECT_TRUE(nodes.run([&] { return allHaveNote(trace::unheardNote); })); // it blocks them
+    EXPECT_TRUE(nodes.run([&] { return allHaveNote(trace::silentNote); })); // it blocks them
     EXPECT_TRUE(allHaveNote(trace::heardAgainNote));
     EXPECT_THAT(narrationBy(*session), ::testing::Not(::testing::HasSubstr("loses contact")));
 }

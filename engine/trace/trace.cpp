@@ -80,9 +80,9 @@ describe::NodeNames About::names() const
     return {[this](NodeId id) { return nameOf(id); }, find};
 }
 
-Trace::Trace(About about, std::shared_ptr<Vault> vault)
+Trace::Trace(About about, std::shared_ptr<MappedArena> arena)
     : m_about(std::move(about))
-    , m_vault(std::move(vault))
+    , m_arena(std::move(arena))
     , m_chunks(maxChunks)
     , m_marks(std::make_unique<Marks>())
     , m_losses(std::make_unique<Losses>())
@@ -91,19 +91,19 @@ Trace::Trace(About about, std::shared_ptr<Vault> vault)
 
 Trace::~Trace()
 {
-    if (m_vault) {
-        m_vault->close();
+    if (m_arena) {
+        m_arena->close();
     }
 }
 
 std::shared_ptr<Trace::Chunk> Trace::newChunk() const
 {
-    if (!m_vault) {
+    if (!m_arena) {
         return std::make_shared<Chunk>();
     }
-    m_vault->rest();
-    return {new (m_vault->allocate(sizeof(Chunk))) Chunk,
-            [vault = m_vault](Chunk* chunk) { std::destroy_at(chunk); }};
+    m_arena->rest();
+    return {new (m_arena->allocate(sizeof(Chunk))) Chunk,
+            [arena = m_arena](Chunk* chunk) { std::destroy_at(chunk); }};
 }
 
 void Trace::record(EventId id, Event event)
@@ -116,8 +116,8 @@ void Trace::record(EventId id, Event event)
         m_about.drawn->add(event.node);
     }
     const auto slot = index / chunkSize;
-    if (m_vault) {
-        event.payload = m_vault->keep(event.payload);
+    if (m_arena) {
+        event.payload = m_arena->keep(event.payload);
     }
     if (index % chunkSize == 0) {
         auto chunk = newChunk();

@@ -25,7 +25,7 @@ namespace lightcone::trace {
 
 class Losses;
 class Marks;
-class Vault;
+class MappedArena;
 
 /// Describes a run, so that a build can show it without knowing its protocol.
 struct About
@@ -57,7 +57,7 @@ class Trace final : public Sink
 {
 public:
     /// vault: the storage for events; nullptr: in memory.
-    explicit Trace(About about, std::shared_ptr<Vault> vault = {});
+    explicit Trace(About about, std::shared_ptr<MappedArena> arena = {});
     Trace(const Trace&) = delete;
     Trace& operator=(const Trace&) = delete;
     ~Trace() override;
@@ -114,7 +114,7 @@ public:
     [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, About) const;
 
     /// Gives a fork the storage for its own events.
-    void setVault(std::shared_ptr<Vault> vault) { m_vault = std::move(vault); }
+    void setArena(std::shared_ptr<MappedArena> arena) { m_arena = std::move(arena); }
 
     static constexpr std::uint64_t chunkSize = 4096;
     static constexpr std::uint64_t maxChunks = 1 << 16;
@@ -129,7 +129,7 @@ private:
     [[nodiscard]] std::shared_ptr<Chunk> newChunk() const;
 
     About m_about;
-    std::shared_ptr<Vault> m_vault;
+    std::shared_ptr<MappedArena> m_arena;
     std::atomic<std::uint64_t> m_size{0};
     std::vector<std::atomic<Chunk*>> m_chunks;
     mutable std::mutex m_ownersMutex;

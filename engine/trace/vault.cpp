@@ -29,7 +29,7 @@ std::size_t aligned(std::size_t bytes)
 } // namespace
 
 /// A payload whose bytes are stored right behind it.
-class Vault::Kept final : public node::Payload
+class MappedArena::Kept final : public node::Payload
 {
 public:
     Kept(const describe::ShapePtr* shape, std::uint16_t tag, std::uint32_t size)
@@ -68,29 +68,29 @@ private:
 
 /// The vault's pointer is stored beside the payload, because it is needed after the payload's
 /// destruction.
-struct Vault::Slot
+struct MappedArena::Slot
 {
     alignas(Kept) std::byte storage[sizeof(Kept)];
-    std::shared_ptr<const Vault> vault;
+    std::shared_ptr<const MappedArena> arena;
 };
 
-void Vault::Kept::operator delete(void* place)
+void MappedArena::Kept::operator delete(void* place)
 {
     // This may destroy the vault, and the memory with it.
-    const auto vault = std::move(std::launder(reinterpret_cast<Slot*>(place))->vault);
+    const auto arena = std::move(std::launder(reinterpret_cast<Slot*>(place))->arena);
 }
 
-BytesView Vault::Kept::bytes() const
+BytesView MappedArena::Kept::bytes() const
 {
     return {reinterpret_cast<const char*>(this) + aligned(sizeof(Slot)), m_size};
 }
 
-std::shared_ptr<Vault> Vault::open(std::filesystem::path folder, std::size_t segmentBytes)
+std::shared_ptr<MappedArena> MappedArena::open(std::filesystem::path folder, std::size_t segmentBytes)
 {
-    return std::shared_ptr<Vault>(new Vault(std::move(folder), segmentBytes));
+    return std::shared_ptr<MappedArena>(new MappedArena(std::move(folder), segmentBytes));
 }
 
-std::filesystem::path Vault::defaultFolder()
+std::filesystem::path MappedArena::defaultFolder()
 {
     // The system's folder for temporary files is often in memory, which would defeat the purpose.
     std::error_code none;
@@ -101,13 +101,13 @@ std::filesystem::path Vault::defaultFolder()
     return std::filesystem::temp_directory_path(none);
 }
 
-Vault::Vault(std::filesystem::path folder, std::size_t segmentBytes)
+MappedArena::MappedArena(std::filesystem::path folder, std::size_t segmentBytes)
     : m_folder(std::move(folder))
     , m_segmentBytes(segmentBytes)
 {
 }
 
-Vault::~Vault()
+MappedArena::~MappedArena()
 {
     for (const auto& segment : m_segments) {
 #ifdef LIGHTCONE_HAS_MAPPED_FILES
@@ -120,7 +120,7 @@ Vault::~Vault()
     }
 }
 
-std::byte* Vault::allocate(std::size_t bytes)
+std::byte* MappedArena::allocate(std::size_t bytes)
 {
     bytes = aligned(bytes);
     if (m_segments.empty() || m_segments.back().size - m_used < bytes) {
@@ -131,7 +131,7 @@ std::byte* Vault::allocate(std::size_t bytes)
     return place;
 }
 
-void Vault::begin(std::size_t minimum)
+void MappedArena::begin(std::size_t minimum)
 {
     Segment segment;
     segment.size = std::max(m_segmentBytes, minimum);
@@ -148,7 +148,7 @@ void Vault::begin(std::size_t minimum)
 
 /// Allocates the disk space immediately, because a missing page would later raise a signal. nullptr
 /// if the folder has no room.
-std::byte* Vault::map([[maybe_unused]] std::size_t bytes) const
+std::byte* MappedArena::map([[maybe_unused]] std::size_t bytes) const
 {
 #ifdef LIGHTCONE_HAS_MAPPED_FILES
     auto name = (m_folder / "lightcone-XXXXXX").string();
@@ -168,7 +168,7 @@ std::byte* Vault::map([[maybe_unused]] std::size_t bytes) const
 #endif
 }
 
-node::PayloadPtr Vault::keep(const node::PayloadPtr& payload)
+node::PayloadPtr MappedArena::keep(const node::PayloadPtr& payload)
 {
     if (!payload) {
         return payload;
@@ -185,7 +185,7 @@ node::PayloadPtr Vault::keep(const node::PayloadPtr& payload)
                      "a payload of at most 4 GiB");
     auto* place = allocate(aligned(sizeof(Slot)) + m_buffer.size());
     auto* slot = new (place) Slot;
-    slot->vault = shared_from_this();
+    slot->arena = shared_from_this();
     std::memcpy(place + aligned(sizeof(Slot)), m_buffer.data(), m_buffer.size());
     const node::PayloadPtr kept(
         new (slot->storage) Kept(&shape, payload->tag(), static_cast<std::uint32_t>(m_buffer.size())));
@@ -194,18 +194,18 @@ node::PayloadPtr Vault::keep(const node::PayloadPtr& payload)
 }
 
 /// There are few shapes, and recent ones are needed again.
-const describe::ShapePtr& Vault::shared(const describe::ShapePtr& shape)
+const describe::ShapePtr& MappedArena::shared(const describe::ShapePtr& shape)
 {
     const auto known = std::find(m_shapes.begin(), m_shapes.end(), shape);
     return known != m_shapes.end() ? *known : m_shapes.emplace_back(shape);
 }
 
-void Vault::close()
+void MappedArena::close()
 {
     m_recent = {};
 }
 
-void Vault::rest()
+void MappedArena::rest()
 {
     constexpr std::size_t awake = 2;
     if (m_segments.size() < m_rested + awake + 1) {

@@ -18,19 +18,19 @@ namespace lightcone::trace {
 /// Storage for long runs: unnamed files that are mapped into memory. Readers access it like memory,
 /// without a lock; the system writes pages out and loads them on access. One thread allocates; any
 /// thread reads. It lives as long as any object in it.
-class Vault : public std::enable_shared_from_this<Vault>
+class MappedArena : public std::enable_shared_from_this<MappedArena>
 {
 public:
     /// segmentBytes: the allocation unit. The newest two segments stay in memory.
-    static std::shared_ptr<Vault> open(std::filesystem::path folder = defaultFolder(),
+    static std::shared_ptr<MappedArena> open(std::filesystem::path folder = defaultFolder(),
                                        std::size_t segmentBytes = std::size_t{16} << 20);
 
     /// TMPDIR, or the system's folder for large temporary files.
     static std::filesystem::path defaultFolder();
 
-    Vault(const Vault&) = delete;
-    Vault& operator=(const Vault&) = delete;
-    ~Vault();
+    MappedArena(const MappedArena&) = delete;
+    MappedArena& operator=(const MappedArena&) = delete;
+    ~MappedArena();
 
     /// Allocates memory, aligned for any type.
     [[nodiscard]] std::byte* allocate(std::size_t bytes);
@@ -59,7 +59,7 @@ private:
         bool mapped = false;
     };
 
-    Vault(std::filesystem::path folder, std::size_t segmentBytes);
+    MappedArena(std::filesystem::path folder, std::size_t segmentBytes);
     void begin(std::size_t minimum);
     [[nodiscard]] std::byte* map(std::size_t bytes) const;
     const describe::ShapePtr& shared(const describe::ShapePtr&);

@@ -15,9 +15,9 @@ namespace {
 
 constexpr std::size_t small = std::size_t{1} << 20;
 
-std::shared_ptr<Vault> vaultOf(std::size_t bytes = small)
+std::shared_ptr<MappedArena> arenaOf(std::size_t bytes = small)
 {
-    return Vault::open(testing::TempDir(), bytes);
+    return MappedArena::open(testing::TempDir(), bytes);
 }
 
 node::PayloadPtr textOf(const std::string& text)
@@ -35,9 +35,9 @@ void copyTo(Trace& copy, const Trace& from)
 
 TEST(Vault, KeepsPayloadsUnchanged)
 {
-    const auto vault = vaultOf();
+    const auto arena = arenaOf();
     const auto made = textOf("n1 leads");
-    const auto kept = vault->keep(made);
+    const auto kept = arena->keep(made);
     EXPECT_EQ(kept->describe(), made->describe());
     EXPECT_EQ(kept->name(), made->name());
     EXPECT_EQ(kept->tag(), made->tag());
@@ -47,18 +47,18 @@ TEST(Vault, KeepsPayloadsUnchanged)
     made->encode(bytes);
     kept->encode(again);
     EXPECT_EQ(bytes, again);
-    EXPECT_EQ(vault->keep(made), kept) << "a message's sending and its arrival share it";
-    EXPECT_EQ(vault->keep({}), nullptr);
-    vault->close();
+    EXPECT_EQ(arena->keep(made), kept) << "a message's sending and its arrival share it";
+    EXPECT_EQ(arena->keep({}), nullptr);
+    arena->close();
 }
 
 TEST(Vault, APayloadOutlivesIt)
 {
-    auto vault = vaultOf();
-    auto kept = vault->keep(textOf("still here"));
-    const std::weak_ptr<Vault> watch = vault;
-    vault->close();
-    vault.reset();
+    auto arena = arenaOf();
+    auto kept = arena->keep(textOf("still here"));
+    const std::weak_ptr<MappedArena> watch = arena;
+    arena->close();
+    arena.reset();
     EXPECT_EQ(kept->describe().children().front().asText(), "still here");
     EXPECT_FALSE(watch.expired());
     kept.reset();
@@ -67,26 +67,26 @@ TEST(Vault, APayloadOutlivesIt)
 
 TEST(Vault, LargePayloadHasItsOwnSegment)
 {
-    const auto vault = vaultOf(4096);
+    const auto arena = arenaOf(4096);
     const std::string large(100'000, 'x');
-    const auto kept = vault->keep(textOf(large));
-    const auto next = vault->keep(textOf("y"));
+    const auto kept = arena->keep(textOf(large));
+    const auto next = arena->keep(textOf("y"));
     EXPECT_EQ(kept->describe(), textOf(large)->describe());
     EXPECT_EQ(next->describe(), textOf("y")->describe());
-    EXPECT_EQ(vault->inMemory(), 0U);
-    vault->close();
+    EXPECT_EQ(arena->inMemory(), 0U);
+    arena->close();
 }
 
 TEST(Vault, ATraceInItIsTheSame)
 {
     const auto made = synthetic::makeTrace({}, 5 * Trace::chunkSize + 100);
-    const auto vault = vaultOf();
+    const auto arena = arenaOf();
     std::shared_ptr<Trace> fork;
     {
-        Trace copy(made->about(), vault);
+        Trace copy(made->about(), arena);
         copyTo(copy, *made);
         EXPECT_EQ(traceHash(copy), traceHash(*made));
-        EXPECT_EQ(vault->inMemory(), 0U);
+        EXPECT_EQ(arena->inMemory(), 0U);
         fork = copy.fork(EventId(3 * Trace::chunkSize + 7), "fork");
     }
     EXPECT_EQ(traceHash(*fork), traceHash(*made->fork(EventId(3 * Trace::chunkSize + 7), "fork")))
@@ -95,11 +95,11 @@ TEST(Vault, ATraceInItIsTheSame)
 
 TEST(Vault, UsesMemoryWithoutAFile)
 {
-    const auto vault = Vault::open("/no/such/folder", small);
+    const auto arena = MappedArena::open("/no/such/folder", small);
     const auto made = synthetic::makeTrace({}, 2 * Trace::chunkSize);
-    Trace copy(made->about(), vault);
+    Trace copy(made->about(), arena);
     copyTo(copy, *made);
-    EXPECT_GT(vault->inMemory(), 2 * Trace::chunkSize * sizeof(Event));
+    EXPECT_GT(arena->inMemory(), 2 * Trace::chunkSize * sizeof(Event));
     EXPECT_EQ(traceHash(copy), traceHash(*made));
 }
 
@@ -107,9 +107,9 @@ TEST(Vault, NoFileStaysInItsFolder)
 {
     const auto folder = std::filesystem::path(testing::TempDir()) / "vault";
     std::filesystem::create_directories(folder);
-    const auto vault = Vault::open(folder, small);
-    static_cast<void>(vault->allocate(100));
-    EXPECT_EQ(vault->inMemory(), 0U);
+    const auto arena = MappedArena::open(folder, small);
+    static_cast<void>(arena->allocate(100));
+    EXPECT_EQ(arena->inMemory(), 0U);
     EXPECT_TRUE(std::filesystem::is_empty(folder)) << "whatever becomes of this process";
     std::filesystem::remove(folder);
 }
@@ -141,7 +141,7 @@ TEST(Vault, MemoryDoesNotGrowWithTheRun)
 {
     constexpr std::uint64_t events = 100 * Trace::chunkSize;
     const auto before = memoryInUse();
-    Trace trace(synthetic::aboutOf({}), vaultOf(std::size_t{4} << 20));
+    Trace trace(synthetic::aboutOf({}), arenaOf(std::size_t{4} << 20));
     std::size_t maximum = 0;
     for (std::uint64_t number = 1; number <= events; ++number) {
         Event event;

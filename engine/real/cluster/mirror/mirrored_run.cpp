@@ -201,8 +201,8 @@ MirroredRun::MirroredRun(const World& before)
 }
 
 MirroredRun::MirroredRun(const std::shared_ptr<const Keyframe>& first)
-    : m_vault(trace::Vault::open())
-    , m_trace(std::make_shared<trace::Trace>(first->world.plan().about, m_vault))
+    : m_arena(trace::MappedArena::open())
+    , m_trace(std::make_shared<trace::Trace>(first->world.plan().about, m_arena))
     , m_lanes(m_trace->lanes(), first->world.plan().protocol->card().state)
     , m_world(first->world)
     , m_losses(m_world)
@@ -213,7 +213,7 @@ MirroredRun::MirroredRun(const std::shared_ptr<const Keyframe>& first)
 }
 
 MirroredRun::MirroredRun(const MirroredRun& whole, const Keyframe& end)
-    : m_vault(trace::Vault::open(whole.m_vault->folder(), rewoundSegmentBytes))
+    : m_arena(trace::MappedArena::open(whole.m_arena->folder(), rewoundSegmentBytes))
     , m_trace(whole.m_trace->fork(end.world.last(), whole.m_trace->about()))
     , m_lanes(m_trace->lanes(), end.world.plan().protocol->card().state)
     , m_world(end.world)
@@ -224,7 +224,7 @@ MirroredRun::MirroredRun(const MirroredRun& whole, const Keyframe& end)
     , m_joins(whole.m_joins.begin(), whole.m_joins.upper_bound(m_world.last()))
     , m_laterPart(whole.m_laterPart)
 {
-    m_trace->setVault(m_vault);
+    m_trace->setArena(m_arena);
 }
 
 std::unique_ptr<MirroredRun> MirroredRun::rewound(Instant time, std::deque<Input>& undone) const
@@ -305,7 +305,7 @@ void MirroredRun::keepFrames()
 }
 
 Transcript::Transcript(const scenario::parser::PlanPtr& plan)
-    : m_trace(plan->about, trace::Vault::open())
+    : m_trace(plan->about, trace::MappedArena::open())
     , m_lanes(m_trace.lanes(), plan->protocol->card().state)
     , m_world(plan)
 {

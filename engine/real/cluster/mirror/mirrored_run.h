@@ -91,14 +91,14 @@ public:
     [[nodiscard]] std::size_t logInMemory() const { return m_log->memory(); }
 
     /// The storage for older events.
-    [[nodiscard]] const trace::Vault& vault() const { return *m_vault; }
+    [[nodiscard]] const trace::MappedArena& arena() const { return *m_arena; }
 
 private:
     explicit MirroredRun(const std::shared_ptr<const Keyframe>& first);
     MirroredRun(const MirroredRun& whole, const Keyframe& end);
     void keepFrames();
 
-    std::shared_ptr<trace::Vault> m_vault;
+    std::shared_ptr<trace::MappedArena> m_arena;
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
     World m_world;

@@ -47,9 +47,9 @@ std::vector<NodeId> idsOf(const scenario::parser::Plan& plan, bool onlyServers)
 /// Why a run cannot record more events.
 std::optional<std::string> whyFull(const mirror::MirroredRun& mirrored)
 {
-    if (mirrored.vault().inMemory() + mirrored.logInMemory() >= maxMemoryBytes) {
+    if (mirrored.arena().inMemory() + mirrored.logInMemory() >= maxMemoryBytes) {
         return fmt::format("{} has no space left for older events",
-                           mirrored.vault().folder().string());
+                           mirrored.arena().folder().string());
     }
     return std::nullopt;
 }

@@ -97,7 +97,7 @@ void onUncaughtException()
 }
 
 /// Ends the run before the kernel does. The less memory is left, the more often it is read.
-void checkResidentMemory(std::size_t wanted)
+void checkResidentMemory(std::size_t requested)
 {
     thread_local bool isLooking = false; // looking allocates
     if (!guarded.isScenario || std::exchange(isLooking, true)) {
@@ -105,10 +105,10 @@ void checkResidentMemory(std::size_t wanted)
     }
     const auto resident = numberAfter("/proc/self/status", "VmRSS:").value_or(0);
     const auto left =
-        resident + wanted >= guarded.nextCheckBytes ? session::residentMemoryLeft() : std::nullopt;
+        resident + requested >= guarded.nextCheckBytes ? session::residentMemoryLeft() : std::nullopt;
     if (left) {
         const auto reserve = 16 * mebibyte + resident / 128; // for code and page tables
-        if (*left < reserve || *left - reserve < wanted) {
+        if (*left < reserve || *left - reserve < requested) {
             endAtLimit(resident + *left);
         }
         guarded.nextCheckBytes = resident + std::min(*left / 16, 64 * mebibyte);

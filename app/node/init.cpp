@@ -43,15 +43,15 @@ std::string newToken()
 class Maker
 {
 public:
-    Maker(const NewCluster& wanted, std::vector<real::cluster::MemberAddress> members)
-        : m_wanted(wanted)
-        , m_root(wanted.directory)
+    Maker(const NewCluster& requested, std::vector<real::cluster::MemberAddress> members)
+        : m_options(requested)
+        , m_root(requested.directory)
         , m_folders{m_root,
-                    wanted.name,
-                    wanted.id,
-                    wanted.protocol,
-                    wanted.parameters,
-                    wanted.allowFaults,
+                    requested.name,
+                    requested.id,
+                    requested.protocol,
+                    requested.parameters,
+                    requested.allowFaults,
                     std::move(members)}
     {
     }
@@ -59,7 +59,7 @@ public:
     std::vector<std::string> make()
     {
         checkFree();
-        if (m_wanted.tls) {
+        if (m_options.tls) {
             makeAuthority();
         } else {
             m_folders.token = newToken();
@@ -69,7 +69,7 @@ public:
         }
         for (const auto role : {real::cluster::Role::Client, real::cluster::Role::Observer,
                                 real::cluster::Role::Operator}) {
-            if (!m_wanted.tls && role != real::cluster::Role::Operator) {
+            if (!m_options.tls && role != real::cluster::Role::Operator) {
                 continue; // without certificates all of them would be identical
             }
             makeVisitor(role);
@@ -89,7 +89,7 @@ private:
 
     void makeAuthority()
     {
-        m_folders.authority = required(real::cluster::makeAuthority(m_wanted.name));
+        m_folders.authority = required(real::cluster::makeAuthority(m_options.name));
         say("authority", "the CA key, which signs certificates: keep it offline");
         required(m_folders.writeAuthority());
     }
@@ -115,7 +115,7 @@ private:
         m_summary.push_back(fmt::format("{}  {}", (m_root / folder).string(), what));
     }
 
-    const NewCluster& m_wanted;
+    const NewCluster& m_options;
     fs::path m_root;
     real::cluster::ClusterFolders m_folders;
     std::vector<std::string> m_summary;
@@ -176,18 +176,18 @@ Duration roundTripBeside(const node::Protocol& protocol, const Assignments& give
 
 /// One node for each host, unless there is a host for each member already, or the other parameters
 /// do not allow that number.
-void countNodesFromHosts(const node::Protocol& protocol, NewCluster& wanted)
+void countNodesFromHosts(const node::Protocol& protocol, NewCluster& requested)
 {
     const auto setupWith = [&](const Assignments& given) {
         return setupAt(protocol, given,
-                       wanted.roundTrip.value_or(roundTripBeside(protocol, given)));
+                       requested.roundTrip.value_or(roundTripBeside(protocol, given)));
     };
-    const auto usual = setupWith(wanted.parameters);
-    auto counted = wanted.parameters;
-    counted.emplace_back("nodes", std::to_string(wanted.hosts.size()));
-    const bool hasAll = usual && (*usual)->members.size() == wanted.hosts.size();
+    const auto usual = setupWith(requested.parameters);
+    auto counted = requested.parameters;
+    counted.emplace_back("nodes", std::to_string(requested.hosts.size()));
+    const bool hasAll = usual && (*usual)->members.size() == requested.hosts.size();
     if (!hasAll && setupWith(counted)) {
-        wanted.parameters = std::move(counted);
+        requested.parameters = std::move(counted);
     }
 }
 
@@ -202,16 +202,16 @@ std::vector<real::cluster::MemberAddress> membersOn(const std::vector<Machine>& 
     return members;
 }
 
-void describeTimeouts(const NewCluster& wanted, const node::Card& card, const node::Setup& setup,
+void describeTimeouts(const NewCluster& requested, const node::Card& card, const node::Setup& setup,
                       Duration written, MadeCluster& made)
 {
-    if (!wanted.roundTrip && !areRemote(wanted.hosts)) {
+    if (!requested.roundTrip && !areRemote(requested.hosts)) {
         return;
     }
     made.facts.push_back(fmt::format(
         "The timeouts assume a round trip of up to {} between machines; --round-trip changes that.",
         toText(std::max(written, real::cluster::defaultsRoundTrip))));
-    const auto meant = wanted.roundTrip.value_or(usualRoundTrip);
+    const auto meant = requested.roundTrip.value_or(usualRoundTrip);
     if (const auto longer = real::cluster::longerTimeouts(card, setup.parameters, meant);
         !longer.empty()) {
         made.warnings.push_back(
@@ -224,38 +224,38 @@ void describeTimeouts(const NewCluster& wanted, const node::Card& card, const no
 
 MadeCluster makeCluster(const NewCluster& asked)
 {
-    auto wanted = asked;
-    const RawSetting protocolName{wanted.protocol};
+    auto requested = asked;
+    const RawSetting protocolName{requested.protocol};
     const auto& protocol = protocolOf(protocolName);
     const auto& card = protocol.card();
-    wanted.protocol = card.id;
-    wanted.name = wanted.name.empty() ? card.id : wanted.name;
-    wanted.id = wanted.id.empty() ? real::cluster::drawId() : wanted.id;
-    if (wanted.asService && !areRemote(wanted.hosts)) {
+    requested.protocol = card.id;
+    requested.name = requested.name.empty() ? card.id : requested.name;
+    requested.id = requested.id.empty() ? real::cluster::drawId() : requested.id;
+    if (requested.asService && !areRemote(requested.hosts)) {
         refuse("--service: expected --host with the machines that run the services");
     }
-    if (wanted.nodes != 0) {
-        wanted.parameters.emplace_back("nodes", std::to_string(wanted.nodes));
+    if (requested.nodes != 0) {
+        requested.parameters.emplace_back("nodes", std::to_string(requested.nodes));
     }
-    const bool followsHosts = areSeveral(wanted.hosts) && !names(wanted.parameters, "nodes");
+    const bool followsHosts = areSeveral(requested.hosts) && !names(requested.parameters, "nodes");
     if (followsHosts) {
-        countNodesFromHosts(protocol, wanted);
+        countNodesFromHosts(protocol, requested);
     }
-    const auto roundTrip = wanted.roundTrip.value_or(
-        areRemote(wanted.hosts) ? roundTripBeside(protocol, wanted.parameters) : Duration());
-    const auto setup = required(setupAt(protocol, wanted.parameters, roundTrip));
-    const auto machines = assignMachines(wanted, *setup, followsHosts);
-    wanted.parameters = completed(card, wanted.parameters, roundTrip);
-    MadeCluster made{Maker(wanted, membersOn(machines, *setup)).make(),
+    const auto roundTrip = requested.roundTrip.value_or(
+        areRemote(requested.hosts) ? roundTripBeside(protocol, requested.parameters) : Duration());
+    const auto setup = required(setupAt(protocol, requested.parameters, roundTrip));
+    const auto machines = assignMachines(requested, *setup, followsHosts);
+    requested.parameters = completed(card, requested.parameters, roundTrip);
+    MadeCluster made{Maker(requested, membersOn(machines, *setup)).make(),
                      placementWarnings(*setup, machines)};
-    if (wanted.hosts.size() > setup->members.size()) {
+    if (requested.hosts.size() > setup->members.size()) {
         made.warnings.push_back(
             fmt::format("there are {} hosts for {}, so the extra hosts are unused",
-                        wanted.hosts.size(), language::counted(setup->members.size(), "member")));
+                        requested.hosts.size(), language::counted(setup->members.size(), "member")));
     }
-    describeTimeouts(wanted, card, *setup, roundTrip, made);
+    describeTimeouts(requested, card, *setup, roundTrip, made);
     if (asked.id.empty()) { // the nodes of an existing cluster run already
-        made.commands = startCommands(wanted, machines);
+        made.commands = startCommands(requested, machines);
     }
     return made;
 }

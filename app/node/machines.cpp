@@ -67,18 +67,18 @@ std::vector<std::filesystem::path> ownModules()
 }
 
 /// A program beside this one, with the flags that it needs for the protocol.
-std::string localProgram(const NewCluster& wanted, const char* name)
+std::string localProgram(const NewCluster& requested, const char* name)
 {
-    auto words = shellWord(std::filesystem::path(wanted.program).replace_filename(name));
+    auto words = shellWord(std::filesystem::path(requested.program).replace_filename(name));
     for (const auto& flag : modules::flags()) {
         words += " " + shellWord(flag);
     }
     return words;
 }
 
-std::string fileIn(const NewCluster& wanted, const std::string& folder, const char* name)
+std::string fileIn(const NewCluster& requested, const std::string& folder, const char* name)
 {
-    return shellWord(std::filesystem::path(wanted.directory) / folder / name);
+    return shellWord(std::filesystem::path(requested.directory) / folder / name);
 }
 
 std::string portsComment(const Machine& machine)
@@ -118,12 +118,12 @@ std::string backgroundCommand(const std::string& folder, const std::string& name
                        shellWord(folder + "/" + name + ".log"));
 }
 
-void addRemoteCommands(const NewCluster& wanted, const Machine& machine, Lines& lines)
+void addRemoteCommands(const NewCluster& requested, const Machine& machine, Lines& lines)
 {
     // The id keeps a new cluster away from the data of an earlier one.
     constexpr std::size_t idDigits = 8;
-    const auto folder = wanted.protocol + "-" + wanted.id.substr(0, idDigits);
-    auto pack = "tar -chf - -C " + shellWord(wanted.directory); // a module may be a link
+    const auto folder = requested.protocol + "-" + requested.id.substr(0, idDigits);
+    auto pack = "tar -chf - -C " + shellWord(requested.directory); // a module may be a link
     for (const auto& member : machine.members) {
         pack += " " + shellWord(member.name);
     }
@@ -137,8 +137,8 @@ void addRemoteCommands(const NewCluster& wanted, const Machine& machine, Lines& 
     for (const auto& member : machine.members) {
         // Without -n, ssh would read the lines that were pasted after it. sudo needs a terminal.
         lines.push_back(
-            fmt::format("ssh {} {} {}", wanted.asService ? "-t" : "-n", machine.host,
-                        shellWord(wanted.asService ? serviceCommand(folder, member.name)
+            fmt::format("ssh {} {} {}", requested.asService ? "-t" : "-n", machine.host,
+                        shellWord(requested.asService ? serviceCommand(folder, member.name)
                                                    : backgroundCommand(folder, member.name))));
     }
 }
@@ -174,18 +174,18 @@ bool areRemote(const std::vector<std::string>& hosts)
     });
 }
 
-std::vector<Machine> assignMachines(const NewCluster& wanted, const node::Setup& setup, bool spread)
+std::vector<Machine> assignMachines(const NewCluster& requested, const node::Setup& setup, bool spread)
 {
     using real::cluster::controlOffset;
     const auto count = setup.members.size();
     constexpr std::size_t highestPort = 65535;
-    if (wanted.basePort + controlOffset + count > highestPort || wanted.basePort == 0
+    if (requested.basePort + controlOffset + count > highestPort || requested.basePort == 0
         || count > controlOffset) {
         refuse("expected a base port of at least 1 that leaves room for "
                + language::counted(count, "node") + " below 65536, found "
-               + std::to_string(wanted.basePort));
+               + std::to_string(requested.basePort));
     }
-    const auto hosts = wanted.hosts.empty() ? Lines{"127.0.0.1"} : wanted.hosts;
+    const auto hosts = requested.hosts.empty() ? Lines{"127.0.0.1"} : requested.hosts;
     std::vector<Machine> machines;
     for (std::size_t i = 0; i < count; ++i) {
         const auto& member = setup.members[i];
@@ -196,7 +196,7 @@ std::vector<Machine> assignMachines(const NewCluster& wanted, const node::Setup&
             ? *known
             : machines.emplace_back(Machine{host, real::cluster::isLoopback({host, 0})});
         const auto port = static_cast<std::uint16_t>(
-            wanted.basePort + 1 + (wanted.samePorts ? machine.members.size() : i));
+            requested.basePort + 1 + (requested.samePorts ? machine.members.size() : i));
         const real::cluster::Address peer{host, port};
         const real::cluster::Address control{host,
                                              static_cast<std::uint16_t>(port + controlOffset)};
@@ -204,7 +204,7 @@ std::vector<Machine> assignMachines(const NewCluster& wanted, const node::Setup&
         if (host.starts_with('-')) {
             refuse("--host: expected a name or an address, found '" + host + "'");
         }
-        if (!wanted.tls && !machine.isLoopback) {
+        if (!requested.tls && !machine.isLoopback) {
             refuse("a cluster without TLS must stay on this machine: '" + host
                    + "' is not a loopback address");
         }
@@ -254,7 +254,7 @@ std::vector<std::string> placementWarnings(const node::Setup& setup,
     return warnings;
 }
 
-std::vector<std::string> startCommands(const NewCluster& wanted,
+std::vector<std::string> startCommands(const NewCluster& requested,
                                        const std::vector<Machine>& machines)
 {
     Lines lines{std::ranges::all_of(machines, &Machine::isLoopback)
@@ -262,17 +262,17 @@ std::vector<std::string> startCommands(const NewCluster& wanted,
                     : "# Install Lightcone on each machine, then paste these lines here."};
     for (const auto& machine : machines) {
         if (!machine.isLoopback) {
-            addRemoteCommands(wanted, machine, lines);
+            addRemoteCommands(requested, machine, lines);
             continue;
         }
         for (const auto& member : machine.members) {
-            lines.push_back(fmt::format("{} --config {} &", localProgram(wanted, "lightcone-node"),
-                                        fileIn(wanted, member.name, "node.toml")));
+            lines.push_back(fmt::format("{} --config {} &", localProgram(requested, "lightcone-node"),
+                                        fileIn(requested, member.name, "node.toml")));
         }
     }
     lines.emplace_back("# Check the cluster. Nodes need a few seconds to find each other.");
-    lines.push_back(fmt::format("sleep 5; {} status {}", localProgram(wanted, "lightcone-cli"),
-                                fileIn(wanted, "operator", "cluster.toml")));
+    lines.push_back(fmt::format("sleep 5; {} status {}", localProgram(requested, "lightcone-cli"),
+                                fileIn(requested, "operator", "cluster.toml")));
     return lines;
 }
 

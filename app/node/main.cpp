@@ -161,14 +161,14 @@ options::options_description initOptions()
     return all;
 }
 
-void takeMembers(const options::variables_map& given, WantedSettings& wanted)
+void takeMembers(const options::variables_map& given, RawSettings& requested)
 {
     const auto members = listOf(given, "member");
     if (members.empty()) {
         return;
     }
-    wanted.members.clear();
-    wanted.membersAt.reset();
+    requested.members.clear();
+    requested.membersAt.reset();
     for (const auto& each : members) {
         auto pair = pairOf(each, "--member NAME=HOST:PORT[,HOST:PORT]");
         real::cluster::MemberAddress member;
@@ -183,43 +183,43 @@ void takeMembers(const options::variables_map& given, WantedSettings& wanted)
                 refuse("--member " + member.name + ": " + read.error().message);
             }
         }
-        wanted.members.push_back(std::move(member));
+        requested.members.push_back(std::move(member));
     }
 }
 
 /// Options override the configuration file.
-void takeFlags(const options::variables_map& given, WantedSettings& wanted)
+void takeFlags(const options::variables_map& given, RawSettings& requested)
 {
     for (const auto& [name, into] :
-         {std::pair("protocol", &wanted.protocol), std::pair("cluster", &wanted.cluster),
-          std::pair("cluster-id", &wanted.clusterId), std::pair("id", &wanted.id),
-          std::pair("peer", &wanted.peer), std::pair("control", &wanted.control),
-          std::pair("metrics", &wanted.metrics), std::pair("data", &wanted.data),
-          std::pair("token-file", &wanted.tokenFile), std::pair("log-level", &wanted.logLevel),
-          std::pair("log-format", &wanted.logFormat)}) {
+         {std::pair("protocol", &requested.protocol), std::pair("cluster", &requested.cluster),
+          std::pair("cluster-id", &requested.clusterId), std::pair("id", &requested.id),
+          std::pair("peer", &requested.peer), std::pair("control", &requested.control),
+          std::pair("metrics", &requested.metrics), std::pair("data", &requested.data),
+          std::pair("token-file", &requested.tokenFile), std::pair("log-level", &requested.logLevel),
+          std::pair("log-format", &requested.logFormat)}) {
         if (given.count(name) != 0) {
             *into = RawSetting{given[name].as<std::string>()};
         }
     }
     for (const auto& [name, into] :
-         {std::pair("authority", &wanted.tls.authority),
-          std::pair("certificate", &wanted.tls.certificate), std::pair("key", &wanted.tls.key)}) {
+         {std::pair("authority", &requested.tls.authority),
+          std::pair("certificate", &requested.tls.certificate), std::pair("key", &requested.tls.key)}) {
         if (given.count(name) != 0) {
             *into = given[name].as<std::string>();
         }
     }
-    const auto& tls = wanted.tls;
+    const auto& tls = requested.tls;
     if (tls.certificate.empty() == tls.isConfigured() || tls.key.empty() == tls.isConfigured()) {
         refuse("TLS needs --authority, --certificate and --key together");
     }
     for (const auto& each : listOf(given, "set")) {
         const auto pair = pairOf(each, "--set KEY=VALUE");
-        wanted.parameters.emplace_back(pair.first, RawSetting{pair.second});
+        requested.parameters.emplace_back(pair.first, RawSetting{pair.second});
     }
     if (given.count("allow-faults") != 0) {
-        wanted.allowFaults = true;
+        requested.allowFaults = true;
     }
-    takeMembers(given, wanted);
+    takeMembers(given, requested);
 }
 
 real::cluster::DaemonPlan planOf(const Settings& settings)
@@ -427,12 +427,12 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
 /// `verb`: nullptr runs the node.
 int run(const options::variables_map& given, const RepairVerb* verb, const Passwords& passwords)
 {
-    WantedSettings wanted;
+    RawSettings requested;
     if (given.count("config") != 0) {
-        wanted = readNodeFile(textOf(given, "config"));
+        requested = readNodeFile(textOf(given, "config"));
     }
-    takeFlags(given, wanted);
-    auto settings = understand(wanted);
+    takeFlags(given, requested);
+    auto settings = understand(requested);
     settings.stateDirectory = textOf(given, "state-dir");
     if (settings.stateDirectory.empty() && given.count("config") != 0) {
         settings.stateDirectory = std::filesystem::absolute(textOf(given, "config")).parent_path();
@@ -453,7 +453,7 @@ int run(const options::variables_map& given, const RepairVerb* verb, const Passw
 }
 
 /// Where the nodes of a new cluster run.
-void takeMachines(const options::variables_map& given, NewCluster& wanted)
+void takeMachines(const options::variables_map& given, NewCluster& requested)
 {
     for (const auto& list : listOf(given, "host")) {
         for (std::size_t begin = 0; begin <= list.size();) {
@@ -461,13 +461,13 @@ void takeMachines(const options::variables_map& given, NewCluster& wanted)
             if (end == begin) {
                 refuse("--host: expected hosts such as a,b,c, found '" + list + "'");
             }
-            wanted.hosts.push_back(list.substr(begin, end - begin));
+            requested.hosts.push_back(list.substr(begin, end - begin));
             begin = end + 1;
         }
     }
-    wanted.samePorts = given.count("same-ports") != 0;
-    wanted.asService = given.count("service") != 0;
-    wanted.program = program_invocation_name;
+    requested.samePorts = given.count("same-ports") != 0;
+    requested.asService = given.count("service") != 0;
+    requested.program = program_invocation_name;
     if (given.count("round-trip") != 0) {
         const auto& word = given["round-trip"].as<std::string>();
         const auto time = parseDuration(word);
@@ -476,7 +476,7 @@ void takeMachines(const options::variables_map& given, NewCluster& wanted)
                    "found '"
                    + word + "'");
         }
-        wanted.roundTrip = *time;
+        requested.roundTrip = *time;
     }
 }
 
@@ -485,25 +485,25 @@ int init(const options::variables_map& given)
     if (given.count("dir") == 0) {
         refuse("expected a directory: lightcone-node init --dir DIR");
     }
-    NewCluster wanted;
-    wanted.protocol = given["protocol"].as<std::string>();
-    wanted.directory = given["dir"].as<std::string>();
-    wanted.basePort = given["base-port"].as<std::uint16_t>();
-    takeMachines(given, wanted);
-    wanted.tls = given.count("no-tls") == 0;
-    wanted.allowFaults = given.count("allow-faults") != 0;
-    wanted.name = textOf(given, "cluster");
-    wanted.id = textOf(given, "cluster-id");
+    NewCluster requested;
+    requested.protocol = given["protocol"].as<std::string>();
+    requested.directory = given["dir"].as<std::string>();
+    requested.basePort = given["base-port"].as<std::uint16_t>();
+    takeMachines(given, requested);
+    requested.tls = given.count("no-tls") == 0;
+    requested.allowFaults = given.count("allow-faults") != 0;
+    requested.name = textOf(given, "cluster");
+    requested.id = textOf(given, "cluster-id");
     if (given.count("nodes") != 0) {
-        wanted.nodes = given["nodes"].as<std::uint32_t>();
-        if (wanted.nodes == 0) {
+        requested.nodes = given["nodes"].as<std::uint32_t>();
+        if (requested.nodes == 0) {
             refuse("--nodes: expected at least 1");
         }
     }
     for (const auto& each : listOf(given, "set")) {
-        wanted.parameters.push_back(pairOf(each, "--set KEY=VALUE"));
+        requested.parameters.push_back(pairOf(each, "--set KEY=VALUE"));
     }
-    const auto made = makeCluster(wanted);
+    const auto made = makeCluster(requested);
     for (const auto& line : made.facts) {
         std::cout << line << '\n';
     }

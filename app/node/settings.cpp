@@ -43,11 +43,11 @@ void readTable(TomlTable& root, std::string_view name, const std::string& file, 
     required(table.finish());
 }
 
-void readParameters(TomlTable& root, const std::string& file, WantedSettings& wanted)
+void readParameters(TomlTable& root, const std::string& file, RawSettings& requested)
 {
     auto table = required(root.table("parameters"));
     for (const auto& key : table.keys()) {
-        wanted.parameters.emplace_back(key, rawSettingOf(required(table.word(key)).value(), file));
+        requested.parameters.emplace_back(key, rawSettingOf(required(table.word(key)).value(), file));
     }
 }
 
@@ -57,10 +57,10 @@ real::cluster::Address addressOf(const RawSetting& text)
     return required(address ? address : text.wrong(address.error().message));
 }
 
-Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const WantedSettings& wanted)
+Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const RawSettings& requested)
 {
     node::Parameters parameters(protocol.card());
-    for (const auto& [name, text] : wanted.parameters) {
+    for (const auto& [name, text] : requested.parameters) {
         if (auto set = parameters.set(name, text.text); !set) {
             return text.wrong(set.error().message);
         }
@@ -68,23 +68,23 @@ Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const WantedSetti
     auto setup = protocol.setup(parameters.value());
     if (!setup) {
         // The parameters contradict each other; report the position of the first one.
-        return wanted.parameters.empty()
+        return requested.parameters.empty()
             ? fail(setup.error().message)
-            : wanted.parameters.front().second.wrong(setup.error().message);
+            : requested.parameters.front().second.wrong(setup.error().message);
     }
     return setup;
 }
 
 /// Assigns ids to the names and checks that all members are listed.
 Result<std::vector<real::cluster::MemberAddress>> membersOf(const node::Setup& setup,
-                                                            const WantedSettings& wanted)
+                                                            const RawSettings& requested)
 {
-    const auto at = wanted.membersAt.value_or(RawSetting{});
+    const auto at = requested.membersAt.value_or(RawSetting{});
     std::vector<real::cluster::MemberAddress> out;
     for (const auto& member : setup.members) {
         const auto found =
-            std::ranges::find(wanted.members, member.name, &real::cluster::MemberAddress::name);
-        if (found == wanted.members.end()) {
+            std::ranges::find(requested.members, member.name, &real::cluster::MemberAddress::name);
+        if (found == requested.members.end()) {
             return at.wrong("the cluster has a member '" + member.name
                             + "', and its address is not given: [[member]] name = \"" + member.name
                             + "\" peer = \"HOST:PORT\", or --member " + member.name + "=HOST:PORT");
@@ -97,7 +97,7 @@ Result<std::vector<real::cluster::MemberAddress>> membersOf(const node::Setup& s
         whole.takesRequests = member.takesRequests;
         out.push_back(std::move(whole));
     }
-    for (const auto& member : wanted.members) {
+    for (const auto& member : requested.members) {
         if (std::ranges::find(out, member.name, &real::cluster::MemberAddress::name) == out.end()) {
             return at.wrong(
                 "'" + member.name + "' is not a member: with these parameters there are "
@@ -108,20 +108,20 @@ Result<std::vector<real::cluster::MemberAddress>> membersOf(const node::Setup& s
     return out;
 }
 
-void understandLog(const WantedSettings& wanted, Settings& settings)
+void understandLog(const RawSettings& requested, Settings& settings)
 {
-    if (wanted.logLevel) {
-        settings.logLevel = wanted.logLevel->text;
+    if (requested.logLevel) {
+        settings.logLevel = requested.logLevel->text;
         if (std::find(logLevels.begin(), logLevels.end(), settings.logLevel) == logLevels.end()) {
-            refuse(wanted.logLevel->wrong(
+            refuse(requested.logLevel->wrong(
                 "expected a log level (debug, info, warning or error), found '" + settings.logLevel
                 + "'"));
         }
     }
-    if (wanted.logFormat) {
-        const auto& format = wanted.logFormat->text;
+    if (requested.logFormat) {
+        const auto& format = requested.logFormat->text;
         if (format != "text" && format != "json") {
-            refuse(wanted.logFormat->wrong("expected a log format (text or json), found '" + format
+            refuse(requested.logFormat->wrong("expected a log format (text or json), found '" + format
                                            + "'"));
         }
         settings.logFormat = format == "json" ? LogFormat::Json : LogFormat::Text;
@@ -130,32 +130,32 @@ void understandLog(const WantedSettings& wanted, Settings& settings)
 
 /// Determines this node's id and its listening addresses; by default those that the other members
 /// use.
-void resolveIdAndAddresses(const WantedSettings& wanted, Settings& settings)
+void resolveIdAndAddresses(const RawSettings& requested, Settings& settings)
 {
-    if (!wanted.id) {
+    if (!requested.id) {
         refuse("expected the member's name: id = \"n1\" in the file, or --id n1");
     }
     const auto mine = std::ranges::find_if(settings.members, [&](const auto& member) {
-        return member.name == wanted.id->text || std::to_string(member.id.value) == wanted.id->text;
+        return member.name == requested.id->text || std::to_string(member.id.value) == requested.id->text;
     });
     if (mine == settings.members.end()) {
-        refuse(wanted.id->wrong(
+        refuse(requested.id->wrong(
             "expected one of the members as id, from '" + settings.members.front().name + "' to '"
-            + settings.members.back().name + "', found '" + wanted.id->text + "'"));
+            + settings.members.back().name + "', found '" + requested.id->text + "'"));
     }
     settings.self = mine->id;
     settings.name = mine->name;
-    settings.peer = addressOf(wanted.peer.value_or(RawSetting{mine->peer}));
-    if (wanted.control || !mine->control.empty()) {
-        settings.control = addressOf(wanted.control.value_or(RawSetting{mine->control}));
+    settings.peer = addressOf(requested.peer.value_or(RawSetting{mine->peer}));
+    if (requested.control || !mine->control.empty()) {
+        settings.control = addressOf(requested.control.value_or(RawSetting{mine->control}));
     }
-    if (wanted.metrics) {
-        settings.metrics = addressOf(*wanted.metrics);
+    if (requested.metrics) {
+        settings.metrics = addressOf(*requested.metrics);
     }
 }
 
 /// Checks before opening any port that only authorised parties can connect.
-void checkSafety(const WantedSettings& wanted, const Settings& settings)
+void checkSafety(const RawSettings& requested, const Settings& settings)
 {
     const auto open = [&](const real::cluster::Address& address, const std::optional<RawSetting>& at,
                           std::string_view what) {
@@ -167,9 +167,9 @@ void checkSafety(const WantedSettings& wanted, const Settings& settings)
                   "key ('lightcone-node init' creates them), or listen on 127.0.0.1"));
         }
     };
-    open(settings.peer, wanted.peer, "peer port");
+    open(settings.peer, requested.peer, "peer port");
     if (settings.control) {
-        open(*settings.control, wanted.control, "control port");
+        open(*settings.control, requested.control, "control port");
     }
 }
 
@@ -180,35 +180,35 @@ Error RawSetting::wrong(std::string message) const
     return {std::move(message), file, line, column};
 }
 
-WantedSettings readNodeFile(const std::string& path)
+RawSettings readNodeFile(const std::string& path)
 {
     const auto file = required(TomlFile::read(path));
     auto root = file.root();
-    WantedSettings wanted;
-    wanted.membersAt = RawSetting{{}, path, 0, 0};
+    RawSettings requested;
+    requested.membersAt = RawSetting{{}, path, 0, 0};
     read(root, path,
-         {{"cluster", &wanted.cluster},
-          {"cluster_id", &wanted.clusterId},
-          {"protocol", &wanted.protocol},
-          {"id", &wanted.id},
-          {"data", &wanted.data},
-          {"token_file", &wanted.tokenFile}});
-    for (auto* each : {&wanted.data, &wanted.tokenFile}) {
+         {{"cluster", &requested.cluster},
+          {"cluster_id", &requested.clusterId},
+          {"protocol", &requested.protocol},
+          {"id", &requested.id},
+          {"data", &requested.data},
+          {"token_file", &requested.tokenFile}});
+    for (auto* each : {&requested.data, &requested.tokenFile}) {
         if (*each) {
             (*each)->text = file.pathOf((*each)->text);
         }
     }
     if (const auto faults = required(root.flag("allow_faults"))) {
-        wanted.allowFaults = faults->value;
+        requested.allowFaults = faults->value;
     }
     readTable(root, "listen", path,
-              {{"peer", &wanted.peer}, {"control", &wanted.control}, {"metrics", &wanted.metrics}});
-    readTable(root, "log", path, {{"level", &wanted.logLevel}, {"format", &wanted.logFormat}});
-    readParameters(root, path, wanted);
-    wanted.members = required(real::cluster::readMembers(root));
-    wanted.tls = required(real::cluster::readTlsFiles(root, file));
+              {{"peer", &requested.peer}, {"control", &requested.control}, {"metrics", &requested.metrics}});
+    readTable(root, "log", path, {{"level", &requested.logLevel}, {"format", &requested.logFormat}});
+    readParameters(root, path, requested);
+    requested.members = required(real::cluster::readMembers(root));
+    requested.tls = required(real::cluster::readTlsFiles(root, file));
     required(root.finish());
-    return wanted;
+    return requested;
 }
 
 const node::Protocol& protocolOf(const RawSetting& name)
@@ -223,32 +223,32 @@ const node::Protocol& protocolOf(const RawSetting& name)
     refuse(name.wrong("'" + name.text + "' is not a protocol: expected one of " + known));
 }
 
-Settings understand(const WantedSettings& wanted)
+Settings understand(const RawSettings& requested)
 {
-    if (!wanted.protocol) {
+    if (!requested.protocol) {
         refuse("expected a protocol: protocol = \"raft\" in the file, or --protocol raft");
     }
-    if (!wanted.data) {
+    if (!requested.data) {
         refuse("expected a data directory: data = \"data\" in the file, or --data DIR");
     }
     Settings settings;
-    settings.protocol = &protocolOf(*wanted.protocol);
-    settings.setup = required(setupOf(*settings.protocol, wanted));
-    settings.members = required(membersOf(*settings.setup, wanted));
-    settings.cluster = wanted.cluster ? wanted.cluster->text : settings.protocol->card().id;
-    settings.clusterId = wanted.clusterId ? wanted.clusterId->text : std::string();
-    settings.directory = wanted.data->text;
-    settings.tlsFiles = wanted.tls;
-    settings.allowFaults = wanted.allowFaults.value_or(false);
-    resolveIdAndAddresses(wanted, settings);
-    understandLog(wanted, settings);
-    if (wanted.tokenFile) {
+    settings.protocol = &protocolOf(*requested.protocol);
+    settings.setup = required(setupOf(*settings.protocol, requested));
+    settings.members = required(membersOf(*settings.setup, requested));
+    settings.cluster = requested.cluster ? requested.cluster->text : settings.protocol->card().id;
+    settings.clusterId = requested.clusterId ? requested.clusterId->text : std::string();
+    settings.directory = requested.data->text;
+    settings.tlsFiles = requested.tls;
+    settings.allowFaults = requested.allowFaults.value_or(false);
+    resolveIdAndAddresses(requested, settings);
+    understandLog(requested, settings);
+    if (requested.tokenFile) {
         if (settings.tlsFiles.isConfigured()) {
-            refuse(wanted.tokenFile->wrong("expected either TLS or a token, not both"));
+            refuse(requested.tokenFile->wrong("expected either TLS or a token, not both"));
         }
-        settings.token = required(real::cluster::readTokenFile(wanted.tokenFile->text));
+        settings.token = required(real::cluster::readTokenFile(requested.tokenFile->text));
     }
-    checkSafety(wanted, settings);
+    checkSafety(requested, settings);
     return settings;
 }
 

@@ -25,7 +25,7 @@ struct RawSetting
 };
 
 /// The settings as given, before they are interpreted.
-struct WantedSettings
+struct RawSettings
 {
     std::optional<RawSetting> cluster{};
     std::optional<RawSetting> clusterId{};
@@ -46,7 +46,7 @@ struct WantedSettings
 };
 
 /// Reads a node's configuration file. Relative paths start at its folder.
-WantedSettings readNodeFile(const std::string& path);
+RawSettings readNodeFile(const std::string& path);
 
 enum class LogFormat : unsigned char { Text, Json };
 
@@ -63,7 +63,7 @@ struct Settings : real::cluster::DaemonPlan
         members{}; ///< all members of the setup, with their ids
 };
 
-Settings understand(const WantedSettings&);
+Settings understand(const RawSettings&);
 
 /// Looks up a protocol. The error lists the known names.
 const node::Protocol& protocolOf(const RawSetting&);

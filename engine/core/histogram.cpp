@@ -72,8 +72,8 @@ Duration Histogram::quantile(double share) const
     if (empty()) {
         return {};
     }
-    const auto wanted = std::ceil(std::clamp(share, 0.0, 1.0) * static_cast<double>(m_count));
-    const auto rank = std::clamp<std::uint64_t>(static_cast<std::uint64_t>(wanted), 1, m_count);
+    const auto requested = std::ceil(std::clamp(share, 0.0, 1.0) * static_cast<double>(m_count));
+    const auto rank = std::clamp<std::uint64_t>(static_cast<std::uint64_t>(requested), 1, m_count);
     std::uint64_t seen = 0;
     for (std::size_t i = 0; i < m_counts.size(); ++i) {
         seen += m_counts[i];

@@ -75,7 +75,7 @@ public:
         // A request from before the choice says nothing about it.
         const analysis::requests::Model model(*recording.trace);
         for (const auto& request : model.ended()) {
-            if (request.wanted >= from) {
+            if (request.submittedAt >= from) {
                 m_totals.add(request);
             }
         }

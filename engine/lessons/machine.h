@@ -116,7 +116,7 @@ public:
 
     [[nodiscard]] LessonOutput takeOutput() { return std::exchange(m_output, {}); }
     [[nodiscard]] bool needsTime() const;
-    [[nodiscard]] std::uint64_t wantedJob(LessonJob::Kind kind) const
+    [[nodiscard]] std::uint64_t requestedJob(LessonJob::Kind kind) const
     {
         return m_jobs.at(static_cast<std::size_t>(kind));
     }

@@ -334,12 +334,12 @@ void LessonMachine::checkTask()
         return LessonJob::Outcome(checker->status());
     };
     const auto kind = LessonJob::Kind::Checking;
-    m_output.jobs.push_back({kind, wantedJob(kind), advance});
+    m_output.jobs.push_back({kind, requestedJob(kind), advance});
 }
 
 void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outcome)
 {
-    if (job.number != wantedJob(job.kind)) {
+    if (job.number != requestedJob(job.kind)) {
         return;
     }
     if (const auto* figures = std::get_if<std::array<Figures, 2>>(&outcome)) {

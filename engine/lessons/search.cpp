@@ -47,12 +47,12 @@ int rankOfPhrase(const std::string& phrase, const std::vector<SearchTerm>& terms
         std::erase(text, ' ');
         return text;
     };
-    const auto wanted = static_cast<unsigned char>(phrase[0]) < 0x80 ? " " + phrase : phrase;
+    const auto requested = static_cast<unsigned char>(phrase[0]) < 0x80 ? " " + phrase : phrase;
     int rank = 0;
     for (const auto& [text, whole, part] : terms) {
         rank = std::max(rank,
                         whole > part && joined(text) == joined(phrase)       ? whole
-                            : (" " + text).find(wanted) != std::string::npos ? part
+                            : (" " + text).find(requested) != std::string::npos ? part
                                                                              : 0);
     }
     return rank;

@@ -237,7 +237,7 @@ auto timerLowerBound(Timers& timers, node::TimerId id)
 {
     return std::lower_bound(
         timers.begin(), timers.end(), id,
-        [](const auto& row, node::TimerId wanted) { return row.first < wanted; });
+        [](const auto& row, node::TimerId requested) { return row.first < requested; });
 }
 
 } // namespace

@@ -260,10 +260,10 @@ void Causality::walk(EventId first, EventId last, const Visit& visit)
     const auto checkpoint = (first.value - 1) / stride;
     auto walk = walkFrom(checkpoint);
     forEach(*m_trace, EventId(checkpoint * stride + 1), last, [&](EventId at, const Event& event) {
-        const bool wanted = at >= first;
-        const auto known = wanted && !isLocal(event) ? walk.knownThrough(event.cause) : nullptr;
+        const bool requested = at >= first;
+        const auto known = requested && !isLocal(event) ? walk.knownThrough(event.cause) : nullptr;
         const auto* clock = walk.take(at, event);
-        if (wanted) {
+        if (requested) {
             visit(at, named(clock != nullptr ? *clock : known ? *known : Clock{}));
         }
     });

@@ -6,9 +6,9 @@ namespace lightcone::trace {
 
 std::optional<Explanation> explanationOf(EventId id, const Event& event)
 {
-    static const auto wanted = describe::fingerprint(*describe::shapeOf<Explanation>());
+    static const auto requested = describe::fingerprint(*describe::shapeOf<Explanation>());
     if (event.kind != Kind::Violation || !event.payload
-        || describe::fingerprint(*event.payload->shape()) != wanted) {
+        || describe::fingerprint(*event.payload->shape()) != requested) {
         return std::nullopt;
     }
     const auto value = event.payload->describe();

@@ -54,8 +54,8 @@ std::vector<Paragraph> paragraphsOf(const Storyboard& storyboard, std::size_t nu
     if (number + 1 < storyboard.steps.size()) {
         return all;
     }
-    const auto heading = [&](bool wanted, std::string_view text) {
-        if (wanted) {
+    const auto heading = [&](bool requested, std::string_view text) {
+        if (requested) {
             all.push_back({storyboard.wording.own(text), 15, ColorRole::Muted, Typeface::UiBold});
         }
     };

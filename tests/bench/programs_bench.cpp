@@ -19,14 +19,14 @@ int main(int argc, char** argv)
     using namespace lightcone;
     QApplication application(argc, argv);
     const auto words = QApplication::arguments();
-    scenario::parser::Scenario wanted;
-    wanted.cluster.settings = {{"command", words.value(1).toStdString()},
+    scenario::parser::Scenario expected;
+    expected.cluster.settings = {{"command", words.value(1).toStdString()},
                                {"rate", words.value(2, "5500").toStdString()},
                                {"time", words.value(3, "20").toStdString() + "s"},
                                {"workload", "echo"},
                                {"nodes", "5"},
                                {"clients", "20"}};
-    const auto plan = real::programs::planPrograms(wanted);
+    const auto plan = real::programs::planPrograms(expected);
     if (!plan) {
         fmt::print(stderr, "{}\n", plan.error().message);
         return 2;

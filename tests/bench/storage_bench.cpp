@@ -34,9 +34,9 @@ class Directory
 public:
     Directory()
     {
-        const auto* wanted = std::getenv("LIGHTCONE_BENCH_DIR");
+        const auto* expected = std::getenv("LIGHTCONE_BENCH_DIR");
         std::string pattern =
-            std::string(wanted != nullptr ? wanted : ".") + "/storage_bench_XXXXXX";
+            std::string(expected != nullptr ? expected : ".") + "/storage_bench_XXXXXX";
         const auto* made = ::mkdtemp(pattern.data());
         if (made == nullptr) {
             std::cerr << "cannot make a directory like " << pattern << '\n';

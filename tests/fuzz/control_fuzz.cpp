@@ -13,8 +13,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     using namespace lightcone;
     const BytesView bytes(reinterpret_cast<const char*>(data), size);
-    if (const auto wanted = real::cluster::readExplorerMessage(bytes)) {
-        const auto again = real::cluster::readExplorerMessage(real::cluster::toBody(*wanted));
+    if (const auto expected = real::cluster::readExplorerMessage(bytes)) {
+        const auto again = real::cluster::readExplorerMessage(real::cluster::toBody(*expected));
         check(again.has_value(), "a message that was read can be read again");
     }
     if (const auto word = real::cluster::readNodeMessage(bytes)) {

@@ -27,15 +27,15 @@ Result<void> Keyframes::apply(World& world, const Action& action, std::string_vi
     return done;
 }
 
-World Keyframes::at(EventId wanted) const
+World Keyframes::at(EventId expected) const
 {
     const auto after = std::upper_bound(
-        m_frames.begin(), m_frames.end(), wanted,
+        m_frames.begin(), m_frames.end(), expected,
         [](EventId event, const Frame& frame) { return event < frame.world->last(); });
     const auto& frame = after == m_frames.begin() ? m_frames.front() : *(after - 1);
     World world = *frame.world;
     auto next = frame.done;
-    while (world.last() < wanted) {
+    while (world.last() < expected) {
         if (next < m_interventions.size() && m_interventions[next].after == world.last()) {
             const auto& intervention = m_interventions[next++];
             world.waitUntil(intervention.at);
@@ -48,13 +48,13 @@ World Keyframes::at(EventId wanted) const
     return world;
 }
 
-trace::ClusterState Keyframes::stateAt(EventId wanted) const
+trace::ClusterState Keyframes::stateAt(EventId expected) const
 {
-    auto state = at(wanted).state();
-    if (state.event > wanted) {
-        state.event = wanted;
+    auto state = at(expected).state();
+    if (state.event > expected) {
+        state.event = expected;
         std::erase_if(state.flights,
-                      [&](const trace::Flight& flight) { return flight.message > wanted; });
+                      [&](const trace::Flight& flight) { return flight.message > expected; });
     }
     return state;
 }

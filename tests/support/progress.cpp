@@ -106,8 +106,8 @@ public:
         advance(m_dice.between(Duration(10ms), Duration(1500ms)));
         apply(sim::Restart{victim});
         expectRejoins({victim});
-        for (const auto& wanted : waitForAllClients()) {
-            fail(fmt::format("{} after healing", notServed(wanted)));
+        for (const auto& expected : waitForAllClients()) {
+            fail(fmt::format("{} after healing", notServed(expected)));
         }
         return m_problem ? std::optional(*m_problem + "\n  what was done:\n" + m_acts) : m_problem;
     }
@@ -274,9 +274,9 @@ private:
             }
         }
         m_figures.servedUnderFaults += witnesses.empty() ? 0 : 1;
-        for (const auto& wanted : waitForClients()) {
+        for (const auto& expected : waitForClients()) {
             fail(fmt::format("{}, although it reaches {}, which serves a fresh client",
-                             notServed(wanted), m_world.nameOf(witnesses.at(wanted))));
+                             notServed(expected), m_world.nameOf(witnesses.at(expected))));
         }
     }
 
@@ -297,10 +297,10 @@ private:
         }
     }
 
-    [[nodiscard]] std::string notServed(const Wanted& wanted) const
+    [[nodiscard]] std::string notServed(const Wanted& expected) const
     {
         return fmt::format("no {} of {} is served within {}",
-                           m_plan.requests[wanted.second]->name(), m_world.nameOf(wanted.first),
+                           m_plan.requests[expected.second]->name(), m_world.nameOf(expected.first),
                            toText(m_plan.answeredWithin));
     }
 

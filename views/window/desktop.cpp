@@ -81,7 +81,7 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     , m_transport(m_cursor, m_run)
     , m_autosave(m_commandLine.picture.isEmpty() ? m_services.unsaved : QString(), m_run)
 {
-    m_magnifier.set(wantedScale());
+    m_magnifier.set(requestedScale());
     connect(&m_portal, &PortalSettings::changed, this, [this] {
         if (const auto shade = m_portal.shade()) {
             m_theme.setSystemShade(*shade);
@@ -128,7 +128,7 @@ void Desktop::makeWindow()
         m_replacement.start(0);
     });
     connect(m_window.get(), &MainWindow::textSizeChosen, this, [this](int steps) {
-        const auto next = m_magnifier.nearest(wantedScale() + steps * Magnifier::step);
+        const auto next = m_magnifier.nearest(requestedScale() + steps * Magnifier::step);
         m_settings.setTextScale(steps == 0 ? 1 : next / m_portal.textScale());
         followScale();
     });
@@ -136,17 +136,17 @@ void Desktop::makeWindow()
     auto* files = m_window->findChild<FileCommands*>();
     m_autosave.watch(*files);
     connect(&m_autosave, &Autosave::failed, m_window.get(), &MainWindow::warn);
-    connect(files, &FileCommands::recoveryWanted, this, [this] { offerUnsaved(true); });
+    connect(files, &FileCommands::recoveryRequested, this, [this] { offerUnsaved(true); });
 }
 
-double Desktop::wantedScale() const
+double Desktop::requestedScale() const
 {
     return m_magnifier.nearest(m_portal.textScale() * m_settings.textScale());
 }
 
 void Desktop::followScale()
 {
-    if (wantedScale() != m_magnifier.factor()) {
+    if (requestedScale() != m_magnifier.factor()) {
         m_replacement.start(0);
     }
 }
@@ -185,8 +185,8 @@ void Desktop::replaceWindow()
     }
     m_replacement.stop();
     m_translators.speak(m_language);
-    const bool isRescaled = wantedScale() != m_magnifier.factor();
-    m_magnifier.set(wantedScale());
+    const bool isRescaled = requestedScale() != m_magnifier.factor();
+    m_magnifier.set(requestedScale());
     const auto old = std::move(m_window);
     makeWindow();
     m_window->takeOver(*old, isRescaled);

@@ -61,7 +61,7 @@ protected:
 private:
     void makeWindow();
     void replaceWindow();
-    [[nodiscard]] double wantedScale() const;
+    [[nodiscard]] double requestedScale() const;
     void followScale();
     void offerUnsaved(bool alsoIfNone);
     int drawPicture();

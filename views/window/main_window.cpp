@@ -62,7 +62,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     connectCommands();
     addViewAndHelp();
     m_menus = new Menus(m_actions, m_commands->files(), *m_panels, *this);
-    connect(m_menus, &Menus::paletteWanted, m_commands, &WindowCommands::showPalette);
+    connect(m_menus, &Menus::paletteRequested, m_commands, &WindowCommands::showPalette);
     m_panels->frameColumn();
     connectRun();
     m_panels->connectTo(*m_commands);
@@ -150,8 +150,8 @@ void MainWindow::connectCommands()
 void MainWindow::addViewAndHelp()
 {
     const auto* view = new ViewCommands(m_shared, m_actions, *m_panels, *this);
-    connect(view, &ViewCommands::paletteWanted, m_commands, &WindowCommands::showPalette);
-    connect(view, &ViewCommands::defaultLayoutWanted, this, &MainWindow::resetLayout);
+    connect(view, &ViewCommands::paletteRequested, m_commands, &WindowCommands::showPalette);
+    connect(view, &ViewCommands::defaultLayoutRequested, this, &MainWindow::resetLayout);
     connect(view, &ViewCommands::presentationToggled, this, [this] { present(!m_presents); });
     connect(view, &ViewCommands::languageChosen, this, &MainWindow::languageChosen);
     connect(view, &ViewCommands::textSizeChosen, this, &MainWindow::textSizeChosen);
@@ -363,10 +363,10 @@ void MainWindow::showComparison(QWidget* page)
     page->setFocus();
     connect(page, &QObject::destroyed, this, &MainWindow::leaveComparison);
     if (const auto* compared = qobject_cast<pages::compare::ComparePage*>(page)) {
-        connect(compared, &pages::compare::ComparePage::exportWanted, &m_commands->exports(),
+        connect(compared, &pages::compare::ComparePage::exportRequested, &m_commands->exports(),
                 &ExportCommands::askExportOfChart);
         connect(
-            compared, &pages::compare::ComparePage::seedsWanted, this,
+            compared, &pages::compare::ComparePage::seedsRequested, this,
             [this, whatIf = compared->compared().whatIf] { experiments().repeat(*whatIf); },
             Qt::QueuedConnection);
     }

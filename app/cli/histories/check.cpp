@@ -111,14 +111,14 @@ std::string initialsFor(CheckInput& input, analysis::checkers::Model model,
 
 /// Sets the memory of a search, and returns it in words. The default leaves room in a small
 /// container, so that the search gives up before the system ends it.
-std::string allowMemory(const CheckOptions& wanted, analysis::checkers::SearchLimits& limits)
+std::string allowMemory(const CheckOptions& requested, analysis::checkers::SearchLimits& limits)
 {
-    limits.memory = wanted.memoryBytes;
-    if (!wanted.memory.empty()) {
-        return wanted.memory;
+    limits.memory = requested.memoryBytes;
+    if (!requested.memory.empty()) {
+        return requested.memory;
     }
     const auto left = session::memoryLeft();
-    if (!left || *left / 2 >= wanted.memoryBytes) {
+    if (!left || *left / 2 >= requested.memoryBytes) {
         return std::string(defaultMemory);
     }
     constexpr std::size_t megabyte = 1'000'000;
@@ -129,7 +129,7 @@ std::string allowMemory(const CheckOptions& wanted, analysis::checkers::SearchLi
 
 /// Where times and lines disagree, judges by the times too. The error says that the verdict depends
 /// on the order. A violation stands if only the delays of a recorder speak against it.
-void compareOrders(CheckReport& report, const CheckOptions& wanted,
+void compareOrders(CheckReport& report, const CheckOptions& requested,
                    const analysis::checkers::SearchLimits& limits)
 {
     const auto& input = report.input;
@@ -145,7 +145,7 @@ void compareOrders(CheckReport& report, const CheckOptions& wanted,
         return;
     }
     auto timed = analysis::history::inTimeOrder(input.history, input.times);
-    required(setInitials(timed, wanted.initials), input.name);
+    required(setInitials(timed, requested.initials), input.name);
     const auto byTime =
         required(analysis::checkers::checkLinearizability(timed, report.model, limits), input.name);
     if (byTime.status == byLines) {
@@ -164,47 +164,47 @@ void compareOrders(CheckReport& report, const CheckOptions& wanted,
 }
 
 /// Prints the verdict on a workload that needs no search.
-int reportWorkloadResult(const CheckInput& input, const CheckOptions& wanted, JsonStream& json)
+int reportWorkloadResult(const CheckInput& input, const CheckOptions& requested, JsonStream& json)
 {
-    if (wanted.model || !wanted.initials.empty() || wanted.order == CountedOrder::Time) {
+    if (requested.model || !requested.initials.empty() || requested.order == CountedOrder::Time) {
         refuse("expected no --model, --initial or --order time for the workload "
                    + input.workloadResult->workload,
                input.name);
     }
-    std::cout << (wanted.several && !wanted.json ? input.name + ": " : "");
-    const int status = reportWorkload(*input.workloadResult, wanted.json ? &json : nullptr);
+    std::cout << (requested.several && !requested.json ? input.name + ": " : "");
+    const int status = reportWorkload(*input.workloadResult, requested.json ? &json : nullptr);
     return input.damaged ? wrong : status;
 }
 
 /// Checks one file and prints the result.
-int checkOne(const std::string& path, const Options& given, const CheckOptions& wanted,
+int checkOne(const std::string& path, const Options& given, const CheckOptions& requested,
              JsonStream& json)
 {
-    auto input = openCheckInput(path, given, wanted.history);
+    auto input = openCheckInput(path, given, requested.history);
     if (input.workloadResult) {
-        return reportWorkloadResult(input, wanted, json);
+        return reportWorkloadResult(input, requested, json);
     }
     const bool hasGaps = input.history.incomplete();
     if (const auto why = analysis::checkers::whyNothingToCheck(input.history); why && !hasGaps) {
         refuse(*why, input.name);
     }
-    if (wanted.order == CountedOrder::Time && !input.trace) {
+    if (requested.order == CountedOrder::Time && !input.trace) {
         if (std::ranges::all_of(input.times, [](auto each) { return std::isnan(each.ended); })) {
             refuse("expected operations with a :time for --order time, found none", input.name);
         }
         input.history = analysis::history::inTimeOrder(input.history, std::move(input.times));
     }
-    required(setInitials(input.history, wanted.initials), input.name);
-    const auto model = wanted.model.value_or(analysis::checkers::modelFor(input.history));
+    required(setInitials(input.history, requested.initials), input.name);
+    const auto model = requested.model.value_or(analysis::checkers::modelFor(input.history));
     const auto deadline = Clock::now()
         + std::chrono::duration_cast<Clock::duration>(
-                              std::chrono::duration<double>(wanted.seconds));
+                              std::chrono::duration<double>(requested.seconds));
     analysis::checkers::SearchLimits limits;
     limits.stop = [&] { return Clock::now() >= deadline; };
-    const auto memory = allowMemory(wanted, limits);
+    const auto memory = allowMemory(requested, limits);
     auto result = required(
         analysis::checkers::checkLinearizability(input.history, model, limits), input.name);
-    if (const auto& trace = input.trace; trace && (hasGaps || wanted.initials.empty())) {
+    if (const auto& trace = input.trace; trace && (hasGaps || requested.initials.empty())) {
         analysis::checkers::weighOutsideWrites(result, input.history, *trace,
                                                EventId(trace->size()));
     }
@@ -213,21 +213,21 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         return gaveUp;
     }
     CheckReport report{input, model, std::move(result), memory};
-    if (wanted.order == CountedOrder::Both) {
-        compareOrders(report, wanted, limits);
+    if (requested.order == CountedOrder::Both) {
+        compareOrders(report, requested, limits);
     }
     if (report.result.status == VerdictStatus::Broken) {
         analysis::checkers::findStarts(input.history, model, limits, report.result);
         report.initials = initialsFor(input, model, limits, report.result);
     }
-    if (!input.transactions.empty() && wanted.order != CountedOrder::Time) {
+    if (!input.transactions.empty() && requested.order != CountedOrder::Time) {
         report.models =
             analysis::checkers::modelsAfterSearch(input.transactions, report.status());
     }
-    if (wanted.json) {
+    if (requested.json) {
         writeJson(report, json);
     } else {
-        std::cout << (wanted.several ? path + ": " : "");
+        std::cout << (requested.several ? path + ": " : "");
         print(report);
     }
     const auto status = report.result.status;
@@ -263,37 +263,37 @@ analysis::checkers::HistoryOptions historyOptionsOf(const Options& given)
 
 CheckOptions checkOptionsOf(const Options& given)
 {
-    CheckOptions wanted;
-    wanted.json = given.has("json");
-    wanted.initials = given.list("initial");
-    wanted.several = given.list("file").size() > 1;
+    CheckOptions requested;
+    requested.json = given.has("json");
+    requested.initials = given.list("initial");
+    requested.several = given.list("file").size() > 1;
     if (given.list("file").empty()) {
         refuse("expected one or more files (.lightcone traces, .scenario files or histories)");
     }
     if (const auto text = given.find("timeout");
-        text && !boost::conversion::try_lexical_convert(*text, wanted.seconds)) {
-        wanted.seconds = std::chrono::duration<double>(durationOf(given, "timeout")).count();
+        text && !boost::conversion::try_lexical_convert(*text, requested.seconds)) {
+        requested.seconds = std::chrono::duration<double>(durationOf(given, "timeout")).count();
     }
-    if (!(wanted.seconds > 0 && wanted.seconds <= 1e6)) {
+    if (!(requested.seconds > 0 && requested.seconds <= 1e6)) {
         refuse("expected a --timeout greater than 0 and at most 1000000 seconds");
     }
-    wanted.memory = given.find("memory").value_or("");
-    wanted.memoryBytes = bytesOf(given.has("memory") ? wanted.memory : std::string(defaultMemory));
+    requested.memory = given.find("memory").value_or("");
+    requested.memoryBytes = bytesOf(given.has("memory") ? requested.memory : std::string(defaultMemory));
     if (const auto name = given.find("order")) {
         if (name != "lines" && name != "time") {
             refuse("expected --order lines or time, found '" + *name + "'");
         }
-        wanted.order = name == "time" ? CountedOrder::Time : CountedOrder::Lines;
+        requested.order = name == "time" ? CountedOrder::Time : CountedOrder::Lines;
     }
     if (const auto name = given.find("model")) {
-        wanted.model = analysis::checkers::modelOf(*name);
-        if (!wanted.model) {
+        requested.model = analysis::checkers::modelOf(*name);
+        if (!requested.model) {
             refuse("expected --model " + analysis::checkers::modelNames() + ", found '" + *name
                    + "'");
         }
     }
-    wanted.history = historyOptionsOf(given);
-    return wanted;
+    requested.history = historyOptionsOf(given);
+    return requested;
 }
 
 } // namespace
@@ -326,17 +326,17 @@ int checkHistory(const Words& arguments)
     addScenarioOptions(given);
     given.words("file");
     given.read(arguments);
-    const auto wanted = checkOptionsOf(given);
+    const auto requested = checkOptionsOf(given);
     JsonStream json(std::cout);
-    if (wanted.json && wanted.several) {
+    if (requested.json && requested.several) {
         json.begin('[');
     }
     int status = fine;
     for (const auto& path : given.list("file")) {
-        const auto work = [&] { return checkOne(path, given, wanted, json); };
+        const auto work = [&] { return checkOne(path, given, requested, json); };
         status = worseOf(status, attempt("check", work));
     }
-    if (wanted.json && wanted.several) {
+    if (requested.json && requested.several) {
         json.end();
     }
     return status;

@@ -61,21 +61,21 @@ std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::Input> inputs, c
         remarkOnLogs(
             inputs, "the log format was guessed; 'import --propose' prints the guess as a mapping");
     }
-    const auto wanted = given.find("run").value_or("");
+    const auto requested = given.find("run").value_or("");
     const bool isNumber =
-        !wanted.empty() && wanted.find_first_not_of("0123456789") == std::string::npos;
+        !requested.empty() && requested.find_first_not_of("0123456789") == std::string::npos;
     std::vector<NumberedRun> chosen;
     for (std::size_t i = 0; i < runs.size(); ++i) {
         auto& run = runs[i];
-        if (isNumber ? wanted == std::to_string(i + 1)
-                     : run.report.name.find(wanted) != std::string::npos) {
+        if (isNumber ? requested == std::to_string(i + 1)
+                     : run.report.name.find(requested) != std::string::npos) {
             chosen.push_back({std::move(run), i + 1, runs.size()});
         }
     }
     if (chosen.empty()) {
         refuse(fmt::format(
             "expected --run with a number from 1 to {} or a part of a run's name, found '{}'",
-            runs.size(), wanted));
+            runs.size(), requested));
     }
     return chosen;
 }

@@ -203,7 +203,7 @@ boost::json::object jsonOfFigures(const real::programs::Figures& figures)
                             {"availability", figures.availability()},
                             {"messagesPerOperation", figures.messagesPerOperation()},
                             {"allMessagesPerOperation", figures.allMessagesPerOperation()},
-                            {"wantedRate", figures.wantedRate},
+                            {"wantedRate", figures.requestedRate},
                             {"reachedRate", figures.reachedRate},
                             {"stableLatenciesMs", nullptr}};
     if (const auto& stable = figures.stable) {

@@ -183,10 +183,10 @@ int protocols(const Words& arguments)
     options.read(arguments);
     const auto all = node::catalog();
     std::vector<const node::Protocol*> shown(all.begin(), all.end());
-    if (const auto wanted = options.list("protocol"); !wanted.empty()) {
-        shown = {node::findProtocol(wanted.front())};
+    if (const auto requested = options.list("protocol"); !requested.empty()) {
+        shown = {node::findProtocol(requested.front())};
         if (shown.front() == nullptr) {
-            refuse("'" + wanted.front() + "' is not a protocol (see lightcone-cli protocols)");
+            refuse("'" + requested.front() + "' is not a protocol (see lightcone-cli protocols)");
         }
     }
     if (options.has("json")) {

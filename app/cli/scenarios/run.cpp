@@ -134,27 +134,27 @@ boost::json::object toJson(const session::Recording& recording)
 }
 
 /// Runs one scenario and returns its exit status. With --json the result is added to `rows`.
-int runOne(const Options& given, const std::string& file, const RunOptions& wanted,
+int runOne(const Options& given, const std::string& file, const RunOptions& requested,
            boost::json::array& rows)
 {
     noteInput(file);
-    if (auto scenario = wanted.allowsProgram ? session::programScenarioIn(file) : std::nullopt) {
-        return hostScenario(std::move(*scenario), wanted.overrides, wanted.record,
-                            wanted.json ? &rows : nullptr);
+    if (auto scenario = requested.allowsProgram ? session::programScenarioIn(file) : std::nullopt) {
+        return hostScenario(std::move(*scenario), requested.overrides, requested.record,
+                            requested.json ? &rows : nullptr);
     }
-    if (auto scenario = wanted.allowsProgram ? session::systemScenarioIn(file) : std::nullopt) {
-        return runRealSystem(std::move(*scenario), wanted.overrides, wanted.record,
-                             wanted.json ? &rows : nullptr);
+    if (auto scenario = requested.allowsProgram ? session::systemScenarioIn(file) : std::nullopt) {
+        return runRealSystem(std::move(*scenario), requested.overrides, requested.record,
+                             requested.json ? &rows : nullptr);
     }
     const ShownWork shown(file);
-    const auto plan = planFor(given, file, wanted.overrides, wanted.length);
+    const auto plan = planFor(given, file, requested.overrides, requested.length);
     warnOfFile(file, plan->notice);
     warnOfTypos(*plan);
     const auto recording = required(session::recordScenario(plan, shown.work()));
-    if (wanted.record) {
-        required(session::saveRecording(recording, *wanted.record, shown.work()));
+    if (requested.record) {
+        required(session::saveRecording(recording, *requested.record, shown.work()));
     }
-    if (wanted.json) {
+    if (requested.json) {
         rows.push_back(toJson(recording));
     } else {
         print(recording);
@@ -164,28 +164,28 @@ int runOne(const Options& given, const std::string& file, const RunOptions& want
 
 RunOptions runOptionsOf(const Options& given)
 {
-    RunOptions wanted{overridesOf(given), given.find("record"), given.has("json"),
+    RunOptions requested{overridesOf(given), given.find("record"), given.has("json"),
                       given.has("allow-program")};
     if (const auto nodes = given.find("nodes")) {
-        wanted.overrides.push_back({"nodes", *nodes});
+        requested.overrides.push_back({"nodes", *nodes});
     }
     if (const auto output = given.find("output")) {
         const auto extension = std::filesystem::path(*output).extension();
-        if (wanted.record) {
+        if (requested.record) {
             refuse("expected either -o or --record");
         }
         if (!extension.empty() && extension != ".lightcone") {
             refuse("-o: expected a .lightcone file; 'export' writes runs in other formats");
         }
-        wanted.record = output;
+        requested.record = output;
     }
     if (given.has("duration")) {
-        if (wanted.allowsProgram) {
+        if (requested.allowsProgram) {
             refuse("--duration is for simulations: it cannot be combined with --allow-program");
         }
-        wanted.length = durationOf(given, "duration");
+        requested.length = durationOf(given, "duration");
     }
-    return wanted;
+    return requested;
 }
 
 } // namespace
@@ -206,21 +206,21 @@ int run(const Words& arguments)
     given.words("scenario");
     given.read(arguments);
     const auto files = given.list("scenario");
-    const auto wanted = runOptionsOf(given);
+    const auto requested = runOptionsOf(given);
     if (files.empty()) {
         refuse("expected at least one scenario file");
     }
-    if (wanted.record && files.size() != 1) {
+    if (requested.record && files.size() != 1) {
         refuse("expected one scenario with --record, found " + std::to_string(files.size()));
     }
-    checkNoScenario(wanted.record.value_or(""), "--record", files.front());
+    checkNoScenario(requested.record.value_or(""), "--record", files.front());
     int status = fine;
     boost::json::array rows;
     for (const auto& file : files) {
         status =
-            std::max(status, attempt("run", [&] { return runOne(given, file, wanted, rows); }));
+            std::max(status, attempt("run", [&] { return runOne(given, file, requested, rows); }));
     }
-    if (wanted.json) {
+    if (requested.json) {
         std::cout << readable(rows);
     }
     return status;

@@ -33,22 +33,22 @@ int scenarios(const Words& arguments)
     options.add()("json", "print a JSON array of protocol, file, title, summary, mistakes, paths");
     options.word("protocol");
     options.read(arguments);
-    const auto wanted = options.list("protocol");
+    const auto requested = options.list("protocol");
     const auto paths = session::allLearningPaths(resources() / "scenarios");
-    const bool ofProtocol = !wanted.empty()
-        && (node::findProtocol(wanted.front()) != nullptr
-            || std::ranges::count(scenario::parser::realSystems, wanted.front()) > 0);
-    const auto path = wanted.empty() || ofProtocol
+    const bool ofProtocol = !requested.empty()
+        && (node::findProtocol(requested.front()) != nullptr
+            || std::ranges::count(scenario::parser::realSystems, requested.front()) > 0);
+    const auto path = requested.empty() || ofProtocol
         ? paths.end()
-        : std::ranges::find(paths, wanted.front(), &session::LearningPath::id);
-    if (!wanted.empty() && !ofProtocol && path == paths.end()) {
+        : std::ranges::find(paths, requested.front(), &session::LearningPath::id);
+    if (!requested.empty() && !ofProtocol && path == paths.end()) {
         refuse("expected a protocol (see lightcone-cli protocols) or a learning path, found '"
-               + wanted.front() + "'");
+               + requested.front() + "'");
     }
     boost::json::array rows;
     for (const auto& entry :
          path != paths.end() ? path->lessons : session::wholeLibrary(resources() / "scenarios")) {
-        if (ofProtocol && entry.protocol != wanted.front()) {
+        if (ofProtocol && entry.protocol != requested.front()) {
             continue;
         }
         if (options.has("json")) {

@@ -20,7 +20,7 @@ namespace {
 using session::SweepRequest;
 using session::SweepRow;
 
-SweepRequest wantedOf(const Options& given, const scenario::parser::Plan& plan)
+SweepRequest sweepRequestOf(const Options& given, const scenario::parser::Plan& plan)
 {
     if (!given.has("crash")) {
         refuse("expected --crash with a node's name or a role");
@@ -53,15 +53,15 @@ std::string verdictOf(const SweepRow& row)
     return what + (more == 0 ? "" : fmt::format(" and {} more", more));
 }
 
-void print(const scenario::parser::Plan& plan, const SweepRequest& wanted,
+void print(const scenario::parser::Plan& plan, const SweepRequest& requested,
            const std::vector<SweepRow>& rows)
 {
     std::cout << plan.scenario.title << "\n\n";
     std::vector<std::string> head{"event", "time", "crash right after", "responses to requests"};
-    for (const auto& column : wanted.whiles) {
+    for (const auto& column : requested.whiles) {
         head.push_back(column.label);
     }
-    for (const auto& column : wanted.ends) {
+    for (const auto& column : requested.ends) {
         head.push_back(column.label);
     }
     head.insert(head.end(), {"messages", "forced", "checks"});
@@ -95,18 +95,18 @@ void print(const scenario::parser::Plan& plan, const SweepRequest& wanted,
     }
 }
 
-boost::json::object toJson(const scenario::parser::Plan& plan, const SweepRequest& wanted,
+boost::json::object toJson(const scenario::parser::Plan& plan, const SweepRequest& requested,
                            const std::vector<SweepRow>& rows)
 {
     boost::json::array list;
     for (const auto& row : rows) {
         boost::json::object whiles;
         for (std::size_t i = 0; i < row.whiles.size(); ++i) {
-            whiles[wanted.whiles[i].label] = row.whiles[i].count();
+            whiles[requested.whiles[i].label] = row.whiles[i].count();
         }
         boost::json::object ends;
         for (std::size_t i = 0; i < row.ends.size(); ++i) {
-            ends[wanted.ends[i].label] = bool(row.ends[i]);
+            ends[requested.ends[i].label] = bool(row.ends[i]);
         }
         list.push_back(boost::json::object{
             {"node", row.victim ? boost::json::value(plan.about.nameOf(row.victim)) : nullptr},
@@ -123,9 +123,9 @@ boost::json::object toJson(const scenario::parser::Plan& plan, const SweepReques
     return {{"scenario", plan.scenario.file},
             {"title", plan.scenario.title},
             {"protocol", plan.scenario.cluster.protocol},
-            {"crash", wanted.who},
-            {"down", wanted.down.count()},
-            {"settle", wanted.settle.count()},
+            {"crash", requested.who},
+            {"down", requested.down.count()},
+            {"settle", requested.settle.count()},
             {"runs", std::move(list)}};
 }
 
@@ -158,12 +158,12 @@ int sweep(const Words& arguments)
     given.read(arguments);
     const auto file = given.only("scenario", "expected one scenario file");
     const auto plan = required(session::planOf(file, overridesOf(given)));
-    const auto wanted = wantedOf(given, *plan);
-    const auto rows = required(session::sweep(plan, wanted, ShownWork(file).work()));
+    const auto requested = sweepRequestOf(given, *plan);
+    const auto rows = required(session::sweep(plan, requested, ShownWork(file).work()));
     if (given.has("json")) {
-        std::cout << readable(toJson(*plan, wanted, rows));
+        std::cout << readable(toJson(*plan, requested, rows));
     } else {
-        print(*plan, wanted, rows);
+        print(*plan, requested, rows);
     }
     const bool passed = std::all_of(rows.begin(), rows.end(),
                                     [](const SweepRow& row) { return row.failures.empty(); });

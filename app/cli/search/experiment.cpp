@@ -185,9 +185,9 @@ ExperimentResults mergedResults(const Options& given)
     }
     const auto& outcome = results->outcome =
         outcomeOf(results->experiment, results->samples, search::experiment::CompareCases::Now);
-    if (outcome.done < outcome.wanted) {
+    if (outcome.done < outcome.requested) {
         refuse(fmt::format("--merge: the files have {} of {} runs: expected all shards",
-                           outcome.done, outcome.wanted));
+                           outcome.done, outcome.requested));
     }
     return std::move(*results);
 }
@@ -229,7 +229,7 @@ void printExperimentResults(const ExperimentResults& results)
     print("\n"
           + (outcome.hasVerdict ? reported.result
                               : fmt::format("{} of {} completed: no conclusion.", outcome.done,
-                                            language::counted(outcome.wanted, "run"))));
+                                            language::counted(outcome.requested, "run"))));
     std::ranges::for_each(reported.remarks, print);
     print(reported.method);
     print(reported.assumptions);
@@ -304,12 +304,12 @@ int runExperiment(const Words& arguments)
         output = required(OutputFile::open(*path));
     }
     auto study = given.has("merge") ? mergedResults(given) : ExperimentResults{experimentOf(given, measure)};
-    const auto wanted = given.find("scenario-of");
-    if (!given.has("merge") && wanted.value_or("worst") == "worst") {
+    const auto requested = given.find("scenario-of");
+    if (!given.has("merge") && requested.value_or("worst") == "worst") {
         runExperimentShard(study, given);
     }
-    if (wanted) {
-        const auto run = wanted == "worst" ? study.outcome.worst : countIn(*wanted);
+    if (requested) {
+        const auto run = requested == "worst" ? study.outcome.worst : countIn(*requested);
         if (!run || *run >= study.experiment.runs() || !study.experiment.caseOf(*run).plan) {
             refuse("--scenario-of: there is no such run: expected a number that --json lists, or "
                    "worst");

@@ -115,7 +115,7 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     for (const auto& row : rows) {
         std::cout << fmt::format(
             "  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}",
-            analysis::requests::nameOf(row.request.id, trace.about()), toText(row.request.wanted),
+            analysis::requests::nameOf(row.request.id, trace.about()), toText(row.request.submittedAt),
             row.node() ? trace.about().nameOf(row.node()) : "-", trace::durationText(row.latency),
             row.request.tries, resultOf(row, trace.about()));
         for (const auto& part : analysis::metrics::breakdownColumns) {
@@ -141,7 +141,7 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     for (const auto& row : rows) {
         std::cout << fmt::format(
             "{},{},{},{},{},{},", csvField(analysis::requests::nameOf(row.request.id, about)),
-            row.request.wanted.time_since_epoch().count(),
+            row.request.submittedAt.time_since_epoch().count(),
             row.node() ? csvField(about.nameOf(row.node())) : "", row.latency.count(),
             row.request.tries, csvField(resultOf(row, about)));
         for (const auto& part : analysis::metrics::breakdownColumns) {
@@ -181,7 +181,7 @@ boost::json::object toJson(const RequestRow& row, const analysis::requests::Path
             {"request", wording.brief(trace[row.request.begin])},
             {"event", row.request.begin.value},
             {"reply", row.request.end.value},
-            {"wanted", row.request.wanted.time_since_epoch().count()},
+            {"wanted", row.request.submittedAt.time_since_epoch().count()},
             {"latency", row.latency.count()},
             {"tries", row.request.tries},
             {"outcome", outcomeOf(row)},

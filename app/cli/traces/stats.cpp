@@ -48,7 +48,7 @@ void printOperations(const Totals& totals)
 {
     std::cout << fmt::format(
         "  {}: {} succeeded, {}{} refused, {} with unknown outcome, {} pending; {}\n",
-        language::counted(totals.wanted, "request"), totals.succeeded(),
+        language::counted(totals.submitted, "request"), totals.succeeded(),
         failuresText(totals.failures), totals.refused, totals.unknown, totals.open,
         language::counted(totals.retries, "retry", "retries"));
     std::cout << fmt::format(
@@ -175,7 +175,7 @@ boost::json::object operationsJson(const Totals& totals)
     for (const auto& interval : totals.unavailable) {
         intervals.push_back(boost::json::array{countOf(interval.from), countOf(interval.to)});
     }
-    return {{"wanted", totals.wanted},
+    return {{"wanted", totals.submitted},
             {"done", totals.done},
             {"succeeded", totals.succeeded()},
             {"failed", totals.failed},

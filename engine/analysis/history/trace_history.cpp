@@ -16,9 +16,9 @@ using trace::Event;
 template <class T>
 bool is(const describe::ShapePtr& shape)
 {
-    static const auto wanted = describe::fingerprint(*describe::shapeOf<T>());
+    static const auto expected = describe::fingerprint(*describe::shapeOf<T>());
     return shape && shape->kind == describe::ShapeKind::Record
-        && shape->name == describe::shapeOf<T>()->name && describe::fingerprint(*shape) == wanted;
+        && shape->name == describe::shapeOf<T>()->name && describe::fingerprint(*shape) == expected;
 }
 
 /// Whether the record begins with the fields of T. A protocol may add its own, such as a session.

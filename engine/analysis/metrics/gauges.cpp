@@ -147,19 +147,19 @@ bool Readings::read(const Cut& cut, EventId last, const std::function<bool()>& s
     if (!m_states || m_gauges.empty()) {
         return true;
     }
-    std::vector<EventId> wanted;
+    std::vector<EventId> expected;
     for (std::size_t stride = 16; stride > 0; stride /= 4) {
-        wanted.clear();
+        expected.clear();
         for (std::size_t bucket = stride - 1; bucket < cut.count; bucket += stride) {
             const auto event = eventOf(cut, bucket, last);
             const bool known =
-                !event || m_rows.contains(*event) || (!wanted.empty() && wanted.back() == *event);
+                !event || m_rows.contains(*event) || (!expected.empty() && expected.back() == *event);
             if (!known) {
-                wanted.push_back(*event);
+                expected.push_back(*event);
             }
         }
         bool stopped = false;
-        m_states->visit(wanted, [&](EventId event, const trace::ClusterState& state) {
+        m_states->visit(expected, [&](EventId event, const trace::ClusterState& state) {
             keep(event, state);
             stopped = stop();
             return !stopped;

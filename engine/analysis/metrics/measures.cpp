@@ -78,7 +78,7 @@ std::span<const Definition> definitions()
     using enum Measure;
     using enum Better;
     static constexpr Definition table[]{
-        {Operations, "requests submitted", Unit::Count, Neither, figureOf<&Totals::wanted>},
+        {Operations, "requests submitted", Unit::Count, Neither, figureOf<&Totals::submitted>},
         {Done, "completed requests", Unit::Count, More, figureOf<&Totals::done>},
         {Succeeded, "of these, succeeded", Unit::Count, More, figureOf<&Totals::succeeded>},
         {Failed, "of these, {failure}", Unit::Count, Less},

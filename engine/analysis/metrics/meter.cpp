@@ -218,7 +218,7 @@ Totals requestTotalsOf(const requests::Model& model, EventId after, Instant from
             totals.hanging.record(request.latency(to));
         }
     }
-    totals.wanted = totals.ended() + totals.open;
+    totals.submitted = totals.ended() + totals.open;
     for (const auto& outage : model.outages(std::max(to, end))) {
         const Window part{std::max(outage.from, from), std::min(outage.to, to)};
         // In a log without times, an outage has no length.

@@ -84,7 +84,7 @@ struct Totals
     Duration time{}; ///< from the first to the newest event
     std::uint64_t events = 0;
 
-    std::uint64_t wanted = 0; ///< operations that arrived
+    std::uint64_t submitted = 0; ///< operations that arrived
     std::uint64_t done = 0; ///< answered by the protocol, also with a failure
     std::uint64_t failed = 0; ///< of those
     std::map<std::string, std::uint64_t> failures{}; ///< the same by the card's word: "aborted"

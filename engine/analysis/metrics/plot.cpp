@@ -196,13 +196,13 @@ std::vector<Line> waiting(const Meter& meter, const Cut& cut)
         if (cut.begin(i) > meter.now()) {
             break;
         }
-        const auto wanted =
-            std::ranges::upper_bound(model.wanted(), eventAt(model.trace(), end - Duration(1)))
-            - model.wanted().begin();
+        const auto expected =
+            std::ranges::upper_bound(model.submitted(), eventAt(model.trace(), end - Duration(1)))
+            - model.submitted().begin();
         const auto begun = std::ssize(model.begun()) - std::ssize(model.begunSince(end));
         const auto ended = std::ssize(model.endedIn(Instant::min(), end));
-        open.values[i] = static_cast<double>(wanted - ended);
-        inLine.values[i] = static_cast<double>(wanted - begun);
+        open.values[i] = static_cast<double>(expected - ended);
+        inLine.values[i] = static_cast<double>(expected - begun);
     }
     return {std::move(open), std::move(inLine)};
 }

@@ -134,7 +134,7 @@ Duration LostTime::upTo(Instant at) const
 LatencyBreakdown latencyBreakdownOf(const trace::Trace& trace, const requests::Request& request,
                          const requests::Path& path, LostTime& ofClient)
 {
-    const auto lostInLine = ofClient.upTo(request.begun) - ofClient.upTo(request.wanted);
+    const auto lostInLine = ofClient.upTo(request.begun) - ofClient.upTo(request.submittedAt);
     LatencyBreakdown spent{.queue = -lostInLine, .lost = lostInLine};
     const auto parts = SegmentClassifier{trace, request.id, path}.parts();
     for (std::size_t i = 0; i < parts.size(); ++i) {

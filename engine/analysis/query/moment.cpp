@@ -17,8 +17,8 @@ namespace {
 class ReplayedCluster final : public Cluster
 {
 public:
-    explicit ReplayedCluster(std::vector<std::string> wanted)
-        : m_wanted(std::move(wanted))
+    explicit ReplayedCluster(std::vector<std::string> expected)
+        : m_requested(std::move(expected))
     {
     }
 
@@ -47,7 +47,7 @@ public:
 
     [[nodiscard]] bool wants(const describe::FieldShape& field) const
     {
-        return std::ranges::count(m_wanted, field.name) > 0;
+        return std::ranges::count(m_requested, field.name) > 0;
     }
 
     /// Whether anything that is wanted has changed since the last call.
@@ -130,7 +130,7 @@ private:
         return *row;
     }
 
-    std::vector<std::string> m_wanted;
+    std::vector<std::string> m_requested;
     describe::Value m_missing;
     bool m_changed = false;
     mutable bool m_readsTime = false;

@@ -28,7 +28,7 @@ bool isNone(const Expression& expression)
     return expression.operation == Operator::Literal && expression.text == "none";
 }
 
-std::string wanted(Types type, const Expression& left, const std::string& found)
+std::string expectedTypeMessage(Types type, const Expression& left, const std::string& found)
 {
     return "expected " + std::string(nameOf(type)) + " to compare " + quote(left) + " with, found "
         + found;
@@ -54,7 +54,7 @@ std::optional<std::string> whyNotOrdered(const Expression& left, const Expressio
         return quote(left) + " is " + whatIs(left) + ": it can only be compared with == or !=";
     }
     return mine == 0 ? notANumber(left, "before '" + std::string(symbol) + "'")
-                     : wanted(mine, left, found);
+                     : expectedTypeMessage(mine, left, found);
 }
 
 std::optional<std::string> whyNotSearched(const Expression& whole, const Expression& part,
@@ -107,7 +107,7 @@ std::optional<std::string> whyNotCompared(const Expression& left, const Expressi
         return whyNotSearched(left, right, found);
     }
     if (isSettled(left.sort) && isSettled(right.sort) && left.sort != right.sort) {
-        return wanted(typesOf(left.sort), left, found);
+        return expectedTypeMessage(typesOf(left.sort), left, found);
     }
     if (operation != Operator::Equal && operation != Operator::Unequal) {
         return whyNotOrdered(left, right, symbol, found);
@@ -116,7 +116,7 @@ std::optional<std::string> whyNotCompared(const Expression& left, const Expressi
     const auto other = typesOf(right);
     const bool may = (mine & other) != 0 || ((mine | other) & readable) != 0;
     return may || isNone(left) || isNone(right) ? std::nullopt
-                                                : std::optional(wanted(mine, left, found));
+                                                : std::optional(expectedTypeMessage(mine, left, found));
 }
 
 std::optional<std::string> whyNotAdded(const Expression& left, const Expression& right,

@@ -66,7 +66,7 @@ const Request* Analysis::see(EventId id, const trace::Event& event)
 void Analysis::begin(const Request& request)
 {
     m_stale.begin(request);
-    const auto wait = request.begun - request.wanted;
+    const auto wait = request.begun - request.submittedAt;
     if (request.first == request.begin) {
         m_backlog.isOn = !m_requests.inLine().empty();
         return;
@@ -75,7 +75,7 @@ void Analysis::begin(const Request& request)
         m_backlog.running = sharesOfRunning(request.begun);
         m_backlog.readAt = request.begun;
     }
-    if (auto cause = whyInLine(request.wanted, request.begun, m_backlog.running)) {
+    if (auto cause = whyInLine(request.submittedAt, request.begun, m_backlog.running)) {
         m_lines.emplace_hint(m_lines.end(), request.number, std::move(cause));
     }
 }
@@ -113,7 +113,7 @@ void Analysis::end(const Request& request)
 void Analysis::learnUsual(const Request& success)
 {
     m_firstSuccess = m_firstSuccess.value_or(success.ended);
-    auto& samples = success.wanted >= *m_firstSuccess ? m_usual : m_early;
+    auto& samples = success.submittedAt >= *m_firstSuccess ? m_usual : m_early;
     if (!samples.isFull() && m_conditions.isCalmSince(m_firstUsual.value_or(success.begun))) {
         m_firstUsual = m_firstUsual.value_or(success.begun);
         samples.add(success.ended - success.triedAt);
@@ -206,7 +206,7 @@ Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
              {},
              request.first,
              nullptr,
-             request.wanted,
+             request.submittedAt,
              request.begin ? request.begun : now};
     if (line.to <= line.from) {
         return path;
@@ -216,7 +216,7 @@ Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
         if (event != size() || at != now) {
             m_runningNow = {size(), now, sharesOfRunning(now)};
         }
-        line.cause = whyInLine(request.wanted, now, running);
+        line.cause = whyInLine(request.submittedAt, now, running);
     } else if (const auto known = m_lines.find(request.number); known != m_lines.end()) {
         line.cause = known->second;
     }

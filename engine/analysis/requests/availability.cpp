@@ -69,14 +69,14 @@ void Availability::seePastWait(Outage wait, Instant now)
 
 void Availability::want(const Request& request)
 {
-    if (m_candidate && m_open == 0 && request.wanted - m_candidate->outage.to > longestBreak) {
+    if (m_candidate && m_open == 0 && request.submittedAt - m_candidate->outage.to > longestBreak) {
         close();
     }
     if (!m_candidate) {
-        m_candidate = CandidateOutage{{request.wanted, request.wanted, false, request.first}};
+        m_candidate = CandidateOutage{{request.submittedAt, request.submittedAt, false, request.first}};
     }
     m_candidate->askedAt =
-        std::min(m_candidate->askedAt, m_open == 0 ? m_candidate->outage.from : request.wanted);
+        std::min(m_candidate->askedAt, m_open == 0 ? m_candidate->outage.from : request.submittedAt);
     ++m_open;
 }
 
@@ -103,7 +103,7 @@ void Availability::end(const Request& request)
     }
     outage.last = request.end;
     // Some requests hang, and the other clients had merely not asked.
-    if (m_candidate->failures == 0 && request.wanted >= m_candidate->askedAt
+    if (m_candidate->failures == 0 && request.submittedAt >= m_candidate->askedAt
         && request.ended - m_candidate->askedAt <= outageThreshold()) {
         m_candidate.reset();
     }

@@ -50,7 +50,7 @@ struct Model::Shared
     {
         if (const auto* request = requests.see(id, event)) {
             if (request->first == id) {
-                wanted.append(id);
+                submitted.append(id);
             }
             if (request->begin == id) {
                 begun.append(id);
@@ -72,7 +72,7 @@ struct Model::Shared
     trace::Coverage coverage{trace.about()};
     EventId firstGap{};
     Log<ParsedAct> acts;
-    Log<EventId> wanted;
+    Log<EventId> submitted;
     Log<EventId> begun;
     Log<EndedRequest> ended;
 };
@@ -100,7 +100,7 @@ void Model::grow(EventId last)
     m_size = last;
     m_firstGap = m_shared->firstGap;
     m_acts = m_shared->acts.upTo(last, &ParsedAct::event);
-    m_wanted = m_shared->wanted.upTo(last);
+    m_submitted = m_shared->submitted.upTo(last);
     m_begun = m_shared->begun.upTo(last);
     m_ended = m_shared->ended.upTo(last, &Request::end);
 }
@@ -135,9 +135,9 @@ std::span<const EndedRequest> Model::endedIn(Instant from, Instant to) const
 
 std::vector<Request> Model::open() const
 {
-    std::vector<Request> found(wanted().size() - ended().size());
+    std::vector<Request> found(submitted().size() - ended().size());
     const std::lock_guard lock(m_shared->mutex);
-    auto number = wanted().size();
+    auto number = submitted().size();
     for (auto missing = found.size(); missing > 0;) {
         auto request = m_shared->requests.all()[--number];
         if (request.end && request.end <= m_size) {

@@ -38,7 +38,7 @@ public:
     // In the order of events.
     [[nodiscard]] std::span<const ParsedAct> acts() const { return m_acts.items; }
     /// Request::first of each request.
-    [[nodiscard]] std::span<const EventId> wanted() const { return m_wanted.items; }
+    [[nodiscard]] std::span<const EventId> submitted() const { return m_submitted.items; }
     /// The Request events.
     [[nodiscard]] std::span<const EventId> begun() const { return m_begun.items; }
     [[nodiscard]] std::span<const EndedRequest> ended() const { return m_ended.items; }
@@ -81,7 +81,7 @@ private:
     EventId m_size{};
     EventId m_firstGap{}; ///< from which on writes may be missing
     Prefix<ParsedAct> m_acts;
-    Prefix<EventId> m_wanted;
+    Prefix<EventId> m_submitted;
     Prefix<EventId> m_begun;
     Prefix<EndedRequest> m_ended;
 };

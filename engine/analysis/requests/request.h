@@ -28,7 +28,7 @@ struct Request
     EventId first{}; ///< `begin`, or the note that it waits in line
     EventId begin{}; ///< its Request event; none while it waits in line
     EventId end{}; ///< its Reply event; none while it is under way
-    Instant wanted{};
+    Instant submittedAt{};
     Instant begun{};
     Instant triedAt{}; ///< when its newest try began
     Instant ended{};
@@ -57,7 +57,7 @@ struct Request
     /// Up to `now` while it is under way.
     [[nodiscard]] Duration latency(Instant now = {}) const
     {
-        return (isOpen() ? std::max(now, wanted) : ended) - wanted;
+        return (isOpen() ? std::max(now, submittedAt) : ended) - submittedAt;
     }
 };
 

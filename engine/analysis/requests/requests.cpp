@@ -65,7 +65,7 @@ void tellEnd(Availability& availability, const Request& request, const trace::Tr
         return trace::CardScope(trace.about(), &value, request.by).holds(reply);
     };
     if (payload && cause && trace[cause].kind == trace::Kind::Act
-        && trace[cause].at == request.wanted
+        && trace[cause].at == request.submittedAt
         && std::ranges::any_of(trace.about().card.pictures.episodes, isItsRow)) {
         availability.abandon();
     } else {
@@ -147,8 +147,8 @@ const Request* Requests::see(EventId id, const trace::Event& event)
     if (!m_source.seesStart && isOfClient) {
         // It was abandoned too early.
         if (request.isOpen() && m_running.insert(request.number).second) {
-            m_availability.want({.first = request.first, .wanted = event.at});
-            seeWait(request, request.wanted, event.at);
+            m_availability.want({.first = request.first, .submittedAt = event.at});
+            seeWait(request, request.submittedAt, event.at);
         }
         if (const auto begun = trace::requestStartOf(event)) {
             seeAge(request, *begun, event.at);
@@ -166,7 +166,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         ++request.tries;
         request.triedAt = event.at;
         if (!m_source.seesStart && request.tries > 1) { // This much stays known if it is abandoned.
-            seeWait(request, request.wanted, event.at);
+            seeWait(request, request.submittedAt, event.at);
         }
     }
     m_exchanged.push_back({static_cast<std::uint32_t>(id.value), m_newest[request.number]});
@@ -177,11 +177,11 @@ const Request* Requests::see(EventId id, const trace::Event& event)
 /// A copy that waited for a frozen node can be read after another node has answered.
 void Requests::seeAge(Request& request, Instant begun, Instant now)
 {
-    if (begun >= request.wanted) {
+    if (begun >= request.submittedAt) {
         return;
     }
     if (request.isOpen()) {
-        request.wanted = request.begun = begun;
+        request.submittedAt = request.begun = begun;
         m_maxAge = std::max(m_maxAge, (*m_trace)[request.first].at - begun);
     }
     seeWait(request, begun, now);
@@ -220,7 +220,7 @@ bool Requests::tellChange(const trace::Event& event)
 Request& Requests::want(EventId id, const trace::Event& event)
 {
     m_all.push_back({.first = id,
-                     .wanted = event.at,
+                     .submittedAt = event.at,
                      .number = static_cast<std::uint32_t>(m_all.size()),
                      .kind = event.tag});
     m_newest.push_back(0);
@@ -259,7 +259,7 @@ void Requests::end(Request& request, EventId id, const trace::Event& event)
     m_ended.push_back(request.number);
     if (m_running.contains(request.number)) {
         m_availability.seeWaiting(
-            event.at, m_source.seesStart ? oldest() : std::min(oldest(), request.wanted));
+            event.at, m_source.seesStart ? oldest() : std::min(oldest(), request.submittedAt));
         m_running.erase(request.number);
         if (!isOfOperator(*m_trace, (*m_trace)[request.first])) {
             tellEnd(m_availability, request, *m_trace);
@@ -317,8 +317,8 @@ Instant Requests::oldest() const
     const auto first = std::ranges::find_if(m_running, [this](std::uint32_t number) {
         return !isOfOperator(*m_trace, (*m_trace)[m_all[number].first]);
     });
-    const auto running = first == m_running.end() ? Instant::max() : m_all[*first].wanted;
-    return m_inLine.empty() ? running : std::min(running, m_all[m_inLine.begin()->second].wanted);
+    const auto running = first == m_running.end() ? Instant::max() : m_all[*first].submittedAt;
+    return m_inLine.empty() ? running : std::min(running, m_all[m_inLine.begin()->second].submittedAt);
 }
 
 const Request* Requests::find(RequestId id) const

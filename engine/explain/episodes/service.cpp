@@ -121,13 +121,13 @@ void ServiceTracker::seeChange(const Episode& change)
 void ServiceTracker::queue(EventId id, const Request& request)
 {
     if (!m_line) {
-        m_line = {episodeAt(Kind::Outage, Type::Overload, id, request.wanted, request.wanted),
+        m_line = {episodeAt(Kind::Outage, Type::Overload, id, request.submittedAt, request.submittedAt),
                   request.number};
     }
     auto& episode = m_line->episode;
     episode.amount = std::max<std::uint64_t>(episode.amount, m_requests->inLine().size());
-    if (request.begin && request.begun - request.wanted > episode.cost.latency) {
-        episode.cost.latency = request.begun - request.wanted;
+    if (request.begin && request.begun - request.submittedAt > episode.cost.latency) {
+        episode.cost.latency = request.begun - request.submittedAt;
         m_line->longest = request.number;
     }
     if (m_requests->inLine().empty()) {
@@ -162,7 +162,7 @@ std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
     blame(episode,
           cause
               ? cause
-              : whyUnmarked(nullptr, request.wanted, request.wanted + episode.cost.latency).cause);
+              : whyUnmarked(nullptr, request.submittedAt, request.submittedAt + episode.cost.latency).cause);
     const auto& outages = m_requests->availability().ended();
     if (!episode.reasons.empty() || m_requests->currentOutage(now) || !m_servedAt
         || (!outages.empty() && outages.back().to > episode.from
@@ -216,7 +216,7 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request,
     if (!analysis::requests::hasRootCauses(cause) && request.outcome != Outcome::Failed
         && episode.text.empty() && !impact.isStale) {
         const auto other =
-            whyUnmarked(episode.is(Type::Refused) ? nullptr : &request, request.wanted, episode.to)
+            whyUnmarked(episode.is(Type::Refused) ? nullptr : &request, request.submittedAt, episode.to)
                 .cause;
         cause = analysis::requests::hasRootCauses(other) ? other : cause;
     }
@@ -276,7 +276,7 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
         : episodeAt(Kind::Outage, type, request.end, request.ended, request.ended);
     if (type == Type::Slow) {
         m_slow.push_back(request.ended);
-        episode.from = request.wanted;
+        episode.from = request.submittedAt;
         episode.event = request.begin;
         episode.evidence = {request.begin, request.end};
         episode.cost = {.slow = 1, .latency = request.latency(), .usualLatency = harm.usual};
@@ -414,7 +414,7 @@ void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
         if (now - request.begun > m_cluster->facts().slowAfter()) {
             const auto harm = m_cluster->facts().impactOf(request, now);
             auto episode =
-                episodeAt(Kind::Outage, Type::Hanging, request.begin, request.wanted, now);
+                episodeAt(Kind::Outage, Type::Hanging, request.begin, request.submittedAt, now);
             episode.open = true;
             episode.amount = 1;
             blameFor(episode, request, harm, harm.delay);

@@ -42,7 +42,7 @@ Impact impactOf(const trace::Trace& trace, const analysis::requests::Requests& r
     const auto to = range.to - range.slowAfter;
     for (auto each = std::ranges::lower_bound(all, from, {}, seenAt);
          each != all.end() && seenAt(*each) - requests.maxAge() < to; ++each) {
-        if (each->wanted >= from && each->wanted < to) {
+        if (each->submittedAt >= from && each->submittedAt < to) {
             impact.waiting += isAwaited(requests, *each) || each->ended > range.to ? 1 : 0;
         }
     }

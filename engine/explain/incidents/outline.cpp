@@ -210,7 +210,7 @@ private:
         // Only an answer to a later request shows that, and clients of real nodes wait unseen.
         const auto later =
             endedIn({interval.to, interval.to + settlingTime}, [&](const Request& each) {
-                return each.outcome == Outcome::Succeeded && each.wanted > interval.to;
+                return each.outcome == Outcome::Succeeded && each.submittedAt > interval.to;
             });
         if (interval.impactEnds && m_episodeLog.now - interval.to >= settlingTime && !incident.open
             && m_source.seesStart && !later.empty()) {
@@ -276,7 +276,7 @@ private:
             *request,
             request->latency(now),
             harm.isStale,
-            isLate && 2 * (request->begun - request->wanted) > request->latency(now),
+            isLate && 2 * (request->begun - request->submittedAt) > request->latency(now),
             cause ? std::optional(*cause) : std::nullopt,
             isLate && cause
                 && 2 * timeOfWait(*cause, m_facts.pathOf(*request, now)) <= request->latency(now)};

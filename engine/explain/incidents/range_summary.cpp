@@ -119,10 +119,10 @@ RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, I
     std::map<std::string, std::vector<const analysis::requests::Request*>> byWait;
     std::vector<Instant> stale;
     for (const auto& request : requests.all()) {
-        if (request.wanted - requests.maxAge() > to || progress.cancelled()) {
+        if (request.submittedAt - requests.maxAge() > to || progress.cancelled()) {
             break;
         }
-        if (request.wanted <= to
+        if (request.submittedAt <= to
             && (request.isOpen() ? isAwaited(requests, request) : request.ended >= from)) {
             const bool isHarmed = endedInError(request) || request.latency(now) > range.slowAfter;
             byWait[isHarmed ? waitOf(request).first : ""].push_back(&request);

@@ -32,7 +32,7 @@ void addRequests(std::vector<IncidentInterval>& all, const analysis::requests::A
             && (request.outcome == Outcome::Succeeded || isAwaited(facts.requests(), request));
         const bool isError = isHarmfulError(facts, request);
         if (isSlow || isError) {
-            all.push_back({.from = std::min(end, request.wanted + slowAfter),
+            all.push_back({.from = std::min(end, request.submittedAt + slowAfter),
                            .to = end,
                            .event = request.first,
                            .lastError = isError ? std::optional(end) : std::nullopt,

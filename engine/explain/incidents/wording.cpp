@@ -245,8 +245,8 @@ private:
                 : fault.is(Type::Partition) ? (isOne ? "{node} was cut off" : "{node} were cut off")
                 : fault.is(Type::Silence)   ? "{node} did not respond"
                                             : nullptr;
-            if (pattern != nullptr && fault.from <= typical.request.wanted + typical.latency
-                && fault.to >= typical.request.wanted) {
+            if (pattern != nullptr && fault.from <= typical.request.submittedAt + typical.latency
+                && fault.to >= typical.request.submittedAt) {
                 all.push_back(Narrator(fault, m_about, m_words).say(pattern));
             }
         }

@@ -10,14 +10,14 @@ constexpr std::size_t maxOperators = 128; ///< clients whose newest change is re
 } // namespace
 
 /// Whether the change is new and for this tier. Otherwise it has been dealt with.
-bool Operators::accept(Tier wanted, RequestId id, Out& out) const
+bool Operators::accept(Tier requested, RequestId id, Out& out) const
 {
-    if (tier() == wanted) {
+    if (tier() == requested) {
         return !wasDone(id, out);
     }
     out.applies("refusesChange");
     out.refuse(id,
-               wanted == Tier::Balancers ? "expected a balancer to be asked, as in 'to lb1'"
+               requested == Tier::Balancers ? "expected a balancer to be asked, as in 'to lb1'"
                                          : "expected a backend to be asked, as in 'to b1'");
     return false;
 }

@@ -77,17 +77,17 @@ std::optional<Point> Placement::pointOf(std::string_view key) const
 
 std::vector<std::size_t> Placement::groupsWith(const std::set<std::string>& columns) const
 {
-    std::vector<std::size_t> wanted;
+    std::vector<std::size_t> requested;
     for (std::size_t group = 0; group < m_groups.size(); ++group) {
         const auto& its = m_groups[group];
         const bool any = std::any_of(its.begin(), its.end(), [&](const std::string& column) {
             return columns.contains(column);
         });
         if (columns.empty() || any) {
-            wanted.push_back(group);
+            requested.push_back(group);
         }
     }
-    return wanted;
+    return requested;
 }
 
 Spans Placement::pointsOfRow(const std::string& row, const std::set<std::string>& columns) const

@@ -163,21 +163,21 @@ void StorageNode::serveHeld(const Moment& moment, ShardId id, Out& out)
 }
 
 /// Appends the wanted cells of a span and adds up their bytes. Stops above mostScanBytes.
-void StorageNode::collect(const Shard& shard, const Span& span, const Gather& wanted, Cells& cells,
+void StorageNode::collect(const Shard& shard, const Span& span, const Gather& requested, Cells& cells,
                           std::size_t& bytes) const
 {
-    const auto to = wanted.to ? *wanted.to : wanted.from + '\0';
+    const auto to = requested.to ? *requested.to : requested.from + '\0';
     const auto bound = keyBoundOf(to);
-    for (auto each = shard.entries.from(wanted.from);
+    for (auto each = shard.entries.from(requested.from);
          each != shard.entries.end() && bytes <= maxScanBytes; ++each) {
         const auto& [key, value] = *each;
         if (!to.empty() && key >= bound) {
             break;
         }
         const auto row = rowOf(key);
-        const bool inside = row >= wanted.from && (to.empty() || row < to);
+        const bool inside = row >= requested.from && (to.empty() || row < to);
         const bool column =
-            wanted.columns.empty() || wanted.columns.contains(std::string(columnOf(key)));
+            requested.columns.empty() || requested.columns.contains(std::string(columnOf(key)));
         if (inside && column && span.contains(*m_placement.pointOf(key))) {
             cells.push_back({key, value});
             bytes += scanBytesOf(key, value);

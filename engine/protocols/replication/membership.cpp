@@ -104,16 +104,16 @@ void Membership::noteRole(Out& out) const
 
 void Membership::heartbeat(const Moment& moment, Out& out)
 {
-    const auto wanted =
+    const auto requested =
         handsOver() ? std::optional(view()) : StallDetector(m_node).viewAfterStall(moment);
     out.applies("reports", m_epoch, last());
     out.send(
         monitor(),
-        Alive{m_epoch, moment.now, last(), epochAt(last()), serves(moment) && !wanted, m_lost});
-    if (wanted) {
-        out.applies("reportsStall", wanted->members.size(), m_members.size());
-        out.send(monitor(), Lease{*wanted, std::nullopt});
-        StallDetector(m_node).markStall(moment, *wanted, out);
+        Alive{m_epoch, moment.now, last(), epochAt(last()), serves(moment) && !requested, m_lost});
+    if (requested) {
+        out.applies("reportsStall", requested->members.size(), m_members.size());
+        out.send(monitor(), Lease{*requested, std::nullopt});
+        StallDetector(m_node).markStall(moment, *requested, out);
     }
     Committer(m_node).advance(moment, out);
     Primary(m_node).admitWhoCaughtUp(moment, out);

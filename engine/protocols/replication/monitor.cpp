@@ -147,33 +147,33 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Admit& admit, O
     decide(moment, std::move(next), out);
 }
 
-void Monitor::onProposal(const Moment& moment, NodeId from, const View& wanted, Out& out)
+void Monitor::onProposal(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
-    if (isHandOver(from, wanted)) {
-        admitHeirs(moment, from, wanted, out);
+    if (isHandOver(from, requested)) {
+        admitHeirs(moment, from, requested, out);
     } else {
-        hearOfStall(moment, from, wanted, out);
+        hearOfStall(moment, from, requested, out);
     }
 }
 
-bool Monitor::isHandOver(NodeId from, const View& wanted) const
+bool Monitor::isHandOver(NodeId from, const View& requested) const
 {
     const auto isOutside = [&](NodeId node) {
         return node && node < monitor() && !isMember(node)
-            && std::ranges::count(wanted.members, node) == 1;
+            && std::ranges::count(requested.members, node) == 1;
     };
-    return parameters().avoidsDeadViews && !m_watch->sealing && wanted.epoch == m_epoch
-        && isMember(from) && !wanted.members.empty()
-        && std::ranges::all_of(wanted.members, isOutside);
+    return parameters().avoidsDeadViews && !m_watch->sealing && requested.epoch == m_epoch
+        && isMember(from) && !requested.members.empty()
+        && std::ranges::all_of(requested.members, isOutside);
 }
 
 /// Members that have lost data do not report, so the usual failover follows.
-void Monitor::admitHeirs(const Moment& moment, NodeId from, const View& wanted, Out& out)
+void Monitor::admitHeirs(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
-    out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(wanted.members));
+    out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(requested.members));
     out.applies("admitsHeirs");
     View next{nextEpoch(), m_members};
-    next.members.insert(next.members.end(), wanted.members.begin(), wanted.members.end());
+    next.members.insert(next.members.end(), requested.members.begin(), requested.members.end());
     out.learns(subject::view(next.epoch), "", subject::stall);
     decide(moment, std::move(next), out);
 }
@@ -345,10 +345,10 @@ void Monitor::finishSealing(const Moment& moment, Out& out)
 
 /// The monitor counts the outage, and renews no lease of those that are to leave. They are then
 /// removed like nodes that have failed.
-void Monitor::hearOfStall(const Moment& moment, NodeId from, const View& wanted, Out& out)
+void Monitor::hearOfStall(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
     auto& watch = *m_watch;
-    if (watch.sealing || wanted.epoch != m_epoch || !isMember(from)) {
+    if (watch.sealing || requested.epoch != m_epoch || !isMember(from)) {
         out.ignoresBecause("the view has changed, or is changing");
         return;
     }
@@ -361,7 +361,7 @@ void Monitor::hearOfStall(const Moment& moment, NodeId from, const View& wanted,
     Sealing parting;
     std::vector<NodeId> leaving;
     for (const auto node : m_members) {
-        if (wanted.has(node)) {
+        if (requested.has(node)) {
             parting.asked.insert(node);
         } else {
             leaving.push_back(node);

@@ -14,7 +14,7 @@ public:
     void start(const Moment&, Out&);
     void onMessage(const Moment&, NodeId from, const Alive&, Out&);
     void onMessage(const Moment&, NodeId from, const Admit&, Out&);
-    void onProposal(const Moment&, NodeId from, const View& wanted, Out&);
+    void onProposal(const Moment&, NodeId from, const View& requested, Out&);
     void checkMembers(const Moment&, Out&);
     void onMessage(const Moment&, NodeId from, const Sealed&, Out&);
 
@@ -24,14 +24,14 @@ private:
     [[nodiscard]] bool isReporting(const Moment&, NodeId node) const;
     void measureService(const Moment&, NodeId from, const Alive& alive, Out&);
     void countOutage(Instant until);
-    [[nodiscard]] bool isHandOver(NodeId from, const View& wanted) const;
-    void admitHeirs(const Moment&, NodeId from, const View& wanted, Out&);
+    [[nodiscard]] bool isHandOver(NodeId from, const View& requested) const;
+    void admitHeirs(const Moment&, NodeId from, const View& requested, Out&);
     void decide(const Moment&, View next, Out&);
     void beginSealing(const Moment&, const NodeSet& candidates, Out&);
     void continueSealing(const Moment&, Out&);
     void learnUnacknowledged(const Token& longest, std::size_t answers);
     void finishSealing(const Moment&, Out&);
-    void hearOfStall(const Moment&, NodeId from, const View& wanted, Out&);
+    void hearOfStall(const Moment&, NodeId from, const View& requested, Out&);
     [[nodiscard]] bool finishParting(const Moment&, Out&);
     void trackIdleness(const Moment&, NodeId from, const Alive& alive);
     [[nodiscard]] bool hasSuccessor(const Moment&, NodeId member) const;

@@ -117,7 +117,7 @@ void Pacer::defer(const Moment& moment, NodeId to, const DeferredAsk& ask, Out& 
     auto& peer = m_paced.at(to);
     auto& asks = peer.asks;
     asks.erase(asks.begin(),
-               std::ranges::find_if(asks, [&](const auto& each) { return isWanted(each); }));
+               std::ranges::find_if(asks, [&](const auto& each) { return isStillNeeded(each); }));
     asks.push_back(ask);
     peer.fullAt = moment.now;
     out.applies("waitsForRoom", to);
@@ -195,7 +195,7 @@ bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
     while (!peer.asks.empty()) {
         const auto ask = peer.asks.back();
         peer.asks.pop_back();
-        if (isWanted(ask)) {
+        if (isStillNeeded(ask)) {
             QuorumCoordinator(m_node).sendAsk(moment, ask.operation, m_operations.at(ask.operation),
                                               to, ask.owner, out);
             return true;
@@ -249,7 +249,7 @@ void Pacer::probe(const Moment& moment, NodeId to, PacedPeer& peer, Out& out) co
 }
 
 /// An acknowledged write still goes to its other replicas; an answered read needs no more.
-bool Pacer::isWanted(const DeferredAsk& ask) const
+bool Pacer::isStillNeeded(const DeferredAsk& ask) const
 {
     const auto found = m_operations.find(ask.operation);
     return found != m_operations.end() && found->second.phase == ask.phase
@@ -261,7 +261,7 @@ bool Pacer::hasWork(NodeId to, const PacedPeer& peer) const
     const auto hint = m_hints.from({to, {}});
     return !peer.leaves.empty() || (hint != m_hints.end() && hint->first.owner == to)
         || std::any_of(peer.asks.rbegin(), peer.asks.rend(),
-                       [&](const auto& each) { return isWanted(each); });
+                       [&](const auto& each) { return isStillNeeded(each); });
 }
 
 /// Pacing ends when the window has long been large enough, or when the peer answers nothing. A node

@@ -56,7 +56,7 @@ private:
     void count(const Moment&, PacedPeer&, const Message&) const;
     [[nodiscard]] bool sendNext(const Moment&, NodeId to, PacedPeer&, Out&);
     void probe(const Moment&, NodeId to, PacedPeer&, Out&) const;
-    [[nodiscard]] bool isWanted(const DeferredAsk&) const;
+    [[nodiscard]] bool isStillNeeded(const DeferredAsk&) const;
     [[nodiscard]] bool hasWork(NodeId to, const PacedPeer&) const;
     [[nodiscard]] kv::FeedLimits limits() const;
 

@@ -269,9 +269,9 @@ void Shipper::sendPiece(const Moment& moment, NodeId to, const Missing& missing,
         return m_imageReader.read(image.data, image.store, offset,
                                   kv::pieceLength(feed, feedLimits(), parameters().snapshotChunk));
     };
-    const auto wanted = missing.snapshot == image.last ? missing.offset : 0;
-    auto part = partAt(wanted);
-    if (part.offset != wanted) {
+    const auto requested = missing.snapshot == image.last ? missing.offset : 0;
+    auto part = partAt(requested);
+    if (part.offset != requested) {
         part = partAt(0);
     }
     if (feed != nullptr) {

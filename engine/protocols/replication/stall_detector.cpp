@@ -48,9 +48,9 @@ std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
     if (parameters().dropAfter == Duration::zero() || !mayServe(moment) || !isMember(self())) {
         return std::nullopt;
     }
-    auto wanted = view();
+    auto requested = view();
     if (front() == self() && waitsForMembers()) {
-        return hasWaitedLong(moment) ? std::optional(wanted) : std::nullopt;
+        return hasWaitedLong(moment) ? std::optional(requested) : std::nullopt;
     }
     const auto silent = silentMembers(moment);
     const bool semiSync = isSemiSync(parameters());
@@ -62,7 +62,7 @@ std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
     const bool needsK = semiSync && !parameters().fallBack;
     bool dropsSilent = !needsK;
     if (!isChain() && (reached == 0 || needsK) && mayStepDown()) {
-        std::erase(wanted.members, self());
+        std::erase(requested.members, self());
         // A silent backup would meet the same cut as the next primary. It leaves too if the others
         // have every write that is acknowledged by now, or will be before the lease ends.
         dropsSilent = silent.size() < parameters().k
@@ -72,14 +72,14 @@ std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
                       });
     }
     if (dropsSilent) {
-        std::erase_if(wanted.members, [&](NodeId node) { return silent.contains(node); });
+        std::erase_if(requested.members, [&](NodeId node) { return silent.contains(node); });
     }
-    return wanted;
+    return requested;
 }
 
-void StallDetector::markStall(const Moment& moment, const View& wanted, Out& out) const
+void StallDetector::markStall(const Moment& moment, const View& requested, Out& out) const
 {
-    if (out.isMarking() && wanted.members != m_members) {
+    if (out.isMarking() && requested.members != m_members) {
         out.misses(subject::stall, "follower", silentMembers(moment), 1, stallTime(parameters()));
     }
 }

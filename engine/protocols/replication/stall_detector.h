@@ -13,7 +13,7 @@ public:
     using LogRole::LogRole;
 
     [[nodiscard]] std::optional<View> viewAfterStall(const Moment&) const;
-    void markStall(const Moment&, const View& wanted, Out&) const;
+    void markStall(const Moment&, const View& requested, Out&) const;
 
 private:
     [[nodiscard]] NodeSet silentMembers(const Moment&) const;

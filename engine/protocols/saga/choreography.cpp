@@ -60,20 +60,20 @@ Call Saga::callOf(const Attempt& attempt) const
 }
 
 /// A node that asks again while the step is being tried gets the answer when it is complete.
-void Saga::attempt(const Moment& moment, const Attempt& wanted, Out& out)
+void Saga::attempt(const Moment& moment, const Attempt& requested, Out& out)
 {
-    m_focus = wanted.saga;
-    if (auto* known = findAttempt(wanted.saga, wanted.step)) {
-        out.applies("holdsAcknowledgement", wanted.saga, wanted.step + 1);
-        known->from = wanted.from;
-        known->post = wanted.post;
+    m_focus = requested.saga;
+    if (auto* known = findAttempt(requested.saga, requested.step)) {
+        out.applies("holdsAcknowledgement", requested.saga, requested.step + 1);
+        known->from = requested.from;
+        known->post = requested.post;
         return;
     }
-    m_attempts.push_back(wanted);
-    if (wanted.undo) {
-        tryBackward(moment, wanted, false, out);
+    m_attempts.push_back(requested);
+    if (requested.undo) {
+        tryBackward(moment, requested, false, out);
     } else {
-        tryForward(moment, wanted, out);
+        tryForward(moment, requested, out);
     }
 }
 
@@ -408,14 +408,14 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Done& message, Out& 
         hear(from, message.saga, message.post, out);
         return;
     }
-    Attempt wanted;
-    wanted.saga = message.saga;
-    wanted.step = next;
-    wanted.type = message.type;
-    wanted.values = message.values;
-    wanted.from = from;
-    wanted.post = message.post;
-    attempt(moment, wanted, out);
+    Attempt requested;
+    requested.saga = message.saga;
+    requested.step = next;
+    requested.type = message.type;
+    requested.values = message.values;
+    requested.from = from;
+    requested.post = message.post;
+    attempt(moment, requested, out);
 }
 
 /// The step after this node's own was not completed or is undone: now this one must be undone.
@@ -443,15 +443,15 @@ void Saga::undoNext(const Moment& moment, NodeId from, const Told& event, bool r
     if (from != self()) {
         markReportedFailure(out, event.saga);
     }
-    Attempt wanted;
-    wanted.saga = event.saga;
-    wanted.step = *mine;
-    wanted.undo = true;
-    wanted.type = event.type;
-    wanted.values = done->values;
-    wanted.from = from;
-    wanted.post = event.post;
-    attempt(moment, wanted, out);
+    Attempt requested;
+    requested.saga = event.saga;
+    requested.step = *mine;
+    requested.undo = true;
+    requested.type = event.type;
+    requested.values = done->values;
+    requested.from = from;
+    requested.post = event.post;
+    attempt(moment, requested, out);
 }
 
 void Saga::onEvent(const Moment& moment, NodeId from, const Failed& message, Out& out)

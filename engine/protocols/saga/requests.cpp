@@ -284,23 +284,23 @@ void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool b
         askUndo(moment, *run, out);
         return;
     }
-    Attempt wanted;
-    wanted.saga = saga;
-    wanted.step = parked->step;
-    wanted.undo = true;
-    wanted.type = parked->type;
-    wanted.values = parked->values;
-    wanted.tries = parked->tries;
-    if (logs && canParkBefore(*callOf(wanted).plan, wanted.step)) {
-        wanted.values[receiptName(id)] = std::to_string(id.sequence);
+    Attempt requested;
+    requested.saga = saga;
+    requested.step = parked->step;
+    requested.undo = true;
+    requested.type = parked->type;
+    requested.values = parked->values;
+    requested.tries = parked->tries;
+    if (logs && canParkBefore(*callOf(requested).plan, requested.step)) {
+        requested.values[receiptName(id)] = std::to_string(id.sequence);
     }
     if (auto* known = findAttempt(saga, parked->step)) {
-        *known = wanted;
+        *known = requested;
     } else {
-        m_attempts.push_back(wanted);
+        m_attempts.push_back(requested);
     }
     m_focus = saga;
-    tryBackward(moment, wanted, byHand, out);
+    tryBackward(moment, requested, byHand, out);
 }
 
 void Saga::request(const Moment&, RequestId id, const Status& status, Out& out)

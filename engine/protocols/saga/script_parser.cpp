@@ -235,19 +235,19 @@ private:
         }
     }
 
-    [[nodiscard]] ParameterPlan* findParameter(std::string_view wanted)
+    [[nodiscard]] ParameterPlan* findParameter(std::string_view requested)
     {
         const auto found = std::find_if(m_plan.parameters.begin(), m_plan.parameters.end(),
-                                        [&](const auto& each) { return each.name == wanted; });
+                                        [&](const auto& each) { return each.name == requested; });
         return found == m_plan.parameters.end() ? nullptr : &*found;
     }
 
-    void use(const Token& token, ParameterPlan& parameter, ParameterPlan::Use wanted)
+    void use(const Token& token, ParameterPlan& parameter, ParameterPlan::Use requested)
     {
-        if (parameter.use != ParameterPlan::Use::None && parameter.use != wanted) {
+        if (parameter.use != ParameterPlan::Use::None && parameter.use != requested) {
             stop(token, shown(token) + " is used as a number and as the name of one");
         }
-        parameter.use = wanted;
+        parameter.use = requested;
     }
 
     void step()

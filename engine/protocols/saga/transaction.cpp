@@ -173,27 +173,27 @@ void Transaction::add(const std::string& key, Amount amount)
         false);
 }
 
-std::optional<std::string> Transaction::set(const Operation& operation, Amount wanted)
+std::optional<std::string> Transaction::set(const Operation& operation, Amount requested)
 {
     const auto& key = keyOf(operation, m_values);
     const auto basis = m_rules.countsOnce && (m_rules.versionFile || m_rules.commutative)
         ? basisOf(*m_doer.plan, m_doer.step, operation, m_values)
         : std::nullopt;
     if (m_rules.versionFile && m_doer.undo) {
-        strike(key, wanted, basis);
+        strike(key, requested, basis);
     } else if (!basis) {
-        return overwrite(key, wanted);
+        return overwrite(key, requested);
     } else if (m_rules.versionFile) {
-        fileDifference(key, wanted, *basis);
+        fileDifference(key, requested, *basis);
     } else {
-        commute(key, wanted, *basis);
+        commute(key, requested, *basis);
     }
     return std::nullopt;
 }
 
 /// Keeps what other sagas have added since the basis was read: the gaps between this saga's
 /// touches.
-void Transaction::commute(const std::string& key, Amount wanted, const Basis& basis)
+void Transaction::commute(const std::string& key, Amount requested, const Basis& basis)
 {
     auto& number = at(key);
     const Touch* since = nullptr;
@@ -203,7 +203,7 @@ void Transaction::commute(const std::string& key, Amount wanted, const Basis& ba
         since = found == entry->touches.end() ? nullptr : &*found;
     }
     if (since == nullptr || !changedByOthers(key, *since, number)) {
-        put(key, number, wanted, true);
+        put(key, number, requested, true);
         return;
     }
     std::map<std::uint64_t, Amount> versions;
@@ -214,7 +214,7 @@ void Transaction::commute(const std::string& key, Amount wanted, const Basis& ba
             alone += touch.value - std::prev(versions.find(touch.version))->second;
         }
     });
-    addDifference(key, alone, wanted);
+    addDifference(key, alone, requested);
 }
 
 /// Records the value before a change, where commute() could not tell it from those of others.
@@ -234,24 +234,24 @@ void Transaction::noteOthers(const Operation& operation)
     }
 }
 
-void Transaction::addDifference(const std::string& key, Amount seen, Amount wanted)
+void Transaction::addDifference(const std::string& key, Amount seen, Amount requested)
 {
     auto& number = at(key);
     m_remarks.push_back(fmt::format("{} has become {} since saga {} saw {}: it adds {} to it", key,
-                                    number.value, m_doer.saga, seen, wanted - seen));
-    marker().applies("addsDifference", m_doer.saga, wanted - seen);
-    put(key, number, bounded(number.value + wanted - seen), true);
+                                    number.value, m_doer.saga, seen, requested - seen));
+    marker().applies("addsDifference", m_doer.saga, requested - seen);
+    put(key, number, bounded(number.value + requested - seen), true);
 }
 
 /// An update is lost if this saga replaces a value of another one that it has not seen (§4.3.1).
-std::optional<std::string> Transaction::overwrite(const std::string& key, Amount wanted)
+std::optional<std::string> Transaction::overwrite(const std::string& key, Amount requested)
 {
     auto& number = at(key);
     const auto* seen = lastSeen(key);
     const bool lost = seen != nullptr ? changedByOthers(key, *seen, number)
                                       : otherThan(m_doer.saga, number.record.pending) != 0;
     if (lost && seen != nullptr && m_rules.commutative) {
-        addDifference(key, seen->value, wanted);
+        addDifference(key, seen->value, requested);
         return std::nullopt;
     }
     const bool checks = m_rules.reread && !m_doer.undo && m_doer.kind != StepKind::Retriable;
@@ -265,12 +265,12 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
         m_remarks.push_back(fmt::format("lost update: saga {} overwrites {}={} of saga {} with {}, "
                                         "and has not read it",
                                         m_doer.saga, key, number.value, number.record.writer,
-                                        wanted));
+                                        requested));
     }
     if (m_rules.versionFile) {
-        file(key, true, wanted);
+        file(key, true, requested);
     }
-    put(key, number, m_rules.versionFile ? replayed(number.record) : bounded(wanted), true);
+    put(key, number, m_rules.versionFile ? replayed(number.record) : bounded(requested), true);
     return std::nullopt;
 }
 

@@ -83,11 +83,11 @@ private:
     }
     Number& at(const std::string& key);
     std::optional<std::string> perform(const Operation& operation);
-    std::optional<std::string> set(const Operation& operation, Amount wanted);
-    void commute(const std::string& key, Amount wanted, const Basis& basis);
+    std::optional<std::string> set(const Operation& operation, Amount requested);
+    void commute(const std::string& key, Amount requested, const Basis& basis);
     void noteOthers(const Operation& operation);
-    void addDifference(const std::string& key, Amount seen, Amount wanted);
-    std::optional<std::string> overwrite(const std::string& key, Amount wanted);
+    void addDifference(const std::string& key, Amount seen, Amount requested);
+    std::optional<std::string> overwrite(const std::string& key, Amount requested);
     void add(const std::string& key, Amount amount);
     void put(const std::string& key, Number& number, Amount value, bool seen);
     Amount read(const std::string& key, bool keeps);
@@ -102,12 +102,12 @@ private:
     // version_file.cpp
     Record& openFile(const std::string& key);
     std::size_t file(const std::string& key, bool overwrites, Amount amount);
-    void fileDifference(const std::string& key, Amount wanted, const Basis& basis);
-    void strike(const std::string& key, Amount wanted, const std::optional<Basis>& basis);
-    bool restores(const std::string& key, Amount wanted, const std::optional<Basis>& basis,
+    void fileDifference(const std::string& key, Amount requested, const Basis& basis);
+    void strike(const std::string& key, Amount requested, const std::optional<Basis>& basis);
+    bool restores(const std::string& key, Amount requested, const std::optional<Basis>& basis,
                   std::size_t first);
     void rebase(const std::string& key, std::size_t place);
-    Amount differenceOf(const std::string& key, Amount wanted, const Basis& basis);
+    Amount differenceOf(const std::string& key, Amount requested, const Basis& basis);
     [[nodiscard]] bool mustFollow(const std::string& key, const Mark& mark, bool overwrites,
                                   bool cancels) const;
     [[nodiscard]] bool hasRead(SagaId saga, const std::string& key, std::uint64_t version) const;

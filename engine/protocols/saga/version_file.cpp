@@ -168,10 +168,10 @@ std::size_t Transaction::file(const std::string& key, bool overwrites, Amount am
 }
 
 /// By how much the set would change the number if no other saga had changed it since the read.
-Amount Transaction::differenceOf(const std::string& key, Amount wanted, const Basis& basis)
+Amount Transaction::differenceOf(const std::string& key, Amount requested, const Basis& basis)
 {
     if (basis.isFresh) {
-        return wanted - at(key).value;
+        return requested - at(key).value;
     }
     std::uint32_t changes = 0;
     const auto own = effectOfMarks(openFile(key), [&](const Mark& mark) {
@@ -179,16 +179,16 @@ Amount Transaction::differenceOf(const std::string& key, Amount wanted, const Ba
             && (mark.step > basis.step
                 || (mark.step == basis.step && ++changes > basis.changesBefore));
     });
-    return wanted - saved(basis.name) - own;
+    return requested - saved(basis.name) - own;
 }
 
-void Transaction::fileDifference(const std::string& key, Amount wanted, const Basis& basis)
+void Transaction::fileDifference(const std::string& key, Amount requested, const Basis& basis)
 {
-    const auto place = file(key, false, differenceOf(key, wanted, basis));
+    const auto place = file(key, false, differenceOf(key, requested, basis));
     auto& record = at(key).record;
     // The mark shows the value that the script has set, if rebase() can still find this step's
     // entry whenever a mark before it is undone.
-    bool showsResult = valueBefore(record, place + 1) == wanted
+    bool showsResult = valueBefore(record, place + 1) == requested
         && !replaces(*m_doer.plan, m_doer.step, m_doer.plan->steps[m_doer.step].action, key,
                      m_values);
     for (std::size_t i = 0; i < place && showsResult; ++i) {
@@ -197,22 +197,22 @@ void Transaction::fileDifference(const std::string& key, Amount wanted, const Ba
             !record.pending.contains(mark.saga) || (hasOwnOrigin(mark) && mark.saga <= m_doer.saga);
     }
     if (showsResult) {
-        record.file[place] = {m_doer.saga, m_doer.step, true, wanted};
+        record.file[place] = {m_doer.saga, m_doer.step, true, requested};
     }
     put(key, at(key), replayed(record), true);
 }
 
 /// A compensation that restores an old value removes the marks of its step instead. If it sets
 /// another value, it is a change like any other.
-void Transaction::strike(const std::string& key, Amount wanted, const std::optional<Basis>& basis)
+void Transaction::strike(const std::string& key, Amount requested, const std::optional<Basis>& basis)
 {
     auto& record = openFile(key);
     const auto isOwn = [&](const Mark& mark) { return isOwnStep(mark); };
     const auto first =
         static_cast<std::size_t>(std::ranges::find_if(record.file, isOwn) - record.file.begin());
-    if (m_rules.countsOnce && !restores(key, wanted, basis, first)) {
+    if (m_rules.countsOnce && !restores(key, requested, basis, first)) {
         rebase(key, first);
-        file(key, !basis, basis ? differenceOf(key, wanted, *basis) : wanted);
+        file(key, !basis, basis ? differenceOf(key, requested, *basis) : requested);
     } else if (first < record.file.size()) {
         rebase(key, first);
         std::erase_if(record.file, isOwn);
@@ -223,7 +223,7 @@ void Transaction::strike(const std::string& key, Amount wanted, const std::optio
 }
 
 /// Whether removing the marks of this step, which begin at `first`, does what the set asks for.
-bool Transaction::restores(const std::string& key, Amount wanted, const std::optional<Basis>& basis,
+bool Transaction::restores(const std::string& key, Amount requested, const std::optional<Basis>& basis,
                            std::size_t first)
 {
     const auto& record = at(key).record;
@@ -236,18 +236,18 @@ bool Transaction::restores(const std::string& key, Amount wanted, const std::opt
         return false;
     }
     if (basis) {
-        return differenceOf(key, wanted, *basis)
+        return differenceOf(key, requested, *basis)
             == -effectOfMarks(record, [&](const Mark& mark) { return isOwnStep(mark); });
     }
     // Any value since the saga's previous change is an old one.
     auto value = record.base;
-    bool isOld = value == wanted;
+    bool isOld = value == requested;
     for (std::size_t i = 0; i < first; ++i) {
         value = applied(value, record.file[i]);
-        isOld = value == wanted || (isOld && record.file[i].saga != m_doer.saga);
+        isOld = value == requested || (isOld && record.file[i].saga != m_doer.saga);
     }
     if (first == record.file.size()) {
-        return value == wanted;
+        return value == requested;
     }
     return isOld && effectOfMarks(record, isLaterStep) == 0;
 }

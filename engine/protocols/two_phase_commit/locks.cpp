@@ -7,7 +7,7 @@
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
-LockRequest wantedOf(const Lock& lock)
+LockRequest requestOf(const Lock& lock)
 {
     return {lock.transaction, lock.age, lock.key, lock.exclusive};
 }
@@ -19,10 +19,10 @@ std::pair<TransactionId, TransactionId> seniority(TransactionId age, Transaction
     return {age, transaction};
 }
 
-bool conflicts(const Lock& other, const LockRequest& wanted)
+bool conflicts(const Lock& other, const LockRequest& requested)
 {
-    return other.key == wanted.key && other.transaction != wanted.transaction
-        && (other.exclusive || wanted.exclusive);
+    return other.key == requested.key && other.transaction != requested.transaction
+        && (other.exclusive || requested.exclusive);
 }
 
 } // namespace
@@ -36,18 +36,18 @@ bool Locks::isAhead(const Lock& other, const Lock& waiter) const
         : seniority(other.age, other.transaction) > seniority(waiter.age, waiter.transaction);
 }
 
-Grant Locks::request(const LockRequest& wanted, Instant now) const
+Grant Locks::request(const LockRequest& requested, Instant now) const
 {
     auto& list = *m_list;
     const auto own = [&](const Lock& lock) {
-        return lock.transaction == wanted.transaction && lock.key == wanted.key;
+        return lock.transaction == requested.transaction && lock.key == requested.key;
     };
     const auto held = std::find_if(list.begin(), list.end(),
                                    [&](const Lock& lock) { return own(lock) && !lock.waits; });
-    if (held != list.end() && (held->exclusive || !wanted.exclusive)) {
+    if (held != list.end() && (held->exclusive || !requested.exclusive)) {
         return Grant::Granted;
     }
-    if (isWaiting(wanted)) {
+    if (isWaiting(requested)) {
         return Grant::Waits;
     }
     const bool upgrade = held != list.end();
@@ -55,13 +55,13 @@ Grant Locks::request(const LockRequest& wanted, Instant now) const
     bool mayWait = true;
     for (const auto& other : list) {
         // A transaction that upgrades its shared lock goes before all that wait.
-        if (!conflicts(other, wanted) || (upgrade && other.waits)) {
+        if (!conflicts(other, requested) || (upgrade && other.waits)) {
             continue;
         }
         free = false;
         mayWait = mayWait
             && (m_deadlocks == Deadlocks::Timeout
-                || seniority(wanted.age, wanted.transaction)
+                || seniority(requested.age, requested.transaction)
                     < seniority(other.age, other.transaction));
     }
     if (!free && !mayWait) {
@@ -72,7 +72,7 @@ Grant Locks::request(const LockRequest& wanted, Instant now) const
         held->since = now;
         return Grant::Granted;
     }
-    list.push_back({wanted.transaction, wanted.key, wanted.exclusive, !free, wanted.age, now});
+    list.push_back({requested.transaction, requested.key, requested.exclusive, !free, requested.age, now});
     return free ? Grant::Granted : Grant::Waits;
 }
 
@@ -118,7 +118,7 @@ std::vector<TransactionId> Locks::grantNext(const std::string& key, Instant now)
             next = next == list.end() || isAhead(*lock, *next) ? lock : next;
         }
         if (next == list.end() || std::any_of(list.begin(), list.end(), [&](const Lock& other) {
-                return !other.waits && conflicts(other, wantedOf(*next));
+                return !other.waits && conflicts(other, requestOf(*next));
             })) {
             return granted;
         }
@@ -143,7 +143,7 @@ std::vector<TransactionId> Locks::waitsFor(TransactionId transaction) const
             continue;
         }
         for (const auto& other : *m_list) {
-            if (conflicts(other, wantedOf(lock)) && (!other.waits || isAhead(other, lock))
+            if (conflicts(other, requestOf(lock)) && (!other.waits || isAhead(other, lock))
                 && std::find(found.begin(), found.end(), other.transaction) == found.end()) {
                 found.push_back(other.transaction);
             }
@@ -152,17 +152,17 @@ std::vector<TransactionId> Locks::waitsFor(TransactionId transaction) const
     return found;
 }
 
-bool Locks::isWaiting(const LockRequest& wanted) const
+bool Locks::isWaiting(const LockRequest& requested) const
 {
     return std::ranges::any_of(*m_list, [&](const Lock& lock) {
-        return lock.waits && lock.transaction == wanted.transaction && lock.key == wanted.key;
+        return lock.waits && lock.transaction == requested.transaction && lock.key == requested.key;
     });
 }
 
-TransactionId Locks::blockerOf(const LockRequest& wanted) const
+TransactionId Locks::blockerOf(const LockRequest& requested) const
 {
     const auto rank = [&](const Lock& lock) {
-        return std::tuple(!conflicts(lock, wanted), lock.waits, lock.age);
+        return std::tuple(!conflicts(lock, requested), lock.waits, lock.age);
     };
     return std::ranges::min_element(*m_list, {}, rank)->transaction;
 }
@@ -175,8 +175,8 @@ std::vector<LockRequest> Locks::blockedBy(TransactionId transaction) const
             continue;
         }
         for (const auto& lock : *m_list) {
-            if (lock.waits && lock.key == own.key && blockerOf(wantedOf(lock)) == transaction) {
-                found.push_back(wantedOf(lock));
+            if (lock.waits && lock.key == own.key && blockerOf(requestOf(lock)) == transaction) {
+                found.push_back(requestOf(lock));
             }
         }
     }

@@ -33,7 +33,7 @@ public:
     }
 
     /// A repeated request keeps waiting, or is granted if the transaction has the lock.
-    Grant request(const LockRequest& wanted, Instant now) const;
+    Grant request(const LockRequest& requested, Instant now) const;
 
     /// Releases all locks of a transaction. Returns the transactions that got a lock because of it,
     /// in that order.
@@ -42,11 +42,11 @@ public:
     /// The transactions that this one waits for.
     [[nodiscard]] std::vector<TransactionId> waitsFor(TransactionId transaction) const;
 
-    [[nodiscard]] bool isWaiting(const LockRequest& wanted) const;
+    [[nodiscard]] bool isWaiting(const LockRequest& requested) const;
 
     /// The transaction that is most in the way of a request that was not granted: a holder rather
     /// than one that waits, and then the oldest.
-    [[nodiscard]] TransactionId blockerOf(const LockRequest& wanted) const;
+    [[nodiscard]] TransactionId blockerOf(const LockRequest& requested) const;
 
     /// The waiting requests of which this transaction is the blocker.
     [[nodiscard]] std::vector<LockRequest> blockedBy(TransactionId transaction) const;

@@ -96,7 +96,7 @@ bool TwoPhaseCommit::isAnswered(RequestId id, Out& out)
     return false;
 }
 
-void TwoPhaseCommit::begin(const Moment& moment, Rerun wanted, Out& out)
+void TwoPhaseCommit::begin(const Moment& moment, Rerun requested, Out& out)
 {
     constexpr TransactionId block = 100;
     const auto id = m_placement->nextId(self(), m_newest);
@@ -105,23 +105,23 @@ void TwoPhaseCommit::begin(const Moment& moment, Rerun wanted, Out& out)
         out.write(NumbersRecord{m_numbers});
     }
     m_newest = id;
-    auto& session = m_sessions[wanted.request.client];
-    session = {wanted.request.sequence, id, {}, Reason::None, {}};
+    auto& session = m_sessions[requested.request.client];
+    session = {requested.request.sequence, id, {}, Reason::None, {}};
     Transaction transaction;
-    transaction.request = wanted.request;
-    transaction.age = wanted.age == 0 ? id : wanted.age;
-    transaction.restarts = wanted.restarts;
-    transaction.operations = std::move(wanted.operations);
+    transaction.request = requested.request;
+    transaction.age = requested.age == 0 ? id : requested.age;
+    transaction.restarts = requested.restarts;
+    transaction.operations = std::move(requested.operations);
     transaction.since = moment.now;
     m_transactions.emplace(id, std::move(transaction));
-    if (wanted.restarts == 0) {
+    if (requested.restarts == 0) {
         out.applies("begins", id);
         out.note("begins transaction {}", id);
     } else {
-        out.applies("reruns", wanted.age, id, wanted.restarts);
-        out.note("begins again: transaction {} is as old as {} was", id, wanted.age);
+        out.applies("reruns", requested.age, id, requested.restarts);
+        out.note("begins again: transaction {} is as old as {} was", id, requested.age);
     }
-    out.continuesAs(wanted.request, subjectOf(id));
+    out.continuesAs(requested.request, subjectOf(id));
     out.arm(Timer::Work, parameters().workTimeout, id);
     nextStep(moment, id, out);
 }

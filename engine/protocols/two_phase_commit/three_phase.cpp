@@ -207,9 +207,9 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
     auto& termination = place->second;
     auto& branch = found->second;
     const auto& reports = termination.reports;
-    const auto status = [&](Standing wanted) {
+    const auto status = [&](Standing requested) {
         return std::any_of(reports.begin(), reports.end(),
-                           [&](const auto& each) { return each.second == wanted; });
+                           [&](const auto& each) { return each.second == requested; });
     };
     const auto asked = branch.participants.size() - 1 + (branch.recovered ? 1 : 0);
     if (reports.size() < asked && !waitedLongEnough) {

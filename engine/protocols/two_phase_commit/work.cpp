@@ -186,27 +186,27 @@ void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
 {
     auto& branch = m_branches.at(id);
     for (const auto& operation : branch.pending) {
-        const LockRequest wanted{id, branch.age, keyOf(operation), changes(operation)};
-        const auto grant = locking().request(wanted, moment.now);
+        const LockRequest requested{id, branch.age, keyOf(operation), changes(operation)};
+        const auto grant = locking().request(requested, moment.now);
         if (grant == Grant::Granted) {
             continue;
         }
         if (grant == Grant::Dies) {
             out.note("transaction {} dies: it would wait for {}, and a younger one does not wait "
                      "for an older one",
-                     id, wanted.key);
-            out.refusesBecause("an older transaction has {}", wanted.key);
+                     id, requested.key);
+            out.refusesBecause("an older transaction has {}", requested.key);
             if (out.isMarking()) {
-                out.applies("dies", id, locking().blockerOf(wanted));
-                markFailure(out, id, "lock", subjectOf(locking().blockerOf(wanted)));
+                out.applies("dies", id, locking().blockerOf(requested));
+                markFailure(out, id, "lock", subjectOf(locking().blockerOf(requested)));
             }
             giveUp(moment, id, Reason::Died, out);
             return;
         }
         if (out.isMarking()) {
-            out.applies("waitsForLock", id, locking().blockerOf(wanted));
+            out.applies("waitsForLock", id, locking().blockerOf(requested));
         }
-        markBlocked(wanted, out);
+        markBlocked(requested, out);
         if (branch.phase != Phase::Blocked) {
             branch.phase = Phase::Blocked;
             branch.since = moment.now;
@@ -214,7 +214,7 @@ void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
             for (const auto rootCause : locking().waitsFor(id)) {
                 whom += fmt::format("{}{}", whom.empty() ? "" : ", ", rootCause);
             }
-            out.note("transaction {} waits for {}, which {} has locked", id, wanted.key, whom);
+            out.note("transaction {} waits for {}, which {} has locked", id, requested.key, whom);
         }
         if (parameters().deadlocks == Deadlocks::Timeout) {
             out.arm(Timer::Lock, parameters().lockTimeout, id);
@@ -329,16 +329,16 @@ void TwoPhaseCommit::release(const Moment& moment, TransactionId id, Out& out)
             proceed(moment, next, out);
         }
     }
-    for (const auto& wanted : behind) {
-        markBlocked(wanted, out);
+    for (const auto& requested : behind) {
+        markBlocked(requested, out);
     }
 }
 
-void TwoPhaseCommit::markBlocked(const LockRequest& wanted, Out& out)
+void TwoPhaseCommit::markBlocked(const LockRequest& requested, Out& out)
 {
-    if (out.isMarking() && locking().isWaiting(wanted)) {
-        out.waitsBehind(subjectOf(wanted.transaction), "lock",
-                        subjectOf(locking().blockerOf(wanted)));
+    if (out.isMarking() && locking().isWaiting(requested)) {
+        out.waitsBehind(subjectOf(requested.transaction), "lock",
+                        subjectOf(locking().blockerOf(requested)));
     }
 }
 

@@ -97,12 +97,12 @@ std::string longerTimeouts(const node::Card& card, const describe::Value& parame
         return {};
     }
     // The nearest multiple gives round numbers.
-    const auto wanted = (roundTrip + defaultsRoundTrip / 2) / defaultsRoundTrip * defaultsRoundTrip;
+    const auto requested = (roundTrip + defaultsRoundTrip / 2) / defaultsRoundTrip * defaultsRoundTrip;
     std::string settings;
     for (const auto& parameter : card.parameters) {
-        if (followsNetwork(parameter) && isShorter(parameter, wanted)) {
+        if (followsNetwork(parameter) && isShorter(parameter, requested)) {
             settings += fmt::format("{}{} = \"{}\"", settings.empty() ? "" : ", ", parameter.name,
-                                    toScenarioText(valueAt(parameter, wanted)));
+                                    toScenarioText(valueAt(parameter, requested)));
         }
     }
     return settings;

@@ -22,7 +22,7 @@ struct Figures
     std::uint64_t allMessages = 0; ///< with those of clients
     std::optional<StableLatencies> stable{}; ///< of broadcast and g-set
 
-    double wantedRate = 0; ///< operations a second, over the time in which clients asked
+    double requestedRate = 0; ///< operations a second, over the time in which clients asked
     double reachedRate = 0;
 
     /// How much later than due messages were delivered, on average. It grows on a busy machine.

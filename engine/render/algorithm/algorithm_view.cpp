@@ -27,7 +27,7 @@ void AlgorithmView::use(const RuleControl& control)
     }
     focus = control.key;
     awaited = control.event;
-    wanted = row;
+    scrollTarget = row;
     if (kind == RuleControl::Kind::Group) {
         toggled = row;
     } else if (kind == RuleControl::Kind::Rule) {
@@ -46,7 +46,7 @@ void AlgorithmView::moveFocus(int by)
     if (!keys.empty()) {
         const auto now = std::ranges::lower_bound(keys, focus) - keys.begin();
         focus = *(keys.begin() + std::clamp<std::ptrdiff_t>(now + by, 0, std::ssize(keys) - 1));
-        wanted = focus.row;
+        scrollTarget = focus.row;
     }
 }
 

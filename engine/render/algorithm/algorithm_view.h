@@ -41,7 +41,7 @@ struct AlgorithmView
     std::vector<bool> isShown{};
     std::size_t first = 0;
     std::optional<std::size_t> opened{}; ///< it shows its purpose and its links
-    std::optional<std::size_t> wanted{}; ///< the next drawing scrolls to it
+    std::optional<std::size_t> scrollTarget{}; ///< the next drawing scrolls to it
     std::optional<std::size_t> toggled{}; ///< the next drawing folds or unfolds this group
     RuleControl::Key focus{0, RuleControl::Kind::Group};
 

@@ -36,7 +36,7 @@ public:
             const auto focus = m_view.focus;
             m_view.isShown.clear();
             arrange();
-            m_view.wanted = m_view.opened = opened;
+            m_view.scrollTarget = m_view.opened = opened;
             m_view.focus = focus;
         }
         m_view.lastSize = room;
@@ -216,7 +216,7 @@ private:
             }
             scrollTo(opens ? endOf(title) - 1 : title);
         }
-        if (const auto row = std::exchange(m_view.wanted, {}).value_or(none); row < none) {
+        if (const auto row = std::exchange(m_view.scrollTarget, {}).value_or(none); row < none) {
             shown[row] = true;
             scrollTo(row);
         }

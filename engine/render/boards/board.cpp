@@ -161,12 +161,12 @@ std::vector<node::BoardCard> boardsOf(const trace::About& about)
     if (cards.empty() && !about.card.pictures.algorithm.empty()) {
         cards.push_back({"algorithm"});
     }
-    const auto wanted = std::ranges::find_if(cards, [&](const auto& card) {
+    const auto requested = std::ranges::find_if(cards, [&](const auto& card) {
         return cards.size() > 1
             && about.scenario.find("# board: " + card.kind) != std::string::npos;
     });
-    if (wanted != cards.end()) {
-        std::rotate(cards.begin(), wanted, wanted + 1);
+    if (requested != cards.end()) {
+        std::rotate(cards.begin(), requested, requested + 1);
     }
     return cards;
 }

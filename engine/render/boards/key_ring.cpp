@@ -339,11 +339,11 @@ private:
             drawPoint(m_map.popular, true, {});
         }
         const auto every = 1 + m_map.keys.size() / maxKeysOnRing;
-        for (const int wanted : {0, 1, 2}) {
-            for (std::size_t i = 0; i < m_map.keys.size(); i += wanted == 0 ? 1 : every) {
+        for (const int requested : {0, 1, 2}) {
+            for (std::size_t i = 0; i < m_map.keys.size(); i += requested == 0 ? 1 : every) {
                 const auto& key = m_map.keys[i];
-                if (key.in.isCurrent && key.name != m_map.popular && rank(key) == wanted) {
-                    drawPoint(key.name, wanted == 0, m_context.subjectOf(cellOfKey(m_context, key)),
+                if (key.in.isCurrent && key.name != m_map.popular && rank(key) == requested) {
+                    drawPoint(key.name, requested == 0, m_context.subjectOf(cellOfKey(m_context, key)),
                               colorOfKey(key));
                 }
             }

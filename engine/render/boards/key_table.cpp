@@ -130,7 +130,7 @@ private:
         const auto maximum = static_cast<std::size_t>((body.width - m_gutter) / pitch);
         m_columns.resize(std::min(m_columns.size(), maximum));
         double room = body.width - m_gutter + 4;
-        double wanted = 0;
+        double requested = 0;
         for (auto& column : m_columns) {
             double width =
                 measure.width(shownData(column.name, m_context.words), Typeface::UiBold, 12);
@@ -141,7 +141,7 @@ private:
                 }
             }
             column.width = std::max(2.0, width - minTableColumn);
-            wanted += column.width;
+            requested += column.width;
             room -= pitch;
         }
         const auto count = static_cast<double>(m_columns.size());
@@ -149,8 +149,8 @@ private:
         for (auto& column : m_columns) {
             column.x = x;
             column.width = minTableColumn
-                + (wanted > room ? column.width * room / wanted
-                                 : column.width + (room - wanted) / count);
+                + (requested > room ? column.width * room / requested
+                                 : column.width + (room - requested) / count);
             x += column.width + tableGroupGap;
         }
     }

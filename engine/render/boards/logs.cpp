@@ -173,21 +173,21 @@ private:
     /// before the newest entry as fits.
     void foldColumns()
     {
-        std::vector<std::uint64_t> wanted{std::max<std::uint64_t>(m_last, 1)};
+        std::vector<std::uint64_t> requested{std::max<std::uint64_t>(m_last, 1)};
         std::uint64_t oldest = m_last;
         for (const auto& log : m_logs) {
-            wanted.insert(wanted.begin() + 1, m_asked.at(log.node->id));
-            wanted.push_back(newestData(log));
-            wanted.push_back(replacedFrom(log));
-            wanted.push_back(log.entries.empty() ? 0 : log.last());
+            requested.insert(requested.begin() + 1, m_asked.at(log.node->id));
+            requested.push_back(newestData(log));
+            requested.push_back(replacedFrom(log));
+            requested.push_back(log.entries.empty() ? 0 : log.last());
             oldest = std::min(oldest, log.start);
         }
         for (auto index = m_last;
              index >= std::max<std::uint64_t>(oldest, 1) && m_last - index < 60; --index) {
-            wanted.push_back(index);
+            requested.push_back(index);
         }
         std::map<std::uint64_t, double> widths;
-        for (const auto index : wanted) {
+        for (const auto index : requested) {
             if (index == 0 || widths.contains(index)) {
                 continue;
             }

@@ -336,13 +336,13 @@ void BoardContext::caption(const std::string& text, ColorRole color, double x)
     auto box = boxOf(measure, item);
     const double last = std::max(body.x, body.x + body.width - box.width);
     constexpr double gap = 14;
-    const double wanted = std::clamp(x - box.width / 2, body.x, last);
-    std::vector places{wanted};
+    const double requested = std::clamp(x - box.width / 2, body.x, last);
+    std::vector places{requested};
     for (const auto& other : m_captions) {
         places.push_back(std::min(other.x + other.width + gap, last));
         places.push_back(std::max(other.x - gap - box.width, body.x));
     }
-    std::ranges::stable_sort(places, {}, [&](double left) { return std::abs(left - wanted); });
+    std::ranges::stable_sort(places, {}, [&](double left) { return std::abs(left - requested); });
     for (const double left : places) {
         box.x = left;
         if (std::ranges::none_of(m_captions,

@@ -32,7 +32,7 @@ struct StepColumns
     double left = 0;
     double pitch = 0;
 
-    StepColumns(const BoardContext& context, std::size_t count, std::size_t wanted)
+    StepColumns(const BoardContext& context, std::size_t count, std::size_t requested)
     {
         const auto& body = context.body;
         const double widest = context.staging.isAlone() ? body.width / 2 + stepGap / 2 : 190;
@@ -41,7 +41,7 @@ struct StepColumns
         const double room = body.width + stepGap - (fits ? 0 : 2 * foldRoom);
         const auto shown = std::max<std::size_t>(
             1, fits ? count : static_cast<std::size_t>(std::max(0.0, room / minStepPitch)));
-        end = std::min(count, std::max(shown, wanted + 2 - (shown == 1 ? 1 : 0)));
+        end = std::min(count, std::max(shown, requested + 2 - (shown == 1 ? 1 : 0)));
         first = end - std::min(end, shown);
         left = body.x + (fits ? 0 : foldRoom);
         pitch = std::min(widest, room / static_cast<double>(shown));

@@ -335,11 +335,11 @@ private:
 
     void drawLocks(std::size_t row, std::size_t lane, const TransactionPart& part)
     {
-        const auto wanted = std::ranges::find_if(part.locks, &TransactionLock::waits);
-        if (wanted != part.locks.end() && shows(Locks)) {
+        const auto requested = std::ranges::find_if(part.locks, &TransactionLock::waits);
+        if (requested != part.locks.end() && shows(Locks)) {
             cell(row, lane, Locks,
-                 {Style::Dashed, m_words.translate("wants " + wanted->key), ColorRole::Cursor}, {}, "locks");
-            drawWait(row, lane, wanted->key);
+                 {Style::Dashed, m_words.translate("wants " + requested->key), ColorRole::Cursor}, {}, "locks");
+            drawWait(row, lane, requested->key);
             return;
         }
         std::vector<std::string> keys;

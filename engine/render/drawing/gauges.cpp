@@ -125,10 +125,10 @@ Drawing gaugeBand(std::span<const Gauge> gauges, const Staging& staging, double 
         widest = std::max(widest, measure.width(gauge->text, Typeface::UiBold, 12.5) + 40);
     }
     // Steps of 50 keep the boxes still while their numbers change.
-    const double wanted = std::ceil(widest / 50) * 50 + gap;
+    const double requested = std::ceil(widest / 50) * 50 + gap;
     const double room = std::max(1.0, width - 2 * bandMargin);
-    const double scale = std::clamp(room / (count * wanted), 1.2, bandScale);
-    const double pitch = std::min(wanted, room / scale / count);
+    const double scale = std::clamp(room / (count * requested), 1.2, bandScale);
+    const double pitch = std::min(requested, room / scale / count);
     const double left = (width / scale - pitch * count + gap) / 2;
     for (std::size_t i = 0; i < shown.size(); ++i) {
         const auto row = i / columns;

@@ -19,11 +19,11 @@ namespace {
 class SequenceDiagramBuilder
 {
 public:
-    SequenceDiagramBuilder(const trace::Trace& trace, const SequenceEvents& wanted, const Words& words)
+    SequenceDiagramBuilder(const trace::Trace& trace, const SequenceEvents& requested, const Words& words)
         : m_trace(trace)
-        , m_wanted(wanted)
+        , m_requested(requested)
         , m_words(words)
-        , m_last(std::min(wanted.last, EventId(trace.size())))
+        , m_last(std::min(requested.last, EventId(trace.size())))
     {
     }
 
@@ -53,7 +53,7 @@ private:
 
     void collect()
     {
-        for (const auto id : m_wanted.events) {
+        for (const auto id : m_requested.events) {
             if (!id || id > m_last) {
                 continue;
             }
@@ -67,8 +67,8 @@ private:
             m_until = std::max(m_until, id);
         }
         // A wait that has not ended outlasts the last event.
-        if (!m_wanted.waits.empty()) {
-            m_until = std::max(m_until, lastBefore(m_wanted.waits.back().to));
+        if (!m_requested.waits.empty()) {
+            m_until = std::max(m_until, lastBefore(m_requested.waits.back().to));
         }
     }
 
@@ -97,7 +97,7 @@ private:
         if (isOfClient) {
             addToClient(id, event);
         }
-        if (std::ranges::binary_search(m_wanted.idleTries, id)) {
+        if (std::ranges::binary_search(m_requested.idleTries, id)) {
             addNote(id, event.node, m_words.translate("retries"), ColorRole::Muted);
         } else if (event.kind == Is::Send && event.node && event.peer) {
             addMessage(id, end, event.node, event.peer);
@@ -200,7 +200,7 @@ private:
     [[nodiscard]] std::size_t periodOf(Instant at) const
     {
         std::size_t period = 0;
-        for (const auto& wait : m_wanted.waits) {
+        for (const auto& wait : m_requested.waits) {
             period += (at >= wait.from ? 1U : 0U) + (at >= wait.to ? 1U : 0U);
         }
         return period;
@@ -247,7 +247,7 @@ private:
 
     void addLanes()
     {
-        m_nodes.insert(m_wanted.nodes.begin(), m_wanted.nodes.end());
+        m_nodes.insert(m_requested.nodes.begin(), m_requested.nodes.end());
         for (const auto& row : m_diagram.rows) {
             m_nodes.insert({row.node, row.peer});
         }
@@ -265,9 +265,9 @@ private:
 
     void addFaults()
     {
-        const auto since = m_wanted.waits.empty()
+        const auto since = m_requested.waits.empty()
             ? first()
-            : std::min(first(), lastBefore(m_wanted.waits.front().from));
+            : std::min(first(), lastBefore(m_requested.waits.front().from));
         for (const auto& change : addFaultBars(m_diagram, m_trace, since, m_until, m_words)) {
             const auto& event = m_trace[change.front()];
             const bool isOfLife = event.kind <= Is::Resume;
@@ -337,7 +337,7 @@ private:
             return;
         }
         auto& rows = m_diagram.rows;
-        for (const auto& wait : m_wanted.waits.empty() ? gaps() : m_wanted.waits) {
+        for (const auto& wait : m_requested.waits.empty() ? gaps() : m_requested.waits) {
             const auto end = lastBefore(wait.to);
             const bool endsWithGap = markGapsIn(wait, end);
             rows.insert(std::ranges::find_if(rows, [&](const Row& row) { return row.event > end; }),
@@ -351,7 +351,7 @@ private:
     }
 
     const trace::Trace& m_trace;
-    const SequenceEvents& m_wanted;
+    const SequenceEvents& m_requested;
     const Words& m_words;
     EventId m_last;
     EventId m_until{}; ///< where the strand ends
@@ -367,9 +367,9 @@ private:
 
 } // namespace
 
-SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvents& wanted, const Words& words)
+SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvents& requested, const Words& words)
 {
-    return SequenceDiagramBuilder(trace, wanted, words).read();
+    return SequenceDiagramBuilder(trace, requested, words).read();
 }
 
 std::string textOf(const SequenceDiagram::Row& row)

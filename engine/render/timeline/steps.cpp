@@ -31,8 +31,8 @@ AxisLayout fillAxis(const Frame& frame, const StepAxisView& view)
         if (view.anchor) {
             const auto anchor = std::min(view.anchor, frame.known);
             const Scale own{.steps = std::make_shared<StepAxis>(layout.axis)};
-            const double wanted = view.x - own.x(anchor, frame.trace[anchor].at);
-            by = chosen.toEnd ? std::max(by, wanted) : wanted;
+            const double requested = view.x - own.x(anchor, frame.trace[anchor].at);
+            by = chosen.toEnd ? std::max(by, requested) : requested;
         }
         by = chosen.fromBegin ? std::min(by, left) : by;
         const bool lacksLeft = !chosen.fromBegin && by > left - reach && before < maximum;

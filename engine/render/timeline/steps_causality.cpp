@@ -73,7 +73,7 @@ double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane
     const auto own = past ? cone.endOfPast(lane) : cone.beginOfFuture(lane);
     const double edge = past ? frame.scale.gutter : frame.scale.width;
     const double minimum = out * (own && own <= frame.known ? frame.xOf(own) : edge);
-    double wanted = minimum;
+    double requested = minimum;
     double maximum = std::numeric_limits<double>::max();
     const auto last = frame.eventsInView() <= maxUnbundledEvents ? frame.last : EventId{};
     for (auto id = frame.first; id && id <= last; ++id.value) {
@@ -90,10 +90,10 @@ double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane
             && isInside(event.cause)) {
             const double share = (frame.laneAt(lane) - *from) / (*to - *from);
             const double x = std::lerp(frame.xOf(event.cause), frame.xOf(id), share);
-            wanted = share > 0 && share < 1 ? std::max(wanted, out * x + clearance) : wanted;
+            requested = share > 0 && share < 1 ? std::max(requested, out * x + clearance) : requested;
         }
     }
-    return out * std::max(minimum, std::min(wanted, maximum));
+    return out * std::max(minimum, std::min(requested, maximum));
 }
 
 /// The area between an edge of the plot and one event on each lane.

@@ -267,9 +267,9 @@ private:
             return above;
         }
         const bool wantsBelow = caption.up && !caption.down;
-        const auto& wanted = wantsBelow ? below : above;
+        const auto& requested = wantsBelow ? below : above;
         const auto& other = wantsBelow ? above : below;
-        return wanted.from <= std::max(x, other.from) + 8 ? wanted : other;
+        return requested.from <= std::max(x, other.from) + 8 ? requested : other;
     }
 
     void write(AxisStamp stamp, double x)

@@ -39,40 +39,40 @@ Drawing withKeyOfGuesses(Drawing drawing, const trace::About& about, const Words
     return drawing;
 }
 
-Drawing wholeOverview(const trace::TracePtr& trace, const SvgOptions& wanted, EventId last,
+Drawing wholeOverview(const trace::TracePtr& trace, const SvgOptions& requested, EventId last,
                       const std::vector<std::uint32_t>* matches, const TextMeasure& measure)
 {
-    auto options = *wanted.overview;
-    options.words = wanted.timelineOptions.words;
+    auto options = *requested.overview;
+    options.words = requested.timelineOptions.words;
     options.matches = matches;
     const auto lanes =
         static_cast<double>(std::min<std::size_t>(trace->about().members.size(), 30));
     const auto end = (*trace)[last].at;
-    const OverviewViewport room{wanted.first ? (*trace)[wanted.first].at : Instant{},
+    const OverviewViewport room{requested.first ? (*trace)[requested.first].at : Instant{},
                             last.value < trace->size() ? end : std::max(end, options.now),
-                            wanted.width > 0 ? wanted.width : 1100,
-                            wanted.height > 0 ? wanted.height : 170 + 30 * lanes};
+                            requested.width > 0 ? requested.width : 1100,
+                            requested.height > 0 ? requested.height : 170 + 30 * lanes};
     return overview(trace, room, options, measure);
 }
 
 } // namespace
 
-Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& wanted,
+Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& requested,
                                 const TextMeasure& measure)
 {
-    TimelineIndex index(trace, wanted.hidden);
+    TimelineIndex index(trace, requested.hidden);
     index.grow();
     if (index.size() == 0) {
         return fail("there is nothing to draw: the run has no events");
     }
-    const auto first = wanted.first ? wanted.first : EventId(1);
+    const auto first = requested.first ? requested.first : EventId(1);
     const auto last =
-        wanted.last ? std::min(wanted.last, EventId(index.size())) : EventId(index.size());
+        requested.last ? std::min(requested.last, EventId(index.size())) : EventId(index.size());
     if (first > last) {
         return fail("there is nothing to draw: the run has " + std::to_string(index.size())
                     + " events, but the range begins at event " + std::to_string(first.value));
     }
-    auto options = wanted.timelineOptions;
+    auto options = requested.timelineOptions;
     options.lanes = allLanes(index, options);
     options.scroll = 0;
     if (options.lightCone) {
@@ -81,51 +81,51 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
         options.lightCone = static_cast<bool>(cone.apex());
     }
     std::vector<std::uint32_t> matches;
-    if (wanted.where) {
+    if (requested.where) {
         forEach(*trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
-            if (wanted.where(id, event)) {
+            if (requested.where(id, event)) {
                 matches.push_back(static_cast<std::uint32_t>(id.value));
             }
         });
         options.matches = &matches;
     }
-    if (wanted.overview) {
-        return wholeOverview(trace, wanted, last, options.matches, measure);
+    if (requested.overview) {
+        return wholeOverview(trace, requested, last, options.matches, measure);
     }
     options.showCursor = false;
     options.cursor = (*trace)[last].at;
     Scale scale;
-    scale.folds = wanted.folds;
+    scale.folds = requested.folds;
     scale.gutter = gutterFor(index, options, measure);
     const auto events = static_cast<double>(last.value - first.value + 1);
-    scale.width = wanted.width > 0
-        ? wanted.width
+    scale.width = requested.width > 0
+        ? requested.width
         : std::clamp(std::round(scale.gutter + 5 * events), 900.0, 4000.0);
     const auto lanes = static_cast<double>(options.lanes.size());
-    scale.height = wanted.height > 0 ? wanted.height : 46 + lanes * (lanes > 24 ? 30 : 58);
+    scale.height = requested.height > 0 ? requested.height : 46 + lanes * (lanes > 24 ? 30 : 58);
     if (options.steps) {
         auto room = scale;
-        room.width = wanted.width > 0 ? wanted.width : 12'000;
+        room.width = requested.width > 0 ? requested.width : 12'000;
         if (auto drawing = wholeSteps(index, room, first, last, options, measure)) {
             return withKeyOfGuesses(std::move(*drawing), trace->about(), options.words);
         }
     }
-    const auto from = wanted.first ? (*trace)[first].at : Instant{};
+    const auto from = requested.first ? (*trace)[first].at : Instant{};
     scale = scale.fitted(from, std::max((*trace)[last].at, from + Duration(1)));
     return withKeyOfGuesses(timeline(index, scale, options, measure), trace->about(),
                             options.words);
 }
 
-Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& wanted)
+Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& requested)
 {
-    const auto drawing = timelinePicture(trace, wanted, SvgMeasure());
+    const auto drawing = timelinePicture(trace, requested, SvgMeasure());
     if (!drawing) {
         return drawing.error();
     }
     const auto& title = trace->about().card.title;
     return Result<std::string>(
         boost::system::in_place_value,
-        toSvg(*drawing, wanted.palette, title.empty() ? "Timeline" : title + ", timeline"));
+        toSvg(*drawing, requested.palette, title.empty() ? "Timeline" : title + ", timeline"));
 }
 
 } // namespace lightcone::render

@@ -170,9 +170,9 @@ private:
         }
         for (const auto& a : m_members) {
             for (const auto& b : m_members) {
-                const bool wanted =
+                const bool requested =
                     m_inTiers ? !onAWay.contains(a.id) && a.role != b.role : a.id < b.id;
-                if (wanted && hasStarted(a.id) && hasStarted(b.id)) {
+                if (requested && hasStarted(a.id) && hasStarted(b.id)) {
                     m_links[pairOf(a.id, b.id)];
                 }
             }

@@ -7,6 +7,6 @@
 namespace lightcone::scenario::interpreter {
 
 /// The remark on a line that ran later than its `at`.
-std::string lateLineText(const parser::PlannedLine&, Instant wanted, Instant began);
+std::string lateLineText(const parser::PlannedLine&, Instant expected, Instant began);
 
 } // namespace lightcone::scenario::interpreter

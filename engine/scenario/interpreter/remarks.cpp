@@ -18,10 +18,10 @@ constexpr Duration usualDelay = std::chrono::milliseconds(250);
 
 } // namespace
 
-std::string lateLineText(const parser::PlannedLine& line, Instant wanted, Instant began)
+std::string lateLineText(const parser::PlannedLine& line, Instant expected, Instant began)
 {
     return fmt::format("'{}' ran late: it was scheduled for {}, but ran at {}", line.text,
-                       toText(wanted), toText(began));
+                       toText(expected), toText(began));
 }
 
 void Script::remark(Remark added)
@@ -33,14 +33,14 @@ void Script::remark(Remark added)
     }
 }
 
-void Script::remarkIfLate(std::size_t line, Instant wanted, Instant earliest, Instant began,
+void Script::remarkIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
                           EventId at)
 {
     const auto& planned = m_lines[line];
     const bool late =
-        m_options.realTime ? wanted < earliest || began - wanted > usualDelay : began > wanted;
+        m_options.realTime ? expected < earliest || began - expected > usualDelay : began > expected;
     if (planned.line.when && late) {
-        remark({planned.line.position.line, at, lateLineText(planned, wanted, began)});
+        remark({planned.line.position.line, at, lateLineText(planned, expected, began)});
     }
 }
 

@@ -152,8 +152,8 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
     const auto linksAt = [&](std::size_t i) {
         return linksCutBy(faultAsHit(done[i], i, port), about);
     };
-    auto wanted = linksAt(index);
-    if (wanted.empty()) {
+    auto expected = linksAt(index);
+    if (expected.empty()) {
         return {lineOf(repair)};
     }
     LinkSet cuts;
@@ -162,11 +162,11 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
             cuts.emplace(link.from, link.to);
         }
     }
-    auto explained = wanted;
-    std::erase_if(wanted, [&](const auto& link) { return !cuts.contains(link); });
+    auto explained = expected;
+    std::erase_if(expected, [&](const auto& link) { return !cuts.contains(link); });
     const auto keepIfWhole = [&](const LinkSet& other) {
         if (std::ranges::includes(cuts, other)) {
-            std::erase_if(wanted, [&](const auto& link) { return other.contains(link); });
+            std::erase_if(expected, [&](const auto& link) { return other.contains(link); });
         }
     };
     for (const auto& [i, end] : ends) {
@@ -186,10 +186,10 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
         }
     }
     for (const auto& heal :
-         healsToTry(std::get<faults::actions::LinkAction>(repair), wanted, about)) {
+         healsToTry(std::get<faults::actions::LinkAction>(repair), expected, about)) {
         const auto healed = linksHealedBy(heal, cuts, about);
-        if (std::ranges::includes(wanted, healed)) {
-            return {lineOf(heal), healed == wanted || healed.empty()};
+        if (std::ranges::includes(expected, healed)) {
+            return {lineOf(heal), healed == expected || healed.empty()};
         }
     }
     return {};

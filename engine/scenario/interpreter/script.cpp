@@ -82,7 +82,7 @@ Script::Script(std::span<const parser::PlannedLine> lines, Options options)
 }
 
 /// The time that the next line asks for. It may be past.
-Instant Script::wantedAt() const
+Instant Script::requestedTime() const
 {
     const auto& when = m_lines[m_next].line.when;
     if (!when) {
@@ -94,7 +94,7 @@ Instant Script::wantedAt() const
 
 bool Script::isReady(Instant now) const
 {
-    return m_next < m_lines.size() && wantedAt() <= now;
+    return m_next < m_lines.size() && requestedTime() <= now;
 }
 
 Instant Script::endOfWait(Instant from, const std::optional<Duration>& within) const
@@ -106,7 +106,7 @@ std::optional<Instant> Script::waitEnds(Instant now) const
 {
     std::optional<Instant> end;
     if (!isReady(now)) {
-        end = m_next < m_lines.size() ? std::optional(wantedAt()) : std::nullopt;
+        end = m_next < m_lines.size() ? std::optional(requestedTime()) : std::nullopt;
     } else if (const auto* run = statementOf<parser::RunFor>(m_lines[m_next])) {
         end = laterBy(m_began, run->time);
     }
@@ -172,7 +172,7 @@ void Script::settle(Port& port)
         if (m_states[m_next].is == LineState::Is::Ahead) {
             m_states[m_next] = {LineState::Is::Waiting, port.last()};
             m_began = now;
-            remarkIfLate(m_next, wantedAt(), m_earliest, now, port.last());
+            remarkIfLate(m_next, requestedTime(), m_earliest, now, port.last());
             if (hasQuery) {
                 queryOf(m_next).begin(port.last());
             }
@@ -242,7 +242,7 @@ bool Script::performLine(Port& port)
     const auto index = m_next;
     const auto& line = m_lines[index];
     const auto before = port.last();
-    const auto wanted = wantedAt();
+    const auto expected = requestedTime();
     const auto earliest = m_earliest;
     const auto began = m_awaitedHistoryEnd ? m_began : port.now();
     const auto* expect = statementOf<parser::Expect>(line);
@@ -284,7 +284,7 @@ bool Script::performLine(Port& port)
         fail(line, analysis::checkers::Verdict::broken(std::move(why), at));
         skipRest();
     }
-    remarkIfLate(index, wanted, earliest, began, std::min(EventId(before.value + 1), port.last()));
+    remarkIfLate(index, expected, earliest, began, std::min(EventId(before.value + 1), port.last()));
     return true;
 }
 

@@ -170,7 +170,7 @@ private:
         Remark ifIdle;
     };
 
-    [[nodiscard]] Instant wantedAt() const;
+    [[nodiscard]] Instant requestedTime() const;
     [[nodiscard]] bool isReady(Instant now) const;
     [[nodiscard]] Instant endOfWait(Instant from, const std::optional<Duration>& within) const;
     void pass(LineState::Is, Port&);
@@ -191,7 +191,7 @@ private:
     void failQuestions(Port&);
 
     // remarks.cpp
-    void remarkIfLate(std::size_t line, Instant wanted, Instant earliest, Instant began,
+    void remarkIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
                       EventId at);
 
     std::span<const parser::PlannedLine> m_lines;

@@ -175,8 +175,8 @@ private:
         }
         add(event.at, end);
         if (const double times = timesSeen(event); times <= followedSteps) {
-            const double wanted = std::max(newFlight / (times * times), quickFlight);
-            follow({event.at, end, slownessOf(end - event.at, wanted)});
+            const double expected = std::max(newFlight / (times * times), quickFlight);
+            follow({event.at, end, slownessOf(end - event.at, expected)});
         }
     }
 
@@ -193,8 +193,8 @@ private:
             add(event.at, end);
         } else if (time <= overdue * m_traffic.typical) {
             add(event.at, *m_next);
-            const double wanted = isNew ? newFlight : isRoutine ? quickFlight : knownFlight;
-            follow({event.at, *m_next, wanted / m_traffic.typical});
+            const double expected = isNew ? newFlight : isRoutine ? quickFlight : knownFlight;
+            follow({event.at, *m_next, expected / m_traffic.typical});
             m_traffic.hasNew = m_traffic.hasNew || isNew;
         }
     }
@@ -214,11 +214,11 @@ private:
 
     /// All messages of a broadcast have one speed, so that the slower ones can be seen to be
     /// slower.
-    [[nodiscard]] double slownessOf(Duration time, double wanted) const
+    [[nodiscard]] double slownessOf(Duration time, double expected) const
     {
         const double own = std::max(count(time), 1.0);
-        return std::max(wanted / std::max(own, m_traffic.typical),
-                        std::min(wanted, shortestNew) / own);
+        return std::max(expected / std::max(own, m_traffic.typical),
+                        std::min(expected, shortestNew) / own);
     }
 
     void add(Instant begin, Instant end)

@@ -40,8 +40,8 @@ bool isInForce(const Setting& setting, const Plan& plan)
     if (value->kind() == describe::ShapeKind::Text) {
         return value->asText() == setting.value;
     }
-    const auto wanted = describe::parse(value->shape(), setting.value);
-    return wanted && *wanted == *value;
+    const auto expected = describe::parse(value->shape(), setting.value);
+    return expected && *expected == *value;
 }
 
 bool isUnmet(const NeededSetting& need, const Plan& plan)
@@ -76,10 +76,10 @@ std::vector<Setting> settingsForMistake(const Cluster& cluster, Needs needs, Pro
     if (mistake == nullptr) {
         return {};
     }
-    auto wanted = mistake->settings;
-    wanted += needs == Needs::Helpful ? " " + mistake->helpfulSettings : "";
+    auto expected = mistake->settings;
+    expected += needs == Needs::Helpful ? " " + mistake->helpfulSettings : "";
     std::vector<Setting> added;
-    for (const auto& [setting, excluded] : neededSettingsIn(wanted)) {
+    for (const auto& [setting, excluded] : neededSettingsIn(expected)) {
         const bool written = std::ranges::count(cluster.settings, setting.key, &Setting::key) > 0;
         if (excluded || written || isInForce(setting, **plan)) {
             continue;

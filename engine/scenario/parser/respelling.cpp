@@ -22,10 +22,10 @@ std::size_t byteOffsetOf(SourcePosition position, std::string_view text)
 }
 
 /// `body` is the text of `old`.
-std::string respelledBody(std::string body, Statement old, Statement wanted)
+std::string respelledBody(std::string body, Statement old, Statement expected)
 {
     auto* oldAct = std::get_if<Act>(&old);
-    auto* newAct = std::get_if<Act>(&wanted);
+    auto* newAct = std::get_if<Act>(&expected);
     if (oldAct != nullptr && newAct != nullptr) {
         const auto from = referencesIn(*oldAct);
         const auto to = referencesIn(*newAct);
@@ -44,11 +44,11 @@ std::string respelledBody(std::string body, Statement old, Statement wanted)
 
 } // namespace
 
-std::string respelled(const std::string& text, const Line& wanted)
+std::string respelled(const std::string& text, const Line& expected)
 {
     const auto old = parseLine(text);
     if (!old) {
-        return toText(wanted) + "\n";
+        return toText(expected) + "\n";
     }
     const auto words = faults::actions::readText(text).value().sentences.front();
     const auto offsetOf = [&](std::size_t at) {
@@ -70,9 +70,9 @@ std::string respelled(const std::string& text, const Line& wanted)
         const auto whole = toText(line);
         return whole.substr(0, whole.size() - toText(line.statement).size());
     };
-    const bool keepsTime = timeOf(*old) == timeOf(wanted);
-    const auto head = keepsTime ? text.substr(0, begin) : timeOf(wanted);
-    const auto length = wanted.length;
+    const bool keepsTime = timeOf(*old) == timeOf(expected);
+    const auto head = keepsTime ? text.substr(0, begin) : timeOf(expected);
+    const auto length = expected.length;
     const auto tail = length == old->length
         ? text.substr(bodyEnd)
         : (length ? " for " + toScenarioText(*length) : "") + text.substr(end);
@@ -80,11 +80,11 @@ std::string respelled(const std::string& text, const Line& wanted)
     // Comments between the words of a part that is replaced move above the line.
     const auto above = (keepsTime ? "" : commentsOf(text.substr(0, begin)))
         + (length == old->length ? "" : commentsOf("for" + text.substr(bodyEnd, end - bodyEnd)));
-    auto patched = above + head + respelledBody(body, old->statement, wanted.statement) + tail;
-    if (const auto read = parseLine(patched); read && *read == wanted) {
+    auto patched = above + head + respelledBody(body, old->statement, expected.statement) + tail;
+    if (const auto read = parseLine(patched); read && *read == expected) {
         return patched;
     }
-    return above + commentsOf(body) + head + toText(wanted.statement) + tail;
+    return above + commentsOf(body) + head + toText(expected.statement) + tail;
 }
 
 std::string commentsOf(const std::string& text)

@@ -112,7 +112,7 @@ std::string jsonFile(const ExperimentResults& results)
         {"experiment", textOf(results.experiment.design)},
         {"behaviour", results.experiment.cluster->about.card.behaviour},
         {"measure", results.experiment.measure.name},
-        {"complete", outcome.done == outcome.wanted},
+        {"complete", outcome.done == outcome.requested},
         {"broken", outcome.broken},
         {"result", reported.result},
         {"method", reported.method},

@@ -68,7 +68,7 @@ Figure perRequest(const MeasuredRun& run)
 {
     const auto totals =
         analysis::metrics::totalsBetween(run.trace, eventBefore(run), run.from, run.runner.now());
-    return totals.wanted > 0
+    return totals.submitted > 0
         ? Figure(analysis::metrics::definitionOf(Row).read(totals).value_or(never))
         : std::nullopt;
 }
@@ -236,9 +236,9 @@ public:
             const auto& line = runner.plan().lines[m_next];
             if (const auto& when = line.line.when;
                 when && when->kind == scenario::parser::When::Kind::At) {
-                const Instant wanted(when->time);
-                m_delay = runner.now() > wanted
-                    ? scenario::interpreter::lateLineText(line, wanted, runner.now())
+                const Instant requested(when->time);
+                m_delay = runner.now() > requested
+                    ? scenario::interpreter::lateLineText(line, requested, runner.now())
                     : "";
             }
             const auto* act = scenario::interpreter::statementOf<faults::actions::Act>(line);
@@ -296,10 +296,10 @@ std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
 bool majorityWaitedForClients(const MeasuredRun& run)
 {
     const analysis::requests::Model model(*run.trace);
-    const auto prompt = std::ranges::count_if(model.wanted(), [&](EventId first) {
+    const auto prompt = std::ranges::count_if(model.submitted(), [&](EventId first) {
         return (*run.trace)[first].kind == trace::Kind::Request;
     });
-    return 2 * prompt < std::ssize(model.wanted());
+    return 2 * prompt < std::ssize(model.submitted());
 }
 
 /// Those of a single run, and what keeps its figure from meaning what people expect.

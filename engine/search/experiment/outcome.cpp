@@ -186,7 +186,7 @@ Outcome outcomeOf(const Experiment& experiment, const Samples& samples, CompareC
                                         : outcome.firstNotApplied;
     const auto running = static_cast<std::size_t>(std::ranges::count_if(
         experiment.cases, [](const Case& each) { return each.plan != nullptr; }));
-    outcome.wanted = running * experiment.design.seeds;
+    outcome.requested = running * experiment.design.seeds;
     if (cases == CompareCases::Now) {
         outcome.hasVerdict = true;
         outcome.pairs = running * (running - 1) / 2;

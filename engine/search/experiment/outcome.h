@@ -36,7 +36,7 @@ struct Outcome
 {
     std::vector<CaseOutcome> cases{};
     std::size_t done = 0; ///< runs
-    std::size_t wanted = 0;
+    std::size_t requested = 0;
     std::size_t broken = 0;
     std::optional<std::size_t> firstBroken{};
     std::optional<std::size_t> firstNotApplied{};

@@ -75,9 +75,9 @@ private:
 
     void addRunsApart(std::vector<std::string>& remarks) const
     {
-        if (m_outcome.hasVerdict && m_outcome.done < m_outcome.wanted) {
+        if (m_outcome.hasVerdict && m_outcome.done < m_outcome.requested) {
             remarks.push_back(m_say("Stopped after {a} of {b} runs.",
-                                    {grouped(m_outcome.done), grouped(m_outcome.wanted)}));
+                                    {grouped(m_outcome.done), grouped(m_outcome.requested)}));
         }
         if (const auto list = counts(&CaseOutcome::nevers); !list.empty()) {
             remarks.push_back(

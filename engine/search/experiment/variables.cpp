@@ -172,8 +172,8 @@ void applyToLoads(const Variable& variable, const std::string& value, std::uint3
 {
     const auto& key = variable.card.parameters.front();
     const auto own = scenario::parser::parseRate(variable.own);
-    const auto wanted = scenario::parser::parseRate(value);
-    const auto factor = key == "rate" && own && wanted ? *wanted / *own : 0;
+    const auto requested = scenario::parser::parseRate(value);
+    const auto factor = key == "rate" && own && requested ? *requested / *own : 0;
     for (auto& each : design.lines) {
         if (auto* load = formOf<faults::actions::Load>(each.line); load != nullptr && !load->stop) {
             const auto rate = factor * rateOf(*load).value_or(0);
@@ -339,13 +339,13 @@ void applyValue(const Variable& variable, const std::string& value,
         return;
     }
     const auto own = magnitudeOf(*cluster.about.parameters.find(keys.front()));
-    const auto wanted = node::parseParameter(cluster.about.card, keys.front(), value);
+    const auto requested = node::parseParameter(cluster.about.card, keys.front(), value);
     for (const auto& key : std::span(keys).subspan(1)) {
         const auto* other = cluster.about.parameters.find(key);
-        if (other != nullptr && wanted && own > 0
+        if (other != nullptr && requested && own > 0
             && std::ranges::count(design.variations, key, &Variation::key) == 0) {
             assign(design.cluster.settings, key,
-                   magnitudeText(other->kind(), magnitudeOf(*other) / own * magnitudeOf(*wanted)));
+                   magnitudeText(other->kind(), magnitudeOf(*other) / own * magnitudeOf(*requested)));
         }
     }
 }

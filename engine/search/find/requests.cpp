@@ -252,9 +252,9 @@ Result<Requests> Requests::make(const scenario::parser::PlanPtr& plan,
     requests.m_plan = plan;
     const auto own = requestsOf(*plan);
     for (const auto& request : card.requests) {
-        const bool wanted = names.empty() ? !request.name.starts_with("heuristic")
+        const bool requested = names.empty() ? !request.name.starts_with("heuristic")
                                           : std::ranges::find(names, request.name) != names.end();
-        if (!wanted) {
+        if (!requested) {
             continue;
         }
         requests.m_readOnly.push_back(request.readOnly);

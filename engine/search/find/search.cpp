@@ -170,12 +170,12 @@ public:
 private:
     void checkLines(const SearchContext& written)
     {
-        const auto wanted = written.question
+        const auto requested = written.question
             ? Symptom{"expect never " + written.question->text(), false}
             : Symptom{m_goal.invariant};
-        const auto plan = written.question ? watchingFor(wanted.what, *written.plan)
+        const auto plan = written.question ? watchingFor(requested.what, *written.plan)
                                            : Result<scenario::parser::PlanPtr>(written.plan);
-        const auto trial = plan ? tryOut(*plan, &wanted) : AttemptResult{};
+        const auto trial = plan ? tryOut(*plan, &requested) : AttemptResult{};
         if (trial.violation && isNewViolation(*trial.violation)) {
             add(true, [&] {
                 return m_goal.shrinks ? shrink(*plan, trial, m_work)

@@ -34,8 +34,8 @@ bool isNarration(const scenario::parser::Line& line)
 class Shrinker
 {
 public:
-    Shrinker(const Symptom& wanted, const Progress& work)
-        : m_wanted(wanted)
+    Shrinker(const Symptom& requested, const Progress& work)
+        : m_expected(requested)
         , m_work(work)
     {
     }
@@ -49,7 +49,7 @@ public:
         if (!accept(std::move(draft))) {
             return false;
         }
-        m_reason.emplace(m_best, tryPossibleLines(m_best, m_wanted), m_wanted);
+        m_reason.emplace(m_best, tryPossibleLines(m_best, m_expected), m_expected);
         return true;
     }
 
@@ -63,9 +63,9 @@ public:
             || (m_reason && !m_reason->mayExplain(draft))) {
             return false;
         }
-        const auto attempt = tryPossibleLines(draft, m_wanted);
+        const auto attempt = tryPossibleLines(draft, m_expected);
         m_attempts += attempt.runCount;
-        if (!attempt.shows(m_wanted)) {
+        if (!attempt.shows(m_expected)) {
             return false;
         }
         dropUnreached(draft, attempt.result.reached);
@@ -289,7 +289,7 @@ private:
     void moveCheckEarlier()
     {
         const auto count = m_best.lines.size();
-        if (m_wanted.anomaly() == Anomaly::None || count < 2) {
+        if (m_expected.anomaly() == Anomaly::None || count < 2) {
             return;
         }
         const auto before = timeOf(m_best.lines[count - 2]);
@@ -305,7 +305,7 @@ private:
         }
     }
 
-    Symptom m_wanted;
+    Symptom m_expected;
     const Progress& m_work;
     std::size_t m_attempts = 0;
     std::size_t m_maxAttempts = maxShrinkAttempts;
@@ -342,11 +342,11 @@ void usePlainWords(Draft& draft, const scenario::parser::Plan& plan)
 }
 
 /// Nothing if the scenario does not show the breach.
-std::optional<Lesson> lessonOf(const std::string& text, const Symptom& wanted)
+std::optional<Lesson> lessonOf(const std::string& text, const Symptom& requested)
 {
     const auto plan = planOfText(text);
-    const auto shown = plan ? tryOut(*plan, &wanted).violation : std::nullopt;
-    return shown && shown->isLike(wanted) ? std::optional(Lesson{text, *shown}) : std::nullopt;
+    const auto shown = plan ? tryOut(*plan, &requested).violation : std::nullopt;
+    return shown && shown->isLike(requested) ? std::optional(Lesson{text, *shown}) : std::nullopt;
 }
 
 /// The scenario's acts at fixed times, without waits and narration. A line that fails begins where
@@ -415,8 +415,8 @@ Lesson shrink(const scenario::parser::PlanPtr& plan, const AttemptResult& result
 Result<Lesson> shrink(const scenario::parser::PlanPtr& plan, const Progress& work)
 {
     const Symptom anyInvariant;
-    for (const auto* wanted : {&anyInvariant, static_cast<const Symptom*>(nullptr)}) {
-        if (const auto trial = tryOut(plan, wanted); trial.violation) {
+    for (const auto* requested : {&anyInvariant, static_cast<const Symptom*>(nullptr)}) {
+        if (const auto trial = tryOut(plan, requested); trial.violation) {
             return shrink(plan, trial, work);
         }
     }

@@ -24,14 +24,14 @@ bool needsHistory(const scenario::parser::Plan& plan)
            });
 }
 
-std::optional<Symptom> brokenInvariant(const session::Runner& run, const Symptom* wanted)
+std::optional<Symptom> brokenInvariant(const session::Runner& run, const Symptom* requested)
 {
     const auto verdicts = run.monitor().checks();
     const auto isBroken = [](const analysis::checkers::Check& each) {
         return each.verdict.isBroken();
     };
     auto found = std::ranges::find_if(verdicts, [&](const analysis::checkers::Check& each) {
-        return isBroken(each) && (wanted == nullptr || each.card.name == wanted->what);
+        return isBroken(each) && (requested == nullptr || each.card.name == requested->what);
     });
     if (found == verdicts.end()) {
         found = std::ranges::find_if(verdicts, isBroken);
@@ -43,8 +43,8 @@ std::optional<Symptom> brokenInvariant(const session::Runner& run, const Symptom
 class LineWatch
 {
 public:
-    explicit LineWatch(const Symptom* wanted)
-        : m_wanted(wanted)
+    explicit LineWatch(const Symptom* requested)
+        : m_expected(requested)
     {
     }
 
@@ -56,19 +56,19 @@ public:
             const auto& line = run.plan().lines[m_next];
             if (std::holds_alternative<scenario::parser::Act>(line.line.statement)) {
                 result.stuck = lines[m_next].is == Is::Failed ? std::optional(m_next) : result.stuck;
-            } else if (m_wanted == nullptr
+            } else if (m_expected == nullptr
                            ? !std::holds_alternative<scenario::parser::Say>(line.line.statement)
-                           : m_wanted->what == line.text) {
+                           : m_expected->what == line.text) {
                 m_open.push_back(m_next);
-                if (m_wanted != nullptr && m_wanted->afterRepairs
-                    && !repairsFor(run.world(), m_wanted->repairs).empty()) {
+                if (m_expected != nullptr && m_expected->afterRepairs
+                    && !repairsFor(run.world(), m_expected->repairs).empty()) {
                     return true;
                 }
             }
         }
         for (const auto i : m_open) {
             if (lines[i].is == Is::Failed && wasChecked(run, i)) {
-                result.violation = m_wanted != nullptr ? *m_wanted : Symptom{run.plan().lines[i].text};
+                result.violation = m_expected != nullptr ? *m_expected : Symptom{run.plan().lines[i].text};
                 result.violation->isInvariant = false;
                 result.violation->how = "it failed";
                 result.violation->at = run.now();
@@ -98,7 +98,7 @@ private:
                                     });
     }
 
-    const Symptom* m_wanted;
+    const Symptom* m_expected;
     std::size_t m_next = 0;
     std::vector<std::size_t> m_open;
     bool m_held = false;
@@ -155,9 +155,9 @@ std::string textOf(const Draft& draft)
     return text;
 }
 
-AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
+AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* requested)
 {
-    const bool checksInvariants = wanted == nullptr || wanted->isInvariant;
+    const bool checksInvariants = requested == nullptr || requested->isInvariant;
     std::shared_ptr<trace::Trace> trace;
     if (!checksInvariants || needsHistory(*plan)) {
         trace = std::make_shared<trace::Trace>(plan->about);
@@ -165,11 +165,11 @@ AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wante
     const session::RunOutput output{trace.get(), trace};
     session::Runner run(plan);
     AttemptResult result;
-    LineWatch watch(wanted);
+    LineWatch watch(requested);
     bool ends = false;
     while (!ends && !run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
         if (checksInvariants && run.monitor().anyBroken()) {
-            result.violation = brokenInvariant(run, wanted);
+            result.violation = brokenInvariant(run, requested);
         }
         ends = result.violation || watch.seesFailure(run, result);
     }
@@ -188,7 +188,7 @@ AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wante
     return result;
 }
 
-Attempt tryPossibleLines(Draft& draft, const Symptom& wanted)
+Attempt tryPossibleLines(Draft& draft, const Symptom& requested)
 {
     for (std::size_t trials = 1;; ++trials) {
         const auto parsed = scenario::parser::parseScenario(textOf(draft));
@@ -197,7 +197,7 @@ Attempt tryPossibleLines(Draft& draft, const Symptom& wanted)
         std::optional<std::size_t> useless;
         if (plan) {
             attempt.plan = *plan;
-            attempt.result = tryOut(*plan, &wanted);
+            attempt.result = tryOut(*plan, &requested);
             useless = attempt.result.stuck;
         } else if (plan.error().line >= 2) { // The first line is the cluster.
             useless = plan.error().line - 2;

@@ -73,7 +73,7 @@ struct AttemptResult
 
 /// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
 /// invariant, the run ends at the first violated invariant. Lines count as in Plan::lines.
-AttemptResult tryOut(const scenario::parser::PlanPtr&, const Symptom* wanted = nullptr);
+AttemptResult tryOut(const scenario::parser::PlanPtr&, const Symptom* requested = nullptr);
 
 struct Attempt
 {
@@ -81,14 +81,14 @@ struct Attempt
     AttemptResult result{};
     std::size_t runCount = 0;
 
-    [[nodiscard]] bool shows(const Symptom& wanted) const
+    [[nodiscard]] bool shows(const Symptom& requested) const
     {
-        return result.violation && result.violation->isLike(wanted);
+        return result.violation && result.violation->isLike(requested);
     }
 };
 
 /// Runs the draft. Lines that cannot be executed are removed from it, and it runs again.
-Attempt tryPossibleLines(Draft&, const Symptom& wanted);
+Attempt tryPossibleLines(Draft&, const Symptom& requested);
 
 /// A trial ends after this many events.
 constexpr std::uint64_t maxAttemptEvents = 3'000'000;

@@ -18,11 +18,11 @@ bool needsEventNumbers(const DraftLine& line)
     return (act != nullptr && !act->name) || (line.isManual() && line.begin == Instant::max());
 }
 
-void rewriteDraftLine(DraftLine& line, const scenario::parser::Line& wanted)
+void rewriteDraftLine(DraftLine& line, const scenario::parser::Line& requested)
 {
-    if (line.line != wanted) {
-        line.text = scenario::parser::respelled(line.text, wanted);
-        line.line = wanted;
+    if (line.line != requested) {
+        line.text = scenario::parser::respelled(line.text, requested);
+        line.line = requested;
     }
 }
 
@@ -30,27 +30,27 @@ void rewriteDraftLine(DraftLine& line, const scenario::parser::Line& wanted)
 
 void DraftLine::setTime(std::optional<Instant> at)
 {
-    auto wanted = line.value();
-    wanted.when.reset();
+    auto requested = line.value();
+    requested.when.reset();
     if (at) {
-        wanted.when =
+        requested.when =
             scenario::parser::When{scenario::parser::When::Kind::At, at->time_since_epoch()};
     }
-    rewriteDraftLine(*this, wanted);
+    rewriteDraftLine(*this, requested);
 }
 
 void DraftLine::setLength(std::optional<Duration> length)
 {
-    auto wanted = line.value();
-    wanted.length = length;
-    rewriteDraftLine(*this, wanted);
+    auto requested = line.value();
+    requested.length = length;
+    rewriteDraftLine(*this, requested);
 }
 
 void DraftLine::setStatement(scenario::parser::Statement statement)
 {
-    auto wanted = line.value();
-    wanted.statement = std::move(statement);
-    rewriteDraftLine(*this, wanted);
+    auto requested = line.value();
+    requested.statement = std::move(statement);
+    rewriteDraftLine(*this, requested);
 }
 
 std::optional<Instant> startOfLine(const scenario::parser::Line& line, std::optional<Instant> clock)

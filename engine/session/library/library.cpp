@@ -171,9 +171,9 @@ std::vector<LearningPath> learningPaths(const std::filesystem::path& folder)
 {
     const auto entries = library(folder);
     std::vector<LearningPath> paths;
-    const auto add = [&paths](LearningPath wanted, LibraryEntry lesson) {
-        auto path = std::ranges::find(paths, wanted.id, &LearningPath::id);
-        path = path != paths.end() ? path : paths.insert(path, std::move(wanted));
+    const auto add = [&paths](LearningPath requested, LibraryEntry lesson) {
+        auto path = std::ranges::find(paths, requested.id, &LearningPath::id);
+        path = path != paths.end() ? path : paths.insert(path, std::move(requested));
         if (std::ranges::count(path->lessons, lesson.file, &LibraryEntry::file) == 0) {
             path->lessons.push_back(std::move(lesson));
         }

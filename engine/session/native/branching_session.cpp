@@ -36,7 +36,7 @@ BranchingSession::~BranchingSession()
 void BranchingSession::work()
 {
     while (!m_quit) {
-        if (m_variantBegun != m_variantsWanted) {
+        if (m_variantBegun != m_variantsRequested) {
             m_core.cancelVariant();
         }
         runCommands();
@@ -259,9 +259,9 @@ bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent, 
 
 std::uint64_t BranchingSession::runVariant(Variant variant)
 {
-    const auto number = ++m_variantsWanted;
+    const auto number = ++m_variantsRequested;
     post([this, number, variant = std::move(variant)] {
-        if (number == m_variantsWanted) {
+        if (number == m_variantsRequested) {
             m_variantBegun = number;
             m_core.runVariant(variant, number);
         }

@@ -96,7 +96,7 @@ private:
     std::atomic<bool> m_hasCommands{false};
     std::atomic<bool> m_quit{false};
     std::atomic<Duration> m_frameInterval{Duration{}};
-    std::atomic<std::uint64_t> m_variantsWanted{0};
+    std::atomic<std::uint64_t> m_variantsRequested{0};
     std::atomic<std::uint64_t> m_commandsQueued{0};
 
     // Guarded by m_mutex:

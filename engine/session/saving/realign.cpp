@@ -141,8 +141,8 @@ private:
     /// before that time.
     [[nodiscard]] EventId stepLike(const Anchor& anchor) const
     {
-        const auto wanted = expected(anchor);
-        auto distance = std::max<Duration>(wanted - lastInstant(), std::chrono::seconds(1));
+        const auto requested = expected(anchor);
+        auto distance = std::max<Duration>(requested - lastInstant(), std::chrono::seconds(1));
         Simulation ahead(m_simulation.view(), std::make_unique<Runner>(m_simulation.run()), {});
         const auto& trace = *ahead.trace();
         std::optional<EventId> best;
@@ -150,7 +150,7 @@ private:
         for (bool moved = true; moved && ahead.run().last() < longestRealigned;
              moved = ahead.advance()) {
             const auto last = ahead.run().last();
-            const auto late = (last ? trace[last].at : Instant{}) - wanted;
+            const auto late = (last ? trace[last].at : Instant{}) - requested;
             if (late > distance) {
                 break;
             }
@@ -183,12 +183,12 @@ private:
     {
         std::optional<EventId> best;
         auto distance = Duration::max();
-        const auto wanted = expected(anchor);
+        const auto requested = expected(anchor);
         for (const auto id : candidates) {
             const auto& event = (*m_simulation.trace())[id];
-            if (abs(event.at - wanted) < distance && signatureOf(event) == anchor.signature) {
+            if (abs(event.at - requested) < distance && signatureOf(event) == anchor.signature) {
                 best = id;
-                distance = abs(event.at - wanted);
+                distance = abs(event.at - requested);
             }
         }
         return best;

@@ -380,11 +380,11 @@ FileStates::~FileStates() = default;
 const FileStates::Segment* FileStates::segmentAt(EventId id) const
 {
     // The state before the first event is in the first event's block.
-    const auto wanted = std::max(id, EventId(1));
+    const auto requested = std::max(id, EventId(1));
     const auto after = std::upper_bound(
-        m_segments.begin(), m_segments.end(), wanted,
+        m_segments.begin(), m_segments.end(), requested,
         [](EventId event, const Segment& segment) { return event < segment.first; });
-    return after != m_segments.begin() && wanted <= std::prev(after)->last ? &*std::prev(after)
+    return after != m_segments.begin() && requested <= std::prev(after)->last ? &*std::prev(after)
                                                                            : nullptr;
 }
 

@@ -69,19 +69,19 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::About& about, const C
     m_tabs.clear();
     std::ranges::copy_if(std::span(allPictures).first(3), std::back_inserter(m_tabs),
                          [&](Picture each) { return isStaged.at(static_cast<std::size_t>(each)); });
-    auto wanted = m_tabs;
+    auto requested = m_tabs;
     const bool isNarrow = choices.width < 600;
     if (m_tabs.size() < 2 || (!isNarrow && choices.height >= 480)) {
         m_tabs.clear();
     } else if (choices.tab && std::ranges::count(m_tabs, *choices.tab) > 0) {
-        wanted = {*choices.tab};
+        requested = {*choices.tab};
     } else {
-        wanted.resize(2);
+        requested.resize(2);
     }
-    const auto has = [&](Picture each) { return std::ranges::count(wanted, each) > 0; };
-    const bool sharesHeight = has(Picture::Timeline) && wanted.size() > 1;
+    const auto has = [&](Picture each) { return std::ranges::count(requested, each) > 0; };
+    const bool sharesHeight = has(Picture::Timeline) && requested.size() > 1;
     const double band = render::gaugeBandHeight(staged);
-    const double needed = band + (sharesHeight || (isNarrow && wanted.size() > 1) ? 420 : 300);
+    const double needed = band + (sharesHeight || (isNarrow && requested.size() > 1) ? 420 : 300);
     const double room = choices.height - (m_tabs.empty() ? 0 : tabsHeight);
 
     // A narrow timeline drops the earlier messages, of which a lesson's text may speak.

@@ -228,7 +228,7 @@ void PageSession::runJobs()
 {
     m_sinceJobs = {};
     for (const auto& job : std::exchange(m_jobs, {})) {
-        if (job.number != m_machine.wantedJob(job.kind)) {
+        if (job.number != m_machine.requestedJob(job.kind)) {
             continue;
         }
         const auto work = cancelledAfter(longestWork);

@@ -34,11 +34,11 @@ protected:
 
     void expectSame(const Outcome& outcome, const std::string& words) const
     {
-        const auto wanted = cli(words);
-        EXPECT_NE(wanted.out + wanted.err, "") << words;
-        EXPECT_EQ(outcome.status, wanted.status) << words;
-        EXPECT_EQ(outcome.out, wanted.out) << words;
-        EXPECT_EQ(outcome.err, wanted.err) << words;
+        const auto expected = cli(words);
+        EXPECT_NE(expected.out + expected.err, "") << words;
+        EXPECT_EQ(outcome.status, expected.status) << words;
+        EXPECT_EQ(outcome.out, expected.out) << words;
+        EXPECT_EQ(outcome.err, expected.err) << words;
     }
 
     const std::filesystem::path before = std::filesystem::current_path();

@@ -30,13 +30,13 @@ protected:
                                   time, "T");
     }
 
-    void expectOn(const std::string& cluster, const ScriptCase& wanted)
+    void expectOn(const std::string& cluster, const ScriptCase& expected)
     {
-        put("case.scenario", "cluster " + cluster + "\nrun 400ms\n" + wanted.lines);
+        put("case.scenario", "cluster " + cluster + "\nrun 400ms\n" + expected.lines);
         const auto outcome = cli("run --allow-program --json " + at("case.scenario"));
-        ASSERT_EQ(outcome.status, wanted.passes ? 0 : 1)
+        ASSERT_EQ(outcome.status, expected.passes ? 0 : 1)
             << cluster << "\n"
-            << wanted.lines << outcome.out << outcome.err;
+            << expected.lines << outcome.out << outcome.err;
         const auto run = boost::json::parse(outcome.out).at(0);
         std::vector<std::string> text;
         for (const auto& line : run.at("lines").as_array()) {
@@ -51,7 +51,7 @@ protected:
                 }
             }
         }
-        EXPECT_EQ(text, wanted.text) << cluster << "\n" << wanted.lines;
+        EXPECT_EQ(text, expected.text) << cluster << "\n" << expected.lines;
     }
 
     static std::vector<ScriptCase> cases()

@@ -46,10 +46,10 @@ protected:
     /// Waits until this many more requests are answered.
     void goOn(std::uint64_t requests)
     {
-        const auto wanted = done + requests;
+        const auto expected = done + requests;
         ASSERT_TRUE(runUntil(
-            io, [&] { return done >= wanted; }, 20s))
-            << "the service does not get on: " << done << " of " << wanted << "\n"
+            io, [&] { return done >= expected; }, 20s))
+            << "the service does not get on: " << done << " of " << expected << "\n"
             << cluster->shownText();
     }
 

@@ -132,9 +132,9 @@ protected:
         return explorer;
     }
 
-    void wanted(const real::cluster::ExplorerMessage& wanted)
+    void wanted(const real::cluster::ExplorerMessage& expected)
     {
-        connection->send(real::cluster::FrameKind::Control, real::cluster::toBody(wanted));
+        connection->send(real::cluster::FrameKind::Control, real::cluster::toBody(expected));
     }
 
     bool until(const std::function<bool()>& holds)

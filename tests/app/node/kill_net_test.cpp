@@ -76,10 +76,10 @@ protected:
     /// Waits until this many more operations are complete.
     void goOn(std::uint64_t operations)
     {
-        const auto wanted = done() + operations;
+        const auto expected = done() + operations;
         ASSERT_TRUE(runUntil(
-            io, [&] { return done() >= wanted; }, 20s))
-            << "the cluster does not get on: " << done() << " of " << wanted << "\n"
+            io, [&] { return done() >= expected; }, 20s))
+            << "the cluster does not get on: " << done() << " of " << expected << "\n"
             << cluster->shownText();
     }
 

@@ -54,9 +54,9 @@ protected:
     /// Waits for this many more events, or until nothing happens any more.
     void observe(std::uint64_t events) const
     {
-        const auto wanted = watched->snapshot().branch().events + events;
+        const auto expected = watched->snapshot().branch().events + events;
         real::cluster::testing::eventually(
-            [&] { return watched->snapshot().branch().events >= wanted; }, 100ms);
+            [&] { return watched->snapshot().branch().events >= expected; }, 100ms);
     }
 
     /// Invariants that are no longer judged are not violated.

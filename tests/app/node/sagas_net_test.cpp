@@ -61,10 +61,10 @@ protected:
     /// Waits until this many more sagas have ended.
     void goOn(std::uint64_t sagas)
     {
-        const auto wanted = ended() + sagas;
+        const auto expected = ended() + sagas;
         ASSERT_TRUE(runUntil(
-            asked->io, [&] { return ended() >= wanted; }, 60s))
-            << "the cluster does not get on: " << ended() << " of " << wanted << "\n"
+            asked->io, [&] { return ended() >= expected; }, 60s))
+            << "the cluster does not get on: " << ended() << " of " << expected << "\n"
             << asked->cluster.shownText();
     }
 

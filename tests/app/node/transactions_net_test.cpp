@@ -52,10 +52,10 @@ protected:
     /// Waits until this many more transactions are committed.
     void goOn(std::uint64_t transactions)
     {
-        const auto wanted = committed + transactions;
+        const auto expected = committed + transactions;
         ASSERT_TRUE(runUntil(
-            asked->io, [&] { return committed >= wanted; }, 30s))
-            << "the cluster does not get on: " << committed << " of " << wanted << "\n"
+            asked->io, [&] { return committed >= expected; }, 30s))
+            << "the cluster does not get on: " << committed << " of " << expected << "\n"
             << asked->cluster.shownText();
     }
 

@@ -139,12 +139,12 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
         const auto run = recordScenario(planOfText(text)).value();
         EXPECT_EQ(run.run->now(), lesson.run->now() + Duration(1));
         EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);
-        std::vector<Instant> wanted;
+        std::vector<Instant> expected;
         const analysis::requests::Model model(*run.trace);
-        for (const auto first : model.wanted()) {
-            wanted.push_back((*run.trace)[first].at);
+        for (const auto first : model.submitted()) {
+            expected.push_back((*run.trace)[first].at);
         }
-        return wanted;
+        return expected;
     };
     EXPECT_GT(arrivals(0).size(), 3U);
     EXPECT_EQ(arrivals(0), arrivals(1));

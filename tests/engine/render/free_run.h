@@ -38,9 +38,9 @@ struct FreeRun
 
     [[nodiscard]] OverviewViewport room() const { return {{}, state.now, 900, 290}; }
 
-    [[nodiscard]] Drawing whole(const OverviewOptions& wanted = {}) const
+    [[nodiscard]] Drawing whole(const OverviewOptions& expected = {}) const
     {
-        return overview(trace, room(), wanted, SvgMeasure());
+        return overview(trace, room(), expected, SvgMeasure());
     }
 
     /// The running node with a strong role and the highest epoch.

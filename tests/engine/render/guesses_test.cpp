@@ -63,9 +63,9 @@ protected:
 
     [[nodiscard]] Drawing drawn(bool steps) const
     {
-        auto wanted = options;
-        wanted.timelineOptions.steps = steps;
-        return timelinePicture(author.trace(), wanted, sample::FixedMeasure()).value();
+        auto expected = options;
+        expected.timelineOptions.steps = steps;
+        return timelinePicture(author.trace(), expected, sample::FixedMeasure()).value();
     }
 
     static std::optional<Dash> dashOf(const Drawing& drawing, EventId send)

@@ -37,9 +37,9 @@ struct ProposedRun : FreeRun
 
     [[nodiscard]] Drawing narration() const
     {
-        OverviewOptions wanted{.words = options.words};
-        showInOverview(story, trace->about(), wanted);
-        return whole(wanted);
+        OverviewOptions expected{.words = options.words};
+        showInOverview(story, trace->about(), expected);
+        return whole(expected);
     }
 
     [[nodiscard]] std::string text() const { return textOf(story, trace->about()); }

@@ -45,9 +45,9 @@ std::vector<TextItem> textsOf(const Drawing& drawing, NodeId node)
     return texts;
 }
 
-bool has(const std::vector<TextItem>& texts, const std::string& wanted)
+bool has(const std::vector<TextItem>& texts, const std::string& expected)
 {
-    return std::ranges::count(texts, wanted, &TextItem::text) > 0;
+    return std::ranges::count(texts, expected, &TextItem::text) > 0;
 }
 
 bool glows(const Drawing& drawing, NodeId node)

@@ -28,13 +28,13 @@ TopologyOptions filling(double width, double height)
 }
 
 /// The size of a text on a node's card; 0 if it is not there.
-double sizeOf(const TopologyOptions& options, const std::string& wanted)
+double sizeOf(const TopologyOptions& options, const std::string& expected)
 {
     const auto drawing =
         topology(sample::about(5), sample::cluster(), nullptr, options, FixedMeasure());
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && text->text == wanted) {
+        if (text != nullptr && text->text == expected) {
             return text->size;
         }
     }

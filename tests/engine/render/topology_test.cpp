@@ -125,11 +125,11 @@ TEST(Topology, NoNodeMovesWhenASpareStartsOrClientsCome)
     }
 }
 
-bool hasText(const Drawing& drawing, const std::string& wanted, NodeId node = {})
+bool hasText(const Drawing& drawing, const std::string& expected, NodeId node = {})
 {
     return std::ranges::any_of(drawing.items, [&](const Item& item) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        return text != nullptr && text->text == wanted && (!node || item.subject.node == node);
+        return text != nullptr && text->text == expected && (!node || item.subject.node == node);
     });
 }
 

@@ -339,10 +339,10 @@ TEST(ReplacedDisk, ARecordedFileHasTheStatesAndReplays)
     ASSERT_TRUE(saveRecording(made, path));
     const auto read = openRecording(path).value();
     for (EventId event(1); event.value <= made.trace->size(); event.value += 7) {
-        const auto wanted = made.states->at(event).nodes.at(1);
+        const auto expected = made.states->at(event).nodes.at(1);
         const auto found = read.states->at(event).nodes.at(1);
-        ASSERT_EQ(found.life, wanted.life) << event.value;
-        ASSERT_TRUE(found.state == wanted.state) << event.value;
+        ASSERT_EQ(found.life, expected.life) << event.value;
+        ASSERT_TRUE(found.state == expected.state) << event.value;
     }
     EXPECT_FALSE(replay(read).value().firstDifference);
     std::filesystem::remove(path);

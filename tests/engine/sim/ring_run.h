@@ -59,11 +59,11 @@ struct RingRun
     using Wanted = std::function<bool(const trace::Event&)>;
 
     /// The numbers of the matching events after the given one.
-    [[nodiscard]] std::vector<EventId> all(const Wanted& wanted, EventId after = {}) const
+    [[nodiscard]] std::vector<EventId> all(const Wanted& expected, EventId after = {}) const
     {
         std::vector<EventId> found;
         for (auto number = after.value + 1; number <= trace.size(); ++number) {
-            if (wanted(trace[EventId(number)])) {
+            if (expected(trace[EventId(number)])) {
                 found.emplace_back(number);
             }
         }

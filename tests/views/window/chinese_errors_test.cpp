@@ -53,7 +53,7 @@ TEST_F(ChineseErrorsInTheWindow, NewRunShowsTheRangeAtTheField)
     pages::start::NewRunDialog dialog(
         {{"raft", "Raft", {{"nodes", "", "5", "", {}, true}, {"heartbeat", "", "50ms", ""}}, {}}});
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    const QSignalSpy wanted(&dialog, &pages::start::NewRunDialog::wanted);
+    const QSignalSpy expected(&dialog, &pages::start::NewRunDialog::runRequested);
     const auto runWith = [&](int row, const char* value) {
         dialog.settings().item(row, 1)->setText(value);
         for (auto* button : dialog.findChildren<QPushButton*>()) {
@@ -73,7 +73,7 @@ TEST_F(ChineseErrorsInTheWindow, NewRunShowsTheRangeAtTheField)
     runWith(1, "soon");
     EXPECT_THAT(dialog.settings().item(1, 2)->text().toStdString(), HasSubstr("应为：时长"));
     EXPECT_EQ(dialog.settings().currentRow(), 1);
-    EXPECT_EQ(wanted.count(), 0);
+    EXPECT_EQ(expected.count(), 0);
 }
 
 TEST_F(ChineseErrorsInTheWindow, TheFilterShowsThem)

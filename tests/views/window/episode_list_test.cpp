@@ -336,7 +336,7 @@ TEST_F(WhatHappened, AFaultOffersItsWhatIf)
     auto& page = *window().findChild<pages::compare::ComparePage*>();
     page.setView(pages::compare::CompareView::Charts);
     ASSERT_TRUE(waitUntil([&] { return page.findChild<panels::charts::Panel*>() != nullptr; }));
-    emit page.findChild<panels::charts::Panel*>()->exportWanted();
+    emit page.findChild<panels::charts::Panel*>()->exportRequested();
     EXPECT_NE(window().findChild<dialogs::exports::ExportDialog*>(), nullptr);
 }
 

@@ -99,9 +99,9 @@ TEST_F(Opened, TabVisitsAllVisibleWidgets)
     for (auto* stop : there) {
         names << stop->accessibleName();
     }
-    for (const auto* wanted : {"Topology", "Timeline", "Event filter", "Events",
+    for (const auto* expected : {"Topology", "Timeline", "Event filter", "Events",
                                "State of the node", "Client request"}) {
-        EXPECT_FALSE(names.filter(QString::fromLatin1(wanted)).isEmpty()) << wanted;
+        EXPECT_FALSE(names.filter(QString::fromLatin1(expected)).isEmpty()) << expected;
     }
     EXPECT_FALSE(names.contains(QStringLiteral("Library"))) << "it is closed";
     const auto back = round(Qt::Key_Backtab);

@@ -45,7 +45,7 @@ protected:
     {
         plan.addresses = {cluster.members.front().control};
         window.actions()["connect"]->trigger();
-        emit window.findChild<dialogs::connect::ConnectDialog*>()->wanted(plan);
+        emit window.findChild<dialogs::connect::ConnectDialog*>()->connectRequested(plan);
     }
 
     bool healthSays(const char* label, const char* part)

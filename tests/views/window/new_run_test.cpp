@@ -47,7 +47,7 @@ protected:
         dialog->choose(protocol);
         dialog->seed().setValue(7);
         dialog->findChild<QCheckBox*>()->setChecked(true);
-        emit dialog->wanted(dialog->scenario());
+        emit dialog->runRequested(dialog->scenario());
         EXPECT_TRUE(testing_support::waitUntil([&] { return bool(tenthReply()); }));
         EXPECT_TRUE(run.snapshot().running) << "it keeps playing";
         EXPECT_THAT(run.session().asScenario().value(),

@@ -91,7 +91,7 @@ TEST_F(Questions, AChosenOperationOffersItsEvents)
     auto* list = window.findChild<panels::events::Events*>();
     const auto* field = window.findChild<FilterBar*>()->findChild<QLineEdit*>();
     EXPECT_EQ(list->model().filter(), "operation == c1#2");
-    emit list->filterWanted("kind == crash");
+    emit list->filterRequested("kind == crash");
     EXPECT_EQ(field->text(), "kind == crash");
 }
 

@@ -647,7 +647,7 @@ private:
             start->choose(anyOf(std::array{"raft", "paxos", "load_balancer", "saga"}));
             start->findChild<QComboBox*>("regions")->setCurrentIndex(
                 static_cast<int>(m_dice.below(4)));
-            emit start->wanted(start->scenario());
+            emit start->runRequested(start->scenario());
         }
     }
 

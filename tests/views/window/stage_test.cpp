@@ -451,7 +451,7 @@ TEST_F(FreeStage, ChartsAreWrittenByTheExportDialog)
     window().reveal(PanelId::Charts);
     auto& charts = *window().findChild<panels::charts::Charts*>();
     ASSERT_TRUE(waitUntil([&] { return charts.settled(); }));
-    emit charts.panels().front()->exportWanted();
+    emit charts.panels().front()->exportRequested();
     auto* dialog = window().findChild<dialogs::exports::ExportDialog*>();
     ASSERT_NE(dialog, nullptr);
     const auto path = folder.filePath("one.png");

@@ -77,7 +77,7 @@ TEST_F(StartWindow, CoversThePanelsUntilALessonOpens)
 TEST_F(StartWindow, RemembersTheLessonThatFollowed)
 {
     window->open(raftLessons + "an_election.scenario");
-    emit window->findChild<pages::lesson::Panel*>()->nextWanted();
+    emit window->findChild<pages::lesson::Panel*>()->nextLessonRequested();
     EXPECT_EQ(window->path(), raftLessons + "a_vote_is_kept.scenario");
     EXPECT_EQ(settings.recent().value(0), raftLessons + "a_vote_is_kept.scenario");
 }

@@ -223,9 +223,9 @@ TEST_F(SystemsInTheWindow, TheLogOfEachStartedProgramCanBeRead)
     start(dialog);
     window.findChild<Stage*>()->reveal(PanelId::Nodes);
     const auto& log = *window.findChild<dialogs::connect::ProgramLog*>();
-    const auto shows = [&](const char* text, bool wanted = true) {
+    const auto shows = [&](const char* text, bool expected = true) {
         return testing_support::waitUntil([&] {
-            return log.findChild<QPlainTextEdit*>()->toPlainText().contains(text) == wanted;
+            return log.findChild<QPlainTextEdit*>()->toPlainText().contains(text) == expected;
         });
     };
     run.act("request fetch first", EventId(run.events()));

@@ -326,7 +326,7 @@ TEST_F(TryingWindow, PlayAtTheEndPlaysAndOpensNoOtherLesson)
     panel().setLesson({"An election", "Raft", 1, 2, "Another", "another.scenario", {}});
     goOnTo(Phase::Over);
     EXPECT_NE(label("Draw a wall."), nullptr) << "a try without lines is a text";
-    const QSignalSpy next(&panel(), &pages::lesson::Panel::nextWanted);
+    const QSignalSpy next(&panel(), &pages::lesson::Panel::nextLessonRequested);
     window().actions()["play"]->trigger();
     EXPECT_TRUE(timePasses());
     EXPECT_EQ(next.count(), 0);
@@ -424,7 +424,7 @@ TEST_F(TryingWindow, ATypedRequestLeavesTheChosenClientOrGoesToTheChosenNode)
         });
         typist.start(1);
         const int before = count(trace::Kind::Request);
-        emit window().findChild<panels::topology::Topology*>()->requestWanted(chosen);
+        emit window().findChild<panels::topology::Topology*>()->requestDialogRequested(chosen);
         EXPECT_TRUE(waitUntil([&] { return count(trace::Kind::Request) > before; }));
         auto id = run().events();
         while (id > 1 && (*run().trace())[EventId(id)].kind != trace::Kind::Request) {

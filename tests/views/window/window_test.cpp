@@ -383,8 +383,8 @@ TEST_F(Opened, ThePaletteKnowsNodesRequestsAndPanels)
     for (const auto& command : window.commands()) {
         texts << command.text;
     }
-    for (const auto* wanted : {"crash n2", "request put x 1", "Checks", "Fork here"}) {
-        EXPECT_TRUE(texts.contains(QString::fromLatin1(wanted))) << wanted;
+    for (const auto* expected : {"crash n2", "request put x 1", "Checks", "Fork here"}) {
+        EXPECT_TRUE(texts.contains(QString::fromLatin1(expected))) << expected;
     }
 }
 

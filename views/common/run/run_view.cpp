@@ -118,11 +118,11 @@ void RunView::show(Shown next, bool anotherRun)
         m_cursor.m_node = {};
     }
     keepCursorWithin();
-    m_shown.wanted = m_cursor.event();
+    m_shown.stateEvent = m_cursor.event();
     // Followed logs get a new trace several times a second, and their states are cheap.
     if (showsRealNodes() && trace() && trace::capabilitiesOf(trace()->about()).readsLines) {
         m_shown.state = std::make_shared<const trace::ClusterState>(m_snapshot.branch().states->at(
-            m_cursor.followsEnd() ? EventId(events()) : m_shown.wanted));
+            m_cursor.followsEnd() ? EventId(events()) : m_shown.stateEvent));
     }
     const bool restaged = m_staged->update();
     {
@@ -329,20 +329,20 @@ bool RunView::isFullyChecked() const
 void RunView::requestState(EventId event)
 {
     event = std::min(event, EventId(m_shown.events));
-    if (event == m_shown.wanted && (m_shown.haveState || m_asking)) {
+    if (event == m_shown.stateEvent && (m_shown.haveState || m_asking)) {
         return;
     }
-    m_shown.wanted = event;
+    m_shown.stateEvent = event;
     m_shown.haveState = false;
     ask();
 }
 
 void RunView::compareWith(EventId event)
 {
-    if (event == m_shown.wantedBefore && (m_shown.haveBefore || m_asking)) {
+    if (event == m_shown.beforeEvent && (m_shown.haveBefore || m_asking)) {
         return;
     }
-    m_shown.wantedBefore = event;
+    m_shown.beforeEvent = event;
     m_shown.haveBefore = false;
     m_shown.before.reset();
     ask();
@@ -357,8 +357,8 @@ void RunView::ask()
     }
     m_asking = true;
     const auto event = !mine ? m_fetches.front().event
-        : m_shown.haveState  ? m_shown.wantedBefore
-                             : m_shown.wanted;
+        : m_shown.haveState  ? m_shown.beforeEvent
+                             : m_shown.stateEvent;
     const auto branch = mine ? m_snapshot.current : m_fetches.front().branch;
     const auto generation = m_generation;
     const bool compares = mine && m_shown.haveState;
@@ -398,10 +398,10 @@ void RunView::answered(bool mine, EventId event, const session::StatePtr& state)
         fetch.done(state);
     } else if (!m_shown.haveState) {
         // While the user drags the cursor, outdated states are shown too.
-        m_shown.haveState = event == m_shown.wanted;
+        m_shown.haveState = event == m_shown.stateEvent;
         m_shown.state = state;
         emit stateChanged();
-    } else if (event == m_shown.wantedBefore) {
+    } else if (event == m_shown.beforeEvent) {
         m_shown.haveBefore = true;
         m_shown.before = state;
         emit beforeChanged();

@@ -121,7 +121,7 @@ public:
 
     /// The state for compareWith(); nullptr while it is being found.
     [[nodiscard]] const session::StatePtr& before() const { return m_shown.before; }
-    [[nodiscard]] EventId beforeEvent() const { return m_shown.wantedBefore; }
+    [[nodiscard]] EventId beforeEvent() const { return m_shown.beforeEvent; }
 
     /// Whether the current branch's client operations are linearizable; nullptr while no run is
     /// open.
@@ -230,8 +230,8 @@ private:
         session::LinearizabilityPtr linearizability{};
         std::shared_ptr<const explain::episodes::EpisodeLog> happened{};
         std::shared_ptr<const explain::incidents::Outline> outline{};
-        EventId wanted{};
-        EventId wantedBefore{};
+        EventId stateEvent{};
+        EventId beforeEvent{};
         bool haveState = false;
         bool haveBefore = true;
     };

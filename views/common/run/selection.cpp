@@ -173,14 +173,14 @@ void Selection::truncate(std::size_t depth)
     emit m_run.selectionChanged();
 }
 
-void Selection::pick(const explain::episodes::RequestPick& wanted)
+void Selection::pick(const explain::episodes::RequestPick& requested)
 {
     if (m_run.trace()) {
         m_restored.reset();
         m_restoredStep = {};
         m_run.updateLinearizability();
         m_isPicking = true;
-        m_run.m_episodeWorker->ask(wanted);
+        m_run.m_episodeWorker->ask(requested);
         m_run.soon();
     }
 }

@@ -114,7 +114,7 @@ Instant Transport::replayed(int place, const std::vector<trace::TracePtr>& trace
     return pace.kind == Pace::Kind::Unbounded ? end : std::min(now + step, end);
 }
 
-Pace Transport::wanted() const
+Pace Transport::requestedPace() const
 {
     return m_byHand ? Pace{Pace::Kind::ByHand, 1.0} : paceAt(m_pace);
 }
@@ -139,7 +139,7 @@ void Transport::changePace(int place, bool isProposed)
     m_isProposed = isProposed;
     m_pace = place;
     if (m_run.isOpen() && m_run.snapshot().running && !m_byHand) {
-        m_run.session().play(wanted());
+        m_run.session().play(requestedPace());
         m_run.soon();
     }
     emit changed();
@@ -154,7 +154,7 @@ void Transport::setByHand(bool byHand)
     m_replay.stop();
     if (m_run.isOpen()) {
         if (byHand) {
-            m_run.session().play(wanted());
+            m_run.session().play(requestedPace());
         } else {
             m_run.session().pause();
         }

@@ -80,7 +80,7 @@ private:
     void changePace(int place, bool isProposed);
     void follow();
     void tick();
-    [[nodiscard]] session::Pace wanted() const;
+    [[nodiscard]] session::Pace requestedPace() const;
     [[nodiscard]] EventId lastBy(Instant instant) const;
 
     theme::Cursor& m_cursor;

@@ -12,8 +12,8 @@ inline void growToFitContents(QDialog& dialog)
 {
     if (dialog.isVisible()) {
         dialog.layout()->activate();
-        const auto wanted = dialog.layout()->totalHeightForWidth(dialog.width());
-        dialog.resize(dialog.width(), std::max(dialog.height(), wanted));
+        const auto requested = dialog.layout()->totalHeightForWidth(dialog.width());
+        dialog.resize(dialog.width(), std::max(dialog.height(), requested));
     }
 }
 

@@ -63,11 +63,11 @@ QStringList loadFontFamilies()
     return QFontDatabase::families();
 }
 
-QStringList present(const QStringList& wanted, const QString& otherwise)
+QStringList present(const QStringList& requested, const QString& otherwise)
 {
     static const auto families = loadFontFamilies();
     QStringList found;
-    for (const auto& family : wanted) {
+    for (const auto& family : requested) {
         if (families.contains(family)) {
             found << family;
         }

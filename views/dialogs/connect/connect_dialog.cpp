@@ -213,7 +213,7 @@ real::cluster::ConnectPlan ConnectDialog::plan() const
 void ConnectDialog::tryIt()
 {
     if (const auto* watch = chosenWatch()) {
-        emit watchWanted(watch->plan());
+        emit watchRequested(watch->plan());
         return;
     }
     auto plan = this->plan();
@@ -227,7 +227,7 @@ void ConnectDialog::tryIt()
         plan = std::move(*read);
     }
     plan.fromOldest = m_oldest->isChecked();
-    emit wanted(plan);
+    emit connectRequested(plan);
     accept();
 }
 

@@ -46,10 +46,10 @@ public:
     [[nodiscard]] QString wrong() const;
 
 signals:
-    void wanted(const real::cluster::ConnectPlan& plan);
+    void connectRequested(const real::cluster::ConnectPlan& plan);
 
     /// The form stays open until the receiver accepts it.
-    void watchWanted(const real::systems::WatchPlan& plan);
+    void watchRequested(const real::systems::WatchPlan& plan);
 
 private:
     void makeOwnForm(const Remembered& last);

@@ -178,7 +178,7 @@ const FlightEntry* RecorderDialog::chosen() const
 void RecorderDialog::openChosen()
 {
     if (const auto* entry = chosen()) {
-        emit wanted(q(entry->path.string()));
+        emit openRequested(q(entry->path.string()));
         close();
     }
 }

@@ -29,7 +29,7 @@ public:
                    QWidget* parent = nullptr);
 
 signals:
-    void wanted(const QString& path);
+    void openRequested(const QString& path);
 
 private:
     QWidget* makeTrigger();

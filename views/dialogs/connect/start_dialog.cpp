@@ -36,33 +36,33 @@ bool hasFiles(const QString& directory)
 }
 
 /// Whether the directory is free, or has the cluster that is wanted.
-bool suits(const QString& directory, const StartPlan& wanted)
+bool suits(const QString& directory, const StartPlan& requested)
 {
     const auto held = clusterIn(directory);
     if (!held) {
         return !hasFiles(directory);
     }
-    return q(held->protocol) == wanted.protocol
-        && (held->nodes == 0 || held->nodes == wanted.nodes);
+    return q(held->protocol) == requested.protocol
+        && (held->nodes == 0 || held->nodes == requested.nodes);
 }
 
 /// "cluster-paxos-5" beside "cluster", or beside a directory that was named in this way.
-QString directoryFor(const QString& home, const StartPlan& wanted)
+QString directoryFor(const QString& home, const StartPlan& requested)
 {
     const auto held = clusterIn(home);
-    if (!held || suits(home, wanted)) {
+    if (!held || suits(home, requested)) {
         return home;
     }
     auto stem = home;
     stem.remove(QRegularExpression(
         QStringLiteral("-%1(-[0-9]+)*$").arg(QRegularExpression::escape(q(held->protocol)))));
-    if (clusterIn(stem) && suits(stem, wanted)) {
+    if (clusterIn(stem) && suits(stem, requested)) {
         return stem;
     }
-    stem += u'-' + wanted.protocol;
-    stem += wanted.nodes == 0 ? QString() : QStringLiteral("-%1").arg(wanted.nodes);
+    stem += u'-' + requested.protocol;
+    stem += requested.nodes == 0 ? QString() : QStringLiteral("-%1").arg(requested.nodes);
     auto directory = stem;
-    for (int number = 2; !suits(directory, wanted); ++number) {
+    for (int number = 2; !suits(directory, requested); ++number) {
         directory = stem + QStringLiteral("-%1").arg(number);
     }
     return directory;
@@ -178,9 +178,9 @@ SystemForm* StartDialog::chosenSystem() const
 void StartDialog::start()
 {
     if (const auto* system = chosenSystem(); system == nullptr) {
-        emit wanted(plan());
+        emit clusterRequested(plan());
     } else if (const auto chosen = system->plan()) {
-        emit systemWanted(*chosen, system->line());
+        emit systemRequested(*chosen, system->line());
     }
     accept();
 }
@@ -238,11 +238,11 @@ void StartDialog::check()
     }
     m_what->setText(tr("Runs real processes on this machine, with real sockets and disks. When you "
                        "open another run or close the window, they stop and their data is kept."));
-    const auto wanted = plan();
-    const auto& directory = wanted.directory;
-    const bool full = !suits(directory, wanted);
+    const auto requested = plan();
+    const auto& directory = requested.directory;
+    const bool full = !suits(directory, requested);
     const bool again = !full && hasFiles(directory);
-    m_nodes->setEnabled(wanted.nodes != 0);
+    m_nodes->setEnabled(requested.nodes != 0);
     const bool absolute = QDir::isAbsolutePath(directory);
     m_note->setText(
         again      ? tr("The cluster in this directory is restarted with its data.")

@@ -46,8 +46,8 @@ public:
     [[nodiscard]] StartPlan plan() const;
 
 signals:
-    void wanted(const StartPlan& plan);
-    void systemWanted(const real::systems::SystemPlan& plan, const QString& line);
+    void clusterRequested(const StartPlan& plan);
+    void systemRequested(const real::systems::SystemPlan& plan, const QString& line);
 
 private:
     void makeOwnForm(const StartPlan& last);

@@ -69,7 +69,7 @@ FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& 
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_start, &QPushButton::clicked, this, &FindDialog::startOrStop);
     connect(m_watch, &QPushButton::clicked, this,
-            [this] { emit wanted(q(m_findings->list.front().scenario)); });
+            [this] { emit runRequested(q(m_findings->list.front().scenario)); });
     connect(&m_tick, &QTimer::timeout, this,
             [this] { m_bar->setValue(static_cast<int>(m_share * 100)); });
 }

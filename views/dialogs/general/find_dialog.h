@@ -35,7 +35,7 @@ public:
 
 signals:
     /// The user wants to watch the shrunk run.
-    void wanted(const QString& scenario);
+    void runRequested(const QString& scenario);
 
 private:
     QLayout* makeBudget();

@@ -146,7 +146,7 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
     m_start->setDefault(true);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(buttons, &QDialogButtonBox::helpRequested, this, &ProgramDialog::helpWanted);
+    connect(buttons, &QDialogButtonBox::helpRequested, this, &ProgramDialog::helpRequested);
     fillIn(QStringLiteral("cluster program command=\"python3 broadcast_once.py\" "
                           "workload=broadcast nodes=5 rate=4 time=2m latency=50ms seed=1"));
     fillIn(last);

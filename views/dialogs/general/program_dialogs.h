@@ -51,7 +51,7 @@ public:
     [[nodiscard]] const std::optional<real::programs::ProgramPlan>& plan() const { return m_plan; }
 
 signals:
-    void helpWanted();
+    void helpRequested();
 
 private:
     QLayout* makeForm();

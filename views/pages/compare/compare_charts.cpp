@@ -70,7 +70,7 @@ void CompareCharts::addPanel(const Topic& topic)
     connect(m_log, &QToolButton::toggled, panel, &Panel::setLog);
     connect(panel, &Panel::picked, this, &CompareCharts::picked);
     connect(panel, &Panel::statusReported, this, &CompareCharts::statusReported);
-    connect(panel, &Panel::exportWanted, this, [this, panel] { emit exportWanted(panel); });
+    connect(panel, &Panel::exportRequested, this, [this, panel] { emit exportRequested(panel); });
     connect(panel, &Panel::closed, this, [this, panel] {
         std::erase(m_panels, panel);
         panel->deleteLater();

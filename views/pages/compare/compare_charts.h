@@ -42,7 +42,7 @@ signals:
 
     /// The result of a chart's command.
     void statusReported(const QString& sentence);
-    void exportWanted(lightcone::panels::charts::Panel* chart);
+    void exportRequested(lightcone::panels::charts::Panel* chart);
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -164,7 +164,7 @@ void CompareColumn::addFigures()
                   rating(static_cast<double>(one.count()), static_cast<double>(other.count()),
                          Better::Less));
     };
-    if (left.totals.wanted + right.totals.wanted > 0) {
+    if (left.totals.submitted + right.totals.submitted > 0) {
         time(tr("outage"), left.totals.unavailableTime, right.totals.unavailableTime);
         count(tr("succeeded"), left.totals.succeeded(), right.totals.succeeded(), Better::More);
     }

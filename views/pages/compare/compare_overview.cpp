@@ -106,12 +106,12 @@ void CompareOverview::wheelEvent(QWheelEvent* event)
     if (delta.x() != 0 || event->modifiers().testFlag(Qt::ShiftModifier)) {
         const auto by =
             times(m_span.to - m_span.from, -(delta.x() + delta.y()) / shown.plotWidth());
-        emit spanWanted(m_span.from + by, m_span.to + by);
+        emit spanRequested(m_span.from + by, m_span.to + by);
         return;
     }
     const auto around = std::clamp(shown.at(event->position().x()), m_span.from, m_span.to);
     const double factor = std::pow(0.998, delta.y());
-    emit spanWanted(around - times(around - m_span.from, factor),
+    emit spanRequested(around - times(around - m_span.from, factor),
                     around + times(m_span.to - around, factor));
 }
 

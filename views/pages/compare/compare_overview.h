@@ -39,7 +39,7 @@ signals:
     void opened();
 
     /// The user has zoomed or scrolled.
-    void spanWanted(lightcone::Instant from, lightcone::Instant to);
+    void spanRequested(lightcone::Instant from, lightcone::Instant to);
 
 protected:
     bool event(QEvent* event) override;

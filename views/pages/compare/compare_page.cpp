@@ -81,12 +81,12 @@ void ComparePage::addLeaveButtons()
     if (m_compared->whatIf) {
         auto* seeds = new QPushButton(tr("Try both with many seeds"), m_column);
         seeds->setObjectName("seeds");
-        connect(seeds, &QPushButton::clicked, this, &ComparePage::seedsWanted);
+        connect(seeds, &QPushButton::clicked, this, &ComparePage::seedsRequested);
         m_column->foot().addWidget(seeds);
         auto* keep = new QPushButton(tr("Keep the what-if"), m_column);
         keep->setObjectName("keep");
         keep->setToolTip(tr("Saves the what-if as a branch of this run, and switches to it"));
-        connect(keep, &QPushButton::clicked, this, &ComparePage::keepWanted);
+        connect(keep, &QPushButton::clicked, this, &ComparePage::keepBranchRequested);
         row->addWidget(keep);
     }
     auto* back =
@@ -106,7 +106,7 @@ void ComparePage::connectSides()
         connect(&side->overview(), &CompareOverview::opened, this,
                 [this] { setView(CompareView::Messages); });
         for (auto* each : m_sides) {
-            connect(&side->overview(), &CompareOverview::spanWanted, &each->overview(),
+            connect(&side->overview(), &CompareOverview::spanRequested, &each->overview(),
                     &CompareOverview::setSpan);
         }
         connect(&side->timeline(), &panels::timeline::Canvas::shownChanged, this,
@@ -122,7 +122,7 @@ void ComparePage::connectSides()
     });
     connect(m_charts, &CompareCharts::picked, this, &ComparePage::choose);
     connect(m_charts, &CompareCharts::statusReported, m_status, &QLabel::setText);
-    connect(m_charts, &CompareCharts::exportWanted, this, &ComparePage::exportWanted);
+    connect(m_charts, &CompareCharts::exportRequested, this, &ComparePage::exportRequested);
     connect(&m_theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
@@ -203,13 +203,13 @@ void ComparePage::matchScales()
         second.underMouse() || (second.hasFocus() && !m_sides[0]->timeline().underMouse());
     const auto& leader = m_sides[secondLeads ? 1 : 0]->timeline();
     auto& follower = m_sides[secondLeads ? 0 : 1]->timeline();
-    const std::pair wanted(leader.scale().first, leader.scale().nanosecondsPerPixel);
+    const std::pair requested(leader.scale().first, leader.scale().nanosecondsPerPixel);
     if (leader.showsSteps() || follower.showsSteps()
-        || std::exchange(m_sharedScale, wanted) == wanted) {
+        || std::exchange(m_sharedScale, requested) == requested) {
         return;
     }
-    follower.zoom(follower.scale().gutter, wanted.second / follower.scale().nanosecondsPerPixel);
-    follower.pan(follower.scale().x(wanted.first) - leader.scale().gutter);
+    follower.zoom(follower.scale().gutter, requested.second / follower.scale().nanosecondsPerPixel);
+    follower.pan(follower.scale().x(requested.first) - leader.scale().gutter);
 }
 
 /// Each run shows its own event, although they happen at different times.

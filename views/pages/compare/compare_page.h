@@ -54,9 +54,9 @@ public:
 
 signals:
     /// The user wants the what-if as a branch.
-    void keepWanted();
-    void seedsWanted();
-    void exportWanted(lightcone::panels::charts::Panel* chart);
+    void keepBranchRequested();
+    void seedsRequested();
+    void exportRequested(lightcone::panels::charts::Panel* chart);
 
 protected:
     bool event(QEvent* event) override;

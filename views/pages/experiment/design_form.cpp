@@ -199,9 +199,9 @@ void DesignForm::addLines()
 void DesignForm::propose(std::size_t which)
 {
     const auto& row = m_rows.at(which);
-    auto wanted = m_design;
-    wanted.takesProposal = wanted.takesProposal && m_keepsProposal;
-    m_variables = m_context.engine.variablesOf(wanted, *m_cluster);
+    auto requested = m_design;
+    requested.takesProposal = requested.takesProposal && m_keepsProposal;
+    m_variables = m_context.engine.variablesOf(requested, *m_cluster);
     const auto chosen = std::ranges::find(m_variables, row.setting->currentData().toString(),
                                           [](const auto& each) { return q(each.card.name); });
     if (chosen == m_variables.end()) {

@@ -141,14 +141,14 @@ QLayout* ExperimentPage::makeButtons()
         return button;
     };
     m_more = add("more", {}, 1, [this] { goOn(); });
-    m_save = add("save", tr("Save…"), 1, [this] { emit fileWanted(false); });
+    m_save = add("save", tr("Save…"), 1, [this] { emit saveRequested(false); });
     m_save->setShortcut(QKeySequence::Save);
-    m_export = add("export", tr("Export…"), 1, [this] { emit fileWanted(true); });
+    m_export = add("export", tr("Export…"), 1, [this] { emit saveRequested(true); });
     add("close", tr("Close"), 1, [this] { close(); });
     m_adopt = add("adopt", {}, 2, [this] {
         if (const auto run = favourite()) {
             const auto& made = m_results->experiment;
-            emit runWanted(q(m_context.engine.freeScenarioOf(made, *run)),
+            emit runRequested(q(m_context.engine.freeScenarioOf(made, *run)),
                            q(m_context.engine.caseText(made, made.caseOf(*run), m_context.say)),
                            true);
         }
@@ -254,7 +254,7 @@ void ExperimentPage::goOn()
         m_runner.stop();
         return;
     }
-    if (const auto& made = m_results->experiment; m_results->outcome.done == m_results->outcome.wanted) {
+    if (const auto& made = m_results->experiment; m_results->outcome.done == m_results->outcome.requested) {
         m_form->setSeeds(
             std::min(2 * made.design.seeds, search::experiment::maxRuns / made.cases.size()));
     }
@@ -275,10 +275,10 @@ void ExperimentPage::refresh()
     m_table->setVisible(isTable);
     m_key->setText(isTable ? tr("Click a row to select its worst run") : q(m_chart->shown().key));
     m_progress->setVisible(m_isRunning);
-    m_progress->setMaximum(m_results ? static_cast<int>(m_results->outcome.wanted) : 1);
+    m_progress->setMaximum(m_results ? static_cast<int>(m_results->outcome.requested) : 1);
     m_progress->setValue(m_results ? static_cast<int>(m_results->outcome.done) : 0);
     m_more->setText(m_isRunning ? tr("Stop")
-                        : m_results && m_results->outcome.done < m_results->outcome.wanted
+                        : m_results && m_results->outcome.done < m_results->outcome.requested
                         ? tr("Continue")
                         : tr("More seeds"));
     m_more->setEnabled(m_isRunning || m_results);
@@ -304,7 +304,7 @@ void ExperimentPage::showTelling()
                   : !m_results ? tr("Starting…")
                              : tr("%1 of %2 runs…")
                                    .arg(common::run::Wording::count(m_results->outcome.done),
-                                        common::run::Wording::count(m_results->outcome.wanted)));
+                                        common::run::Wording::count(m_results->outcome.requested)));
     showIfAny(*m_remarks, remarks.join(u'\n'));
     showIfAny(*m_checks, isBroken ? QString() : q(reported.checks));
     showIfAny(*m_method, q(reported.method + "\n" + reported.assumptions).trimmed());
@@ -377,7 +377,7 @@ void ExperimentPage::select(std::optional<std::size_t> run)
 void ExperimentPage::openSelected()
 {
     if (const auto run = selected()) {
-        emit runWanted(q(m_context.engine.scenarioOf(m_results->experiment, *run)),
+        emit runRequested(q(m_context.engine.scenarioOf(m_results->experiment, *run)),
                        q(m_context.engine.runText(*m_results, *run, m_context.say)), false);
     }
 }

@@ -36,8 +36,8 @@ public:
 signals:
     void studied(const lightcone::pages::experiment::ResultsPtr& study);
     /// plays: it has no end, and people go on with it.
-    void runWanted(const QString& scenario, const QString& name, bool plays);
-    void fileWanted(bool ofResult);
+    void runRequested(const QString& scenario, const QString& name, bool plays);
+    void saveRequested(bool ofResult);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

@@ -183,7 +183,7 @@ void MitigationPage::addRow(QGridLayout& grid, const search::experiment::Mitigat
         open->setProperty("primary", mitigation == m_search->found->winner());
         connect(open, &QPushButton::clicked, this,
                 [this, scenario = q(mitigation->scenario), name = q(text.label)] {
-                    emit runWanted(scenario, name);
+                    emit runRequested(scenario, name);
                 });
         grid.addWidget(open, row, static_cast<int>(text.cells.size()) + 1);
     }

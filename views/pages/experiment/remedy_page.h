@@ -29,7 +29,7 @@ public:
     [[nodiscard]] bool settled() const;
 
 signals:
-    void runWanted(const QString& scenario, const QString& name);
+    void runRequested(const QString& scenario, const QString& name);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

@@ -41,7 +41,7 @@ Result<void> ExperimentRunner::advance(Order& order)
     }
     study.outcome =
         m_engine.outcomeOf(study.experiment, study.samples, search::experiment::CompareCases::NotYet);
-    if (isStopped() || study.outcome.done == study.outcome.wanted) {
+    if (isStopped() || study.outcome.done == study.outcome.requested) {
         study.outcome =
             m_engine.outcomeOf(study.experiment, study.samples, search::experiment::CompareCases::Now);
     }

@@ -101,7 +101,7 @@ Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Playe
     connect(m_continue, &QPushButton::clicked, this, &Panel::press);
     connect(m_back, &QPushButton::clicked, &player, &Player::goBack);
     connect(m_next, &QPushButton::clicked, this,
-            [this] { m_player.phase() == Player::Phase::Over ? goOn() : emit nextWanted(); });
+            [this] { m_player.phase() == Player::Phase::Over ? goOn() : emit nextLessonRequested(); });
     connect(m_automatic, &QCheckBox::toggled, &player, &Player::setAutomatic);
     connect(m_explore, &QPushButton::clicked, this, [this] { leaveLesson(m_player, m_run); });
     connect(m_choices, &Choices::chosen, this,
@@ -217,7 +217,7 @@ void Panel::goOn()
     if (!beyond || m_player.isOnItsWay()) {
         m_player.goOn();
     } else if (m_playing) {
-        emit pauseWanted();
+        emit pauseRequested();
     } else if (m_run.takesActs()) {
         m_player.playOn();
     }
@@ -231,7 +231,7 @@ void Panel::press()
     } else if (m_lesson.nextPath.isEmpty()) {
         leaveLesson(m_player, m_run);
     } else {
-        emit nextWanted();
+        emit nextLessonRequested();
     }
 }
 
@@ -366,12 +366,12 @@ void Panel::say(const QString& text)
 /// the earlier text is scrolled away.
 void Panel::arrange()
 {
-    const int wanted = m_offers->isEmpty() ? 0 : m_offers->heightForWidth(m_scroll->width());
-    m_offerScroll->setVisible(wanted > 0);
+    const int requested = m_offers->isEmpty() ? 0 : m_offers->heightForWidth(m_scroll->width());
+    m_offerScroll->setVisible(requested > 0);
     // A bar that is not needed would narrow the buttons until they wrap and need it.
-    m_offerScroll->setVerticalScrollBarPolicy(wanted > height() / 2 ? Qt::ScrollBarAsNeeded
+    m_offerScroll->setVerticalScrollBarPolicy(requested > height() / 2 ? Qt::ScrollBarAsNeeded
                                                                     : Qt::ScrollBarAlwaysOff);
-    m_offerScroll->setFixedHeight(std::clamp(wanted, 0, height() / 2));
+    m_offerScroll->setFixedHeight(std::clamp(requested, 0, height() / 2));
     if (!std::exchange(m_scrolls, false)) {
         return;
     }
@@ -390,11 +390,11 @@ void Panel::arrange()
 void Panel::follow(const QString& link)
 {
     if (link == QStringLiteral("event") && m_player.stop() != nullptr) {
-        emit eventWanted(m_player.stop()->at);
+        emit eventRequested(m_player.stop()->at);
     } else if (link == QStringLiteral("start")) {
-        emit againWanted();
+        emit restartRequested();
     } else if (link == QStringLiteral("twin")) {
-        emit twinWanted();
+        emit twinRequested();
     } else {
         m_player.follow(link.toStdString());
         if (m_player.asksNow()) {

@@ -48,11 +48,11 @@ public:
 
 signals:
     /// The person wants to see what decided a question.
-    void eventWanted(lightcone::EventId event);
-    void nextWanted();
-    void againWanted();
-    void twinWanted();
-    void pauseWanted();
+    void eventRequested(lightcone::EventId event);
+    void nextLessonRequested();
+    void restartRequested();
+    void twinRequested();
+    void pauseRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

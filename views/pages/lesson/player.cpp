@@ -54,8 +54,8 @@ Player::Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
 
 Player::~Player()
 {
-    for (auto& wanted : m_wantedJobs) {
-        ++wanted;
+    for (auto& requested : m_requestedJobs) {
+        ++requested;
     }
     m_pool.waitForDone();
 }
@@ -88,10 +88,10 @@ render::Words Player::pictureWords() const
     return words.staged(m_run.staging());
 }
 
-void Player::follow(const std::string& wanted)
+void Player::follow(const std::string& requested)
 {
     setMoves(!m_theme.reducedMotion());
-    const auto acts = lessons::follow(*this, wanted);
+    const auto acts = lessons::follow(*this, requested);
     executeOutput();
     // The first act may begin a branch at the cursor. The others follow it there.
     for (auto at = m_sharedCursor.event(); const auto& line : acts) {
@@ -140,7 +140,7 @@ void Player::executeOutput()
         const QScopedValueRollback executes(m_executes, true);
         hasChanged = hasChanged || output.changed;
         for (const auto kind : {LessonJob::Kind::Checking, LessonJob::Kind::Comparing}) {
-            m_wantedJobs.at(static_cast<std::size_t>(kind)) = wantedJob(kind);
+            m_requestedJobs.at(static_cast<std::size_t>(kind)) = requestedJob(kind);
         }
         for (const auto& command : output.commands) {
             execute(command);
@@ -169,10 +169,10 @@ void Player::execute(const lessons::LessonCommand& command)
     using Kind = lessons::LessonCommand::Kind;
     switch (command.kind) {
     case Kind::StartPlayback:
-        emit playWanted();
+        emit playRequested();
         break;
     case Kind::StopPlayback:
-        emit pauseWanted();
+        emit pauseRequested();
         break;
     case Kind::HideAfter:
         m_run.hideAfter(command.event, command.instant);
@@ -198,7 +198,7 @@ void Player::start(LessonJob job)
     m_pool.start([this, job = std::move(job)] {
         Progress progress;
         progress.cancelled = [&] {
-            return m_wantedJobs.at(static_cast<std::size_t>(job.kind)) != job.number;
+            return m_requestedJobs.at(static_cast<std::size_t>(job.kind)) != job.number;
         };
         QMetaObject::invokeMethod(
             this,

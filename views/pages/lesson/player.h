@@ -44,7 +44,7 @@ public:
     /// Those of the pictures, with their stage.
     [[nodiscard]] render::Words pictureWords() const;
     /// Does what an entry of the column says.
-    void follow(const std::string& wanted);
+    void follow(const std::string& requested);
 
     void tell() { input(&Machine::tell); }
     void skipTo(const lessons::Bookmark& to) { input(&Machine::skipTo, to); }
@@ -99,8 +99,8 @@ signals:
     /// skipping() or read() has changed.
     void ticked();
     /// The run shall play from the cursor on.
-    void playWanted();
-    void pauseWanted();
+    void playRequested();
+    void pauseRequested();
 
 private:
     template <class Input, class... Arguments>
@@ -125,7 +125,7 @@ private:
     bool m_executes = false; ///< what the run and the cursor signal now is the machine's own doing
     QTimer m_timer;
     QElapsedTimer m_sinceTick;
-    std::array<std::atomic<std::uint64_t>, 2> m_wantedJobs{};
+    std::array<std::atomic<std::uint64_t>, 2> m_requestedJobs{};
     QThreadPool m_pool;
 };
 

@@ -66,7 +66,7 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     row->addWidget(m_close);
     column->addLayout(row);
     column->addWidget(m_choices);
-    connect(m_return, &QPushButton::clicked, this, &Strip::returnWanted);
+    connect(m_return, &QPushButton::clicked, this, &Strip::returnRequested);
     connect(m_previous, &QToolButton::clicked, this, [this] {
         m_closed = {};
         m_player.goTo(m_player.stopIndex() - 1);

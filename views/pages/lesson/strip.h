@@ -21,7 +21,7 @@ public:
 
 signals:
     /// The person wants to go on with the lesson.
-    void returnWanted();
+    void returnRequested();
     /// A question was answered: the previous widget may have the focus again.
     void answered();
 

@@ -95,7 +95,7 @@ QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
             .arg(m_theme.colour(color).name(), m_theme.colour(ColorRole::Cursor).name()));
     connect(chip, &QPushButton::clicked, this, [this, event = target.event] {
         if (event) {
-            emit eventWanted(event);
+            emit eventRequested(event);
         }
     });
     return chip;

@@ -34,7 +34,7 @@ public:
     void setContent(Content content);
 
 signals:
-    void eventWanted(EventId event);
+    void eventRequested(EventId event);
 
 private:
     void fill();

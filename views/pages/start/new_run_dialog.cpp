@@ -176,7 +176,7 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
         m_settings->setCurrentItem(
             nullptr); // a shortcut leaves the value that is typed in its editor
         if (!showFirstError()) {
-            emit wanted(scenario());
+            emit runRequested(scenario());
         }
     });
     connect(m_regions, &QComboBox::currentIndexChanged, this, &NewRunDialog::propose);

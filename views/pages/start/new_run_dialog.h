@@ -90,7 +90,7 @@ public:
 
 signals:
     /// The dialog stays open until the run has started.
-    void wanted(const QString& scenario);
+    void runRequested(const QString& scenario);
 
 private:
     QLayout* makeForm();

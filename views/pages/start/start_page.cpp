@@ -122,7 +122,7 @@ QWidget* StartPage::makeCourse()
     connect(m_continue, &QPushButton::clicked, this, [this] {
         if (const auto* lesson = next()) {
             emit pathFollowed(nextPath()->id);
-            emit fileWanted(lesson->file);
+            emit fileRequested(lesson->file);
         }
     });
     head->addWidget(m_continue);
@@ -298,7 +298,7 @@ void StartPage::setRecent(const QStringList& files)
         button->setToolTip(plainTip(file));
         // Postponed, because opening a file replaces these buttons.
         connect(
-            button, &QPushButton::clicked, this, [this, file] { emit fileWanted(file); },
+            button, &QPushButton::clicked, this, [this, file] { emit fileRequested(file); },
             Qt::QueuedConnection);
         m_recent->addWidget(button, 0, Qt::AlignLeft);
     }
@@ -349,13 +349,13 @@ void StartPage::takeFocus()
 
 void StartPage::showLessons()
 {
-    const auto* wanted = next();
-    m_continue->setVisible(wanted != nullptr);
-    if (wanted != nullptr) {
+    const auto* requested = next();
+    m_continue->setVisible(requested != nullptr);
+    if (requested != nullptr) {
         const bool begun = std::ranges::any_of(m_paths, [](const Path& each) {
             return std::ranges::any_of(each.lessons, &Lesson::finished);
         });
-        m_continue->setText((begun ? tr("Continue: %1") : tr("Start: %1")).arg(wanted->title));
+        m_continue->setText((begun ? tr("Continue: %1") : tr("Start: %1")).arg(requested->title));
     }
     m_lessons->clear();
     const bool searches = !m_search->text().trimmed().isEmpty();
@@ -495,7 +495,7 @@ void StartPage::keyPressEvent(QKeyEvent* event)
         } else if (!m_search->text().isEmpty()) {
             m_search->clear();
         } else {
-            emit leaveWanted();
+            emit leaveRequested();
         }
         return;
     }
@@ -517,7 +517,7 @@ void StartPage::openLesson(const QTreeWidgetItem* item)
 {
     if (const auto file = item->data(0, fileRole).toString(); !file.isEmpty()) {
         emit pathFollowed(item->data(0, pathRole).toString());
-        emit fileWanted(file);
+        emit fileRequested(file);
     }
 }
 

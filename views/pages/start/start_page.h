@@ -54,10 +54,10 @@ public:
 
 signals:
     /// The person wants to open a lesson or a recent file.
-    void fileWanted(const QString& file);
+    void fileRequested(const QString& file);
     /// Just before fileWanted() for a lesson: the path in which it was chosen.
     void pathFollowed(const QString& id);
-    void leaveWanted();
+    void leaveRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -95,7 +95,7 @@ void Charts::makeHead()
         order();
     });
     connect(m_logScale, &QAction::toggled, this, &Charts::setLog);
-    connect(m_save, &QAction::triggered, this, [this] { emit exportWanted(nullptr); });
+    connect(m_save, &QAction::triggered, this, [this] { emit exportRequested(nullptr); });
     m_more->setObjectName(QStringLiteral("more"));
     m_more->setText(QStringLiteral("⋯"));
     m_more->setToolTip(tr("More chart options"));
@@ -135,11 +135,11 @@ void Charts::makeHead()
 /// Moves buttons without room to a menu.
 void Charts::foldHead()
 {
-    int wanted = m_choice->sizeHint().width() + 2 * Space::small;
+    int requested = m_choice->sizeHint().width() + 2 * Space::small;
     for (const auto* button : m_buttons) {
-        wanted += button->sizeHint().width() + Space::tight;
+        requested += button->sizeHint().width() + Space::tight;
     }
-    const bool room = wanted <= width();
+    const bool room = requested <= width();
     for (auto* button : m_buttons) {
         button->setVisible(room);
     }
@@ -178,13 +178,13 @@ void Charts::restart()
 {
     ++m_version;
     m_survey.reset();
-    choose(m_wanted);
+    choose(m_selectedKeys);
     order();
 }
 
 void Charts::choose(const QStringList& keys)
 {
-    m_wanted = keys;
+    m_selectedKeys = keys;
     std::vector<Topic> topics;
     const auto known = topicsOf(stateShape(), protocol());
     const bool polled =
@@ -241,7 +241,7 @@ void Charts::showTopics(const std::vector<Topic>& topics)
         });
         connect(panel, &Panel::closed, this, [this, panel] { toggle(panel->topic()); });
         connect(panel, &Panel::statusReported, this, &Charts::statusReported);
-        connect(panel, &Panel::exportWanted, this, [this, panel] { emit exportWanted(panel); });
+        connect(panel, &Panel::exportRequested, this, [this, panel] { emit exportRequested(panel); });
         kept.push_back(panel);
     }
     for (auto* panel : m_panels) {

@@ -59,7 +59,7 @@ signals:
     void percentileChosen(double percentile);
     void statusReported(const QString& sentence);
     /// The user wants to export this chart; nullptr: all of them.
-    void exportWanted(lightcone::panels::charts::Panel* chart);
+    void exportRequested(lightcone::panels::charts::Panel* chart);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -87,7 +87,7 @@ private:
     common::run::RunView& m_run;
     Measurer m_surveyor;
     QTimer m_soon; ///< limits the rate of measure requests
-    QStringList m_wanted; ///< the user's choice; empty: none
+    QStringList m_selectedKeys; ///< the user's choice; empty: none
     std::vector<Panel*> m_panels;
     MeasurementsPtr m_survey;
     std::optional<analysis::metrics::Window> m_timeline;

@@ -136,7 +136,7 @@ void Panel::setBand(std::optional<analysis::metrics::Window> band)
 
 void Panel::fillMenu(QMenu& menu)
 {
-    menu.addAction(tr("Export…"), this, &Panel::exportWanted);
+    menu.addAction(tr("Export…"), this, &Panel::exportRequested);
     menu.addAction(tr("Copy the data"), this, [this] {
         m_model->show(m_topic, m_left, m_right);
         QGuiApplication::clipboard()->setText(m_model->csv());

@@ -51,7 +51,7 @@ signals:
     /// The result of a command, in one sentence.
     void statusReported(const QString& sentence);
 
-    void exportWanted();
+    void exportRequested();
 
 protected:
     void contextMenuEvent(QContextMenuEvent* event) override;

@@ -277,9 +277,9 @@ std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::strin
                               {Topic::Kind::Plot, Chart::Messages, {}}};
     const auto all = topicsOf(state, protocol);
     std::size_t gauges = 0;
-    const auto take = [&](auto wanted) {
+    const auto take = [&](auto requested) {
         for (const auto& topic : all) {
-            if (topic.kind == Topic::Kind::Gauge && gauges < usualGauges && wanted(topic.gauge)) {
+            if (topic.kind == Topic::Kind::Gauge && gauges < usualGauges && requested(topic.gauge)) {
                 topics.push_back(topic);
                 ++gauges;
             }
@@ -303,9 +303,9 @@ std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::stri
     using describe::Facet;
     const auto all = topicsOf(state, protocol);
     std::vector<Topic> topics;
-    const auto take = [&](auto wanted) {
+    const auto take = [&](auto requested) {
         std::ranges::copy_if(all, std::back_inserter(topics), [&](const Topic& topic) {
-            return topic.kind == Topic::Kind::Gauge && wanted(topic.gauge);
+            return topic.kind == Topic::Kind::Gauge && requested(topic.gauge);
         });
     };
     take([](const Gauge& gauge) { return gauge.facet == Facet::Epoch; });

@@ -151,7 +151,7 @@ void EpisodeList::makePresent(QVBoxLayout& column)
     m_checks->setFocusPolicy(Qt::TabFocus);
     m_checks->setCursor(Qt::PointingHandCursor);
     m_checks->hide();
-    connect(m_checks, &QToolButton::clicked, this, &EpisodeList::checksWanted);
+    connect(m_checks, &QToolButton::clicked, this, &EpisodeList::checksRequested);
     auto* block = new QVBoxLayout;
     block->setContentsMargins(Space::wide, Space::tight, Space::wide, 0);
     block->setSpacing(2);
@@ -219,14 +219,14 @@ void EpisodeList::addRow()
         label->setFocusPolicy(Qt::NoFocus); // it gets the focus only in the current row
     }
     connect(row, &EpisodeRow::chosen, this, [this, place] { choose(place); });
-    connect(row, &EpisodeRow::messagesWanted, this, [this, place] {
+    connect(row, &EpisodeRow::messagesRequested, this, [this, place] {
         if (const auto* episode = episodeOf(place)) {
             goTo(place, *episode, explain::episodes::focusOf(*episode, *m_run.trace()).event);
         }
     });
     connect(row, &EpisodeRow::lineChosen, this,
             [this, place](std::size_t line) { chooseLine(place, line); });
-    connect(row, &EpisodeRow::requestWanted, this, [this, place] {
+    connect(row, &EpisodeRow::openRequestClicked, this, [this, place] {
         const auto* incident = incidentOf(place);
         const auto* episode = episodeOf(place);
         if (incident != nullptr && incident->typical) {
@@ -239,13 +239,13 @@ void EpisodeList::addRow()
             m_run.selection().pick(*pick);
         }
     });
-    connect(row, &EpisodeRow::copyWanted, this, [this, place] {
+    connect(row, &EpisodeRow::copyRequested, this, [this, place] {
         incidentOf(place) != nullptr ? selectRow(place) : choose(place);
-        emit copyWanted();
+        emit copyRequested();
     });
-    connect(row, &EpisodeRow::whatIfWanted, this, [this, place] {
+    connect(row, &EpisodeRow::whatIfRequested, this, [this, place] {
         if (const auto act = undoableActOf(place)) {
-            emit whatIfWanted(act);
+            emit whatIfRequested(act);
         }
     });
     connect(row, &EpisodeRow::mitigationsRequested, this, [this, place] {
@@ -254,9 +254,9 @@ void EpisodeList::addRow()
             emit mitigationsRequested(*incident);
         }
     });
-    connect(row, &EpisodeRow::rerunWanted, this, [this, place](EventId act) {
+    connect(row, &EpisodeRow::rerunRequested, this, [this, place](EventId act) {
         if (incidentOf(place) != nullptr && m_canUndo(act)) {
-            emit whatIfWanted(act);
+            emit whatIfRequested(act);
         }
     });
 }
@@ -460,7 +460,7 @@ void EpisodeList::goTo(std::size_t row, const explain::episodes::Episode& shown,
     const auto at = m_run.timeOf(step);
     m_run.cursor().setEvent(step, at);
     if (hasFigure && focus.from <= at && at <= focus.to) {
-        emit messagesWanted(focus.from, focus.to);
+        emit messagesRequested(focus.from, focus.to);
     }
     invalidate();
 }

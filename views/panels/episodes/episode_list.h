@@ -40,11 +40,11 @@ public:
     [[nodiscard]] bool settled() const { return !m_stale || !isVisible(); }
 
 signals:
-    void messagesWanted(lightcone::Instant from, lightcone::Instant to);
-    void whatIfWanted(lightcone::EventId act);
+    void messagesRequested(lightcone::Instant from, lightcone::Instant to);
+    void whatIfRequested(lightcone::EventId act);
     void mitigationsRequested(const lightcone::explain::incidents::Incident& incident);
-    void checksWanted();
-    void copyWanted(); ///< of the selected episode
+    void checksRequested();
+    void copyRequested(); ///< of the selected episode
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

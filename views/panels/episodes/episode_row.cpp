@@ -136,10 +136,10 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     grid->addWidget(m_messages, 6, 0, 1, 2, Qt::AlignLeft);
     grid->addWidget(m_whatIf, 7, 0, 1, 2, Qt::AlignLeft);
     grid->addWidget(m_copy, 8, 0, 1, 2, Qt::AlignLeft);
-    connect(m_copy, &QToolButton::clicked, this, &EpisodeRow::copyWanted);
-    connect(m_request, &QToolButton::clicked, this, &EpisodeRow::requestWanted);
-    connect(m_messages, &QToolButton::clicked, this, &EpisodeRow::messagesWanted);
-    connect(m_whatIf, &QToolButton::clicked, this, &EpisodeRow::whatIfWanted);
+    connect(m_copy, &QToolButton::clicked, this, &EpisodeRow::copyRequested);
+    connect(m_request, &QToolButton::clicked, this, &EpisodeRow::openRequestClicked);
+    connect(m_messages, &QToolButton::clicked, this, &EpisodeRow::messagesRequested);
+    connect(m_whatIf, &QToolButton::clicked, this, &EpisodeRow::whatIfRequested);
 }
 
 QString EpisodeRow::linkTo(const QString& target, const QString& html, ColorRole color) const
@@ -154,9 +154,9 @@ void EpisodeRow::follow(const QString& link)
     if (link.startsWith(u'l')) {
         emit lineChosen(number);
     } else if (link.startsWith(u'a')) {
-        emit rerunWanted(EventId(number));
+        emit rerunRequested(EventId(number));
     } else if (link.startsWith(u'r')) {
-        emit requestWanted();
+        emit openRequestClicked();
     } else {
         m_unfolded = !m_unfolded;
         showSteps();

@@ -42,13 +42,13 @@ public:
 
 signals:
     void chosen();
-    void messagesWanted();
+    void messagesRequested();
     void lineChosen(std::size_t line);
-    void whatIfWanted();
+    void whatIfRequested();
     void mitigationsRequested();
-    void rerunWanted(lightcone::EventId act);
-    void requestWanted();
-    void copyWanted();
+    void rerunRequested(lightcone::EventId act);
+    void openRequestClicked();
+    void copyRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

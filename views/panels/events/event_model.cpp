@@ -151,10 +151,10 @@ std::optional<double> EventModel::progress() const
     if (!m_question) {
         return std::nullopt;
     }
-    const auto wanted = m_search.wanted();
-    return m_rows->checked >= wanted
+    const auto requested = m_search.targetCount();
+    return m_rows->checked >= requested
         ? std::nullopt
-        : std::optional(static_cast<double>(m_rows->checked) / static_cast<double>(wanted));
+        : std::optional(static_cast<double>(m_rows->checked) / static_cast<double>(requested));
 }
 
 EventId EventModel::eventAt(int row) const

@@ -106,7 +106,7 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
             return now.isEmpty() ? question : QStringLiteral("(%1) %2 %3").arg(now, word, question);
         };
         const auto add = [&](const QString& text, const QString& filter) {
-            menu.addAction(text, this, [this, filter] { emit filterWanted(filter); });
+            menu.addAction(text, this, [this, filter] { emit filterRequested(filter); });
         };
         menu.addSection(question);
         add(tr("Apply as filter"), question);
@@ -119,7 +119,7 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
         menu.addSeparator();
     }
     if (!now.isEmpty()) {
-        menu.addAction(tr("Show all events"), this, [this] { emit filterWanted({}); });
+        menu.addAction(tr("Show all events"), this, [this] { emit filterRequested({}); });
     }
     const auto cell = index.data().toString();
     const auto line = m_list->rowText(index.row());

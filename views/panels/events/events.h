@@ -29,7 +29,7 @@ public:
 
 signals:
     /// The user has chosen a filter from the context menu; empty: none.
-    void filterWanted(const QString& question);
+    void filterRequested(const QString& question);
 
 private:
     void follow();

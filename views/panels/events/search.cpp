@@ -25,7 +25,7 @@ void Search::start(const analysis::query::Query& question, const trace::TracePtr
                    std::uint64_t events)
 {
     stop();
-    m_wanted = events;
+    m_targetCount = events;
     m_thread = std::thread([this, question, trace] { work(question, trace); });
 }
 
@@ -33,7 +33,7 @@ void Search::grow(std::uint64_t events)
 {
     {
         const std::scoped_lock lock(m_mutex);
-        m_wanted = events;
+        m_targetCount = events;
     }
     m_wake.notify_one();
 }
@@ -53,7 +53,7 @@ void Search::stop()
     m_stop = false;
     m_progressQueued = false;
     m_found.clear();
-    m_wanted = 0;
+    m_targetCount = 0;
     m_checkedCount = 0;
     m_problem.clear();
 }
@@ -73,10 +73,10 @@ std::string Search::problem() const
     return m_problem;
 }
 
-std::uint64_t Search::wanted() const
+std::uint64_t Search::targetCount() const
 {
     const std::scoped_lock lock(m_mutex);
-    return m_wanted;
+    return m_targetCount;
 }
 
 void Search::work(analysis::query::Query question, trace::TracePtr trace)
@@ -87,11 +87,11 @@ void Search::work(analysis::query::Query question, trace::TracePtr trace)
         std::uint64_t until = 0;
         {
             std::unique_lock lock(m_mutex);
-            m_wake.wait(lock, [&] { return m_stop || filter.processedCount() < m_wanted; });
+            m_wake.wait(lock, [&] { return m_stop || filter.processedCount() < m_targetCount; });
             if (m_stop) {
                 return;
             }
-            until = std::min(m_wanted, filter.processedCount() + chunk);
+            until = std::min(m_targetCount, filter.processedCount() + chunk);
         }
         while (filter.processedCount() < until) {
             if (filter.next()) {

@@ -43,7 +43,7 @@ public:
     [[nodiscard]] std::string problem() const;
 
     /// The number of events that should be evaluated.
-    [[nodiscard]] std::uint64_t wanted() const;
+    [[nodiscard]] std::uint64_t targetCount() const;
     [[nodiscard]] bool isRunning() const { return m_thread.joinable(); }
 
 signals:
@@ -57,7 +57,7 @@ private:
     mutable std::mutex m_mutex;
     std::condition_variable m_wake;
     std::vector<std::uint64_t> m_found;
-    std::uint64_t m_wanted = 0;
+    std::uint64_t m_targetCount = 0;
     std::uint64_t m_checkedCount = 0;
     std::string m_problem;
     bool m_stop = false;

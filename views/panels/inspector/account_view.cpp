@@ -64,15 +64,15 @@ void AccountView::showEvent(QShowEvent* event)
 
 void AccountView::order()
 {
-    const std::pair wanted(*m_topic, EventId(m_run.events()));
-    const auto& topic = wanted.first;
-    if (!isVisible() || wanted == *m_ordered || (m_rest.isActive() && m_isPlaying)
+    const std::pair requested(*m_topic, EventId(m_run.events()));
+    const auto& topic = requested.first;
+    if (!isVisible() || requested == *m_ordered || (m_rest.isActive() && m_isPlaying)
         || !m_run.has(std::max({topic.message, topic.step, topic.now}))) {
         return;
     }
-    *m_ordered = wanted;
+    *m_ordered = requested;
     m_rest.start();
-    Order made{topic, m_run.trace(), m_run.states(), wanted.second};
+    Order made{topic, m_run.trace(), m_run.states(), requested.second};
     common::run::Wording::translate(made.words, made.trace->about().card.id);
     m_worker.order(std::move(made));
 }
@@ -206,7 +206,7 @@ void AccountView::follow(const QString& link)
         m_showsContent = !m_showsContent;
         write();
     } else if (line.link == Account::Link::Rule) {
-        emit ruleWanted(q(line.rule));
+        emit ruleRequested(q(line.rule));
     } else if (m_run.has(line.event)) {
         if (line.link == Account::Link::Event) {
             const auto& event = (*m_run.trace())[line.event];

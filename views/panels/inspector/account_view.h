@@ -42,7 +42,7 @@ public:
     void setPlaying(bool plays) { m_isPlaying = plays; }
 
 signals:
-    void ruleWanted(const QString& name);
+    void ruleRequested(const QString& name);
     /// The user has followed a link to another step or message.
     void moved();
 

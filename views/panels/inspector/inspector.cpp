@@ -229,13 +229,13 @@ void Inspector::build()
 bool Inspector::follow()
 {
     const bool plays = m_run.snapshot().running || m_account->isPlaying();
-    auto wanted = plays ? NodeId{} : m_followed;
+    auto requested = plays ? NodeId{} : m_followed;
     const auto event = m_cursor.event();
     if (!plays && event && event.value <= m_run.events()) {
         const auto at = (*m_run.trace())[event].node;
-        wanted = at && !isClient(at) ? at : wanted;
+        requested = at && !isClient(at) ? at : requested;
     }
-    return std::exchange(m_followed, wanted) != wanted;
+    return std::exchange(m_followed, requested) != requested;
 }
 
 NodeId Inspector::node() const

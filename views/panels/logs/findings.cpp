@@ -312,17 +312,17 @@ void Findings::follow(const QUrl& url)
     const auto what = url.scheme();
     const auto number = url.path().toULongLong();
     if (what == u"event" && m_digester.digest() && number > 0 && number <= m_run.events()) {
-        emit eventWanted(EventId(number));
+        emit eventRequested(EventId(number));
     } else if (what == u"topic" && number < m_topics.size()) {
         turnTopic(m_topics[number]);
     } else if (what == u"episodes") {
-        emit filterWanted(QStringLiteral("kind == say"));
+        emit filterRequested(QStringLiteral("kind == say"));
     } else if (what == u"unread") {
-        emit unreadWanted();
+        emit unparsedLinesRequested();
     } else if (what == u"mapping") {
-        emit mappingWanted();
+        emit mappingRequested();
     } else if (what == u"run") {
-        emit runWanted();
+        emit runChoiceRequested();
     }
 }
 
@@ -340,7 +340,7 @@ void Findings::turnTopic(const std::string& topic)
     if (std::erase(m_chosen, topic) == 0) {
         m_chosen.push_back(topic);
     }
-    emit filterWanted(topicsQuery());
+    emit filterRequested(topicsQuery());
     refresh();
 }
 

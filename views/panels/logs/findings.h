@@ -34,11 +34,11 @@ public:
     static QString nameOf(analysis::checkers::VerdictStatus status);
 
 signals:
-    void eventWanted(lightcone::EventId event);
-    void filterWanted(const QString& query);
-    void unreadWanted();
-    void mappingWanted();
-    void runWanted();
+    void eventRequested(lightcone::EventId event);
+    void filterRequested(const QString& query);
+    void unparsedLinesRequested();
+    void mappingRequested();
+    void runChoiceRequested();
 
 private:
     void renew();

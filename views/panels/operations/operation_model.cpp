@@ -42,7 +42,7 @@ std::int64_t sortKey(const RequestRow& row, int column)
     case OperationModel::Tries:
         return row.request.tries;
     case OperationModel::Begin:
-        return row.request.wanted.time_since_epoch().count();
+        return row.request.submittedAt.time_since_epoch().count();
     default:
         return latencyPartOf(row, column).count();
     }
@@ -93,33 +93,33 @@ void OperationModel::take(std::shared_ptr<const Table> table)
 
 OperationModel::Table OperationModel::find(const Order& order)
 {
-    const auto& wanted = order.second;
-    if (m_indexed != wanted.trace || (m_requests && m_requests->size() > wanted.last)) {
+    const auto& requested = order.second;
+    if (m_indexed != requested.trace || (m_requests && m_requests->size() > requested.last)) {
         m_requests.reset();
-        m_indexed = wanted.trace;
+        m_indexed = requested.trace;
     }
-    Table table{order.first, wanted.trace};
-    if (!wanted.trace) {
+    Table table{order.first, requested.trace};
+    if (!requested.trace) {
         return table;
     }
     if (!m_requests) {
-        m_requests = std::make_shared<analysis::metrics::RequestTable>(*wanted.trace);
+        m_requests = std::make_shared<analysis::metrics::RequestTable>(*requested.trace);
     }
-    m_requests->grow(wanted.last, Instant{});
+    m_requests->grow(requested.last, Instant{});
     auto& rows = table.rows = m_requests->rows();
     table.total = rows.size();
-    if (wanted.where) {
-        analysis::query::EventFilter filter(*wanted.where, wanted.trace);
+    if (requested.where) {
+        analysis::query::EventFilter filter(*requested.where, requested.trace);
         m_requests->keepFitting(rows, [&](EventId, const trace::Event&) { return filter.next(); });
         table.problem = filter.problem() ? filter.problem()->message : "";
     }
-    if (wanted.unanswered) {
+    if (requested.unanswered) {
         std::erase_if(rows, [](const RequestRow& row) { return row.request.isAnswered(); });
     }
-    analysis::metrics::keepSlowest(rows, wanted.percentile);
-    const int sign = wanted.order == Qt::AscendingOrder ? 1 : -1;
+    analysis::metrics::keepSlowest(rows, requested.percentile);
+    const int sign = requested.order == Qt::AscendingOrder ? 1 : -1;
     std::ranges::stable_sort(
-        rows, {}, [&](const RequestRow& row) { return sign * sortKey(row, wanted.column); });
+        rows, {}, [&](const RequestRow& row) { return sign * sortKey(row, requested.column); });
     return table;
 }
 
@@ -179,7 +179,7 @@ QString OperationModel::textOf(const RequestRow& row, int column) const
     case Tries:
         return Wording::count(row.request.tries);
     case Begin:
-        return Wording::at(row.request.wanted);
+        return Wording::at(row.request.submittedAt);
     default:
         return latencyPartOf(row, column) == Duration::zero() ? QString()
                                                         : Wording::time(latencyPartOf(row, column));

@@ -202,7 +202,7 @@ void Operations::choose(const QModelIndex& index)
     if (m_model.trace() == m_run.trace()) {
         const auto& row = m_model.rows().at(static_cast<std::size_t>(index.row()));
         const auto margin = row.latency / 10 + std::chrono::microseconds(10);
-        m_run.cursor().show(row.request.wanted - margin, row.request.wanted + row.latency + margin);
+        m_run.cursor().show(row.request.submittedAt - margin, row.request.submittedAt + row.latency + margin);
         m_run.selection().pick({row.request.begin});
     }
 }

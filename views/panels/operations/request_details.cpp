@@ -223,7 +223,7 @@ void RequestDetails::follow(const QString& link)
     const auto number = link.section(u':', 1).toULongLong();
     auto& cursor = m_run.cursor();
     if (verb == u"fault" && m_run.has(EventId(number))) {
-        emit faultWanted(EventId(number));
+        emit faultRequested(EventId(number));
     } else if (verb == u"passage" && number < story->segmentGroups.size()) {
         const auto from = story->segmentGroups[number].from;
         cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->diagramEvents.last), from);
@@ -231,11 +231,11 @@ void RequestDetails::follow(const QString& link)
     } else if (verb == u"alike") {
         m_run.selection().pick({story->nextAlike});
     } else if (verb == u"whatIf") {
-        emit whatIfWanted(EventId(number));
+        emit whatIfRequested(EventId(number));
     } else if (verb == u"copy") {
-        emit copyWanted();
+        emit copyRequested();
     } else if (verb == u"events") {
-        emit eventsWanted(
+        emit eventsRequested(
             QStringLiteral("operation == ")
             + q(analysis::requests::nameOf(story->request.id, m_run.trace()->about())));
     } else if (verb == u"back") {

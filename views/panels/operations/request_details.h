@@ -26,11 +26,11 @@ public:
                    std::function<bool(EventId)> canUndo, QWidget* parent);
 
 signals:
-    void faultWanted(lightcone::EventId event);
-    void whatIfWanted(lightcone::EventId act);
-    void copyWanted();
+    void faultRequested(lightcone::EventId event);
+    void whatIfRequested(lightcone::EventId act);
+    void copyRequested();
     /// The query matches the events that were made for the request.
-    void eventsWanted(const QString& query);
+    void eventsRequested(const QString& query);
 
 private:
     QWidget* makePage();

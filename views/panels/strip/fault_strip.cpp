@@ -251,18 +251,18 @@ Rect FaultStrip::editedRect() const
     const auto& own = m_editor->bar();
     const double left = runStrip()->scale.x(draft.from);
     const double right = runStrip()->scale.x(draft.to.value_or(m_run.now()));
-    const Rect wanted{left, own.act ? own.rect.y : RunStrip::faultsTop, std::max(right - left, 3.0),
+    const Rect requested{left, own.act ? own.rect.y : RunStrip::faultsTop, std::max(right - left, 3.0),
                       barHeight};
     for (const double y :
-         {wanted.y, RunStrip::faultsTop, runStrip()->faults.height - barHeight - 1}) {
-        const Rect rect{wanted.x, y, wanted.width, barHeight};
+         {requested.y, RunStrip::faultsTop, runStrip()->faults.height - barHeight - 1}) {
+        const Rect rect{requested.x, y, requested.width, barHeight};
         if (std::ranges::none_of(runStrip()->bars, [&](const render::ActBar& bar) {
                 return bar.act != own.act && bar.rect.overlaps(rect);
             })) {
             return rect;
         }
     }
-    return wanted;
+    return requested;
 }
 
 void FaultStrip::drawEdit(render::Drawing& drawing) const

@@ -108,9 +108,9 @@ Branches::Branches(const common::theme::Theme& theme, common::theme::Cursor& cur
     refresh();
 }
 
-void Branches::setWanted(bool wanted)
+void Branches::setAllowed(bool requested)
 {
-    if (std::exchange(m_isWanted, wanted) != wanted) {
+    if (std::exchange(m_isAllowed, requested) != requested) {
         refresh();
     }
 }
@@ -122,7 +122,7 @@ void Branches::refresh()
         m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
     }
     const auto count = m_run.isOpen() ? m_run.snapshot().branches.size() : 0;
-    setVisible(m_isWanted && count > 1);
+    setVisible(m_isAllowed && count > 1);
     setFixedHeight(static_cast<int>(render::branchesHeight(std::min(count, maxBranchRows))));
     update();
 }

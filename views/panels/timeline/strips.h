@@ -46,7 +46,7 @@ public:
              common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] render::Drawing drawing() const;
-    void setWanted(bool wanted);
+    void setAllowed(bool requested);
 
 protected:
     bool event(QEvent* event) override;
@@ -63,7 +63,7 @@ private:
     common::run::RunView& m_run;
     std::unique_ptr<common::theme::Painter> m_painter;
     std::unique_ptr<common::theme::FontMeasure> m_measure;
-    bool m_isWanted = true;
+    bool m_isAllowed = true;
 };
 
 } // namespace lightcone::panels::timeline

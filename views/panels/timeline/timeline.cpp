@@ -109,7 +109,7 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     // lanes under the mouse.
     connect(m_canvas, &Canvas::shownChanged, minimap, [this, minimap, branches] {
         minimap->setVisible(!m_canvas->showsOverview() && !m_canvas->isAboveStrip());
-        branches->setWanted(!m_canvas->isAboveStrip());
+        branches->setAllowed(!m_canvas->isAboveStrip());
         m_cone->setVisible(showsCone());
     });
     column->addWidget(m_strips);

@@ -103,7 +103,7 @@ void BoardView::layOut(bool animated)
         m_run.selection().isAlone() && !showsPreview() ? m_run.selection().request() : nullptr;
     m_options.request = {story, story ? &story->shown : nullptr};
     *m_state = m_run.trace() ? shownState() : nullptr;
-    m_algorithm.isInWindow = isSignalConnected(QMetaMethod::fromSignal(&BoardView::codeWanted));
+    m_algorithm.isInWindow = isSignalConnected(QMetaMethod::fromSignal(&BoardView::codeRequested));
     m_algorithm.last = EventId(showsPreview() ? shownTrace()->size() : m_run.events());
     m_algorithm.controls.clear();
     auto board = *m_state ? render::board(m_run.trace()->about(), **m_state, shownTrace().get(),
@@ -235,9 +235,9 @@ void BoardView::use(const render::RuleControl& control)
         m_cursor.setNode({});
         emit stepChosen();
     } else if (control.key.kind == Kind::Code) {
-        emit codeWanted(*rule);
+        emit codeRequested(*rule);
     } else if (control.key.kind == Kind::Break) {
-        emit mistakeWanted(*rule);
+        emit injectedBugRequested(*rule);
     }
 }
 

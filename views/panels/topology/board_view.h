@@ -61,8 +61,8 @@ public:
 signals:
     /// A link of a rule has moved the cursor to a step.
     void stepChosen();
-    void codeWanted(const lightcone::node::RuleCard& rule);
-    void mistakeWanted(const lightcone::node::RuleCard& rule);
+    void codeRequested(const lightcone::node::RuleCard& rule);
+    void injectedBugRequested(const lightcone::node::RuleCard& rule);
 
 protected:
     void wheelEvent(QWheelEvent* event) override;

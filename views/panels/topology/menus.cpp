@@ -53,7 +53,7 @@ void Topology::makeNodeBar()
     m_nodeBar = new NodeBar(this);
     connect(m_nodeBar, &NodeBar::chosen, this,
             [this](const QString& line) { act(line.toStdString()); });
-    connect(m_nodeBar, &NodeBar::menuWanted, this, [this](QPoint at) {
+    connect(m_nodeBar, &NodeBar::menuRequested, this, [this](QPoint at) {
         if (m_run.trace() && m_cursor.node()) {
             openMenu(nodeMenu(m_cursor.node()), at);
         }
@@ -129,7 +129,7 @@ QMenu* Topology::nodeMenu(NodeId node)
     const auto called = name(node);
     if (isClient(node)) {
         auto* request = menu->addAction(tr("Send a request…"));
-        connect(request, &QAction::triggered, this, [this, node] { emit requestWanted(node); });
+        connect(request, &QAction::triggered, this, [this, node] { emit requestDialogRequested(node); });
         return menu;
     }
     const auto& state = m_run.state();
@@ -152,7 +152,7 @@ QMenu* Topology::nodeMenu(NodeId node)
         if (hasDialog) {
             connect(part->addAction(tr("Set…")), &QAction::triggered, this,
                     [this, node, kind = group.kind] {
-                        emit kind == NodeGroup::Clock ? clockWanted(node) : diskWanted(node);
+                        emit kind == NodeGroup::Clock ? clockDialogRequested(node) : diskDialogRequested(node);
                     });
         }
     }
@@ -165,7 +165,7 @@ QMenu* Topology::nodeMenu(NodeId node)
         const auto line = "request " + requests.front().sample + " to " + called;
         auto* other = menu->addAction(tr("Send a request…"));
         other->setEnabled(!m_run.whyNot(line, m_cursor.event()));
-        connect(other, &QAction::triggered, this, [this, node] { emit requestWanted(node); });
+        connect(other, &QAction::triggered, this, [this, node] { emit requestDialogRequested(node); });
     }
     return menu;
 }
@@ -197,7 +197,7 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     menu->addSeparator();
     offer(*menu, faults::actions::Menu::Link, {a + " " + b});
     connect(menu->addAction(tr("Set…")), &QAction::triggered, this,
-            [this, from, to] { emit linkWanted(from, to); });
+            [this, from, to] { emit linkDialogRequested(from, to); });
     return menu;
 }
 

@@ -49,7 +49,7 @@ void NodeBar::fill()
     auto* more = add(QStringLiteral("•••"), tr("All actions for this node"));
     more->setAccessibleName(more->toolTip());
     connect(more, &QToolButton::clicked, this,
-            [this, more] { emit menuWanted(more->mapToGlobal(more->rect().bottomLeft())); });
+            [this, more] { emit menuRequested(more->mapToGlobal(more->rect().bottomLeft())); });
 }
 
 int NodeBar::rowHeight() const

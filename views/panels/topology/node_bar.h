@@ -37,7 +37,7 @@ public:
 signals:
     void chosen(const QString& line);
     /// at: on the screen.
-    void menuWanted(QPoint at);
+    void menuRequested(QPoint at);
 
 private:
     void fill();

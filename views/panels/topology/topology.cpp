@@ -181,23 +181,23 @@ render::TopologyOptions Topology::options() const
     return options;
 }
 
-bool Topology::isShown(const render::TopologyOptions& wanted) const
+bool Topology::isShown(const render::TopologyOptions& requested) const
 {
     const auto& shown = m_shownOptions;
     const auto same = [](const auto& a, const auto& b) {
         return a.first == b.first && a.second.x == b.second.x && a.second.y == b.second.y;
     };
     const auto moves = [](const render::Item& item) { return item.key != 0; };
-    return *m_shownState == m_board->shownState() && wanted.width == shown.width
-        && wanted.height == shown.height && wanted.selected == shown.selected
-        && wanted.hovered == shown.hovered && wanted.highlight == shown.highlight
-        && wanted.covered == shown.covered && wanted.silentNodes == shown.silentNodes
-        && wanted.scale == shown.scale && wanted.zoom == shown.zoom && wanted.replay == shown.replay
-        && wanted.falling == shown.falling && wanted.words.phrases == shown.words.phrases
-        && wanted.words.staging == shown.words.staging && wanted.gauges == shown.gauges
-        && std::ranges::equal(wanted.positions, shown.positions, same)
-        && (wanted.now == shown.now
-            || (wanted.now > shown.now && std::ranges::none_of(m_drawing->items, moves)));
+    return *m_shownState == m_board->shownState() && requested.width == shown.width
+        && requested.height == shown.height && requested.selected == shown.selected
+        && requested.hovered == shown.hovered && requested.highlight == shown.highlight
+        && requested.covered == shown.covered && requested.silentNodes == shown.silentNodes
+        && requested.scale == shown.scale && requested.zoom == shown.zoom && requested.replay == shown.replay
+        && requested.falling == shown.falling && requested.words.phrases == shown.words.phrases
+        && requested.words.staging == shown.words.staging && requested.gauges == shown.gauges
+        && std::ranges::equal(requested.positions, shown.positions, same)
+        && (requested.now == shown.now
+            || (requested.now > shown.now && std::ranges::none_of(m_drawing->items, moves)));
 }
 
 void Topology::refresh()
@@ -226,25 +226,25 @@ void Topology::refresh()
         places.board = all.grown(-common::theme::Space::small); // it covers the nodes
     }
     m_area = places.nodes;
-    const auto wanted = options();
+    const auto requested = options();
     const auto& place = places.board;
     m_board->setGeometry(QRectF(place.x, place.y, place.width, place.height).toRect());
     m_board->setVisible(place.width > 0);
-    m_board->refresh(wanted);
+    m_board->refresh(requested);
     if (m_area.width <= 0) {
         return hideNodes();
     }
-    if (isShown(wanted)) {
+    if (isShown(requested)) {
         return;
     }
     *m_shownState = state;
-    m_shownOptions = wanted;
-    *m_layout = render::layOutNodes(about, *state, wanted);
+    m_shownOptions = requested;
+    *m_layout = render::layOutNodes(about, *state, requested);
     const auto drawn =
         m_board->showsPreview() ? state : withSelectedFlights(state, m_run.selection());
     const auto before = std::exchange(
         *m_drawing,
-        render::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure));
+        render::topology(about, *drawn, m_board->shownTrace().get(), requested, *m_measure));
     m_legendButton->show();
     positionNodeBar();
     positionPartitionButton();
@@ -520,13 +520,13 @@ bool Topology::focusNextPrevChild(bool next)
     const auto now = std::ranges::find(nodes, m_cursor.node());
     const auto place = now == nodes.end() ? (next ? -1 : static_cast<int>(nodes.size()))
                                           : static_cast<int>(now - nodes.begin());
-    const int wanted = place + (next ? 1 : -1);
+    const int requested = place + (next ? 1 : -1);
     // Past the last or before the first node, the focus moves to the next view. The selection
     // stays, because that view shows it.
-    if (wanted < 0 || wanted >= static_cast<int>(nodes.size())) {
+    if (requested < 0 || requested >= static_cast<int>(nodes.size())) {
         return QWidget::focusNextPrevChild(next);
     }
-    m_cursor.setNode(nodes[static_cast<std::size_t>(wanted)]);
+    m_cursor.setNode(nodes[static_cast<std::size_t>(requested)]);
     return true;
 }
 
@@ -627,9 +627,9 @@ void Topology::setCovered(const std::vector<std::string>& fields)
 
 void Topology::setScale(double scale)
 {
-    const double wanted = scale > 0 ? std::clamp(scale, 0.5, 4.0) : 0;
-    if (wanted != m_scale) {
-        m_scale = wanted;
+    const double requested = scale > 0 ? std::clamp(scale, 0.5, 4.0) : 0;
+    if (requested != m_scale) {
+        m_scale = requested;
         refresh();
     }
 }

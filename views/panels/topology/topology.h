@@ -85,10 +85,10 @@ public:
 
 signals:
     /// The user wants a dialog with more options than the menu has.
-    void clockWanted(lightcone::NodeId node);
-    void diskWanted(lightcone::NodeId node);
-    void requestWanted(lightcone::NodeId node);
-    void linkWanted(lightcone::NodeId from, lightcone::NodeId to);
+    void clockDialogRequested(lightcone::NodeId node);
+    void diskDialogRequested(lightcone::NodeId node);
+    void requestDialogRequested(lightcone::NodeId node);
+    void linkDialogRequested(lightcone::NodeId from, lightcone::NodeId to);
     /// placement() has changed.
     void placementChanged();
 
@@ -110,7 +110,7 @@ private:
 
     void refresh();
     /// Whether the picture with these options would be the one that is shown.
-    [[nodiscard]] bool isShown(const render::TopologyOptions& wanted) const;
+    [[nodiscard]] bool isShown(const render::TopologyOptions& requested) const;
     void showPartitionHint(bool shown);
     void paintPartitionHint(QPainter& painter) const;
     void announceSelection();

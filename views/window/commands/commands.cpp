@@ -73,7 +73,7 @@ void WindowCommands::addSourceCommands()
             [&stage] { stage.bringForward(PanelId::Checks); });
     m_programPanels = new ProgramPanels(m_shared, m_actions, *programs, m_window, stage);
     m_start = new StartCommands(m_shared, m_actions, *m_files, m_window);
-    connect(m_start, &StartCommands::challengeWanted, programs, &ProgramCommands::askChallenge);
+    connect(m_start, &StartCommands::challengeRequested, programs, &ProgramCommands::askChallenge);
 }
 
 /// Adds the commands that act on the open run.

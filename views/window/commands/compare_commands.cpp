@@ -241,7 +241,7 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
     compared.heading = pages::compare::CompareWords::question(whatIf->omitted);
     auto* page = open(std::move(compared));
     connect(
-        page, &pages::compare::ComparePage::keepWanted, this,
+        page, &pages::compare::ComparePage::keepBranchRequested, this,
         [this, page, whatIf, parent = branch.trace] {
             const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
             if (!session::keepWhatIf(m_shared.run.session(), parent, *whatIf, name.toStdString())) {

@@ -80,7 +80,7 @@ ExperimentCommands::ExperimentCommands(const WindowContext& shared, Actions& act
     actions.add("experiment", tr("Back to the experiment"), {Qt::SHIFT | Qt::Key_F4},
                 [this] { resume(); });
     connect(&files, &FileCommands::replacing, this, [this] { m_isOfOpenRun = false; });
-    connect(&files, &FileCommands::experimentWanted, this, [this](const QString& path) {
+    connect(&files, &FileCommands::experimentRequested, this, [this](const QString& path) {
         const auto opened = open(path);
         complain(opened);
         if (opened) {
@@ -204,9 +204,9 @@ void ExperimentCommands::show(const search::experiment::Design& design)
         new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_results);
     connect(page, &ExperimentPage::studied, this, [this](const auto& study) { m_results = study; });
     // Queued, because the page may be gone afterwards.
-    connect(page, &ExperimentPage::runWanted, this, &ExperimentCommands::enter,
+    connect(page, &ExperimentPage::runRequested, this, &ExperimentCommands::enter,
             Qt::QueuedConnection);
-    connect(page, &ExperimentPage::fileWanted, this, &ExperimentCommands::askFile,
+    connect(page, &ExperimentPage::saveRequested, this, &ExperimentCommands::askFile,
             Qt::QueuedConnection);
     showPage(page);
 }
@@ -232,7 +232,7 @@ void ExperimentCommands::showMitigations()
     auto* page = new MitigationPage(
         experimentContext(m_shared, m_mitigations->branch.trace->about().card.id), m_mitigations);
     connect(
-        page, &MitigationPage::runWanted, this,
+        page, &MitigationPage::runRequested, this,
         [this](const QString& scenario, const QString& name) { enter(scenario, name, false); },
         Qt::QueuedConnection);
     showPage(page);

@@ -130,11 +130,11 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
     auto& run = m_shared.run;
     std::vector<std::string> lines;
     QString refusal;
-    auto wanted = lessons::repairLines(run.trace()->about(), state, !run.showsRealNodes());
+    auto requested = lessons::repairLines(run.trace()->about(), state, !run.showsRealNodes());
     for (const auto node : render::slowedNodesAt(*run.trace(), state.event)) {
-        wanted.push_back("cpu " + run.trace()->about().nameOf(node) + " ok");
+        requested.push_back("cpu " + run.trace()->about().nameOf(node) + " ok");
     }
-    for (auto& line : wanted) {
+    for (auto& line : requested) {
         if (const auto why = run.whyNot(line, at)) {
             refusal = tr("Some faults cannot be repaired. %1: %2").arg(q(line), translated(*why));
         } else {

@@ -40,7 +40,7 @@ NavigationCommands::NavigationCommands(const WindowContext& shared, Actions& act
         }
         m_panels.filter().focusField();
     });
-    connect(&panels.stage(), &Stage::backWanted, this, &NavigationCommands::leaveSelection);
+    connect(&panels.stage(), &Stage::backRequested, this, &NavigationCommands::leaveSelection);
 }
 
 void NavigationCommands::refresh()

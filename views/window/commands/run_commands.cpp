@@ -161,7 +161,7 @@ void RunCommands::askFind()
     m_shared.transport.pause();
     auto* dialog = new dialogs::general::FindDialog(m_shared.theme, m_shared.run,
                                                     m_shared.cursor.instant(), &m_window);
-    connect(dialog, &dialogs::general::FindDialog::wanted, this,
+    connect(dialog, &dialogs::general::FindDialog::runRequested, this,
             [this, dialog](const QString& scenario) {
                 const auto open = [&](const Progress&) {
                     return m_shared.services.openText(scenario.toStdString());

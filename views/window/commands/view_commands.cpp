@@ -18,7 +18,7 @@ ViewCommands::ViewCommands(const WindowContext& shared, Actions& actions, PanelS
 {
     actions.begin(tr("View"));
     actions.add("palette", tr("Search commands…"), {Qt::CTRL | Qt::Key_K},
-                [this] { emit paletteWanted(); });
+                [this] { emit paletteRequested(); });
     panels.addCommands(PanelCommand::Kind::Show);
     addLayout();
     addAppearance();
@@ -40,7 +40,7 @@ void ViewCommands::addLayout()
                   [&stage] { stage.toggleFill(); });
     m_actions.add("resetLayout", tr("&Reset the layout"), {}, [this] {
         m_shared.settings.forgetLayout();
-        emit defaultLayoutWanted();
+        emit defaultLayoutRequested();
     });
     m_actions
         .add("present", tr("&Presentation mode"), {Qt::Key_F11},

@@ -19,8 +19,8 @@ public:
     ViewCommands(const WindowContext& shared, Actions& actions, PanelSet& panels, QWidget& window);
 
 signals:
-    void paletteWanted();
-    void defaultLayoutWanted();
+    void paletteRequested();
+    void defaultLayoutRequested();
     void presentationToggled();
     void languageChosen(const QString& language);
     void textSizeChosen(int steps); ///< larger by so many; 0: as on the desktop

@@ -29,9 +29,9 @@ pages::lesson::LessonCard lessonCard(const std::vector<panels::library::Protocol
     const auto real = session::realLessonAt(path.toStdString());
     card.hasTwin = real && !real->twin.empty();
     const auto here = QFileInfo(path).absoluteFilePath();
-    const auto isIt = [](const QString& wanted) {
-        return [wanted](const panels::library::Item& item) {
-            return QFileInfo(item.path).absoluteFilePath() == wanted;
+    const auto isIt = [](const QString& requested) {
+        return [requested](const panels::library::Item& item) {
+            return QFileInfo(item.path).absoluteFilePath() == requested;
         };
     };
     auto shelf = std::ranges::find_if(shelves, [&](const panels::library::ProtocolGroup& group) {

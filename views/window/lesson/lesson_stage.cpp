@@ -72,20 +72,20 @@ void LessonStage::connectLesson()
 {
     auto& transport = m_shared.transport;
     connect(m_strip, &pages::lesson::Strip::answered, this, [this] { m_topology.setFocus(); });
-    connect(m_strip, &pages::lesson::Strip::returnWanted, this, [this] { tell(); });
-    connect(m_panel, &pages::lesson::Panel::eventWanted, this, &LessonStage::eventWanted);
-    connect(m_panel, &pages::lesson::Panel::nextWanted, this,
-            [this] { emit lessonWanted(m_lesson.nextPath); });
-    connect(m_panel, &pages::lesson::Panel::againWanted, this,
-            [this] { emit lessonWanted(m_path); });
-    connect(m_panel, &pages::lesson::Panel::twinWanted, this, &LessonStage::twinWanted);
+    connect(m_strip, &pages::lesson::Strip::returnRequested, this, [this] { tell(); });
+    connect(m_panel, &pages::lesson::Panel::eventRequested, this, &LessonStage::eventRequested);
+    connect(m_panel, &pages::lesson::Panel::nextLessonRequested, this,
+            [this] { emit lessonRequested(m_lesson.nextPath); });
+    connect(m_panel, &pages::lesson::Panel::restartRequested, this,
+            [this] { emit lessonRequested(m_path); });
+    connect(m_panel, &pages::lesson::Panel::twinRequested, this, &LessonStage::twinRequested);
     const auto pause = [this] {
         m_player.playOn(false);
         m_shared.transport.pause();
     };
-    connect(m_panel, &pages::lesson::Panel::pauseWanted, this, pause);
-    connect(&m_player, &Player::playWanted, &transport, &common::run::Transport::play);
-    connect(&m_player, &Player::pauseWanted, &transport, &common::run::Transport::pause);
+    connect(m_panel, &pages::lesson::Panel::pauseRequested, this, pause);
+    connect(&m_player, &Player::playRequested, &transport, &common::run::Transport::play);
+    connect(&m_player, &Player::pauseRequested, &transport, &common::run::Transport::pause);
     connect(&transport, &common::run::Transport::changed, this,
             [this] { m_panel->setPlaying(m_shared.transport.isPlaying()); });
     // Free playback leaves the story.

@@ -56,9 +56,9 @@ signals:
     void coveredChanged(bool covered);
     void highlightChanged(const lightcone::render::Highlight& highlight);
     void narratingChanged(bool telling);
-    void eventWanted(lightcone::EventId event);
-    void lessonWanted(const QString& path);
-    void twinWanted();
+    void eventRequested(lightcone::EventId event);
+    void lessonRequested(const QString& path);
+    void twinRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

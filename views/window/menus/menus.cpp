@@ -63,7 +63,7 @@ void Menus::addPaletteButton()
             .arg(QKeySequence(Qt::CTRL | Qt::Key_K).toString(QKeySequence::NativeText)));
     anything->setProperty("quiet", true);
     anything->setProperty("corner", true);
-    connect(anything, &QToolButton::clicked, this, &Menus::paletteWanted);
+    connect(anything, &QToolButton::clicked, this, &Menus::paletteRequested);
     m_window.menuBar()->setCornerWidget(anything, Qt::TopRightCorner);
 }
 

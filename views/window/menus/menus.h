@@ -27,7 +27,7 @@ public:
     void showAllCommands();
 
 signals:
-    void paletteWanted();
+    void paletteRequested();
 
 private:
     void addSubmenus(FileCommands& files);

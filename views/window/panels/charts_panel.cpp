@@ -38,7 +38,7 @@ void ChartsPanel::connectTo(WindowCommands& commands)
 {
     using panels::charts::Charts;
     connect(m_view, &Charts::statusReported, &m_panels.notice(), &Notice::tell);
-    connect(m_view, &Charts::exportWanted, &commands.exports(), &ExportCommands::askExportOfChart);
+    connect(m_view, &Charts::exportRequested, &commands.exports(), &ExportCommands::askExportOfChart);
     connect(m_view, &Charts::chosenChanged, this,
             [this] { m_shared.settings.setCharts(m_view->chosen()); });
     connect(m_view, &Charts::percentileChosen, &m_requests, &RequestsPanel::showSlowest);

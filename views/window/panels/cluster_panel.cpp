@@ -45,10 +45,10 @@ panels::topology::BoardView& ClusterPanel::board() const
 
 void ClusterPanel::connectTo(WindowCommands& commands)
 {
-    connect(m_lesson, &LessonStage::lessonWanted, &commands.files(), &FileCommands::open);
-    connect(m_lesson, &LessonStage::twinWanted, this,
+    connect(m_lesson, &LessonStage::lessonRequested, &commands.files(), &FileCommands::open);
+    connect(m_lesson, &LessonStage::twinRequested, this,
             [&commands] { commands.compare().compareWithTwin(); });
-    connect(&m_stage, &Stage::columnWanted, this, [this] { m_lesson->tell(false); });
+    connect(&m_stage, &Stage::columnRequested, this, [this] { m_lesson->tell(false); });
     connectBoard(commands);
     connectFaults(commands.faults());
     connectPlacement();
@@ -65,23 +65,23 @@ void ClusterPanel::connectBoard(WindowCommands& commands)
             [this, view] { view->setPlaying(m_shared.transport.isPlaying()); });
     connect(m_actions["step"], &QAction::triggered, this,
             [this] { m_shared.cursor.setMessage({}); });
-    connect(view, &BoardView::mistakeWanted, &commands.compare(), &CompareCommands::breakRule);
-    connect(view, &BoardView::codeWanted, this, &ClusterPanel::showCode);
+    connect(view, &BoardView::injectedBugRequested, &commands.compare(), &CompareCommands::breakRule);
+    connect(view, &BoardView::codeRequested, this, &ClusterPanel::showCode);
 }
 
 void ClusterPanel::connectFaults(FaultCommands& faults)
 {
     using panels::topology::Topology;
-    connect(&m_view, &Topology::clockWanted, this, [this, &faults](NodeId node) {
+    connect(&m_view, &Topology::clockDialogRequested, this, [this, &faults](NodeId node) {
         m_shared.cursor.setNode(node);
         faults.askClock();
     });
-    connect(&m_view, &Topology::diskWanted, this, [this, &faults](NodeId node) {
+    connect(&m_view, &Topology::diskDialogRequested, this, [this, &faults](NodeId node) {
         m_shared.cursor.setNode(node);
         faults.askDisk();
     });
-    connect(&m_view, &Topology::requestWanted, &faults, &FaultCommands::askRequestOf);
-    connect(&m_view, &Topology::linkWanted, &faults, &FaultCommands::askLinkBetween);
+    connect(&m_view, &Topology::requestDialogRequested, &faults, &FaultCommands::askRequestOf);
+    connect(&m_view, &Topology::linkDialogRequested, &faults, &FaultCommands::askLinkBetween);
 }
 
 /// The settings keep the positions of the nodes for each protocol.

@@ -65,7 +65,7 @@ void DetailsPanel::connectInspector(WindowCommands& commands)
     connect(&m_panels.lesson(), &LessonStage::coveredChanged, &m_inspector, &Inspector::setCovered);
     connect(&m_shared.transport, &common::run::Transport::changed, this,
             [this] { m_inspector.setPlaying(m_shared.transport.isPlaying()); });
-    connect(m_inspector.findChild<AccountView*>(), &AccountView::ruleWanted, &m_cluster,
+    connect(m_inspector.findChild<AccountView*>(), &AccountView::ruleRequested, &m_cluster,
             &ClusterPanel::showAlgorithm);
     connect(&m_inspector, &Inspector::untilAsked, &commands.runCommands(), &RunCommands::askUntil);
     connect(&m_inspector, &Inspector::allFieldsChanged, this,
@@ -75,18 +75,18 @@ void DetailsPanel::connectInspector(WindowCommands& commands)
 void DetailsPanel::connectRequest(WindowCommands& commands)
 {
     using panels::operations::RequestDetails;
-    connect(m_view, &RequestDetails::faultWanted, this, [this](EventId event) {
+    connect(m_view, &RequestDetails::faultRequested, this, [this](EventId event) {
         using namespace std::chrono_literals;
         const auto at = m_shared.run.timeOf(event);
         m_shared.transport.goTo(trace::eventAt(*m_shared.run.trace(), at));
         m_stage.reveal(PanelId::Timeline);
         m_panels.timeline().showMessages(at - 25ms, at + 300ms);
     });
-    connect(m_view, &RequestDetails::whatIfWanted, this,
+    connect(m_view, &RequestDetails::whatIfRequested, this,
             [&commands](EventId act) { commands.compare().whatIfNot(act); });
-    connect(m_view, &RequestDetails::copyWanted, this,
+    connect(m_view, &RequestDetails::copyRequested, this,
             [this] { m_actions["copyFigure"]->trigger(); });
-    connect(m_view, &RequestDetails::eventsWanted, this, [this](const QString& query) {
+    connect(m_view, &RequestDetails::eventsRequested, this, [this](const QString& query) {
         m_panels.filter().setQuery(query);
         m_stage.reveal(PanelId::Events);
     });

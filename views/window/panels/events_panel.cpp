@@ -20,7 +20,7 @@ void EventsPanel::connectTo(WindowCommands& /*commands*/)
 {
     connect(&m_panels.filter(), &FilterBar::changed, this,
             [this](const QString& query) { m_view->filterBy(query); });
-    connect(m_view, &panels::events::Events::filterWanted, &m_panels, &PanelSet::adoptFilter);
+    connect(m_view, &panels::events::Events::filterRequested, &m_panels, &PanelSet::adoptFilter);
 }
 
 } // namespace lightcone::window

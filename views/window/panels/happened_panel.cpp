@@ -24,7 +24,7 @@ HappenedPanel::HappenedPanel(PanelSet& panels)
 void HappenedPanel::connectTo(WindowCommands& commands)
 {
     using panels::episodes::EpisodeList;
-    connect(m_view, &EpisodeList::messagesWanted, this, [this](Instant from, Instant to) {
+    connect(m_view, &EpisodeList::messagesRequested, this, [this](Instant from, Instant to) {
         auto& timeline = m_panels.timeline();
         m_stage.reveal(PanelId::Timeline);
         timeline.showMessages(from, to);
@@ -33,14 +33,14 @@ void HappenedPanel::connectTo(WindowCommands& commands)
         }
     });
     connect(
-        m_view, &EpisodeList::whatIfWanted, this,
+        m_view, &EpisodeList::whatIfRequested, this,
         [&commands](EventId act) { commands.compare().whatIfNot(act); }, Qt::QueuedConnection);
     connect(m_view, &EpisodeList::mitigationsRequested, this,
             [&commands](const explain::incidents::Incident& incident) {
                 commands.experiments().findMitigations(incident);
             });
-    connect(m_view, &EpisodeList::copyWanted, m_actions["copyFigure"], &QAction::trigger);
-    connect(m_view, &EpisodeList::checksWanted, this, [this] { m_stage.reveal(PanelId::Checks); });
+    connect(m_view, &EpisodeList::copyRequested, m_actions["copyFigure"], &QAction::trigger);
+    connect(m_view, &EpisodeList::checksRequested, this, [this] { m_stage.reveal(PanelId::Checks); });
 }
 
 } // namespace lightcone::window

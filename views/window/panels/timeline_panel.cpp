@@ -31,7 +31,7 @@ void TimelinePanel::connectTo(WindowCommands& commands)
     connect(lesson, &LessonStage::highlightChanged, this, [this, programs](const render::Highlight& highlight) {
         m_view->setHighlight(highlight.empty() ? programs->highlight() : highlight);
     });
-    connect(lesson, &LessonStage::eventWanted, this, [this](EventId event) {
+    connect(lesson, &LessonStage::eventRequested, this, [this](EventId event) {
         m_stage.reveal(PanelId::Timeline);
         m_shared.transport.goTo(event);
         m_view->canvas().centreOn(m_shared.cursor.instant());

@@ -9,11 +9,11 @@ namespace lightcone::window {
 /// The remembered geometry. Without one: a comfortable size, or the whole screen if it is smaller.
 inline void takeFirstSize(QWidget& window, const QByteArray& remembered)
 {
-    constexpr QSize wanted(1400, 900);
+    constexpr QSize requested(1400, 900);
     const auto room = window.screen()->availableSize();
-    window.resize(wanted.boundedTo(room));
+    window.resize(requested.boundedTo(room));
     const auto title = window.style()->pixelMetric(QStyle::PM_TitleBarHeight);
-    if (wanted.width() > room.width() || wanted.height() + title > room.height()) {
+    if (requested.width() > room.width() || requested.height() + title > room.height()) {
         window.setWindowState(window.windowState() | Qt::WindowMaximized);
     }
     window.restoreGeometry(remembered);

@@ -37,12 +37,12 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
                .area = PanelArea::LowerOrSide,
                .title = tr("Lines"),
                .content = m_lines});
-    connect(m_findings, &panels::logs::Findings::eventWanted, this, &LogPanels::showEventInTimeline);
-    connect(m_findings, &panels::logs::Findings::filterWanted, &timeline,
+    connect(m_findings, &panels::logs::Findings::eventRequested, this, &LogPanels::showEventInTimeline);
+    connect(m_findings, &panels::logs::Findings::filterRequested, &timeline,
             &panels::timeline::Timeline::filterBy);
     connect(&timeline, &panels::timeline::Timeline::filtered, m_findings,
             &panels::logs::Findings::setFilter);
-    connect(m_findings, &panels::logs::Findings::unreadWanted, this, [this] {
+    connect(m_findings, &panels::logs::Findings::unparsedLinesRequested, this, [this] {
         m_stage.reveal(PanelId::Lines);
         m_lines->showUnread();
     });
@@ -59,9 +59,9 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
 
 void LogPanels::connectTo(const LogCommands& commands, FileCommands& files, const Actions& actions)
 {
-    connect(m_findings, &panels::logs::Findings::mappingWanted, actions["mapping"],
+    connect(m_findings, &panels::logs::Findings::mappingRequested, actions["mapping"],
             &QAction::trigger, Qt::QueuedConnection);
-    connect(m_findings, &panels::logs::Findings::runWanted, actions["chooseRun"], &QAction::trigger,
+    connect(m_findings, &panels::logs::Findings::runChoiceRequested, actions["chooseRun"], &QAction::trigger,
             Qt::QueuedConnection);
     const auto offer = [this, &commands] {
         m_findings->offer(commands.hasMapping(), commands.runs());

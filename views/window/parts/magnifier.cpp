@@ -23,7 +23,7 @@ auto globalFactorSetter()
 
 } // namespace
 
-double Magnifier::nearest(double wanted) const
+double Magnifier::nearest(double requested) const
 {
     const auto* screen = QGuiApplication::primaryScreen();
     if (screen == nullptr || globalFactorSetter() == nullptr) {
@@ -32,7 +32,7 @@ double Magnifier::nearest(double wanted) const
     const auto room = QSizeF(screen->size() + QSize(1, 1)) * m_factor; // Qt has rounded the size
     const auto max =
         std::min(room.width() / minScreenSize.width(), room.height() / minScreenSize.height());
-    return std::max(1.0, std::min(std::round(wanted / step), std::floor(max / step)) * step);
+    return std::max(1.0, std::min(std::round(requested / step), std::floor(max / step)) * step);
 }
 
 void Magnifier::set(double factor)

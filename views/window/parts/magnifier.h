@@ -16,7 +16,7 @@ public:
     [[nodiscard]] double factor() const { return m_factor; }
 
     /// The nearest step from 1 upwards that leaves the window enough room on the screen.
-    [[nodiscard]] double nearest(double wanted) const;
+    [[nodiscard]] double nearest(double requested) const;
 
     /// Windows that exist must be replaced afterwards.
     void set(double factor);

@@ -48,7 +48,7 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
             emit highlightChanged(visible ? *m_highlight : render::Highlight{});
         }
     });
-    connect(m_strip, &pages::programs::ResultStrip::eventWanted, &shared.transport,
+    connect(m_strip, &pages::programs::ResultStrip::eventRequested, &shared.transport,
             &common::run::Transport::goTo);
     connect(&commands, &ProgramCommands::verdictReady, this, &ProgramPanels::handleVerdict);
     connect(&shared.run, &common::run::RunView::opened, this, &ProgramPanels::adopt);

@@ -259,8 +259,8 @@ void Stage::arrange()
          {m_below, below},
          {m_middle, below || shows(PaneSlot::Upper)}}};
     for (const bool shown : {false, true}) { // what goes makes room first
-        for (const auto& [part, wanted] : parts) {
-            if (wanted == shown) {
+        for (const auto& [part, requested] : parts) {
+            if (requested == shown) {
                 part->setVisible(shown);
             }
         }
@@ -319,7 +319,7 @@ void Stage::reveal(PanelId id)
 {
     const auto area = panel(id).area;
     if (m_lesson && (area == PanelArea::Column || area == PanelArea::ColumnOrAside)) {
-        emit columnWanted();
+        emit columnRequested();
     }
     if (m_filled != paneSlotOf(id)) {
         m_filled.reset();
@@ -375,11 +375,11 @@ void Stage::fillWith(std::optional<PaneSlot> place)
 
 void Stage::toggleFill()
 {
-    auto wanted = PaneSlot::Lower;
+    auto requested = PaneSlot::Lower;
     for (const auto place : {PaneSlot::Upper, PaneSlot::Side, PaneSlot::Aside}) {
-        wanted = pane(place).isAncestorOf(window()->focusWidget()) ? place : wanted;
+        requested = pane(place).isAncestorOf(window()->focusWidget()) ? place : requested;
     }
-    fillWith(m_filled ? std::nullopt : std::optional(wanted));
+    fillWith(m_filled ? std::nullopt : std::optional(requested));
 }
 
 void Stage::setLesson(bool lesson)
@@ -490,7 +490,7 @@ bool Stage::eventFilter(QObject* watched, QEvent* event)
         && static_cast<QMouseEvent*>(event)->button() == Qt::BackButton
         && isAncestorOf(qobject_cast<QWidget*>(watched));
     if (isBack) {
-        emit backWanted();
+        emit backRequested();
     }
     return isBack;
 }
@@ -505,7 +505,7 @@ void Stage::keyPressEvent(QKeyEvent* event)
     if (event->key() == Qt::Key_Escape && m_filled) {
         fillWith(std::nullopt);
     } else if (event->key() == Qt::Key_Escape) {
-        emit backWanted();
+        emit backRequested();
     } else {
         QWidget::keyPressEvent(event);
     }

@@ -98,9 +98,9 @@ signals:
     /// Panels may have come, gone or moved.
     void arranged();
     /// A panel of the column is wanted, but a lesson has its place.
-    void columnWanted();
+    void columnRequested();
     /// Esc that no panel has used, or the mouse's back button.
-    void backWanted();
+    void backRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -110,9 +110,9 @@ void findHoldingModels(Analysis& analysis)
 
 } // namespace
 
-Analysis::Analysis(const Transactions& transactions, Isolation wanted)
+Analysis::Analysis(const Transactions& transactions, Isolation expected)
     : history(transactions)
-    , isolation(wanted)
+    , isolation(expected)
     , graph(transactions.size())
 {
 }

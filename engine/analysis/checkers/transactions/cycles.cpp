@@ -390,11 +390,11 @@ void addCyclesOf(const Component& component, std::span<const CycleForm> forms,
     const auto isCovered = [&](CycleForm form) {
         return std::ranges::any_of(found, [&](CycleForm each) { return each.covers(form); });
     };
-    for (const auto wanted : forms) {
-        if (isCovered(wanted)) {
+    for (const auto expected : forms) {
+        if (isCovered(expected)) {
             continue;
         }
-        auto edges = CycleSearch(graph, wanted).run();
+        auto edges = CycleSearch(graph, expected).run();
         const auto form = formOf(edges);
         if (edges.empty() || isCovered(form)) {
             continue;

@@ -61,8 +61,8 @@ Result<void> Reader::fill()
 {
     m_buffer.erase(0, m_position.at);
     m_position.at = 0;
-    const auto wanted = 2 * m_buffer.size() + describe::TextSource::blockSize;
-    while (m_source && m_buffer.size() < wanted) {
+    const auto expected = 2 * m_buffer.size() + describe::TextSource::blockSize;
+    while (m_source && m_buffer.size() < expected) {
         const auto more = m_source->read(m_buffer);
         if (!more) {
             return more.error();

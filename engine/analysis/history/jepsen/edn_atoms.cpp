@@ -219,14 +219,14 @@ Result<Value> Reader::readWord()
 {
     auto value = begin(Kind::Symbol);
     const auto text = word();
-    const auto wanted = [&] {
+    const auto expected = [&] {
         return fail(
             fmt::format("expected a value, {}",
                         text.empty() ? found() : fmt::format("found '{}'", describe::asUtf8(text))),
             value.line, value.column);
     };
     if (text.empty() || !isName(text)) {
-        return wanted();
+        return expected();
     }
     value.text = text;
     const bool number = isDigit(text[0])
@@ -239,7 +239,7 @@ Result<Value> Reader::readWord()
         value.kind = Kind::Keyword;
         value.text.erase(0, 1);
         if (value.text.empty() || value.text[0] == ':') {
-            return wanted();
+            return expected();
         }
     } else if (number) {
         if (value.text.ends_with('N') || value.text.ends_with('M')) {
@@ -251,7 +251,7 @@ Result<Value> Reader::readWord()
         value.text = value.text == "-0" ? "0" : value.text;
         value.kind = isInteger(value.text) ? Kind::Integer : Kind::Real;
         if (value.kind == Kind::Real && !isReal(value.text) && !isHexadecimal(value.text)) {
-            return wanted();
+            return expected();
         }
     }
     return value;

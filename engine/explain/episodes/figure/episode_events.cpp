@@ -259,7 +259,7 @@ private:
     /// A request's waits cover only its own time.
     void addGapsAround(const RequestExplanation& witness, render::SequenceEvents& diagram) const
     {
-        const auto begin = witness.request.wanted;
+        const auto begin = witness.request.submittedAt;
         std::set<Instant> instants{begin, begin + witness.latency};
         for (const auto id : diagram.events) {
             instants.insert(m_trace[id].at);

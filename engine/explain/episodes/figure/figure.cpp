@@ -33,7 +33,7 @@ void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanat
     render::OverviewOptions reported{.words = words};
     showInOverview(faults, trace.about(), reported);
     for (const auto& [node, span, text] : reported.faults) {
-        if (span.to > request.request.wanted
+        if (span.to > request.request.submittedAt
             && std::ranges::count(diagram.lanes, node, &render::SequenceDiagram::Lane::node) > 0
             && std::ranges::count(diagram.bars, node, &render::SequenceDiagram::Bar::node) == 0) {
             diagram.bars.push_back({node, text, render::ColorRole::Bad, span.event,

@@ -21,7 +21,7 @@ auto rankOfRequest(const analysis::requests::Analysis& facts,
     const auto& cause = hasFailed ? harm.failure : harm.delay;
     const bool endsThere = !request.isOpen() && request.ended <= pick.to;
     // One that only waited in line shows little of a fault.
-    const auto line = pick.prefersFailed ? request.begun - request.wanted : Duration::zero();
+    const auto line = pick.prefersFailed ? request.begun - request.submittedAt : Duration::zero();
     return std::tuple(cause && hits(cause->faults), hits(harm.faults()), hasFailed,
                       endsThere && (hasFailed || !pick.prefersFailed), request.latency(now) - line);
 }
@@ -44,7 +44,7 @@ const analysis::requests::Request* pickedRequest(const analysis::requests::Analy
                     || std::to_string(each.begin.value) == pick.name
                 ? &each
                 : best;
-        } else if (each.wanted <= pick.to && (each.isOpen() || each.ended >= pick.from)) {
+        } else if (each.submittedAt <= pick.to && (each.isOpen() || each.ended >= pick.from)) {
             if (const auto rank = rankOfRequest(facts, each, pick, now);
                 best == nullptr || rank > highest) {
                 best = &each;

@@ -24,7 +24,7 @@ void addUnmarkedCauses(RequestExplanation& story, analysis::requests::Path& path
         && (isRefused ? reasonOfRefusal(trace[request.end]).empty()
                       : request.outcome == analysis::requests::Outcome::Unknown)) {
         const auto cause =
-            service.whyUnmarked(isRefused ? nullptr : &request, request.wanted, request.ended)
+            service.whyUnmarked(isRefused ? nullptr : &request, request.submittedAt, request.ended)
                 .cause;
         story.failure = analysis::requests::hasRootCauses(cause) ? cause : story.failure;
     }
@@ -168,7 +168,7 @@ void addEnding(RequestExplanation& story, const analysis::requests::Analysis& fa
     const auto& trace = facts.trace();
     const auto& request = story.request;
     for (const auto& [fault, episode] : story.faults) {
-        if (const auto end = facts.conditions().endOf(fault); end <= request.wanted) {
+        if (const auto end = facts.conditions().endOf(fault); end <= request.submittedAt) {
             story.pastFaults[fault] = end;
         }
     }
@@ -273,7 +273,7 @@ render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
         }
     }
     const auto addChangesAt = [&](Instant at) {
-        if (at <= story.request.begun || at > story.request.wanted + story.latency) {
+        if (at <= story.request.begun || at > story.request.submittedAt + story.latency) {
             return;
         }
         trace::forEach(trace, EventId(trace::eventAt(trace, at - Duration(1)).value + 1),
@@ -333,7 +333,7 @@ RequestExplanation tellRequest(const analysis::requests::Analysis& facts, const 
                        harm.isSlow(),
                        harm.isStale,
                        harm.failure};
-    story.failure = withAllMet(story.failure, request.wanted, facts.conditions());
+    story.failure = withAllMet(story.failure, request.submittedAt, facts.conditions());
     addUnmarkedCauses(story, path, service, trace);
     auto involved = analysis::requests::involvementOf(facts, request, path);
     if (trace::capabilitiesOf(trace.about()).seesTimes) {

@@ -72,9 +72,9 @@ public:
         }
     }
 
-    bool say(const ExplorerMessage& wanted)
+    bool say(const ExplorerMessage& requested)
     {
-        return m_connection && m_connection->send(FrameKind::Control, toBody(wanted));
+        return m_connection && m_connection->send(FrameKind::Control, toBody(requested));
     }
 
     [[nodiscard]] bool isOpen() const { return m_connection != nullptr; }
@@ -187,9 +187,9 @@ void Explorer::reconnect(const std::string& why)
     m_inside->reconnect(why);
 }
 
-bool Explorer::say(const ExplorerMessage& wanted)
+bool Explorer::say(const ExplorerMessage& requested)
 {
-    return m_inside->say(wanted);
+    return m_inside->say(requested);
 }
 
 bool Explorer::isOpen() const

@@ -220,8 +220,8 @@ private:
         operation.number = ++m_asked;
         operation.begun = meant;
         ++m_result.kinds[operation.body->tag()].asked;
-        m_wanted.emplace_back(meant);
-        m_availability.want({.wanted = meant});
+        m_intendedStarts.emplace_back(meant);
+        m_availability.want({.submittedAt = meant});
         ++m_clients[client].open;
         if (onBegun) {
             onBegun(operation);
@@ -259,8 +259,8 @@ private:
     {
         m_preparing = false;
         constexpr std::uint32_t maximum = 256;
-        const auto wanted = std::min(m_plan.clients, maximum);
-        while (m_prepared.size() < wanted && !m_stopping) {
+        const auto requested = std::min(m_plan.clients, maximum);
+        while (m_prepared.size() < requested && !m_stopping) {
             m_prepared.push_back(m_plan.workload->body(m_asked + m_prepared.size()));
         }
     }
@@ -286,7 +286,7 @@ private:
     [[nodiscard]] analysis::requests::Request requestOf(const LoadOperation& operation) const
     {
         const auto& answered = operation.answered;
-        analysis::requests::Request request{.wanted = operation.begun,
+        analysis::requests::Request request{.submittedAt = operation.begun,
                                             .triedAt = answered.triedAt,
                                             .ended = operation.ended,
                                             .answer = answered.answer};
@@ -299,11 +299,11 @@ private:
 
     void endWait(std::uint64_t number, const analysis::requests::Request& request)
     {
-        m_availability.seeWaiting(request.ended, *m_wanted.front());
+        m_availability.seeWaiting(request.ended, *m_intendedStarts.front());
         m_availability.end(request);
-        m_wanted[m_wanted.size() - 1 - (m_asked - number)].reset();
-        while (!m_wanted.empty() && !m_wanted.front()) {
-            m_wanted.pop_front();
+        m_intendedStarts[m_intendedStarts.size() - 1 - (m_asked - number)].reset();
+        while (!m_intendedStarts.empty() && !m_intendedStarts.front()) {
+            m_intendedStarts.pop_front();
         }
     }
 
@@ -353,7 +353,7 @@ private:
 
     void finishIfOver()
     {
-        if (m_stopping && m_wanted.empty() && !m_abandoned) {
+        if (m_stopping && m_intendedStarts.empty() && !m_abandoned) {
             m_result.unavailable = unavailable();
             m_result.took = std::max(m_stoppedAt - m_measured, Duration::zero());
             // Also count an outage that lasts until the end of the load, when no answer follows it.
@@ -384,7 +384,7 @@ private:
     bool m_preparing = false;
     std::uint64_t m_asked = 0;
     /// From the oldest open operation to the newest one; nothing for those that have ended.
-    std::deque<std::optional<Instant>> m_wanted;
+    std::deque<std::optional<Instant>> m_intendedStarts;
     analysis::requests::Availability m_availability{{}, {}};
     trace::About m_about; ///< only its card
     std::uint64_t m_silencesBefore = 0;

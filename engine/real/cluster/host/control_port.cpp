@@ -50,8 +50,8 @@ public:
         std::shared_ptr<const EncodedState> result(encoded.get(), [this, encoded](const auto*) {
             boost::asio::post(*m_thread, [encoded] { Bytes().swap(encoded->bytes); });
         });
-        boost::asio::post(*m_thread, [wanted = std::weak_ptr(result), work = std::move(work)] {
-            if (!wanted.expired()) {
+        boost::asio::post(*m_thread, [requested = std::weak_ptr(result), work = std::move(work)] {
+            if (!requested.expired()) {
                 work();
             }
         });

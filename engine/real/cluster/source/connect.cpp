@@ -221,7 +221,7 @@ std::string wrongAddress(std::string_view address)
 
 Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const Progress& progress)
 {
-    WatchedCluster cluster{.wanted = plan};
+    WatchedCluster cluster{.connectPlan = plan};
     if (!plan.authority.empty()) {
         auto tls = openTls({plan.authority, plan.certificate, plan.key, plan.passphrase});
         if (!tls) {
@@ -260,7 +260,7 @@ Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const
     }
     if (const auto left = session::memoryLeft()) {
         constexpr std::uint64_t memoryPerStateByte = 8; // with disks, keyframes and the recorder
-        cluster.wanted.maxStateBytes = std::min(plan.maxStateBytes, *left / memoryPerStateByte);
+        cluster.connectPlan.maxStateBytes = std::min(plan.maxStateBytes, *left / memoryPerStateByte);
     }
     return liveSession(std::move(cluster));
 }

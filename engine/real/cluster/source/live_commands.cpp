@@ -100,7 +100,7 @@ void LiveSource::act(const session::UserAct& act, session::Playback& playback)
         return;
     }
     const auto members = nodes();
-    const LiveMoment present{*m_plan, world(), members, m_cluster.wanted.keeper != nullptr};
+    const LiveMoment present{*m_plan, world(), members, m_cluster.connectPlan.keeper != nullptr};
     const auto planned = readAct(*m_plan, act.line);
     const auto action = planned ? present.resolve(*planned) : planned.error();
     auto command = action ? present.commandOf(*action) : action.error();
@@ -123,12 +123,12 @@ void LiveSource::act(const session::UserAct& act, session::Playback& playback)
     if (command->kind != Kind::Fault) {
         m_merge.add(mirror::UserActed{line, {}, command->targets.front()});
     }
-    if (command->kind == Kind::Fault || !m_cluster.wanted.keeper) {
+    if (command->kind == Kind::Fault || !m_cluster.connectPlan.keeper) {
         injectFault(std::move(*command), line);
     } else if (const auto node = command->targets.front(); command->kind == Kind::Crash) {
-        m_cluster.wanted.keeper->kill(m_plan->about.nameOf(node));
+        m_cluster.connectPlan.keeper->kill(m_plan->about.nameOf(node));
     } else {
-        m_cluster.wanted.keeper->start(m_plan->about.nameOf(node));
+        m_cluster.connectPlan.keeper->start(m_plan->about.nameOf(node));
         if (auto* explorer = explorerOf(node)) {
             explorer->connectNow();
         }
@@ -243,7 +243,7 @@ void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& 
         // A cluster that runs elsewhere has keys of its own, which traffic must not overwrite.
         const auto plan =
             scenario::parser::liveLoadOf(load.settings, *m_plan->protocol, m_plan->about.names(),
-                                         m_cluster.wanted.keeper ? "k" : "lightcone-traffic-");
+                                         m_cluster.connectPlan.keeper ? "k" : "lightcone-traffic-");
         if (!plan) {
             complain(line, plan.error().message);
             return;

@@ -30,9 +30,9 @@ bool wasCutBothWays(const trace::Trace& trace, NodeId a, NodeId b)
 
 void LiveSource::begin()
 {
-    const auto& wanted = m_cluster.wanted;
+    const auto& requested = m_cluster.connectPlan;
     m_report = m_cluster.monitor->report();
-    m_following = followingFor(m_report.health.value(), wanted.maxStateBytes, wanted.fromOldest);
+    m_following = followingFor(m_report.health.value(), requested.maxStateBytes, requested.fromOldest);
     if (m_following.kind != session::Following::Kind::PollsOnly) {
         for (const auto& member : m_cluster.members) {
             m_connections.push_back(std::make_unique<NodeConnection>(*this, member));
@@ -94,7 +94,7 @@ bool LiveSource::tendPolls(bool isLookedAt)
 void LiveSource::showPolls(bool shows)
 {
     const auto trigger = captures().status().trigger;
-    auto settings = m_cluster.wanted.watch;
+    auto settings = m_cluster.connectPlan.watch;
     settings.maxEvents /= 10; // each poll keeps a state
     settings.partEvents /= 10;
     const auto now = realTime();
@@ -145,7 +145,7 @@ void LiveSource::takeReport()
         report(std::move(injected));
     }
     // The limit for older releases is only about the moment of subscribing.
-    if (const auto now = followingFor(health, m_cluster.wanted.maxStateBytes, false);
+    if (const auto now = followingFor(health, m_cluster.connectPlan.maxStateBytes, false);
         m_following.kind != session::Following::Kind::PollsOnly && now.maxBytes != maxLegacyDirectoryBytes) {
         m_following.bytes = now.bytes;
         m_givesUp = now.kind == session::Following::Kind::PollsOnly ? now : m_givesUp;
@@ -245,7 +245,7 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint
         }
     }
     if (std::cmp_greater(member->status.inputs, checkpoint.entry) && m_following.bytes == 0
-        && m_cluster.wanted.fromOldest) {
+        && m_cluster.connectPlan.fromOldest) {
         return; // the status may tell of acts that its input log will bring
     }
     for (const auto& link : newest.network().links()) {

@@ -130,7 +130,7 @@ LiveSource::LiveSource(WatchedCluster cluster, std::shared_ptr<SocketLoop> loop)
     , m_cluster(std::move(cluster))
     , m_plan(m_cluster.plan)
     , m_loop(std::move(loop))
-    , m_record(m_plan, m_cluster.wanted.watch, m_cluster.name)
+    , m_record(m_plan, m_cluster.connectPlan.watch, m_cluster.name)
     , m_merge(idsOf(*m_plan, false), realTime())
     , m_client(newClient(), idsOf(*m_plan, true), clientSettingsOf(m_cluster), *m_plan->protocol,
                newClient)
@@ -414,7 +414,7 @@ session::SourceViewPtr LiveSource::view(const session::Playback*)
     auto view = std::make_shared<LiveView>();
     view->mirrored = m_record.mirrored().view();
     view->moment = m_moment;
-    view->supervised = m_cluster.wanted.keeper != nullptr;
+    view->supervised = m_cluster.connectPlan.keeper != nullptr;
     view->stateTime = m_stateTime;
     view->trace = view->mirrored.trace;
     view->states = std::make_shared<mirror::MirroredStates>(view->mirrored);

@@ -35,7 +35,7 @@ struct WatchedCluster
     std::string name{};
     std::vector<MemberAddress> members{};
     TlsPtr tls{};
-    ConnectPlan wanted{};
+    ConnectPlan connectPlan{};
     Duration distance{}; ///< the round trip to the node that answered first
     std::unique_ptr<ClusterMonitor> monitor{}; ///< it has had an answer
 };
@@ -104,7 +104,7 @@ public:
     {
         return m_polled ? m_polled->captures() : m_record.captures();
     }
-    [[nodiscard]] bool ownsNodes() const override { return m_cluster.wanted.keeper != nullptr; }
+    [[nodiscard]] bool ownsNodes() const override { return m_cluster.connectPlan.keeper != nullptr; }
     Result<void> endFaults(const std::vector<std::string>& lines) override
     {
         return m_cluster.monitor->endFaults(lines);

@@ -19,7 +19,7 @@ LiveSource::NodeConnection::NodeConnection(LiveSource& source, const MemberAddre
     : m_source(&source)
     , m_member(member)
     , m_subscription(member.id, source.m_merge,
-                     source.m_cluster.wanted.fromOldest && source.m_following.bytes == 0
+                     source.m_cluster.connectPlan.fromOldest && source.m_following.bytes == 0
                          ? WatchFrom::Oldest
                          : WatchFrom::Now)
 {
@@ -50,8 +50,8 @@ void LiveSource::NodeConnection::dial()
     plan.address = *address;
     plan.tls = source.m_cluster.tls;
     plan.nodeName = member.name;
-    plan.hello = explorersHello(source.m_cluster.wanted.software, source.m_cluster.name,
-                                source.m_cluster.wanted.token);
+    plan.hello = explorersHello(source.m_cluster.connectPlan.software, source.m_cluster.name,
+                                source.m_cluster.connectPlan.token);
     plan.hello.to = member.id;
     plan.seed = member.id.value;
     plan.redial.maxDelay = std::chrono::milliseconds(250); // the run waits for a restarted node

@@ -317,12 +317,12 @@ std::optional<Rejected> NodeIdentity::mismatch(const Hello& hello) const
                             + "): both sides need the same version"};
     }
     if (hello.to && hello.to != self) {
-        const auto* wanted = member(hello.to);
+        const auto* requested = member(hello.to);
         const auto* here = member(self);
         return Rejected{
             Rejection::Node,
             "this is " + (here == nullptr ? "another node" : here->name) + ", not "
-                + (wanted == nullptr ? "node " + std::to_string(hello.to.value) : wanted->name)};
+                + (requested == nullptr ? "node " + std::to_string(hello.to.value) : requested->name)};
     }
     return std::nullopt;
 }

@@ -21,12 +21,12 @@ using boost::system::error_code;
 namespace {
 
 /// Takes the same time for a wrong token as for the right one.
-bool sameToken(std::string_view given, std::string_view wanted)
+bool sameToken(std::string_view given, std::string_view requested)
 {
-    unsigned difference = given.size() == wanted.size() ? 0 : 1;
-    for (std::size_t i = 0; i < given.size() && !wanted.empty(); ++i) {
+    unsigned difference = given.size() == requested.size() ? 0 : 1;
+    for (std::size_t i = 0; i < given.size() && !requested.empty(); ++i) {
         difference |= static_cast<unsigned char>(given[i])
-            ^ static_cast<unsigned char>(wanted[i % wanted.size()]);
+            ^ static_cast<unsigned char>(requested[i % requested.size()]);
     }
     return difference == 0;
 }

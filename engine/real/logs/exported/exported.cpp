@@ -168,8 +168,8 @@ private:
     {
         const auto peer = laneOf(event["peer"]);
         const auto detail = exportedDetail(kind, event["detail"].raw());
-        const auto causedBy = [&](Kind wanted) {
-            return cause && m_builder.seen(cause).kind == wanted;
+        const auto causedBy = [&](Kind requested) {
+            return cause && m_builder.seen(cause).kind == requested;
         };
         const bool ofMember = line.node && !isClient(line.node);
         Mark mark;

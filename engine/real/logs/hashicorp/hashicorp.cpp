@@ -159,7 +159,7 @@ public:
         line.topic = m_raftModules.contains(split->module) ? "raft" : split->module;
         auto& stream = m_streams[line.stream];
         if (std::exchange(stream.block, line.block) != line.block) {
-            stream.wanted.reset();
+            stream.campaignTerm.reset();
         }
         readNames(line, stream);
         m_lower.assign(line.text.substr(0, longestPrefix));
@@ -184,7 +184,7 @@ private:
     struct Stream
     {
         bool joins = false; ///< the next member that joins the gossip is this one
-        std::optional<std::uint64_t> wanted{}; ///< the term of its last campaign
+        std::optional<std::uint64_t> campaignTerm{}; ///< the term of its last campaign
         std::uint32_t block = 0;
         NodeId own{}; ///< the member that writes it
         NodeId gossipName{}; ///< of that member, until a line has its address
@@ -296,11 +296,11 @@ private:
             facts.role = asksFirst ? RaftRole::PreCandidate : RaftRole::Candidate;
             facts.term = asksFirst ? std::optional(term.value_or(1) - 1) : term;
             facts.leader = NodeId();
-            facts.ballot = stream.wanted = term;
+            facts.ballot = stream.campaignTerm = term;
         } else if (m_lower.starts_with("pre-vote successful")) {
             facts.role = RaftRole::Candidate;
             // The line has the term of an answer, which may be lower.
-            facts.term = stream.wanted == term ? term : std::nullopt;
+            facts.term = stream.campaignTerm == term ? term : std::nullopt;
         } else if (m_lower.starts_with("election won")) {
             facts.role = RaftRole::Leader;
             facts.term = term;

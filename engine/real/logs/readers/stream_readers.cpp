@@ -29,7 +29,7 @@ public:
 private:
     Activity readMore() override
     {
-        if (pollfd wanted{m_pipe.number(), POLLIN, 0}; ::poll(&wanted, 1, 0) <= 0) {
+        if (pollfd requested{m_pipe.number(), POLLIN, 0}; ::poll(&requested, 1, 0) <= 0) {
             return m_pipe.isOpen() ? Activity::Idle : Activity::Ended;
         }
         m_block.resize(blockBytes);

@@ -18,10 +18,10 @@ namespace {
 bool hasTheSameSteps(const json::array& asked, const json::value* answered)
 {
     const auto isSame = [](const json::value& request, const json::value& answer) {
-        const auto& wanted = request.as_array();
+        const auto& requested = request.as_array();
         const auto* step = answer.if_array();
-        return step != nullptr && step->size() == 3 && (*step)[0] == wanted[0]
-            && (*step)[1] == wanted[1] && (wanted[0] == "r" || (*step)[2] == wanted[2]);
+        return step != nullptr && step->size() == 3 && (*step)[0] == requested[0]
+            && (*step)[1] == requested[1] && (requested[0] == "r" || (*step)[2] == requested[2]);
     };
     return answered != nullptr && answered->is_array()
         && std::ranges::equal(asked, answered->get_array(), isSame);

@@ -329,9 +329,9 @@ std::vector<std::int64_t> Holdings::lost() const
 {
     std::vector<std::int64_t> values;
     for (const auto value : order) {
-        const auto any = [&](bool wanted) {
+        const auto any = [&](bool requested) {
             return std::ranges::any_of(programs,
-                                       [&](NodeId node) { return has(node, value) == wanted; });
+                                       [&](NodeId node) { return has(node, value) == requested; });
         };
         if (any(false) && (added.at(value).acknowledged || any(true))) {
             values.push_back(value);
@@ -341,9 +341,9 @@ std::vector<std::int64_t> Holdings::lost() const
 }
 
 Carriers::Carriers(const trace::Trace& trace, EventId last, const Holdings& holdings,
-                   const std::vector<std::int64_t>& wanted)
+                   const std::vector<std::int64_t>& requested)
 {
-    for (const auto value : wanted) {
+    for (const auto value : requested) {
         hits[value] = {};
     }
     CarrierReader reader(*this, holdings);

@@ -72,7 +72,7 @@ struct Carriers
     };
 
     Carriers(const trace::Trace&, EventId last, const Holdings&,
-             const std::vector<std::int64_t>& wanted);
+             const std::vector<std::int64_t>& requested);
 
     std::vector<Hop> hops;
     std::vector<Field> fields;

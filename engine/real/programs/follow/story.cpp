@@ -29,13 +29,13 @@ Result<ValueTree> followCounter(const trace::Trace& trace, EventId last,
     if (all.empty()) {
         return fail("no writes to a key-value service conflicted, and no final read was stale");
     }
-    const auto wanted = number.value_or(1);
-    if (wanted < 1 || wanted > std::ssize(all)) {
+    const auto requested = number.value_or(1);
+    if (requested < 1 || requested > std::ssize(all)) {
         return fail(
-            fmt::format("expected a finding number from 1 to {}, found {}", all.size(), wanted));
+            fmt::format("expected a finding number from 1 to {}, found {}", all.size(), requested));
     }
-    auto story = std::move(all[static_cast<std::size_t>(wanted - 1)].tree);
-    story.subject = wanted;
+    auto story = std::move(all[static_cast<std::size_t>(requested - 1)].tree);
+    story.subject = requested;
     story.ofCounter = true;
     for (std::int64_t i = 1; i <= std::ssize(all); ++i) {
         story.lost.push_back(i);
@@ -124,17 +124,17 @@ void explainViolations(const trace::Trace& trace, std::vector<Verdict>& violatio
     }
     const EventId last(trace.size());
     const Holdings holdings(trace, last);
-    std::vector<std::int64_t> wanted;
+    std::vector<std::int64_t> requested;
     const auto lostIn = [&](const Verdict& each) {
         return each.nodes.empty() ? std::nullopt : valueAt(trace, each.event);
     };
     for (const auto& foundViolation : violations) {
         const auto value = lostIn(foundViolation);
-        if (value && holdings.added.contains(*value) && wanted.size() < maxValuesExplained) {
-            wanted.push_back(*value);
+        if (value && holdings.added.contains(*value) && requested.size() < maxValuesExplained) {
+            requested.push_back(*value);
         }
     }
-    const Carriers carriers(trace, last, holdings, wanted);
+    const Carriers carriers(trace, last, holdings, requested);
     for (auto& violation : violations) {
         if (const auto value = lostIn(violation); value && carriers.hits.contains(*value)) {
             addCause(violation, spreadOf(trace, holdings, carriers, *value));

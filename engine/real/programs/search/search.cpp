@@ -17,11 +17,11 @@ using namespace std::chrono_literals;
 namespace {
 
 /// Runs wait most of the time, so many fit on a processor.
-std::size_t runsAtOnce(unsigned wanted, std::uint32_t nodes)
+std::size_t runsAtOnce(unsigned requested, std::uint32_t nodes)
 {
     constexpr unsigned programsPerProcessor = 16;
     constexpr unsigned maximum = 8;
-    return wanted > 0 ? wanted
+    return requested > 0 ? requested
                       : std::clamp(processorCount() * programsPerProcessor / nodes, 1U, maximum);
 }
 

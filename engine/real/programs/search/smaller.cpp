@@ -51,7 +51,7 @@ void dropRepairedFaults(std::vector<RunSchedule::Line>& faults)
 
 /// The part of a recipe between two times. The faults that last into it begin with it.
 template <class Wanted>
-RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, const Wanted& wanted)
+RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, const Wanted& requested)
 {
     auto part = whole;
     from = std::chrono::floor<std::chrono::milliseconds>(std::clamp(from, 0ns, whole.end));
@@ -65,7 +65,7 @@ RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, c
     }
     dropRepairedFaults(part.lines);
     for (const auto& line : whole.lines) {
-        if (line.at >= from && line.at - from <= part.end && (!line.to || wanted(line))) {
+        if (line.at >= from && line.at - from <= part.end && (!line.to || requested(line))) {
             part.lines.push_back({line.at - from, line.words, line.to});
         }
     }

@@ -128,7 +128,7 @@ void Clients::begin(double rate)
     const auto now = m_journal->played();
     if (m_load.rate > 0) {
         m_askingTime += now - m_since;
-        m_wanted += m_load.rate * secondsOf(now - m_since);
+        m_expectedOperations += m_load.rate * secondsOf(now - m_since);
     }
     m_load.rate = rate;
     m_since = now;
@@ -371,7 +371,7 @@ Figures Clients::figures() const
     figures.operations = m_operations;
     figures.succeeded = m_succeeded;
     if (m_askingTime > Duration::zero()) {
-        figures.wantedRate = m_wanted / secondsOf(m_askingTime);
+        figures.requestedRate = m_expectedOperations / secondsOf(m_askingTime);
         figures.reachedRate = static_cast<double>(m_generated) / secondsOf(m_askingTime);
     }
     return figures;
@@ -415,23 +415,23 @@ void Clients::checkResponses(WorkloadResult& verdict) const
 void Clients::checkMetrics(WorkloadResult& verdict) const
 {
     const auto reached = figures();
-    if (const auto wanted = m_load.availability; wanted && reached.availability() < *wanted) {
+    if (const auto requested = m_load.availability; requested && reached.availability() < *requested) {
         verdict.violations.push_back(
             Verdict::broken(
                 fmt::format(
                     "{} of {} operations did not succeed: the availability is {}, expected {}",
                     m_operations - m_succeeded, m_operations, shareText(reached.availability()),
-                    shareText(*wanted)),
+                    shareText(*requested)),
                 m_firstFailure)
                 .on(WorkloadChecker::availabilityRule));
     }
     // Random gaps alone miss the number by less than its square root.
-    const auto missing = m_wanted - static_cast<double>(m_generated);
-    if (missing > m_wanted / 10 && missing > 2 * std::sqrt(m_wanted)) {
+    const auto missing = m_expectedOperations - static_cast<double>(m_generated);
+    if (missing > m_expectedOperations / 10 && missing > 2 * std::sqrt(m_expectedOperations)) {
         verdict.remarks.push_back(
             {fmt::format("the rate was {:.1f}/s instead of {:g}/s, because each client waits for "
                          "its answer: more clients would ask more",
-                         reached.reachedRate, reached.wantedRate)});
+                         reached.reachedRate, reached.requestedRate)});
     }
 }
 

@@ -109,7 +109,7 @@ private:
 
         bool probes = false; ///< its open request is a probe
 
-        [[nodiscard]] bool isFreeFor(NodeId wanted) const { return node == wanted && !open; }
+        [[nodiscard]] bool isFreeFor(NodeId requested) const { return node == requested && !open; }
     };
 
     /// How a node has answered so far.
@@ -151,7 +151,7 @@ private:
     Instant m_since{}; ///< the rate is wanted since then
     Instant m_lastReadsEnd{};
     Duration m_askingTime{};
-    double m_wanted = 0; ///< operations in that time
+    double m_expectedOperations = 0; ///< operations in that time
     std::uint64_t m_generated = 0;
     std::uint64_t m_operations = 0;
     std::uint64_t m_succeeded = 0;

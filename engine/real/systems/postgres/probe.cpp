@@ -462,13 +462,13 @@ private:
             }
         }
         for (const auto& work : waiters) { // it wants the first account that it does not hold
-            const auto wanted = std::ranges::find_if(work.changes, [&](const auto& change) {
+            const auto requested = std::ranges::find_if(work.changes, [&](const auto& change) {
                 return std::ranges::none_of(state.locks, [&](const RowLock& lock) {
                     return lock.transaction == work.transaction && lock.key == change.first;
                 });
             });
-            if (wanted != work.changes.end()) {
-                state.locks.push_back({work.transaction, wanted->first, true});
+            if (requested != work.changes.end()) {
+                state.locks.push_back({work.transaction, requested->first, true});
             }
         }
     }

@@ -44,7 +44,7 @@ public:
         , m_connection(loop, contact)
         , m_resolve(std::move(resolve))
         , m_readsData(contact.isOurs)
-        , m_wanted(contact.group)
+        , m_requestedGroup(contact.group)
     {
     }
 
@@ -118,8 +118,8 @@ private:
     {
         // It stays with its group, also while that has a primary of which nobody knows yet.
         if (m_group.empty() || info.find(":name=" + m_group + ",") == std::string::npos) {
-            if (!m_wanted.empty()) {
-                finish(fail(m_connection.address().text() + " watches no group " + m_wanted));
+            if (!m_requestedGroup.empty()) {
+                finish(fail(m_connection.address().text() + " watches no group " + m_requestedGroup));
                 return;
             }
             m_group = groupIn(info, m_resolve);
@@ -175,8 +175,8 @@ private:
     CommandConnection m_connection;
     Resolve m_resolve;
     bool m_readsData;
-    std::string m_wanted; ///< the group that the user has named
-    std::string m_group = m_wanted;
+    std::string m_requestedGroup; ///< the group that the user has named
+    std::string m_group = m_requestedGroup;
     std::string m_instance;
     Instant m_deadline{};
     Instant m_asksClusterFrom{};

@@ -74,7 +74,7 @@ TEST(Comparison, TotalsOfASpanLeaveOutWhatHadEndedBeforeIt)
     run.event(430ms, trace::Kind::Send, n1, n2);
     const auto totals = totalsBetween(run.trace(), trace::eventAt(*run.trace(), Instant(100ms)),
                                       Instant(120ms), Instant(620ms));
-    EXPECT_EQ(totals.wanted, 1U) << "it was under way";
+    EXPECT_EQ(totals.submitted, 1U) << "it was under way";
     EXPECT_EQ(totals.done, 1U);
     EXPECT_EQ(totals.latency.quantile(0), 400ms) << "its whole wait";
     EXPECT_EQ(totals.unavailableTime, 300ms) << "only the part within the span";

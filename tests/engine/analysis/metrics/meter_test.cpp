@@ -20,7 +20,7 @@ TEST(Operations, LastFromRequestToReply)
     run.operation(20ms, 27ms, 2, Answer::Refused);
     run.request(30ms, {c1, 3});
     const auto totals = totalsOf(run.meter());
-    EXPECT_EQ(totals.wanted, 3U);
+    EXPECT_EQ(totals.submitted, 3U);
     EXPECT_EQ(totals.done, 1U);
     EXPECT_EQ(totals.refused, 1U);
     EXPECT_EQ(totals.unknown, 0U);
@@ -43,7 +43,7 @@ TEST(Operations, CountFromWhenTheyArrivedThoughTheyWaitedInLine)
     const RequestId id{c1, 1};
     const auto begun = run.request(40ms, id, note);
     auto meter = run.meter();
-    EXPECT_EQ(meter.model().open().at(0).wanted, at(5ms));
+    EXPECT_EQ(meter.model().open().at(0).submittedAt, at(5ms));
     EXPECT_THAT(meter.model().begun(), ElementsAre(begun));
     run.reply(45ms, id, begun);
     meter.grow(EventId(run.trace()->size()));

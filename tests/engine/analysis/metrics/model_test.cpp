@@ -48,7 +48,7 @@ TEST(Model, KnowsNoRequestBeyondItsEvent)
     for (EventId last(1); last <= whole.size(); last.value += 37) {
         expected.grow(last);
         const Model part(*run.trace, last);
-        ASSERT_EQ(part.wanted().size(), expected.all().size());
+        ASSERT_EQ(part.submitted().size(), expected.all().size());
         ASSERT_EQ(part.ended().size(), expected.ended().size());
         ASSERT_EQ(part.begun().size(), expected.all().size() - expected.inLine().size());
         for (const auto& request : part.open()) {

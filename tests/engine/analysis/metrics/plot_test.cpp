@@ -113,11 +113,11 @@ const Meter& ringMeter()
 
 /// The number of events of that kind that begin in the window, counted directly.
 template <class Wanted>
-double counted(const Meter& meter, Instant from, Instant to, Wanted wanted)
+double counted(const Meter& meter, Instant from, Instant to, Wanted expected)
 {
     double count = 0;
     trace::forEach(*meter.trace(), EventId(1), meter.size(), [&](EventId, const auto& event) {
-        count += event.at >= from && event.at < to && wanted(event) ? 1 : 0;
+        count += event.at >= from && event.at < to && expected(event) ? 1 : 0;
     });
     return count;
 }

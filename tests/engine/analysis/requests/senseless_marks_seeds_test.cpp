@@ -51,13 +51,13 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
         analysis::requests::Analysis analysis(*trace);
         analysis.grow(last);
         for (const auto& request : analysis.requests().all()) {
-            auto reached = request.wanted;
+            auto reached = request.submittedAt;
             for (const auto& segment : analysis.pathOf(request, Trial::end).segments) {
                 ASSERT_EQ(segment.from, reached);
                 ASSERT_GE(segment.to, segment.from);
                 reached = segment.to;
             }
-            ASSERT_EQ(reached - request.wanted, request.latency(Trial::end));
+            ASSERT_EQ(reached - request.submittedAt, request.latency(Trial::end));
         }
         const auto story = explain::episodes::episodeLogOf(trace, real.states, last, Trial::end);
         EXPECT_EQ(story.outages,

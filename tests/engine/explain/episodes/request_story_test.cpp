@@ -92,7 +92,7 @@ TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
         const auto story = run.tell({request.begin});
         SCOPED_TRACE(run.text(story));
         EXPECT_LE(story.segmentGroups.size(), maxSegmentGroups);
-        auto reached = request.wanted;
+        auto reached = request.submittedAt;
         for (const auto& stage : story.segmentGroups) {
             EXPECT_EQ(stage.from, std::exchange(reached, stage.to));
         }

@@ -60,7 +60,7 @@ struct SpanPath
         facts.grow(EventId(trace.size()));
         const auto& request = facts.requests().all().at(0);
         const auto path = facts.pathOf(request, {});
-        auto reached = request.wanted;
+        auto reached = request.submittedAt;
         segments.clear();
         for (const auto& segment : path.segments) {
             EXPECT_EQ(segment.from, std::exchange(reached, segment.to));

@@ -177,14 +177,14 @@ TEST(AsMaelstrom, TheFiguresFollowItsDefinitions)
 
 TEST(AsMaelstrom, AvailabilityIsTheShareOfOperationsThatSucceed)
 {
-    for (const auto& [wanted, good] :
+    for (const auto& [expected, good] :
          {std::pair{"0.75", true}, {"0.76", false}, {"total", false}}) {
-        Rehearsal run("workload=echo nodes=2 rate=0 time=5s availability=" + std::string(wanted)
+        Rehearsal run("workload=echo nodes=2 rate=0 time=5s availability=" + std::string(expected)
                       + "\nrequest echo a to n2\nat 1s request echo b to n1\n"
                         "at 2s request echo c to n1\ncrash n2\nrequest echo d to n2\n");
         const auto& result = run.run(&echoesAtOnce);
         EXPECT_DOUBLE_EQ(result.figures.availability(), 0.75);
-        EXPECT_EQ(result.good(), good) << wanted << ": " << run.findings();
+        EXPECT_EQ(result.good(), good) << expected << ": " << run.findings();
     }
     EXPECT_EQ(shareText(0.999999), "99.99%");
 }

@@ -62,7 +62,7 @@ TEST(ConnectDialog, RemembersNoSecrets)
     auto* dialog = new ConnectDialog(theme, {{}, "127.0.0.1:7201 127.0.0.1:7202"});
     real::cluster::ConnectPlan plan;
     Remembered remembered;
-    QObject::connect(dialog, &ConnectDialog::wanted, dialog,
+    QObject::connect(dialog, &ConnectDialog::connectRequested, dialog,
                      [&](const real::cluster::ConnectPlan& got) {
                          plan = got;
                          remembered = dialog->remembered();

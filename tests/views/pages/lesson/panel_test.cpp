@@ -92,14 +92,14 @@ TEST_F(ReportedInPanel, VerdictShowsAnswerReasonAndEvent)
     EXPECT_TRUE(shows("Your answer: n2"));
     EXPECT_TRUE(shows("n1"));
     EXPECT_TRUE(shows("It has the votes."));
-    QSignalSpy wanted(&panel, &Panel::eventWanted);
+    QSignalSpy expected(&panel, &Panel::eventRequested);
     for (auto* label : panel.findChildren<QLabel*>()) {
         if (label->text().contains("href=\"event\"")) {
             emit label->linkActivated("event");
         }
     }
-    ASSERT_EQ(wanted.count(), 1);
-    EXPECT_EQ(wanted[0][0].value<EventId>(), decided);
+    ASSERT_EQ(expected.count(), 1);
+    EXPECT_EQ(expected[0][0].value<EventId>(), decided);
 }
 
 TEST_F(ReportedInPanel, EndShowsTheScoreAndWhatComesNext)
@@ -124,7 +124,7 @@ TEST_F(ReportedInPanel, EndShowsTheScoreAndWhatComesNext)
         QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, test::longestWait.count()));
     EXPECT_TRUE(shows("A majority elects."));
     EXPECT_TRUE(shows("Who leads next?")) << "to try again";
-    const QSignalSpy next(&panel, &Panel::nextWanted);
+    const QSignalSpy next(&panel, &Panel::nextLessonRequested);
     QTest::keyClick(&panel, Qt::Key_Return);
     EXPECT_EQ(next.count(), 1);
 }

@@ -66,22 +66,22 @@ TEST(StartPage, TenPathsLeaveRoomForTheLessons)
 TEST(StartPage, OpensALessonByKeyAndByMouse)
 {
     Page shown;
-    const QSignalSpy wanted(&shown.page, &StartPage::fileWanted);
+    const QSignalSpy expected(&shown.page, &StartPage::fileRequested);
     auto& lessons = shown.page.lessons();
     lessons.setFocus();
     QTest::keyClick(&lessons, Qt::Key_Return);
-    ASSERT_EQ(wanted.count(), 1);
-    EXPECT_EQ(wanted.last().first().toString(), "/s/raft/a_crash.scenario");
+    ASSERT_EQ(expected.count(), 1);
+    EXPECT_EQ(expected.last().first().toString(), "/s/raft/a_crash.scenario");
     const auto first = lessons.visualItemRect(lessons.topLevelItem(0)).center();
     QTest::mouseClick(lessons.viewport(), Qt::LeftButton, {}, first);
-    ASSERT_EQ(wanted.count(), 2);
-    EXPECT_EQ(wanted.last().first().toString(), "/s/raft/an_election.scenario");
+    ASSERT_EQ(expected.count(), 2);
+    EXPECT_EQ(expected.last().first().toString(), "/s/raft/an_election.scenario");
 }
 
 TEST(StartPage, EscapeLeaves)
 {
     Page shown;
-    const QSignalSpy left(&shown.page, &StartPage::leaveWanted);
+    const QSignalSpy left(&shown.page, &StartPage::leaveRequested);
     QTest::keyClick(&shown.page.lessons(), Qt::Key_Escape);
     EXPECT_EQ(left.count(), 1);
 }
@@ -128,11 +128,11 @@ TEST(StartPage, CoreLessonsComeFirstAndTheOthersGoDeeper)
     EXPECT_EQ(titlesOn(shown.page),
               QStringList({"An election", "In depth", "Caps and hats", "Two sides"}));
     EXPECT_EQ(pathsWithTopics().front().minutes(), 2) << "a card counts the core lessons";
-    const QSignalSpy wanted(&shown.page, &StartPage::fileWanted);
+    const QSignalSpy expected(&shown.page, &StartPage::fileRequested);
     auto& lessons = shown.page.lessons();
     QTest::mouseClick(lessons.viewport(), Qt::LeftButton, {},
                       lessons.visualItemRect(lessons.topLevelItem(1)).center());
-    EXPECT_EQ(wanted.count(), 0);
+    EXPECT_EQ(expected.count(), 0);
 }
 
 TEST(StartPage, TypingSearchesAndTopicsRankFirst)
@@ -140,16 +140,16 @@ TEST(StartPage, TypingSearchesAndTopicsRankFirst)
     Page shown;
     auto& page = shown.page;
     page.setPaths(pathsWithTopics());
-    const QSignalSpy wanted(&page, &StartPage::fileWanted);
-    const QSignalSpy left(&page, &StartPage::leaveWanted);
+    const QSignalSpy expected(&page, &StartPage::fileRequested);
+    const QSignalSpy left(&page, &StartPage::leaveRequested);
     QTest::keyClicks(&page.lessons(), "cap");
     EXPECT_EQ(titlesOn(page), QStringList({"Two sides", "Caps and hats"}));
     page.activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&page));
     QTest::keyClick(&page.search(), Qt::Key_Down);
     QTest::keyClick(&page.search(), Qt::Key_Return);
-    ASSERT_EQ(wanted.count(), 1);
-    EXPECT_EQ(wanted.last().first().toString(), "/hats");
+    ASSERT_EQ(expected.count(), 1);
+    EXPECT_EQ(expected.last().first().toString(), "/hats");
     for (const auto* typed : {"选举", "Leader-Elections", "election of the leader"}) {
         page.search().setText(typed);
         EXPECT_EQ(titlesOn(page), QStringList{"An election"}) << typed;
@@ -159,7 +159,7 @@ TEST(StartPage, TypingSearchesAndTopicsRankFirst)
     QTest::keyClick(&page.search(), Qt::Key_Return);
     QTest::keyClick(&page.search(), Qt::Key_Escape);
     EXPECT_EQ(titlesOn(page).size(), 4);
-    EXPECT_EQ(left.count() + wanted.count(), 1);
+    EXPECT_EQ(left.count() + expected.count(), 1);
 }
 
 TEST(StartPage, TheIndexListsTheTopicsInTheLanguageOfTheWindow)
@@ -245,10 +245,10 @@ TEST(NewRunDialog, HasListsForChoicesAndRunsWhatIsBeingTyped)
     QTest::keyClick(table.findChild<QComboBox*>(), Qt::Key_Down);
     table.setCurrentCell(0, 1);
     QTest::keyClicks(table.findChild<QLineEdit*>(), "7");
-    QSignalSpy wanted(&dialog, &NewRunDialog::wanted);
+    QSignalSpy expected(&dialog, &NewRunDialog::runRequested);
     QTest::keyClick(table.findChild<QLineEdit*>(), Qt::Key_R, Qt::AltModifier);
-    ASSERT_TRUE(wanted.wait(120'000));
-    EXPECT_EQ(wanted.front().front().toString(), "cluster raft seed=1 nodes=7 preVote=false\n");
+    ASSERT_TRUE(expected.wait(120'000));
+    EXPECT_EQ(expected.front().front().toString(), "cluster raft seed=1 nodes=7 preVote=false\n");
 }
 
 TEST(NewRunDialog, WritesWhatDiffersFromTheDefaults)

@@ -366,10 +366,10 @@ TEST_F(ShownTopology, TheMiddleButtonMovesAnEnlargedPicture)
 
 TEST_F(ShownTopology, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
 {
-    const auto has = [&](const std::string& wanted) {
+    const auto has = [&](const std::string& expected) {
         return std::ranges::any_of(view->drawing().items, [&](const render::Item& item) {
             const auto* text = std::get_if<render::TextItem>(&item.shape);
-            return text != nullptr && text->text == wanted;
+            return text != nullptr && text->text == expected;
         });
     };
     const auto items = view->drawing().items.size();

@@ -90,7 +90,7 @@ FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidge
 {
     actions.begin(tr("File"));
     actions.add("open", tr("&Open…"), {QKeySequence::Open}, [this] { askOpen(); });
-    actions.add("recover", tr("Recover unsaved work…"), {}, [this] { emit recoveryWanted(); });
+    actions.add("recover", tr("Recover unsaved work…"), {}, [this] { emit recoveryRequested(); });
     actions.add("reload", tr("Rerun from the star&t"), {Qt::CTRL | Qt::Key_R},
                 [this] { reload(); });
     actions.add("saveScenario", tr("&Save session"), {QKeySequence::Save}, [this] { save(); });
@@ -125,22 +125,22 @@ void FileCommands::askOpen()
         tr("All files (*);;Scenarios (*.scenario);;Traces (*.lightcone *.flight)"))));
 }
 
-void FileCommands::open(const QString& wanted)
+void FileCommands::open(const QString& requested)
 {
-    if (wanted.isEmpty()) {
+    if (requested.isEmpty()) {
         return;
     }
-    const QString path = wanted; // the caller's text can change while the run is replaced
+    const QString path = requested; // the caller's text can change while the run is replaced
     if (common::run::pathsIn(path).size() == 1 && QFileInfo(path).suffix() == u"toml") {
-        emit clusterWanted(path);
+        emit clusterRequested(path);
         return;
     }
     if (LogCommands::isForeign(path)) {
-        emit logsWanted(path);
+        emit logsRequested(path);
         return;
     }
     if (ExperimentCommands::isExperiment(path)) {
-        emit experimentWanted(path);
+        emit experimentRequested(path);
         return;
     }
     const auto name = QFileInfo(path).fileName();

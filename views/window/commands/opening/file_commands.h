@@ -44,7 +44,7 @@ public:
     FileCommands(const WindowContext& shared, Actions& actions, QWidget& window);
 
     /// wanted: a path, or several as common::run::fileSetOf() joins them.
-    void open(const QString& wanted);
+    void open(const QString& requested);
 
     /// The local files that are dropped or pasted, for open(); empty if there are none.
     static QString filesIn(const QMimeData& data);
@@ -125,17 +125,17 @@ signals:
     void replacing();
     /// The window closes, after the user has saved or discarded the work.
     void closing();
-    void recoveryWanted();
+    void recoveryRequested();
     /// A file was opened by the user.
     void opened();
     /// Other people's files are to be opened.
-    void logsWanted(const QString& set);
-    void experimentWanted(const QString& path);
+    void logsRequested(const QString& set);
+    void experimentRequested(const QString& path);
     void logPasted(const QString& text);
     void saved();
     void recentChanged();
     void statusReported(const QString& message);
-    void clusterWanted(const QString& file);
+    void clusterRequested(const QString& file);
 
 private:
     void askOpen();

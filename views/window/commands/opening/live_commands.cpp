@@ -38,7 +38,7 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
     actions.add("flightRecorder", tr("Flight recorder…"), {}, [this] { showRecorder(); });
     actions.need(real::cluster::Module::name, {"connect", "startCluster"});
     connect(actions["reload"], &QAction::triggered, this, &LiveCommands::startSystemAgain);
-    connect(&files, &FileCommands::clusterWanted, this, &LiveCommands::openCluster);
+    connect(&files, &FileCommands::clusterRequested, this, &LiveCommands::openCluster);
     actions.begin(tr("Timeline"));
     actions.add("continueAsSimulation", tr("Continue as &simulation"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
@@ -59,12 +59,12 @@ void LiveCommands::askConnect()
 {
     auto* dialog = new dialogs::connect::ConnectDialog(m_shared.theme,
                                                        m_shared.settings.connection(), &m_window);
-    connect(dialog, &dialogs::connect::ConnectDialog::wanted, this,
+    connect(dialog, &dialogs::connect::ConnectDialog::connectRequested, this,
             [this, dialog](const real::cluster::ConnectPlan& plan) {
                 m_shared.settings.connected(dialog->remembered());
                 connectTo(plan, plan.cluster.empty() ? q(plan.addresses.front()) : q(plan.cluster));
             });
-    connect(dialog, &dialogs::connect::ConnectDialog::watchWanted, this,
+    connect(dialog, &dialogs::connect::ConnectDialog::watchRequested, this,
             [this, dialog](const real::systems::WatchPlan& plan) {
                 const auto remembered = dialog->remembered();
                 m_shared.settings.connected(remembered);
@@ -181,7 +181,7 @@ void LiveCommands::showRecorder()
 {
     auto* dialog = new dialogs::connect::RecorderDialog(
         m_shared.run, m_shared.services.flights.toStdString(), &m_window);
-    connect(dialog, &dialogs::connect::RecorderDialog::wanted, &m_files, &FileCommands::open,
+    connect(dialog, &dialogs::connect::RecorderDialog::openRequested, &m_files, &FileCommands::open,
             Qt::QueuedConnection);
     dialog->show();
 }
@@ -203,9 +203,9 @@ void LiveCommands::offerInterrupted()
     box.setTextFormat(Qt::PlainText);
     box.setInformativeText(tr("You can also open the trace later under File ▸ Flight recorder."));
     box.setDefaultButton(QMessageBox::Yes);
-    const bool wanted = box.exec() == QMessageBox::Yes;
+    const bool requested = box.exec() == QMessageBox::Yes;
     session::acknowledge(*entry);
-    if (wanted) {
+    if (requested) {
         m_files.open(q(entry->path.string()));
     }
 }
@@ -216,12 +216,12 @@ void LiveCommands::askStartCluster()
     auto* dialog = new dialogs::connect::StartDialog(
         m_shared.theme, m_shared.services.offers, m_shared.settings.cluster(), &m_window,
         module ? (*module)->offeredSystems() : std::vector<real::systems::SystemOffer>());
-    connect(dialog, &dialogs::connect::StartDialog::systemWanted, this,
+    connect(dialog, &dialogs::connect::StartDialog::systemRequested, this,
             [this](const real::systems::SystemPlan& plan, const QString& line) {
                 m_shared.settings.started({.system = line});
                 startSystem(plan);
             });
-    connect(dialog, &dialogs::connect::StartDialog::wanted, this, &LiveCommands::startCluster);
+    connect(dialog, &dialogs::connect::StartDialog::clusterRequested, this, &LiveCommands::startCluster);
     dialog->show();
 }
 

@@ -88,7 +88,7 @@ LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileComm
     actions.add("mapping", tr("Log mapping…"), {}, [this] { changeMapping(); });
     actions.add("chooseRun", tr("Choose another run in this log…"), {}, [this] { changeRun(); });
     actions.need(real::logs::Module::name, {"openLogs", "openFolder"});
-    connect(&files, &FileCommands::logsWanted, this, &LogCommands::open);
+    connect(&files, &FileCommands::logsRequested, this, &LogCommands::open);
     connect(&files, &FileCommands::logPasted, this, &LogCommands::openText);
     connect(&shared.run, &common::run::RunView::opened, this, [this] {
         if (m_open && m_open->runs[m_open->shown].trace != m_shared.run.trace()) {
@@ -323,12 +323,12 @@ void LogCommands::begin(Logs logs, const std::function<Result<void>(Logs&, const
         return;
     }
     // The same files again, as after another run of a test, stay with the run that was chosen.
-    const auto wanted = m_open && !logs.set.isEmpty() && m_open->set == logs.set
+    const auto requested = m_open && !logs.set.isEmpty() && m_open->set == logs.set
         ? m_open->runs[m_open->shown].report.name
         : std::string();
     if (work(logs, [&](const Progress& progress) { return read(logs, progress); }) == Outcome::Done
         && (!logs.unknown || askMapping(logs))) {
-        finish(std::move(logs), wanted);
+        finish(std::move(logs), requested);
     }
 }
 
@@ -467,9 +467,9 @@ void LogCommands::changeMapping()
     }
     const QScopedValueRollback busy(m_busy, true);
     auto logs = *m_open;
-    const auto wanted = logs.runs[logs.shown].report.name;
+    const auto requested = logs.runs[logs.shown].report.name;
     if (askMapping(logs)) {
-        finish(std::move(logs), wanted);
+        finish(std::move(logs), requested);
     }
 }
 

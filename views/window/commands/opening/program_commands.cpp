@@ -87,7 +87,7 @@ void ProgramCommands::ask(const real::programs::Challenge* challenge)
     auto* dialog = new dialogs::general::ProgramDialog(
         challenge != nullptr ? settings.programFor(q(challenge->id)) : settings.program(),
         m_shared.services.samples, &m_window, challenge);
-    connect(dialog, &dialogs::general::ProgramDialog::helpWanted, this, [this, challenge] {
+    connect(dialog, &dialogs::general::ProgramDialog::helpRequested, this, [this, challenge] {
         dialogs::general::showManual(m_shared.services.manual,
                                      challenge != nullptr ? QStringLiteral("guides/challenges.md")
                                                           : QStringLiteral("guides/first-node.md"),

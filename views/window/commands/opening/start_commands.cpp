@@ -75,11 +75,11 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
         &window);
     m_page->hide();
     window.installEventFilter(this);
-    connect(m_page, &pages::start::StartPage::fileWanted, this, &StartCommands::open,
+    connect(m_page, &pages::start::StartPage::fileRequested, this, &StartCommands::open,
             Qt::QueuedConnection);
     connect(m_page, &pages::start::StartPage::pathFollowed, this,
             [this](const QString& id) { m_shared.settings.followedPath = id; });
-    connect(m_page, &pages::start::StartPage::leaveWanted, this, &StartCommands::leave);
+    connect(m_page, &pages::start::StartPage::leaveRequested, this, &StartCommands::leave);
     connect(&files, &FileCommands::replacing, this, &StartCommands::hide);
     connect(&files, &FileCommands::recentChanged, this, [this] {
         if (m_shown) {
@@ -135,7 +135,7 @@ void StartCommands::leave()
 void StartCommands::open(const QString& file)
 {
     if (file.startsWith(challengeMark)) {
-        emit challengeWanted(file.mid(challengeMark.size()));
+        emit challengeRequested(file.mid(challengeMark.size()));
     } else {
         m_files.open(file);
     }
@@ -176,7 +176,7 @@ void StartCommands::askNewRun()
     if (m_shared.run.isOpen() && m_shared.run.trace()) {
         dialog->choose(q(m_shared.run.trace()->about().card.id));
     }
-    connect(dialog, &pages::start::NewRunDialog::wanted, this,
+    connect(dialog, &pages::start::NewRunDialog::runRequested, this,
             [this, dialog](const QString& scenario) {
                 if (run(scenario)) {
                     // What a fault costs shows over seconds, in which single messages cannot be

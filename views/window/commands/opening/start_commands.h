@@ -37,7 +37,7 @@ public:
     bool run(const QString& scenario);
 
 signals:
-    void challengeWanted(const QString& id);
+    void challengeRequested(const QString& id);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

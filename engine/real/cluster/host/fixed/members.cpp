@@ -13,20 +13,20 @@ namespace {
 
 /// Whether a directory of an earlier release has met so many other members that these could have
 /// formed a majority without any majority of the configured voters.
-bool hasMetAnotherMajority(const FolderMembers& wanted, const node::Setup& setup,
+bool hasMetAnotherMajority(const FolderMembers& requested, const node::Setup& setup,
                            const Roster& roster, const std::vector<NodeId>& met)
 {
     const auto others = static_cast<std::size_t>(std::ranges::count_if(met, [&](NodeId peer) {
         return setup.member(peer) == nullptr && std::ranges::count(roster.removed, peer) == 0
             && std::ranges::count(roster.added, peer, &MemberAddress::id) == 0;
     }));
-    const auto voters = wanted.voters.size();
+    const auto voters = requested.voters.size();
     return voters != 0 && (voters / 2 + 1) + ((voters + others) / 2 + 1) <= voters + others;
 }
 
-std::string wayToOtherMembers(const node::Protocol& protocol, const FolderMembers& wanted)
+std::string wayToOtherMembers(const node::Protocol& protocol, const FolderMembers& requested)
 {
-    if (wanted.voters.empty()) {
+    if (requested.voters.empty()) {
         return "'lightcone-node reconfigure' accepts the new members";
     }
     return changesMembers(protocol.card())
@@ -93,21 +93,21 @@ Result<void> checkMembers(Filesystem& files, const std::string& directory,
     if (!roster) {
         return roster.error();
     }
-    const auto wanted = fixedMembersOf(protocol, setup, self, {});
-    if (*stored && haveSameMembers(**stored, wanted)) {
+    const auto requested = fixedMembersOf(protocol, setup, self, {});
+    if (*stored && haveSameMembers(**stored, requested)) {
         return {};
     }
     const auto status = footing->value_or(FolderFooting{});
     const bool fits = status.footing == node::Footing::Blank
         || (!*stored
-            && (status.lineage != 0 || !hasMetAnotherMajority(wanted, *setup, *roster, met)));
+            && (status.lineage != 0 || !hasMetAnotherMajority(requested, *setup, *roster, met)));
     if (fits) {
-        return keepMembers(files, directory, wanted);
+        return keepMembers(files, directory, requested);
     }
     return fail(fmt::format("{} belongs to a cluster of {}, but the configuration has {}, which "
                             "can lose acknowledged writes: restore the member list; {}",
                             directory, *stored ? membersText(**stored) : "more members",
-                            membersText(wanted), wayToOtherMembers(protocol, wanted)));
+                            membersText(requested), wayToOtherMembers(protocol, requested)));
 }
 
 } // namespace lightcone::real::cluster

@@ -27,16 +27,16 @@ std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol& protocol
         const auto found = std::ranges::find_if(now.fixed, [&](const auto& each) {
             return each.part == old.part && each.name == old.name;
         });
-        const auto* wanted = found != now.fixed.end() ? &*found : nullptr;
-        if (wanted != nullptr && wanted->value == old.value) {
+        const auto* requested = found != now.fixed.end() ? &*found : nullptr;
+        if (requested != nullptr && requested->value == old.value) {
             continue;
         }
-        auto change = node::rescueOf(protocol).reconfiguration(old, wanted, disk);
+        auto change = node::rescueOf(protocol).reconfiguration(old, requested, disk);
         if (change.kind != node::Reconfiguration::Kind::Works) {
             change.text = fmt::format(
                 "a change of {} from \"{}\" to {}, because {}", parameterText(old),
                 printable(old.value),
-                wanted != nullptr ? '"' + printable(wanted->value) + '"' : "nothing", change.text);
+                requested != nullptr ? '"' + printable(requested->value) + '"' : "nothing", change.text);
             changes.push_back(std::move(change));
         }
     }
@@ -53,29 +53,29 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
     if (!footing) {
         return footing.error();
     }
-    auto wanted = fixedParametersOf(protocol, setup);
+    auto requested = fixedParametersOf(protocol, setup);
     const auto& rescue = node::rescueOf(protocol);
     const auto isNew = [&](const node::FixedParameter& fixed) {
         return std::ranges::none_of(stored->fixed, [&](const auto& each) {
             return each.part == fixed.part && each.name == fixed.name;
         });
     };
-    if (const auto why = std::ranges::any_of(wanted.fixed, isNew)
+    if (const auto why = std::ranges::any_of(requested.fixed, isNew)
             ? rescue.contradiction(setup, disk)
             : std::string();
-        !why.empty() && harmfulChanges(protocol, disk, *stored, wanted).empty()) {
+        !why.empty() && harmfulChanges(protocol, disk, *stored, requested).empty()) {
         return fail(fmt::format(
             "{} was written with different parameters, because {}: restore the previous values",
             directory, printable(why)));
     }
-    std::erase_if(wanted.fixed,
+    std::erase_if(requested.fixed,
                   [&](const auto& each) { return isNew(each) && !rescue.mayLearn(each, disk); });
-    if (stored->fixed == wanted.fixed) {
+    if (stored->fixed == requested.fixed) {
         return {};
     }
-    const auto changes = harmfulChanges(protocol, disk, *stored, wanted);
+    const auto changes = harmfulChanges(protocol, disk, *stored, requested);
     if (changes.empty() || footing->value_or(FolderFooting{}).footing == node::Footing::Blank) {
-        return keepParameters(files, directory, wanted);
+        return keepParameters(files, directory, requested);
     }
     return fail(fmt::format(
         "{} is incompatible with {}: restore the previous value{}", directory, changes.front().text,

@@ -335,7 +335,7 @@ TEST_F(Connecting, ARunThatStaysBehindRecordsConditions)
                      .value()
                      .plan,
          .members = nodes->cluster.members,
-         .wanted = plan,
+         .connectPlan = plan,
          .monitor = std::move(monitor)});
     ASSERT_TRUE(comes([&] { return run->snapshot().following.behind > Duration::zero(); }));
     alarms = true;

@@ -149,9 +149,9 @@ struct Visit
         receiver = port.enter(connection, wire);
     }
 
-    void say(const ExplorerMessage& wanted)
+    void say(const ExplorerMessage& expected)
     {
-        const auto heard = receiver->onFrame(FrameKind::Control, toBody(wanted));
+        const auto heard = receiver->onFrame(FrameKind::Control, toBody(expected));
         EXPECT_TRUE(heard) << heard.error().text();
     }
 };

@@ -347,7 +347,7 @@ void keepDescriptorsForTheDisk(real::cluster::TransportSettings& settings)
 }
 
 /// Adds the next command to an error about the data directory.
-Error withWayOut(Error error, const Settings& settings, const std::string& again)
+Error withRepairHint(Error error, const Settings& settings, const std::string& again)
 {
     if (error.message.starts_with(settings.directory) && !mayPass(error)
         && error.code != Error::Code::InUse) {
@@ -371,7 +371,7 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
     keepDescriptorsForTheDisk(plan.transport);
     auto daemon = openPatiently(io, plan, log);
     if (!daemon) {
-        complain(withWayOut(daemon.error(), settings, again));
+        complain(withRepairHint(daemon.error(), settings, again));
         return mayPass(daemon.error()) ? failed : wrong;
     }
     if (const auto noted = noteFirstStart(settings); !noted) {

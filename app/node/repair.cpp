@@ -225,7 +225,7 @@ bool needsAlone(const Repair& repair, const Offline& offline)
     return offline.before && real::cluster::changesMembers(repair.settings.protocol->card());
 }
 
-void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
+void printRepairChoices(const Repair& repair, const Offline& offline, bool hasKeys)
 {
     const auto& settings = repair.settings;
     const auto& rescue = node::rescueOf(*settings.protocol);
@@ -323,7 +323,7 @@ void inspect(const Repair& repair)
             printRow("damaged", damage->message);
         }
     }
-    printWaysOut(repair, offline, contents && !contents->empty());
+    printRepairChoices(repair, offline, contents && !contents->empty());
     if (repair.dump) {
         std::cout << boost::json::serialize(describe::toJson(stored.disk->describe())) << '\n';
     }

@@ -223,8 +223,8 @@ private:
 
     void tellTry(const scenario::parser::Try& tried)
     {
-        add(m_machine.isOnItsWay() ? Kind::Text : Kind::Earlier, translated(tried.text));
-        if (!m_machine.isOnItsWay()) {
+        add(m_machine.isInTransition() ? Kind::Text : Kind::Earlier, translated(tried.text));
+        if (!m_machine.isInTransition()) {
             const bool hasFailed = m_machine.hasTryFailed();
             addOutcome(hasFailed ? std::string() : tried.then, !hasFailed);
         }
@@ -233,7 +233,7 @@ private:
     void tellMistake()
     {
         addText(own("This run has an injected bug: {mistake}", {translated(m_host.mistake->text)}));
-        if (m_machine.isOnItsWay()) {
+        if (m_machine.isInTransition()) {
             return;
         }
         const auto before = m_column.entries.size();
@@ -252,7 +252,7 @@ private:
     {
         add(Kind::Earlier, translated(task.text));
         addText(
-            own(m_machine.isOnItsWay() ? "Watch one way to do it." : "That is one way to do it."));
+            own(m_machine.isInTransition() ? "Watch one way to do it." : "That is one way to do it."));
         addList("The steps", m_wording.solution());
         add(Kind::Link, own("Now do it yourself"), "task");
     }

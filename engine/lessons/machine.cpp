@@ -50,7 +50,7 @@ void LessonMachine::setAutomatic(bool automatic)
 {
     if (std::exchange(m_automatic, automatic) != automatic) {
         holdStill();
-        m_elapsed = m_way ? m_elapsed : Duration{};
+        m_elapsed = m_transition ? m_elapsed : Duration{};
         m_output.changed = true;
     }
 }
@@ -82,7 +82,7 @@ std::optional<std::string> LessonMachine::latestAnswer(std::size_t line) const
 
 bool LessonMachine::asksNow() const
 {
-    if (line() == nullptr || stop()->kind != Stop::Kind::Question || m_way
+    if (line() == nullptr || stop()->kind != Stop::Kind::Question || m_transition
         || m_phase == Phase::Trying) {
         return false;
     }
@@ -94,7 +94,7 @@ std::vector<std::string> LessonMachine::covered() const
 {
     // Fields stay hidden while the reader browses the run: earlier moments reveal the answer too.
     const auto& question = m_snapshot.question;
-    if (m_way || (!question && !m_asked)) {
+    if (m_transition || (!question && !m_asked)) {
         return {};
     }
     if (m_asked) {
@@ -155,7 +155,7 @@ void LessonMachine::skipTo(Bookmark to)
     }
     m_skip = Skip{std::move(to)};
     tell();
-    if (m_way && m_way->pacing) {
+    if (m_transition && m_transition->pacing) {
         arrive();
     }
     skipOn();
@@ -169,7 +169,7 @@ bool LessonMachine::isAt(const Bookmark& mark) const
 
 void LessonMachine::skipOn()
 {
-    while (m_skip && isTelling() && !m_way && !m_starting && !isReturning()) {
+    while (m_skip && isTelling() && !m_transition && !m_starting && !isReturning()) {
         if (m_phase == Phase::Over || isAt(m_skip->to)) {
             const auto choice = m_skip->choice;
             m_skip.reset();
@@ -189,10 +189,10 @@ void LessonMachine::skipOn()
 }
 
 /// Stops the transition at its current position. All events of the run become visible again.
-void LessonMachine::leaveWay()
+void LessonMachine::cancelTransition()
 {
     m_skip.reset();
-    if (std::exchange(m_way, {})) {
+    if (std::exchange(m_transition, {})) {
         hideNothing();
         m_stopIndex = m_outline.stopIndexAt(m_cursor.event);
     }
@@ -208,12 +208,12 @@ void LessonMachine::leaveQuestion()
 
 void LessonMachine::goOn()
 {
-    if (m_way && m_way->pacing) {
+    if (m_transition && m_transition->pacing) {
         arrive();
         checkTask();
         return;
     }
-    if (m_way || !isTelling() || m_phase == Phase::Over || isReturning() || asksNow()) {
+    if (m_transition || !isTelling() || m_phase == Phase::Over || isReturning() || asksNow()) {
         return;
     }
     const auto& stops = m_outline.stops();
@@ -238,9 +238,9 @@ void LessonMachine::runOn()
     move({last(), {}, std::nullopt, true});
 }
 
-void LessonMachine::move(Way way)
+void LessonMachine::move(Transition transition)
 {
-    m_way = std::move(way);
+    m_transition = std::move(transition);
     m_shown = {};
     m_starting = false;
     setPhase(m_phase == Phase::Trying ? m_phase : Phase::Moving);
@@ -250,7 +250,7 @@ void LessonMachine::move(Way way)
 /// Starts to show the transition as soon as its last event is known.
 void LessonMachine::await()
 {
-    auto& way = *m_way;
+    auto& way = *m_transition;
     if (!way.targetStop) {
         const LessonOutline all(lines(), branch().events);
         const auto next = std::ranges::upper_bound(all.stops(), way.from, {}, &Stop::at);
@@ -343,7 +343,7 @@ const scenario::pacing::Focus& LessonMachine::focus() const
 
 bool LessonMachine::needsTime() const
 {
-    return m_way ? m_way->pacing.has_value()
+    return m_transition ? m_transition->pacing.has_value()
                  : m_phase == Phase::Reading && (m_automatic || m_shown.repeat) && !m_shown.peeked;
 }
 
@@ -357,19 +357,19 @@ void LessonMachine::advance(Duration time)
         return;
     }
     m_elapsed += time;
-    if (m_way ? m_elapsed >= m_way->pacing->length() : read() >= 1) {
+    if (m_transition ? m_elapsed >= m_transition->pacing->length() : read() >= 1) {
         goOn();
-    } else if (m_way) {
-        const auto event = m_way->pacing->eventAt(m_elapsed);
-        const auto instant = m_way->pacing->instantAt(m_elapsed);
-        m_way->hidden ? hideAfter(event, instant) : moveCursor(event, instant);
+    } else if (m_transition) {
+        const auto event = m_transition->pacing->eventAt(m_elapsed);
+        const auto instant = m_transition->pacing->instantAt(m_elapsed);
+        m_transition->hidden ? hideAfter(event, instant) : moveCursor(event, instant);
     }
 }
 
 void LessonMachine::arrive()
 {
-    const auto place = m_way->targetStop.value_or(0);
-    m_way.reset();
+    const auto place = m_transition->targetStop.value_or(0);
+    m_transition.reset();
     hideNothing();
     if (m_phase == Phase::Trying) {
         m_output.changed = true;
@@ -410,7 +410,7 @@ void LessonMachine::stand(std::size_t place)
 /// running.
 void LessonMachine::startNodes()
 {
-    const bool atStart = isTelling() && !m_way && m_phase != Phase::Over && last()
+    const bool atStart = isTelling() && !m_transition && m_phase != Phase::Over && last()
         && last().value < maxBeforeStart && timeOf(last()) == Instant{};
     if (!atStart || m_stepped == last() || m_snapshot.running || m_snapshot.question
         || !branch().can.grow) {
@@ -446,7 +446,7 @@ EventId LessonMachine::shownAt(EventId text) const
 
 void LessonMachine::peek(EventId event)
 {
-    if (m_way || !isTelling() || stop() == nullptr || event > here()) {
+    if (m_transition || !isTelling() || stop() == nullptr || event > here()) {
         return;
     }
     if (!event) {
@@ -488,9 +488,9 @@ void LessonMachine::goBack()
         return;
     }
     leaveQuestion();
-    if (m_way) {
-        const auto from = m_way->from; // the text that was just left
-        leaveWay();
+    if (m_transition) {
+        const auto from = m_transition->from; // the text that was just left
+        cancelTransition();
         m_stopIndex = m_outline.stopIndexAt(from);
     } else if (m_phase != Phase::Over && stop() != nullptr && m_stopIndex > 0) {
         --m_stopIndex;
@@ -505,7 +505,7 @@ void LessonMachine::goTo(std::size_t stop)
     if (m_phase == Phase::Trying || isReturning()) {
         return;
     }
-    leaveWay();
+    cancelTransition();
     leaveQuestion();
     if (stop >= m_outline.stops().size()) {
         return;
@@ -554,7 +554,7 @@ void LessonMachine::askAgain(std::size_t line)
         return;
     }
     const auto at = question->at;
-    leaveWay();
+    cancelTransition();
     leaveQuestion();
     m_asked = line;
     hideAfter(at, timeOf(at)); // later events would reveal the answer
@@ -569,7 +569,7 @@ Duration LessonMachine::readingTime() const
 
 double LessonMachine::read() const
 {
-    const auto whole = m_way || !needsTime() ? Duration{} : readingTime();
+    const auto whole = m_transition || !needsTime() ? Duration{} : readingTime();
     return whole <= Duration{}
         ? 0
         : std::min(1.0,
@@ -578,7 +578,7 @@ double LessonMachine::read() const
 
 std::optional<Duration> LessonMachine::skipping() const
 {
-    return m_way && m_way->pacing ? m_way->pacing->skippedAt(m_elapsed) : std::nullopt;
+    return m_transition && m_transition->pacing ? m_transition->pacing->skippedAt(m_elapsed) : std::nullopt;
 }
 
 } // namespace lightcone::lessons

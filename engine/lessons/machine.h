@@ -174,7 +174,7 @@ public:
     /// Whether the story's branch is awaited.
     [[nodiscard]] bool isReturning() const { return m_left && m_left->returns; }
     /// Whether the picture moves at the lesson's pace towards a known end, or is about to.
-    [[nodiscard]] bool isOnItsWay() const { return m_way || m_variant != Awaited::Nothing; }
+    [[nodiscard]] bool isInTransition() const { return m_transition || m_variant != Awaited::Nothing; }
     [[nodiscard]] bool isRepeating() const
     {
         return m_shown.repeat && m_shown.repeated >= Duration{};
@@ -246,7 +246,7 @@ private:
     enum class Awaited : std::uint8_t { Nothing, FromWhereItParts, FromItsEnd };
 
     /// The transition from one stop to the next.
-    struct Way
+    struct Transition
     {
         EventId from{};
         EventId to{};
@@ -295,10 +295,10 @@ private:
 
     // machine.cpp: the story
     void runOn();
-    void move(Way);
+    void move(Transition);
     void await();
     void arrive();
-    void leaveWay();
+    void cancelTransition();
     void leaveQuestion();
     void stand(std::size_t place);
     void startNodes();
@@ -368,7 +368,7 @@ private:
     Shown m_shown;
     EventId m_put{}; ///< where the cursor was put for this place
     Duration m_elapsed{}; ///< on the way, or at the text
-    std::optional<Way> m_way;
+    std::optional<Transition> m_transition;
     std::optional<Skip> m_skip;
     std::optional<std::size_t> m_asked; ///< the line that is asked again
     Answers m_first; ///< on any branch

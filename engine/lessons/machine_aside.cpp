@@ -71,7 +71,7 @@ void LessonMachine::explore()
         return;
     }
     holdStill();
-    leaveWay();
+    cancelTransition();
     leaveQuestion();
     leave();
     m_variant = Awaited::Nothing;
@@ -90,7 +90,7 @@ void LessonMachine::exploreFreely()
 /// Stops the story where it is. Events ahead stay hidden until the engine has caught up.
 void LessonMachine::setAside()
 {
-    m_way.reset();
+    m_transition.reset();
     m_asked.reset();
     leave();
     if (!std::exchange(m_left->script, true)) {
@@ -121,7 +121,7 @@ void LessonMachine::playOn(bool plays)
         return;
     }
     holdStill();
-    const bool parts = isTelling() || m_way;
+    const bool parts = isTelling() || m_transition;
     setAside();
     m_plays = m_wantsPlay = true;
     if (parts) {
@@ -145,7 +145,7 @@ void LessonMachine::showVariant(std::string scenario, std::string name, Awaited 
 /// Follows the engine while the run goes on without its script.
 void LessonMachine::updateWhileSuspended()
 {
-    if (m_waits || m_way) {
+    if (m_waits || m_transition) {
         return;
     }
     if (m_variant != Awaited::Nothing) {
@@ -186,7 +186,7 @@ void LessonMachine::comeBack()
     m_plays = m_wantsPlay = false;
     m_variant = Awaited::Nothing;
     send({Command::StopPlayback});
-    leaveWay();
+    cancelTransition();
     hideNothing();
     auto& left = *m_left;
     if (lessonBranch() == nullptr) {

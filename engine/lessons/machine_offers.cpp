@@ -179,7 +179,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     }
     const auto& which = offers().controls[control];
     if (!replaces) {
-        const bool isWhole = m_way && m_phase == Phase::Trying;
+        const bool isWhole = m_transition && m_phase == Phase::Trying;
         m_compared = variationIn(*m_lesson, lessonEnd(), *branch().trace,
                                  isWhole ? EventId(branch().events) : m_cursor.event,
                                  isWhole ? branch().now : m_cursor.instant);

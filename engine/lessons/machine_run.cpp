@@ -104,7 +104,7 @@ void LessonMachine::startOver()
     if (hasLeftScript()) {
         send({.kind = Command::FollowScript, .number = 1});
     }
-    m_way.reset();
+    m_transition.reset();
     m_skip.reset();
     m_left.reset();
     m_asked.reset();
@@ -153,7 +153,7 @@ void LessonMachine::see(const session::Snapshot& snapshot,
     if (isAnother) {
         takeBranch();
     }
-    const bool isSteered = m_way || m_starting || isReturning() || m_phase == Phase::Trying;
+    const bool isSteered = m_transition || m_starting || isReturning() || m_phase == Phase::Trying;
     if ((isAnother || m_cursor.event != before) && !isSteered) {
         settleOnCursor();
     }
@@ -167,9 +167,9 @@ void LessonMachine::engineReported(bool hasExecutedAll)
     } else if (hasLeftScript()) {
         updateWhileSuspended();
     }
-    if (m_way && !m_way->pacing) {
+    if (m_transition && !m_transition->pacing) {
         await();
-    } else if (!m_way && m_phase != Phase::Trying && !isReturning()) {
+    } else if (!m_transition && m_phase != Phase::Trying && !isReturning()) {
         syncWithOutline();
     }
     skipOn();
@@ -204,7 +204,7 @@ void LessonMachine::syncWithOutline()
 /// Another branch: after an act in the past, an undo, or by choice.
 void LessonMachine::takeBranch()
 {
-    const bool moved = std::exchange(m_way, {}).has_value();
+    const bool moved = std::exchange(m_transition, {}).has_value();
     m_asked.reset();
     m_starting = false;
     m_put = {};

@@ -9,7 +9,7 @@ namespace lightcone::lessons {
 namespace {
 
 /// The typical duration of the transition between two texts.
-constexpr Duration usualWay = std::chrono::seconds(4);
+constexpr Duration typicalTransition = std::chrono::seconds(4);
 
 } // namespace
 
@@ -107,9 +107,9 @@ Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& line
     Duration left{};
     for (auto i = reported; i < outline.texts().size(); ++i) {
         const auto& line = lines[outline.texts()[i]];
-        left += usualWay + timeToRead(line, Stop::Kind::Text, translate);
+        left += typicalTransition + timeToRead(line, Stop::Kind::Text, translate);
         if (line.isDecidedByEvent) {
-            left += usualWay + timeToRead(line, Stop::Kind::Verdict, translate);
+            left += typicalTransition + timeToRead(line, Stop::Kind::Verdict, translate);
         }
     }
     return left;

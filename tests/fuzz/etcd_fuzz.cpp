@@ -21,11 +21,11 @@ struct Passed
     bool understood = true;
 };
 
-Passed pass(Decoder& decoder, Way way, BytesView bytes, std::size_t piece, unsigned losses)
+Passed pass(Decoder& decoder, StreamDirection direction, BytesView bytes, std::size_t piece, unsigned losses)
 {
     std::vector<Frame> frames;
     for (; !bytes.empty(); bytes.remove_prefix(std::min(piece, bytes.size()))) {
-        decoder.read(way, bytes.substr(0, piece), frames);
+        decoder.read(direction, bytes.substr(0, piece), frames);
     }
     Passed passed;
     unsigned count = 0;
@@ -35,7 +35,7 @@ Passed pass(Decoder& decoder, Way way, BytesView bytes, std::size_t piece, unsig
             passed.messages.push_back(frame.message);
         }
         passed.understood = passed.understood && frame.understood;
-        passed.out += decoder.write(way, std::move(frame), lost).value_or("");
+        passed.out += decoder.write(direction, std::move(frame), lost).value_or("");
     }
     return passed;
 }
@@ -75,14 +75,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const Layout layout{{{{NodeId(1), "n1", ""}}, {{NodeId(2), "n2", ""}}}, {}};
     const auto decoder = [&] { return etcd::etcdSystem().decoder(layout, NodeId(1), NodeId(2)); };
     const std::size_t piece = data[0] + 1U;
-    const auto requests = pass(*decoder(), Way::Forth, all.substr(2), piece, 0);
+    const auto requests = pass(*decoder(), StreamDirection::Forth, all.substr(2), piece, 0);
     check(all.substr(2).starts_with(requests.out), "requests that pass unchanged");
     conclude(layout, requests.messages);
 
     const auto answer = [&](BytesView bytes, unsigned losses) {
         const auto own = decoder();
-        pass(*own, Way::Forth, all.substr(2, headEnd + 2), piece, 0);
-        return pass(*own, Way::Back, bytes, piece, losses);
+        pass(*own, StreamDirection::Forth, all.substr(2, headEnd + 2), piece, 0);
+        return pass(*own, StreamDirection::Back, bytes, piece, losses);
     };
     const auto sent = answer(all.substr(headEnd + 4), data[1]);
     const auto same = [](const node::PayloadPtr& one, const node::PayloadPtr& other) {

@@ -22,10 +22,10 @@ void decode(BytesView bytes)
 {
     const auto decoder = haproxy::decoderOf();
     std::array<Bytes, 2> held;
-    auto way = Way::Forth;
+    auto way = StreamDirection::Forth;
     while (!bytes.empty()) {
         const auto piece = bytes.substr(0, bytes.find_first_of("<>|"));
-        auto& waiting = held.at(way == Way::Forth ? 0 : 1);
+        auto& waiting = held.at(way == StreamDirection::Forth ? 0 : 1);
         waiting += piece;
         std::vector<Frame> frames;
         decoder->read(way, piece, frames);
@@ -37,7 +37,7 @@ void decode(BytesView bytes)
             check(!frame.message || waiting.size() < piece.size(), "no message that is held back");
         }
         bytes.remove_prefix(piece.size());
-        way = bytes.starts_with('<') ? Way::Back : bytes.starts_with('>') ? Way::Forth : way;
+        way = bytes.starts_with('<') ? StreamDirection::Back : bytes.starts_with('>') ? StreamDirection::Forth : way;
         bytes.remove_prefix(bytes.empty() ? 0 : 1);
     }
 }

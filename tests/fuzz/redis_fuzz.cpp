@@ -16,7 +16,7 @@ namespace {
 void decode(BytesView bytes, const Layout& layout, NodeId listener)
 {
     const auto decoder = redis::redisSystem().decoder(layout, NodeId(4), listener);
-    auto way = Way::Forth;
+    auto way = StreamDirection::Forth;
     while (!bytes.empty()) {
         const auto piece = bytes.substr(0, bytes.find_first_of("<>|"));
         std::vector<Frame> frames;
@@ -29,7 +29,7 @@ void decode(BytesView bytes, const Layout& layout, NodeId listener)
         }
         check(passed == piece, "the same bytes");
         bytes.remove_prefix(piece.size());
-        way = bytes.starts_with('<') ? Way::Back : bytes.starts_with('>') ? Way::Forth : way;
+        way = bytes.starts_with('<') ? StreamDirection::Back : bytes.starts_with('>') ? StreamDirection::Forth : way;
         bytes.remove_prefix(bytes.empty() ? 0 : 1);
     }
 }

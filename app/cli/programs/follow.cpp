@@ -68,7 +68,7 @@ boost::json::object jsonOfValueTree(const real::programs::ValueTree& tree)
             {"text", step.text},
             {"event", step.event.value},
             {"state", states[static_cast<std::size_t>(step.is)]},
-            {"way", ways[static_cast<std::size_t>(step.way)]},
+            {"way", ways[static_cast<std::size_t>(step.delivery)]},
             {"guess", step.guess}});
     }
     return {{"value", tree.subject},

@@ -130,7 +130,7 @@ void printRequestExplanation(const explain::episodes::RequestExplanation& story,
             lines.push_back(fmt::format("{:>9}  {}{}{}{}", fmt::format("#{}", row.event.value), who,
                                         textOf(row),
                                         row.outcome == Row::DeliveryOutcome::Lost           ? " (lost)"
-                                            : row.outcome == Row::DeliveryOutcome::UnderWay ? " (in flight)"
+                                            : row.outcome == Row::DeliveryOutcome::InFlight ? " (in flight)"
                                                                               : "",
                                         row.isGuess ? " (inferred)" : ""));
         }

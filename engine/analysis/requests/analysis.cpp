@@ -275,9 +275,9 @@ CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Insta
                 wait, causeOf({RootCause::Kind::Paused, receiver, {}, pause.fault, pause.event}));
         }
     }
-    Way way{from, to};
-    walk().explain(way, {wait, from, {}, {}, true});
-    const auto cause = mainCauseOf(way.segments);
+    PartialPath partial{from, to};
+    walk().explain(partial, {wait, from, {}, {}, true});
+    const auto cause = mainCauseOf(partial.segments);
     return hasRootCauses(cause) ? cause : nullptr;
 }
 

@@ -81,27 +81,27 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
     if (mark->kind == MarkKind::ContinuesAs && mark->needed == 0) {
         return why(other, m_in.marks.before(other, now + Duration(1)), now);
     }
-    Way way{hasFailed ? timeOf(*mark) : std::max(timeOf(*mark), now - recent), now};
-    if (!hasFailed && now - way.earliest < shortest) {
+    PartialPath partial{hasFailed ? timeOf(*mark) : std::max(timeOf(*mark), now - recent), now};
+    if (!hasFailed && now - partial.earliest < shortest) {
         return within(waitOf(topic, *mark), {});
     }
     if (mark->kind == MarkKind::ContinuesAs) {
-        attributeAcrossNodes(way, other, {});
+        attributeAcrossNodes(partial, other, {});
     }
-    addCrash(way, topic.node, timeOf(*mark), EventId(mark->step));
+    addCrash(partial, topic.node, timeOf(*mark), EventId(mark->step));
     if (mark->kind == MarkKind::Waits) {
         auto stall = stallOf(topic, entries);
         stall.hasFailed = hasFailed;
-        explain(way, stall);
+        explain(partial, stall);
     }
-    attributeIdleWait(way, topic, entries, {});
-    addPauses(way, topic.node);
-    auto cause = mainCauseOf(way.segments);
+    attributeIdleWait(partial, topic, entries, {});
+    addPauses(partial, topic.node);
+    auto cause = mainCauseOf(partial.segments);
     // A node that is paused while it waits in vain does not fail by the pause alone.
-    const auto pause = std::ranges::find_if(way.segments, [&](const PathSegment& segment) {
+    const auto pause = std::ranges::find_if(partial.segments, [&](const PathSegment& segment) {
         return segment.kind == PathSegment::Kind::Stopped && segment.node == topic.node && segment.cause == cause;
     });
-    const bool wasStuck = hasFailed && way.segments.end() - pause > 1 && hasRootCauses(pause[1].cause)
+    const bool wasStuck = hasFailed && partial.segments.end() - pause > 1 && hasRootCauses(pause[1].cause)
         && pause[1].length() >= shortest;
     return wasStuck ? besides(pause[1].cause, cause) : cause;
 }
@@ -167,10 +167,10 @@ CausePtr Walk::computeCauseOfReason(const Topic& topic, Entries entries)
         const Visit visit(*this, topic);
         const auto silence = std::clamp<Duration>(Duration(static_cast<std::int64_t>(mark.other)),
                                                   Duration(1), std::chrono::hours(24));
-        Way way{at - silence, at};
-        explain(way, {wait, way.earliest, m_in.marks.meaningOf(mark).messages, topic, false, true});
-        addPauses(way, topic.node);
-        return mainCauseOf(way.segments);
+        PartialPath partial{at - silence, at};
+        explain(partial, {wait, partial.earliest, m_in.marks.meaningOf(mark).messages, topic, false, true});
+        addPauses(partial, topic.node);
+        return mainCauseOf(partial.segments);
     }
     if (mark.kind == MarkKind::Learns && m_in.trace[step].kind == trace::Kind::Timer) {
         // A driver arms a timer when a connection closes. Its note has the act as its cause.

@@ -79,7 +79,7 @@ void DisruptionLog::see(EventId id, const trace::Event& event)
     } else if (event.kind == Kind::Deliver && event.cause) {
         seeDeliver(event);
     } else if (trace::isDeliveryUnknown(event)) {
-        m_links[{event.node, event.peer}][event.tag].underWay.erase(event.cause);
+        m_links[{event.node, event.peer}][event.tag].inFlight.erase(event.cause);
     } else if (event.kind == Kind::Drop && event.cause) {
         seeDrop(id, event);
     } else if (event.kind == Kind::Act) {
@@ -87,7 +87,7 @@ void DisruptionLog::see(EventId id, const trace::Event& event)
         if (act.verb == faults::actions::Verb::DelayMessage && act.message && act.message < id) {
             const auto& send = (*m_trace)[act.message];
             m_delayed[act.message] = id;
-            m_links[{send.node, send.peer}][send.tag].underWay.insert(act.message);
+            m_links[{send.node, send.peer}][send.tag].inFlight.insert(act.message);
         }
     } else if (m_conditions->hasHad(Condition::Kind::SlowDisk)) {
         seeDisk(id, event);
@@ -110,7 +110,7 @@ bool DisruptionLog::mayDelay(const trace::Event& send) const
 void DisruptionLog::seeSend(EventId id, const trace::Event& event)
 {
     if (!m_conditions->empty() && mayDelay(event)) {
-        auto& underWay = m_links[{event.node, event.peer}][event.tag].underWay;
+        auto& underWay = m_links[{event.node, event.peer}][event.tag].inFlight;
         underWay.insert(underWay.end(), id);
     }
 }
@@ -149,7 +149,7 @@ void DisruptionLog::seeDrop(EventId id, const trace::Event& event)
     if (isBetweenMembers(event) || m_links.contains({event.node, event.peer})) {
         auto& ofType = m_links[{event.node, event.peer}][event.tag];
         const auto sent = (*m_trace)[event.cause].at;
-        const bool wasHeld = ofType.underWay.erase(event.cause) > 0;
+        const bool wasHeld = ofType.inFlight.erase(event.cause) > 0;
         if (const auto late = wasHeld ? whyLate(event.cause, event.at) : std::nullopt) {
             addDisruption(ofType.late, {*late, sent, sent, event.at, event.at - sent});
         }
@@ -377,7 +377,7 @@ std::vector<Disruption> DisruptionLog::onLink(NodeId sender, NodeId receiver, co
         }
         addTouching(found, ofType.dropped, from, to);
         addTouching(found, ofType.late, from, to);
-        const auto oldest = ofType.underWay.empty() ? EventId{} : *ofType.underWay.begin();
+        const auto oldest = ofType.inFlight.empty() ? EventId{} : *ofType.inFlight.begin();
         if (const auto rootCause = oldest ? whyLate(oldest, to) : std::nullopt) {
             const auto sent = (*m_trace)[oldest].at;
             found.push_back({*rootCause, sent, sent, to, to - sent});

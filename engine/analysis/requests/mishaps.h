@@ -53,7 +53,7 @@ private:
     {
         std::vector<Disruption> dropped{};
         std::vector<Disruption> late{};
-        std::set<EventId> underWay{}; ///< that a fault may hold up
+        std::set<EventId> inFlight{}; ///< that a fault may hold up
     };
     using Link = std::map<std::uint16_t, OfType>;
 

@@ -145,7 +145,7 @@ std::vector<Request> Model::open() const
         }
         request.end = {};
         request.answer = node::Answer::Unknown;
-        request.outcome = Outcome::UnderWay;
+        request.outcome = Outcome::Pending;
         request.begin = request.begin <= m_size ? request.begin : EventId{};
         found[--missing] = request;
     }

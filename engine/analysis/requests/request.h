@@ -15,7 +15,7 @@ enum class Outcome : std::uint8_t {
     Failed, ///< answered with a reply that the card calls a failure: aborted, undone
     Refused, ///< or redirected by the one node that it was meant for
     Unknown, ///< its client gave up
-    UnderWay,
+    Pending,
 };
 
 /// The words of JSON: "succeeded", "underWay".
@@ -38,9 +38,9 @@ struct Request
     std::uint16_t kind = 0; ///< the index of its type
     std::uint16_t failure = 0; ///< if it has failed: the row of Pictures::failures
     node::Answer answer = node::Answer::Unknown;
-    Outcome outcome = Outcome::UnderWay;
+    Outcome outcome = Outcome::Pending;
 
-    [[nodiscard]] bool isOpen() const { return outcome == Outcome::UnderWay; }
+    [[nodiscard]] bool isOpen() const { return outcome == Outcome::Pending; }
     [[nodiscard]] bool isAnswered() const { return answer != node::Answer::Unknown; }
     [[nodiscard]] bool isDone() const { return answer == node::Answer::Done; }
 

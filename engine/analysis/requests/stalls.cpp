@@ -79,10 +79,10 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
     add(Is::Down, By::Down, Strength::Certain, peer);
     add(Is::Paused, By::Paused, Strength::Certain, peer);
     // A cut need not drop anything: a proxy holds the bytes, or the peer has sent nothing yet.
-    if (stall.isOneWay || !m_in.hasMarks) {
+    if (stall.isPassive || !m_in.hasMarks) {
         add(Is::Cut, By::Cut, m_in.hasMarks ? Strength::Earlier : Strength::Waiting, peer, self);
     }
-    if (!stall.isOneWay && !m_in.hasMarks) {
+    if (!stall.isPassive && !m_in.hasMarks) {
         add(Is::Cut, By::Cut, Strength::Waiting, self, peer);
         add(Is::OfCard, By::Operator, Strength::Delayed, peer);
     }
@@ -143,20 +143,20 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
             }
         }
     };
-    if (!stall.isOneWay && peer != self) {
+    if (!stall.isPassive && peer != self) {
         addFrom(self, peer);
     }
     addFrom(peer, self);
 }
 
 void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, NodeId peer,
-                            const Way& way)
+                            const PartialPath& partial)
 {
     const auto topic = stall.theirs->on(peer);
-    if (isVisiting(topic) || m_in.marks.before(topic, way.reached).empty()) {
+    if (isVisiting(topic) || m_in.marks.before(topic, partial.reached).empty()) {
         return;
     }
-    Way theirs{std::max(stall.since, way.earliest - DisruptionLog::reach), way.reached};
+    PartialPath theirs{std::max(stall.since, partial.earliest - DisruptionLog::reach), partial.reached};
     attributeTime(theirs, topic, {});
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
     // is not why it lacks a quorum.
@@ -242,36 +242,36 @@ PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, 
     return segment;
 }
 
-void Walk::explain(Way& way, const Stall& stall)
+void Walk::explain(PartialPath& partial, const Stall& stall)
 {
     constexpr std::size_t maxSlices = 24;
-    if (way.isDone() || stall.wait.peers.empty() || !mayGoOn()) {
-        way.add(way.earliest,
+    if (partial.isDone() || stall.wait.peers.empty() || !mayGoOn()) {
+        partial.add(partial.earliest,
                 {PathSegment::Kind::Silence, stall.wait.node, {}, stall.wait.step, within(stall.wait, {})});
         return;
     }
     std::vector<Block> blocks;
     for (const auto peer : stall.wait.peers) {
-        addBlocksOfNode(blocks, stall, peer, way.reached);
-        addBlocksOfLink(blocks, stall, peer, way.reached);
+        addBlocksOfNode(blocks, stall, peer, partial.reached);
+        addBlocksOfLink(blocks, stall, peer, partial.reached);
         if (stall.theirs) {
-            addBlocksOfWaits(blocks, stall, peer, way);
+            addBlocksOfWaits(blocks, stall, peer, partial);
         }
     }
-    std::set<Instant> edges{way.earliest};
+    std::set<Instant> edges{partial.earliest};
     for (const auto& block : blocks) {
         for (const auto edge : {block.from, block.to}) {
-            if (edge > way.earliest && edge < way.reached) {
+            if (edge > partial.earliest && edge < partial.reached) {
                 edges.insert(edge);
             }
         }
     }
     const auto shortest = edges.size() > maxSlices
-        ? (way.reached - way.earliest) / static_cast<int>(maxSlices)
+        ? (partial.reached - partial.earliest) / static_cast<int>(maxSlices)
         : Duration();
-    Way slices = way.backTo(way.earliest);
+    PartialPath slices = partial.backTo(partial.earliest);
     for (auto edge = edges.rbegin(); edge != edges.rend(); ++edge) {
-        if (*edge > way.earliest && slices.reached - *edge < shortest) {
+        if (*edge > partial.earliest && slices.reached - *edge < shortest) {
             continue;
         }
         auto pathSegment = coverOf(blocks, stall, *edge + (slices.reached - *edge) / 2);
@@ -292,7 +292,7 @@ void Walk::explain(Way& way, const Stall& stall)
         segment.cause = within(stall.wait,
                            besides(segment.cause, clock != blocks.end() ? clock->segment.cause : nullptr));
     }
-    way.add(std::move(slices));
+    partial.add(std::move(slices));
 }
 
 } // namespace lightcone::analysis::requests

@@ -124,18 +124,18 @@ Path Walk::pathOf(const Request& request, Instant now)
                               : each.first(trace::Kind::Deliver, endsIt);
         const auto until = isLast ? end : trace[each.next].at;
         const auto over = isFinal ? EventId{} : std::max(timeOut, each.answer);
-        Way way{i == 0 ? request.begun : trace[each.sent].at, over ? trace[over].at : until};
-        const auto paused = way.reached;
+        PartialPath partial{i == 0 ? request.begun : trace[each.sent].at, over ? trace[over].at : until};
+        const auto paused = partial.reached;
         m_work = maxSteps;
-        followTry(way, each, path);
+        followTry(partial, each, path);
         if (!isFinal && holder && holder != each.asked()) {
-            followHolder(way, each, holder);
+            followHolder(partial, each, holder);
         }
         if (!isFinal && !each.answer
             && waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr) {
             holder = each.asked();
         }
-        for (auto& newSegment : way.segments) {
+        for (auto& newSegment : partial.segments) {
             if (hasRootCauses(newSegment.cause) && newSegment.cause->waits.empty()) {
                 newSegment.cause = within({.node = request.id.client,
                                     .needed = 1,
@@ -145,18 +145,18 @@ Path Walk::pathOf(const Request& request, Instant now)
             }
         }
         if (over) {
-            const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.segments);
+            const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(partial.segments);
             cause = hasRootCauses(own) || !hasRootCauses(cause) ? own : cause;
-            for (auto& segment : way.segments) { // The way to a node that says no is wasted.
+            for (auto& segment : partial.segments) { // The way to a node that says no is wasted.
                 segment.cause =
                     each.answer && hasRootCauses(own) && !hasRootCauses(segment.cause) ? own : segment.cause;
             }
         }
         if (paused < until) {
-            way.segments.insert(way.segments.begin(),
+            partial.segments.insert(partial.segments.begin(),
                             {PathSegment::Kind::Retry, request.id.client, {}, over, cause, paused, until});
         }
-        for (auto pathSegment = way.segments.rbegin(); pathSegment != way.segments.rend(); ++pathSegment) {
+        for (auto pathSegment = partial.segments.rbegin(); pathSegment != partial.segments.rend(); ++pathSegment) {
             pathSegment->isOfFailedTry = !isLast || over || request.outcome == Outcome::Unknown;
             path.segments.push_back(std::move(*pathSegment));
         }
@@ -174,13 +174,13 @@ Path Walk::pathOf(const Request& request, Instant now)
     return path;
 }
 
-void Walk::followTry(Way& way, const Try& each, Path& path)
+void Walk::followTry(PartialPath& partial, const Try& each, Path& path)
 {
     using trace::Kind;
     const auto& trace = m_in.trace;
     const auto client = each.request.id.client;
     const auto silence = [&](EventId send, EventId drop) {
-        way.add(trace[send].at,
+        partial.add(trace[send].at,
                 {PathSegment::Kind::Silence, client, each.asked(), send,
                  causeOf(m_in.disruptions.whyDropped(drop))});
     };
@@ -190,101 +190,101 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
                    : each.first(Kind::Send, [&](EventId id, const trace::Event& event) {
                          const auto step = m_in.seesCauses ? event.cause : id;
                          return !isClient(event.node) && step >= arrival && step < each.next
-                             && trace[step].at <= way.reached;
+                             && trace[step].at <= partial.reached;
                      });
     path.home = each.asked();
     if (sent) {
         if (const auto drop = each.answer ? EventId{} : each.deliveryOutcomeOf(sent, Kind::Drop)) {
             silence(sent, drop);
         }
-        followAnswer(way, each, sent, path);
+        followAnswer(partial, each, sent, path);
     } else if (arrival) {
-        followRequest(way, each, arrival, {}, path);
+        followRequest(partial, each, arrival, {}, path);
     } else if (const auto drop = each.deliveryOutcomeOf(each.sent, Kind::Drop);
-               drop && trace[drop].at <= way.reached) {
+               drop && trace[drop].at <= partial.reached) {
         silence(each.sent, drop);
     } else if (m_in.seesCauses && trace[each.sent].kind == Kind::Send) {
-        travel(way, each.sent, {});
+        travel(partial, each.sent, {});
     } else {
-        attributeTime(way, each.topicOn(each.asked()), {});
+        attributeTime(partial, each.topicOn(each.asked()), {});
     }
     // Only its age tells of the time before a real node first read the request.
-    way.add(trace[each.request.begin].at, {PathSegment::Kind::Unknown, client});
-    auto unread = way.backTo(way.earliest);
-    unread.add(way.earliest, {PathSegment::Kind::Unknown, client});
+    partial.add(trace[each.request.begin].at, {PathSegment::Kind::Unknown, client});
+    auto unread = partial.backTo(partial.earliest);
+    unread.add(partial.earliest, {PathSegment::Kind::Unknown, client});
     addPauses(unread, each.asked());
-    way.add(std::move(unread));
+    partial.add(std::move(unread));
 }
 
 /// While its client tries a node that is gone, a request goes on waiting at the node that holds it.
-void Walk::followHolder(Way& way, const Try& each, NodeId holder)
+void Walk::followHolder(PartialPath& partial, const Try& each, NodeId holder)
 {
-    const auto own = mainCauseOf(way.segments);
+    const auto own = mainCauseOf(partial.segments);
     if (!hasRootCauses(own) || !own->waits.empty()) {
         return;
     }
     const auto& trace = m_in.trace;
-    const auto end = way.segments.front().to;
+    const auto end = partial.segments.front().to;
     const auto step = each.first(trace::Kind::Send,
                                  [&](EventId, const auto& event) { return event.node == holder; });
     const bool hasAnswered = std::ranges::any_of(each.exchange, [&](EventId id) {
         return id < each.sent && trace[id].kind == trace::Kind::Send && trace[id].node == holder
             && id > each.arrivalBefore(each.sent, holder);
     });
-    const auto until = step ? std::clamp(trace[step].at, way.earliest, end) : end;
-    Way there{way.earliest, until};
+    const auto until = step ? std::clamp(trace[step].at, partial.earliest, end) : end;
+    PartialPath there{partial.earliest, until};
     if (!hasAnswered) {
         attributeTime(there, each.topicOn(holder), {});
     }
     const auto theirs = mainCauseOf(there.segments);
     if (hasRootCauses(theirs) && !theirs->waits.empty()) {
-        Way both{way.earliest, end};
-        for (const auto& segment : way.segments) {
+        PartialPath both{partial.earliest, end};
+        for (const auto& segment : partial.segments) {
             both.add(std::max(segment.from, until), segment);
         }
         both.add(std::move(there));
-        way = std::move(both);
+        partial = std::move(both);
     }
 }
 
-void Walk::followAnswer(Way& way, const Try& each, EventId sent, Path& path)
+void Walk::followAnswer(PartialPath& partial, const Try& each, EventId sent, Path& path)
 {
     const auto& send = m_in.trace[sent];
-    travel(way, sent, each.deliveryOutcomeOf(sent, trace::Kind::Deliver));
+    travel(partial, sent, each.deliveryOutcomeOf(sent, trace::Kind::Deliver));
     const auto step = m_in.seesCauses ? send.cause : EventId{};
     if (step) {
-        waitForDisk(way, sent);
+        waitForDisk(partial, sent);
     }
     if (const auto arrival = each.arrivalBefore(step ? step : sent, send.node)) {
-        followRequest(way, each, arrival, step, path);
+        followRequest(partial, each, arrival, step, path);
     }
 }
 
-void Walk::followRequest(Way& way, const Try& each, EventId arrival, EventId closing, Path& path)
+void Walk::followRequest(PartialPath& partial, const Try& each, EventId arrival, EventId closing, Path& path)
 {
     const auto& event = m_in.trace[arrival];
     path.home = event.node;
-    auto part = way.backTo(event.at);
+    auto part = partial.backTo(event.at);
     attributeTime(part, each.topicOn(event.node), closing);
     if (!m_in.hasMarks && !m_in.conditions.empty()) {
         followUnmarked(part, each, arrival);
     }
-    way.add(std::move(part));
+    partial.add(std::move(part));
     if (const auto send = sendOf(m_in.trace, arrival)) {
-        travel(way, send, arrival);
+        travel(partial, send, arrival);
     }
 }
 
 /// Without marks, nobody knows which peers a node needs. So a time has a cause only if something
 /// held up all that it had asked for this request and not heard from, or else all members.
-void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
+void Walk::followUnmarked(PartialPath& partial, const Try& each, EventId arrival)
 {
     constexpr std::uint64_t near = 256; // events
     constexpr Duration shortest = std::chrono::milliseconds(20);
     const auto& trace = m_in.trace;
     const auto home = trace[arrival].node;
     const auto silent = each.silentPeer();
-    for (auto& segment : way.segments) {
+    for (auto& segment : partial.segments) {
         if (segment.kind != PathSegment::Kind::Unknown || (segment.length() < shortest && !silent)) {
             continue;
         }
@@ -312,7 +312,7 @@ void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
                 stall.wait.peers.push_back(member.id);
             }
         }
-        Way part{segment.from, segment.to};
+        PartialPath part{segment.from, segment.to};
         explain(part, stall);
         if (const auto cause = mainCauseOf(part.segments); hasRootCauses(cause)) {
             segment.kind = PathSegment::Kind::Silence;

@@ -6,7 +6,7 @@ namespace lightcone::analysis::requests {
 
 using node::MarkKind;
 
-void Way::add(Instant from, PathSegment segment)
+void PartialPath::add(Instant from, PathSegment segment)
 {
     segment.from = std::max(from, earliest);
     segment.to = reached;
@@ -16,7 +16,7 @@ void Way::add(Instant from, PathSegment segment)
     }
 }
 
-void Way::add(Way part)
+void PartialPath::add(PartialPath part)
 {
     for (auto& segment : part.segments) {
         const auto from = segment.from;
@@ -69,25 +69,25 @@ bool Walk::waitsForVisitor(const Topic& topic, Entries entries) const
 
 /// `closing` is the step at which the way stands, if it stands at one. A nested call explains only
 /// the waits that lead up to it, and returns the step that began them.
-EventId Walk::attributeTime(Way& way, const Topic& topic, EventId closing, bool isNested)
+EventId Walk::attributeTime(PartialPath& partial, const Topic& topic, EventId closing, bool isNested)
 {
     const Visit visit(*this, topic);
     auto entries =
-        closing ? m_in.marks.before(topic, closing) : m_in.marks.before(topic, way.reached);
-    while (!way.isDone() && mayGoOn()) {
+        closing ? m_in.marks.before(topic, closing) : m_in.marks.before(topic, partial.reached);
+    while (!partial.isDone() && mayGoOn()) {
         const auto* wait = waitAfter(entries);
         const bool isCircle = waitsForVisitor(topic, entries);
         if (isNested && (wait == nullptr || isCircle)) {
             break;
         }
         const auto* first = wait != nullptr || entries.empty() ? wait : &markOf(entries.back());
-        auto part = way.backTo(first != nullptr ? timeOf(*first) : way.earliest);
+        auto part = partial.backTo(first != nullptr ? timeOf(*first) : partial.earliest);
         if (isCircle) {
             part.add(part.earliest, {PathSegment::Kind::Unknown, topic.node});
         } else if (!part.isDone()) {
             attributeWait(part, topic, entries, closing);
         }
-        way.add(std::move(part));
+        partial.add(std::move(part));
         if (first == nullptr) {
             break;
         }
@@ -95,37 +95,37 @@ EventId Walk::attributeTime(Way& way, const Topic& topic, EventId closing, bool 
         entries = m_in.marks.before(topic, closing);
     }
     if (!isNested) {
-        way.add(way.earliest, {PathSegment::Kind::Unknown, topic.node});
+        partial.add(partial.earliest, {PathSegment::Kind::Unknown, topic.node});
     }
     return closing;
 }
 
 /// Fills the way with the one wait that holds after these marks, or with the lack of one.
-void Walk::attributeWait(Way& way, const Topic& topic, Entries entries, EventId closing)
+void Walk::attributeWait(PartialPath& partial, const Topic& topic, Entries entries, EventId closing)
 {
     const auto* mark = waitAfter(entries);
     const bool isForPeers = mark != nullptr && mark->kind == MarkKind::Waits;
     if (mark == nullptr || isForPeers) {
-        followTriggers(way, isForPeers ? m_in.marks.otherOf(topic, *mark) : topic, closing);
+        followTriggers(partial, isForPeers ? m_in.marks.otherOf(topic, *mark) : topic, closing);
     }
-    if (isForPeers && std::ranges::any_of(way.segments, hasRootCauses, &PathSegment::cause)) {
-        addJointCauses(way, stallOf(topic, entries));
+    if (isForPeers && std::ranges::any_of(partial.segments, hasRootCauses, &PathSegment::cause)) {
+        addJointCauses(partial, stallOf(topic, entries));
     }
     if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
         const auto other = m_in.marks.otherOf(topic, *mark);
         if (mark->needed > 0) {
-            attributeAcrossNodes(way, other, closing);
+            attributeAcrossNodes(partial, other, closing);
         } else if (!isVisiting(other)) {
-            attributeTime(way, other, closing);
+            attributeTime(partial, other, closing);
         }
     }
-    auto rest = way.backTo(way.earliest);
+    auto rest = partial.backTo(partial.earliest);
     if (!rest.isDone()) {
-        addCrash(rest, topic.node, mark != nullptr ? timeOf(*mark) : way.earliest,
+        addCrash(rest, topic.node, mark != nullptr ? timeOf(*mark) : partial.earliest,
                  EventId(mark != nullptr ? mark->step : 0));
         attributeIdleWait(rest, topic, entries, rest.segments.empty() ? closing : EventId{});
         addPauses(rest, topic.node);
-        way.add(std::move(rest));
+        partial.add(std::move(rest));
     }
     // What a node does because of a belief or a failure has the cause of that.
     const auto ground = entries.empty() ? 0 : entries.back().reason;
@@ -138,11 +138,11 @@ void Walk::attributeWait(Way& way, const Topic& topic, Entries entries, EventId 
     const auto needsGround = [&](const PathSegment& pathSegment) {
         return !hasRootCauses(pathSegment.cause) || isDated(pathSegment);
     };
-    if (ground == 0 || std::ranges::none_of(way.segments, needsGround)) {
+    if (ground == 0 || std::ranges::none_of(partial.segments, needsGround)) {
         return;
     }
     const auto cause = causeOfReason(topic, entries.first(ground));
-    for (auto& newSegment : way.segments) {
+    for (auto& newSegment : partial.segments) {
         if (hasRootCauses(cause) && needsGround(newSegment)) {
             newSegment.cause = cause;
         } else if (isDated(newSegment)) {
@@ -154,25 +154,25 @@ void Walk::attributeWait(Way& way, const Topic& topic, Entries entries, EventId 
 }
 
 /// The part of a wait in which nothing was on its way.
-void Walk::attributeIdleWait(Way& way, const Topic& topic, Entries entries, EventId closing)
+void Walk::attributeIdleWait(PartialPath& partial, const Topic& topic, Entries entries, EventId closing)
 {
     const auto* mark = waitAfter(entries);
-    if (way.isDone()) {
+    if (partial.isDone()) {
         return;
     }
     if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
         // Its answer may wait for the disk.
-        const auto syncs = m_in.disruptions.onDisk(topic.node, way.earliest, way.reached);
-        if (!syncs.empty() && syncs.back().from <= way.earliest && syncs.back().to >= way.reached
-            && 4 * syncs.back().delay >= way.reached - way.earliest) {
-            way.add(way.earliest,
+        const auto syncs = m_in.disruptions.onDisk(topic.node, partial.earliest, partial.reached);
+        if (!syncs.empty() && syncs.back().from <= partial.earliest && syncs.back().to >= partial.reached
+            && 4 * syncs.back().delay >= partial.reached - partial.earliest) {
+            partial.add(partial.earliest,
                     {PathSegment::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().rootCause)});
         }
-        way.add(way.earliest, {PathSegment::Kind::Unknown, topic.node});
+        partial.add(partial.earliest, {PathSegment::Kind::Unknown, topic.node});
     } else if (mark->kind == MarkKind::Waits) {
-        explain(way, stallOf(topic, entries));
+        explain(partial, stallOf(topic, entries));
     } else if (mark->kind == MarkKind::WaitsBehind) {
-        attributeWaitBehind(way, topic, entries, closing);
+        attributeWaitBehind(partial, topic, entries, closing);
     } else {
         PathSegment segment{mark->kind == MarkKind::Works ? PathSegment::Kind::Work : PathSegment::Kind::Timer,
                 topic.node,
@@ -183,7 +183,7 @@ void Walk::attributeIdleWait(Way& way, const Topic& topic, Entries entries, Even
             segment.cause = why(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
         }
         const auto clocks =
-            m_in.conditions.during(way.earliest, way.earliest, Condition::Kind::Clock, topic.node);
+            m_in.conditions.during(partial.earliest, partial.earliest, Condition::Kind::Clock, topic.node);
         if (!hasRootCauses(segment.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
             segment.cause = causeOf(
                 {RootCause::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
@@ -191,11 +191,11 @@ void Walk::attributeIdleWait(Way& way, const Topic& topic, Entries entries, Even
         if (segment.kind != PathSegment::Kind::Retry || !segment.cause) {
             segment.cause = within(waitOf(topic, *mark), segment.cause);
         }
-        way.add(way.earliest, std::move(segment));
+        partial.add(partial.earliest, std::move(segment));
     }
 }
 
-void Walk::attributeWaitBehind(Way& way, const Topic& topic, Entries entries, EventId closing)
+void Walk::attributeWaitBehind(PartialPath& partial, const Topic& topic, Entries entries, EventId closing)
 {
     const auto& mark = markOf(entries[entries.back().wait - 1]);
     const auto other = m_in.marks.otherOf(topic, mark);
@@ -205,29 +205,29 @@ void Walk::attributeWaitBehind(Way& way, const Topic& topic, Entries entries, Ev
             {},
             wait.step,
             within(wait, {})};
-    auto theirs = way.backTo(way.earliest);
+    auto theirs = partial.backTo(partial.earliest);
     if (!isVisiting(other)) {
         attributeTime(theirs, other, closing);
     }
     for (const auto& segment : theirs.segments) {
         if (hasRootCauses(segment.cause)) {
-            way.add(segment.to, own);
-            way.add(segment.from, {own.kind, own.node, {}, own.event, within(wait, segment.cause)});
+            partial.add(segment.to, own);
+            partial.add(segment.from, {own.kind, own.node, {}, own.event, within(wait, segment.cause)});
         }
     }
-    way.add(way.earliest, std::move(own));
+    partial.add(partial.earliest, std::move(own));
 }
 
 /// Work that is handed on no longer depends on the nodes that it has left.
-void Walk::attributeAcrossNodes(Way& way, const Topic& topic, EventId closing)
+void Walk::attributeAcrossNodes(PartialPath& partial, const Topic& topic, EventId closing)
 {
-    while (!way.isDone() && mayGoOn()) {
+    while (!partial.isDone() && mayGoOn()) {
         const Mark* newest = nullptr;
         Entries entries;
         for (const auto& member : m_in.trace.about().members) {
             const auto there = topic.on(member.id);
             const auto all =
-                closing ? m_in.marks.before(there, closing) : m_in.marks.before(there, way.reached);
+                closing ? m_in.marks.before(there, closing) : m_in.marks.before(there, partial.reached);
             const auto* wait = waitAfter(all);
             if (wait != nullptr && (newest == nullptr || wait->step > newest->step)) {
                 newest = wait;
@@ -239,20 +239,20 @@ void Walk::attributeAcrossNodes(Way& way, const Topic& topic, EventId closing)
         }
         const auto there = topic.on(m_in.trace[EventId(newest->step)].node);
         const Visit visit(*this, there);
-        auto part = way.backTo(timeOf(*newest));
+        auto part = partial.backTo(timeOf(*newest));
         attributeWait(part, there, entries, closing);
-        way.add(std::move(part));
+        partial.add(std::move(part));
         closing = EventId(newest->step);
     }
 }
 
 /// Goes back along the messages that led to a step, until a timer or a client began them.
-void Walk::followTriggers(Way& way, const Topic& topic, EventId step)
+void Walk::followTriggers(PartialPath& partial, const Topic& topic, EventId step)
 {
     const auto& trace = m_in.trace;
-    while (step && m_in.seesCauses && !way.isDone() && mayGoOn()) {
+    while (step && m_in.seesCauses && !partial.isDone() && mayGoOn()) {
         if (const auto here = topic.on(trace[step].node); !isVisiting(here)) {
-            step = attributeTime(way, here, step, true);
+            step = attributeTime(partial, here, step, true);
         }
         const auto& event = trace[step];
         const auto send = event.kind == trace::Kind::Deliver && !isClient(event.peer)
@@ -260,24 +260,24 @@ void Walk::followTriggers(Way& way, const Topic& topic, EventId step)
             : EventId{};
         if (!send) {
             if (event.kind == trace::Kind::Timer) {
-                waitForCpu(way, event.node, step);
+                waitForCpu(partial, event.node, step);
             }
             return;
         }
-        travel(way, send, step);
-        waitForDisk(way, send);
+        travel(partial, send, step);
+        waitForDisk(partial, send);
         step = trace[send].cause;
     }
 }
 
 /// The peer that answered late mattered only because others did not answer at all.
-void Walk::addJointCauses(Way& way, const Stall& stall)
+void Walk::addJointCauses(PartialPath& partial, const Stall& stall)
 {
-    for (auto& segment : way.segments) {
+    for (auto& segment : partial.segments) {
         if (!hasRootCauses(segment.cause)) {
             continue;
         }
-        Way others{segment.from, segment.to};
+        PartialPath others{segment.from, segment.to};
         const auto& rootCause = segment.cause->rootCauses.front();
         const bool isOwn = rootCause.node == stall.wait.node && !rootCause.peer;
         if (!isOwn && stall.wait.peers.size() > stall.wait.needed) {
@@ -291,10 +291,10 @@ void Walk::addJointCauses(Way& way, const Stall& stall)
 }
 
 /// The time from the arrival at a node until its step. `marked` has the waits.
-void Walk::waitForCpu(Way& way, NodeId node, EventId marked)
+void Walk::waitForCpu(PartialPath& partial, NodeId node, EventId marked)
 {
     for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
-        auto part = way.backTo(wait.from);
+        auto part = partial.backTo(wait.from);
         if (wait.resource != trace::Resource::Cpu || part.isDone()) {
             continue;
         }
@@ -309,28 +309,28 @@ void Walk::waitForCpu(Way& way, NodeId node, EventId marked)
         segment.kind = PathSegment::Kind::Queue;
         part.add(wait.from, std::move(segment));
         addPauses(part, node);
-        way.add(std::move(part));
+        partial.add(std::move(part));
     }
 }
 
 /// `delivery` is none if the message is still under way.
-void Walk::travel(Way& way, EventId id, EventId delivery)
+void Walk::travel(PartialPath& partial, EventId id, EventId delivery)
 {
     const auto& send = m_in.trace[id];
     const auto lateOnLink = [&] {
-        const auto why = m_in.disruptions.whyLate(id, way.reached);
+        const auto why = m_in.disruptions.whyLate(id, partial.reached);
         return why && why->kind == RootCause::Kind::Late ? why : std::nullopt;
     };
     const auto marked = delivery ? delivery : id;
     if (delivery || !lateOnLink()) { // A late message may not have arrived when it was expected.
-        waitForCpu(way, send.peer, marked);
+        waitForCpu(partial, send.peer, marked);
     }
     const auto late = lateOnLink();
     PathSegment segment{PathSegment::Kind::Travel, send.node, send.peer, id, late ? causeOf(*late) : nullptr};
     const auto pauses =
-        m_in.conditions.during(way.reached, way.reached, Condition::Kind::Paused, send.peer);
+        m_in.conditions.during(partial.reached, partial.reached, Condition::Kind::Paused, send.peer);
     for (const auto& pause : pauses) {
-        way.add(std::max(send.at, pause.from),
+        partial.add(std::max(send.at, pause.from),
                 {PathSegment::Kind::Stopped,
                  send.peer,
                  {},
@@ -339,18 +339,18 @@ void Walk::travel(Way& way, EventId id, EventId delivery)
     }
     for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
         if (wait.resource != trace::Resource::Cpu) {
-            way.add(wait.to, segment);
+            partial.add(wait.to, segment);
             segment.resource = wait.resource;
         }
     }
-    way.add(send.at, std::move(segment));
+    partial.add(send.at, std::move(segment));
 }
 
 /// Between a step and its message, the node's writes become durable.
-void Walk::waitForDisk(Way& way, EventId id)
+void Walk::waitForDisk(PartialPath& partial, EventId id)
 {
     const auto& send = m_in.trace[id];
-    auto part = way.backTo(send.cause ? m_in.trace[send.cause].at : send.at);
+    auto part = partial.backTo(send.cause ? m_in.trace[send.cause].at : send.at);
     if (part.isDone()) {
         return;
     }
@@ -362,23 +362,23 @@ void Walk::waitForDisk(Way& way, EventId id)
               send.cause,
               syncs.empty() ? nullptr : causeOf(syncs.front().rootCause)});
     addPauses(part, send.node);
-    way.add(std::move(part));
+    partial.add(std::move(part));
 }
 
 /// Replaces the times in which the node was paused.
-void Walk::addPauses(Way& way, NodeId node) const
+void Walk::addPauses(PartialPath& partial, NodeId node) const
 {
-    if (way.segments.empty()) {
+    if (partial.segments.empty()) {
         return;
     }
-    const auto end = way.segments.front().to;
-    const auto pauses = m_in.conditions.during(way.reached, end, Condition::Kind::Paused, node);
+    const auto end = partial.segments.front().to;
+    const auto pauses = m_in.conditions.during(partial.reached, end, Condition::Kind::Paused, node);
     if (pauses.empty()) {
         return;
     }
-    Way result{way.reached, end};
+    PartialPath result{partial.reached, end};
     auto pause = pauses.rbegin();
-    for (const auto& segment : way.segments) {
+    for (const auto& segment : partial.segments) {
         for (; pause != pauses.rend() && pause->to > segment.from; ++pause) {
             result.add(pause->to, segment);
             result.add(pause->from,
@@ -390,16 +390,16 @@ void Walk::addPauses(Way& way, NodeId node) const
         }
         result.add(segment.from, segment);
     }
-    way.segments = std::move(result.segments);
+    partial.segments = std::move(result.segments);
 }
 
 /// A crash ends what the node was doing, so it also explains the time after its restart.
-void Walk::addCrash(Way& way, NodeId node, Instant since, EventId after) const
+void Walk::addCrash(PartialPath& partial, NodeId node, Instant since, EventId after) const
 {
-    const auto crashes = m_in.conditions.during(since, way.reached, Condition::Kind::Down, node);
-    for (auto crash = crashes.rbegin(); crash != crashes.rend() && !way.isDone(); ++crash) {
+    const auto crashes = m_in.conditions.during(since, partial.reached, Condition::Kind::Down, node);
+    for (auto crash = crashes.rbegin(); crash != crashes.rend() && !partial.isDone(); ++crash) {
         if (crash->event > after && (crash->to > since || crash->from == since)) {
-            way.add(crash->from,
+            partial.add(crash->from,
                     {PathSegment::Kind::Stopped,
                      node,
                      {},

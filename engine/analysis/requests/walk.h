@@ -7,7 +7,7 @@
 namespace lightcone::analysis::requests {
 
 /// The legs of a stretch of time, collected from its end backwards.
-struct Way
+struct PartialPath
 {
     Instant earliest{};
     Instant reached{};
@@ -17,9 +17,9 @@ struct Way
 
     /// The leg covers the time from `from` to where the way has reached.
     void add(Instant from, PathSegment);
-    void add(Way part);
+    void add(PartialPath part);
     /// An empty way for the next part.
-    [[nodiscard]] Way backTo(Instant from) const { return {std::max(from, earliest), reached}; }
+    [[nodiscard]] PartialPath backTo(Instant from) const { return {std::max(from, earliest), reached}; }
 };
 
 /// What a walk reads.
@@ -44,7 +44,7 @@ struct Stall
     Instant since{};
     MessageTypes messages{};
     std::optional<Topic> theirs{}; ///< under which the peers mark their own waits
-    bool isOneWay = false; ///< it has asked nothing
+    bool isPassive = false; ///< it has asked nothing
     bool hasFailed = false; ///< a timer has ended it, so a wrong clock can be the cause
 };
 
@@ -66,7 +66,7 @@ public:
     CausePtr why(const Topic&, EventId, Instant now);
 
     /// Fills the way with what kept the peers from answering. stalls.cpp
-    void explain(Way&, const Stall&);
+    void explain(PartialPath&, const Stall&);
 
     ReasonCache found; ///< by this walk
 
@@ -78,26 +78,26 @@ private:
     class Visit;
 
     // tries.cpp
-    void followTry(Way&, const Try&, Path&);
-    void followHolder(Way&, const Try&, NodeId holder);
-    void followAnswer(Way&, const Try&, EventId sent, Path&);
-    void followRequest(Way&, const Try&, EventId arrival, EventId closing, Path&);
-    void followUnmarked(Way&, const Try&, EventId arrival);
+    void followTry(PartialPath&, const Try&, Path&);
+    void followHolder(PartialPath&, const Try&, NodeId holder);
+    void followAnswer(PartialPath&, const Try&, EventId sent, Path&);
+    void followRequest(PartialPath&, const Try&, EventId arrival, EventId closing, Path&);
+    void followUnmarked(PartialPath&, const Try&, EventId arrival);
     CausePtr whyAnswered(const Try&, bool needsGround);
 
     // walk.cpp
-    EventId attributeTime(Way&, const Topic&, EventId closing, bool isNested = false);
-    void attributeWait(Way&, const Topic&, Entries, EventId closing);
-    void attributeIdleWait(Way&, const Topic&, Entries, EventId closing);
-    void attributeWaitBehind(Way&, const Topic&, Entries, EventId closing);
-    void attributeAcrossNodes(Way&, const Topic&, EventId closing);
-    void followTriggers(Way&, const Topic&, EventId step);
-    void addJointCauses(Way&, const Stall&);
-    void travel(Way&, EventId send, EventId delivery);
-    void waitForCpu(Way&, NodeId, EventId marked);
-    void waitForDisk(Way&, EventId send);
-    void addPauses(Way&, NodeId) const;
-    void addCrash(Way&, NodeId, Instant since, EventId after) const;
+    EventId attributeTime(PartialPath&, const Topic&, EventId closing, bool isNested = false);
+    void attributeWait(PartialPath&, const Topic&, Entries, EventId closing);
+    void attributeIdleWait(PartialPath&, const Topic&, Entries, EventId closing);
+    void attributeWaitBehind(PartialPath&, const Topic&, Entries, EventId closing);
+    void attributeAcrossNodes(PartialPath&, const Topic&, EventId closing);
+    void followTriggers(PartialPath&, const Topic&, EventId step);
+    void addJointCauses(PartialPath&, const Stall&);
+    void travel(PartialPath&, EventId send, EventId delivery);
+    void waitForCpu(PartialPath&, NodeId, EventId marked);
+    void waitForDisk(PartialPath&, EventId send);
+    void addPauses(PartialPath&, NodeId) const;
+    void addCrash(PartialPath&, NodeId, Instant since, EventId after) const;
     [[nodiscard]] Wait waitOf(const Topic&, const Mark&) const;
     [[nodiscard]] Stall stallOf(const Topic&, Entries) const;
     [[nodiscard]] bool waitsForVisitor(const Topic&, Entries) const;
@@ -115,7 +115,7 @@ private:
     // stalls.cpp
     void addBlocksOfNode(std::vector<Block>&, const Stall&, NodeId peer, Instant to) const;
     void addBlocksOfLink(std::vector<Block>&, const Stall&, NodeId peer, Instant to) const;
-    void addBlocksOfWaits(std::vector<Block>&, const Stall&, NodeId peer, const Way&);
+    void addBlocksOfWaits(std::vector<Block>&, const Stall&, NodeId peer, const PartialPath&);
     static PathSegment coverOf(const std::vector<Block>&, const Stall&, Instant at);
 
     [[nodiscard]] const Mark& markOf(const MarkIndex::Entry& entry) const

@@ -24,7 +24,7 @@ Rank rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
 }
 
 /// The first message on the link since then that is still under way; none if it is not found.
-EventId firstUnderWay(const trace::Trace& trace, NodeId sender, NodeId receiver, Instant since,
+EventId firstInFlight(const trace::Trace& trace, NodeId sender, NodeId receiver, Instant since,
                       EventId last)
 {
     constexpr std::uint64_t maximum = 20'000; // events
@@ -273,7 +273,7 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     const auto began = rootCause.fault ? trace()[rootCause.fault].at : since;
     const auto from = began - since > (now - since) / 4 + usualGap ? began : since;
     const auto evidence = why == Why::Late
-        ? firstUnderWay(trace(), sender, receiver, from, m_facts->size())
+        ? firstInFlight(trace(), sender, receiver, from, m_facts->size())
         : rootCause.evidence;
     if (!evidence) {
         return {{}, cause, heard};

@@ -33,7 +33,7 @@ bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState
     }
     if (m_is == Is::Arrived) {
         followMessages(id, cluster);
-        return m_underWay.empty();
+        return m_inFlight.empty();
     }
     if (m_filter) {
         m_filter->pass(EventId(id.value - 1));
@@ -175,10 +175,10 @@ void TaskCondition::followMessages(EventId last, const analysis::query::Cluster&
         const auto& event = (*m_trace)[m_followed];
         const bool fits = m_sends.value().next(&cluster);
         if ((event.kind == Kind::Send && fits)
-            || (event.kind == Kind::Duplicate && m_underWay.contains(event.cause))) {
-            m_underWay.insert(m_followed);
+            || (event.kind == Kind::Duplicate && m_inFlight.contains(event.cause))) {
+            m_inFlight.insert(m_followed);
         } else if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
-            m_underWay.erase(event.cause);
+            m_inFlight.erase(event.cause);
         }
     }
 }

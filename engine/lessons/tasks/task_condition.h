@@ -62,7 +62,7 @@ private:
     EventId m_broken{}; ///< the newest violation, or the impossible answer
     std::set<std::string> m_nodes;
     std::optional<analysis::query::EventFilter> m_sends; ///< for "arrival of"
-    std::set<EventId> m_underWay;
+    std::set<EventId> m_inFlight;
     EventId m_followed{};
 };
 

@@ -13,28 +13,28 @@ namespace lightcone::protocols::load_balancer {
 namespace {
 
 /// The tiers between which a message travels.
-struct Way
+struct TierRoute
 {
     Tier from;
     Tier to;
 };
 
-Way wayOf(const Message& message)
+TierRoute routeOf(const Message& message)
 {
-    struct Ways
+    struct RouteVisitor
     {
-        Way operator()(const Ask&) const { return {Tier::Agents, Tier::Balancers}; }
-        Way operator()(const Cancel&) const { return {Tier::Agents, Tier::Balancers}; }
-        Way operator()(const Relay&) const { return {Tier::Balancers, Tier::Agents}; }
-        Way operator()(const Forward&) const { return {Tier::Balancers, Tier::Backends}; }
-        Way operator()(const Withdraw&) const { return {Tier::Balancers, Tier::Backends}; }
-        Way operator()(const Probe&) const { return {Tier::Balancers, Tier::Backends}; }
-        Way operator()(const Response&) const { return {Tier::Backends, Tier::Balancers}; }
-        Way operator()(const ProbeAnswer&) const { return {Tier::Backends, Tier::Balancers}; }
-        Way operator()(const Configure&) const { return {Tier::Balancers, Tier::Balancers}; }
-        Way operator()(const Configured&) const { return {Tier::Balancers, Tier::Balancers}; }
+        TierRoute operator()(const Ask&) const { return {Tier::Agents, Tier::Balancers}; }
+        TierRoute operator()(const Cancel&) const { return {Tier::Agents, Tier::Balancers}; }
+        TierRoute operator()(const Relay&) const { return {Tier::Balancers, Tier::Agents}; }
+        TierRoute operator()(const Forward&) const { return {Tier::Balancers, Tier::Backends}; }
+        TierRoute operator()(const Withdraw&) const { return {Tier::Balancers, Tier::Backends}; }
+        TierRoute operator()(const Probe&) const { return {Tier::Balancers, Tier::Backends}; }
+        TierRoute operator()(const Response&) const { return {Tier::Backends, Tier::Balancers}; }
+        TierRoute operator()(const ProbeAnswer&) const { return {Tier::Backends, Tier::Balancers}; }
+        TierRoute operator()(const Configure&) const { return {Tier::Balancers, Tier::Balancers}; }
+        TierRoute operator()(const Configured&) const { return {Tier::Balancers, Tier::Balancers}; }
     };
-    return std::visit(Ways(), message);
+    return std::visit(RouteVisitor(), message);
 }
 
 template <class View, class T>
@@ -88,7 +88,7 @@ void LoadBalancer::deliver(const Moment& moment, NodeId from, const Held& messag
 void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
     m_asOf = moment.now;
-    const auto way = wayOf(message);
+    const auto way = routeOf(message);
     const bool isMember = from && from.value <= m_seat.members().size();
     if (!isMember || m_plan->tierOf(from) != way.from || tier() != way.to) {
         out.ignoresBecause("no such node sends that");

@@ -73,7 +73,7 @@ void MapService::onMessage(const Moment& moment, NodeId from, const Report& news
     Rebalancer(m_node).considerShape(moment, out);
 }
 
-std::size_t MapService::movesUnderWay() const
+std::size_t MapService::movesInProgress() const
 {
     return static_cast<std::size_t>(
         std::ranges::count_if(m_directory.changes, [&](const auto& each) {
@@ -88,7 +88,7 @@ void MapService::pump(Out& out)
     avoidSilent(out);
     const auto wishes = m_directory.wishes;
     for (const auto& [shard, to] : wishes) {
-        if (movesUnderWay() >= parameters().concurrentMoves) {
+        if (movesInProgress() >= parameters().concurrentMoves) {
             break;
         }
         const auto* place = m_directory.findShard(shard);

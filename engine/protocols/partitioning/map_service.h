@@ -32,7 +32,7 @@ private:
     void replaceLost(const Moment&, Out&);
     void replaceLost(NodeId, Out&);
     void grant(const Place&, NodeId lost, NodeId to, Out&);
-    [[nodiscard]] std::size_t movesUnderWay() const;
+    [[nodiscard]] std::size_t movesInProgress() const;
     bool countSilence(const Moment&, NodeId reporter);
     void avoidSilent(Out&);
     [[nodiscard]] Planner planner() const { return Planner(m_node); }

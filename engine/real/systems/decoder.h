@@ -13,7 +13,7 @@ namespace lightcone::real::systems {
 
 /// A direction of a connection. A message's sender is the member that wrote its bytes, whoever
 /// has dialled.
-enum class Way : std::uint8_t {
+enum class StreamDirection : std::uint8_t {
     Forth, ///< from the member that dialled
     Back, ///< to it
 };
@@ -43,12 +43,12 @@ public:
     virtual ~Decoder() = default;
 
     /// Takes the next bytes, cut anywhere, and appends the frames that are complete.
-    virtual void read(Way, BytesView, std::vector<Frame>&) = 0;
+    virtual void read(StreamDirection, BytesView, std::vector<Frame>&) = 0;
 
     /// The bytes that the receiver gets for a frame. It is called once for each frame, in the order
     /// of its way, perhaps long after read(). `lost`: its message must not arrive, which is asked
     /// only of systems whose cuts lose. Returning nothing resets the connection.
-    virtual std::optional<Bytes> write(Way, Frame frame, bool lost)
+    virtual std::optional<Bytes> write(StreamDirection, Frame frame, bool lost)
     {
         return lost ? std::nullopt : std::optional(std::move(frame.bytes));
     }

@@ -249,7 +249,7 @@ private:
     }
 
     /// An arrow outside of the ring, clockwise from a key's point to the token that owns it.
-    void drawWayToToken(double place)
+    void drawPathToToken(double place)
     {
         const auto& parts = m_map.parts;
         const auto part = std::ranges::find_if(
@@ -299,7 +299,7 @@ private:
             return;
         }
         if (highlighted) {
-            drawWayToToken(*place);
+            drawPathToToken(*place);
         }
         const double size = highlighted || m_map.total <= 12 ? 4.5 : m_map.total <= maxNamesOnRing ? 3 : 2;
         const bool isNamed = highlighted || m_map.total <= maxNamesOnRing;

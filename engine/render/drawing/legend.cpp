@@ -134,7 +134,7 @@ void explainMessages(Samples& samples, const node::Card& card, const LegendWords
     samples.add(RectItem{{8, 0, 68, 26}, 8, {ColorRole::Panel}, true, {ColorRole::Faint, 1}, true});
     samples.text("c1 get x", ColorRole::Text, 11);
     samples.text("x=5", ColorRole::Good, 22);
-    samples.next(words.way);
+    samples.next(words.dataPath);
     samples.link({ColorRole::Faint, 1.4, Dash::Solid, 0.75}, true);
     samples.next(words.message);
     samples.pill("Ping", {ColorRole::Calm}, {ColorRole::Calm, 0}, ColorRole::Panel);

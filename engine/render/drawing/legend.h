@@ -18,7 +18,7 @@ struct LegendWords
     std::string epoch = "The node's {}";
     std::string timer = "The time until its timer fires";
     std::string client = "A client, with its last request and response";
-    std::string way = "The data path";
+    std::string dataPath = "The data path";
     std::string message = "A message in flight";
     std::string refusal = "A refusal";
     std::string heartbeat = "A heartbeat";

@@ -138,7 +138,7 @@ private:
     {
         const auto& event = m_trace[id];
         auto label = labelOf(m_trace, id, m_words);
-        const auto outcome = !end              ? Row::DeliveryOutcome::UnderWay
+        const auto outcome = !end              ? Row::DeliveryOutcome::InFlight
             : m_trace[end].kind == Is::Drop ? Row::DeliveryOutcome::Lost
                                             : Row::DeliveryOutcome::Arrived;
         const auto color = outcome == Row::DeliveryOutcome::Lost ? ColorRole::Bad

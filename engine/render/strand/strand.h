@@ -49,7 +49,7 @@ struct SequenceDiagram
             Note, ///< on the lane of `node`; without one, across all lanes
             Wait, ///< its text is its length
         };
-        enum class DeliveryOutcome : std::uint8_t { Arrived, Lost, UnderWay };
+        enum class DeliveryOutcome : std::uint8_t { Arrived, Lost, InFlight };
 
         Kind kind = Kind::Message;
         NodeId node{};

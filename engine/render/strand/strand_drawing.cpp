@@ -378,7 +378,7 @@ private:
             const bool isAtCursor =
                 m_options.cursor && (m_options.cursor == row.event || m_options.cursor == row.end);
             const auto dash = row.isGuess         ? Dash::Dotted
-                : row.outcome == Row::DeliveryOutcome::UnderWay ? Dash::Dashed
+                : row.outcome == Row::DeliveryOutcome::InFlight ? Dash::Dashed
                                                   : Dash::Solid;
             if (row.kind == Row::Kind::Message) {
                 m_drawing.add(

@@ -114,7 +114,7 @@ void drawTimesOfSteps(Frame& frame)
 std::vector<EventId> messagesOfSteps(const Frame& frame)
 {
     constexpr std::size_t maxFromOutside = 60;
-    auto messages = frame.index.underWayAt(frame.first);
+    auto messages = frame.index.inFlightAt(frame.first);
     messages.erase(messages.begin(),
                    messages.end()
                        - static_cast<std::ptrdiff_t>(std::min(messages.size(), maxFromOutside)));

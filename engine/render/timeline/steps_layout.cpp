@@ -88,7 +88,7 @@ public:
         const auto last = m_layout.axis.knots.back();
         const EventId beyond(m_frame.known.value + 1);
         const auto now = std::max(m_view.now, m_frame.trace[m_frame.known].at);
-        const bool waits = lastRound || !m_frame.index.underWayAt(beyond).empty();
+        const bool waits = lastRound || !m_frame.index.inFlightAt(beyond).empty();
         const bool idles = isIdleUntil(beyond, now, waits);
         const auto passed = static_cast<double>((now - last.at).count());
         add({beyond, now, idles ? endOfIdle() : last.x + 20 * passed / (passed + 5e6)}, idles);

@@ -295,7 +295,7 @@ EventId TimelineIndex::notableAfter(EventId id, EventId last) const
     return {};
 }
 
-std::vector<EventId> TimelineIndex::underWayAt(EventId first) const
+std::vector<EventId> TimelineIndex::inFlightAt(EventId first) const
 {
     std::vector<EventId> found;
     for (std::size_t block = 0; block * blockSize < first.value && block < m_blockEnd.size();

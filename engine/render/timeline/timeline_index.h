@@ -78,7 +78,7 @@ public:
     }
 
     /// Messages and operations that were under way at `first`, in order.
-    [[nodiscard]] std::vector<EventId> underWayAt(EventId first) const;
+    [[nodiscard]] std::vector<EventId> inFlightAt(EventId first) const;
 
     /// Faults, narration and other rare events that are always shown, in order.
     [[nodiscard]] const std::vector<std::uint32_t>& landmarks() const { return m_landmarks; }

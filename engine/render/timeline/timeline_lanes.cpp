@@ -330,7 +330,7 @@ std::vector<Bar> barsOfCrowd(const Frame& frame)
         return crowdOf(frame, requests);
     }
     std::vector<std::uint32_t> shown;
-    for (const auto id : frame.index.underWayAt(frame.first)) {
+    for (const auto id : frame.index.inFlightAt(frame.first)) {
         if (frame.trace[id].kind == trace::Kind::Request) {
             shown.push_back(static_cast<std::uint32_t>(id.value));
         }

@@ -101,7 +101,7 @@ std::vector<Arrow> arrowsInView(const Frame& frame)
         }
     };
     for (const auto& range : frame.unfolded) {
-        for (const auto id : frame.index.underWayAt(range.begin)) {
+        for (const auto id : frame.index.inFlightAt(range.begin)) {
             take(id);
         }
         for (auto number = range.begin.value; number < range.end.value; ++number) {

@@ -13,7 +13,7 @@ constexpr double apart = 2; ///< between two labels
 
 /// The shortest move that takes `label` out of `from`. `leaning` gives the direction if both
 /// rectangles have the same centre.
-Point wayOut(const Rect& from, const Rect& label, double margin, Point leaning)
+Point separationOffset(const Rect& from, const Rect& label, double margin, Point leaning)
 {
     const auto a = from.centre();
     const auto b = label.centre();
@@ -51,7 +51,7 @@ std::vector<Rect> pushedApart(const std::vector<MovingLabel>& labels,
             for (auto j = i + 1; j < rects.size(); ++j) {
                 const Point leaning{labels[j].goal.x - labels[i].goal.x,
                                     labels[j].goal.y - labels[i].goal.y};
-                const auto out = wayOut(rects[i], rects[j], apart, leaning);
+                const auto out = separationOffset(rects[i], rects[j], apart, leaning);
                 moved = moved || out.x != 0 || out.y != 0;
                 move(rects[i], out, -0.5);
                 move(rects[j], out, 0.5);
@@ -61,7 +61,7 @@ std::vector<Rect> pushedApart(const std::vector<MovingLabel>& labels,
             auto& rect = rects[i];
             for (const auto& rootCause : rootCauses) {
                 const auto centre = rootCause.centre();
-                const auto out = wayOut(rootCause, rect, 0,
+                const auto out = separationOffset(rootCause, rect, 0,
                                         {labels[i].goal.x - centre.x, labels[i].goal.y - centre.y});
                 moved = moved || out.x != 0 || out.y != 0;
                 move(rect, out, 1);

@@ -68,7 +68,7 @@ public:
     }
 
 private:
-    void way(NodeId from, NodeId to)
+    void addDataPath(NodeId from, NodeId to)
     {
         if (from != to && hasStarted(from) && hasStarted(to)) {
             m_links[pairOf(from, to)].carries[from < to ? 0 : 1] = true;
@@ -113,7 +113,7 @@ private:
             }
             for (const auto from : membersWhere(line.from)) {
                 for (const auto to : membersWhere(line.to, from)) {
-                    way(from, to);
+                    addDataPath(from, to);
                 }
             }
         }
@@ -143,7 +143,7 @@ private:
         NodeId before{};
         for (const auto& each : elementsOf(newest->findFacet(Facet::Order))) {
             if (each.exists() && each.kind() == describe::ShapeKind::Node) {
-                way(before ? before : each.asNode(), each.asNode());
+                addDataPath(before ? before : each.asNode(), each.asNode());
                 before = each.asNode();
             }
         }
@@ -155,7 +155,7 @@ private:
         for (const auto& from : m_members) {
             for (const auto& to : m_members) {
                 if (from.tier + 1 == to.tier) {
-                    way(from.id, to.id);
+                    addDataPath(from.id, to.id);
                 }
             }
         }
@@ -183,10 +183,10 @@ private:
     {
         for (const auto& [client, exchange] : exchanges) {
             if (exchange.asked) {
-                way(client, exchange.asked);
+                addDataPath(client, exchange.asked);
             }
             if (exchange.answered) {
-                way(exchange.answered, client);
+                addDataPath(exchange.answered, client);
             }
         }
         if (m_wiring.layout.crowdCount == 0 || m_members.size() > maxLinedNodes) {
@@ -201,7 +201,7 @@ private:
         for (const auto& member : m_members) {
             if (asked.contains(member.id)
                 || (m_inTiers && member.tier == 0 && member.takesRequests)) {
-                way(m_wiring.layout.clients.begin()->first, member.id);
+                addDataPath(m_wiring.layout.clients.begin()->first, member.id);
             }
         }
     }

@@ -88,7 +88,7 @@ public:
     std::vector<Part> parts;
     PatchedBytes links;
     PatchedBytes rules;
-    UnderWay underWay;
+    InFlightTracker inFlight;
 
 private:
     void pass(EventId to)
@@ -97,7 +97,7 @@ private:
             return;
         }
         forEach(*m_trace, EventId(reached.value + 1), to, [this](EventId id, const Event& event) {
-            underWay.pass(id, event);
+            inFlight.pass(id, event);
             if (m_segment == nullptr) {
                 live(event);
             }
@@ -153,7 +153,7 @@ private:
         for (auto count = m_reader.count(3); count > 0 && m_reader.ok(); --count) {
             const auto node = nodeFromCode(m_reader);
             if (const auto step = m_reader.varint(); step != 0) {
-                underWay.steps[node] = earlier(step, first);
+                inFlight.steps[node] = earlier(step, first);
             }
             parts.push_back({node, PatchedBytes(m_reader.text())});
         }
@@ -172,7 +172,7 @@ private:
                 note.due = due(message);
             }
             if (m_reader.ok()) {
-                underWay.flights[message] = note;
+                inFlight.flights[message] = note;
             }
         }
     }
@@ -224,8 +224,8 @@ private:
             FlightNote note;
             note.held = m_reader.byte() != 0;
             note.due = due(message);
-            const auto found = underWay.flights.find(message);
-            if (m_reader.ok() && found != underWay.flights.end()) {
+            const auto found = inFlight.flights.find(message);
+            if (m_reader.ok() && found != inFlight.flights.end()) {
                 found->second = note;
             }
             break;
@@ -439,11 +439,11 @@ ClusterState FileStates::show(const Cursor& cursor, EventId id) const
             }
         }
         node.id = part.node;
-        const auto step = cursor.underWay.steps.find(part.node);
-        node.lastStep = step != cursor.underWay.steps.end() ? step->second : EventId{};
+        const auto step = cursor.inFlight.steps.find(part.node);
+        node.lastStep = step != cursor.inFlight.steps.end() ? step->second : EventId{};
         state.nodes.push_back(std::move(node));
     }
-    for (const auto& [message, note] : cursor.underWay.flights) {
+    for (const auto& [message, note] : cursor.inFlight.flights) {
         const auto& event = (*m_trace)[message];
         Flight flight;
         flight.message = message;
@@ -499,7 +499,7 @@ public:
         for (std::size_t place = 0; place < m_cursor.parts.size(); ++place) {
             node(id, place);
         }
-        for (const auto& [message, note] : m_cursor.underWay.flights) {
+        for (const auto& [message, note] : m_cursor.inFlight.flights) {
             flight(id, message);
         }
         change(id, static_cast<std::uint64_t>(Change::Links), {});
@@ -532,8 +532,8 @@ private:
 
     void flight(EventId id, EventId message)
     {
-        const auto found = m_cursor.underWay.flights.find(message);
-        if (found != m_cursor.underWay.flights.end() && found->second.due) {
+        const auto found = m_cursor.inFlight.flights.find(message);
+        if (found != m_cursor.inFlight.flights.end() && found->second.due) {
             m_recorder.flight(id, message, *found->second.due, found->second.held);
         }
     }

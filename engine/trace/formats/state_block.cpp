@@ -17,7 +17,7 @@ constexpr std::size_t maxRepeatedBytes = std::size_t{4} << 20;
 
 } // namespace
 
-void UnderWay::pass(EventId id, const Event& event)
+void InFlightTracker::pass(EventId id, const Event& event)
 {
     switch (event.kind) {
     case Kind::Send:
@@ -60,15 +60,15 @@ void StateEncoder::writeKeyframe()
     ByteWriter writer(m_block);
     writer.varint(m_parts.size());
     for (const auto& part : m_parts) {
-        const auto step = m_underWay.steps[part.node];
+        const auto step = m_inFlight.steps[part.node];
         writer.varint(nodeCode(part.node));
         writer.varint(step ? m_first.value - step.value : 0);
         writer.text(part.bytes.read(scratch));
     }
     writer.text(m_links.view());
     writer.text(m_rules.view());
-    writer.varint(m_underWay.flights.size());
-    for (const auto& [message, note] : m_underWay.flights) {
+    writer.varint(m_inFlight.flights.size());
+    for (const auto& [message, note] : m_inFlight.flights) {
         writer.varint(m_first.value - message.value);
         writer.byte(static_cast<std::uint8_t>((note.held ? 1 : 0) | (note.due ? 2 : 0)));
         if (note.due) {
@@ -104,10 +104,10 @@ void StateEncoder::cut(EventId last)
     m_ready.push_back({m_first, last, std::move(m_block), kind});
     m_block.clear();
     forEach(*m_trace, m_first, last,
-            [this](EventId id, const Event& event) { m_underWay.pass(id, event); });
+            [this](EventId id, const Event& event) { m_inFlight.pass(id, event); });
     for (const auto& [message, note] : m_notes) {
-        const auto found = m_underWay.flights.find(message);
-        if (found != m_underWay.flights.end()) {
+        const auto found = m_inFlight.flights.find(message);
+        if (found != m_inFlight.flights.end()) {
             found->second = note;
         }
     }
@@ -236,10 +236,10 @@ void StateEncoder::flight(EventId id, EventId message, Instant due, bool held)
     check(message && message <= id, "a message that was sent");
     const FlightNote note{due, held};
     const auto reported = m_notes.find(message);
-    const auto old = m_underWay.flights.find(message);
+    const auto old = m_inFlight.flights.find(message);
     const bool same = reported != m_notes.end()
         ? reported->second == note
-        : old != m_underWay.flights.end() && old->second == note;
+        : old != m_inFlight.flights.end() && old->second == note;
     if (same) {
         return;
     }

@@ -24,7 +24,7 @@ struct FlightNote
 };
 
 /// The messages under way at some event, by Send or Duplicate, and the newest step of each node.
-struct UnderWay
+struct InFlightTracker
 {
     std::map<EventId, FlightNote> flights;
     std::map<NodeId, EventId> steps;
@@ -105,7 +105,7 @@ private:
     std::vector<Part> m_parts;
     PatchedBytes m_links;
     PatchedBytes m_rules;
-    UnderWay m_underWay; ///< before m_first
+    InFlightTracker m_inFlight; ///< before m_first
     std::map<EventId, FlightNote> m_notes; ///< reported since then
     std::vector<Segment> m_ready;
     Bytes m_scratch;

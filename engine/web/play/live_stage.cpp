@@ -110,7 +110,7 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
     const auto replay = machine.replay();
     const auto moving = replay ? replay->now : cursor.instant;
     m_wall += passed;
-    if (!session.moves() || (!session.plays() && !machine.isOnItsWay() && !machine.isRepeating())) {
+    if (!session.moves() || (!session.plays() && !machine.isInTransition() && !machine.isRepeating())) {
         m_recent.clear();
     }
     std::erase_if(m_recent, [&](const auto& each) {
@@ -179,7 +179,7 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
                       m_words.staging ? m_director->gaugesAt(*state, moment.now)
                                       : std::vector<render::Gauge>());
     const bool stands =
-        !session.plays() && !session.machine().isOnItsWay() && !session.machine().isRepeating();
+        !session.plays() && !session.machine().isInTransition() && !session.machine().isRepeating();
     m_algorithm.isPlaying = session.plays();
     m_algorithm.last = session.end().event;
     m_glided += passed;

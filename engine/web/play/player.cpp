@@ -621,7 +621,7 @@ void Player::Page::addColumn(std::string& json)
         R"(,"parts":{{{}}},"mode":"{}","step":{},"progress":"{}","menuAt":[{},{},{}])", changed,
         isFree()                   ? "free"
             : telling.asksNow()    ? "asking"
-            : telling.isOnItsWay() ? "moving"
+            : telling.isInTransition() ? "moving"
                                    : "standing",
         !telling.isTelling()                                ? 0
             : telling.phase() == LessonMachine::Phase::Over ? stops + 1

@@ -569,7 +569,7 @@ TEST(TimelineIndex, GrowsWithTheTrace)
     EXPECT_EQ(index.notes(), whole.index.notes());
     EXPECT_EQ(index.landmarks(), whole.index.landmarks());
     for (const std::uint64_t at : {1U, 500U, 1700U, 2900U}) {
-        EXPECT_EQ(index.underWayAt(EventId(at)), whole.index.underWayAt(EventId(at)));
+        EXPECT_EQ(index.inFlightAt(EventId(at)), whole.index.inFlightAt(EventId(at)));
     }
 }
 
@@ -591,7 +591,7 @@ TEST(TimelineIndex, KnowsWhatIsUnderWay)
                 expected.emplace_back(i);
             }
         }
-        EXPECT_EQ(run.index.underWayAt(EventId(at)), expected) << at;
+        EXPECT_EQ(run.index.inFlightAt(EventId(at)), expected) << at;
     }
 }
 

@@ -282,7 +282,7 @@ TEST(LessonTasks, AChoiceDoesNotShowTheLessonAgain)
     machine.setMoves(true);
     machine.choose(0, 1);
     driver.settle();
-    EXPECT_FALSE(machine.isOnItsWay());
+    EXPECT_FALSE(machine.isInTransition());
 }
 
 TEST(LessonTasks, AChoiceDoesNotContinueTheBranchThatTheEngineHasNotLeftYet)

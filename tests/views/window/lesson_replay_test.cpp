@@ -25,7 +25,7 @@ protected:
             if (player().line() == nullptr) {
                 return false;
             }
-            if (!player().isOnItsWay() && player().line()->text.starts_with(text)) {
+            if (!player().isInTransition() && player().line()->text.starts_with(text)) {
                 return true;
             }
             player().asksNow() ? player().answer(player().line()->choices.front())

@@ -146,7 +146,7 @@ protected:
     void hurry() const
     {
         ASSERT_TRUE(waitUntil([&] {
-            const bool moves = player().phase() == WalkPhase::Moving || player().isOnItsWay();
+            const bool moves = player().phase() == WalkPhase::Moving || player().isInTransition();
             if (moves) {
                 click("continue");
             }

@@ -590,7 +590,7 @@ say "A is a leader." about n1
     const auto comesToChoose = [this](const QString& choice) {
         return waitUntil([&] {
             return button(choice) != nullptr && button(choice)->isChecked()
-                && !player().isOnItsWay();
+                && !player().isInTransition();
         });
     };
     EXPECT_TRUE(comesToChoose("Far"));

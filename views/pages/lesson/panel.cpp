@@ -214,7 +214,7 @@ void Panel::goOn()
 {
     const bool beyond =
         m_player.phase() == Player::Phase::Over || m_player.phase() == Player::Phase::Trying;
-    if (!beyond || m_player.isOnItsWay()) {
+    if (!beyond || m_player.isInTransition()) {
         m_player.goOn();
     } else if (m_playing) {
         emit pauseRequested();
@@ -278,7 +278,7 @@ void Panel::refreshButtons()
     if (over) {
         m_continue->setText(hasNext ? tr("Next lesson  ⏎") : tr("Explore freely"));
         m_continue->setToolTip(plainTip(m_lesson.nextTitle));
-    } else if (tries && !m_player.isOnItsWay()) {
+    } else if (tries && !m_player.isInTransition()) {
         m_continue->setText(m_playing ? tr("Pause") : tr("Resume"));
         m_continue->setToolTip({});
     } else {

@@ -149,7 +149,7 @@ void Player::executeOutput()
             start(std::move(job));
         }
     }
-    const int interval = isOnItsWay() || isRepeating() ? m_run.frameInterval() : readingInterval;
+    const int interval = isInTransition() || isRepeating() ? m_run.frameInterval() : readingInterval;
     if (!needsTime()) {
         m_timer.stop();
     } else if (!m_timer.isActive() || m_timer.interval() != interval) {

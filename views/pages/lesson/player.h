@@ -69,7 +69,7 @@ public:
     using Machine::hasTexts;
     using Machine::isAutomatic;
     using Machine::isNarrating;
-    using Machine::isOnItsWay;
+    using Machine::isInTransition;
     using Machine::isReturning;
     using Machine::isTelling;
     using Machine::line;

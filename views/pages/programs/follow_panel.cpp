@@ -295,7 +295,7 @@ void FollowPanel::listSteps()
     std::vector<std::size_t> places(steps.size());
     std::iota(places.begin(), places.end(), 0);
     std::ranges::stable_sort(places, {}, [&](std::size_t place) {
-        const bool never = steps[place].way == real::programs::ValueStep::Way::Never;
+        const bool never = steps[place].delivery == real::programs::ValueStep::Delivery::Never;
         return std::tuple(never, never && !steps[place].stop,
                           never ? EventId{} : steps[place].event);
     });
@@ -304,7 +304,7 @@ void FollowPanel::listSteps()
         auto* item = new QListWidgetItem(sentenceOf(step), m_steps);
         item->setData(stepRole, static_cast<qulonglong>(place));
         const bool bad = step.stop && step.is == real::programs::ValueStep::Is::Bad;
-        const bool behind = step.way == real::programs::ValueStep::Way::Never && !step.stop;
+        const bool behind = step.delivery == real::programs::ValueStep::Delivery::Never && !step.stop;
         item->setForeground(m_theme.colour(bad          ? render::ColorRole::Bad
                                                : behind ? render::ColorRole::Muted
                                                         : render::ColorRole::Text));
@@ -323,7 +323,7 @@ void FollowPanel::showInterval()
         if (step.message) {
             first = std::min(first, step.message);
             last = std::max(last,
-                            step.way == real::programs::ValueStep::Way::Came && step.stop
+                            step.delivery == real::programs::ValueStep::Delivery::Came && step.stop
                                     && !(*m_valueTree)->ofCounter
                                 ? step.message
                                 : step.event);

@@ -61,7 +61,7 @@ QScrollArea* scrollable(QWidget* content)
 
 } // namespace
 
-StartPage::StartPage(const common::theme::Theme& theme, const std::vector<Way>& ways,
+StartPage::StartPage(const common::theme::Theme& theme, const std::vector<StartOption>& options,
                      QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -70,7 +70,7 @@ StartPage::StartPage(const common::theme::Theme& theme, const std::vector<Way>& 
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(0);
-    auto* side = scrollable(makeSide(ways));
+    auto* side = scrollable(makeSide(options));
     side->setFixedWidth(sideWidth);
     row->addWidget(side);
     row->addWidget(scrollable(makeCourse()), 1);
@@ -80,7 +80,7 @@ StartPage::StartPage(const common::theme::Theme& theme, const std::vector<Way>& 
     });
 }
 
-QWidget* StartPage::makeSide(const std::vector<Way>& ways)
+QWidget* StartPage::makeSide(const std::vector<StartOption>& options)
 {
     auto* side = new QWidget(this);
     auto* column = new QVBoxLayout(side);
@@ -91,8 +91,8 @@ QWidget* StartPage::makeSide(const std::vector<Way>& ways)
                                "them yourself."),
                             "muted", side));
     column->addSpacing(Space::medium);
-    for (const auto& way : ways) {
-        column->addWidget(new WayButton(m_theme, way, side));
+    for (const auto& way : options) {
+        column->addWidget(new StartOptionButton(m_theme, way, side));
     }
     column->addSpacing(Space::medium);
     m_recent = new QVBoxLayout;

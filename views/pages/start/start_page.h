@@ -29,7 +29,7 @@ class StartPage final : public QWidget
 
 public:
     /// ways: the commands beside the lessons.
-    StartPage(const common::theme::Theme& theme, const std::vector<Way>& ways,
+    StartPage(const common::theme::Theme& theme, const std::vector<StartOption>& options,
               QWidget* parent = nullptr);
 
     void setPaths(std::vector<Path> paths);
@@ -66,7 +66,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeSide(const std::vector<Way>& ways);
+    QWidget* makeSide(const std::vector<StartOption>& options);
     QWidget* makeCourse();
     void layOutCards();
     void scrollToLessons();

@@ -11,23 +11,23 @@ using common::theme::Type;
 using render::ColorRole;
 using render::Typeface;
 
-WayButton::WayButton(const common::theme::Theme& theme, Way way, QWidget* parent)
+StartOptionButton::StartOptionButton(const common::theme::Theme& theme, StartOption option, QWidget* parent)
     : QAbstractButton(parent)
     , m_theme(theme)
-    , m_way(std::move(way))
+    , m_option(std::move(option))
 {
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::PointingHandCursor);
     setAttribute(Qt::WA_Hover);
-    setText(m_way.title);
-    setAccessibleDescription(m_way.hint);
-    setToolTip(m_way.action->toolTip());
+    setText(m_option.title);
+    setAccessibleDescription(m_option.hint);
+    setToolTip(m_option.action->toolTip());
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    connect(this, &QAbstractButton::clicked, m_way.action, &QAction::trigger);
+    connect(this, &QAbstractButton::clicked, m_option.action, &QAction::trigger);
     connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
-void WayButton::paintEvent(QPaintEvent* /*event*/)
+void StartOptionButton::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
@@ -41,17 +41,17 @@ void WayButton::paintEvent(QPaintEvent* /*event*/)
     const auto room = rect().adjusted(Space::tight, Space::tight, -Space::tight, -Space::tight);
     const QRect top(room.left(), room.top(), room.width(), room.height() / 2);
     const QRect below(room.left(), room.center().y() + 1, room.width(), room.height() / 2);
-    const auto keys = m_way.action->shortcut().toString(QKeySequence::NativeText);
+    const auto keys = m_option.action->shortcut().toString(QKeySequence::NativeText);
     painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
     painter.setPen(m_theme.colour(ColorRole::Muted));
     painter.drawText(top, Qt::AlignRight | Qt::AlignVCenter, keys);
     painter.setFont(m_theme.font(Typeface::UiBold, Type::body));
     painter.setPen(m_theme.colour(ColorRole::Text));
-    painter.drawText(top, Qt::AlignLeft | Qt::AlignVCenter, m_way.title);
+    painter.drawText(top, Qt::AlignLeft | Qt::AlignVCenter, m_option.title);
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));
     painter.setPen(m_theme.colour(ColorRole::Muted));
     painter.drawText(below, Qt::AlignLeft | Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(m_way.hint, Qt::ElideRight, below.width()));
+                     painter.fontMetrics().elidedText(m_option.hint, Qt::ElideRight, below.width()));
 }
 
 } // namespace lightcone::pages::start

@@ -8,7 +8,7 @@
 namespace lightcone::pages::start {
 
 /// A way to start without a lesson.
-struct Way
+struct StartOption
 {
     QAction* action = nullptr;
     QString title; ///< without a mnemonic
@@ -16,12 +16,12 @@ struct Way
 };
 
 /// A row of the start page that triggers a command.
-class WayButton final : public QAbstractButton
+class StartOptionButton final : public QAbstractButton
 {
     Q_OBJECT
 
 public:
-    WayButton(const common::theme::Theme& theme, Way way, QWidget* parent = nullptr);
+    StartOptionButton(const common::theme::Theme& theme, StartOption option, QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {200, 46}; }
 
@@ -30,7 +30,7 @@ protected:
 
 private:
     const common::theme::Theme& m_theme;
-    Way m_way;
+    StartOption m_option;
 };
 
 } // namespace lightcone::pages::start

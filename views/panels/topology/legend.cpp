@@ -97,7 +97,7 @@ render::LegendWords Legend::words()
     words.epoch = tr("The node's {}").toStdString();
     words.timer = tr("The time until its timer fires").toStdString();
     words.client = tr("A client, with its last request and response").toStdString();
-    words.way = tr("The data path").toStdString();
+    words.dataPath = tr("The data path").toStdString();
     words.message = tr("A message in flight").toStdString();
     words.refusal = tr("A refusal").toStdString();
     words.heartbeat = tr("A heartbeat").toStdString();

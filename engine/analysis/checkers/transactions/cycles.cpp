@@ -242,7 +242,7 @@ private:
                 }
                 m_reached[next] = {m_search, state, &edge};
                 if (next == goal) {
-                    return wayTo(goal);
+                    return pathTo(goal);
                 }
                 if (edge.why == Onward) { // it is no step of its own
                     m_queue.push_front(next);
@@ -256,7 +256,7 @@ private:
 
     /// The steps between transactions. If the way passes one twice, the loop between is a cycle
     /// too: it begins and ends without a missed write.
-    [[nodiscard]] std::vector<Edge> wayTo(std::uint32_t goal) const
+    [[nodiscard]] std::vector<Edge> pathTo(std::uint32_t goal) const
     {
         std::vector<const Edge*> backwards;
         for (auto state = goal; state != noNode; state = m_reached[state].before) {

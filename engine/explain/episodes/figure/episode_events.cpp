@@ -148,7 +148,7 @@ private:
             }
         }
         if (!evidence.empty()) {
-            addWayTo(evidence.back(), isElection);
+            addPathTo(evidence.back(), isElection);
         }
     }
 
@@ -170,7 +170,7 @@ private:
     }
 
     /// The last messages that led there. A vote needs the answers of the others too.
-    void addWayTo(EventId result, bool isVote)
+    void addPathTo(EventId result, bool isVote)
     {
         auto step = result;
         if (const auto kind = m_trace[result].kind;

@@ -140,7 +140,7 @@ private:
         if (row.kind == Row::Kind::Message) {
             const auto to = laneIndexOf(row.peer);
             const auto* head = row.outcome == Row::DeliveryOutcome::Lost ? "x"
-                : row.outcome == Row::DeliveryOutcome::UnderWay          ? ")"
+                : row.outcome == Row::DeliveryOutcome::InFlight          ? ")"
                                                            : ">>";
             m_out += fmt::format("    p{}{}{}p{}: {}\n", from, row.isGuess ? "--" : "-", head, to,
                                  within(std::abs(to - from), {text}));

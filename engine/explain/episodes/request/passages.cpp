@@ -11,7 +11,7 @@ namespace {
 using analysis::requests::PathSegment;
 using analysis::requests::RootCause;
 
-bool isUnderWay(const PathSegment& segment)
+bool isInTransit(const PathSegment& segment)
 {
     return segment.resource != trace::Resource::None
         ? segment.kind == PathSegment::Kind::Work
@@ -20,7 +20,7 @@ bool isUnderWay(const PathSegment& segment)
 
 bool isInQueue(const PathSegment& segment)
 {
-    return segment.resource != trace::Resource::None && !isUnderWay(segment);
+    return segment.resource != trace::Resource::None && !isInTransit(segment);
 }
 
 bool isPauseOfClient(const PathSegment& segment)
@@ -62,10 +62,10 @@ SegmentGroup groupOfSegment(const PathSegment& segment)
 {
     // The messages that undo a saga have the cause of its failure, but nothing holds them up.
     const bool isHindered = hasRootCauses(segment.cause)
-        && ((!isUnderWay(segment) && !isInQueue(segment)) || segment.isOfFailedTry
+        && ((!isInTransit(segment) && !isInQueue(segment)) || segment.isOfFailedTry
             || std::ranges::any_of(segment.cause->rootCauses, &RootCause::delays));
     const auto kind = isHindered ? SegmentGroup::Kind::Hindered
-        : isUnderWay(segment)        ? SegmentGroup::Kind::Routine
+        : isInTransit(segment)        ? SegmentGroup::Kind::Routine
                                  : SegmentGroup::Kind::Waiting;
     return {kind, segment.from,     segment.to,
             segment,  segment.length(), segment.cause ? segment.cause->faults : analysis::requests::Faults{}};
@@ -241,7 +241,7 @@ void reviseRoutines(std::vector<SegmentGroup>& all, std::span<const PathSegment>
         for (auto segment : each->kind == SegmentGroup::Kind::Routine ? segments : segments.first(0)) {
             segment.from = std::max(segment.from, each->from);
             segment.to = std::min(segment.to, each->to);
-            if (segment.from < segment.to && !isUnderWay(segment)) {
+            if (segment.from < segment.to && !isInTransit(segment)) {
                 waited += segment.length();
                 longest = segment.length() > longest.length() ? segment : longest;
             }
@@ -275,7 +275,7 @@ void addRoute(SegmentGroup& group, std::span<const PathSegment> segments)
         }
         group.disks += segment.kind == PathSegment::Kind::Disk ? segment.length() : Duration::zero();
         for (const auto node : {segment.node, segment.peer}) {
-            if (node && isUnderWay(segment)
+            if (node && isInTransit(segment)
                 && (group.route.empty() || group.route.back() != node)) {
                 group.route.push_back(node);
             }

@@ -15,7 +15,7 @@ namespace {
 /// Inputs wait almost that long for a silent node.
 constexpr Duration minReportedLag = std::chrono::milliseconds(2500);
 
-bool wasCutBothWays(const trace::Trace& trace, NodeId a, NodeId b)
+bool wasCutBidirectionally(const trace::Trace& trace, NodeId a, NodeId b)
 {
     for (EventId id(trace.size()); id; --id.value) {
         if (const auto& event = trace[id]; event.kind == trace::Kind::Cut
@@ -282,7 +282,7 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
             const auto peer = trace::memberNamed(m_plan->about, name);
             if (std::ranges::count(member.status.cutTo, name) == 0
                 || (cuts.contains({id, peer})
-                    && wasCutBothWays(*m_record.mirrored().trace(), id, peer))) {
+                    && wasCutBidirectionally(*m_record.mirrored().trace(), id, peer))) {
                 add(peer, id);
             }
         }

@@ -82,7 +82,7 @@ public:
 
 private:
     using Is = ValueStep::Is;
-    using Way = ValueStep::Way;
+    using Delivery = ValueStep::Delivery;
 
     /// The lower, the better it explains a loss.
     enum class LossCause : std::uint8_t { Forgot, Ignored, Dropped, Late, Untold, None };
@@ -150,7 +150,7 @@ private:
                         : fmt::format("The request has not reached {}.", name(m_origin)));
         place.got = m_added.arrival;
         place.received = arrived;
-        place.step.way = arrived ? Way::Came : Way::Never;
+        place.step.delivery = arrived ? Delivery::Came : Delivery::Never;
         place.step.message = arrived ? (*m_trace)[m_added.arrival].cause : EventId{};
     }
 
@@ -287,7 +287,7 @@ private:
         place.step.guess = !newest->sure;
         if (!hop.end) {
             place.step.text = fmt::format("The value is still in flight from {} to {}.", from, to);
-            place.step.way = Way::Never;
+            place.step.delivery = Delivery::Never;
             blame(place, LossCause::Late, Is::Late,
                   fmt::format("it was still on its way to {}", to));
             return;
@@ -297,7 +297,7 @@ private:
             ? fmt::format("{} sent the value to {}, but {}. No node resent it.", from, to, why)
             : fmt::format("{} sent the value to {}, but {}. All {} attempts were lost.", from, to,
                           why, dropped);
-        place.step.way = Way::Lost;
+        place.step.delivery = Delivery::Lost;
         blame(place, LossCause::Dropped, Is::Bad,
               fmt::format("it stopped between {} and {}", from, to));
     }
@@ -325,7 +325,7 @@ private:
         const auto event = has(node) == false ? read->second.answer : m_added.request;
         const auto who = name(node);
         auto& place = put(node, from ? from : m_origin, event, {});
-        place.step.way = Way::Never;
+        place.step.delivery = Delivery::Never;
         place.step.is = has(node) == false ? Is::Bad : Is::Plain;
         if (from && !received(from)) {
             place.step.text = hears

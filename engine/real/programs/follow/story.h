@@ -23,7 +23,7 @@ struct ValueStep
         Late,
         Bad,
     };
-    enum class Way : std::uint8_t {
+    enum class Delivery : std::uint8_t {
         Came,
         Lost, ///< a message was dropped
         Never, ///< no message came
@@ -38,7 +38,7 @@ struct ValueStep
     EventId message{}; ///< the Send of the message that it speaks of
     NodeId node{};
     Is is = Is::Plain;
-    Way way = Way::Came;
+    Delivery delivery = Delivery::Came;
     bool guess = false;
     bool stop = false; ///< something went wrong here, and not only before it
 };

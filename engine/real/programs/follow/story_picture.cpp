@@ -45,7 +45,7 @@ public:
     render::Drawing draw()
     {
         for (std::size_t i = 1; i < m_tree->steps.size(); ++i) {
-            drawWay(i);
+            drawEdge(i);
         }
         for (std::size_t i = 0; i < m_tree->steps.size(); ++i) {
             drawBox(i);
@@ -58,7 +58,7 @@ private:
     using ColorRole = render::ColorRole;
     using Point = render::Point;
     using Is = ValueStep::Is;
-    using Way = ValueStep::Way;
+    using Delivery = ValueStep::Delivery;
 
     static constexpr double margin = 8;
     static constexpr double legendHeight = 28;
@@ -140,17 +140,17 @@ private:
                               : ColorRole::Muted;
     }
 
-    static render::Stroke strokeOf(Way way, bool guess)
+    static render::Stroke strokeOf(Delivery delivery, bool guess)
     {
         using render::Dash;
         const auto dash = guess ? Dash::Dashed : Dash::Solid;
-        return way == Way::Never ? render::Stroke{ColorRole::Muted, 1.2, Dash::Dotted}
-            : way == Way::Lost   ? render::Stroke{ColorRole::Bad, 1.6, dash}
+        return delivery == Delivery::Never ? render::Stroke{ColorRole::Muted, 1.2, Dash::Dotted}
+            : delivery == Delivery::Lost   ? render::Stroke{ColorRole::Bad, 1.6, dash}
                                  : render::Stroke{ColorRole::Calm, 1.6, dash};
     }
 
     /// A line with right angles; what happened on it stands on its last part.
-    void drawWay(std::size_t place)
+    void drawEdge(std::size_t place)
     {
         const auto& step = m_tree->steps[place];
         const auto above = boxOf(step.parent);
@@ -161,13 +161,13 @@ private:
         const Point fork = m_downwards ? Point{from.x, from.y + (to.y - from.y) * 0.25}
                                        : Point{from.x + (to.x - from.x) * 0.25, from.y};
         const Point turn = m_downwards ? Point{to.x, fork.y} : Point{fork.x, to.y};
-        const auto stroke = strokeOf(step.way, step.guess);
+        const auto stroke = strokeOf(step.delivery, step.guess);
         // Steps with one parent share this part, so it shows only whether anything was sent.
         m_drawing.add(render::PathItem{
-            {from, fork, turn}, step.way == Way::Never ? stroke : strokeOf(Way::Came, step.guess)});
-        m_drawing.add(render::LineItem{turn, to, stroke, step.way == Way::Came}, subjectOf(place));
+            {from, fork, turn}, step.delivery == Delivery::Never ? stroke : strokeOf(Delivery::Came, step.guess)});
+        m_drawing.add(render::LineItem{turn, to, stroke, step.delivery == Delivery::Came}, subjectOf(place));
         const Point middle{(turn.x + to.x) / 2, (turn.y + to.y) / 2};
-        if (step.way == Way::Lost) {
+        if (step.delivery == Delivery::Lost) {
             m_drawing.add(render::MarkItem{render::Mark::Death, middle, 12 * m_scale, ColorRole::Bad},
                           subjectOf(place));
         }
@@ -185,7 +185,7 @@ private:
         const auto& step = m_tree->steps[place];
         const auto box = boxOf(place);
         const auto color = colorOf(step.is);
-        const bool behind = step.way == Way::Never && !step.stop;
+        const bool behind = step.delivery == Delivery::Never && !step.stop;
         if (m_style->chosen == place) {
             m_drawing.add(render::RectItem{box.grown(3), 8, {}, false, {ColorRole::Cursor, 2}, true});
         }
@@ -239,11 +239,11 @@ private:
                                                      true});
                   });
         };
-        const auto line = [&](Way way, bool guess, const std::string& text) {
-            entry([=](const ValueStep& step) { return guess ? step.guess : step.way == way; }, text,
+        const auto line = [&](Delivery delivery, bool guess, const std::string& text) {
+            entry([=](const ValueStep& step) { return guess ? step.guess : step.delivery == delivery; }, text,
                   [&] {
-                      m_drawing.add(render::LineItem{at, {at.x + 20, at.y}, strokeOf(way, guess)});
-                      if (way == Way::Lost) {
+                      m_drawing.add(render::LineItem{at, {at.x + 20, at.y}, strokeOf(delivery, guess)});
+                      if (delivery == Delivery::Lost) {
                           m_drawing.add(render::MarkItem{render::Mark::Death, {at.x + 10, at.y}});
                       }
                   });
@@ -253,9 +253,9 @@ private:
             box(Is::Late, "too late");
             box(Is::Bad, "missing");
         }
-        line(Way::Lost, false, "message lost");
-        line(Way::Never, false, "no message");
-        line(Way::Came, true, "inferred");
+        line(Delivery::Lost, false, "message lost");
+        line(Delivery::Never, false, "no message");
+        line(Delivery::Came, true, "inferred");
     }
 
     const ValueTree* m_tree;

@@ -201,16 +201,16 @@ private:
 class Rafthttp final : public Decoder
 {
 public:
-    void read(Way way, BytesView bytes, Frames& frames) override
+    void read(StreamDirection direction, BytesView bytes, Frames& frames) override
     {
-        if (way == Way::Forth) {
+        if (direction == StreamDirection::Forth) {
             m_requests.read(bytes, [&](Part part, BytesView it) { readRequest(part, it, frames); });
         } else {
             m_answers.read(bytes, [&](Part part, BytesView it) { readAnswer(part, it, frames); });
         }
     }
 
-    std::optional<Bytes> write(Way, Frame frame, bool lost) override
+    std::optional<Bytes> write(StreamDirection, Frame frame, bool lost) override
     {
         const auto* memo = std::any_cast<StreamMemo>(&frame.memo);
         if (memo == nullptr) {

@@ -13,10 +13,10 @@ namespace {
 class ExchangeDecoder final : public Decoder
 {
 public:
-    void read(Way way, BytesView bytes, std::vector<Frame>& frames) override
+    void read(StreamDirection direction, BytesView bytes, std::vector<Frame>& frames) override
     {
         using Part = HttpFramer::Part;
-        auto& side = m_sides.at(way == Way::Forth ? 0 : 1);
+        auto& side = m_sides.at(direction == StreamDirection::Forth ? 0 : 1);
         Bytes passed;
         side.framer.read(bytes, [&](Part part, BytesView piece) {
             if (part == Part::Unknown) {
@@ -28,7 +28,7 @@ public:
             }
             passed += piece;
             if (part == Part::Head) {
-                side.message = way == Way::Forth ? requestIn(piece) : answerIn(piece);
+                side.message = direction == StreamDirection::Forth ? requestIn(piece) : answerIn(piece);
             } else if (part == Part::End) {
                 frames.push_back(
                     {std::exchange(passed, {}), node::makePayloadOf<Message>(side.message)});

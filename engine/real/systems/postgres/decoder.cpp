@@ -37,13 +37,13 @@ std::string errorField(BytesView body, char name)
 class WireDecoder final : public Decoder
 {
 public:
-    void read(Way way, BytesView bytes, std::vector<Frame>& frames) override
+    void read(StreamDirection direction, BytesView bytes, std::vector<Frame>& frames) override
     {
-        auto& side = m_sides.at(static_cast<std::size_t>(way));
+        auto& side = m_sides.at(static_cast<std::size_t>(direction));
         std::size_t begin = 0;
         for (std::size_t end = 0; end < bytes.size() && !m_isOpaque;) {
-            end += take(way, side, bytes.substr(end));
-            if (auto message = side.isComplete ? conclude(way, side) : std::nullopt) {
+            end += take(direction, side, bytes.substr(end));
+            if (auto message = side.isComplete ? conclude(direction, side) : std::nullopt) {
                 frames.push_back({Bytes(bytes.substr(begin, end - begin)),
                                   node::makePayloadOf<Message>(std::move(*message))});
                 begin = end;
@@ -64,14 +64,14 @@ private:
     };
 
     /// Returns how many bytes belong to the packet that is being read.
-    std::size_t take(Way way, Side& side, BytesView bytes)
+    std::size_t take(StreamDirection direction, Side& side, BytesView bytes)
     {
-        if (way == Way::Back && std::exchange(m_asksEncryption, false)) {
+        if (direction == StreamDirection::Back && std::exchange(m_asksEncryption, false)) {
             m_isOpaque = bytes.front() != 'N';
             return 1;
         }
         // The packets before the start-up is complete have no type.
-        const std::size_t headerSize = way == Way::Forth && !m_hasStarted ? 4 : 5;
+        const std::size_t headerSize = direction == StreamDirection::Forth && !m_hasStarted ? 4 : 5;
         if (side.header.size() < headerSize) {
             const auto piece = bytes.substr(0, headerSize - side.header.size());
             side.header += piece;
@@ -84,7 +84,7 @@ private:
             return piece.size();
         }
         const auto piece = bytes.substr(0, side.left);
-        if (way == Way::Back && std::holds_alternative<AskSnapshot>(m_asked)
+        if (direction == StreamDirection::Back && std::holds_alternative<AskSnapshot>(m_asked)
             && side.header.front() == 'd') {
             m_snapshotBytes += piece.size();
         } else if (side.header.front() != 'p') { // a password
@@ -95,10 +95,10 @@ private:
         return piece.size();
     }
 
-    std::optional<Message> conclude(Way way, Side& side)
+    std::optional<Message> conclude(StreamDirection direction, Side& side)
     {
         const char type = side.header.front();
-        auto message = way == Way::Back ? ofServer(type, side.body)
+        auto message = direction == StreamDirection::Back ? ofServer(type, side.body)
             : m_hasStarted              ? ofClient(type, side.body)
                                         : ofStartUp(side.body);
         side.header.clear();

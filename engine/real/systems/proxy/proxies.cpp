@@ -93,7 +93,7 @@ private:
     {
         return frame.bytes.size() + sizeof(QueuedFrame);
     }
-    static Way wayOf(std::size_t side) { return side == 0 ? Way::Forth : Way::Back; }
+    static StreamDirection directionOf(std::size_t side) { return side == 0 ? StreamDirection::Forth : StreamDirection::Back; }
 
     [[nodiscard]] Life lifeOf(std::size_t side) const
     {
@@ -162,7 +162,7 @@ private:
         if (!m_decoder) {
             m_frames.push_back({Bytes(bytes)});
         } else if (!bytes.empty()) {
-            m_decoder->read(wayOf(side), bytes, m_frames);
+            m_decoder->read(directionOf(side), bytes, m_frames);
         }
         for (auto& frame : m_frames) {
             enqueue(side, std::move(frame));
@@ -256,7 +256,7 @@ private:
     bool pass(std::size_t side, QueuedFrame queued, Bytes& out)
     {
         const auto bytes = m_decoder
-            ? m_decoder->write(wayOf(side), std::move(queued.frame), queued.lost.has_value())
+            ? m_decoder->write(directionOf(side), std::move(queued.frame), queued.lost.has_value())
             : std::optional(std::move(queued.frame.bytes));
         if (queued.lost || !bytes) {
             drop(queued.sent, queued.lost.value_or(DropReason::Cut));

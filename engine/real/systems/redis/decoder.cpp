@@ -37,7 +37,7 @@ public:
     {
     }
 
-    void read(Way way, BytesView bytes, std::vector<Frame>& frames) override
+    void read(StreamDirection direction, BytesView bytes, std::vector<Frame>& frames) override
     {
         auto begin = bytes;
         const auto cut = [&](node::PayloadPtr message) {
@@ -45,11 +45,11 @@ public:
                 {Bytes(begin.substr(0, begin.size() - bytes.size())), std::move(message)});
             begin = bytes;
         };
-        while (!bytes.empty() && !isLost(way)) {
+        while (!bytes.empty() && !isLost(direction)) {
             const auto before = bytes;
-            if (auto message = next(way, bytes)) {
+            if (auto message = next(direction, bytes)) {
                 cut(node::makePayloadOf<Message>(std::move(*message)));
-            } else if (isLost(way)) {
+            } else if (isLost(direction)) {
                 bytes = before;
             }
         }
@@ -63,20 +63,20 @@ public:
 
 private:
     /// RESP has no marks at which a reader could find its place again.
-    [[nodiscard]] bool isLost(Way way) const
+    [[nodiscard]] bool isLost(StreamDirection direction) const
     {
-        if (way == Way::Forth) {
+        if (direction == StreamDirection::Forth) {
             return m_commands.isBroken();
         }
         return m_answersAreLost || m_answers.isBroken() || (m_stream && m_stream->isBroken());
     }
 
-    std::optional<Message> next(Way way, BytesView& bytes)
+    std::optional<Message> next(StreamDirection direction, BytesView& bytes)
     {
-        if (way == Way::Back && m_stream) {
+        if (direction == StreamDirection::Back && m_stream) {
             return m_stream->read(bytes);
         }
-        auto& reader = way == Way::Forth ? m_commands : m_answers;
+        auto& reader = direction == StreamDirection::Forth ? m_commands : m_answers;
         if (!reader.isInside() && bytes.front() == '\n') { // a keep-alive during a sync
             bytes.remove_prefix(1);
             return std::nullopt;
@@ -85,7 +85,7 @@ private:
         if (!value) {
             return std::nullopt;
         }
-        return way == Way::Forth ? command(*value) : answer(*value);
+        return direction == StreamDirection::Forth ? command(*value) : answer(*value);
     }
 
     std::optional<Message> command(const Resp& words)

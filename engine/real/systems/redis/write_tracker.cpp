@@ -39,7 +39,7 @@ void WriteTracker::see(EventId id, const trace::Event& event)
     } else if (event.kind == Kind::Send && message != nullptr) {
         sent(id, event, *message);
     } else if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
-        const auto found = m_onTheWay.extract(event.cause);
+        const auto found = m_inFlight.extract(event.cause);
         if (found && event.kind == Kind::Deliver) {
             delivered(event, node::payloadAs<Message>(*found.mapped()));
         }
@@ -141,7 +141,7 @@ void WriteTracker::sent(EventId id, const trace::Event& event, const Message& me
     const auto* obeyed = std::get_if<Obeyed>(&message);
     const auto copy = m_copies.find(event.node);
     if ((ship != nullptr && !ship->entries.empty()) || is<Snapshot>(message)) {
-        m_onTheWay[id] = event.payload;
+        m_inFlight[id] = event.payload;
     } else if (is<FullSync>(message)) {
         m_copies[event.peer] = {event.node, id};
     } else if (obeyed != nullptr && obeyed->isPrimary) {

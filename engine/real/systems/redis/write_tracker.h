@@ -77,7 +77,7 @@ private:
     std::map<std::string, std::vector<std::size_t>> m_byKey;
     std::map<std::pair<std::string, std::optional<std::string>>, std::vector<std::size_t>> m_equal;
     std::map<EventId, std::pair<node::PayloadPtr, std::size_t>> m_open; ///< requests; their writes
-    std::map<EventId, node::PayloadPtr> m_onTheWay; ///< messages that carry writes
+    std::map<EventId, node::PayloadPtr> m_inFlight; ///< messages that carry writes
     std::map<NodeId, Copy> m_copies; ///< by replica
     std::vector<Promotion> m_promotions;
     std::map<std::size_t, EventId> m_doubts; ///< acknowledged writes that were passed over

@@ -92,14 +92,14 @@ void Exploration::expand(const Visit& visit, Worker& worker, Yield& yield) const
             worker.spare.push_back(std::make_unique<Visit>());
         }
         auto& next = *worker.spare.back();
-        next.way = {visit.number, i};
+        next.edge = {visit.number, i};
         next.stepped = move.isStep() ? move.slot : 0;
         ++yield.steps;
         if (!worker.stepper.make(visit.state, move, next.state)) {
             continue;
         }
         if (auto& violation = worker.stepper.violation) {
-            yield.violations.emplace_back(next.way, *std::exchange(violation, std::nullopt));
+            yield.violations.emplace_back(next.edge, *std::exchange(violation, std::nullopt));
             continue;
         }
         next.hash = next.state.fingerprint();
@@ -118,7 +118,7 @@ void Exploration::take(Yield& yield, std::vector<WalkResult>& failed)
     for (auto& visit : yield.visits) {
         if (m_seen.insert(visit->hash).second) {
             visit->number = static_cast<std::uint32_t>(m_trail.size());
-            m_trail.push_back(visit->way);
+            m_trail.push_back(visit->edge);
             m_waiting.push_back(std::move(visit));
         } else if (auto& spare = m_workers[visit->hash % m_workers.size()]->spare;
                    spare.size() < statesInBatch) {
@@ -133,23 +133,23 @@ void Exploration::take(Yield& yield, std::vector<WalkResult>& failed)
     }
 }
 
-WalkResult Exploration::runAlong(Way last)
+WalkResult Exploration::runAlong(ParentEdge last)
 {
-    std::vector<Way> ways{last};
-    while (ways.back().parent != 0) {
-        ways.push_back(m_trail[ways.back().parent]);
+    std::vector<ParentEdge> edges{last};
+    while (edges.back().parent != 0) {
+        edges.push_back(m_trail[edges.back().parent]);
     }
     Stepper stepper(m_space, 0);
     Script script(m_space);
     auto state = stepper.start();
     std::vector<Move> moves;
-    for (; !ways.empty(); ways.pop_back()) {
+    for (; !edges.empty(); edges.pop_back()) {
         list(state, moves);
-        if (ways.back().move >= moves.size()) {
+        if (edges.back().move >= moves.size()) {
             break; // the protocol has state that it does not describe
         }
-        script.add(state, moves[ways.back().move]);
-        stepper.make(State(state), moves[ways.back().move], state);
+        script.add(state, moves[edges.back().move]);
+        stepper.make(State(state), moves[edges.back().move], state);
     }
     return {.acts = script.acts(), .seed = m_space.context.plan->settings.seed};
 }

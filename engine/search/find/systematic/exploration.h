@@ -33,7 +33,7 @@ public:
 
 private:
     /// How a state was first reached.
-    struct Way
+    struct ParentEdge
     {
         std::uint32_t parent = 0;
         std::uint32_t move = 0;
@@ -43,7 +43,7 @@ private:
     {
         State state{};
         std::uint32_t number = 0; ///< in m_trail
-        Way way{};
+        ParentEdge edge{};
         std::uint64_t hash = 0;
         std::uint8_t stepped = 0; ///< the site whose step has led here; 0 after other moves
     };
@@ -52,7 +52,7 @@ private:
     struct Yield
     {
         std::vector<std::unique_ptr<Visit>> visits{};
-        std::vector<std::pair<Way, Symptom>> violations{};
+        std::vector<std::pair<ParentEdge, Symptom>> violations{};
         std::uint64_t steps = 0;
         bool bounded = false;
     };
@@ -73,7 +73,7 @@ private:
     void list(const State&, std::vector<Move>&) const;
     void expand(const Visit&, Worker&, Yield&) const;
     void take(Yield&, std::vector<WalkResult>& failed);
-    WalkResult runAlong(Way);
+    WalkResult runAlong(ParentEdge);
     void sweep();
 
     const Space& m_space;
@@ -82,7 +82,7 @@ private:
     std::vector<std::unique_ptr<Worker>> m_workers;
     std::deque<std::unique_ptr<Visit>> m_waiting;
     boost::unordered_flat_set<std::uint64_t> m_seen;
-    std::deque<Way> m_trail;
+    std::deque<ParentEdge> m_trail;
     std::set<std::string> m_broken;
     std::size_t m_keptParts = 0;
     std::uint64_t m_steps = 0;

@@ -54,7 +54,7 @@ protected:
         for (std::size_t i = 1; i < story.steps.size(); ++i) {
             const auto& step = story.steps[i];
             text += (i > 1 ? ", " : "") + story.steps[step.parent].label
-                + ">x."[static_cast<std::size_t>(step.way)] + step.label + (step.guess ? "?" : "");
+                + ">x."[static_cast<std::size_t>(step.delivery)] + step.label + (step.guess ? "?" : "");
         }
         return text;
     }

@@ -33,7 +33,7 @@ struct Page
 
     common::theme::Theme theme;
     QAction open{QStringLiteral("Open…")};
-    StartPage page{theme, std::vector<Way>{{&open, "Open", "A file"}}};
+    StartPage page{theme, std::vector<StartOption>{{&open, "Open", "A file"}}};
 };
 
 TEST(StartPage, ShowsTheLessonsOfAPathWithProgress)

@@ -64,7 +64,7 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
     actions.add("newRun", tr("&New run…"), {QKeySequence::New}, [this] { askNewRun(); });
     m_page = new pages::start::StartPage(
         shared.theme,
-        std::vector<pages::start::Way>{
+        std::vector<pages::start::StartOption>{
             {actions["newRun"], tr("New run"), tr("Choose a protocol, nodes and settings")},
             {actions["ownNodes"], tr("Run my own nodes"), tr("Your program, in any language")},
             {actions["startCluster"], tr("Start a real cluster"),

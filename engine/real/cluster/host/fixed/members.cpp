@@ -24,7 +24,7 @@ bool hasMetAnotherMajority(const FolderMembers& requested, const node::Setup& se
     return voters != 0 && (voters / 2 + 1) + ((voters + others) / 2 + 1) <= voters + others;
 }
 
-std::string wayToOtherMembers(const node::Protocol& protocol, const FolderMembers& requested)
+std::string membershipChangeHint(const node::Protocol& protocol, const FolderMembers& requested)
 {
     if (requested.voters.empty()) {
         return "'lightcone-node reconfigure' accepts the new members";
@@ -107,7 +107,7 @@ Result<void> checkMembers(Filesystem& files, const std::string& directory,
     return fail(fmt::format("{} belongs to a cluster of {}, but the configuration has {}, which "
                             "can lose acknowledged writes: restore the member list; {}",
                             directory, *stored ? membersText(**stored) : "more members",
-                            membersText(requested), wayToOtherMembers(protocol, requested)));
+                            membersText(requested), membershipChangeHint(protocol, requested)));
 }
 
 } // namespace lightcone::real::cluster

@@ -57,9 +57,9 @@ using trace::Kind;
 class LineDecoder final : public Decoder
 {
 public:
-    void read(Way way, BytesView bytes, std::vector<Frame>& frames) override
+    void read(StreamDirection direction, BytesView bytes, std::vector<Frame>& frames) override
     {
-        auto& rest = m_rest[static_cast<std::size_t>(way)];
+        auto& rest = m_rest[static_cast<std::size_t>(direction)];
         rest += bytes;
         for (auto end = rest.find('\n'); end != Bytes::npos; end = rest.find('\n')) {
             Frame frame{rest.substr(0, end + 1)};
@@ -74,9 +74,9 @@ public:
         }
     }
 
-    std::optional<Bytes> write(Way way, Frame frame, bool lost) override
+    std::optional<Bytes> write(StreamDirection direction, Frame frame, bool lost) override
     {
-        return lost && frame.bytes != "call !\n" ? Bytes() : Decoder::write(way, frame, lost);
+        return lost && frame.bytes != "call !\n" ? Bytes() : Decoder::write(direction, frame, lost);
     }
 
 private:

@@ -22,16 +22,16 @@ protected:
         m_decoder = redisSystem().decoder(m_layout, NodeId(dialler), NodeId(listener));
     }
 
-    std::vector<std::string> pass(Way way, BytesView bytes)
+    std::vector<std::string> pass(StreamDirection direction, BytesView bytes)
     {
         std::vector<Frame> frames;
         for (std::size_t at = 0; at < bytes.size(); at += GetParam()) {
-            m_decoder->read(way, bytes.substr(at, GetParam()), frames);
+            m_decoder->read(direction, bytes.substr(at, GetParam()), frames);
         }
         std::vector<std::string> messages;
         Bytes passed;
         for (const auto& frame : frames) {
-            passed += m_decoder->write(way, frame, false).value();
+            passed += m_decoder->write(direction, frame, false).value();
             unknown += frame.understood ? 0 : frame.bytes.size();
             if (frame.message) {
                 messages.push_back(describe::toText(frame.message->describe()));
@@ -43,10 +43,10 @@ protected:
 
     std::vector<std::string> ask(const std::vector<std::string_view>& words)
     {
-        return pass(Way::Forth, commandOf(words));
+        return pass(StreamDirection::Forth, commandOf(words));
     }
 
-    std::vector<std::string> answer(BytesView bytes) { return pass(Way::Back, bytes); }
+    std::vector<std::string> answer(BytesView bytes) { return pass(StreamDirection::Back, bytes); }
 
     void continueAt(std::string_view next)
     {
@@ -76,7 +76,7 @@ TEST_P(RedisDecoder, FollowsAHandshakeAFullSyncAndTheStream)
         ElementsAre("FullSync{history abcdef01, offset 100}", "Snapshot{offset 100, bytes 5}"));
     EXPECT_THAT(answer(commandOf({"set", "x", "1"})),
                 ElementsAre("Ship{entries [Put{key x, value 1}], after 123, offset 150}"));
-    EXPECT_THAT(pass(Way::Forth, "\n"), IsEmpty());
+    EXPECT_THAT(pass(StreamDirection::Forth, "\n"), IsEmpty());
     EXPECT_THAT(ask({"REPLCONF", "ACK", "150"}), ElementsAre("Ack{offset 150, news}"));
     EXPECT_THAT(answer(commandOf({"ping"})),
                 ElementsAre("Ship{entries [], after 150, offset 164}"));
@@ -132,7 +132,7 @@ TEST_P(RedisDecoder, ShowsASentinelsTransactionAsOneOrder)
 {
     dial(4, 2);
     const auto order = [&](std::string_view host, std::string_view port) {
-        return pass(Way::Forth,
+        return pass(StreamDirection::Forth,
                     commandOf({"MULTI"}) + commandOf({"SLAVEOF", host, port})
                         + commandOf({"CONFIG", "REWRITE"}) + commandOf({"EXEC"}));
     };
@@ -190,7 +190,7 @@ TEST_P(RedisDecoder, KeepsPasswordsOutOfMessages)
 TEST_P(RedisDecoder, PassesAndCountsWhatItCannotRead)
 {
     dial(4, 1);
-    EXPECT_THAT(pass(Way::Forth, commandOf({"PING"}) + "AUTH sesame\r\n"), ElementsAre("Ping"));
+    EXPECT_THAT(pass(StreamDirection::Forth, commandOf({"PING"}) + "AUTH sesame\r\n"), ElementsAre("Ping"));
     EXPECT_EQ(unknown, 13U);
     EXPECT_THAT(ask({"PING"}), IsEmpty());
     EXPECT_EQ(unknown, 27U);

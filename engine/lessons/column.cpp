@@ -36,7 +36,7 @@ public:
         : m_machine(machine)
         , m_host(host)
         , m_attempt(machine.attempt())
-        , m_wording{machine.offers(), m_attempt, machine.words().translate, host.words}
+        , m_formatter{machine.offers(), m_attempt, machine.words().translate, host.words}
     {
     }
 
@@ -56,7 +56,7 @@ public:
 private:
     using Kind = Entry::Kind;
 
-    [[nodiscard]] std::string translated(const std::string& text) const { return m_wording.translate(text); }
+    [[nodiscard]] std::string translated(const std::string& text) const { return m_formatter.translate(text); }
     [[nodiscard]] const trace::Trace& run() const { return *m_machine.snapshot().branch().trace; }
     [[nodiscard]] std::string own(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
@@ -96,7 +96,7 @@ private:
 
     void addFigures()
     {
-        m_column.compared = m_wording.comparison();
+        m_column.compared = m_formatter.comparison();
         if (m_column.compared) {
             m_column.entries.push_back({Kind::Figures});
         }
@@ -206,7 +206,7 @@ private:
             m_attempt.mode == AttemptState::Mode::Solution ? tellSolution(task) : tellTask(task);
         } else if (m_attempt.mode == AttemptState::Mode::Try) {
             tellTry(all.tries[m_attempt.tried]);
-        } else if (const auto compared = m_wording.comparison()) {
+        } else if (const auto compared = m_formatter.comparison()) {
             addText(compared->title);
             addFigures();
         } else {
@@ -253,7 +253,7 @@ private:
         add(Kind::Earlier, translated(task.text));
         addText(
             own(m_machine.isInTransition() ? "Watch one way to do it." : "That is one way to do it."));
-        addList("The steps", m_wording.solution());
+        addList("The steps", m_formatter.solution());
         add(Kind::Link, own("Now do it yourself"), "task");
     }
 
@@ -273,7 +273,7 @@ private:
         for (std::size_t i = 0; !isLost && i < task.buttons.size(); ++i) {
             add(Kind::Button, translated(task.buttons[i].label), fmt::format("taskButton {}", i));
         }
-        add(isLost ? Kind::Wrong : Kind::Status, m_wording.statusText());
+        add(isLost ? Kind::Wrong : Kind::Status, m_formatter.statusText());
         if (m_machine.held()) {
             m_column.entries.push_back({Kind::Bar});
         }
@@ -309,7 +309,7 @@ private:
     const LessonMachine& m_machine;
     const ColumnHost& m_host;
     const AttemptState& m_attempt;
-    TrialWording m_wording;
+    AttemptFormatter m_formatter;
     Column m_column;
 };
 

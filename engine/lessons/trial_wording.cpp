@@ -12,23 +12,23 @@
 namespace lightcone::lessons {
 namespace {
 
-std::string choiceInWords(const TrialWording& wording, const scenario::parser::Control& control,
+std::string choiceInWords(const AttemptFormatter& formatter, const scenario::parser::Control& control,
                           const scenario::parser::Choice& choice)
 {
-    return phrased(wording.words, "{control}: {choice}",
-                   {wording.translate(control.label), wording.translate(choice.label)});
+    return phrased(formatter.words, "{control}: {choice}",
+                   {formatter.translate(control.label), formatter.translate(choice.label)});
 }
 
 /// The first of these lines.
-std::string solutionStep(const TrialWording& wording, std::span<const std::string> lines)
+std::string solutionStep(const AttemptFormatter& formatter, std::span<const std::string> lines)
 {
     const auto& line = lines.front();
-    const auto& words = wording.words;
+    const auto& words = formatter.words;
     const auto setting = settingIn(line);
-    for (const auto& control : wording.offers.controls) {
+    for (const auto& control : formatter.offers.controls) {
         for (const auto& choice : control.choices) {
             if (setting == scenario::parser::Setting{control.setting, choice.value}) {
-                return choiceInWords(wording, control, choice);
+                return choiceInWords(formatter, control, choice);
             }
         }
     }
@@ -74,11 +74,11 @@ std::string readingInWords(const render::Words& words, const Reading& reading)
         : textOf(*reading.number);
 }
 
-ComparedFigure comparedFigure(const TrialWording& wording, const Measure& measure,
+ComparedFigure comparedFigure(const AttemptFormatter& formatter, const Measure& measure,
                               std::size_t index, const std::optional<std::array<Figures, 2>>& all)
 {
-    auto title = measure.label.empty() ? phrased(wording.words, labelOf(measure.kind))
-                                       : wording.translate(measure.label);
+    auto title = measure.label.empty() ? phrased(formatter.words, labelOf(measure.kind))
+                                       : formatter.translate(measure.label);
     if (measure.label.empty() && title[0] >= 'a' && title[0] <= 'z') {
         title[0] = static_cast<char>(title[0] - 'a' + 'A');
     }
@@ -88,7 +88,7 @@ ComparedFigure comparedFigure(const TrialWording& wording, const Measure& measur
         if (all && index < all->at(side).readings.size()) {
             reading = all->at(side).readings[index];
         }
-        figure.texts.at(side) = all ? readingInWords(wording.words, reading) : "…";
+        figure.texts.at(side) = all ? readingInWords(formatter.words, reading) : "…";
         figure.maxValue =
             std::max({figure.maxValue, reading.number.value_or(0), reading.whole.value_or(0)});
     }
@@ -131,7 +131,7 @@ std::string phrased(const render::Words& words, std::string_view pattern,
     return text;
 }
 
-std::string TrialWording::statusText() const
+std::string AttemptFormatter::statusText() const
 {
     const auto& status = attempt.status;
     if (!attempt.problem.empty()) {
@@ -158,7 +158,7 @@ std::string TrialWording::statusText() const
     return why.empty() ? headline : headline + "\n" + why;
 }
 
-std::vector<std::string> TrialWording::solution() const
+std::vector<std::string> AttemptFormatter::solution() const
 {
     const auto& task = offers.tasks.at(attempt.task.value());
     std::vector<std::string> steps;
@@ -176,7 +176,7 @@ std::vector<std::string> TrialWording::solution() const
     return steps;
 }
 
-std::optional<ComparedChoices> TrialWording::comparison() const
+std::optional<ComparedChoices> AttemptFormatter::comparison() const
 {
     if (!attempt.comparison) {
         return std::nullopt;

@@ -35,7 +35,7 @@ struct ComparedChoices
 
 /// What the window and playable pages say of a task or a control, in the reader's language and with
 /// the names that the pictures show.
-struct TrialWording
+struct AttemptFormatter
 {
     const scenario::parser::Offers& offers;
     const AttemptState& attempt;

@@ -132,7 +132,7 @@ Script scriptOf(const Storyboard& storyboard, bool onlyStills)
             script.beats.push_back({i, number, stands});
             const auto skipped = way.skippedAt(elapsed);
             clock.emplace_back(skipped
-                                   ? storyboard.wording.own(trace::durationText(*skipped) + " later")
+                                   ? storyboard.translations.own(trace::durationText(*skipped) + " later")
                                    : trace::durationText(script.moments.back().now - Instant{}));
         }
         script.steps.push_back(

@@ -117,7 +117,7 @@ Result<std::string> scriptElement(const std::filesystem::path& resources, const 
         fmt::format("<script type=\"module\"{}>\n{}</script>\n", isEarly ? " async" : "", *script));
 }
 
-Result<std::string> html(const Document& document, const Wording& wording,
+Result<std::string> html(const Document& document, const PageTranslations& translations,
                          const std::filesystem::path& resources)
 {
     const auto style = webFile(resources, "page.css");
@@ -132,7 +132,7 @@ Result<std::string> html(const Document& document, const Wording& wording,
     const auto allowed = !document.plays ? ""
         : document.loadsEngine           ? " 'wasm-unsafe-eval' 'self' file:; worker-src blob:"
                                          : " 'wasm-unsafe-eval'; worker-src blob:";
-    auto language = wording.language;
+    auto language = translations.language;
     std::ranges::replace(language, '_', '-');
     return Result<std::string>(
         boost::system::in_place_value,

@@ -38,6 +38,6 @@ struct Document
 };
 
 /// The whole file, with the style and the colours of both themes. It may load nothing else.
-Result<std::string> html(const Document&, const Wording&, const std::filesystem::path& resources);
+Result<std::string> html(const Document&, const PageTranslations&, const std::filesystem::path& resources);
 
 } // namespace lightcone::web

@@ -12,7 +12,7 @@ namespace {
 
 std::string closingOf(const Storyboard& storyboard, const Neighbours& neighbours)
 {
-    const auto& own = storyboard.wording.own;
+    const auto& own = storyboard.translations.own;
     std::string out;
     if (!storyboard.learned.empty()) {
         out += element("h2", own("What you have learned")) + "<ul>\n";
@@ -43,7 +43,7 @@ std::string closingOf(const Storyboard& storyboard, const Neighbours& neighbours
 std::string sectionOf(const Storyboard& storyboard, std::size_t number)
 {
     const auto& step = storyboard.steps[number];
-    const auto& own = storyboard.wording.own;
+    const auto& own = storyboard.translations.own;
     if (step.kind == Step::Kind::Verdict) {
         const auto question = storyboard.questionOf(number);
         return fmt::format("<section{}>\n",
@@ -65,7 +65,7 @@ std::string sectionOf(const Storyboard& storyboard, std::size_t number)
 /// notice: markup below the title.
 std::string bodyOf(const Storyboard& storyboard, const Neighbours& neighbours, const std::string& notice)
 {
-    const auto& own = storyboard.wording.own;
+    const auto& own = storyboard.translations.own;
     const auto label = [&](std::string_view text) {
         return fmt::format(R"( aria-label="{0}" title="{0}")", escaped(own(text)));
     };
@@ -79,7 +79,7 @@ std::string bodyOf(const Storyboard& storyboard, const Neighbours& neighbours, c
     }
     const auto& card = storyboard.trace().about().card;
     const auto place = neighbours.index.empty()
-        ? element("span", storyboard.wording.translate(card.title), R"( class="place")")
+        ? element("span", storyboard.translations.translate(card.title), R"( class="place")")
         : element("a", "‹ " + neighbours.positionLabel,
                   fmt::format(R"( class="place" href="{}")", address(neighbours.index)));
     const auto picture = [&](std::string_view id, std::string_view name) {
@@ -110,7 +110,7 @@ std::string bodyOf(const Storyboard& storyboard, const Neighbours& neighbours, c
 }
 
 /// Why people cannot act in the page. A playable page shows this only if its engine fails.
-std::string noticeOf(const Source& source, const Wording& wording, const Neighbours& neighbours)
+std::string noticeOf(const Source& source, const PageTranslations& translations, const Neighbours& neighbours)
 {
     if (!source.play) {
         return {};
@@ -119,9 +119,9 @@ std::string noticeOf(const Source& source, const Wording& wording, const Neighbo
     if (why && source.warn && (why->isOwnProtocol || neighbours.index.empty())) {
         source.warn({std::string(why->sentence), source.file.string()});
     }
-    return why ? element("p", wording.own(why->sentence), R"( class="paper")")
+    return why ? element("p", translations.own(why->sentence), R"( class="paper")")
                : element("p",
-                         wording.own("The simulator does not run in this browser, or has stopped. "
+                         translations.own("The simulator does not run in this browser, or has stopped. "
                                      "The page shows a static picture of each step."),
                          R"( id="failure" role="alert" hidden)");
 }
@@ -140,7 +140,7 @@ Result<std::string> linkedPage(const Source& source, const Neighbours& neighbour
     if (!story) {
         return story.error();
     }
-    const auto player = plays ? playerMarkup(source, story->wording, neighbours) : none;
+    const auto player = plays ? playerMarkup(source, story->translations, neighbours) : none;
     const auto film = player ? filmOf(*story, progress, plays) : none;
     const auto site = isInSite ? scriptElement(source.resources, "site.js") : none;
     for (const auto* part : {&player, &film, &site}) {
@@ -153,9 +153,9 @@ Result<std::string> linkedPage(const Source& source, const Neighbours& neighbour
                     "type=\"application/octet-stream\">{}</script>\n{}{}{}</body>",
                     plays && !story->isLesson ? " playground" : "",
                     isInSite ? fmt::format(R"( data-page="{}")", address(neighbours.own)) : "",
-                    bodyOf(*story, neighbours, noticeOf(source, story->wording, neighbours)),
+                    bodyOf(*story, neighbours, noticeOf(source, story->translations, neighbours)),
                     packed(*film), *stills, *site, *player);
-    return html({story->title, story->summary, body, plays, isInSite}, story->wording,
+    return html({story->title, story->summary, body, plays, isInSite}, story->translations,
                 source.resources);
 }
 

@@ -78,7 +78,7 @@ std::string openingOf(const Source& source, const Neighbours& neighbours)
     return boost::replace_all_copy(boost::json::serialize(opening), "<", "\\u003c");
 }
 
-Result<std::string> playerMarkup(const Source& source, const Wording& wording,
+Result<std::string> playerMarkup(const Source& source, const PageTranslations& translations,
                                  const Neighbours& neighbours)
 {
     const auto& protocol = source.recording.trace->about().card.id;
@@ -113,7 +113,7 @@ Result<std::string> playerMarkup(const Source& source, const Wording& wording,
 <script type="module">
 {}</script>
 )",
-                                           escaped(wording.own("Actions")),
+                                           escaped(translations.own("Actions")),
                                            openingOf(source, neighbours), *worker, engine,
                                            *script));
 }

@@ -26,6 +26,6 @@ Result<std::string> engineScript(const std::filesystem::path& resources, std::st
 std::string openingOf(const Source&, const Neighbours&);
 
 /// The elements that the player fills, its engine and its scripts.
-Result<std::string> playerMarkup(const Source&, const Wording&, const Neighbours&);
+Result<std::string> playerMarkup(const Source&, const PageTranslations&, const Neighbours&);
 
 } // namespace lightcone::web

@@ -42,8 +42,8 @@ public:
         , m_figures(figures)
         , m_source(source)
         , m_about(run.trace().about())
-        , m_own(run.wording.own)
-        , m_words(run.wording.pictures)
+        , m_own(run.translations.own)
+        , m_words(run.translations.pictures)
         , m_palette(palette)
         , m_logBegan(trace::capabilitiesOf(m_about).readsLines ? trace::beginningOf(run.trace())
                                                                : std::nullopt)
@@ -145,13 +145,13 @@ private:
         }
         if (event.kind == Is::Timer) {
             return m_words.translate(fmt::format("The timer {} of {} fires.",
-                                            trace::formats::Wording(m_about).tag(event),
+                                            trace::formats::EventTextFormatter(m_about).tag(event),
                                             m_about.nameOf(event.node)));
         }
         const bool explains = event.kind == Is::Violation || event.kind == Is::Gap;
         const auto landmark = explains ? "" : render::landmarkWords(m_about, event, 1, m_words);
         return landmark.empty()
-            ? node + m_words.translate(trace::formats::Wording(m_about).sentence(event))
+            ? node + m_words.translate(trace::formats::EventTextFormatter(m_about).sentence(event))
             : (event.kind == Is::Cut || event.kind == Is::Heal ? "" : node) + landmark;
     }
 
@@ -248,10 +248,10 @@ private:
 
     [[nodiscard]] std::string sectionOf(const Episode& episode, const std::string& pictures) const
     {
-        const auto wording = explain::episodes::wordingOf(episode, m_about, m_words);
-        auto out = "<section>\n<h2>" + escaped(wording.title) + element("time", timeOf(episode))
+        const auto formatter = explain::episodes::formatEpisode(episode, m_about, m_words);
+        auto out = "<section>\n<h2>" + escaped(formatter.title) + element("time", timeOf(episode))
             + "</h2>\n";
-        for (const auto& line : wording.lines) {
+        for (const auto& line : formatter.lines) {
             out += element("p", line);
         }
         return out + evidenceOf(episode) + pictures + "</section>\n";
@@ -304,7 +304,7 @@ private:
             const auto& episode = episodeLog.episodes[index];
             if (episode.kind != explain::episodes::Kind::Outage) {
                 out += "<h3>"
-                    + escaped(explain::episodes::wordingOf(episode, m_about, m_words).title)
+                    + escaped(explain::episodes::formatEpisode(episode, m_about, m_words).title)
                     + element("time", timeOf(episode)) + "</h3>\n";
             }
             out += evidenceOf(episode) + pictures[index];
@@ -356,7 +356,7 @@ Result<std::string> report(const Source& source, const Progress& progress)
     const auto last = source.last ? source.last : EventId(run->trace().size());
     const auto from = source.first.value > 1 ? run->instantOf(source.first) : Instant{};
     const explain::episodes::Figures figures(run->recording.trace, run->recording.states, last,
-                                             run->instantOf(last), run->wording.pictures, progress);
+                                             run->instantOf(last), run->translations.pictures, progress);
     if (progress.cancelled()) {
         return fail("cancelled");
     }
@@ -364,7 +364,7 @@ Result<std::string> report(const Source& source, const Progress& progress)
     story.episodes = figures.episodesFrom(source.first);
     ReportWriter writer(*run, figures, source, *palette);
     const auto body = writer.body(story, from, progress);
-    return body ? html({writer.title(), {}, *body}, run->wording, source.resources) : body;
+    return body ? html({writer.title(), {}, *body}, run->translations, source.resources) : body;
 }
 
 } // namespace lightcone::web

@@ -96,19 +96,19 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
     }
     std::vector<Listed> lessons;
     for (const auto& path : session::learningPaths(options.scenarios)) {
-        auto wording = Wording::of(sourceOf(options, {}), path.id).value();
+        auto formatter = PageTranslations::of(sourceOf(options, {}), path.id).value();
         const auto* protocol = node::findProtocol(path.id);
         const auto title = !path.title.empty()
             ? (*paths)(path.title)
-            : wording.translate(protocol != nullptr ? protocol->card().title : path.id);
+            : formatter.translate(protocol != nullptr ? protocol->card().title : path.id);
         for (auto entry : path.lessons) {
             auto narration = scenario::parser::Narration::beside(entry.file, options.language);
             if (!narration) {
                 return narration.error();
             }
-            wording.narration = std::move(*narration);
-            const auto english = std::exchange(entry.title, wording.translate(entry.title));
-            entry.summary = wording.translate(entry.summary);
+            formatter.narration = std::move(*narration);
+            const auto english = std::exchange(entry.title, formatter.translate(entry.title));
+            entry.summary = formatter.translate(entry.summary);
             entry.path = (*paths)(path.summary);
             const auto terms = options.play && entry.folder == path.id
                 ? searchTermsOf({entry.topics,
@@ -154,15 +154,15 @@ std::string pageOfPlayground(const std::string& protocol)
 
 std::string titleOfPlayground(const SiteOptions& options, const std::string& protocol)
 {
-    const auto wording = Wording::of(sourceOf(options, {}), protocol).value();
-    return wording.own("Playground: " + wording.translate(node::findProtocol(protocol)->card().title));
+    const auto formatter = PageTranslations::of(sourceOf(options, {}), protocol).value();
+    return formatter.own("Playground: " + formatter.translate(node::findProtocol(protocol)->card().title));
 }
 
 /// The lessons of one path, and the playgrounds of the protocols that have not been listed yet.
 std::string listOfPath(const SiteOptions& options, std::span<const Listed> lessons,
-                       std::set<std::string>& listed, const Wording& wording)
+                       std::set<std::string>& listed, const PageTranslations& translations)
 {
-    const auto& own = wording.own;
+    const auto& own = translations.own;
     std::string list = "<ol>\n";
     for (std::size_t i = 0; i < lessons.size(); ++i) {
         const auto& [entry, page, pathTitle, pathId, terms, picture] = lessons[i];
@@ -190,9 +190,9 @@ std::string listOfPath(const SiteOptions& options, std::span<const Listed> lesso
 }
 
 Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> lessons,
-                         const Wording& wording)
+                         const PageTranslations& translations)
 {
-    const auto& own = wording.own;
+    const auto& own = translations.own;
     Document index{own("Distributed protocols, step by step"),
                    own("Short animated lessons. Each one shows a run of the protocol."),
                    {},
@@ -208,7 +208,7 @@ Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> les
         links += element("a", first.pathTitle, fmt::format(R"( href="#{}")", id));
         paths += "<section>\n" + element("h2", first.pathTitle, fmt::format(R"( id="{}")", id))
             + element("p", first.entry.path)
-            + listOfPath(options, {lessons.begin(), end}, listed, wording) + "</section>\n";
+            + listOfPath(options, {lessons.begin(), end}, listed, translations) + "</section>\n";
         lessons = {end, lessons.end()};
     }
     std::string search;
@@ -267,7 +267,7 @@ Result<void> put(const std::filesystem::path& file, const Result<std::string>& t
 
 /// The engine and the playground of a protocol.
 Result<void> writePlayground(const SiteOptions& options, const std::filesystem::path& folder,
-                             const std::string& protocol, const Wording& wording)
+                             const std::string& protocol, const PageTranslations& translations)
 {
     if (auto written =
             put(folder / "engines" / (protocol + ".js"), engineScript(options.resources, protocol));
@@ -285,7 +285,7 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
     auto source = sourceOf(options, protocol);
     source.recording = std::move(*recording);
     return put(folder / pageOfPlayground(protocol),
-               linkedPage(source, {"index.html", wording.own("All lessons")}, {}));
+               linkedPage(source, {"index.html", translations.own("All lessons")}, {}));
 }
 
 } // namespace
@@ -293,13 +293,13 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
 Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem::path& folder,
                               const Progress& progress)
 {
-    const auto wording = Wording::of(sourceOf(options, {}), {});
-    auto lessons = wording ? lessonsOf(options) : wording.error();
+    const auto formatter = PageTranslations::of(sourceOf(options, {}), {});
+    auto lessons = formatter ? lessonsOf(options) : formatter.error();
     if (!lessons) {
         return lessons.error();
     }
     for (const auto& protocol : playedProtocols(options, *lessons)) {
-        if (const auto written = writePlayground(options, folder, protocol, *wording); !written) {
+        if (const auto written = writePlayground(options, folder, protocol, *formatter); !written) {
             return written.error();
         }
     }
@@ -325,9 +325,9 @@ Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem:
             return error;
         }
     }
-    const auto index = indexOf(options, *lessons, *wording);
+    const auto index = indexOf(options, *lessons, *formatter);
     const auto written = put(folder / "index.html",
-                             index ? html(*index, *wording, options.resources) : index.error());
+                             index ? html(*index, *formatter, options.resources) : index.error());
     return written ? Result<std::size_t>(lessons->size()) : written.error();
 }
 

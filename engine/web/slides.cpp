@@ -56,7 +56,7 @@ std::vector<Paragraph> paragraphsOf(const Storyboard& storyboard, std::size_t nu
     }
     const auto heading = [&](bool requested, std::string_view text) {
         if (requested) {
-            all.push_back({storyboard.wording.own(text), 15, ColorRole::Muted, Typeface::UiBold});
+            all.push_back({storyboard.translations.own(text), 15, ColorRole::Muted, Typeface::UiBold});
         }
     };
     heading(!storyboard.learned.empty(), "What you have learned");
@@ -129,7 +129,7 @@ class EpisodeSlides
 public:
     EpisodeSlides(const Storyboard& run, const TextMeasure& measure, const Progress& progress)
         : m_run(run)
-        , m_words(run.wording.pictures)
+        , m_words(run.translations.pictures)
         , m_measure(measure)
         , m_progress(progress)
         , m_figures(run.recording.trace, run.recording.states, run.steps.back().at,
@@ -152,7 +152,7 @@ public:
         for (const auto& each : order) {
             moments.push_back({each.first, m_run.instantOf(each.first)});
         }
-        explain::episodes::Figure end{m_run.wording.own("At the end")};
+        explain::episodes::Figure end{m_run.translations.own("At the end")};
         for (const auto& line :
              explain::episodes::presentOf(story, m_run.trace().about(), m_words)) {
             end.lines.push_back({line});

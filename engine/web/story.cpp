@@ -28,7 +28,7 @@ constexpr std::uint64_t lookedBack = 2000; ///< events, for the notes of a step
 /// The sentence for an event at which a run stops; empty for all others.
 std::string landmarkOf(const Storyboard& storyboard, const trace::Event& event)
 {
-    const auto& words = storyboard.wording.pictures;
+    const auto& words = storyboard.translations.pictures;
     const auto text = [&](const std::string& pattern) {
         const auto& about = storyboard.trace().about();
         return render::fill(pattern, {about.nameOf(event.node), about.nameOf(event.peer)});
@@ -49,7 +49,7 @@ std::string landmarkOf(const Storyboard& storyboard, const trace::Event& event)
     case Kind::Say:
     case Kind::Ask:
     case Kind::Violation:
-        return storyboard.wording.translate(textOf(event));
+        return storyboard.translations.translate(textOf(event));
     default:
         return {};
     }
@@ -64,7 +64,7 @@ std::string notesBetween(const Storyboard& storyboard, EventId after, EventId la
          --id) {
         const auto& event = storyboard.trace()[EventId(id)];
         if (const auto note = event.kind == Kind::Note ? textOf(event) : ""; !note.empty()) {
-            const auto shown = storyboard.wording.translate(note);
+            const auto shown = storyboard.translations.translate(note);
             notes.insert(0, "\n" + render::noteOf(storyboard.trace().about(), event.node, note, shown));
             ++found;
         }
@@ -185,31 +185,31 @@ std::optional<session::Recording> lessonBehind(const session::Recording& recordi
 
 void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenario, bool solutions)
 {
-    const auto& wording = storyboard.wording;
+    const auto& formatter = storyboard.translations;
     for (const auto& text : scenario.learned) {
-        storyboard.learned.push_back(wording.translate(text));
+        storyboard.learned.push_back(formatter.translate(text));
     }
     const auto add = [&](std::string text) { storyboard.suggestions.push_back({std::move(text)}); };
     const auto detail = [&](std::string_view name, const std::string& text) {
         if (!text.empty()) {
-            storyboard.suggestions.back().details.emplace_back(wording.own(name), wording.translate(text));
+            storyboard.suggestions.back().details.emplace_back(formatter.own(name), formatter.translate(text));
         }
     };
     for (const auto& each : scenario.offers.tries) {
-        add(wording.translate(each.text));
+        add(formatter.translate(each.text));
         detail("What happens", each.then);
     }
     for (const auto& task : scenario.offers.tasks) {
-        add(wording.own("Task: " + wording.translate(task.text)));
+        add(formatter.own("Task: " + formatter.translate(task.text)));
         detail("Hint", task.hint);
         detail("Solution", solutions ? fmt::to_string(fmt::join(task.solution, "\n")) : "");
     }
     for (const auto& control : scenario.offers.controls) {
         std::vector<std::string> choices;
         for (const auto& choice : control.choices) {
-            choices.push_back(wording.translate(choice.label));
+            choices.push_back(formatter.translate(choice.label));
         }
-        add(wording.own(fmt::format("Choose “{}”: {}", wording.translate(control.label),
+        add(formatter.own(fmt::format("Choose “{}”: {}", formatter.translate(control.label),
                                     fmt::join(choices, " · "))));
     }
 }
@@ -217,15 +217,15 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
 /// Adds the lesson's texts up to `last`, and what it says in the end.
 void addLesson(Storyboard& storyboard, const session::Recording& lesson, EventId last, bool solutions)
 {
-    const auto& wording = storyboard.wording;
+    const auto& formatter = storyboard.translations;
     auto texts = lessons::scheduleOf(lesson).texts;
     const bool ends = texts.empty() || texts.back().at <= last;
     for (auto& step : texts) {
         if (step.at > storyboard.from && step.at <= last) {
-            step.text = wording.translate(step.text);
-            step.answer = wording.translate(step.answer);
+            step.text = formatter.translate(step.text);
+            step.answer = formatter.translate(step.answer);
             for (auto& choice : step.choices) {
-                choice = wording.translate(choice);
+                choice = formatter.translate(choice);
             }
             storyboard.steps.push_back(std::move(step));
         }
@@ -276,20 +276,20 @@ Result<Storyboard> momentOf(const Source& source)
     if (!last || source.first > last) {
         return fail("there is nothing to show: this part of the run has no events");
     }
-    auto wording = Wording::of(source, about.card.id);
-    if (!wording) {
-        return wording.error();
+    auto formatter = PageTranslations::of(source, about.card.id);
+    if (!formatter) {
+        return formatter.error();
     }
-    Storyboard storyboard{source.recording, std::move(*wording)};
+    Storyboard storyboard{source.recording, std::move(*formatter)};
     storyboard.from = EventId(source.first ? source.first.value - 1 : 0);
     storyboard.steps.push_back({Step::Kind::Text, "", last});
     if (const auto scenario = scenario::parser::parseScenario(about.scenario, about.origin)) {
-        storyboard.title = storyboard.wording.translate(scenario->title);
-        storyboard.summary = storyboard.wording.translate(scenario->summary);
+        storyboard.title = storyboard.translations.translate(scenario->title);
+        storyboard.summary = storyboard.translations.translate(scenario->summary);
     }
     if (storyboard.title.empty()) {
-        storyboard.title = about.card.title.empty() ? storyboard.wording.own("A run")
-                                               : storyboard.wording.translate(about.card.title);
+        storyboard.title = about.card.title.empty() ? storyboard.translations.own("A run")
+                                               : storyboard.translations.translate(about.card.title);
     }
     return storyboard;
 }

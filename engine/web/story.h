@@ -23,7 +23,7 @@ struct Suggestion
 struct Storyboard
 {
     session::Recording recording{};
-    Wording wording{};
+    PageTranslations translations{};
     std::string title{};
     std::string summary{};
     EventId from{}; ///< the event before the first one that is shown

@@ -72,7 +72,7 @@ int main(int argc, char** argv)
     const auto last = ages.back();
     std::ranges::sort(ages);
     fmt::print("{}: {:.0f} messages/s; behind by {} (median), {} (most), {} (in the end)\n",
-               common::run::Wording::status(run.snapshot()).toStdString(),
+               common::run::EventFormatter::status(run.snapshot()).toStdString(),
                static_cast<double>(messages) / seconds.count(), toText(ages[ages.size() / 2]),
                toText(ages.back()), toText(last));
     return 0;

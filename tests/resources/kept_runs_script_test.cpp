@@ -39,12 +39,12 @@ bool belongsToTheStory(const trace::Event& event)
 }
 
 /// "#45 168.39 ms n5 votes for n1 in term 1 because #32"
-std::string lineOf(const trace::Trace& trace, const trace::formats::Wording& wording, EventId id)
+std::string lineOf(const trace::Trace& trace, const trace::formats::EventTextFormatter& formatter, EventId id)
 {
     const auto& event = trace[id];
     auto line =
         fmt::format("#{} {} {}{}", id.value, toText(event.at),
-                    event.node ? wording.name(event.node) + " " : "", wording.sentence(event));
+                    event.node ? formatter.name(event.node) + " " : "", formatter.sentence(event));
     return event.cause ? line + fmt::format(" because #{}", event.cause.value) : line;
 }
 
@@ -83,10 +83,10 @@ std::string printed(const Recording& recording)
     const auto& run = *recording.run;
     auto text = run.plan().scenario.text + "----\n";
     const auto& trace = *recording.trace;
-    const trace::formats::Wording wording(trace.about());
+    const trace::formats::EventTextFormatter formatter(trace.about());
     for (std::uint64_t number = 1; number <= trace.size(); ++number) {
         if (belongsToTheStory(trace[EventId(number)])) {
-            text += lineOf(trace, wording, EventId(number)) + "\n";
+            text += lineOf(trace, formatter, EventId(number)) + "\n";
         }
     }
     for (std::size_t node = 0; node < run.cluster().size(); ++node) {

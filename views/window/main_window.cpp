@@ -39,7 +39,7 @@
 
 namespace lightcone::window {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 
 MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     : QMainWindow(parent)
@@ -170,7 +170,7 @@ void MainWindow::connectRun()
     connect(&run, &common::run::RunView::changed, this, [this] {
         const auto& trace = m_shared.run.trace();
         const auto& engines = m_shared.run.snapshot().problem;
-        const auto problem = trace ? Wording::protocolText(trace->about(), engines) : q(engines);
+        const auto problem = trace ? EventFormatter::protocolText(trace->about(), engines) : q(engines);
         if (problem != m_lastProblem) {
             m_lastProblem = problem;
             m_panels->notice().warn(problem);
@@ -178,7 +178,7 @@ void MainWindow::connectRun()
         const auto& remarks = m_shared.run.snapshot().remarks;
         if (std::exchange(m_remarks, remarks.size()) < remarks.size() && trace
             && !m_panels->lesson().player().isNarrating()) {
-            warn(Wording::protocolText(trace->about(), remarks.back().text));
+            warn(EventFormatter::protocolText(trace->about(), remarks.back().text));
         }
         showTitle();
         m_commands->refresh();
@@ -197,7 +197,7 @@ void MainWindow::connectRun()
                 const auto before = std::exchange(reported, remarks.empty() ? "" : remarks.back().text);
                 if (before != reported && !before.empty() && m_shared.run.trace()) {
                     m_panels->notice().withdraw(
-                        common::run::Wording::protocolText(m_shared.run.trace()->about(), before));
+                        common::run::EventFormatter::protocolText(m_shared.run.trace()->about(), before));
                 }
             });
 }

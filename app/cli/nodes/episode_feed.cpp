@@ -68,7 +68,7 @@ void EpisodeFeed::tell(const explain::episodes::EpisodeLog& episodeLog, const tr
 void EpisodeFeed::tellEpisode(const explain::episodes::Episode& episode, const trace::Trace& trace,
                               const std::string& key, PrintedLines& printedLines)
 {
-    const auto wording = explain::episodes::wordingOf(episode, trace.about(), {});
+    const auto formatter = explain::episodes::formatEpisode(episode, trace.about(), {});
     const bool isNew = printedLines.printed.empty();
     const auto before = std::exchange(printedLines.waiting, {});
     const auto isDue = [&](const std::string& text) {
@@ -80,14 +80,14 @@ void EpisodeFeed::tellEpisode(const explain::episodes::Episode& episode, const t
     };
     // In a log, the title names the winner, which is news at once.
     const bool isUrgent = episode.kind == explain::episodes::Kind::Election
-        && trace::capabilitiesOf(trace.about()).readsLines && !printedLines.printed.contains(wording.title);
-    const bool hasNewTitle = isDue(wording.title) || isNew || isUrgent;
+        && trace::capabilitiesOf(trace.about()).readsLines && !printedLines.printed.contains(formatter.title);
+    const bool hasNewTitle = isDue(formatter.title) || isNew || isUrgent;
     std::vector<std::string> lines;
-    std::ranges::copy_if(wording.lines, std::back_inserter(lines), isDue);
+    std::ranges::copy_if(formatter.lines, std::back_inserter(lines), isDue);
     if (!hasNewTitle && lines.empty()) {
         return;
     }
-    printedLines.printed.insert(wording.title);
+    printedLines.printed.insert(formatter.title);
     const auto time = feedTime(trace, episode.from);
     if (m_asJson) {
         m_out << boost::json::serialize(
@@ -96,7 +96,7 @@ void EpisodeFeed::tellEpisode(const explain::episodes::Episode& episode, const t
         return;
     }
     if (std::exchange(m_newest, key) != key || hasNewTitle) {
-        m_out << fmt::format("{:>9}  {}{}\n", shortFeedTime(time), wording.title,
+        m_out << fmt::format("{:>9}  {}{}\n", shortFeedTime(time), formatter.title,
                              isNew ? "" : " (continued)");
     }
     for (const auto& line : lines) {

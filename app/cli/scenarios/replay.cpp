@@ -26,10 +26,10 @@ int replay(const Words& arguments)
     const auto& first = compared.firstDifference;
     const bool identical = !first;
     const auto release = session::releaseOf(again->about());
-    const trace::formats::Wording wording(recording.trace->about());
+    const trace::formats::EventTextFormatter formatter(recording.trace->about());
     const auto line = [&](const trace::Trace& trace) {
         return first && first->value <= trace.size()
-            ? trace::formats::eventLine(trace, *first, wording)
+            ? trace::formats::eventLine(trace, *first, formatter)
             : "nothing";
     };
     if (given.has("json")) {

@@ -79,10 +79,10 @@ std::string eventText(const trace::Trace& trace, EventId event)
     if (event.value > trace.size()) {
         return "the run has ended";
     }
-    const trace::formats::Wording wording(trace.about());
+    const trace::formats::EventTextFormatter formatter(trace.about());
     const auto& what = trace[event];
-    const auto where = what.node ? wording.name(what.node) + " " : std::string();
-    return toText(what.at) + " " + where + wording.sentence(what);
+    const auto where = what.node ? formatter.name(what.node) + " " : std::string();
+    return toText(what.at) + " " + where + formatter.sentence(what);
 }
 
 struct Side

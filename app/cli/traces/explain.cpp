@@ -80,7 +80,7 @@ boost::json::object episodeLogJson(const std::string& file, const explain::episo
 }
 
 boost::json::object requestExplanationJson(const explain::episodes::RequestExplanation& story,
-                                     const explain::episodes::RequestWording& wording,
+                                     const explain::episodes::RequestText& formatter,
                                      const trace::About& about)
 {
     boost::json::array stages;
@@ -91,13 +91,13 @@ boost::json::object requestExplanationJson(const explain::episodes::RequestExpla
             boost::json::object{{"kind", explain::episodes::toText(each.kind)},
                                 {"from", each.from.time_since_epoch().count()},
                                 {"to", each.to.time_since_epoch().count()},
-                                {"text", wording.segmentGroups[i].text},
+                                {"text", formatter.segmentGroups[i].text},
                                 {"cause", causeJson(isRoutine ? nullptr : each.main.cause, about)},
                                 {"faults", eventNumbersJson(each.faults)}});
     }
-    const auto lines = wording.lines();
+    const auto lines = formatter.lines();
     return {{"operation", analysis::requests::nameOf(story.request.id, about)},
-            {"title", wording.title},
+            {"title", formatter.title},
             {"lines", boost::json::array(lines.begin(), lines.end())},
             {"result", analysis::requests::toText(story.request.outcome)},
             {"latency", story.latency.count()},
@@ -114,13 +114,13 @@ void printRequestExplanation(const explain::episodes::RequestExplanation& story,
 {
     using Row = render::SequenceDiagram::Row;
     const auto& about = trace.about();
-    const auto wording = explain::episodes::wordingOf(story, trace, {});
+    const auto formatter = explain::episodes::formatRequest(story, trace, {});
     if (asJson) {
-        std::cout << readable(requestExplanationJson(story, wording, about));
+        std::cout << readable(requestExplanationJson(story, formatter, about));
         return;
     }
-    auto lines = wording.lines();
-    lines.insert(lines.begin(), wording.title);
+    auto lines = formatter.lines();
+    lines.insert(lines.begin(), formatter.title);
     lines.emplace_back();
     for (const auto& row : render::sequenceDiagramOf(trace, story.diagramEvents, {}).rows) {
         const auto who = row.peer ? about.nameOf(row.node) + " → " + about.nameOf(row.peer) + ": "

@@ -186,7 +186,7 @@ void writeFigure(std::ostream& out, const session::Recording& recording, const O
 {
     const auto& about = recording.trace->about();
     const auto words =
-        required(web::Wording::of(sourceOf(recording, {}, given), about.card.id)).pictures;
+        required(web::PageTranslations::of(sourceOf(recording, {}, given), about.card.id)).pictures;
     const explain::episodes::Figures run(recording.trace, recording.states,
                                          EventId(recording.trace->size()),
                                          recording.run ? recording.run->now() : Instant{}, words);
@@ -220,9 +220,9 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
         out << render::toSvg(drawing, palette, card.title);
         return;
     }
-    const auto wording = required(web::Wording::of(source, card.id));
+    const auto formatter = required(web::PageTranslations::of(source, card.id));
     render::SvgOptions options;
-    options.timelineOptions.words = wording.pictures;
+    options.timelineOptions.words = formatter.pictures;
     options.palette = palette;
     options.first = excerpt.first.value > 1 ? excerpt.first : EventId{};
     options.last = excerpt.last;
@@ -231,7 +231,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
         const EventId last(recording.trace->size());
         const auto story = explain::episodes::episodeLogOf(recording.trace, recording.states, last,
                                                       (*recording.trace)[last].at);
-        options.overview = {.words = wording.pictures};
+        options.overview = {.words = formatter.pictures};
         showInOverview(story, recording.trace->about(), *options.overview);
     }
     out << required(render::timelineSvg(recording.trace, options));

@@ -105,7 +105,7 @@ std::vector<RequestRow> sorted(std::vector<RequestRow> rows, const std::string& 
 
 void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
 {
-    const trace::formats::Wording wording(trace.about());
+    const trace::formats::EventTextFormatter formatter(trace.about());
     std::cout << fmt::format("  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}", "operation", "issued at",
                              "node", "latency", "tries", "outcome");
     for (const auto& part : analysis::metrics::breakdownColumns) {
@@ -121,7 +121,7 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
         for (const auto& part : analysis::metrics::breakdownColumns) {
             std::cout << fmt::format("{:>10}", trace::durationText(row.breakdown.*part.value));
         }
-        std::cout << "  " << wording.brief(trace[row.request.begin]) << '\n';
+        std::cout << "  " << formatter.brief(trace[row.request.begin]) << '\n';
         printCauses(row, trace.about());
         printServices(row, trace);
     }
@@ -132,7 +132,7 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
 {
     using describe::csvField;
     const auto& about = trace.about();
-    const trace::formats::Wording wording(about);
+    const trace::formats::EventTextFormatter formatter(about);
     std::cout << "operation,wanted,node,latency,tries,outcome,";
     for (const auto& part : analysis::metrics::breakdownColumns) {
         std::cout << part.name << ',';
@@ -147,7 +147,7 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
         for (const auto& part : analysis::metrics::breakdownColumns) {
             std::cout << fmt::format("{},", (row.breakdown.*part.value).count());
         }
-        std::cout << csvField(wording.brief(trace[row.request.begin])) << '\n';
+        std::cout << csvField(formatter.brief(trace[row.request.begin])) << '\n';
     }
 }
 
@@ -168,7 +168,7 @@ boost::json::array pathSegmentsJson(const analysis::requests::Path& path, const 
 }
 
 boost::json::object toJson(const RequestRow& row, const analysis::requests::Path& path,
-                           const trace::Trace& trace, const trace::formats::Wording& wording)
+                           const trace::Trace& trace, const trace::formats::EventTextFormatter& formatter)
 {
     const auto& about = trace.about();
     boost::json::object spent;
@@ -178,7 +178,7 @@ boost::json::object toJson(const RequestRow& row, const analysis::requests::Path
     const bool hasFailed = row.request.outcome == analysis::requests::Outcome::Failed;
     return {{"operation", analysis::requests::nameOf(row.request.id, about)},
             {"client", about.nameOf(row.request.id.client)},
-            {"request", wording.brief(trace[row.request.begin])},
+            {"request", formatter.brief(trace[row.request.begin])},
             {"event", row.request.begin.value},
             {"reply", row.request.end.value},
             {"wanted", row.request.submittedAt.time_since_epoch().count()},
@@ -257,11 +257,11 @@ int operations(const Words& arguments)
         report.isCsv() ? printCsv(rows, trace) : print(rows, trace);
         return report.finish(statusOf(recording));
     }
-    const trace::formats::Wording wording(trace.about());
+    const trace::formats::EventTextFormatter formatter(trace.about());
     JsonStream out(std::cout);
     out.begin('[');
     for (const auto& row : rows) {
-        out.value(toJson(row, table.pathOf(row.request), trace, wording));
+        out.value(toJson(row, table.pathOf(row.request), trace, formatter));
     }
     out.end();
     return report.finish(statusOf(recording));

@@ -42,10 +42,10 @@ int show(const Words& arguments)
         required(trace::formats::findFormat("json")->write(excerpt, std::cout));
         return report.finish(statusOf(recording));
     }
-    const trace::formats::Wording wording(trace->about());
+    const trace::formats::EventTextFormatter formatter(trace->about());
     for (std::uint64_t number = 1; number <= trace->size() && left > 0; ++number) {
         if (excerpt.where(EventId(number), (*trace)[EventId(number)])) {
-            std::cout << trace::formats::eventLine(*trace, EventId(number), wording) << '\n';
+            std::cout << trace::formats::eventLine(*trace, EventId(number), formatter) << '\n';
         }
     }
     return report.finish(statusOf(recording));

@@ -57,7 +57,7 @@ int when(const Words& arguments)
                    : boost::json::value(nullptr));
     } else if (moment) {
         std::cout << trace::formats::eventLine(trace, *moment,
-                                               trace::formats::Wording(trace.about()))
+                                               trace::formats::EventTextFormatter(trace.about()))
                   << '\n';
     } else {
         std::cout << "never\n";

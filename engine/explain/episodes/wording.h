@@ -11,7 +11,7 @@
 
 namespace lightcone::explain::episodes {
 
-struct Wording
+struct EpisodeText
 {
     std::string title; ///< "You crashed n3"
     std::vector<std::string> lines{}; ///< "n1 took over in term 2.", "No answers for 212 ms."
@@ -19,7 +19,7 @@ struct Wording
 };
 
 /// The episode with its consequences.
-Wording wordingOf(const Episode&, const trace::About&, const render::Words&);
+EpisodeText formatEpisode(const Episode&, const trace::About&, const render::Words&);
 
 /// "n1 waited for a backup, but n2 was paused". Empty if there are no words for it.
 std::string causeText(const analysis::requests::Cause&, const trace::About&, const render::Words&);

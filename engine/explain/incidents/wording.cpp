@@ -206,10 +206,10 @@ private:
         }
         const auto& episode = line.episode;
         const Narrator narrator(episode, m_about, m_words);
-        auto wording = narrator.formatWithoutCauses(true);
-        IncidentText::Row row{.text = std::move(wording.title), .tone = wording.tone};
+        auto formatter = narrator.formatWithoutCauses(true);
+        IncidentText::Row row{.text = std::move(formatter.title), .tone = formatter.tone};
         if (line.kind == Line::Kind::Change) {
-            row.details = std::move(wording.lines);
+            row.details = std::move(formatter.lines);
         } else if (episode.is(
                        Type::Divergence)) { // samples of states do not know the exact figures
             row.text =

@@ -119,14 +119,14 @@ public:
                 return row.error();
             }
             rows.push_back(std::move(*row));
-            const trace::formats::Wording wording(simulation.trace()->about());
+            const trace::formats::EventTextFormatter formatter(simulation.trace()->about());
             for (const auto& moment : moments) {
                 const auto& event = (*simulation.trace())[moment.event];
                 SweepRow row;
                 row.victim = moment.victim;
                 row.after = moment.after;
                 row.at = event.at;
-                row.what = wording.name(event.node) + " " + wording.sentence(event);
+                row.what = formatter.name(event.node) + " " + formatter.sentence(event);
                 rows.push_back(std::move(row));
             }
         }

@@ -145,7 +145,7 @@ public:
     ChromeWriter(const Excerpt& excerpt, std::ostream& out)
         : m_excerpt(&excerpt)
         , m_out(&out)
-        , m_wording(excerpt.trace->about())
+        , m_formatter(excerpt.trace->about())
         , m_index(TracePtr(TracePtr{}, excerpt.trace))
     {
         m_index.grow();
@@ -197,7 +197,7 @@ private:
         for (const auto node : nodes) {
             const auto pid = process(node);
             row(fmt::format(R"("ph":"M","name":"process_name","pid":{},"args":{{"name":{}}})", pid,
-                            jsonText(m_wording.name(node))));
+                            jsonText(m_formatter.name(node))));
             row(fmt::format(R"("ph":"M","name":"process_sort_index","pid":{},)"
                             R"("args":{{"sort_index":{}}})",
                             pid, order++));
@@ -235,13 +235,13 @@ private:
     {
         row(fmt::format(
             R"("ph":"X","cat":"{}","name":{},"pid":{},"tid":{},"ts":{},"dur":{},"args":{{"event":{},"cause":{}{},"payload":{}}})",
-            category, jsonText(m_wording.sentence(event)), process(event.node), thread,
+            category, jsonText(m_formatter.sentence(event)), process(event.node), thread,
             microseconds(event.at), microseconds(Instant(length(id, event))), id.value,
             event.cause.value,
             isCauseGuessed(*m_excerpt->trace, id)   ? R"(,"causeIsGuess":true)"
                 : isInferred(*m_excerpt->trace, id) ? R"(,"inferred":true)"
                                                     : "",
-            jsonText(m_wording.whole(event))));
+            jsonText(m_formatter.whole(event))));
     }
 
     void flow(char phase, EventId message, const Event& at, int thread)
@@ -255,7 +255,7 @@ private:
     void instant(const Event& event, char scope)
     {
         row(fmt::format(R"("ph":"i","cat":{},"name":{},"pid":{},"tid":{},"ts":{},"s":"{}")",
-                        jsonText(kindName(event.kind)), jsonText(m_wording.sentence(event)),
+                        jsonText(kindName(event.kind)), jsonText(m_formatter.sentence(event)),
                         process(event.node), noteThread, microseconds(event.at),
                         event.node ? scope : 'g'));
     }
@@ -296,8 +296,8 @@ private:
             slice(id, event, stepThread, "step");
             break;
         case Kind::Request:
-            if (m_open.emplace(event.request, m_wording.brief(event)).second) {
-                operation('b', event.request, m_wording.brief(event), event.at);
+            if (m_open.emplace(event.request, m_formatter.brief(event)).second) {
+                operation('b', event.request, m_formatter.brief(event), event.at);
             }
             break;
         case Kind::Reply:
@@ -354,7 +354,7 @@ private:
 
     const Excerpt* m_excerpt;
     std::ostream* m_out;
-    Wording m_wording;
+    EventTextFormatter m_formatter;
     Index m_index;
     bool m_first = true;
     Instant m_now{};

@@ -15,22 +15,22 @@ using describe::csvField;
 Result<void> writeCsv(const Excerpt& asked, std::ostream& out)
 {
     const auto excerpt = bounded(asked);
-    const Wording wording(excerpt.trace->about());
+    const EventTextFormatter formatter(excerpt.trace->about());
     const auto beginning = beginningOf(*excerpt.trace);
     const bool guesses = guessesCauses(excerpt.trace->about());
     out << "event,nanoseconds,kind,node,peer,cause,detail,request,what,payload"
         << (beginning ? ",timeOfDay" : "") << (guesses ? ",causeIsGuess\r\n" : "\r\n");
     return forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
-        const auto node = [&](NodeId each) { return each ? wording.name(each) : std::string{}; };
-        const auto tag = wording.tag(event);
+        const auto node = [&](NodeId each) { return each ? formatter.name(each) : std::string{}; };
+        const auto tag = formatter.tag(event);
         const auto what = !tag.empty()                 ? tag
-            : event.payload && !Wording::isText(event) ? std::string(event.payload->name())
+            : event.payload && !EventTextFormatter::isText(event) ? std::string(event.payload->name())
                                                        : std::string{};
         out << describe::printable(fmt::format(
             "{},{},{},{},{},{},{},{},{},{}", id.value, event.at.time_since_epoch().count(),
             kindName(event.kind), csvField(node(event.node)), csvField(node(event.peer)),
-            event.cause ? std::to_string(event.cause.value) : "", wording.detail(event),
-            csvField(wording.request(event)), csvField(what), csvField(wording.whole(event))));
+            event.cause ? std::to_string(event.cause.value) : "", formatter.detail(event),
+            csvField(formatter.request(event)), csvField(what), csvField(formatter.whole(event))));
         const auto time = timeOfDay(beginning, event.at);
         out << (beginning ? "," : "") << (time ? toIso(*time) : "");
         if (guesses) {

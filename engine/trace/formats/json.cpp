@@ -17,7 +17,7 @@ namespace {
 
 namespace json = boost::json;
 
-json::object aboutOf(const About& about, const Wording& wording)
+json::object aboutOf(const About& about, const EventTextFormatter& formatter)
 {
     json::array members;
     for (const auto& member : about.members) {
@@ -41,12 +41,12 @@ json::object aboutOf(const About& about, const Wording& wording)
                         {"members", std::move(members)},
                         {"clients", std::move(clients)}};
     object["parameters"] = about.parameters.exists()
-        ? describe::toJson(about.parameters, wording.names())
+        ? describe::toJson(about.parameters, formatter.names())
         : json::value(nullptr);
     return object;
 }
 
-json::object eventOf(EventId id, const Event& event, const Wording& wording)
+json::object eventOf(EventId id, const Event& event, const EventTextFormatter& formatter)
 {
     json::object object{{"event", id.value},
                         {"at", event.at.time_since_epoch().count()},
@@ -56,17 +56,17 @@ json::object eventOf(EventId id, const Event& event, const Wording& wording)
             object[key] = std::move(text);
         }
     };
-    put("node", event.node ? wording.name(event.node) : std::string{});
-    put("peer", event.peer ? wording.name(event.peer) : std::string{});
+    put("node", event.node ? formatter.name(event.node) : std::string{});
+    put("peer", event.peer ? formatter.name(event.peer) : std::string{});
     if (event.cause) {
         object["cause"] = event.cause.value;
     }
-    put("detail", wording.detail(event));
-    put("request", wording.request(event));
-    put(event.kind == Kind::Timer ? "timer" : "invariant", wording.tag(event));
+    put("detail", formatter.detail(event));
+    put("request", formatter.request(event));
+    put(event.kind == Kind::Timer ? "timer" : "invariant", formatter.tag(event));
     if (event.payload) {
         object["what"] = json::string(event.payload->name());
-        object["payload"] = describe::toJson(event.payload->describe(), wording.names());
+        object["payload"] = describe::toJson(event.payload->describe(), formatter.names());
     }
     return object;
 }
@@ -77,13 +77,13 @@ Result<void> writeJson(const Excerpt& asked, std::ostream& out)
 {
     const auto excerpt = bounded(asked);
     const auto& about = excerpt.trace->about();
-    const Wording wording(about);
+    const EventTextFormatter formatter(about);
     out << "{\"format\":\"lightcone\",\"version\":1,\n\"about\":"
-        << describe::printable(json::serialize(aboutOf(about, wording))) << ",\n\"events\":[";
+        << describe::printable(json::serialize(aboutOf(about, formatter))) << ",\n\"events\":[";
     bool first = true;
     const auto beginning = beginningOf(*excerpt.trace);
     auto written = forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
-        auto object = eventOf(id, event, wording);
+        auto object = eventOf(id, event, formatter);
         if (isCauseGuessed(*excerpt.trace, id)) {
             object["causeIsGuess"] = true;
         }

@@ -31,7 +31,7 @@ public:
     Diagram(const Excerpt& excerpt, std::ostream& out)
         : m_excerpt(&excerpt)
         , m_out(&out)
-        , m_wording(excerpt.trace->about())
+        , m_formatter(excerpt.trace->about())
         , m_index(TracePtr(TracePtr{}, excerpt.trace))
     {
         m_index.grow();
@@ -77,7 +77,7 @@ private:
     {
         if (node && m_declared.emplace(node, true).second) {
             put(fmt::format("    {} {} as {}\n", how, participant(node),
-                            mermaidText(m_wording.name(node))));
+                            mermaidText(m_formatter.name(node))));
         }
     }
 
@@ -109,20 +109,20 @@ private:
         switch (event.kind) {
         case Kind::Deliver:
             if (isInferred(*m_excerpt->trace, id)) {
-                arrow(event.peer, "-->>", event.node, m_wording.brief(event) + " (inferred)");
+                arrow(event.peer, "-->>", event.node, m_formatter.brief(event) + " (inferred)");
             } else {
-                arrow(event.peer, "->>", event.node, m_wording.brief(event));
+                arrow(event.peer, "->>", event.node, m_formatter.brief(event));
             }
             return;
         case Kind::Drop:
             arrow(event.node, isDeliveryUnknown(event) ? "--)" : "--x", event.peer,
-                  fmt::format("{} ({})", m_wording.brief(event), m_wording.detail(event)));
+                  fmt::format("{} ({})", m_formatter.brief(event), m_formatter.detail(event)));
             return;
         case Kind::Send: {
             // A message is shown where it ends, if that is part of the excerpt.
             const auto end = m_index.endOf(id);
             if (!end || end > m_excerpt->last) {
-                arrow(event.node, "-)", event.peer, m_wording.brief(event) + " (in flight)");
+                arrow(event.node, "-)", event.peer, m_formatter.brief(event) + " (in flight)");
             }
             return;
         }
@@ -132,7 +132,7 @@ private:
                 declare(event.node, "participant");
                 declare(event.peer, "participant");
                 put(fmt::format("    Note over {},{}: {}\n", participant(event.node),
-                                participant(event.peer), mermaidText(m_wording.sentence(event))));
+                                participant(event.peer), mermaidText(m_formatter.sentence(event))));
             }
             return;
         case Kind::Write:
@@ -140,13 +140,13 @@ private:
         case Kind::Duplicate:
             return; // a sequence diagram cannot show these events
         default:
-            note(event.node, m_wording.sentence(event));
+            note(event.node, m_formatter.sentence(event));
         }
     }
 
     const Excerpt* m_excerpt;
     std::ostream* m_out;
-    Wording m_wording;
+    EventTextFormatter m_formatter;
     Index m_index;
     std::map<NodeId, bool> m_declared;
     std::size_t m_characters = 0;

@@ -83,7 +83,7 @@ Result<void> writeShiviz(const Excerpt& asked, std::ostream& out)
 {
     const auto excerpt = bounded(asked);
     const auto& trace = *excerpt.trace;
-    const Wording wording(trace.about());
+    const EventTextFormatter formatter(trace.about());
     // The trace outlives the excerpt, so no ownership is needed.
     const TracePtr borrowed(TracePtr{}, &trace);
     Causality causality(borrowed);
@@ -100,12 +100,12 @@ Result<void> writeShiviz(const Excerpt& asked, std::ostream& out)
             if (const auto count = counts.of(node, known); count > 0) {
                 entries += fmt::format(
                     "{}{}:{}", entries.empty() ? "" : ", ",
-                    boost::json::serialize(boost::json::string(host(wording.name(node)))), count);
+                    boost::json::serialize(boost::json::string(host(formatter.name(node)))), count);
             }
         }
-        out << (std::exchange(begun, true) ? "" : opening) << oneLine(wording.sentence(event))
+        out << (std::exchange(begun, true) ? "" : opening) << oneLine(formatter.sentence(event))
             << "\n"
-            << host(wording.name(event.node)) << " {" << entries << "}\n";
+            << host(formatter.name(event.node)) << " {" << entries << "}\n";
     };
     constexpr std::uint64_t slice = 16384;
     for (std::uint64_t first = 1; first <= excerpt.last.value; first += slice) {

@@ -89,7 +89,7 @@ private:
                Block* list = nullptr)
     {
         for (const auto& each : offeredIn(group, target, faults::actions::Surface::Page,
-                                          m_page.wording.pictures.phrases.get())) {
+                                          m_page.translations.pictures.phrases.get())) {
             if (list != nullptr) {
                 list->options.emplace_back(each.line, each.label);
             } else {
@@ -104,15 +104,15 @@ private:
         if (!m_page.showsEpisodes()) {
             return;
         }
-        const auto& words = m_page.wording.pictures;
+        const auto& words = m_page.translations.pictures;
         const auto& all = m_page.outline.entries;
-        explain::episodes::Wording newest;
+        explain::episodes::EpisodeText newest;
         if (const auto* incident =
                 all.empty() ? nullptr : std::get_if<explain::incidents::Incident>(&all.back())) {
             const auto text = textOf(*incident, m_about, words);
             newest = {text.headline, text.summary};
         } else if (!all.empty()) {
-            newest = wordingOf(std::get<explain::episodes::Episode>(all.back()), m_about, words);
+            newest = formatEpisode(std::get<explain::episodes::Episode>(all.back()), m_about, words);
         }
         m_blocks.push_back(
             {"present",
@@ -197,15 +197,15 @@ private:
 
     void add(const explain::episodes::Episode& episode)
     {
-        const auto wording = wordingOf(episode, m_about, m_page.wording.pictures);
+        const auto formatter = formatEpisode(episode, m_about, m_page.translations.pictures);
         const auto focus = explain::episodes::focusOf(episode, *m_session.branch().trace);
-        addHeadline(episode.from, wording.title, wording.tone,
-                    focus.event ? focus.event : episode.event, wording.lines);
+        addHeadline(episode.from, formatter.title, formatter.tone,
+                    focus.event ? focus.event : episode.event, formatter.lines);
     }
 
     void add(const explain::incidents::Incident& incident)
     {
-        const auto& words = m_page.wording.pictures;
+        const auto& words = m_page.translations.pictures;
         const auto text = textOf(incident, m_about, words);
         addHeadline(incident.begins, text.headline, text.tone, incident.event, text.summary);
         for (std::size_t i = 0; i < std::min(text.lines.size(), maxListedEpisodes); ++i) {

@@ -47,7 +47,7 @@ lessons::ColumnHost hostOf(const PageState& page)
     lessons::ColumnHost host{page.stage.words()};
     host.plays = true; // a text that changed at each pause would move the tools below it
     for (const auto& text : page.lesson.learned) {
-        host.learned.push_back(page.wording.translate(text));
+        host.learned.push_back(page.translations.translate(text));
     }
     if (page.machine().attempt().task) { // it names no act, because the task may forbid it
         host.howToAct = page.own("Choose a node or a link to see what you can do to it.");
@@ -75,7 +75,7 @@ void addMistakes(Blocks& blocks, const PageState& page)
         blocks.push_back({"button",
                           suggested.size() == 1
                               ? page.own("Break it")
-                              : page.own("Inject a bug: {}", {page.wording.translate(known[i].text)}),
+                              : page.own("Inject a bug: {}", {page.translations.translate(known[i].text)}),
                           fmt::format("mistake {}", i), page.mistake == i});
     }
 }

@@ -45,7 +45,7 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
         m_trace = session.branch().trace;
         m_index.emplace(m_trace);
         m_director.emplace(m_trace,
-                           [this](const std::string& text) { return m_wording.translate(text); });
+                           [this](const std::string& text) { return m_translations.translate(text); });
         m_recent.clear();
     }
     const auto event = session.cursor().event;
@@ -55,7 +55,7 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
     if (!isNewTrace && staging == m_words.staging) {
         return false;
     }
-    m_words = m_wording.pictures.staged(std::move(staging));
+    m_words = m_translations.pictures.staged(std::move(staging));
     return true;
 }
 
@@ -216,7 +216,7 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
             continue;
         }
         // A description that changes in each frame is of no use, so it waits until the run stands.
-        const auto name = m_wording.own(namesOfPictures.at(i));
+        const auto name = m_translations.own(namesOfPictures.at(i));
         auto json = fmt::format(
             R"({{"number":{},"place":[{},{},{},{}],"scale":{},"label":{},"shapes":{}}})", i,
             place.x, place.y, place.width, place.height, m_scale,

@@ -30,8 +30,8 @@ public:
         std::optional<std::array<render::Point, 2>> drag{};
     };
 
-    explicit LiveStage(const Wording& wording)
-        : m_wording(wording)
+    explicit LiveStage(const PageTranslations& translations)
+        : m_translations(translations)
     {
     }
 
@@ -79,7 +79,7 @@ private:
         return m_shown.at(static_cast<std::size_t>(which));
     }
 
-    const Wording& m_wording;
+    const PageTranslations& m_translations;
     trace::TracePtr m_trace;
     std::optional<render::TimelineIndex> m_index;
     std::optional<scenario::parser::StageDirector> m_director;

@@ -12,11 +12,11 @@ namespace lightcone::web {
 /// All that a playable page knows. Player changes it; the functions below only tell it.
 struct PageState
 {
-    Wording wording{};
+    PageTranslations translations{};
     scenario::parser::Scenario lesson{}; ///< the page's own scenario, without anybody's acts
     bool hasNext = false; ///< the page links to another lesson
     std::unique_ptr<PageSession> session{};
-    LiveStage stage{wording};
+    LiveStage stage{translations};
     LiveStage::Choices choices{};
     render::Subject selected{};
     std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
@@ -39,7 +39,7 @@ struct PageState
     [[nodiscard]] std::string own(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
     {
-        return render::fill(wording.own(pattern), values);
+        return render::fill(translations.own(pattern), values);
     }
     [[nodiscard]] std::string nameOf(NodeId) const;
 

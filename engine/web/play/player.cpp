@@ -40,9 +40,9 @@ std::string textAt(const boost::json::object& object, std::string_view key)
                                                   : std::string();
 }
 
-Result<Wording> wordingIn(const boost::json::object& opening)
+Result<PageTranslations> readTranslations(const boost::json::object& opening)
 {
-    Wording wording;
+    PageTranslations translations;
     auto phrases = std::make_shared<language::Phrases>();
     for (const auto* key : {"protocolWords", "commonWords", "narration"}) {
         if (const auto added = phrases->add(textAt(opening, key)); !added) {
@@ -50,13 +50,13 @@ Result<Wording> wordingIn(const boost::json::object& opening)
         }
     }
     auto narration = scenario::parser::Narration::parse(textAt(opening, "narration"));
-    const auto own = narration ? wording.own.add(textAt(opening, "pageWords")) : narration.error();
+    const auto own = narration ? translations.own.add(textAt(opening, "pageWords")) : narration.error();
     if (!own) {
         return own.error();
     }
-    wording.narration = std::move(*narration);
-    wording.pictures = phrases->empty() ? render::Words() : render::Words::in(std::move(phrases));
-    return wording;
+    translations.narration = std::move(*narration);
+    translations.pictures = phrases->empty() ? render::Words() : render::Words::in(std::move(phrases));
+    return translations;
 }
 
 } // namespace
@@ -131,7 +131,7 @@ private:
 Result<void> Player::Page::open(const boost::json::object& opening)
 {
     const auto text = textAt(opening, "scenario");
-    auto words = wordingIn(opening);
+    auto words = readTranslations(opening);
     const auto parsed = words ? scenario::parser::parseScenario(text) : words.error();
     auto own = parsed
         ? scenario::parser::parseScenario(session::withMarks(textOf(*parsed, false), {}))
@@ -139,7 +139,7 @@ Result<void> Player::Page::open(const boost::json::object& opening)
     if (!own) {
         return own.error();
     }
-    wording = std::move(*words);
+    translations = std::move(*words);
     lesson = std::move(*own);
     hasNext = !textAt(opening, "next").empty();
     m_name = textAt(opening, "name");
@@ -166,7 +166,7 @@ Result<void> Player::Page::begin(const std::string& text)
     }
     session = std::make_unique<PageSession>(std::move(*tree));
     session->setMoves(m_moves);
-    session->machine().setWords({[this](const std::string& each) { return wording.translate(each); }});
+    session->machine().setWords({[this](const std::string& each) { return translations.translate(each); }});
     session->settle();
     select({});
     mistake.reset();
@@ -584,7 +584,7 @@ std::string Player::Page::clockText() const
     const auto now = session->cursor().instant.time_since_epoch();
     // A step may be a millisecond long.
     const bool isExact = isFree() && now >= std::chrono::seconds(1);
-    return skipped ? wording.own(trace::durationText(*skipped) + " later")
+    return skipped ? translations.own(trace::durationText(*skipped) + " later")
         : isExact  ? trace::secondsText(now, 3)
                    : trace::durationText(now);
 }
@@ -644,7 +644,7 @@ std::string Player::Page::frame(Duration passed)
         costs->step();
     }
     if (auto problem = session->takeProblem(); !problem.empty()) {
-        notice = wording.own.find(problem).value_or(wording.translate(problem));
+        notice = translations.own.find(problem).value_or(translations.translate(problem));
         m_hasInput = true;
     }
     if (machine().asksNow()) {

@@ -110,9 +110,9 @@ Result<void> forEachScene(const Storyboard& storyboard, std::span<const Moment> 
     }
     render::TimelineIndex index(storyboard.recording.trace);
     scenario::parser::StageDirector director(
-        storyboard.recording.trace, [&](const std::string& text) { return storyboard.wording.translate(text); });
+        storyboard.recording.trace, [&](const std::string& text) { return storyboard.translations.translate(text); });
     const bool isStaged = storyboard.isLesson && !director.empty();
-    auto words = storyboard.wording.pictures;
+    auto words = storyboard.translations.pictures;
     std::size_t next = 0;
     const auto show = [&](EventId event, const trace::ClusterState& state) {
         index.grow(event);
@@ -122,7 +122,7 @@ Result<void> forEachScene(const Storyboard& storyboard, std::span<const Moment> 
             if (isStaged) {
                 director.setFinished(moment.isClosing);
                 if (auto staging = director.stagingAt(event); staging != words.staging) {
-                    words = storyboard.wording.pictures.staged(std::move(staging));
+                    words = storyboard.translations.pictures.staged(std::move(staging));
                 }
                 gauges = director.gaugesAt(state, moment.now);
             }

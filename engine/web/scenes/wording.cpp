@@ -18,35 +18,35 @@ bool isPlainName(std::string_view name)
 
 } // namespace
 
-Result<Wording> Wording::of(const Source& source, std::string_view protocol)
+Result<PageTranslations> PageTranslations::of(const Source& source, std::string_view protocol)
 {
-    Wording wording;
+    PageTranslations translations;
     const auto& name = source.language;
     if (name == "en") {
-        return wording;
+        return translations;
     }
     const auto file = source.resources / "web" / ("words." + name + ".txt");
     const auto own = isPlainName(name) ? language::readText(file) : std::string();
     if (own.empty()) {
         return fail("expected the language en or zh_CN, found '" + name + "'");
     }
-    if (const auto added = wording.own.add(own, file.string()); !added) {
+    if (const auto added = translations.own.add(own, file.string()); !added) {
         return added.error();
     }
     auto narration = scenario::parser::Narration::beside(source.file, name);
     if (!narration) {
         return narration.error();
     }
-    wording.language = name;
-    wording.narration = std::move(*narration);
+    translations.language = name;
+    translations.narration = std::move(*narration);
     std::vector<Error> skipped;
-    wording.pictures = render::Words::in(std::make_shared<const language::Phrases>(
+    translations.pictures = render::Words::in(std::make_shared<const language::Phrases>(
         language::phrasesOf(source.resources / "scenarios", isPlainName(protocol) ? protocol : "",
                             name, skipped, modules::lessonsOf(protocol))));
-    return wording;
+    return translations;
 }
 
-std::string Wording::translate(std::string_view text) const
+std::string PageTranslations::translate(std::string_view text) const
 {
     return narration.knows(text) ? narration(text) : pictures.translate(text);
 }

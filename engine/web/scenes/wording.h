@@ -11,7 +11,7 @@
 namespace lightcone::web {
 
 /// All texts of a page in one language.
-struct Wording
+struct PageTranslations
 {
     std::string language = "en";
     language::Phrases own{}; ///< the page's own words: buttons and headings
@@ -19,7 +19,7 @@ struct Wording
     render::Words pictures{};
 
     /// The error says that the language is unknown, or what is wrong with the file's translation.
-    static Result<Wording> of(const Source&, std::string_view protocol);
+    static Result<PageTranslations> of(const Source&, std::string_view protocol);
 
     /// A text of the scenario or the protocol.
     [[nodiscard]] std::string translate(std::string_view text) const;

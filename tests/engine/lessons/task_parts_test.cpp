@@ -210,12 +210,12 @@ TEST(TaskParts, ASolutionIsListedAsAReaderWouldDoIt)
         "#     until n2.role == leader; expect n1.crashed\n");
     const lessons::AttemptState attemptState{.task = 0};
     render::Staging staging{.nodeWords = {{"n1", "server 1"}}};
-    const lessons::TrialWording wording{
+    const lessons::AttemptFormatter formatter{
         lesson.offers,
         attemptState,
         std::identity(),
         {.staging = std::make_shared<render::Staging>(std::move(staging))}};
-    EXPECT_THAT(wording.solution(),
+    EXPECT_THAT(formatter.solution(),
                 ElementsAre("Save", "Wait for the result", "Wait for the right moment",
                             "Crash server 1", "Heal all links", "Wait for the result"));
 }

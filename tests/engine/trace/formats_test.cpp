@@ -111,8 +111,8 @@ TEST(Formats, SayWhichInvariantIsNotJudged)
     event.detail = notCheckedDetail;
     event.payload = node::makePayload(node::Text{"n2 was killed"});
     trace.record(EventId(1), event);
-    const Wording wording(trace.about());
-    EXPECT_EQ(wording.sentence(event), "not checked from here on: order (n2 was killed)");
+    const EventTextFormatter formatter(trace.about());
+    EXPECT_EQ(formatter.sentence(event), "not checked from here on: order (n2 was killed)");
     const auto row = json::parse(written("json", trace)).at("events").at(0);
     EXPECT_EQ(row.at("invariant").as_string(), "order");
     EXPECT_EQ(row.at("detail").as_string(), "not judged");
@@ -467,7 +467,7 @@ TEST(Formats, WriteNoControlCharacters)
         text += mark + "z";
     }
     const auto trace = traceOfNote(text + "\xFF\rz", text + "\xFF");
-    std::vector<std::string> results{eventLine(*trace, EventId(1), Wording(trace->about()))};
+    std::vector<std::string> results{eventLine(*trace, EventId(1), EventTextFormatter(trace->about()))};
     for (const auto& format : formats()) {
         results.push_back(written(format.name, *trace));
     }
@@ -487,7 +487,7 @@ TEST(Formats, KeepAnEventInItsLine)
 {
     const auto trace = traceOfNote("one\ntwo\u2028three", "a\u00A0b\u3000c");
     EXPECT_EQ(written("shiviz", *trace), "\n\none two three\na_b_c {\"a_b_c\":1}\n");
-    EXPECT_THAT(eventLine(*trace, EventId(1), Wording(trace->about())),
+    EXPECT_THAT(eventLine(*trace, EventId(1), EventTextFormatter(trace->about())),
                 testing::EndsWith("one\\ntwo\\u2028three"));
 }
 

@@ -387,7 +387,7 @@ TEST(Player, HasAllItsWordsInChinese)
     auto source = quiz();
     source.language = "zh_CN";
     EXPECT_THAT(Reader(source).texts("keys"), HasSubstr("继续"));
-    const auto own = Wording::of(source, "raft").value().own;
+    const auto own = PageTranslations::of(source, "raft").value().own;
     const std::regex call(R"re(\bown\(\s*((?:"[^"]*"\s*)+)[,)])re");
     int count = 0;
     for (const auto& file :
@@ -407,7 +407,7 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
 {
     auto source = quiz();
     source.language = "zh_CN";
-    const auto phrases = Wording::of(source, "raft").value().pictures.phrases;
+    const auto phrases = PageTranslations::of(source, "raft").value().pictures.phrases;
     const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/trial_wording.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/column.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/node_menu.cpp");

@@ -189,7 +189,7 @@ TEST_F(WhatHappened, AnOfferDoesNotWaitForAClientThatHangs)
     offer->click();
     runFor(std::chrono::milliseconds(100));
     ASSERT_TRUE(waitUntil([&] { return run().isFullyChecked(); }));
-    EXPECT_THAT(wordingOf(run().episodeLog()->episodes.back(), run().trace()->about(), {}).title,
+    EXPECT_THAT(formatEpisode(run().episodeLog()->episodes.back(), run().trace()->about(), {}).title,
                 testing::HasSubstr("You made cards fail"));
 }
 

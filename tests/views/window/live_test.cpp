@@ -147,7 +147,7 @@ TEST_F(RealNodes, TheWindowSaysWhenItOnlyPollsOrIsBehind)
     }));
     auto late = run.snapshot();
     late.following = {.behind = std::chrono::seconds(23)};
-    EXPECT_TRUE(common::run::Wording::status(late).startsWith("23 s behind"));
+    EXPECT_TRUE(common::run::EventFormatter::status(late).startsWith("23 s behind"));
 }
 
 TEST_F(RealNodes, TheFooterPromisesFaultsOnlyWhileANodeTakesThem)
@@ -228,7 +228,7 @@ TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
             .ask({control}, real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
     });
     ASSERT_TRUE(testing_support::waitUntil([&] {
-        return common::run::Wording::status(run.snapshot()).contains("3 of 4 nodes connected");
+        return common::run::EventFormatter::status(run.snapshot()).contains("3 of 4 nodes connected");
     }));
     EXPECT_EQ(run.trace()->about().members.size(), 4U);
     EXPECT_EQ(startsOver.size(), 1);

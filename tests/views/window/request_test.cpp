@@ -196,7 +196,7 @@ TEST_F(OneRequest, ItsStoryLearnsWhatHappenedAfterItsClientGaveUp)
     const auto& story = run().selection().request();
     ASSERT_TRUE(waitUntil([&] { return story != nullptr; }));
     const auto isUnsure = [&] {
-        return testing::Value(wordingOf(*story, *run().trace(), {}).lines(),
+        return testing::Value(formatRequest(*story, *run().trace(), {}).lines(),
                               testing::Contains(HasSubstr("So far")));
     };
     ASSERT_TRUE(isUnsure());

@@ -219,7 +219,7 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
     // "late" is the name of a rule.
     const QRegularExpression english("(?<![A-Za-z])(?!ms|late )[a-z]{2,}");
     for (const auto& text : texts) {
-        const auto message = common::run::Wording::narration(failing->about, text);
+        const auto message = common::run::EventFormatter::narration(failing->about, text);
         EXPECT_FALSE(message.contains(english)) << text << " becomes " << message.toStdString();
     }
 }

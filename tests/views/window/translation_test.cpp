@@ -92,7 +92,7 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     render::Words words;
     QLocale::setDefault(QLocale("zh_CN"));
     common::run::Glossary::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
-    common::run::Wording::translate(words);
+    common::run::EventFormatter::translate(words);
     common::run::Glossary::setFolder({});
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     const render::Words english;
@@ -106,7 +106,7 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     snapshot.nodes[0].state = snapshot.nodes[1].state = session::LiveNode::State::Connected;
     const auto text = [&](Is kind, const std::string& detail = {}) {
         snapshot.status = {kind, detail};
-        return common::run::Wording::status(snapshot);
+        return common::run::EventFormatter::status(snapshot);
     };
     EXPECT_EQ(text(Is::Ready), "就绪");
     EXPECT_TRUE(text(Is::Following).contains("3 个节点中的 2 个"));

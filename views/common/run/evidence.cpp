@@ -29,7 +29,7 @@ QString Evidence::sourceLocation(const trace::Trace& trace, EventId id)
     }
     auto text = QFileInfo(q(logged->file)).fileName();
     if (logged->line > 0) {
-        text = tr("%1, line %2").arg(text, Wording::count(logged->line));
+        text = tr("%1, line %2").arg(text, EventFormatter::count(logged->line));
     }
     if (logged->inferred) {
         return tr("inferred from %1").arg(text);
@@ -37,7 +37,7 @@ QString Evidence::sourceLocation(const trace::Trace& trace, EventId id)
     if (logged->moved == Duration{} || !trace::capabilitiesOf(trace.about()).seesTimes) {
         return text;
     }
-    const auto by = Wording::time(std::chrono::abs(logged->moved));
+    const auto by = EventFormatter::time(std::chrono::abs(logged->moved));
     return logged->moved > Duration{} ? tr("%1, drawn %2 later than its timestamp").arg(text, by)
                                       : tr("%1, drawn %2 earlier than its timestamp").arg(text, by);
 }

@@ -23,14 +23,14 @@ QString localTime(const trace::Trace& trace, Instant at)
 QString timeIn(const trace::Trace& trace, Instant at)
 {
     return trace::capabilitiesOf(trace.about()).seesTimes
-        ? Wording::at(at)
-        : Wording::tr("step %1").arg(Wording::count(render::stepAt(at)));
+        ? EventFormatter::at(at)
+        : EventFormatter::tr("step %1").arg(EventFormatter::count(render::stepAt(at)));
 }
 
 QString bothTimes(const trace::Trace& trace, Instant at)
 {
     const auto local = localTime(trace, at);
-    return local.isEmpty() ? timeIn(trace, at) : Wording::at(at) + QStringLiteral(" · ") + local;
+    return local.isEmpty() ? timeIn(trace, at) : EventFormatter::at(at) + QStringLiteral(" · ") + local;
 }
 
 } // namespace lightcone::common::run

@@ -25,7 +25,7 @@ void EpisodeWorker::ask(std::optional<Topic> topic)
     if (topic && m_asked.branch.trace) {
         m_asked.question =
             std::make_shared<Question>(Question{std::move(*topic), m_asked.branch.events});
-        Wording::translate(m_asked.question->words, m_asked.branch.trace->about().card.id);
+        EventFormatter::translate(m_asked.question->words, m_asked.branch.trace->about().card.id);
         m_worker.order(m_asked);
     }
 }

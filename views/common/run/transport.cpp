@@ -213,7 +213,7 @@ QString Transport::whyNotRequest() const
         return tr("This protocol accepts no client requests.");
     }
     const auto why = m_run.session().whyNot("request " + requests.front().sample);
-    return why ? Wording::protocolText(m_run.trace()->about(), *why) : QString();
+    return why ? EventFormatter::protocolText(m_run.trace()->about(), *why) : QString();
 }
 
 void Transport::playPause()

@@ -39,12 +39,12 @@ bool isMessage(Kind kind)
 
 } // namespace
 
-QString Wording::count(std::uint64_t number)
+QString EventFormatter::count(std::uint64_t number)
 {
     return QLocale().toString(static_cast<qulonglong>(number));
 }
 
-QString Wording::kind(Kind kind)
+QString EventFormatter::kind(Kind kind)
 {
     switch (kind) {
     case Kind::Start:
@@ -107,12 +107,12 @@ QString Wording::kind(Kind kind)
     return {};
 }
 
-QString Wording::protocolText(const trace::About& about, const std::string& text)
+QString EventFormatter::protocolText(const trace::About& about, const std::string& text)
 {
     return Glossary::text(about.card.id, text);
 }
 
-QString Wording::narration(const trace::About& about, const std::string& text)
+QString EventFormatter::narration(const trace::About& about, const std::string& text)
 {
     if (!Glossary::of(about.card.id)) {
         return q(text);
@@ -124,12 +124,12 @@ QString Wording::narration(const trace::About& about, const std::string& text)
     return reported;
 }
 
-void Wording::translate(render::Words& words, const std::string& protocol)
+void EventFormatter::translate(render::Words& words, const std::string& protocol)
 {
     words = render::Words::in(Glossary::of(protocol));
 }
 
-QString Wording::life(const trace::Trace& trace, const trace::NodeState& node, EventId now)
+QString EventFormatter::life(const trace::Trace& trace, const trace::NodeState& node, EventId now)
 {
     if (node.life == trace::Life::Up || node.life == trace::Life::Paused) {
         return life(node.life);
@@ -142,7 +142,7 @@ QString Wording::life(const trace::Trace& trace, const trace::NodeState& node, E
             : absenceWords(trace.about(), &trace, node.id, now, words).state);
 }
 
-QString Wording::life(trace::Life life)
+QString EventFormatter::life(trace::Life life)
 {
     switch (life) {
     case trace::Life::NotStarted:
@@ -157,7 +157,7 @@ QString Wording::life(trace::Life life)
     return {};
 }
 
-QString Wording::reason(const trace::Event& drop)
+QString EventFormatter::reason(const trace::Event& drop)
 {
     if (trace::isDeliveryUnknown(drop)) {
         return tr("delivery unknown");
@@ -183,7 +183,7 @@ QString Wording::reason(const trace::Event& drop)
     return {};
 }
 
-QString Wording::content(const trace::About& about, const trace::Event& event)
+QString EventFormatter::content(const trace::About& about, const trace::Event& event)
 {
     if (event.kind == Kind::Timer) {
         return event.tag < about.card.timers.size() ? protocolText(about, about.card.timers[event.tag])
@@ -209,7 +209,7 @@ QString Wording::content(const trace::About& about, const trace::Event& event)
     return q(words.content(*event.payload, about.names()));
 }
 
-QString Wording::words(const trace::Trace& trace, EventId id)
+QString EventFormatter::words(const trace::Trace& trace, EventId id)
 {
     render::Words words;
     translate(words, trace.about().card.id);
@@ -225,7 +225,7 @@ QString Wording::words(const trace::Trace& trace, EventId id)
     return parts.join(QStringLiteral(" · "));
 }
 
-QString Wording::sentence(const trace::Trace& trace, EventId id, bool plain)
+QString EventFormatter::sentence(const trace::Trace& trace, EventId id, bool plain)
 {
     if (!plain) {
         return sentenceIn(nullptr, trace, id);
@@ -235,7 +235,7 @@ QString Wording::sentence(const trace::Trace& trace, EventId id, bool plain)
     return sentenceIn(&words, trace, id);
 }
 
-QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trace, EventId id)
+QString EventFormatter::sentenceIn(const render::Words* words, const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
     const auto renamed = words != nullptr && words->staging
@@ -311,7 +311,7 @@ QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trac
     }
 }
 
-QString Wording::because(const trace::Trace& trace, EventId step)
+QString EventFormatter::because(const trace::Trace& trace, EventId step)
 {
     const auto& about = trace.about();
     const auto& event = trace[step];
@@ -344,7 +344,7 @@ QString Wording::because(const trace::Trace& trace, EventId step)
     }
 }
 
-describe::Tone Wording::toneOf(const node::PayloadPtr& payload)
+describe::Tone EventFormatter::toneOf(const node::PayloadPtr& payload)
 {
     if (!payload) {
         return describe::Tone::Neutral;

@@ -15,9 +15,9 @@ namespace lightcone::common::run {
 
 /// Texts for events, states and messages in the window's language. What a protocol says is
 /// translated by its Glossary. Messages, requests and lines of scenarios stay as people write them.
-class Wording
+class EventFormatter
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::Wording)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::EventFormatter)
 
 public:
     /// Translates the words of pictures, and what that protocol says in them.

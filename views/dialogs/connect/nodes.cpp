@@ -104,7 +104,7 @@ QStringList Nodes::notes() const
     if (trace::capabilitiesOf(about).proxiesLinks) {
         QStringList lines{common::run::SystemWords::cut(about)};
         for (const auto& remark : m_run.snapshot().remarks) { // it counts the other bytes
-            lines << common::run::Wording::protocolText(about, remark.text);
+            lines << common::run::EventFormatter::protocolText(about, remark.text);
         }
         return lines.size() > 1 ? lines : lines << tr("All traffic on the links was decoded.");
     }
@@ -117,7 +117,7 @@ QStringList Nodes::notes() const
     for (const auto& node : m_run.snapshot().nodes) {
         if (!node.why.empty() && lines.size() < maxReasons) {
             lines << tr("%1: %2").arg(q(node.id ? node.name : node.address),
-                                      common::run::Wording::protocolText(about, node.why));
+                                      common::run::EventFormatter::protocolText(about, node.why));
         }
     }
     return areLogs ? lines : lines << common::run::Evidence::whyFixed(trace);

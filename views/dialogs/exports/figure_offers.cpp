@@ -22,7 +22,7 @@ struct KeptRun
         , now(run.now())
         , scenario(scenarioOf(run))
     {
-        common::run::Wording::translate(words, trace->about().card.id);
+        common::run::EventFormatter::translate(words, trace->about().card.id);
     }
 
     [[nodiscard]] explain::episodes::Figures read(const Progress& progress) const

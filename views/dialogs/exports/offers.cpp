@@ -87,8 +87,8 @@ Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSou
     excerpt.tooLong = [&](std::size_t written, std::size_t maximum) {
         product.warning = Offers::tr("Exported, but the diagram has %1 characters, and %2 draws at "
                                      "most %3 by default. Try a shorter range or a filter.")
-                              .arg(common::run::Wording::count(written), choice.format.title,
-                                   common::run::Wording::count(maximum));
+                              .arg(common::run::EventFormatter::count(written), choice.format.title,
+                                   common::run::EventFormatter::count(maximum));
     };
     auto out = OutputFile::open(choice.path);
     const auto done = out ? out->finish(format.write(excerpt, out->stream())) : out.error();
@@ -163,7 +163,7 @@ Offer Offers::recording(Write write) const
     offer.prepare = [*this](const Choice&) {
         const auto size = tr("Nodes: %1 · Events: %2")
                               .arg(m_run.trace()->about().members.size())
-                              .arg(common::run::Wording::count(m_run.events()));
+                              .arg(common::run::EventFormatter::count(m_run.events()));
         return jobWith({.text = size.toStdString() + "\n\n" + scenarioOf(m_run)});
     };
     offer.write = std::move(write);

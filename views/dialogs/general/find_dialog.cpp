@@ -16,7 +16,7 @@
 
 namespace lightcone::dialogs::general {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 
 FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
@@ -26,7 +26,7 @@ FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& 
     , m_scenario(run.session().asScenario())
     , m_now(now)
     , m_question(new QLineEdit(this))
-    , m_fromNow(new QCheckBox(tr("Change nothing before %1").arg(Wording::at(now)), this))
+    , m_fromNow(new QCheckBox(tr("Change nothing before %1").arg(EventFormatter::at(now)), this))
     , m_bar(new QProgressBar(this))
     , m_outcome(
           new QLabel(tr("Your own faults and requests stay in every run that is tried."), this))
@@ -157,7 +157,7 @@ QString FindDialog::coverageText() const
         return tr("No such run exists within this budget up to %1: all states were explored (%2). "
                   "This assumes this seed's random choices, such as timeouts, and that messages "
                   "arrive immediately unless a fault delays them.")
-            .arg(Wording::at(coverage.until), Wording::count(coverage.states));
+            .arg(EventFormatter::at(coverage.until), EventFormatter::count(coverage.states));
     }
     auto text = tr("Nothing was found, but such a run may still exist.");
     if (coverage.deviations) {
@@ -168,13 +168,13 @@ QString FindDialog::coverageText() const
     if (m_findings->unfinished > 0) {
         text += u' '
             + tr("Runs stopped at the limit of %1 steps: %2.")
-                  .arg(Wording::count(search::find::maxStepsPerRun),
-                       Wording::count(m_findings->unfinished));
+                  .arg(EventFormatter::count(search::find::maxStepsPerRun),
+                       EventFormatter::count(m_findings->unfinished));
     }
     if (m_findings->unchecked > 0) {
         text += u' '
             + tr("Histories that could not be checked: %1.")
-                  .arg(Wording::count(m_findings->unchecked));
+                  .arg(EventFormatter::count(m_findings->unchecked));
     }
     if (coverage.lackedMemory) {
         text += u' ' + tr("There was not enough memory for more states.");
@@ -199,14 +199,14 @@ QStringList FindDialog::remarks() const
                      .arg(q(needs.mistake), added.join(QStringLiteral(", ")));
     }
     if (!needs.cannotAct.empty()) {
-        lines << Wording::protocolText(about, needs.cannotAct);
+        lines << EventFormatter::protocolText(about, needs.cannotAct);
     }
     for (const auto& fault : needs.missingFaults) {
         lines << tr("To trigger the injected bug %1, set the budget for “%2” to at least 1.")
                      .arg(q(needs.mistake), q(fault));
     }
     if (m_findings->unreached) {
-        lines << Wording::protocolText(about, m_findings->unreached->message);
+        lines << EventFormatter::protocolText(about, m_findings->unreached->message);
     }
     if (m_findings->repairedOwnFaults && m_findings->list.empty()) {
         lines << tr("Your own faults were repaired first.");
@@ -329,21 +329,21 @@ void FindDialog::finish()
         const auto& about = m_trace->about();
         verdict = violation.isInvariant
             ? tr("Found a run that violates “%1”: %2")
-                  .arg(Wording::protocolText(about, violation.what), Wording::protocolText(about, violation.how))
+                  .arg(EventFormatter::protocolText(about, violation.what), EventFormatter::protocolText(about, violation.how))
             : violation.anomaly() != search::find::Anomaly::None
-            ? tr("Found a run: %1").arg(Wording::protocolText(about, violation.how))
+            ? tr("Found a run: %1").arg(EventFormatter::protocolText(about, violation.how))
             : violation.afterRepairs
             ? tr("Found a run where the query still does not hold at %1.")
-                  .arg(Wording::at(violation.at))
-            : tr("Found a run where the query holds at %1.").arg(Wording::at(violation.at));
+                  .arg(EventFormatter::at(violation.at))
+            : tr("Found a run where the query holds at %1.").arg(EventFormatter::at(violation.at));
         m_watch->setEnabled(true);
         m_watch->setFocus();
     }
     m_outcome->setText((QStringList{verdict} + remarks()).join(u'\n') + u'\n'
                        + tr("Runs: %1 · steps: %2 · distinct states: %3")
-                             .arg(Wording::count(m_findings->runs),
-                                  Wording::count(m_findings->steps),
-                                  Wording::count(m_findings->states)));
+                             .arg(EventFormatter::count(m_findings->runs),
+                                  EventFormatter::count(m_findings->steps),
+                                  EventFormatter::count(m_findings->states)));
 }
 
 } // namespace lightcone::dialogs::general

@@ -25,7 +25,7 @@
 
 namespace lightcone::dialogs::general {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 using render::ColorRole;
 
@@ -413,9 +413,9 @@ void MappingDialog::showPreview()
     m_canvas->showStepsAround(shown);
     const auto& report = run->report;
     say(tr("Lines previewed: %1 · parsed: %2 · with protocol fields: %5 · nodes: %3 · messages: %4")
-            .arg(Wording::count(report.lines), Wording::count(report.lines - report.notUnderstood),
-                 Wording::count(run->trace->about().members.size()), Wording::count(arrows),
-                 Wording::count(report.withFacts.value_or(0))),
+            .arg(EventFormatter::count(report.lines), EventFormatter::count(report.lines - report.notUnderstood),
+                 EventFormatter::count(run->trace->about().members.size()), EventFormatter::count(arrows),
+                 EventFormatter::count(report.withFacts.value_or(0))),
         "muted");
 }
 

@@ -147,15 +147,15 @@ void UntilDialog::search(Search which)
                                                       : tr("There is no earlier match."));
         return;
     }
-    using common::run::Wording;
+    using common::run::EventFormatter;
     if (!m_found.take(trace, **found)) {
         return;
     }
     const auto place = tr("Event %1, at %2")
-                           .arg(Wording::count(m_found->value),
+                           .arg(EventFormatter::count(m_found->value),
                                 common::run::timeIn(*trace, (*trace)[*m_found].at));
     m_answer->setText(QStringLiteral("<a href=\"go\">%1</a> · %2")
-                          .arg(place, Wording::sentence(*trace, *m_found).toHtmlEscaped()));
+                          .arg(place, EventFormatter::sentence(*trace, *m_found).toHtmlEscaped()));
 }
 
 void UntilDialog::watch()

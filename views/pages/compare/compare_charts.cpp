@@ -16,7 +16,7 @@
 namespace lightcone::pages::compare {
 
 using analysis::metrics::Chart;
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 using panels::charts::Panel;
 using panels::charts::Topic;
@@ -218,7 +218,7 @@ void CompareCharts::showDifferences()
         others.push_back({tr("first different event"),
                           CompareWords::event(m_compared->run(0).trace(), *event),
                           CompareWords::event(m_compared->run(1).trace(), *event),
-                          QStringLiteral("#") + Wording::count(event->value)});
+                          QStringLiteral("#") + EventFormatter::count(event->value)});
     }
     addNodes(others);
     std::array totals{runs.sides[0].totals, runs.sides[1].totals};
@@ -245,7 +245,7 @@ void CompareCharts::addNodes(std::vector<DifferencesModel::Row>& rows) const
     for (const auto& diff : diffOf(*one, *other)) {
         const auto name = q(about.nameOf(diff.node));
         if (diff.one != diff.other) {
-            rows.push_back({name, Wording::life(diff.one), Wording::life(diff.other), {}});
+            rows.push_back({name, EventFormatter::life(diff.one), EventFormatter::life(diff.other), {}});
         }
         std::map<std::string, std::uint64_t> inside;
         for (const auto& change : diff.changes) {

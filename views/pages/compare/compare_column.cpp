@@ -17,7 +17,7 @@
 
 namespace lightcone::pages::compare {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 
 namespace {
@@ -60,7 +60,7 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
     setProperty("kind", "column");
     setFixedWidth(compareColumnWidth);
     for (std::size_t i = 0; i < 2; ++i) {
-        Wording::translate(m_words.at(i), m_compared->run(i).trace().about().card.id);
+        EventFormatter::translate(m_words.at(i), m_compared->run(i).trace().about().card.id);
     }
     auto* page = new QWidget(this);
     auto* texts = new QVBoxLayout(page);
@@ -142,7 +142,7 @@ void CompareColumn::addFigures()
     addSection(aligned.fork || m_compared->whatIf ? tr("%1 FROM THE FORK").arg(span)
                    : !aligned.overlap             ? tr("EACH RUN AS A WHOLE")
                    : aligned.before(0) || aligned.before(1)
-                   ? tr("FROM %1, FOR %2").arg(Wording::at(aligned.from), span)
+                   ? tr("FROM %1, FOR %2").arg(EventFormatter::at(aligned.from), span)
                    : tr("FIRST %1").arg(span));
     auto* grid = new QGridLayout;
     grid->setVerticalSpacing(Space::small);
@@ -151,7 +151,7 @@ void CompareColumn::addFigures()
     addFigure(*grid, {}, m_compared->names, 0);
     const auto count = [&](const QString& name, std::uint64_t one, std::uint64_t other,
                            Better good) {
-        addFigure(*grid, name, {Wording::count(one), Wording::count(other)},
+        addFigure(*grid, name, {EventFormatter::count(one), EventFormatter::count(other)},
                   good == Better::Neither
                       ? 0
                       : rating(static_cast<double>(one), static_cast<double>(other), good));
@@ -282,24 +282,24 @@ void CompareColumn::addEpisodes()
 void CompareColumn::addEpisode(const explain::episodes::Episode& episode, std::size_t side,
                                const char* group, const explain::episodes::Episode* inOther)
 {
-    const auto wording = explain::episodes::wordingOf(
+    const auto formatter = explain::episodes::formatEpisode(
         episode, m_compared->run(side).trace().about(), m_words.at(side));
     const auto time = instantText(episode.from, side);
     QStringList lines;
     if (inOther == nullptr) {
-        std::ranges::transform(wording.lines, std::back_inserter(lines), q);
+        std::ranges::transform(formatter.lines, std::back_inserter(lines), q);
     } else {
         const auto when = instantText(inOther->from, 1);
         const auto title =
-            explain::episodes::wordingOf(*inOther, m_compared->run(1).trace().about(), m_words[1])
+            explain::episodes::formatEpisode(*inOther, m_compared->run(1).trace().about(), m_words[1])
                 .title;
-        if (title != wording.title) {
+        if (title != formatter.title) {
             lines << tr("In “%1” at %2: %3").arg(m_compared->names[1], when, q(title));
         } else if (when != time) {
             lines << tr("In “%1” at %2.").arg(m_compared->names[1], when);
         }
     }
-    addEntry(wording.tone, q(wording.title), time, lines.join(QLatin1Char('\n')), episode.from)
+    addEntry(formatter.tone, q(formatter.title), time, lines.join(QLatin1Char('\n')), episode.from)
         ->setObjectName(group);
 }
 
@@ -313,12 +313,12 @@ void CompareColumn::addSkipped()
     const auto& skipped = m_compared->whatIf->skipped;
     for (const auto& act : std::span(skipped).first(std::min(skipped.size(), maxListed))) {
         addEntry(describe::Tone::Neutral, q(act.line), instantText(act.at, 0),
-                 Wording::protocolText(m_compared->run(0).trace().about(), act.why), act.at)
+                 EventFormatter::protocolText(m_compared->run(0).trace().about(), act.why), act.at)
             ->setObjectName("skipped");
     }
     if (skipped.size() > maxListed) {
         m_list->addWidget(
-            columnLabel(tr("and %1 more").arg(Wording::count(skipped.size() - maxListed)), "muted",
+            columnLabel(tr("and %1 more").arg(EventFormatter::count(skipped.size() - maxListed)), "muted",
                         m_results));
     }
 }

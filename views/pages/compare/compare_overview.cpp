@@ -24,7 +24,7 @@ CompareOverview::CompareOverview(const common::theme::Theme& theme, const Compar
 {
     const auto& aligned = compared.runs.aligned;
     const auto& about = compared.run(which).trace().about();
-    common::run::Wording::translate(m_options.words, about.card.id);
+    common::run::EventFormatter::translate(m_options.words, about.card.id);
     m_options.peer = m_peer.get();
     m_options.now = compared.run(which).end;
     m_options.fork = aligned.fork ? std::optional(aligned.from) : std::nullopt;

@@ -13,7 +13,7 @@
 /// The moment that both runs show: the controls, playing and stepping.
 namespace lightcone::pages::compare {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 
 namespace {
@@ -261,8 +261,8 @@ void ComparePage::refresh()
         side->overview().setMoment(m_moment);
     }
     m_status->setText(m_alignment == Align::Time
-                          ? tr("Both runs at %1").arg(Wording::at(m_moment))
-                          : tr("Both runs after event %1").arg(Wording::count(m_event.value)));
+                          ? tr("Both runs at %1").arg(EventFormatter::at(m_moment))
+                          : tr("Both runs after event %1").arg(EventFormatter::count(m_event.value)));
     m_column->setResultsShown(!m_lessonPacing || !isPlaying() || m_moment >= playbackEnd());
 }
 

@@ -6,7 +6,7 @@
 
 namespace lightcone::pages::compare {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 
 QString CompareWords::question(const scenario::parser::Act& omitted)
 {
@@ -36,7 +36,7 @@ QString CompareWords::question(const scenario::parser::Act& omitted)
 QString CompareWords::cluster(const session::Recording& recording)
 {
     const auto& about = recording.trace->about();
-    QStringList parts{Wording::protocolText(about, about.card.title),
+    QStringList parts{EventFormatter::protocolText(about, about.card.title),
                       tr("%n nodes", nullptr, static_cast<int>(about.members.size()))};
     if (session::realScenarioOf(recording)) {
         parts << tr("real");
@@ -72,10 +72,10 @@ QStringList CompareWords::remarks(const Compared& compared)
         const auto ended = aligned.endedAt.at(i);
         if (ended < aligned.to) {
             remarks << tr("“%1” ended at %2, so its simulation was extended to %3.")
-                           .arg(compared.names.at(i), Wording::at(ended), Wording::at(aligned.to));
+                           .arg(compared.names.at(i), EventFormatter::at(ended), EventFormatter::at(aligned.to));
         } else if (ended > aligned.to) {
             remarks << tr("“%1” cannot be extended beyond %2, so the rest of “%3” is left out.")
-                           .arg(compared.names.at(1 - i), Wording::at(aligned.to),
+                           .arg(compared.names.at(1 - i), EventFormatter::at(aligned.to),
                                 compared.names.at(i));
         }
     }
@@ -93,14 +93,14 @@ QString CompareWords::violationText(const Compared& compared, std::size_t side)
     const auto& first = broken.front();
     QStringList lines{
         tr("Violated invariant: %1. %2 (%3)")
-            .arg(Wording::protocolText(about, first.card.name), Wording::protocolText(about, first.card.text),
+            .arg(EventFormatter::protocolText(about, first.card.name), EventFormatter::protocolText(about, first.card.text),
                  q(first.card.source)),
         tr("What happened at %1: %2")
-            .arg(Wording::at(trace[first.recorded].at), Wording::protocolText(about, first.verdict.text))};
+            .arg(EventFormatter::at(trace[first.recorded].at), EventFormatter::protocolText(about, first.verdict.text))};
     // Later violations are only named. Their descriptions would fill the column.
     QStringList later;
     for (std::size_t i = 1; i < broken.size(); ++i) {
-        later << Wording::protocolText(about, broken[i].card.name);
+        later << EventFormatter::protocolText(about, broken[i].card.name);
     }
     if (!later.isEmpty()) {
         lines << tr("Violated later: %1").arg(later.join(QStringLiteral(", ")));
@@ -112,7 +112,7 @@ QString CompareWords::event(const trace::Trace& trace, EventId id)
 {
     return id.value > trace.size()
         ? tr("no further event")
-        : Wording::at(trace[id].at) + QLatin1Char(' ') + Wording::sentence(trace, id);
+        : EventFormatter::at(trace[id].at) + QLatin1Char(' ') + EventFormatter::sentence(trace, id);
 }
 
 QString CompareWords::name(analysis::metrics::Divergence::Kind kind)
@@ -129,15 +129,15 @@ QString CompareWords::side(const Compared& compared, const analysis::metrics::Di
     const auto& run = compared.run(side);
     const auto& trace = run.trace();
     if (!id) {
-        return tr("has not happened by %1").arg(Wording::at(run.end));
+        return tr("has not happened by %1").arg(EventFormatter::at(run.end));
     }
     if (found.role.empty()) {
         return event(trace, id);
     }
     render::Words words;
-    Wording::translate(words, trace.about().card.id);
+    EventFormatter::translate(words, trace.about().card.id);
     return tr("%1 %2 becomes %3")
-        .arg(Wording::at(trace[id].at), q(trace.about().nameOf(trace[id].node)),
+        .arg(EventFormatter::at(trace[id].at), q(trace.about().nameOf(trace[id].node)),
              q(words.named(found.role)));
 }
 

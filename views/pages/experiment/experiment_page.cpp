@@ -303,8 +303,8 @@ void ExperimentPage::showTelling()
               !m_isRunning   ? q(reported.result)
                   : !m_results ? tr("Starting…")
                              : tr("%1 of %2 runs…")
-                                   .arg(common::run::Wording::count(m_results->outcome.done),
-                                        common::run::Wording::count(m_results->outcome.requested)));
+                                   .arg(common::run::EventFormatter::count(m_results->outcome.done),
+                                        common::run::EventFormatter::count(m_results->outcome.requested)));
     showIfAny(*m_remarks, remarks.join(u'\n'));
     showIfAny(*m_checks, isBroken ? QString() : q(reported.checks));
     showIfAny(*m_method, q(reported.method + "\n" + reported.assumptions).trimmed());

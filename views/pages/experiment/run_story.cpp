@@ -88,11 +88,11 @@ void RunOverview::tell(const explain::episodes::EpisodeLog& episodeLog)
         const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
         if ((episode.kind != explain::episodes::Kind::Start && !isPast)
             || episodeLog.episodes.size() == 1) {
-            const auto wording = explain::episodes::wordingOf(episode, m_trace->about(), words);
+            const auto formatter = explain::episodes::formatEpisode(episode, m_trace->about(), words);
             QStringList lines;
-            std::ranges::transform(wording.lines, std::back_inserter(lines), q);
-            parts << (lines.isEmpty() ? q(wording.title)
-                                      : tr("%1: %2").arg(q(wording.title), lines.join(u' ')));
+            std::ranges::transform(formatter.lines, std::back_inserter(lines), q);
+            parts << (lines.isEmpty() ? q(formatter.title)
+                                      : tr("%1: %2").arg(q(formatter.title), lines.join(u' ')));
         }
     }
     emit summaryReady(parts.join(QStringLiteral(" · ")));

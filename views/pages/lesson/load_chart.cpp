@@ -11,7 +11,7 @@
 
 namespace lightcone::pages::lesson {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Type;
 using render::ColorRole;
 using render::Typeface;
@@ -85,13 +85,13 @@ void LoadChart::refresh()
     // One bucket of a curve holds too few requests for a number.
     const auto span = std::min(captionSpan, seen.to - seen.from);
     const auto answers = analysis::metrics::latencyIn(*m_meter, {end - span, end});
-    m_span = tr("Measured over the last %1").arg(Wording::time(rounded(span)));
+    m_span = tr("Measured over the last %1").arg(EventFormatter::time(rounded(span)));
     const auto cut = analysis::metrics::Cut::of(seen, buckets);
     const auto latency =
         analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Latency, cut);
     if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {
         m_curves.push_back(
-            {tr("p99 latency: %1").arg(Wording::time(rounded(answers.quantile(0.99)))),
+            {tr("p99 latency: %1").arg(EventFormatter::time(rounded(answers.quantile(0.99)))),
              slowest->values, ColorRole::Cursor});
     }
     const auto throughput =
@@ -101,7 +101,7 @@ void LoadChart::refresh()
             static_cast<double>(answers.count()) / std::chrono::duration<double>(span).count();
         m_curves.push_back(
             {tr("Responses per second: %1")
-                 .arg(Wording::count(static_cast<std::uint64_t>(std::llround(rate)))),
+                 .arg(EventFormatter::count(static_cast<std::uint64_t>(std::llround(rate)))),
              done->values, ColorRole::Calm});
     }
     QStringList words;

@@ -10,7 +10,7 @@
 
 namespace lightcone::pages::lesson {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 
 namespace {
 
@@ -135,7 +135,7 @@ Panel::Page Panel::page() const
         // The timeline has words that a lesson with a stage may not have used yet.
         page.more += link(QStringLiteral("event"),
                           tr("Show the deciding event: %1")
-                              .arg(Wording::sentence(*m_run.trace(), stop->at, true)));
+                              .arg(EventFormatter::sentence(*m_run.trace(), stop->at, true)));
     }
     return page;
 }

@@ -83,7 +83,7 @@ QString Player::translated(const std::string& text) const
 render::Words Player::pictureWords() const
 {
     render::Words words;
-    common::run::Wording::translate(words,
+    common::run::EventFormatter::translate(words,
                                     m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return words.staged(m_run.staging());
 }

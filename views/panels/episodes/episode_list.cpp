@@ -48,7 +48,7 @@ void presentEntry(EpisodeRow& row, const explain::incidents::Outline::Entry& ent
                   const trace::Trace& trace, const render::Words& words)
 {
     if (const auto* episode = std::get_if<explain::episodes::Episode>(&entry)) {
-        auto [title, lines, tone] = explain::episodes::wordingOf(*episode, trace.about(), words);
+        auto [title, lines, tone] = explain::episodes::formatEpisode(*episode, trace.about(), words);
         return row.present({std::move(title), tone, std::move(lines)},
                            timeOfRow(trace, episode->from));
     }
@@ -325,7 +325,7 @@ void EpisodeList::refresh()
     const auto& trace = m_run.trace();
     const auto story = m_shown->episodeLog = m_run.episodeLog();
     render::Words words;
-    common::run::Wording::translate(words, trace ? trace->about().card.id : std::string());
+    common::run::EventFormatter::translate(words, trace ? trace->about().card.id : std::string());
     const auto before = std::exchange(m_shown->entries,
                                       story ? m_run.outline()->entries
                                             : std::vector<explain::incidents::Outline::Entry>());

@@ -15,7 +15,7 @@
 
 namespace lightcone::panels::events {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using render::ColorRole;
 using trace::Kind;
 
@@ -56,7 +56,7 @@ ColorRole colorRoleOf(const trace::Trace& trace, EventId id)
     case Kind::Act:
         return ColorRole::Cursor;
     default: {
-        const auto color = render::colorOf(Wording::toneOf(event.payload));
+        const auto color = render::colorOf(EventFormatter::toneOf(event.payload));
         return color == ColorRole::Muted ? ColorRole::Text : color;
     }
     }
@@ -197,13 +197,13 @@ QString EventModel::cell(EventId id, int column) const
     const auto& about = trace.about();
     switch (column) {
     case Number:
-        return Wording::count(id.value);
+        return EventFormatter::count(id.value);
     case Time:
         return common::run::bothTimes(trace, event.at);
     case Node:
         return event.node ? q(about.nameOf(event.node)) : QString();
     case Kind:
-        return Wording::kind(event.kind);
+        return EventFormatter::kind(event.kind);
     case Peer: {
         if (!event.peer) {
             return {};
@@ -214,21 +214,21 @@ QString EventModel::cell(EventId id, int column) const
         return arrow + q(about.nameOf(event.peer));
     }
     case Content: {
-        auto text = Wording::content(about, event);
-        if (const auto words = Wording::words(trace, id); words.startsWith(text)) {
+        auto text = EventFormatter::content(about, event);
+        if (const auto words = EventFormatter::words(trace, id); words.startsWith(text)) {
             text = words;
         } else if (!words.isEmpty()) {
             text = words + QStringLiteral(" · ") + text;
         }
         if (event.kind == Kind::Drop) {
-            text += QStringLiteral(" · ") + Wording::reason(event);
+            text += QStringLiteral(" · ") + EventFormatter::reason(event);
         }
         return text;
     }
     default:
         return !event.cause                    ? QString()
-            : trace::isCauseGuessed(trace, id) ? Wording::count(event.cause.value) + u'?'
-                                               : Wording::count(event.cause.value);
+            : trace::isCauseGuessed(trace, id) ? EventFormatter::count(event.cause.value) + u'?'
+                                               : EventFormatter::count(event.cause.value);
     }
 }
 
@@ -237,7 +237,7 @@ QString EventModel::brief(EventId id) const
     const auto& trace = *m_run.trace();
     const auto kind = trace[id].kind;
     if (kind == Kind::Send || kind == Kind::Deliver) {
-        return cell(id, Peer) + QStringLiteral("  ") + Wording::words(trace, id);
+        return cell(id, Peer) + QStringLiteral("  ") + EventFormatter::words(trace, id);
     }
     QStringList parts{kind == Kind::Note ? QString() : cell(id, Kind), cell(id, Peer),
                       cell(id, Content)};

@@ -11,7 +11,7 @@
 
 namespace lightcone::panels::events {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 
 Events::Events(const common::theme::Theme& theme, common::theme::Cursor& cursor,
@@ -79,7 +79,7 @@ void Events::follow()
 
 void Events::showProgress()
 {
-    const auto rows = Wording::count(static_cast<std::uint64_t>(m_model.rowCount()));
+    const auto rows = EventFormatter::count(static_cast<std::uint64_t>(m_model.rowCount()));
     m_count->setText(
         m_model.filter().isEmpty()
             ? tr("%Ln events", nullptr, m_model.rowCount())

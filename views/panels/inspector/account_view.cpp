@@ -73,7 +73,7 @@ void AccountView::order()
     *m_ordered = requested;
     m_rest.start();
     Order made{topic, m_run.trace(), m_run.states(), requested.second};
-    common::run::Wording::translate(made.words, made.trace->about().card.id);
+    common::run::EventFormatter::translate(made.words, made.trace->about().card.id);
     m_worker.order(std::move(made));
 }
 

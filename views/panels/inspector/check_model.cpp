@@ -11,7 +11,7 @@
 
 namespace lightcone::panels::inspector {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using render::ColorRole;
 
 CheckModel::CheckModel(const common::theme::Theme& theme, common::run::RunView& run,
@@ -39,16 +39,16 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
     for (const auto& check : m_run.snapshot().checks) {
         const auto& about = m_run.trace()->about();
         Row row;
-        row.name = Wording::protocolText(about, check.card.name);
+        row.name = EventFormatter::protocolText(about, check.card.name);
         if (!row.name.isEmpty()) {
             row.name[0] = row.name[0].toUpper();
         }
         row.text =
-            Wording::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
+            EventFormatter::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
         row.state = stateOf(check);
         row.at = check.recorded;
         row.examined = check.verdict.examined();
-        row.how = Wording::protocolText(about, check.verdict.text);
+        row.how = EventFormatter::protocolText(about, check.verdict.text);
         rows.push_back(std::move(row));
         addFindings(rows, check.verdict.isBroken() ? check.recorded : EventId());
     }
@@ -78,7 +78,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         rows.push_back(std::move(row));
     }
     for (const auto& remark : m_run.snapshot().remarks) {
-        const auto text = Wording::protocolText(m_run.trace()->about(), remark.text);
+        const auto text = EventFormatter::protocolText(m_run.trace()->about(), remark.text);
         rows.push_back({text,
                         remark.line == 0 ? text : tr("Line %1: %2").arg(remark.line).arg(text),
                         State::Remark,
@@ -103,7 +103,7 @@ void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
             : describe::Value{};
         const auto* text = message.exists() ? message.find("text") : nullptr;
         if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
-            const auto how = Wording::protocolText(trace.about(), text->asText());
+            const auto how = EventFormatter::protocolText(trace.about(), text->asText());
             rows.push_back(
                 {how.simplified(), how, State::Finding, anomaly ? id : event.cause, {}, false, id});
         }
@@ -128,7 +128,7 @@ CheckModel::Row CheckModel::linearizable(const session::Linearizability& lineari
                                                     linearizability.pending || (verdict.isVacuous() && m_run.can().grow)});
     row.at = verdict.event;
     row.examined = verdict.examined();
-    row.how = Wording::protocolText(m_run.trace()->about(), verdict.text);
+    row.how = EventFormatter::protocolText(m_run.trace()->about(), verdict.text);
     return row;
 }
 
@@ -205,23 +205,23 @@ QString CheckModel::outcome(const Row& row) const
 {
     switch (row.state) {
     case State::Holds:
-        return row.expectation && row.at ? tr("held at event %1").arg(Wording::count(row.at.value))
+        return row.expectation && row.at ? tr("held at event %1").arg(EventFormatter::count(row.at.value))
                                          : tr("holds");
     case State::Broken:
-        return row.at ? tr("violated at event %1").arg(Wording::count(row.at.value))
+        return row.at ? tr("violated at event %1").arg(EventFormatter::count(row.at.value))
                       : tr("violated");
     case State::NotChecked:
         // A log lacks its evidence from the beginning.
         return !row.at || row.expectation
                 || (m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines)
             ? tr("not checked")
-            : tr("not checked from event %1").arg(Wording::count(row.at.value));
+            : tr("not checked from event %1").arg(EventFormatter::count(row.at.value));
     case State::Suspect:
-        return row.at ? tr("suspect at event %1").arg(Wording::count(row.at.value)) : tr("suspect");
+        return row.at ? tr("suspect at event %1").arg(EventFormatter::count(row.at.value)) : tr("suspect");
     case State::Ahead:
         return tr("not yet checked");
     case State::Finding:
-        return tr("event %1").arg(Wording::count(row.at.value));
+        return tr("event %1").arg(EventFormatter::count(row.at.value));
     case State::Remark:
         return tr("remark");
     case State::GaveUp:
@@ -256,7 +256,7 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
     case TextRole:
         if (row.state == State::Holds && row.examined > 0) {
             return row.text + QStringLiteral("\n\n")
-                + tr("Times checked: %1").arg(Wording::count(row.examined));
+                + tr("Times checked: %1").arg(EventFormatter::count(row.examined));
         }
         return row.how.isEmpty() ? row.text : row.how + QStringLiteral("\n\n") + row.text;
     case Qt::ForegroundRole:

@@ -8,7 +8,7 @@
 
 namespace lightcone::panels::inspector {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using render::ColorRole;
 
 FlightModel::FlightModel(const common::theme::Theme& theme, common::run::RunView& run,
@@ -127,7 +127,7 @@ QString FlightModel::whenText(const Next& next) const
     if (next.cut) {
         return tr("will be lost: the link is cut");
     }
-    return next.due > m_now ? tr("in %1").arg(Wording::time(next.due - m_now)) : tr("now");
+    return next.due > m_now ? tr("in %1").arg(EventFormatter::time(next.due - m_now)) : tr("now");
 }
 
 int FlightModel::rowCount(const QModelIndex& parent) const
@@ -151,7 +151,7 @@ QVariant FlightModel::data(const QModelIndex& index, int role) const
         switch (index.column()) {
         case What:
             if (!next.timer.empty()) {
-                return tr("%1 timer").arg(Wording::protocolText(m_run.trace()->about(), next.timer));
+                return tr("%1 timer").arg(EventFormatter::protocolText(m_run.trace()->about(), next.timer));
             }
             return next.payload ? QString::fromStdString(
                        describe::brief(next.payload->describe(), m_run.trace()->about().names()))
@@ -172,7 +172,7 @@ QVariant FlightModel::data(const QModelIndex& index, int role) const
             return m_theme.colour(next.cut ? ColorRole::Bad : next.held ? ColorRole::Cursor : ColorRole::Muted);
         }
         if (index.column() == What) {
-            return m_theme.colour(next.timer.empty() ? render::colorOf(Wording::toneOf(next.payload))
+            return m_theme.colour(next.timer.empty() ? render::colorOf(EventFormatter::toneOf(next.payload))
                                                      : ColorRole::Cursor);
         }
         return {};

@@ -23,7 +23,7 @@
 
 namespace lightcone::panels::inspector {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 using common::theme::Type;
 using render::ColorRole;
@@ -38,7 +38,7 @@ constexpr qsizetype longestCause = 240; ///< in characters; the tooltip has the 
 QString roleOf(const trace::About& about, const trace::NodeState& node)
 {
     render::Words words;
-    Wording::translate(words, about.card.id);
+    EventFormatter::translate(words, about.card.id);
     return q(render::roleOf(about, node, words).name);
 }
 
@@ -357,7 +357,7 @@ void Inspector::refreshHeader()
         }
     }
     if (node.life != trace::Life::Up) {
-        role = Wording::life(*m_run.trace(), node, m_run.state()->event);
+        role = EventFormatter::life(*m_run.trace(), node, m_run.state()->event);
     }
     m_role->setText(role);
     const auto color = node.life == trace::Life::Crashed ? ColorRole::Bad : ColorRole::Strong;
@@ -380,7 +380,7 @@ void Inspector::refreshHeader()
     }
     const auto reason = stopped ? stoppedAt(trace, node, m_run.state()->event) : last;
     const auto data = m_theme.font(Typeface::Data, Type::small);
-    const auto because = reason ? Wording::because(trace, reason) : QString();
+    const auto because = reason ? EventFormatter::because(trace, reason) : QString();
     // A program's state and its end are only known to come after the step.
     const bool guessed = stopped ? reason && trace::isCauseGuessed(trace, reason)
                                  : !trace::capabilitiesOf(about).seesCauses;
@@ -399,12 +399,12 @@ void Inspector::refreshHeader()
     if (stopped) {
         m_stale->setText(since == Duration{}
                              ? tr("at the cursor")
-                             : tr("%1 before the cursor").arg(Wording::time(since)));
+                             : tr("%1 before the cursor").arg(EventFormatter::time(since)));
         return;
     }
     m_stale->setText(since == Duration{}
                          ? tr("last step: at the cursor")
-                         : tr("last step: %1 before the cursor").arg(Wording::time(since)));
+                         : tr("last step: %1 before the cursor").arg(EventFormatter::time(since)));
 }
 
 void Inspector::refreshFields()
@@ -458,20 +458,20 @@ void Inspector::refreshNext()
         }
         const bool cut = linkIsCut(state, flight.from, flight.to);
         const auto brief = flight.message.value <= m_run.events()
-            ? Wording::words(*m_run.trace(), flight.message)
+            ? EventFormatter::words(*m_run.trace(), flight.message)
             : QString();
         const auto what =
             tr("%1 %2 → %3").arg(brief, q(about.nameOf(flight.from)), q(about.nameOf(flight.to)));
         const auto when = flight.held ? tr("held")
             : cut                     ? tr("cut")
-            : flight.due >= state.now ? tr("in %1").arg(Wording::time(flight.due - state.now))
+            : flight.due >= state.now ? tr("in %1").arg(EventFormatter::time(flight.due - state.now))
                                       : tr("now");
         const auto number = std::to_string(flight.message.value);
         const auto deed = [this](std::string line) {
             return [this, line = std::move(line)] { m_run.act(line, m_cursor.event()); };
         };
         const auto hint = atEnd ? QString() : tr("Starts a new branch at the cursor.");
-        m_next[used]->show(cut ? ColorRole::Bad : render::colorOf(Wording::toneOf(flight.payload)), what,
+        m_next[used]->show(cut ? ColorRole::Bad : render::colorOf(EventFormatter::toneOf(flight.payload)), what,
                            when,
                            {{tr("Deliver"), hint, deed("deliver #" + number)},
                             {tr("Drop"), hint, deed("drop #" + number)}});
@@ -504,9 +504,9 @@ void Inspector::refreshTimers()
             line += " about=" + std::to_string(timer.about);
         }
         const auto when = timer.due >= state.now
-            ? tr("in %1").arg(Wording::time(timer.due - state.now))
+            ? tr("in %1").arg(EventFormatter::time(timer.due - state.now))
             : tr("due");
-        m_timers[used]->show(ColorRole::Cursor, Wording::protocolText(m_run.trace()->about(), timer.name), when,
+        m_timers[used]->show(ColorRole::Cursor, EventFormatter::protocolText(m_run.trace()->about(), timer.name), when,
                              {{tr("Fire now"), tr("Fires the timer at once."),
                                [this, line] { m_run.act(line, m_cursor.event()); }}});
         ++used;
@@ -543,18 +543,18 @@ void Inspector::refreshSafety()
         }
         const auto& check = checks[i];
         const auto& about = m_run.trace()->about();
-        auto name = Wording::protocolText(about, check.card.name);
+        auto name = EventFormatter::protocolText(about, check.card.name);
         if (!name.isEmpty()) {
             name[0] = name[0].toUpper();
         }
         const auto at = check.recorded;
         const auto why = check.verdict.text;
         const auto text =
-            Wording::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
+            EventFormatter::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
         m_safety[i]->show(
-            name, why.empty() ? text : Wording::protocolText(about, why) + QStringLiteral("\n\n") + text,
+            name, why.empty() ? text : EventFormatter::protocolText(about, why) + QStringLiteral("\n\n") + text,
             CheckModel::stateOf(check),
-            at ? tr("event %1").arg(Wording::count(at.value)) : QString());
+            at ? tr("event %1").arg(EventFormatter::count(at.value)) : QString());
     }
     m_safetyTitle->setVisible(!checks.empty());
 }

@@ -14,7 +14,7 @@
 namespace lightcone::panels::logs {
 
 using analysis::checkers::VerdictStatus;
-using common::run::Wording;
+using common::run::EventFormatter;
 using render::ColorRole;
 
 namespace {
@@ -141,7 +141,7 @@ QString Findings::linkTo(EventId event) const
     const auto& trace = *m_run.trace();
     const auto place = common::run::Evidence::sourceLocation(trace, event);
     return link(QStringLiteral("event:%1").arg(event.value),
-                place.isEmpty() ? tr("event %1").arg(Wording::count(event.value)) : place);
+                place.isEmpty() ? tr("event %1").arg(EventFormatter::count(event.value)) : place);
 }
 
 QString Findings::inked(ColorRole color, const QString& text) const
@@ -165,7 +165,7 @@ QString Findings::translatedText(const std::string& text) const
             folder.chop(1);
         }
     }
-    auto shown = Wording::protocolText(m_run.trace()->about(), text);
+    auto shown = EventFormatter::protocolText(m_run.trace()->about(), text);
     return folder.size() > 1 ? shown.remove(folder) : shown;
 }
 
@@ -176,13 +176,13 @@ QString Findings::source() const
                     .arg(translatedText(report.format));
     if (report.withFacts && report.withTimeAndNode) {
         read = tr("%1, %2 with protocol fields, %3 with a time and a node")
-                   .arg(read, Wording::count(*report.withFacts),
-                        Wording::count(*report.withTimeAndNode));
+                   .arg(read, EventFormatter::count(*report.withFacts),
+                        EventFormatter::count(*report.withTimeAndNode));
     }
     QStringList parts{inked(ColorRole::Muted, read)};
     if (report.notUnderstood > 0) {
         parts << link(QStringLiteral("unread:"),
-                      tr("%1 not parsed").arg(Wording::count(report.notUnderstood)));
+                      tr("%1 not parsed").arg(EventFormatter::count(report.notUnderstood)));
     }
     if (m_offersMapping) {
         parts << link(QStringLiteral("mapping:"), tr("change the mapping"));
@@ -260,7 +260,7 @@ QString Findings::topics() const
         const auto& topic = m_topics[i];
         const auto entry = link(QStringLiteral("topic:%1").arg(i), q(topic))
             + inked(ColorRole::Muted,
-                    QChar::Nbsp + Wording::count(m_digester.digest()->topics.at(topic)));
+                    QChar::Nbsp + EventFormatter::count(m_digester.digest()->topics.at(topic)));
         links << (std::ranges::count(m_chosen, topic) == 0
                       ? entry
                       : QStringLiteral("<b style=\"background:%1\">✓&nbsp;%2</b>")
@@ -276,7 +276,7 @@ QString Findings::corrections() const
     const auto& report = m_digester.digest()->report;
     QStringList lines;
     for (const auto& each : report.corrections) {
-        const auto shift = Wording::time(std::chrono::abs(each.shift));
+        const auto shift = EventFormatter::time(std::chrono::abs(each.shift));
         if (each.shift != Duration{}) {
             lines << (each.shift > Duration{}
                           ? tr("%1: all timestamps are shifted %2 later.").arg(q(each.node), shift)
@@ -286,7 +286,7 @@ QString Findings::corrections() const
         if (each.events > 0) {
             lines << tr("%1: %Ln events are moved by up to %2 to keep causal order.", nullptr,
                         static_cast<int>(each.events))
-                         .arg(q(each.node), Wording::time(each.most));
+                         .arg(q(each.node), EventFormatter::time(each.most));
         }
     }
     if (const auto rest = lines.size() - static_cast<qsizetype>(maxClocksListed); rest > 0) {

@@ -15,7 +15,7 @@
 
 namespace lightcone::panels::logs {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 using render::ColorRole;
 
@@ -127,7 +127,7 @@ LogLines::LogLines(const common::theme::Theme& theme, common::run::RunView& run,
             const auto& line = digest->report.unread[static_cast<std::size_t>(row)];
             m_location->setText(
                 tr("%1, line %2, could not be parsed")
-                    .arg(QFileInfo(q(line.file)).fileName(), Wording::count(line.line)));
+                    .arg(QFileInfo(q(line.file)).fileName(), EventFormatter::count(line.line)));
             showLine(line.file, line.line);
         }
     });
@@ -148,7 +148,7 @@ void LogLines::restart()
     m_text->clear();
     m_location->clear();
     m_unreadButton->setChecked(false);
-    m_unreadButton->setText(tr("Not parsed: %1").arg(Wording::count(unread)));
+    m_unreadButton->setText(tr("Not parsed: %1").arg(EventFormatter::count(unread)));
     m_unreadButton->setVisible(unread > 0);
     const auto font = m_theme.font(render::Typeface::Data, common::theme::Type::small);
     m_text->setFont(font);
@@ -215,7 +215,7 @@ void LogLines::listUnread()
     }
     if (report.notUnderstood > report.unread.size()) {
         auto* rest = new QListWidgetItem(
-            tr("and %1 more").arg(Wording::count(report.notUnderstood - report.unread.size())),
+            tr("and %1 more").arg(EventFormatter::count(report.notUnderstood - report.unread.size())),
             m_unread);
         rest->setFlags(Qt::NoItemFlags);
     }

@@ -9,7 +9,7 @@
 namespace lightcone::panels::operations {
 
 using analysis::metrics::RequestRow;
-using common::run::Wording;
+using common::run::EventFormatter;
 
 namespace {
 
@@ -85,7 +85,7 @@ void OperationModel::take(std::shared_ptr<const Table> table)
         beginResetModel();
         m_table = std::move(table);
         if (m_table->trace) {
-            Wording::translate(m_words, m_table->trace->about().card.id);
+            EventFormatter::translate(m_words, m_table->trace->about().card.id);
         }
         endResetModel();
     }
@@ -167,9 +167,9 @@ QString OperationModel::textOf(const RequestRow& row, int column) const
     case Name:
         return q(analysis::requests::nameOf(row.request.id, about));
     case Request:
-        return Wording::content(about, (*m_table->trace)[row.request.begin]);
+        return EventFormatter::content(about, (*m_table->trace)[row.request.begin]);
     case Latency:
-        return Wording::time(row.latency);
+        return EventFormatter::time(row.latency);
     case Outcome:
         return outcomeOf(row);
     case Cause:
@@ -177,12 +177,12 @@ QString OperationModel::textOf(const RequestRow& row, int column) const
     case Node:
         return row.node() ? q(about.nameOf(row.node())) : QString();
     case Tries:
-        return Wording::count(row.request.tries);
+        return EventFormatter::count(row.request.tries);
     case Begin:
-        return Wording::at(row.request.submittedAt);
+        return EventFormatter::at(row.request.submittedAt);
     default:
         return latencyPartOf(row, column) == Duration::zero() ? QString()
-                                                        : Wording::time(latencyPartOf(row, column));
+                                                        : EventFormatter::time(latencyPartOf(row, column));
     }
 }
 

@@ -158,8 +158,8 @@ void Operations::showRows()
     const auto& rows = m_model.rows();
     m_count->setText(m_model.total() == 0 ? tr("No requests yet")
                                           : tr("%1 of %2")
-                                                .arg(common::run::Wording::count(rows.size()),
-                                                     common::run::Wording::count(m_model.total())));
+                                                .arg(common::run::EventFormatter::count(rows.size()),
+                                                     common::run::EventFormatter::count(m_model.total())));
     showError(common::run::errorMessage(fail(m_model.problem())));
     fitColumns();
     markSelected();

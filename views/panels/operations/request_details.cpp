@@ -132,7 +132,7 @@ QString RequestDetails::link(const QString& target, const QString& text, ColorRo
         .arg(target, m_theme.colour(color).name(), text.toHtmlEscaped());
 }
 
-QString RequestDetails::htmlOf(const explain::episodes::RequestWording::Part& part) const
+QString RequestDetails::htmlOf(const explain::episodes::RequestText::Part& part) const
 {
     auto html = q(part.text).toHtmlEscaped();
     for (const auto& each : part.links) {
@@ -149,7 +149,7 @@ QString RequestDetails::segmentsHtml() const
     QString rows;
     for (std::size_t i = 0; i < m_request->segmentGroups.size(); ++i) {
         const auto& stage = m_request->segmentGroups[i];
-        const auto& part = m_wording.segmentGroups[i];
+        const auto& part = m_requestText.segmentGroups[i];
         const double shade = now >= stage.from && now < stage.to ? 0.12 : 0;
         rows += QStringLiteral("<tr bgcolor=\"%1\"><td align=right style=\"white-space:nowrap\">%2"
                                "</td><td width=\"100%\">%3</td></tr>")
@@ -165,14 +165,14 @@ QString RequestDetails::offersHtml() const
 {
     QStringList lines;
     if (m_request->nextAlike) {
-        lines << link(QStringLiteral("alike"), q(m_wording.alike));
+        lines << link(QStringLiteral("alike"), q(m_requestText.alike));
     }
     if (const auto act = m_request->faults.empty() ? EventId{} : m_request->faults.front().second.act;
         act && m_canUndo(act)) {
         lines << link(QStringLiteral("whatIf:%1").arg(act.value),
                       m_request->faults.size() == 1
                           ? tr("Rerun without this fault")
-                          : tr("Rerun without “%1”").arg(q(m_wording.mainFault)));
+                          : tr("Rerun without “%1”").arg(q(m_requestText.mainFault)));
     }
     lines << link(QStringLiteral("copy"), tr("Copy as a picture"))
             + QStringLiteral("&nbsp; · &nbsp;")
@@ -185,16 +185,16 @@ void RequestDetails::read()
     m_request = m_run.selection().request();
     if (m_request) {
         render::Words words;
-        common::run::Wording::translate(words, m_run.trace()->about().card.id);
-        m_wording = explain::episodes::wordingOf(*m_request, *m_run.trace(), words);
-        m_title->setText(q(m_wording.title));
+        common::run::EventFormatter::translate(words, m_run.trace()->about().card.id);
+        m_requestText = explain::episodes::formatRequest(*m_request, *m_run.trace(), words);
+        m_title->setText(q(m_requestText.title));
         m_head->setText(QStringLiteral("<div style=\"color:%1\"><big><b>%2</b></big></div>"
                                        "<div style=\"margin:3px 0\">%3</div>"
                                        "<div style=\"color:%4\">%5</div>")
-                            .arg(m_theme.colour(m_wording.color).name(),
-                                 q(m_wording.outcome).toHtmlEscaped(), htmlOf(m_wording.failure),
+                            .arg(m_theme.colour(m_requestText.color).name(),
+                                 q(m_requestText.outcome).toHtmlEscaped(), htmlOf(m_requestText.failure),
                                  m_theme.colour(ColorRole::Muted).name(),
-                                 q(m_wording.remarks).toHtmlEscaped()));
+                                 q(m_requestText.remarks).toHtmlEscaped()));
         m_offers->setText(offersHtml());
     }
     present();

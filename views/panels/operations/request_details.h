@@ -39,7 +39,7 @@ private:
     void follow(const QString& link);
     [[nodiscard]] QString link(const QString& target, const QString& text,
                                render::ColorRole color = render::ColorRole::Calm) const;
-    [[nodiscard]] QString htmlOf(const explain::episodes::RequestWording::Part& part) const;
+    [[nodiscard]] QString htmlOf(const explain::episodes::RequestText::Part& part) const;
     [[nodiscard]] QString segmentsHtml() const;
     [[nodiscard]] QString offersHtml() const;
 
@@ -48,7 +48,7 @@ private:
     QWidget& m_others;
     std::function<bool(EventId)> m_canUndo;
     common::run::Selection::RequestPtr m_request; ///< of m_wording
-    explain::episodes::RequestWording m_wording;
+    explain::episodes::RequestText m_requestText;
     QToolButton* m_back;
     QScrollArea* m_scroll;
     QLabel* m_title;

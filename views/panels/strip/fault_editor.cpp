@@ -140,7 +140,7 @@ bool FaultEditor::begin(const render::ActBar& bar)
     m_job->bar = m_bar;
     m_job->cursor = m_run.cursor().instant();
     m_job->followsEnd = m_run.cursor().followsEnd();
-    common::run::Wording::translate(m_job->words, m_run.trace()->about().card.id);
+    common::run::EventFormatter::translate(m_job->words, m_run.trace()->about().card.id);
     m_draft = original();
     m_state = State::Editing;
     emit began();
@@ -271,7 +271,7 @@ QString FaultEditor::branchName() const
     return (!m_bar.act              ? tr("added at %1")
                 : m_draft.isDeleted ? tr("deleted at %1")
                                     : tr("edited at %1"))
-        .arg(common::run::Wording::at(m_draft.from));
+        .arg(common::run::EventFormatter::at(m_draft.from));
 }
 
 } // namespace lightcone::panels::strip

@@ -100,7 +100,7 @@ void FaultStrip::refresh()
     Order order;
     if (m_run.trace() && isVisible()) {
         const auto& about = m_run.trace()->about();
-        common::run::Wording::translate(order.words, about.card.id);
+        common::run::EventFormatter::translate(order.words, about.card.id);
         const render::Scale room{.width = static_cast<double>(width()),
                                  .gutter = m_run.trace() == m_input.trace
                                      ? m_input.scale.gutter
@@ -321,14 +321,14 @@ QString FaultStrip::editLabel() const
     if (m_editor->isActive()) {
         // These are the times that the figures belong to.
         const auto& draft = result && !percent ? result->draft : m_editor->draft();
-        const auto from = common::run::Wording::at(draft.from);
-        parts << (draft.to ? from + QStringLiteral(" – ") + common::run::Wording::at(*draft.to)
+        const auto from = common::run::EventFormatter::at(draft.from);
+        parts << (draft.to ? from + QStringLiteral(" – ") + common::run::EventFormatter::at(*draft.to)
                            : tr("from %1").arg(from));
     }
     if (percent) {
         parts << tr("simulating, %1 %").arg(*percent);
     } else if (result && !result->error.empty() && m_run.trace()) {
-        parts << common::run::Wording::protocolText(m_run.trace()->about(), result->error);
+        parts << common::run::EventFormatter::protocolText(m_run.trace()->about(), result->error);
     } else if (result) {
         parts << (result->costChange.empty() ? tr("same impact") : q(result->costChange));
         if (const auto skipped = result->edited.skipped.size(); skipped > 0) {

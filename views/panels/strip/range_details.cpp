@@ -63,7 +63,7 @@ void RangeDetails::refresh()
     if (shows && isVisible() && range != m_shown->range) {
         *m_shown = {range, std::nullopt};
         Order order{m_run.trace(), EventId(m_run.events()), m_run.now(), *range};
-        common::run::Wording::translate(order.words, m_run.trace()->about().card.id);
+        common::run::EventFormatter::translate(order.words, m_run.trace()->about().card.id);
         m_worker.order(std::move(order));
         // The text of a quick result replaces the old one without a flicker.
         QTimer::singleShot(100, this, [this, range] {
@@ -112,7 +112,7 @@ void RangeDetails::showText()
     }
     const auto& about = m_run.trace()->about();
     render::Words words;
-    common::run::Wording::translate(words, about.card.id);
+    common::run::EventFormatter::translate(words, about.card.id);
     if (summary->groups.empty()) {
         m_text->setText(tr("There are no requests in this range."));
         return;
@@ -138,13 +138,13 @@ QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
                              const render::Words& words) const
 {
     const auto& about = m_run.trace()->about();
-    const auto count = QStringLiteral("<b>%1</b>").arg(common::run::Wording::count(group.count));
+    const auto count = QStringLiteral("<b>%1</b>").arg(common::run::EventFormatter::count(group.count));
     const auto heading = group.label.empty()
         ? tr("%1 neither slow nor failed").arg(count)
         : tr("%1 like this: %2").arg(count, q(group.label).toHtmlEscaped());
     QStringList details;
     if (group.errors > 0) {
-        details << tr("%1 unsuccessful").arg(common::run::Wording::count(group.errors));
+        details << tr("%1 unsuccessful").arg(common::run::EventFormatter::count(group.errors));
     }
     if (const auto median = explain::episodes::durationText(group.median, about, words);
         !median.empty()) {

@@ -159,7 +159,7 @@ bool SequenceDiagramView::viewportEvent(QEvent* event)
     const auto id = subjectAt(help->pos()).event;
     QToolTip::showText(help->globalPos(),
                        m_run.has(id)
-                           ? plainTip(common::run::Wording::sentence(*m_run.trace(), id, true))
+                           ? plainTip(common::run::EventFormatter::sentence(*m_run.trace(), id, true))
                            : QString(),
                        this);
     return true;

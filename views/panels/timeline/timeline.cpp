@@ -535,7 +535,7 @@ void Timeline::showCounts()
     }
     if (shown->found) {
         text = tr("%1 of %Ln events", nullptr, static_cast<int>(shown->events))
-                   .arg(common::run::Wording::count(shown->matches));
+                   .arg(common::run::EventFormatter::count(shown->matches));
         if (shown->checked < shown->events) {
             text += QStringLiteral(" · ")
                 + tr("searching, %1 %")
@@ -547,7 +547,7 @@ void Timeline::showCounts()
         }
     }
     render::Words words;
-    common::run::Wording::translate(words);
+    common::run::EventFormatter::translate(words);
     if (const auto key = render::keyOfGuesses(shown->drawing, m_run.trace()->about(), words);
         !key.empty()) {
         text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);

@@ -42,7 +42,7 @@ void Legend::arrange()
         return;
     }
     auto translated = words();
-    common::run::Wording::translate(translated.terms, m_about->card.id);
+    common::run::EventFormatter::translate(translated.terms, m_about->card.id);
     translated.terms = translated.terms.staged(m_staging);
     m_entries = render::legend(*m_about, translated, *m_measure);
     QStringList texts;

@@ -19,7 +19,7 @@
 
 namespace lightcone::panels::topology {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using render::Subject;
 
 using NodeGroup = lessons::MenuGroup::Kind;
@@ -40,7 +40,7 @@ void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
     action->setData(QString::fromStdString(line));
     if (const auto reason = m_run.whyNot(line, m_cursor.event())) {
         action->setEnabled(false);
-        action->setToolTip(plainTip(Wording::protocolText(m_run.trace()->about(), *reason)));
+        action->setToolTip(plainTip(EventFormatter::protocolText(m_run.trace()->about(), *reason)));
     } else {
         action->setToolTip(plainTip(q(line)));
     }
@@ -116,7 +116,7 @@ QString Topology::tipOf(const trace::Region& region) const
     for (std::size_t i = 0; i < std::min(all.size(), region.latencies.size()); ++i) {
         if (&all[i] != &region) {
             lines
-                << tr("%1 to %2, one way").arg(Wording::time(region.latencies[i]), q(all[i].name));
+                << tr("%1 to %2, one way").arg(EventFormatter::time(region.latencies[i]), q(all[i].name));
         }
     }
     return plainTip(lines.join(u'\n'));
@@ -337,22 +337,22 @@ QString Topology::describe(const Subject& subject) const
             return text;
         }
         if (!isClient(subject.node)) {
-            text += QStringLiteral(" · ") + Wording::life(trace, *node, m_run.state()->event);
+            text += QStringLiteral(" · ") + EventFormatter::life(trace, *node, m_run.state()->event);
         }
         if (const auto age = common::run::SystemWords::ageOf(*node)) {
             text += QStringLiteral("<br>")
                 + (*age == Duration{} ? tr("polled just now")
-                                      : tr("polled %1 ago").arg(Wording::time(*age)));
+                                      : tr("polled %1 ago").arg(EventFormatter::time(*age)));
         }
         for (const auto& timer : node->timers) {
             text += QStringLiteral("<br>")
                 + tr("timer %1 at %2")
-                      .arg(Wording::protocolText(trace.about(), timer.name).toHtmlEscaped(),
-                           Wording::at(timer.due));
+                      .arg(EventFormatter::protocolText(trace.about(), timer.name).toHtmlEscaped(),
+                           EventFormatter::at(timer.due));
         }
         if (!node->disk.empty()) {
             text += QStringLiteral("<br>")
-                + tr("disk: %1").arg(Wording::protocolText(trace.about(), node->disk).toHtmlEscaped());
+                + tr("disk: %1").arg(EventFormatter::protocolText(trace.about(), node->disk).toHtmlEscaped());
         }
         if (node->unsyncedWrites > 0) {
             text += QStringLiteral("<br>")
@@ -372,7 +372,7 @@ QString Topology::describe(const Subject& subject) const
         if (!subject.event || subject.event.value > m_run.events()) {
             return {};
         }
-        auto text = Wording::sentence(trace, subject.event).toHtmlEscaped();
+        auto text = EventFormatter::sentence(trace, subject.event).toHtmlEscaped();
         const auto& event = trace[subject.event];
         if (event.payload) {
             auto value = QString::fromStdString(
@@ -386,7 +386,7 @@ QString Topology::describe(const Subject& subject) const
             if (flight.message == subject.event) {
                 text += QStringLiteral("<br>")
                     + (flight.held ? tr("held by a message rule")
-                                   : tr("arrives %1").arg(Wording::at(flight.due)));
+                                   : tr("arrives %1").arg(EventFormatter::at(flight.due)));
             }
         }
         return text;

@@ -33,7 +33,7 @@
 
 namespace lightcone::panels::topology {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using render::Subject;
 
 namespace {
@@ -154,7 +154,7 @@ render::TopologyOptions Topology::options() const
     options.silentNodes = common::run::silentNodes(m_run);
     options.scale = m_scale;
     options.zoom = m_zoom;
-    Wording::translate(options.words,
+    EventFormatter::translate(options.words,
                        m_run.trace() ? m_run.trace()->about().card.id : std::string());
     options.words = options.words.staged(m_run.staging());
     options.gauges = m_run.staged().gauges();
@@ -566,7 +566,7 @@ void Topology::keyPressEvent(QKeyEvent* event)
             const auto line = "crash " + name(node);
             if (const auto reason = m_run.whyNot(line, m_cursor.event())) {
                 QToolTip::showText(mapToGlobal(rect().center()),
-                                   Wording::protocolText(m_run.trace()->about(), *reason), this);
+                                   EventFormatter::protocolText(m_run.trace()->about(), *reason), this);
             } else {
                 act(line);
             }

@@ -45,7 +45,7 @@ void BranchCommands::fork()
     const auto suggested = tr("what if %1").arg(m_shared.run.snapshot().branches.size());
     const auto name = QInputDialog::getText(
         &m_window, tr("Fork here"),
-        tr("Name of the new branch after event %1:").arg(common::run::Wording::count(at.value)),
+        tr("Name of the new branch after event %1:").arg(common::run::EventFormatter::count(at.value)),
         QLineEdit::Normal, suggested, &accepted);
     if (accepted) {
         if (name != suggested) {

@@ -19,7 +19,7 @@
 
 namespace lightcone::window {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using session::RunSoFar;
 
 namespace {
@@ -81,7 +81,7 @@ QString sentenceOfMistake(const trace::About& about, const QString& mistake)
 {
     const auto& cards = about.card.mistakes;
     const auto card = std::ranges::find(cards, mistake.toStdString(), &node::MistakeCard::name);
-    return card == cards.end() ? mistake : Wording::protocolText(about, card->text);
+    return card == cards.end() ? mistake : EventFormatter::protocolText(about, card->text);
 }
 
 } // namespace
@@ -174,7 +174,7 @@ pages::compare::ComparePage* CompareCommands::breakRule(const node::RuleCard& ru
                                        : session::scenarioTextOf(lesson.toStdString());
     return showMistake(
         mistake,
-        lesson.isEmpty() ? Wording::protocolText(trace->about(), rule.text) : m_files.titleOf(lesson),
+        lesson.isEmpty() ? EventFormatter::protocolText(trace->about(), rule.text) : m_files.titleOf(lesson),
         [&](const Progress& progress) {
             return text ? runsWithMistake(*text, mistake.toStdString(), progress) : text.error();
         });
@@ -280,7 +280,7 @@ CompareCommands::compareWith(const pages::compare::CompareChoice::Choice& choice
     if (!compared.runs.aligned.sameProtocol()) {
         for (std::size_t i = 0; i < 2; ++i) {
             const auto& about = compared.run(i).trace().about();
-            names.at(i) = Wording::protocolText(about, about.card.title);
+            names.at(i) = EventFormatter::protocolText(about, about.card.title);
         }
     } else if (choice.path == path && !choice.settings.isEmpty()) {
         compared.heading = names[0];

@@ -37,7 +37,7 @@ pages::experiment::Context experimentContext(const WindowContext& shared,
         shared.theme,
         modules::loaded<search::experiment::Module>(),
         {phrasesOfExperiments(shared.services), {}, QLocale().bcp47Name().toStdString()}};
-    common::run::Wording::translate(context.say.protocol, protocol);
+    common::run::EventFormatter::translate(context.say.protocol, protocol);
     return context;
 }
 

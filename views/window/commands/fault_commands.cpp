@@ -180,7 +180,7 @@ void FaultCommands::tellUndone()
     const auto events = tr("%Ln events", nullptr, static_cast<int>(count));
     emit undone(lost > 0 ? tr("Undid your last action, %1 and %2 of your notes. Redo restores "
                               "them, unless you perform another action first.")
-                               .arg(events, common::run::Wording::count(lost))
+                               .arg(events, common::run::EventFormatter::count(lost))
                     : count == 1
                     ? tr("Undid your last action. Redo restores it.")
                     : tr("Undid your last action and %1. Redo restores them.").arg(events));

@@ -71,7 +71,7 @@ void NavigationCommands::askGoTo()
     const int event = QInputDialog::getInt(
         &m_window, tr("Go to event"),
         tr("Event number (1 to %1):")
-            .arg(common::run::Wording::count(static_cast<std::uint64_t>(maxEvent))),
+            .arg(common::run::EventFormatter::count(static_cast<std::uint64_t>(maxEvent))),
         std::max(now, 1), 1, std::max(maxEvent, 1), 1, &accepted);
     if (accepted) {
         m_shared.transport.goTo(EventId(static_cast<std::uint64_t>(event)));

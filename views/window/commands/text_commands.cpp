@@ -41,7 +41,7 @@ void TextCommands::copy()
     }
     QGuiApplication::clipboard()->setText(q(session::openingAt(*scenario, *run.trace(), here)));
     emit m_files.statusReported(tr("Copied. Edit ▸ Open from clipboard opens this run at event %1.")
-                          .arg(common::run::Wording::count(here.value)));
+                          .arg(common::run::EventFormatter::count(here.value)));
 }
 
 void TextCommands::paste()

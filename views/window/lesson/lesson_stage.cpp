@@ -152,7 +152,7 @@ void LessonStage::setPath(const QString& path)
     Translation translation(path, QLocale().name());
     translation.leaveOthersTo([&run = m_shared.run](const QString& text) {
         return run.trace()
-            ? common::run::Wording::narration(run.trace()->about(), text.toStdString())
+            ? common::run::EventFormatter::narration(run.trace()->about(), text.toStdString())
             : text;
     });
     m_shared.run.staged().setTranslate([translation](const std::string& text) {
@@ -279,7 +279,7 @@ void LessonStage::positionSkipLabel()
         return;
     }
     m_skipped->setText(
-        tr("%1 later").arg(common::run::Wording::time(pages::lesson::rounded(*skipped))));
+        tr("%1 later").arg(common::run::EventFormatter::time(pages::lesson::rounded(*skipped))));
     m_skipped->adjustSize();
     const auto picture = m_topology.geometry();
     m_skipped->move(picture.center().x() - m_skipped->width() / 2, picture.top() + Space::small);

@@ -158,7 +158,7 @@ void ClusterPanel::showCode(const node::RuleCard& rule)
         m_panels.notice().tell(tr("The source code of this rule is not on this machine."));
         return;
     }
-    (new panels::inspector::CodeDialog(m_shared.theme, common::run::Wording::protocolText(about, rule.text),
+    (new panels::inspector::CodeDialog(m_shared.theme, common::run::EventFormatter::protocolText(about, rule.text),
                                        std::move(places), &m_window))
         ->show();
 }

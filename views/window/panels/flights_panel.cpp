@@ -36,7 +36,7 @@ void FlightsPanel::refreshTab()
 {
     const int messages = m_shared.transport.isPlaying() ? 0 : m_view->model().messages();
     m_stage.setTitle(PanelId::Flights,
-                     messages > 0 ? tr("In flight %1").arg(common::run::Wording::count(messages))
+                     messages > 0 ? tr("In flight %1").arg(common::run::EventFormatter::count(messages))
                                   : tr("In flight"));
 }
 

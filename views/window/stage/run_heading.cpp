@@ -12,7 +12,7 @@
 
 namespace lightcone::window {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using common::theme::Space;
 
 RunHeading::RunHeading(common::run::RunView& run, QList<QAction*> commands, QWidget* parent)
@@ -57,7 +57,7 @@ QString RunHeading::title() const
         : m_run.isRecorded() && !hasSeed                 ? tr("trace")
                                                          : tr("seed %1").arg(about.seed);
     return tr("%1 · %n nodes · %2", nullptr, static_cast<int>(about.members.size()))
-        .arg(Wording::protocolText(about, about.card.title), origin);
+        .arg(EventFormatter::protocolText(about, about.card.title), origin);
 }
 
 void RunHeading::refresh()

@@ -18,7 +18,7 @@
 
 namespace lightcone::window {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 
 namespace {
 
@@ -123,7 +123,7 @@ void RunStatus::refresh()
     m_position->setText(
         common::run::bothTimes(*run.trace(), m_shared.cursor.instant()) + QStringLiteral(" · ")
         + tr("event %1 of %2")
-              .arg(Wording::count(m_shared.cursor.event().value), Wording::count(run.events())));
+              .arg(EventFormatter::count(m_shared.cursor.event().value), EventFormatter::count(run.events())));
     m_origin->setText(originText());
     m_position->setToolTip(m_position->text() + u'\n' + m_origin->text());
 }
@@ -149,8 +149,8 @@ void RunStatus::showActivity()
                             : playing && !snapshot.running  ? tr("Replaying recorded events")
                             : snapshot.question             ? tr("Waiting for your answer")
                             : alarms > 0
-                            ? tr("%1 · alarms: %2").arg(Wording::status(snapshot)).arg(alarms)
-                            : Wording::status(snapshot));
+                            ? tr("%1 · alarms: %2").arg(EventFormatter::status(snapshot)).arg(alarms)
+                            : EventFormatter::status(snapshot));
     pages::lesson::setStyled(
         *m_activity, "tone",
         QString::fromLatin1(alarms > 0 || (playing && reachesNone) ? "bad"

@@ -72,8 +72,8 @@ QString SelectionPath::labelOf(common::run::Selection::Level level) const
     case Level::Episode: {
         constexpr int maxWidth = 220;
         render::Words words;
-        common::run::Wording::translate(words, about.card.id);
-        return fontMetrics().elidedText(q(wordingOf(*selection.episode(), about, words).title),
+        common::run::EventFormatter::translate(words, about.card.id);
+        return fontMetrics().elidedText(q(formatEpisode(*selection.episode(), about, words).title),
                                         Qt::ElideRight, maxWidth);
     }
     case Level::Request:
@@ -81,7 +81,7 @@ QString SelectionPath::labelOf(common::run::Selection::Level level) const
     case Level::Step:
         break;
     }
-    return tr("event %1").arg(common::run::Wording::count(m_run.cursor().event().value));
+    return tr("event %1").arg(common::run::EventFormatter::count(m_run.cursor().event().value));
 }
 
 void SelectionPath::refresh()

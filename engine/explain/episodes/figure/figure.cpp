@@ -73,23 +73,23 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
 
 Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, const render::Words& words)
 {
-    const auto wording = wordingOf(story, trace, words);
-    Figure figure{wording.title,
-                  {{wording.outcome, {}, wording.color}, {wording.remarks}},
+    const auto formatter = formatRequest(story, trace, words);
+    Figure figure{formatter.title,
+                  {{formatter.outcome, {}, formatter.color}, {formatter.remarks}},
                   render::sequenceDiagramOf(trace, story.diagramEvents, words)};
     std::set<EventId> linked;
-    const auto add = [&](RequestWording::Part part, render::ColorRole color) {
+    const auto add = [&](RequestText::Part part, render::ColorRole color) {
         for (const auto& link : part.links) {
             part.text += linked.insert(link.event).second ? " (" + link.text + ")" : "";
         }
         figure.lines.push_back({part.text, part.time, color});
     };
     addFaultsOfProtocol(figure.diagram, story, trace, words);
-    add(wording.failure, render::ColorRole::Text);
-    for (std::size_t i = 0; i < wording.segmentGroups.size(); ++i) {
-        add(wording.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
+    add(formatter.failure, render::ColorRole::Text);
+    for (std::size_t i = 0; i < formatter.segmentGroups.size(); ++i) {
+        add(formatter.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
     }
-    figure.lines.push_back({wording.alike});
+    figure.lines.push_back({formatter.alike});
     return withKeyOfGuesses(std::move(figure), words);
 }
 
@@ -99,13 +99,13 @@ Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace
     const auto& about = trace.about();
     const auto pick = witnessOf(episode, trace);
     const auto witness = pick ? finder.explainRequest(*pick, now) : nullptr;
-    const auto wording = wordingOf(episode, about, words);
+    const auto formatter = formatEpisode(episode, about, words);
     const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
-    Figure figure{wording.title + (when.empty() ? "" : " · " + when),
+    Figure figure{formatter.title + (when.empty() ? "" : " · " + when),
                   {},
                   render::sequenceDiagramOf(
                       trace, sequenceEventsOf(episode, witness.get(), trace, finder.size()), words)};
-    for (const auto& line : wording.lines) {
+    for (const auto& line : formatter.lines) {
         figure.lines.push_back({line});
     }
     if (witness) {

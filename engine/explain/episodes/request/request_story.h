@@ -65,7 +65,7 @@ Result<RequestExplanation> explainRequest(const trace::TracePtr&, std::string_vi
 
 render::ColorRole colorOf(const SegmentGroup&);
 
-struct RequestWording
+struct RequestText
 {
     struct Link
     {
@@ -92,6 +92,6 @@ struct RequestWording
     [[nodiscard]] std::vector<std::string> lines() const;
 };
 
-RequestWording wordingOf(const RequestExplanation&, const trace::Trace&, const render::Words&);
+RequestText formatRequest(const RequestExplanation&, const trace::Trace&, const render::Words&);
 
 } // namespace lightcone::explain::episodes

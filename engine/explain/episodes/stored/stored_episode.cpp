@@ -44,13 +44,13 @@ node::PayloadPtr payloadOf(const LoggedEpisode& logged, const trace::About& abou
                                  describe::shapeOf<trace::Logged>(), describe::Facet::Detail});
         return std::make_shared<const describe::Shape>(std::move(record));
     }();
-    auto wording = wordingOf(episodeOfLines(logged), about, {});
-    for (const auto& sentence : wording.lines) {
-        wording.title += "\n" + sentence;
+    auto formatter = formatEpisode(episodeOfLines(logged), about, {});
+    for (const auto& sentence : formatter.lines) {
+        formatter.title += "\n" + sentence;
     }
     Bytes bytes;
     ByteWriter writer(bytes);
-    describe::encode(wording.title, writer);
+    describe::encode(formatter.title, writer);
     describe::encode(logged, writer);
     describe::encode(line, writer);
     return node::recordedPayload(shape, std::move(bytes)).value();

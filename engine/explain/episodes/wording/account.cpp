@@ -68,9 +68,9 @@ std::vector<Episode> effectsOf(const Episode& episode)
 
 } // namespace
 
-Wording wordingOf(const Episode& episode, const trace::About& about, const render::Words& words)
+EpisodeText formatEpisode(const Episode& episode, const trace::About& about, const render::Words& words)
 {
-    auto wording = Narrator(episode, about, words).alone();
+    auto formatter = Narrator(episode, about, words).alone();
     std::string cause; // of the gravest cost that has one
     std::vector<std::string> reactions;
     for (const auto& effect : effectsOf(episode)) {
@@ -78,14 +78,14 @@ Wording wordingOf(const Episode& episode, const trace::About& about, const rende
         const auto lines = narrator.under(episode);
         std::ranges::copy(
             lines,
-            std::back_inserter(isChange(effect) || isCost(effect) ? wording.lines : reactions));
+            std::back_inserter(isChange(effect) || isCost(effect) ? formatter.lines : reactions));
         cause = cause.empty() && isCost(effect) && !lines.empty() ? narrator.reason() : cause;
     }
     if (!cause.empty() && episode.reasons.empty()) {
-        wording.lines.push_back(std::move(cause));
+        formatter.lines.push_back(std::move(cause));
     }
-    std::ranges::move(reactions, std::back_inserter(wording.lines));
-    return wording;
+    std::ranges::move(reactions, std::back_inserter(formatter.lines));
+    return formatter;
 }
 
 } // namespace lightcone::explain::episodes

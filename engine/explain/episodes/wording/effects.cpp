@@ -9,7 +9,7 @@ namespace lightcone::explain::episodes {
 
 using describe::Tone;
 
-Wording Narrator::start() const
+EpisodeText Narrator::start() const
 {
     const auto source = trace::capabilitiesOf(m_about);
     if (m_episode.isWon) {
@@ -81,42 +81,42 @@ std::string Narrator::winTitle(bool isNested) const
     return say(hasEpoch ? "{node} took over in {epoch}" : "{node} took over");
 }
 
-Wording Narrator::election(bool isNested) const
+EpisodeText Narrator::election(bool isNested) const
 {
     const auto& episode = m_episode;
-    Wording wording{{}, {}, Tone::Busy};
+    EpisodeText text{{}, {}, Tone::Busy};
     if (is(Type::Rival)) {
         return {say("{node} leads in {epoch}, and so does {former}"), {}, Tone::Bad};
     }
     if (is(Type::StepDown)) {
-        wording.title =
+        text.title =
             say(episode.count > 1 ? "{node} stepped down {count} times" : "{node} stepped down");
     } else if (is(Type::Unwon)) {
         // Only a source that sees timers sees a repeated pre-vote.
         const auto source = trace::capabilitiesOf(m_about);
         const bool isCounted = episode.amount > 1 && source.seesEachState && source.seesCauses;
-        wording.title = say(isCounted && episode.isBound ? "{node} lost {amount} elections"
+        text.title = say(isCounted && episode.isBound ? "{node} lost {amount} elections"
                                 : isCounted && hasDuration()
                                 ? "{node} campaigned {amount} times in {duration}, and never won"
                                 : episode.open && hasDuration()
                                 ? "{node} campaigned for {duration} without winning"
                                 : "{node} campaigned without winning");
     } else {
-        wording = {winTitle(isNested), {}, Tone::Strong};
+        text = {winTitle(isNested), {}, Tone::Strong};
         if (episode.count > 1) {
-            wording.lines.push_back(say("The winners: {node}."));
+            text.lines.push_back(say("The winners: {node}."));
         } else if (!isNested && episode.former && episode.nodes != std::vector{episode.former}) {
-            wording.lines.push_back(say(
+            text.lines.push_back(say(
                 episode.epoch != 0 ? "{node} leads in {epoch}. The previous leader was {former}."
                                    : "The previous leader was {former}."));
         } else if (!isNested && episode.epoch != 0) {
-            wording.lines.push_back(say("{node} leads in {epoch}."));
+            text.lines.push_back(say("{node} leads in {epoch}."));
         }
     }
-    return wording;
+    return text;
 }
 
-Wording Narrator::outage() const
+EpisodeText Narrator::outage() const
 {
     using Why = Trigger::Kind;
     const auto& episode = m_episode;
@@ -130,20 +130,20 @@ Wording Narrator::outage() const
             : episode.open ? "No responses were seen for {time} so far"
                            : "No responses were seen for {time}";
     }
-    Wording wording{say(pattern, {{"time", time(episode.cost.unserved)}}), {}, Tone::Bad};
+    EpisodeText text{say(pattern, {{"time", time(episode.cost.unserved)}}), {}, Tone::Bad};
     const auto why = episode.trigger.kind;
     if (why == Why::NoQuorum || why == Why::NoLeader) {
-        wording.title =
+        text.title =
             say("{what}: {why}",
-                {{"what", wording.title},
+                {{"what", text.title},
                  {"why",
                   say(why == Why::NoQuorum ? "too few nodes were up and connected for a quorum"
                                            : "there was no leader")}});
     }
-    return wording;
+    return text;
 }
 
-Wording Narrator::requests() const
+EpisodeText Narrator::requests() const
 {
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
@@ -164,21 +164,21 @@ Wording Narrator::requests() const
         : is(Type::Overload)  ? "Requests arrive faster than they are served"
         : episode.amount == 1 ? "A request was queued for {time}"
                               : "Up to {amount} requests were queued, for up to {time}";
-    Wording wording{say(pattern, times), {}, Tone::Bad};
+    EpisodeText text{say(pattern, times), {}, Tone::Bad};
     if (is(Type::Overload)) {
-        wording.lines.push_back(say(episode.amount == 1
+        text.lines.push_back(say(episode.amount == 1
                                         ? "A request was queued for {time}"
                                         : "Up to {amount} requests were queued, for up to {time}",
                                     times));
-        wording.lines.back() = sentence(wording.lines.back());
+        text.lines.back() = sentence(text.lines.back());
     } else if (is(Type::Refused) && !episode.text.empty()) {
-        wording.lines.push_back(
+        text.lines.push_back(
             sentence(say(isSingle ? "The reason: {text}" : "The first reason: {text}")));
     }
-    return wording;
+    return text;
 }
 
-Wording Narrator::replica(bool isNested) const
+EpisodeText Narrator::replica(bool isNested) const
 {
     const auto& episode = m_episode;
     const auto amount = episode.amount;
@@ -216,10 +216,10 @@ Wording Narrator::replica(bool isNested) const
             Tone::Good};
 }
 
-Wording Narrator::lostWrite() const
+EpisodeText Narrator::lostWrite() const
 {
     const Placeholders first{{"text", m_episode.text}};
-    Wording wording{say(m_episode.text.empty() ? "Acknowledged writes are lost"
+    EpisodeText text{say(m_episode.text.empty() ? "Acknowledged writes are lost"
                             : m_episode.amount == 1
                             ? "An acknowledged write is lost: {text}"
                             : "{amount} acknowledged writes are lost, starting with {text}",
@@ -227,12 +227,12 @@ Wording Narrator::lostWrite() const
                     {},
                     Tone::Bad};
     if ((m_episode.text.empty() || m_episode.reasons.empty()) && !valueOf("remark").empty()) {
-        wording.lines.push_back(sentence(say("The check reports: {remark}")));
+        text.lines.push_back(sentence(say("The check reports: {remark}")));
     }
-    return wording;
+    return text;
 }
 
-Wording Narrator::ofProtocol() const
+EpisodeText Narrator::ofProtocol() const
 {
     const auto& episode = m_episode;
     const auto* row = rowNamed(m_about, episode.name());
@@ -264,20 +264,20 @@ Wording Narrator::ofProtocol() const
     const auto tone = meaningOf(*row, "tone");
     const auto many = meaningOf(*row, "many");
     const bool isMany = episode.count > 1 && !many.empty();
-    Wording wording{say(isMany ? many : meaningOf(*row, "title")),
+    EpisodeText text{say(isMany ? many : meaningOf(*row, "title")),
                     {},
                     episode.kind == Kind::Recovery || tone == "good"   ? Tone::Good
                         : episode.kind == Kind::Fault || tone == "bad" ? Tone::Bad
                                                                        : Tone::Busy};
     if (const auto line = say(meaningOf(*row, "reason")); !line.empty()) {
-        wording.lines.push_back(sentence(
+        text.lines.push_back(sentence(
             say(isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
     }
     if (!episode.keys.empty() && !meaningOf(*row, "locks").empty()) {
-        wording.lines.push_back(
+        text.lines.push_back(
             say("Meanwhile, {keys} stayed locked.", {{"keys", listed(episode.keys)}}));
     }
-    return wording;
+    return text;
 }
 
 std::string Narrator::band() const

@@ -12,7 +12,7 @@
 
 namespace lightcone::explain::episodes {
 
-Wording Narrator::fault() const
+EpisodeText Narrator::fault() const
 {
     if (is(Type::Request)) {
         return {
@@ -32,32 +32,32 @@ Wording Narrator::fault() const
                 {},
                 describe::Tone::Bad};
     }
-    auto wording = is(Type::Partition) || is(Type::Cut) ? cut()
+    auto formatter = is(Type::Partition) || is(Type::Cut) ? cut()
         : m_episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk, Type::Cpu, Type::Rule)
         ? condition()
-        : Wording{lifeTitle()};
+        : EpisodeText{lifeTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::silentNote
         && (is(Type::Silence) || is(Type::Crash) || is(Type::Pause))) {
-        wording.lines.push_back(is(Type::Silence) ? sentence(render::noteOf(
+        formatter.lines.push_back(is(Type::Silence) ? sentence(render::noteOf(
                                     m_about, isOne() ? m_episode.nodes.front() : NodeId{},
                                     m_episode.text, say("{text}")))
                                                   : say("From its log: {text}"));
     }
     if (!valueOf("within").empty()) {
-        wording.lines.push_back(say("The actual time may be up to {within} later."));
+        formatter.lines.push_back(say("The actual time may be up to {within} later."));
     }
     if (is(Type::Stop) && !m_episode.text.empty() && !trace::capabilitiesOf(m_about).readsLines) {
-        wording.lines.push_back(sentence(say("The reason: {text}")));
+        formatter.lines.push_back(sentence(say("The reason: {text}")));
     }
     if (const auto& healed = m_episode.healed; !healed.empty()) {
-        wording.lines.push_back(
+        formatter.lines.push_back(
             say(healed.size() == 1 ? "This also healed the link between {who}."
                                    : "This also healed {number} cut links.",
                 {{"who", names(std::array{healed.front().first, healed.front().second})},
                  {"number", render::grouped(healed.size())}}));
     }
-    wording.tone = describe::Tone::Bad;
-    return wording;
+    formatter.tone = describe::Tone::Bad;
+    return formatter;
 }
 
 std::string Narrator::lifeTitle() const
@@ -92,7 +92,7 @@ std::string Narrator::lifeTitle() const
                                      : "{node} went down");
 }
 
-Wording Narrator::cut() const
+EpisodeText Narrator::cut() const
 {
     const auto& groups = m_episode.groups;
     const bool byHand = m_episode.act && !m_episode.isOfNemesis;
@@ -141,20 +141,20 @@ std::string Narrator::ruleTitle() const
                {{"what", what}});
 }
 
-Wording Narrator::condition() const
+EpisodeText Narrator::condition() const
 {
     const auto& text = m_episode.text;
     const auto& groups = m_episode.groups;
     const Placeholders settings{{"text", text}};
     if (is(Type::Rule)) {
-        Wording wording{ruleTitle()};
+        EpisodeText episodeText{ruleTitle()};
         if (valueOf("limit") != "0") {
-            wording.lines.push_back(say("The rule applies to at most {limit} of these messages."));
+            episodeText.lines.push_back(say("The rule applies to at most {limit} of these messages."));
         }
         if (valueOf("chance") != "1") {
-            wording.lines.push_back(say("The rule applies with probability {chance}."));
+            episodeText.lines.push_back(say("The rule applies with probability {chance}."));
         }
-        return wording;
+        return episodeText;
     }
     if (is(Type::Cpu)) {
         return {say("{actor} slowed the CPU of {node}: {text}", settings)};
@@ -180,7 +180,7 @@ Wording Narrator::condition() const
                 settings)};
 }
 
-Wording Narrator::recovery() const
+EpisodeText Narrator::recovery() const
 {
     if (!valueOf("region").empty()) {
         return {say(is(Type::Heal) ? "The region {region} is connected again"
@@ -189,13 +189,13 @@ Wording Narrator::recovery() const
                 describe::Tone::Good};
     }
     if (is(Type::Removed)) {
-        Wording wording{say(isOne() ? "{node} was removed from the cluster"
+        EpisodeText text{say(isOne() ? "{node} was removed from the cluster"
                                     : "{node} were removed from the cluster")};
         if (valueOf("past") == "unknown") {
-            wording.lines.push_back(
+            text.lines.push_back(
                 say("The removal itself was not observed, so it may have happened earlier."));
         }
-        return wording;
+        return text;
     }
     const bool isWhole = m_episode.isWhole;
     const auto* pattern = is(Type::Restart) ? (isOne() ? "{node} is back" : "{node} are back")
@@ -216,15 +216,15 @@ Wording Narrator::recovery() const
                                                   : "{amount} message rules end";
     // A log can show a start without the end before it.
     const bool isBoot = is(Type::Restart) && trace::capabilitiesOf(m_about).readsLines;
-    Wording wording{say(isBoot ? "{node} restarted" : pattern), {}, describe::Tone::Good};
+    EpisodeText episodeText{say(isBoot ? "{node} restarted" : pattern), {}, describe::Tone::Good};
     if (valueOf("past") == "unknown") {
-        wording.lines.push_back(say("What {node} did before is not recorded, so earlier outages "
+        episodeText.lines.push_back(say("What {node} did before is not recorded, so earlier outages "
                                     "and leaders may be missing."));
     }
-    return wording;
+    return episodeText;
 }
 
-Wording Narrator::digest() const
+EpisodeText Narrator::digest() const
 {
     std::uint64_t faults = 0;
     std::uint64_t recoveries = 0;
@@ -232,17 +232,17 @@ Wording Narrator::digest() const
         faults += each.kind == Kind::Fault ? each.count : 0;
         recoveries += each.kind == Kind::Recovery ? each.count : 0;
     }
-    Wording wording{say(
+    EpisodeText text{say(
         hasDuration()
             ? language::plural(m_episode.count, "1 earlier episode, over {duration}",
                                "{count} earlier episodes, over {duration}")
             : language::plural(m_episode.count, "1 earlier episode", "{count} earlier episodes"))};
     if (faults + recoveries > 0) {
-        wording.lines.push_back(say(
+        text.lines.push_back(say(
             "Faults: {faults}. Recoveries: {recoveries}.",
             {{"faults", render::grouped(faults)}, {"recoveries", render::grouped(recoveries)}}));
     }
-    return wording;
+    return text;
 }
 
 } // namespace lightcone::explain::episodes

@@ -103,17 +103,17 @@ void Narrator::addLoggedFigures(std::vector<std::string>& lines) const
     }
 }
 
-Wording Narrator::ofLog() const
+EpisodeText Narrator::ofLog() const
 {
     using describe::Tone;
     const auto& logged = *m_episode.logged;
     const bool leads = logged.kind == LoggedKind::Elected || logged.kind == LoggedKind::Leads;
-    Wording wording{loggedTitle(),
+    EpisodeText text{loggedTitle(),
                     {},
                     leads                               ? Tone::Strong
                         : m_episode.kind == Kind::Fault ? Tone::Bad
                                                         : Tone::Busy};
-    auto& lines = wording.lines;
+    auto& lines = text.lines;
     if (m_episode.kind == Kind::Election && logged.kind != LoggedKind::Leads) {
         lines.push_back(loggedReason());
     }
@@ -143,7 +143,7 @@ Wording Narrator::ofLog() const
                         + ": “" + quote.text + "” (" + quote.place + ")");
     }
     addLoggedFigures(lines);
-    return wording;
+    return text;
 }
 
 } // namespace lightcone::explain::episodes

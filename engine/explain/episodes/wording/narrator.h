@@ -16,10 +16,10 @@ public:
     Narrator(const Episode&, const trace::About&, const render::Words&);
 
     /// Without its consequences and its causes.
-    [[nodiscard]] Wording formatWithoutCauses(bool isNested) const;
+    [[nodiscard]] EpisodeText formatWithoutCauses(bool isNested) const;
 
     /// Without its consequences.
-    [[nodiscard]] Wording alone() const;
+    [[nodiscard]] EpisodeText alone() const;
 
     /// Its lines under the title of another episode; of a cost, without reason().
     [[nodiscard]] std::vector<std::string> under(const Episode& parent) const;
@@ -49,7 +49,7 @@ public:
 
 private:
     // symptoms.cpp
-    [[nodiscard]] Wording ofSymptoms() const;
+    [[nodiscard]] EpisodeText ofSymptoms() const;
     [[nodiscard]] std::vector<std::string> textsOf(std::vector<trace::Symptom>,
                                                    std::size_t maximum) const;
 
@@ -60,29 +60,29 @@ private:
     [[nodiscard]] std::string timeByNodeText() const;
 
     // faults.cpp
-    [[nodiscard]] Wording fault() const;
-    [[nodiscard]] Wording recovery() const;
+    [[nodiscard]] EpisodeText fault() const;
+    [[nodiscard]] EpisodeText recovery() const;
     [[nodiscard]] std::string lifeTitle() const;
-    [[nodiscard]] Wording cut() const;
-    [[nodiscard]] Wording condition() const;
+    [[nodiscard]] EpisodeText cut() const;
+    [[nodiscard]] EpisodeText condition() const;
     [[nodiscard]] std::string ruleTitle() const;
-    [[nodiscard]] Wording digest() const;
+    [[nodiscard]] EpisodeText digest() const;
 
     // logs.cpp
-    [[nodiscard]] Wording ofLog() const;
+    [[nodiscard]] EpisodeText ofLog() const;
     [[nodiscard]] std::string loggedTitle() const;
     [[nodiscard]] std::string loggedReason() const;
     void addLoggedFigures(std::vector<std::string>& lines) const;
 
     // effects.cpp
-    [[nodiscard]] Wording start() const;
-    [[nodiscard]] Wording election(bool isNested) const;
+    [[nodiscard]] EpisodeText start() const;
+    [[nodiscard]] EpisodeText election(bool isNested) const;
     [[nodiscard]] std::string winTitle(bool isNested) const;
-    [[nodiscard]] Wording outage() const;
-    [[nodiscard]] Wording requests() const;
-    [[nodiscard]] Wording replica(bool isNested) const;
-    [[nodiscard]] Wording lostWrite() const;
-    [[nodiscard]] Wording ofProtocol() const;
+    [[nodiscard]] EpisodeText outage() const;
+    [[nodiscard]] EpisodeText requests() const;
+    [[nodiscard]] EpisodeText replica(bool isNested) const;
+    [[nodiscard]] EpisodeText lostWrite() const;
+    [[nodiscard]] EpisodeText ofProtocol() const;
     [[nodiscard]] std::string because() const;
 
     [[nodiscard]] std::string placeholderValue(std::string_view name, const Placeholders&) const;

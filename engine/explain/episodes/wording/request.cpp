@@ -31,10 +31,10 @@ public:
     {
     }
 
-    [[nodiscard]] RequestWording formatAll() const
+    [[nodiscard]] RequestText formatAll() const
     {
         using render::ColorRole;
-        RequestWording wording{analysis::requests::nameOf(m_request.id, m_about) + ": "
+        RequestText formatter{analysis::requests::nameOf(m_request.id, m_about) + ": "
                                    + render::labelOf(m_trace, m_request.begin, m_words).text,
                                outcome(),
                                m_explanation.wentWrong()      ? ColorRole::Bad
@@ -46,15 +46,15 @@ public:
             const auto why = clause(m_explanation.failure);
             // Why its client asked that node, and did not wait longer, is not known.
             const bool wasGivenUp = m_request.outcome == analysis::requests::Outcome::Unknown;
-            wording.failure = {
+            formatter.failure = {
                 {},
                 say(why.empty()      ? "The cause is not known."
                         : wasGivenUp ? "Meanwhile, {text}."
                                      : "The cause: {text}.",
                     {{"text", why}}),
                 linksTo(m_explanation.failure ? m_explanation.failure->faults : analysis::requests::Faults{})};
-            addSequel(wording.failure);
-            addRefusal(wording.failure);
+            addSequel(formatter.failure);
+            addRefusal(formatter.failure);
         }
         analysis::requests::Faults linked;
         for (const auto& stage : m_explanation.segmentGroups) {
@@ -62,18 +62,18 @@ public:
             std::erase_if(faults,
                           [&](EventId each) { return std::ranges::count(linked, each) > 0; });
             analysis::requests::addFaults(linked, faults);
-            wording.segmentGroups.push_back(
+            formatter.segmentGroups.push_back(
                 {trace::durationText(stage.length()), textOf(stage), linksTo(faults)});
         }
         if (m_explanation.alike > 0) {
-            wording.alike =
+            formatter.alike =
                 say(m_explanation.sequel           ? "{number} more timed out after the same waits."
                         : m_explanation.alike == 1 ? "1 more request ended like this."
                                              : "{number} more requests ended like this.",
                     {{"number", render::grouped(m_explanation.alike)}});
         }
-        wording.mainFault = m_explanation.faults.empty() ? "" : titleOf(m_explanation.faults.front().second);
-        return wording;
+        formatter.mainFault = m_explanation.faults.empty() ? "" : titleOf(m_explanation.faults.front().second);
+        return formatter;
     }
 
 private:
@@ -164,7 +164,7 @@ private:
         return when.empty() ? what : say("{what}, at {time}", {{"what", what}, {"time", when}});
     }
 
-    void addSequel(RequestWording::Part& part) const
+    void addSequel(RequestText::Part& part) const
     {
         if (!m_explanation.sequel) {
             return;
@@ -191,7 +191,7 @@ private:
     }
 
     /// The rule says why the node did not go on trying.
-    void addRefusal(RequestWording::Part& part) const
+    void addRefusal(RequestText::Part& part) const
     {
         const auto step = m_explanation.refusal;
         const auto rules =
@@ -211,13 +211,13 @@ private:
         return title.empty() ? say("An earlier fault") : title;
     }
 
-    [[nodiscard]] std::vector<RequestWording::Link>
+    [[nodiscard]] std::vector<RequestText::Link>
     linksTo(const analysis::requests::Faults& faults) const
     {
-        std::vector<RequestWording::Link> links;
+        std::vector<RequestText::Link> links;
         for (const auto& [fault, episode] : m_explanation.faults) {
             if (std::ranges::count(faults, fault) > 0
-                && std::ranges::count(links, episode.event, &RequestWording::Link::event) == 0) {
+                && std::ranges::count(links, episode.event, &RequestText::Link::event) == 0) {
                 auto text = dated(titleOf(episode), fault);
                 if (const auto past = m_explanation.pastFaults.find(fault);
                     past != m_explanation.pastFaults.end()) {
@@ -424,7 +424,7 @@ render::ColorRole colorOf(const SegmentGroup& group)
     return colors.at(static_cast<std::size_t>(group.kind));
 }
 
-std::vector<std::string> RequestWording::lines() const
+std::vector<std::string> RequestText::lines() const
 {
     std::vector<std::string> all{outcome, remarks, failure.text};
     for (const auto& link : failure.links) {
@@ -441,7 +441,7 @@ std::vector<std::string> RequestWording::lines() const
     return all;
 }
 
-RequestWording wordingOf(const RequestExplanation& story, const trace::Trace& trace,
+RequestText formatRequest(const RequestExplanation& story, const trace::Trace& trace,
                          const render::Words& words)
 {
     return RequestNarrator(story, trace, words).formatAll();

@@ -51,7 +51,7 @@ std::vector<std::string> Narrator::textsOf(std::vector<Symptom> all, std::size_t
     return texts;
 }
 
-Wording Narrator::ofSymptoms() const
+EpisodeText Narrator::ofSymptoms() const
 {
     using describe::Tone;
     const auto& all = m_episode.symptoms;
@@ -64,7 +64,7 @@ Wording Narrator::ofSymptoms() const
     const auto* pattern = isOver ? "Resolved: {text}"
         : isUnseen               ? "No longer observed: {text}"
                                  : patternOfLevel(level);
-    Wording wording{{},
+    EpisodeText episodeText{{},
                     {},
                     isOver                                               ? Tone::Good
                         : isUnseen || level == Symptom::Level::Unwatched ? Tone::Neutral
@@ -72,13 +72,13 @@ Wording Narrator::ofSymptoms() const
                                                                          : Tone::Busy};
     for (const auto& text : textsOf(all, 6)) {
         auto line = say(pattern, {{"text", text}});
-        if (wording.title.empty()) {
-            wording.title = std::move(line);
+        if (episodeText.title.empty()) {
+            episodeText.title = std::move(line);
         } else {
-            wording.lines.push_back(sentence(line));
+            episodeText.lines.push_back(sentence(line));
         }
     }
-    return wording;
+    return episodeText;
 }
 
 /// Leaves out what the other sentences on the present say.

@@ -139,7 +139,7 @@ bool Narrator::hasDuration() const
     return trace::capabilitiesOf(m_about).seesTimes && m_episode.to > m_episode.from;
 }
 
-Wording Narrator::formatWithoutCauses(bool isNested) const
+EpisodeText Narrator::formatWithoutCauses(bool isNested) const
 {
     if (is(Type::Condition)) {
         return ofSymptoms();
@@ -170,37 +170,37 @@ Wording Narrator::formatWithoutCauses(bool isNested) const
     case Kind::BrokenCheck:
         break;
     }
-    Wording wording{
+    EpisodeText text{
         say("The invariant “{check}” is violated", {{"check", m_words.translate(m_episode.label)}}),
         {sentence(say("{text}"))},
         describe::Tone::Bad};
     if (m_episode.count > 1) {
-        wording.lines.push_back(say("The invariant was violated {count} times."));
+        text.lines.push_back(say("The invariant was violated {count} times."));
     }
-    return wording;
+    return text;
 }
 
-Wording Narrator::alone() const
+EpisodeText Narrator::alone() const
 {
-    auto wording = formatWithoutCauses(false);
+    auto formatter = formatWithoutCauses(false);
     if (auto why = because(); !why.empty()) {
-        wording.lines.insert(wording.lines.begin(), std::move(why));
-        return wording;
+        formatter.lines.insert(formatter.lines.begin(), std::move(why));
+        return formatter;
     }
     const auto line = reason();
     const bool needsCause = m_episode.kind == Kind::Election
         ? !m_episode.logged && !is(Type::Rival) && (m_episode.former || is(Type::StepDown))
         : m_episode.kind == Kind::LostWrite || is(Type::Lag)
-            || (m_episode.kind == Kind::Outage && wording.lines.empty());
+            || (m_episode.kind == Kind::Outage && formatter.lines.empty());
     if (!line.empty()) {
-        wording.lines.push_back(line);
+        formatter.lines.push_back(line);
     }
     if (!m_episode.timeByNode.empty()) {
-        wording.lines.push_back(timeByNodeText());
+        formatter.lines.push_back(timeByNodeText());
     } else if (line.empty() && needsCause && !m_episode.follows && valueOf("cause").empty()) {
-        wording.lines.push_back(say("The cause is not known."));
+        formatter.lines.push_back(say("The cause is not known."));
     }
-    return wording;
+    return formatter;
 }
 
 std::vector<std::string> Narrator::under(const Episode& parent) const
@@ -212,15 +212,15 @@ std::vector<std::string> Narrator::under(const Episode& parent) const
     if (parent.kind == Kind::Start || (is(Type::Backlog) && !m_episode.open && has(Type::Slow))) {
         return {};
     }
-    auto wording = formatWithoutCauses(true);
-    auto lines = std::move(wording.lines);
+    auto formatter = formatWithoutCauses(true);
+    auto lines = std::move(formatter.lines);
     const bool hasFailed = failuresIn(m_episode.cost) > 0 && !is(Type::Outage);
     // The first answer's reason need not be that of most, and their cause follows.
     if (hasFailed && m_episode.count > 1 && m_episode.follows
         && !m_about.card.pictures.waits.empty()) {
         lines.clear();
     }
-    lines.insert(lines.begin(), sentence(wording.title));
+    lines.insert(lines.begin(), sentence(formatter.title));
     if (hasFailed && m_episode.cost.latency > Duration::zero()) {
         lines.front() = say(m_episode.count == 1 ? "{sentence} The request took {time}."
                                                  : "{sentence} The requests took up to {time}.",

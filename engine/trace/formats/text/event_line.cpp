@@ -12,17 +12,17 @@ namespace lightcone::trace::formats {
 
 namespace {
 
-std::string ends(const Event& event, const Wording& wording)
+std::string ends(const Event& event, const EventTextFormatter& formatter)
 {
     if (!event.node) {
         return {};
     }
-    const auto node = wording.name(event.node);
+    const auto node = formatter.name(event.node);
     if (!event.peer) {
         return node;
     }
     const bool arrives = event.kind == Kind::Deliver || event.kind == Kind::Reply;
-    return node + (arrives ? " <- " : " -> ") + wording.name(event.peer);
+    return node + (arrives ? " <- " : " -> ") + formatter.name(event.peer);
 }
 
 /// For an imported event: what its line says, and where that is.
@@ -32,7 +32,7 @@ std::string evidenceOf(const Trace& trace, const Event& event)
     if (!logged || logged->line == 0) {
         return {};
     }
-    const bool says = !Wording::isText(event) && !logged->text.empty();
+    const bool says = !EventTextFormatter::isText(event) && !logged->text.empty();
     const bool moved = logged->moved != Duration{} && capabilitiesOf(trace.about()).seesTimes;
     return fmt::format("{}{}  [{}{}:{}{}]", says ? ": " : "", says ? logged->text : "",
                        logged->inferred ? "inferred from " : "",
@@ -42,11 +42,11 @@ std::string evidenceOf(const Trace& trace, const Event& event)
 
 } // namespace
 
-std::string eventLine(const Trace& trace, EventId id, const Wording& wording)
+std::string eventLine(const Trace& trace, EventId id, const EventTextFormatter& formatter)
 {
     const auto& event = trace[id];
     auto what = kindName(event.kind);
-    for (const auto& part : {wording.detail(event), wording.tag(event), wording.whole(event)}) {
+    for (const auto& part : {formatter.detail(event), formatter.tag(event), formatter.whole(event)}) {
         what += part.empty() ? "" : " " + part;
     }
     what += evidenceOf(trace, event);
@@ -56,7 +56,7 @@ std::string eventLine(const Trace& trace, EventId id, const Wording& wording)
                                    : "";
     return describe::printableLine(
         fmt::format("{:>7} {:>12}{}  {:<10}  {}{}", fmt::format("#{}", id.value), toText(event.at),
-                    time ? "  " + toIso(*time) : "", ends(event, wording), what, cause));
+                    time ? "  " + toIso(*time) : "", ends(event, formatter), what, cause));
 }
 
 } // namespace lightcone::trace::formats

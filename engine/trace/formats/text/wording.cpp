@@ -37,13 +37,13 @@ describe::Value withoutLogged(const describe::Value& value)
 
 } // namespace
 
-Wording::Wording(const About& about)
+EventTextFormatter::EventTextFormatter(const About& about)
     : m_about(&about)
     , m_names(about.names())
 {
 }
 
-std::string Wording::detail(const Event& event) const
+std::string EventTextFormatter::detail(const Event& event) const
 {
     switch (event.kind) {
     case Kind::Send:
@@ -75,7 +75,7 @@ std::string Wording::detail(const Event& event) const
     }
 }
 
-std::string Wording::brief(const Event& event) const
+std::string EventTextFormatter::brief(const Event& event) const
 {
     if (!event.payload) {
         return {};
@@ -83,7 +83,7 @@ std::string Wording::brief(const Event& event) const
     return isText(event) ? whole(event) : describe::brief(event.payload->describe(), m_names);
 }
 
-std::string Wording::whole(const Event& event) const
+std::string EventTextFormatter::whole(const Event& event) const
 {
     if (!event.payload) {
         return {};
@@ -93,7 +93,7 @@ std::string Wording::whole(const Event& event) const
     return text != nullptr ? text->asText() : describe::toText(withoutLogged(value), m_names);
 }
 
-bool Wording::isText(const Event& event)
+bool EventTextFormatter::isText(const Event& event)
 {
     // An Explanation begins with the text that other violations have.
     return event.payload
@@ -101,13 +101,13 @@ bool Wording::isText(const Event& event)
             || (event.kind == Kind::Violation && event.payload->name() == "Explanation"));
 }
 
-std::string Wording::request(const Event& event) const
+std::string EventTextFormatter::request(const Event& event) const
 {
     return event.request ? fmt::format("{}#{}", name(event.request.client), event.request.sequence)
                          : std::string{};
 }
 
-std::string Wording::tag(const Event& event) const
+std::string EventTextFormatter::tag(const Event& event) const
 {
     const auto& card = m_about->card;
     if (event.kind == Kind::Timer) {
@@ -121,7 +121,7 @@ std::string Wording::tag(const Event& event) const
     return {};
 }
 
-std::string Wording::aboutMessage(const Event& event) const
+std::string EventTextFormatter::aboutMessage(const Event& event) const
 {
     const auto what = brief(event);
     const auto peer = name(event.peer);
@@ -144,7 +144,7 @@ std::string Wording::aboutMessage(const Event& event) const
     }
 }
 
-std::string Wording::aboutWorld(const Event& event) const
+std::string EventTextFormatter::aboutWorld(const Event& event) const
 {
     const auto what = brief(event);
     const bool oneWay = event.detail == static_cast<std::uint8_t>(Direction::OneWay);
@@ -181,7 +181,7 @@ std::string Wording::aboutWorld(const Event& event) const
     }
 }
 
-std::string Wording::sentence(const Event& event) const
+std::string EventTextFormatter::sentence(const Event& event) const
 {
     switch (event.kind) {
     case Kind::Start:

@@ -12,10 +12,10 @@
 namespace lightcone::trace::formats {
 
 /// Texts for events, shared by all formats.
-class Wording
+class EventTextFormatter
 {
 public:
-    explicit Wording(const About&);
+    explicit EventTextFormatter(const About&);
 
     [[nodiscard]] const describe::NodeNames& names() const { return m_names; }
     [[nodiscard]] std::string name(NodeId id) const { return m_about->nameOf(id); }

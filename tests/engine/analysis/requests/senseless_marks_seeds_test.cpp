@@ -63,7 +63,7 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
         EXPECT_EQ(story.outages,
                   explain::episodes::episodeLogOf(real.trace, real.states, last, Trial::end).outages);
         for (const auto& episode : story.episodes) {
-            EXPECT_NE(explain::episodes::wordingOf(episode, trace->about(), {}).title, "");
+            EXPECT_NE(explain::episodes::formatEpisode(episode, trace->about(), {}).title, "");
         }
     }
 }

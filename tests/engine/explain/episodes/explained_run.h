@@ -57,9 +57,9 @@ inline std::string textOf(const EpisodeLog& episodeLog, const trace::About& abou
 {
     std::string text;
     for (const auto& episode : episodeLog.episodes) {
-        const auto wording = wordingOf(episode, about, words);
-        text += fmt::format("{} {}\n", instantText(episode.from, about), wording.title);
-        for (const auto& line : wording.lines) {
+        const auto formatter = formatEpisode(episode, about, words);
+        text += fmt::format("{} {}\n", instantText(episode.from, about), formatter.title);
+        for (const auto& line : formatter.lines) {
             text += "        " + line + "\n";
         }
     }

@@ -19,7 +19,7 @@ TEST_P(SingleFaults, AHealthyRunHasOnlyItsStart)
     for (std::uint64_t seed = 1; seed <= 8; ++seed) {
         const ExplainedRun run(GetParam().opening(seed) + "run 6s\n");
         EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start")) << textOf(run);
-        EXPECT_THAT(wordingOf(run.story.episodes.front(), run.trace().about(), {}).lines,
+        EXPECT_THAT(formatEpisode(run.story.episodes.front(), run.trace().about(), {}).lines,
                     testing::IsEmpty());
         EXPECT_EQ(run.story.present.service, Present::Service::Served) << textOf(run);
     }

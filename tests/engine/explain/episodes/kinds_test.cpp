@@ -114,7 +114,7 @@ TEST(Episodes, ABrokenCheckIsNeverNested)
     const auto broken = std::ranges::find(story.episodes, Kind::BrokenCheck, &Episode::kind);
     ASSERT_TRUE(broken != story.episodes.end());
     EXPECT_EQ((*recording.trace)[broken->event].kind, trace::Kind::Violation);
-    EXPECT_THAT(wordingOf(*broken, recording.trace->about(), {}).title,
+    EXPECT_THAT(formatEpisode(*broken, recording.trace->about(), {}).title,
                 testing::StartsWith("The invariant “"));
 }
 

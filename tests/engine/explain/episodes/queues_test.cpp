@@ -27,7 +27,7 @@ struct QueuedRun : render::FreeRun
     [[nodiscard]] std::string storyOf(const std::string& request) const
     {
         const auto story = explainRequest(trace, request, state.event, state.now).value();
-        return fmt::to_string(fmt::join(wordingOf(story, *trace, options.words).lines(), "\n"));
+        return fmt::to_string(fmt::join(formatRequest(story, *trace, options.words).lines(), "\n"));
     }
 
     void expectShown(const std::string& text)

@@ -60,7 +60,7 @@ struct ReportedRun : render::FreeRun
 
     [[nodiscard]] std::string text(const RequestExplanation& story) const
     {
-        return fmt::to_string(fmt::join(wordingOf(story, *trace, options.words).lines(), "\n"));
+        return fmt::to_string(fmt::join(formatRequest(story, *trace, options.words).lines(), "\n"));
     }
 
     render::Drawing boardOf(const RequestExplanation& story, std::size_t which = 0)
@@ -117,7 +117,7 @@ TEST_P(RequestStories, EachFaultWithACostLeadsToARequestThatNamesIt)
         if (const auto pick = pickOf(episode, run.trace->about());
             pick && episode.kind == Kind::Fault) {
             EXPECT_THAT(run.text(run.tell(*pick)),
-                        HasSubstr("→ " + wordingOf(episode, run.trace->about(), {}).title));
+                        HasSubstr("→ " + formatEpisode(episode, run.trace->about(), {}).title));
             ++offered;
         }
     }
@@ -208,7 +208,7 @@ The cause: orchestrator waited for hotels to execute its step, but hotels had go
 TEST(ARequestsStory, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
 {
     const auto run = narrationRun("commit");
-    EXPECT_THAT(wordingOf(run.slowest(), *run.trace, {}).failure.text,
+    EXPECT_THAT(formatRequest(run.slowest(), *run.trace, {}).failure.text,
                 HasSubstr("p2 had gone down; in addition, tm1 was paused"));
 }
 

@@ -68,10 +68,10 @@ std::size_t wordsOfStory(const ReportedRun& run)
         fmt::format("At the end, at 6.0 s: {}", fmt::join(presentOf(run.story, about, {}), " "));
     for (const auto& entry : run.outline.entries) {
         const auto* episode = std::get_if<episodes::Episode>(&entry);
-        const auto wording = episode != nullptr
-            ? wordingOf(*episode, about, {})
-            : episodes::Wording{run.printed(std::get<Incident>(entry), nullptr, false)};
-        text += fmt::format(" {} {}", wording.title, fmt::join(wording.lines, " "));
+        const auto formatter = episode != nullptr
+            ? formatEpisode(*episode, about, {})
+            : episodes::EpisodeText{run.printed(std::get<Incident>(entry), nullptr, false)};
+        text += fmt::format(" {} {}", formatter.title, fmt::join(formatter.lines, " "));
     }
     static const std::regex time("\n +[0-9.]+ s  ");
     return wordsIn(std::regex_replace(text, time, " "));

@@ -247,8 +247,8 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
     Text reported;
     for (const auto& each :
          explain::episodes::episodeLogOf(trace, etcd.run.states, EventId(trace->size()), {}).episodes) {
-        const auto wording = explain::episodes::wordingOf(each, trace->about(), {});
-        reported.push_back(fmt::format("{}\n{}", wording.title, fmt::join(wording.lines, "\n")));
+        const auto formatter = explain::episodes::formatEpisode(each, trace->about(), {});
+        reported.push_back(fmt::format("{}\n{}", formatter.title, fmt::join(formatter.lines, "\n")));
     }
     EXPECT_EQ(reported.size(), 2U);
     EXPECT_EQ(reported, etcd.summaries());

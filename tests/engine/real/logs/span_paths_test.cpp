@@ -117,7 +117,7 @@ TEST(SpanStory, SaysWhichServiceTookTheTime)
     explain::episodes::Finder finder(path.run.trace, nullptr);
     finder.grow(EventId(trace.size()));
     const auto story = finder.explainRequest({.to = Instant::max()}, {});
-    EXPECT_THAT(wordingOf(*story, trace, {}).lines(),
+    EXPECT_THAT(formatRequest(*story, trace, {}).lines(),
                 testing::Contains("   400 ms  bank processed the request."));
     EXPECT_EQ(sequenceDiagramOf(trace, story->diagramEvents, {}).lanes.size(), 3U);
 }
@@ -128,7 +128,7 @@ TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
     const EventId last(run.trace->size());
     const auto story =
         explain::episodes::episodeLogOf(run.trace, run.states, last, (*run.trace)[last].at);
-    const auto reported = explain::episodes::wordingOf(story.episodes.back(), run.trace->about(), {});
+    const auto reported = explain::episodes::formatEpisode(story.episodes.back(), run.trace->about(), {});
     EXPECT_EQ(reported.title, "The request “order” failed");
     EXPECT_THAT(
         reported.lines,

@@ -56,11 +56,11 @@ TEST_F(GlossaryTest, TranslatesNotesAndKeepsTheTrace)
     const auto other = add(trace, Kind::Note, "n2 does not answer");
     const auto broken = add(trace, Kind::Violation, "n1 leads term 2, and so did n3");
     const auto act = add(trace, Kind::Act, "crash leader");
-    EXPECT_EQ(Wording::sentence(trace, note), QStringLiteral("n1 成为任期 3 的领导者"));
-    EXPECT_EQ(Wording::sentence(trace, other), QStringLiteral("n1 · n2 没有回应"));
-    EXPECT_TRUE(Wording::sentence(trace, broken).contains(QStringLiteral("选举安全性")));
-    EXPECT_TRUE(Wording::sentence(trace, broken).contains(QStringLiteral("n3 也是")));
-    EXPECT_EQ(Wording::content(trace.about(), trace[act]), QStringLiteral("crash leader"))
+    EXPECT_EQ(EventFormatter::sentence(trace, note), QStringLiteral("n1 成为任期 3 的领导者"));
+    EXPECT_EQ(EventFormatter::sentence(trace, other), QStringLiteral("n1 · n2 没有回应"));
+    EXPECT_TRUE(EventFormatter::sentence(trace, broken).contains(QStringLiteral("选举安全性")));
+    EXPECT_TRUE(EventFormatter::sentence(trace, broken).contains(QStringLiteral("n3 也是")));
+    EXPECT_EQ(EventFormatter::content(trace.about(), trace[act]), QStringLiteral("crash leader"))
         << "a line of a scenario is code";
     EXPECT_EQ(textOf(trace[note]), "becomes leader of term 3") << "queries match this text";
 }
@@ -70,11 +70,11 @@ TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
     const auto about = raft();
     trace::Event reply{{}, Instant{}, NodeId(1), {}, Kind::Reply};
     reply.payload = node::makePayload(node::Refusal{"leads already"});
-    EXPECT_TRUE(Wording::content(about, reply).contains(QStringLiteral("已经是领导者")));
+    EXPECT_TRUE(EventFormatter::content(about, reply).contains(QStringLiteral("已经是领导者")));
     trace::Event timer{{}, Instant{}, NodeId(1), {}, Kind::Timer};
-    EXPECT_EQ(Wording::content(about, timer), QStringLiteral("选举"));
+    EXPECT_EQ(EventFormatter::content(about, timer), QStringLiteral("选举"));
     render::Words words;
-    Wording::translate(words, "raft");
+    EventFormatter::translate(words, "raft");
     EXPECT_EQ(words.named("preCandidate"), "预候选者");
     EXPECT_EQ(words.named("ownField"), "own-field");
     EXPECT_EQ(words.translate("something new"), "something new");

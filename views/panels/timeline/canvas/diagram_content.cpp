@@ -44,7 +44,7 @@ void DiagramContent::setPreview(trace::TracePtr trace,
 render::Words DiagramContent::words() const
 {
     render::Words translated{};
-    common::run::Wording::translate(translated,
+    common::run::EventFormatter::translate(translated,
                                     m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return translated.staged(m_run.staging());
 }

@@ -12,7 +12,7 @@
 
 namespace lightcone::panels::timeline {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 using render::Subject;
 
 namespace {
@@ -28,7 +28,7 @@ QString evidenceInTip(const trace::Trace& trace, EventId id, EventId end = {})
 
 QString eventInTip(const trace::Trace& trace, EventId id, const render::Words& words)
 {
-    return Wording::sentenceIn(words.staging ? &words : nullptr, trace, id);
+    return EventFormatter::sentenceIn(words.staging ? &words : nullptr, trace, id);
 }
 
 /// The name on the node's lane, unless that is only shortened.
@@ -54,7 +54,7 @@ QString DiagramDescriber::describePosition(EventId event) const
 {
     const auto& trace = *m_run.trace();
     return tr("event %1 at %2")
-        .arg(Wording::count(event.value), common::run::timeIn(trace, trace[event].at));
+        .arg(EventFormatter::count(event.value), common::run::timeIn(trace, trace[event].at));
 }
 
 QString DiagramDescriber::describeEvent(EventId event) const
@@ -121,15 +121,15 @@ QString DiagramDescriber::describeMessage(EventId send, EventId end) const
     if (!trace::capabilitiesOf(about).seesTimes) {
         return text + describeReason(send);
     }
-    text += QStringLiteral("<br>") + tr("sent %1").arg(Wording::at(sent.at));
+    text += QStringLiteral("<br>") + tr("sent %1").arg(EventFormatter::at(sent.at));
     if (end && end.value <= m_run.events()) {
         const auto& ended = trace[end];
-        const auto took = Wording::time(ended.at - sent.at);
-        text += trace::isDeliveryUnknown(ended) ? QStringLiteral(", ") + Wording::reason(ended)
+        const auto took = EventFormatter::time(ended.at - sent.at);
+        text += trace::isDeliveryUnknown(ended) ? QStringLiteral(", ") + EventFormatter::reason(ended)
             : ended.kind == trace::Kind::Drop
             ? QStringLiteral(", ")
-                + tr("dropped %1 (%2)").arg(Wording::at(ended.at), Wording::reason(ended))
-            : QStringLiteral(", ") + tr("arrived %1 (%2 later)").arg(Wording::at(ended.at), took);
+                + tr("dropped %1 (%2)").arg(EventFormatter::at(ended.at), EventFormatter::reason(ended))
+            : QStringLiteral(", ") + tr("arrived %1 (%2 later)").arg(EventFormatter::at(ended.at), took);
     } else {
         text += QStringLiteral(", ") + tr("in flight");
     }
@@ -149,10 +149,10 @@ QString DiagramDescriber::describeOperation(EventId request) const
         text += QStringLiteral("<br>") + tr("no order of the operations explains this response");
         if (request == linearizability->verdict.earlier) {
             text += QStringLiteral(": ")
-                + Wording::protocolText(trace.about(), linearizability->verdict.text).toHtmlEscaped();
+                + EventFormatter::protocolText(trace.about(), linearizability->verdict.text).toHtmlEscaped();
         }
     } else if (const auto point = linearizability->linearization->pointOf(request)) {
-        text += QStringLiteral("<br>") + tr("may have taken effect %1").arg(Wording::at(*point));
+        text += QStringLiteral("<br>") + tr("may have taken effect %1").arg(EventFormatter::at(*point));
     }
     return text;
 }

@@ -29,7 +29,7 @@
 
 namespace lightcone::window {
 
-using common::run::Wording;
+using common::run::EventFormatter;
 
 namespace {
 
@@ -409,7 +409,7 @@ bool LogCommands::askRun(Logs& logs)
         auto* row = new QTreeWidgetItem(
             list,
             {each.report.name.empty() ? tr("Run %1").arg(number) : q(each.report.name),
-             Wording::count(each.report.lines), Wording::count(each.trace->about().members.size()),
+             EventFormatter::count(each.report.lines), EventFormatter::count(each.trace->about().members.size()),
              verdict == analysis::checkers::VerdictStatus::Holds
                  ? tr("no findings")
                  : panels::logs::Findings::nameOf(verdict)});

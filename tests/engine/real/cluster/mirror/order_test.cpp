@@ -183,11 +183,11 @@ TEST_P(ReplacedBeforeTheWatch, NoMessageToTheEarlierProcessStaysInFlight)
 TEST_P(ReplacedBeforeTheWatch, NoMessageToTheEarlierProcessCountsAsLost)
 {
     watch(1s);
-    const trace::formats::Wording wording(watcher->trace->about());
+    const trace::formats::EventTextFormatter formatter(watcher->trace->about());
     std::set<std::string> reasons;
     for (const auto& drop : eventsOf(*watcher->trace, Kind::Drop)) {
         if ((*watcher->trace)[drop.cause].at < Instant(1900ms)) {
-            reasons.insert(wording.detail(drop));
+            reasons.insert(formatter.detail(drop));
             EXPECT_FALSE(trace::isLostMessage(drop));
         }
     }

@@ -179,10 +179,10 @@ private:
     {
         constexpr std::uint64_t maximum = 60;
         const auto& trace = *m_watcher.trace;
-        const trace::formats::Wording wording(trace.about());
+        const trace::formats::EventTextFormatter formatter(trace.about());
         std::string text;
         for (auto id = end.value > maximum ? end.value - maximum : 1; id <= end.value; ++id) {
-            text += "\n  " + trace::formats::eventLine(trace, EventId(id), wording);
+            text += "\n  " + trace::formats::eventLine(trace, EventId(id), formatter);
         }
         return text;
     }

@@ -24,7 +24,7 @@ struct HelpShown
 
 /// --duration becomes the verb's own flag before the parser sees it. As one more option, it would
 /// make abbreviations ambiguous that people use: `host --du`.
-options::parsed_options parsedWords(options::command_line_parser& parser,
+options::parsed_options parseArguments(options::command_line_parser& parser,
                                     const std::string& duration)
 {
     const auto isDuration = [&](const std::string& word) {
@@ -50,7 +50,7 @@ options::parsed_options parsedWords(options::command_line_parser& parser,
 }
 
 /// Writes out the abbreviations of earlier options that also fit a later one.
-Words withFullNames(Words arguments, const options::options_description& earlier,
+Arguments withFullNames(Arguments arguments, const options::options_description& earlier,
                     const options::options_description& later)
 {
     for (auto word = arguments.begin(); word != arguments.end() && *word != "--"; ++word) {
@@ -92,17 +92,17 @@ Options::Options(std::string_view verb)
 
 void Options::word(const std::string& name)
 {
-    m_words.add_options()(name.c_str(), options::value<std::vector<std::string>>());
+    m_positionalOptions.add_options()(name.c_str(), options::value<std::vector<std::string>>());
     m_positions.add(name.c_str(), 1);
 }
 
-void Options::words(const std::string& name)
+void Options::addPositionalList(const std::string& name)
 {
-    m_words.add_options()(name.c_str(), options::value<std::vector<std::string>>());
+    m_positionalOptions.add_options()(name.c_str(), options::value<std::vector<std::string>>());
     m_positions.add(name.c_str(), -1);
 }
 
-void Options::read(const Words& arguments)
+void Options::read(const Arguments& arguments)
 {
     const auto all = verbs();
     const auto verb = std::find_if(all.begin(), all.end(),
@@ -111,10 +111,10 @@ void Options::read(const Words& arguments)
     const auto duration = otherNameOfDuration(m_verb);
     try {
         options::options_description everything;
-        everything.add(m_named).add(m_words);
+        everything.add(m_named).add(m_positionalOptions);
         options::command_line_parser parser(withFullNames(arguments, everything, m_later));
         everything.add(m_later);
-        auto parsed = parsedWords(parser.options(everything).positional(m_positions), duration);
+        auto parsed = parseArguments(parser.options(everything).positional(m_positions), duration);
         const auto isHelp = [](const options::option& word) { return word.string_key == "help"; };
         if (std::ranges::none_of(parsed.options, isHelp)) {
             applyCommonForms(m_verb, parsed.options);
@@ -197,7 +197,7 @@ Duration durationOf(const Options& given, const std::string& option)
     return *duration;
 }
 
-void checkNoInput(const std::string& output, std::string_view purpose, const Words& inputs)
+void checkNoInput(const std::string& output, std::string_view purpose, const Arguments& inputs)
 {
     for (const auto& input : inputs) {
         if (isSameFile(output, input)) {

@@ -37,11 +37,11 @@ public:
 
     /// A positional argument: the next one or, with `all`, all remaining ones.
     void word(const std::string& name);
-    void words(const std::string& name);
+    void addPositionalList(const std::string& name);
 
     /// Parses the arguments, with their common forms. Ends the verb if they are wrong, and after
     /// --help.
-    void read(const Words& arguments);
+    void read(const Arguments& arguments);
 
     /// Gives a value to an option that has none.
     void imply(const std::string& name, std::string value);
@@ -79,7 +79,7 @@ private:
     std::string m_verb;
     options::options_description m_named{"Options"};
     options::options_description m_later;
-    options::options_description m_words;
+    options::options_description m_positionalOptions;
     options::positional_options_description m_positions;
     options::variables_map m_values;
 };
@@ -89,7 +89,7 @@ Duration durationOf(const Options&, const std::string& option);
 
 /// Refuses an output that is one of the inputs, by whatever name. The error names the purpose:
 /// "-o".
-void checkNoInput(const std::string& output, std::string_view purpose, const Words& inputs);
+void checkNoInput(const std::string& output, std::string_view purpose, const Arguments& inputs);
 
 /// Refuses an output that is the scenario's own file.
 void checkNoScenario(const std::string& output, const std::string& purpose,

@@ -149,7 +149,7 @@ void usage(std::ostream& out)
            "undecided.\n";
 }
 
-int dispatch(const Words& arguments)
+int dispatch(const Arguments& arguments)
 {
     const auto started = modules::start(arguments);
     if (!started) {
@@ -188,7 +188,7 @@ int dispatch(const Words& arguments)
         std::cerr << "), found '" << shownUnknownWord(name) << "'\n";
         return wrong;
     }
-    const auto rest = helps ? Words{"--help"} : Words(words.begin() + 1, words.end());
+    const auto rest = helps ? Arguments{"--help"} : Arguments(words.begin() + 1, words.end());
     guardMemory(verb->name);
     return attempt(
         verb->name, [&] { return verb->run(rest); }, verb->refusal);
@@ -205,7 +205,7 @@ std::span<const Verb> verbs()
 
 int main(int argc, char** argv)
 {
-    const lightcone::cli::Words arguments(argv + 1, argv + argc);
+    const lightcone::cli::Arguments arguments(argv + 1, argv + argc);
     const lightcone::Passwords passwords(arguments);
     const lightcone::PrintableOutput output(std::cout, passwords);
     const lightcone::PrintableOutput errors(std::cerr, passwords);

@@ -67,7 +67,7 @@ session::Recording openOwnRun(const std::string& path)
                         : session::openRecording(path, shown.work()));
 }
 
-session::Recording joinLogs(const Words& paths, const Options& given)
+session::Recording joinLogs(const Arguments& paths, const Options& given)
 {
     if (const auto own = std::ranges::find_if(paths, isNamedAsOurs); own != paths.end()) {
         refuse("is a complete run: expected either this file alone, or only logs", *own);
@@ -140,9 +140,9 @@ session::Recording withRightClocks(session::Recording recording, const Options& 
     return recording;
 }
 
-Words filesBehind(const std::string& file)
+Arguments filesBehind(const std::string& file)
 {
-    Words files{file};
+    Arguments files{file};
     if (std::error_code ignored; std::filesystem::is_directory(file, ignored)) {
         const auto logs = real::logs::filesBelow(file);
         files.insert(files.end(), logs.begin(), logs.end());

@@ -16,7 +16,7 @@ session::Recording recordingIn(std::string bytes, const std::string& name);
 session::Recording openOwnRun(const std::string& path);
 
 /// The run that several logs or folders tell together.
-session::Recording joinLogs(const Words& paths, const Options&);
+session::Recording joinLogs(const Arguments& paths, const Options&);
 
 /// Opens a .lightcone file, runs a scenario, or imports a log or a folder.
 session::Recording openAnyRun(const std::string& path, const Options&, const Overrides&);
@@ -29,7 +29,7 @@ session::Recording withRightClocks(session::Recording, const Options&);
 
 /// The files that opening this one may read: a flight recording continues its other parts, and a
 /// folder stands for its logs.
-Words filesBehind(const std::string& file);
+Arguments filesBehind(const std::string& file);
 
 /// The exit status of a verb that has shown everything. A damaged file counts as wrong input.
 int statusOf(const session::Recording&);

@@ -15,7 +15,7 @@ constexpr int wrong = 2; ///< wrong usage or input
 constexpr int gaveUp = 3; ///< not judged within the time or memory that was given
 constexpr int testMisused = 254; ///< `wrong` of `maelstrom test`
 
-using Words = std::vector<std::string>;
+using Arguments = std::vector<std::string>;
 
 struct Verb
 {
@@ -23,43 +23,43 @@ struct Verb
     std::string_view name;
     std::string_view usage;
     std::string_view summary;
-    int (*run)(const Words& arguments);
+    int (*run)(const Arguments& arguments);
     int refusal = wrong; ///< the exit status after refuse()
 };
 
 std::span<const Verb> verbs();
 
-int protocols(const Words& arguments);
-int scenarios(const Words& arguments);
-int run(const Words& arguments);
-int tellLesson(const Words& arguments);
-int sweep(const Words& arguments);
-int findRuns(const Words& arguments);
-int runExperiment(const Words& arguments);
-int show(const Words& arguments);
-int state(const Words& arguments);
-int followValue(const Words& arguments);
-int runChallenge(const Words& arguments);
-int when(const Words& arguments);
-int replay(const Words& arguments);
-int exportTrace(const Words& arguments);
-int importLogs(const Words& arguments);
-int operations(const Words& arguments);
-int explain(const Words& arguments);
-int stats(const Words& arguments);
-int compare(const Words& arguments);
-int checkHistory(const Words& arguments);
-int request(const Words& arguments);
-int loadCluster(const Words& arguments);
-int clusterStatus(const Words& arguments);
-int watchCluster(const Words& arguments);
-int healCluster(const Words& arguments);
-int listMembers(const Words& arguments);
-int changeMember(const Words& arguments);
-int certifyCluster(const Words& arguments);
-int snapshotCluster(const Words& arguments);
-int restoreCluster(const Words& arguments);
-int hostNodes(const Words& arguments);
-int testNodes(const Words& arguments);
+int protocols(const Arguments& arguments);
+int scenarios(const Arguments& arguments);
+int run(const Arguments& arguments);
+int tellLesson(const Arguments& arguments);
+int sweep(const Arguments& arguments);
+int findRuns(const Arguments& arguments);
+int runExperiment(const Arguments& arguments);
+int show(const Arguments& arguments);
+int state(const Arguments& arguments);
+int followValue(const Arguments& arguments);
+int runChallenge(const Arguments& arguments);
+int when(const Arguments& arguments);
+int replay(const Arguments& arguments);
+int exportTrace(const Arguments& arguments);
+int importLogs(const Arguments& arguments);
+int operations(const Arguments& arguments);
+int explain(const Arguments& arguments);
+int stats(const Arguments& arguments);
+int compare(const Arguments& arguments);
+int checkHistory(const Arguments& arguments);
+int request(const Arguments& arguments);
+int loadCluster(const Arguments& arguments);
+int clusterStatus(const Arguments& arguments);
+int watchCluster(const Arguments& arguments);
+int healCluster(const Arguments& arguments);
+int listMembers(const Arguments& arguments);
+int changeMember(const Arguments& arguments);
+int certifyCluster(const Arguments& arguments);
+int snapshotCluster(const Arguments& arguments);
+int restoreCluster(const Arguments& arguments);
+int hostNodes(const Arguments& arguments);
+int testNodes(const Arguments& arguments);
 
 } // namespace lightcone::cli

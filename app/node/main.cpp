@@ -50,11 +50,11 @@ int complain(const Error& error)
     return wrong;
 }
 
-using Words = std::vector<std::string>;
+using Arguments = std::vector<std::string>;
 
-Words listOf(const options::variables_map& given, const std::string& name)
+Arguments listOf(const options::variables_map& given, const std::string& name)
 {
-    return given.count(name) != 0 ? given[name].as<Words>() : Words{};
+    return given.count(name) != 0 ? given[name].as<Arguments>() : Arguments{};
 }
 
 /// Empty if the option is missing.
@@ -80,7 +80,7 @@ auto text(const char* shown)
 
 auto texts(const char* shown)
 {
-    return options::value<Words>()->value_name(shown);
+    return options::value<Arguments>()->value_name(shown);
 }
 
 options::options_description nodeOptions()
@@ -531,13 +531,13 @@ bool needsWholeValue(const std::string& option, const std::string& value)
 }
 
 /// An error may repeat only a part of a value, in which no filter would know the password.
-options::variables_map readOptions(const Words& words, const options::options_description& known)
+options::variables_map readOptions(const Arguments& arguments, const options::options_description& known)
 {
     options::variables_map given;
     try {
         // Positional arguments are errors.
         const options::positional_options_description none;
-        auto parsed = options::command_line_parser(words).options(known).positional(none).run();
+        auto parsed = options::command_line_parser(arguments).options(known).positional(none).run();
         for (auto& option : parsed.options) {
             for (auto& value : option.value) {
                 value = needsWholeValue(option.string_key, value) ? value : withoutPassword(value);
@@ -553,7 +553,7 @@ options::variables_map readOptions(const Words& words, const options::options_de
     return given;
 }
 
-int main(const Words& arguments, const Passwords& passwords)
+int main(const Arguments& arguments, const Passwords& passwords)
 {
     auto words = required(modules::start(arguments));
     for (const auto& refusal : modules::refusals()) {

@@ -36,7 +36,7 @@ public:
         : m_machine(machine)
         , m_host(host)
         , m_attempt(machine.attempt())
-        , m_formatter{machine.offers(), m_attempt, machine.words().translate, host.words}
+        , m_formatter{machine.offers(), m_attempt, machine.translations().translate, host.vocabulary}
     {
     }
 
@@ -61,7 +61,7 @@ private:
     [[nodiscard]] std::string own(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
     {
-        return phrased(m_host.words, pattern, values);
+        return phrased(m_host.vocabulary, pattern, values);
     }
 
     void add(Kind kind, std::string text, std::string input = {})
@@ -136,18 +136,18 @@ private:
     void tellRefusal()
     {
         const auto refusal = m_machine.refusal();
-        const auto& staging = render::stagingOf(m_host.words);
+        const auto& staging = render::stagingOf(m_host.vocabulary);
         if (!refusal || m_machine.asksNow() || !staging.shows("reasons")
             || !staging.showsMessage(run(), refusal)) {
             return;
         }
-        const auto who = shownName(run().about(), run()[refusal].node, m_host.words);
+        const auto who = shownName(run().about(), run()[refusal].node, m_host.vocabulary);
         if (!m_machine.peeked()) {
             add(Kind::Link, own("Show {node}'s refusal", {who}), "refusal");
             return;
         }
         if (const auto reason = render::reasonOf(run(), refusal)) {
-            add(Kind::Alarm, own("{node} refused: {why}", {who, m_host.words.translate(reason->text)}));
+            add(Kind::Alarm, own("{node} refused: {why}", {who, m_host.vocabulary.translate(reason->text)}));
         }
         add(Kind::Link, own("Return to this step"), "now");
     }
@@ -335,17 +335,17 @@ Column columnOf(const LessonMachine& machine, const ColumnHost& host)
     return ColumnWriter(machine, host).write();
 }
 
-std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Words& words)
+std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Vocabulary& vocabulary)
 {
     using Kind = OfferGroup::Kind;
     const auto& all = machine.offers();
     const auto& trial = machine.attempt();
-    const auto& reported = machine.words().translate;
+    const auto& reported = machine.translations().translate;
     // While the reader works on a task, its text, buttons and hint need the room.
     const bool isIdle = machine.hasEnded()
         && (!trial.task || trial.mode != AttemptState::Mode::FreePlay
             || trial.status.state == TaskStatus::State::Solved);
-    std::vector<OfferGroup> groups{{Kind::Tries, phrased(words, "Try it"), isIdle}};
+    std::vector<OfferGroup> groups{{Kind::Tries, phrased(vocabulary, "Try it"), isIdle}};
     const auto add = [&](std::string text, std::string input, bool isOn) {
         groups.back().entries.push_back(
             {Entry::Kind::Button, std::move(text), std::move(input), isOn});
@@ -358,7 +358,7 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Wor
         }
     }
     groups.push_back(
-        {Kind::Tasks, phrased(words, language::plural(all.tasks.size(), "Task", "Tasks")), isIdle});
+        {Kind::Tasks, phrased(vocabulary, language::plural(all.tasks.size(), "Task", "Tasks")), isIdle});
     for (std::size_t i = 0; i < all.tasks.size(); ++i) {
         add((machine.isSolved(i) ? "✓  " : "") + reported(all.tasks[i].text), fmt::format("task {}", i),
             trial.task == i);

@@ -41,7 +41,7 @@ struct Column
 /// What only the host knows.
 struct ColumnHost
 {
-    render::Words words; ///< of the pictures, with their stage
+    render::Vocabulary vocabulary; ///< of the pictures, with their stage
     std::vector<std::string> learned{}; ///< translated
     std::string howToAct{}; ///< with its mouse or finger, translated
     bool plays = false;
@@ -62,7 +62,7 @@ struct OfferGroup
 };
 
 /// A lesson always has the same groups and entries, so that each can keep its place.
-std::vector<OfferGroup> offersOf(const LessonMachine&, const render::Words&);
+std::vector<OfferGroup> offersOf(const LessonMachine&, const render::Vocabulary&);
 
 /// Does what an entry's input says. Returns the acts that the host must give to the session. Any
 /// text is safe.

@@ -337,7 +337,7 @@ Figures figuresOf(const scenario::parser::Scenario& lesson, const LessonEnd& end
     return figures ? std::move(*figures) : Figures{.failure = figures.error().message};
 }
 
-Result<void> checkFigureWords(const scenario::parser::Scenario& lesson,
+Result<void> checkMetricSyntax(const scenario::parser::Scenario& lesson,
                               const scenario::parser::Control& control)
 {
     if (!control.from.empty() && !firstTextOf(lesson, control)) {

@@ -66,7 +66,7 @@ Figures figuresOf(const scenario::parser::Scenario& lesson, const LessonEnd&,
                   const Progress& = {});
 
 /// What is wrong in `from:`, `figure:` and `span:` without a run.
-Result<void> checkFigureWords(const scenario::parser::Scenario&, const scenario::parser::Control&);
+Result<void> checkMetricSyntax(const scenario::parser::Scenario&, const scenario::parser::Control&);
 
 /// Runs each choice after a recording of the whole lesson, and each claim for ten more seeds.
 Result<void> checkControl(const session::Recording& lesson, const scenario::parser::Control&,

@@ -48,7 +48,7 @@ EventId endOfDecision(const trace::Trace& trace, EventId decided)
 
 ScheduledText presentTextOf(const LessonMachine& machine, const trace::Trace& trace)
 {
-    const auto& translate = machine.words().translate;
+    const auto& translate = machine.translations().translate;
     const auto& line = *machine.line();
     ScheduledText text{machine.stop()->kind, translate(line.text), machine.shownAt(machine.stop()->at)};
     text.stands = machine.readingTime();
@@ -71,7 +71,7 @@ std::vector<ScheduledText> textsOf(const session::Recording& recording,
 {
     LessonMachine machine;
     machine.setMoves(false);
-    machine.setWords({[&](const std::string& text) { return narration(text); }});
+    machine.setTranslations({[&](const std::string& text) { return narration(text); }});
     machine.open(snapshotOf(recording));
     machine.tell();
     std::vector<ScheduledText> texts;

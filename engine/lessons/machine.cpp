@@ -22,9 +22,9 @@ constexpr std::uint64_t maxRepeated = 5000;
 
 } // namespace
 
-void LessonMachine::setWords(LessonWords words)
+void LessonMachine::setTranslations(LessonTranslations words)
 {
-    m_words = std::move(words);
+    m_translations = std::move(words);
     m_output.changed = true;
 }
 
@@ -564,7 +564,7 @@ void LessonMachine::askAgain(std::size_t line)
 
 Duration LessonMachine::readingTime() const
 {
-    return line() != nullptr ? timeToRead(*line(), stop()->kind, m_words.translate) : Duration{};
+    return line() != nullptr ? timeToRead(*line(), stop()->kind, m_translations.translate) : Duration{};
 }
 
 double LessonMachine::read() const

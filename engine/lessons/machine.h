@@ -25,7 +25,7 @@ struct LessonCursor
 };
 
 /// The reader's language. The names of branches have {} for their arguments.
-struct LessonWords
+struct LessonTranslations
 {
     Translate translate = [](const std::string& text) { return text; };
     std::string explored = "explored";
@@ -103,7 +103,7 @@ public:
     void jobsLost();
     /// Takes the answers and the solved tasks from the grades of this session.
     void remember(const Grades&);
-    void setWords(LessonWords);
+    void setTranslations(LessonTranslations);
     void setAutomatic(bool automatic);
     /// Without motion, each transition is a jump.
     void setMoves(bool moves) { m_moves = moves; }
@@ -224,7 +224,7 @@ public:
     [[nodiscard]] Duration readingTime() const;
     /// The share of the reading time that has passed, from 0 to 1; 0 without the automatic pace.
     [[nodiscard]] double read() const;
-    [[nodiscard]] const LessonWords& words() const { return m_words; }
+    [[nodiscard]] const LessonTranslations& translations() const { return m_translations; }
 
     [[nodiscard]] const scenario::parser::Offers& offers() const { return m_lesson->offers; }
     /// The typos in the offers that can be found without a run.
@@ -348,7 +348,7 @@ private:
     void waitForStep();
     void hurry();
 
-    LessonWords m_words;
+    LessonTranslations m_translations;
     bool m_automatic = false;
     bool m_moves = true;
     bool m_repeats = false;

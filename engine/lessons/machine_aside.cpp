@@ -126,7 +126,7 @@ void LessonMachine::playOn(bool plays)
     m_plays = m_wantsPlay = true;
     if (parts) {
         // The story keeps its branch as it is.
-        send({.kind = Command::Fork, .event = m_cursor.event, .text = m_words.explored});
+        send({.kind = Command::Fork, .event = m_cursor.event, .text = m_translations.explored});
     }
     updateWhileSuspended();
 }
@@ -198,7 +198,7 @@ void LessonMachine::comeBack()
     }
     if (left.changed) {
         // The reader's experiments stay on their own branch. The lesson continues without them.
-        send({.kind = Command::Fork, .event = left.last, .text = m_words.lesson});
+        send({.kind = Command::Fork, .event = left.last, .text = m_translations.lesson});
     }
     if (std::exchange(left.script, false)) {
         send({.kind = Command::FollowScript, .number = 1});

@@ -14,26 +14,26 @@ namespace {
 /// All that a pointer can do to links, for the keyboard.
 std::vector<faults::actions::OfferedAct> actsOnLinks(const trace::About& about,
                                                      const trace::ClusterState& state, NodeId node,
-                                                     const render::Words& words)
+                                                     const render::Vocabulary& vocabulary)
 {
     std::vector<faults::actions::OfferedAct> links;
     std::vector<faults::actions::OfferedAct> pairs;
     for (const auto& other : about.members) {
-        if (other.id == node || !render::stagingOf(words).shows(other.id)) {
+        if (other.id == node || !render::stagingOf(vocabulary).shows(other.id)) {
             continue;
         }
-        const auto shown = shownName(about, other.id, words);
+        const auto shown = shownName(about, other.id, vocabulary);
         const bool cut = isCut(state, node, other.id);
         links.push_back(
             {(cut ? "heal " : "cut ") + about.nameOf(node) + " " + other.name,
-             phrased(words, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
+             phrased(vocabulary, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
         render::Split sides;
         for (const auto& each : about.members) {
             sides.at(each.id == node || each.id == other.id ? 0 : 1).push_back(each.id);
         }
         if (!sides[1].empty()) {
             pairs.push_back({render::partitionLine(about, sides),
-                             phrased(words, "Isolate together with {node}", {shown})});
+                             phrased(vocabulary, "Isolate together with {node}", {shown})});
         }
     }
     links.insert(links.end(), pairs.begin(), pairs.end());
@@ -50,42 +50,42 @@ bool isCut(const trace::ClusterState& state, NodeId one, NodeId other)
 }
 
 std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::ClusterState& state,
-                                  NodeId node, const render::Words& words)
+                                  NodeId node, const render::Vocabulary& vocabulary)
 {
     using Kind = MenuGroup::Kind;
     const auto* known = state.node(node);
     const faults::actions::MenuTarget target{
         about.nameOf(node), known != nullptr ? known->life : trace::Life::NotStarted,
-        shownName(about, node, words)};
+        shownName(about, node, vocabulary)};
     const auto of = [&](faults::actions::Menu menu) {
-        return offeredIn(menu, target, faults::actions::Surface::Window, words.phrases.get());
+        return offeredIn(menu, target, faults::actions::Surface::Window, vocabulary.phrases.get());
     };
     // A load takes the first free client, so the last one is the least likely to hang in a request.
     const auto from =
-        about.clients.size() > 1 && !words.staging && trace::capabilitiesOf(about).seesStart
+        about.clients.size() > 1 && !vocabulary.staging && trace::capabilitiesOf(about).seesStart
         ? " from " + about.clients.back()
         : "";
     // The protocol's own requests speak of roles, so a lesson that hides those has none.
     MenuGroup protocol{Kind::Protocol};
-    if (known != nullptr && render::stagingOf(words).roles.all) {
+    if (known != nullptr && render::stagingOf(vocabulary).roles.all) {
         for (const auto& each : render::offersOf(about, state, node)) {
-            protocol.acts.push_back({each.line + from, words.translate(each.words)});
+            protocol.acts.push_back({each.line + from, vocabulary.translate(each.label)});
         }
     }
     MenuGroup requests{Kind::Requests};
-    if (!about.card.requests.empty() && !words.staging) { // the sample is not in a lesson's words
+    if (!about.card.requests.empty() && !vocabulary.staging) { // the sample is not in a lesson's words
         const auto& sample = about.card.requests.front().sample;
         requests.acts.push_back({"request " + sample + " to " + target.written,
-                                 phrased(words, "Request {sample}", {sample})});
+                                 phrased(vocabulary, "Request {sample}", {sample})});
     }
     return {{Kind::Bar, of(faults::actions::Menu::NodeBar)},
             {Kind::Life, of(faults::actions::Menu::Life)},
             protocol,
             {Kind::Network, of(faults::actions::Menu::Node)},
-            {Kind::Links, actsOnLinks(about, state, node, words), phrased(words, "Links")},
-            {Kind::Clock, of(faults::actions::Menu::Clock), phrased(words, "Clock")},
-            {Kind::Disk, of(faults::actions::Menu::Disk), phrased(words, "Disk")},
-            {Kind::Cpu, of(faults::actions::Menu::Cpu), phrased(words, "CPU")},
+            {Kind::Links, actsOnLinks(about, state, node, vocabulary), phrased(vocabulary, "Links")},
+            {Kind::Clock, of(faults::actions::Menu::Clock), phrased(vocabulary, "Clock")},
+            {Kind::Disk, of(faults::actions::Menu::Disk), phrased(vocabulary, "Disk")},
+            {Kind::Cpu, of(faults::actions::Menu::Cpu), phrased(vocabulary, "CPU")},
             requests};
 }
 

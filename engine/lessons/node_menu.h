@@ -27,7 +27,7 @@ struct MenuGroup
 /// What the window and playable pages offer for a member, in the words of its picture. Whether a
 /// line is possible now, only the session knows.
 std::vector<MenuGroup> nodeMenuOf(const trace::About&, const trace::ClusterState&, NodeId,
-                                  const render::Words&);
+                                  const render::Vocabulary&);
 
 /// In either direction.
 bool isCut(const trace::ClusterState&, NodeId, NodeId);

@@ -32,7 +32,7 @@ Result<session::Recording> recordWith(const scenario::parser::Scenario& lesson,
 }
 
 /// The first line that the lesson's protocol cannot read.
-Result<void> checkWords(const scenario::parser::Plan& plan, const std::vector<std::string>& lines)
+Result<void> checkSyntax(const scenario::parser::Plan& plan, const std::vector<std::string>& lines)
 {
     for (const auto& text : lines) {
         auto line = scenario::parser::parseLine(text, plan.scenario.cluster.protocol);
@@ -43,7 +43,7 @@ Result<void> checkWords(const scenario::parser::Plan& plan, const std::vector<st
     return {};
 }
 
-Result<void> checkSolutionWords(const scenario::parser::Plan& plan, std::vector<std::string> lines)
+Result<void> checkSolutionSyntax(const scenario::parser::Plan& plan, std::vector<std::string> lines)
 {
     const auto isChoice = [](const auto& line) { return settingIn(line).has_value(); };
     const auto chosen = scenario::parser::parseScenario(
@@ -52,10 +52,10 @@ Result<void> checkSolutionWords(const scenario::parser::Plan& plan, std::vector<
         return fail("expected a choice of one of the lesson's controls after 'set'");
     }
     lines.erase(lines.begin(), std::ranges::find_if_not(lines, isChoice));
-    return checkWords(plan, lines);
+    return checkSyntax(plan, lines);
 }
 
-Result<void> checkControlWords(const scenario::parser::Plan& plan,
+Result<void> checkControlSyntax(const scenario::parser::Plan& plan,
                                const scenario::parser::Control& control)
 {
     for (const auto& choice : control.choices) {
@@ -65,11 +65,11 @@ Result<void> checkControlWords(const scenario::parser::Plan& plan,
                 return other.error();
             }
         }
-        if (auto read = checkWords(plan, linesOfChoice(control, choice.value)); !read) {
+        if (auto read = checkSyntax(plan, linesOfChoice(control, choice.value)); !read) {
             return read;
         }
     }
-    return checkFigureWords(plan.scenario, control);
+    return checkMetricSyntax(plan.scenario, control);
 }
 
 /// Collects failed checks as sentences that name their offer.
@@ -162,12 +162,12 @@ std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::
     const auto& offers = plan.scenario.offers;
     DiagnosticList diagnostics;
     for (const auto& each : offers.tries) {
-        diagnostics.add(checkWords(plan, each.lines), each.line, "try", each.text);
+        diagnostics.add(checkSyntax(plan, each.lines), each.line, "try", each.text);
     }
     for (const auto& task : offers.tasks) {
         const auto checker = TaskChecker::of(task, std::make_shared<trace::Trace>(plan.about), {});
         diagnostics.add(checker, checker ? 0 : checker.error().line, "task", task.text);
-        diagnostics.add(checkSolutionWords(plan, task.solution), task.solutionLine, "task", task.text);
+        diagnostics.add(checkSolutionSyntax(plan, task.solution), task.solutionLine, "task", task.text);
         for (const auto& button : task.buttons) {
             for (const auto& line : button.lines) {
                 diagnostics.add(readAct(plan, line), button.line, "button", button.label);
@@ -175,7 +175,7 @@ std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::
         }
     }
     for (const auto& control : offers.controls) {
-        diagnostics.add(checkControlWords(plan, control), control.line, "control", control.label);
+        diagnostics.add(checkControlSyntax(plan, control), control.line, "control", control.label);
     }
     return diagnostics.with(offers.typos);
 }

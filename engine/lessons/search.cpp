@@ -13,7 +13,7 @@ namespace lightcone::lessons {
 namespace {
 
 /// "Primary-and-backups" becomes "primary" and "backup".
-std::vector<std::string> searchWordsIn(std::string_view text)
+std::vector<std::string> searchTokensIn(std::string_view text)
 {
     constexpr std::array<std::string_view, 6> idle{"a", "an", "and", "by", "of", "the"};
     // The blocks of UTF-8 with general, Chinese and full-width punctuation.
@@ -87,7 +87,7 @@ std::vector<SearchTerm> termsOf(const Findable& lesson)
     std::vector<SearchTerm> terms;
     const auto add = [&, more = lesson.core ? 5 : 0](const std::string& text, int whole, int part) {
         terms.push_back(
-            {fmt::to_string(fmt::join(searchWordsIn(text), " ")), whole + more, part + more});
+            {fmt::to_string(fmt::join(searchTokensIn(text), " ")), whole + more, part + more});
     };
     for (const auto& topic : lesson.topics) {
         add(topic, exactRank + 20, 60);
@@ -103,7 +103,7 @@ std::vector<SearchTerm> termsOf(const Findable& lesson)
 
 int rankOf(std::string_view typed, const std::vector<SearchTerm>& terms)
 {
-    const auto words = searchWordsIn(typed);
+    const auto words = searchTokensIn(typed);
     const auto count = static_cast<int>(words.size());
     if (count == 0) {
         return 0;

@@ -12,10 +12,10 @@
 namespace lightcone::lessons {
 namespace {
 
-std::string choiceInWords(const AttemptFormatter& formatter, const scenario::parser::Control& control,
+std::string formatChoice(const AttemptFormatter& formatter, const scenario::parser::Control& control,
                           const scenario::parser::Choice& choice)
 {
-    return phrased(formatter.words, "{control}: {choice}",
+    return phrased(formatter.vocabulary, "{control}: {choice}",
                    {formatter.translate(control.label), formatter.translate(choice.label)});
 }
 
@@ -23,12 +23,12 @@ std::string choiceInWords(const AttemptFormatter& formatter, const scenario::par
 std::string solutionStep(const AttemptFormatter& formatter, std::span<const std::string> lines)
 {
     const auto& line = lines.front();
-    const auto& words = formatter.words;
+    const auto& words = formatter.vocabulary;
     const auto setting = settingIn(line);
     for (const auto& control : formatter.offers.controls) {
         for (const auto& choice : control.choices) {
             if (setting == scenario::parser::Setting{control.setting, choice.value}) {
-                return choiceInWords(formatter, control, choice);
+                return formatChoice(formatter, control, choice);
             }
         }
     }
@@ -51,11 +51,11 @@ std::string solutionStep(const AttemptFormatter& formatter, std::span<const std:
     }
     // The lesson's own name for a node counts before a translation of the real one.
     const std::string rest(arguments);
-    const auto renamed = render::Words{.staging = words.staging}.translate(rest);
+    const auto renamed = render::Vocabulary{.staging = words.staging}.translate(rest);
     return phrased(words, step, {renamed != rest ? renamed : words.translate(rest)});
 }
 
-std::string readingInWords(const render::Words& words, const Reading& reading)
+std::string formatMetricValue(const render::Vocabulary& vocabulary, const Reading& reading)
 {
     const auto textOf = [&](double number) {
         if (std::abs(number) >= 1e18 || (!reading.isTime && std::abs(number) < 100)) {
@@ -70,14 +70,14 @@ std::string readingInWords(const render::Words& words, const Reading& reading)
         return "–";
     }
     return reading.whole
-        ? phrased(words, "{part} of {whole}", {textOf(*reading.number), textOf(*reading.whole)})
+        ? phrased(vocabulary, "{part} of {whole}", {textOf(*reading.number), textOf(*reading.whole)})
         : textOf(*reading.number);
 }
 
 ComparedFigure comparedFigure(const AttemptFormatter& formatter, const Measure& measure,
                               std::size_t index, const std::optional<std::array<Figures, 2>>& all)
 {
-    auto title = measure.label.empty() ? phrased(formatter.words, labelOf(measure.kind))
+    auto title = measure.label.empty() ? phrased(formatter.vocabulary, labelOf(measure.kind))
                                        : formatter.translate(measure.label);
     if (measure.label.empty() && title[0] >= 'a' && title[0] <= 'z') {
         title[0] = static_cast<char>(title[0] - 'a' + 'A');
@@ -88,7 +88,7 @@ ComparedFigure comparedFigure(const AttemptFormatter& formatter, const Measure& 
         if (all && index < all->at(side).readings.size()) {
             reading = all->at(side).readings[index];
         }
-        figure.texts.at(side) = all ? readingInWords(formatter.words, reading) : "…";
+        figure.texts.at(side) = all ? formatMetricValue(formatter.vocabulary, reading) : "…";
         figure.maxValue =
             std::max({figure.maxValue, reading.number.value_or(0), reading.whole.value_or(0)});
     }
@@ -102,11 +102,11 @@ ComparedFigure comparedFigure(const AttemptFormatter& formatter, const Measure& 
     return figure;
 }
 
-std::string spanInWords(const render::Words& words, const scenario::parser::Control& control)
+std::string formatMeasuringTime(const render::Vocabulary& vocabulary, const scenario::parser::Control& control)
 {
     const auto read = spanOf(control);
     const auto span = read ? *read : Duration{};
-    return phrased(words,
+    return phrased(vocabulary,
                    control.setting.empty()
                        ? "Both runs are measured for {time} after this choice, with the same seed."
                        : span == Duration{}
@@ -117,10 +117,10 @@ std::string spanInWords(const render::Words& words, const scenario::parser::Cont
 
 } // namespace
 
-std::string phrased(const render::Words& words, std::string_view pattern,
+std::string phrased(const render::Vocabulary& vocabulary, std::string_view pattern,
                     std::initializer_list<std::string_view> values)
 {
-    auto text = words.phrases ? (*words.phrases)(pattern) : std::string(pattern);
+    auto text = vocabulary.phrases ? (*vocabulary.phrases)(pattern) : std::string(pattern);
     std::size_t at = 0;
     for (const auto value : values) {
         if (at = text.find('{', at); at != std::string::npos) {
@@ -135,22 +135,22 @@ std::string AttemptFormatter::statusText() const
 {
     const auto& status = attempt.status;
     if (!attempt.problem.empty()) {
-        return phrased(words, "This task cannot be checked: {why}", {attempt.problem});
+        return phrased(vocabulary, "This task cannot be checked: {why}", {attempt.problem});
     }
     if (!attempt.counts) {
-        return phrased(words,
+        return phrased(vocabulary,
                        "This run does not count: it continues an example or a solution, or changes "
                        "earlier events.");
     }
     const bool failed = status.state == TaskStatus::State::Failed;
     const auto why = status.holdsSince && !failed
-        ? phrased(words, "Keep it that way for {time}.", {lightcone::toText(status.holdsFor)})
+        ? phrased(vocabulary, "Keep it that way for {time}.", {lightcone::toText(status.holdsFor)})
         : !status.reason.empty() ? translate(status.reason)
         : status.part.empty()
         ? std::string()
-        : phrased(words, failed ? "Not allowed: {part}" : "Still missing: {part}", {status.part});
+        : phrased(vocabulary, failed ? "Not allowed: {part}" : "Still missing: {part}", {status.part});
     const auto headline =
-        phrased(words,
+        phrased(vocabulary,
                 failed                ? "Not solved"
                     : status.step > 0 ? "Not solved yet: {step} of {steps} steps done"
                                       : "Not solved yet",
@@ -184,10 +184,10 @@ std::optional<ComparedChoices> AttemptFormatter::comparison() const
     const auto& [number, choices, figures] = *attempt.comparison;
     const auto& control = offers.controls[number];
     ComparedChoices compared{
-        .title = choiceInWords(*this, control, control.choices[choices[1]]),
+        .title = formatChoice(*this, control, control.choices[choices[1]]),
         .names = {translate(control.choices[choices[0]].label), translate(control.choices[choices[1]].label)},
         .isLessonsOwn = !control.figures.empty(),
-        .notes = {spanInWords(words, control)}};
+        .notes = {formatMeasuringTime(vocabulary, control)}};
     const auto measures = measuresOf(control);
     for (std::size_t i = 0; measures && i < measures->size(); ++i) {
         auto figure = comparedFigure(*this, (*measures)[i], i, figures);
@@ -200,18 +200,18 @@ std::optional<ComparedChoices> AttemptFormatter::comparison() const
         const auto& name = compared.names.at(side);
         if (const auto& failure = figures->at(side).failure; !failure.empty()) {
             compared.failures.push_back(
-                phrased(words, "With “{choice}” the lesson cannot run: {why}", {name, failure}));
+                phrased(vocabulary, "With “{choice}” the lesson cannot run: {why}", {name, failure}));
         } else if (side == 1 && figures->at(side).missesAWait) {
             compared.notes.push_back(
-                phrased(words, "With “{choice}”, the run differs from the lesson.", {name}));
+                phrased(vocabulary, "With “{choice}”, the run differs from the lesson.", {name}));
         }
     }
     return compared;
 }
 
-std::string shownName(const trace::About& about, NodeId node, const render::Words& words)
+std::string shownName(const trace::About& about, NodeId node, const render::Vocabulary& vocabulary)
 {
-    const auto& names = render::stagingOf(words).nodeNames;
+    const auto& names = render::stagingOf(vocabulary).nodeNames;
     return names.contains(node) ? names.at(node) : about.nameOf(node);
 }
 

@@ -7,11 +7,11 @@ namespace lightcone::lessons {
 
 /// Translates the pattern, then fills its places in order. They have names, because a template
 /// with {} would also match the texts of people's lessons.
-std::string phrased(const render::Words& words, std::string_view pattern,
+std::string phrased(const render::Vocabulary& vocabulary, std::string_view pattern,
                     std::initializer_list<std::string_view> values = {});
 
 /// The name that the pictures give a node.
-std::string shownName(const trace::About&, NodeId, const render::Words&);
+std::string shownName(const trace::About&, NodeId, const render::Vocabulary&);
 
 /// One figure of a control's last two choices: the one before, and the present one.
 struct ComparedFigure
@@ -40,7 +40,7 @@ struct AttemptFormatter
     const scenario::parser::Offers& offers;
     const AttemptState& attempt;
     Translate translate; ///< for the lesson's texts
-    render::Words words;
+    render::Vocabulary vocabulary;
 
     /// Why the open task is not solved: a headline, and perhaps a second line.
     [[nodiscard]] std::string statusText() const;

@@ -46,18 +46,18 @@ Drawing stage(const trace::About& about, const trace::ClusterState& state,
               const trace::Trace* trace, const TopologyOptions& options, const TextMeasure& measure)
 {
     const auto places =
-        layOutStage(about, options.width, options.height, options.words.staging.get());
+        layOutStage(about, options.width, options.height, options.vocabulary.staging.get());
     auto part = options;
     part.width = places.nodes.width;
     part.height = places.nodes.height;
-    auto drawing = stagingOf(options.words).nodesPicture
+    auto drawing = stagingOf(options.vocabulary).nodesPicture
         ? topology(about, state, trace, part, measure)
         : Drawing{};
     part.width = places.board.width;
     part.height = places.board.height;
     drawing.addDrawing(board(about, state, trace, part, measure).drawing,
                   {places.board.x, places.board.y});
-    drawing.addDrawing(gaugeBand(options.gauges, stagingOf(options.words), options.width, measure),
+    drawing.addDrawing(gaugeBand(options.gauges, stagingOf(options.vocabulary), options.width, measure),
                   {places.gauges.x, places.gauges.y});
     drawing.width = options.width;
     drawing.height = options.height;

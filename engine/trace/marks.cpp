@@ -7,7 +7,7 @@ namespace lightcone::trace {
 
 Marks::Marks()
 {
-    m_words.push({});
+    m_names.push({});
     m_groups.push({});
 }
 
@@ -18,18 +18,18 @@ std::uint8_t Marks::numberOf(std::string_view word)
     }
     const auto hash = word.size() * 29 + static_cast<std::size_t>(word.front()) * 7
         + static_cast<std::size_t>(word.back());
-    auto& recent = m_recentWords[hash % m_recentWords.size()];
+    auto& recent = m_recentNames[hash % m_recentNames.size()];
     if (recent.first == word) {
         return recent.second;
     }
     auto known = m_wordNumbers.find(word);
     if (known == m_wordNumbers.end()) {
-        const auto number = m_words.size();
+        const auto number = m_names.size();
         if (number == maxNames) {
             return 0;
         }
-        m_words.push(std::string(word));
-        known = m_wordNumbers.emplace(m_words[number], static_cast<std::uint8_t>(number)).first;
+        m_names.push(std::string(word));
+        known = m_wordNumbers.emplace(m_names[number], static_cast<std::uint8_t>(number)).first;
     }
     recent = *known;
     return recent.second;
@@ -83,8 +83,8 @@ void Marks::copy(const Marks& from, EventId last)
 {
     m_rules.copy(from.m_rules, last);
     const auto count = from.size();
-    for (std::uint64_t i = 1; i < from.m_words.size(); ++i) {
-        numberOf(from.m_words[i]);
+    for (std::uint64_t i = 1; i < from.m_names.size(); ++i) {
+        numberOf(from.m_names[i]);
     }
     for (std::uint64_t i = 1; i < from.m_groups.size(); ++i) {
         numberOf(from.m_groups[i]);
@@ -105,7 +105,7 @@ Bytes Marks::encoded(std::uint64_t first, std::uint64_t end) const
     ByteWriter writer(bytes);
     writer.byte(words);
     for (std::uint64_t i = 1; i <= words; ++i) {
-        writer.text(m_words[i]);
+        writer.text(m_names[i]);
     }
     std::uint32_t step = 0;
     for (auto i = first; i < end; ++i) {

@@ -53,7 +53,7 @@ public:
     /// In the order of their steps.
     [[nodiscard]] std::uint64_t size() const { return m_entries.size(); }
     [[nodiscard]] const Entry& operator[](std::uint64_t index) const { return m_entries[index]; }
-    [[nodiscard]] const std::string& word(std::uint8_t number) const { return m_words[number]; }
+    [[nodiscard]] const std::string& word(std::uint8_t number) const { return m_names[number]; }
     [[nodiscard]] const std::vector<NodeId>& peersOf(const Entry& entry) const
     {
         return m_groups[entry.peers];
@@ -80,7 +80,7 @@ private:
     [[nodiscard]] Bytes encoded(std::uint64_t first, std::uint64_t end) const;
 
     Growing<Entry> m_entries;
-    Growing<std::string> m_words;
+    Growing<std::string> m_names;
     Growing<std::vector<NodeId>> m_groups;
     RuleMarks m_rules;
 
@@ -88,7 +88,7 @@ private:
     EventId m_step{};
     std::map<std::string_view, std::uint8_t> m_wordNumbers;
     std::map<std::vector<NodeId>, std::uint32_t> m_groupNumbers;
-    std::array<std::pair<std::string_view, std::uint8_t>, 128> m_recentWords{};
+    std::array<std::pair<std::string_view, std::uint8_t>, 128> m_recentNames{};
     std::array<std::uint32_t, 128> m_recentGroups{};
 };
 

@@ -14,7 +14,7 @@ namespace lightcone::trace {
 namespace {
 
 /// The levels, and then the two ends.
-constexpr std::array<std::string_view, 5> symptomWords{"alarm", "warning", "unwatched", "over",
+constexpr std::array<std::string_view, 5> symptomLabels{"alarm", "warning", "unwatched", "over",
                                                        "unseen"};
 constexpr std::size_t lastSymptomLevel = 2;
 
@@ -40,7 +40,7 @@ void fitIntoNote(Symptom& symptom)
 
 std::string_view toText(Symptom::Level level)
 {
-    return symptomWords.at(static_cast<std::size_t>(level));
+    return symptomLabels.at(static_cast<std::size_t>(level));
 }
 
 NodeId memberNamed(const About& about, std::string_view name)
@@ -70,7 +70,7 @@ std::string SymptomNote::text() const
     return fmt::format("{}: {} [{}]",
                        status == Status::Lasts
                            ? toText(symptom.level)
-                           : symptomWords.at(lastSymptomLevel + static_cast<std::size_t>(status)),
+                           : symptomLabels.at(lastSymptomLevel + static_cast<std::size_t>(status)),
                        symptom.text, identity);
 }
 
@@ -88,10 +88,10 @@ void SymptomNote::applyTo(std::vector<Symptom>& lasting) const
 
 std::optional<SymptomNote> symptomNoteIn(std::string_view text)
 {
-    const auto word = static_cast<std::size_t>(std::ranges::find(symptomWords, takeUpTo(text, ": "))
-                                               - symptomWords.begin());
+    const auto word = static_cast<std::size_t>(std::ranges::find(symptomLabels, takeUpTo(text, ": "))
+                                               - symptomLabels.begin());
     const auto open = text.rfind(" [");
-    if (word == symptomWords.size() || open == std::string_view::npos || !text.ends_with(']')) {
+    if (word == symptomLabels.size() || open == std::string_view::npos || !text.ends_with(']')) {
         return std::nullopt;
     }
     SymptomNote note{{.text = std::string(text.substr(0, open))}};

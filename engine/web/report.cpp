@@ -43,7 +43,7 @@ public:
         , m_source(source)
         , m_about(run.trace().about())
         , m_own(run.translations.own)
-        , m_words(run.translations.pictures)
+        , m_vocabulary(run.translations.pictures)
         , m_palette(palette)
         , m_logBegan(trace::capabilitiesOf(m_about).readsLines ? trace::beginningOf(run.trace())
                                                                : std::nullopt)
@@ -78,14 +78,14 @@ public:
             + element(
                    "p",
                    fmt::format(
-                       "{}", fmt::join(explain::episodes::presentOf(episodeLog, m_about, m_words), " ")))
+                       "{}", fmt::join(explain::episodes::presentOf(episodeLog, m_about, m_vocabulary), " ")))
             + checksOf(episodeLog.last) + scenarioSection();
         return Result<std::string>(boost::system::in_place_value, out + "</body>");
     }
 
     [[nodiscard]] std::string title() const
     {
-        const auto protocol = m_words.translate(m_about.card.title);
+        const auto protocol = m_vocabulary.translate(m_about.card.title);
         return (m_run.title == protocol || protocol.empty() ? m_own("What happened") : m_run.title)
             + " · " + protocol;
     }
@@ -105,7 +105,7 @@ private:
     [[nodiscard]] std::string scenarioSection() const
     {
         const auto& given = m_source.scenario.empty() ? m_about.scenario : m_source.scenario;
-        const auto scenario = explain::episodes::imprintOf(m_about, given, {}, m_words).scenario;
+        const auto scenario = explain::episodes::imprintOf(m_about, given, {}, m_vocabulary).scenario;
         return scenario.empty() ? scenario
                                 : element("h2", m_own("Repeat this run"))
                 + element("p",
@@ -140,18 +140,18 @@ private:
             && (comes || event.kind == Is::Send || event.kind == Is::Drop
                 || event.kind == Is::Request)) {
             return fmt::format("{}{} {}: {}", node, comes ? "←" : "→", m_about.nameOf(event.peer),
-                               render::labelOf(m_run.trace(), id, m_words).text)
-                + (event.kind == Is::Drop ? " · " + m_words.translate("lost") : "");
+                               render::labelOf(m_run.trace(), id, m_vocabulary).text)
+                + (event.kind == Is::Drop ? " · " + m_vocabulary.translate("lost") : "");
         }
         if (event.kind == Is::Timer) {
-            return m_words.translate(fmt::format("The timer {} of {} fires.",
+            return m_vocabulary.translate(fmt::format("The timer {} of {} fires.",
                                             trace::formats::EventTextFormatter(m_about).tag(event),
                                             m_about.nameOf(event.node)));
         }
         const bool explains = event.kind == Is::Violation || event.kind == Is::Gap;
-        const auto landmark = explains ? "" : render::landmarkWords(m_about, event, 1, m_words);
+        const auto landmark = explains ? "" : render::landmarkLabel(m_about, event, 1, m_vocabulary);
         return landmark.empty()
-            ? node + m_words.translate(trace::formats::EventTextFormatter(m_about).sentence(event))
+            ? node + m_vocabulary.translate(trace::formats::EventTextFormatter(m_about).sentence(event))
             : (event.kind == Is::Cut || event.kind == Is::Heal ? "" : node) + landmark;
     }
 
@@ -175,7 +175,7 @@ private:
 
     [[nodiscard]] std::string overviewOf(const explain::episodes::EpisodeLog& episodeLog, Instant from) const
     {
-        render::OverviewOptions options{.now = episodeLog.now, .words = m_words};
+        render::OverviewOptions options{.now = episodeLog.now, .vocabulary = m_vocabulary};
         showInOverview(episodeLog, m_about, options);
         const auto height =
             130 + 34 * static_cast<double>(std::min<std::size_t>(m_about.members.size(), 10));
@@ -248,7 +248,7 @@ private:
 
     [[nodiscard]] std::string sectionOf(const Episode& episode, const std::string& pictures) const
     {
-        const auto formatter = explain::episodes::formatEpisode(episode, m_about, m_words);
+        const auto formatter = explain::episodes::formatEpisode(episode, m_about, m_vocabulary);
         auto out = "<section>\n<h2>" + escaped(formatter.title) + element("time", timeOf(episode))
             + "</h2>\n";
         for (const auto& line : formatter.lines) {
@@ -283,7 +283,7 @@ private:
                                         const std::vector<std::string>& pictures,
                                         const Progress& progress) const
     {
-        const auto text = textOf(incident, m_about, m_words);
+        const auto text = textOf(incident, m_about, m_vocabulary);
         auto out = "<section>\n<h2>" + escaped(text.headline)
             + element("time",
                       timeOfDayAt(incident.begins)
@@ -298,13 +298,13 @@ private:
             const auto run = session::RunSoFar::of(m_run.recording);
             out += tableOf(textOf(incident,
                                   costTableOf(run, incident, {.cancelled = progress.cancelled}),
-                                  m_about, m_words));
+                                  m_about, m_vocabulary));
         }
         for (const auto index : incident.episodes) {
             const auto& episode = episodeLog.episodes[index];
             if (episode.kind != explain::episodes::Kind::Outage) {
                 out += "<h3>"
-                    + escaped(explain::episodes::formatEpisode(episode, m_about, m_words).title)
+                    + escaped(explain::episodes::formatEpisode(episode, m_about, m_vocabulary).title)
                     + element("time", timeOf(episode)) + "</h3>\n";
             }
             out += evidenceOf(episode) + pictures[index];
@@ -321,9 +321,9 @@ private:
             const auto& verdict = check.verdict;
             items += element(
                 "li",
-                fmt::format("{}: {}{}", m_words.translate(check.card.name),
+                fmt::format("{}: {}{}", m_vocabulary.translate(check.card.name),
                             m_own(verdictLabels.at(static_cast<std::size_t>(verdict.status()))),
-                            verdict.text.empty() ? "" : " (" + m_words.translate(verdict.text) + ")"));
+                            verdict.text.empty() ? "" : " (" + m_vocabulary.translate(verdict.text) + ")"));
         }
         return items.empty() ? items
                              : element("h2", m_own("Checks")) + "<ul>\n" + items + "</ul>\n";
@@ -334,7 +334,7 @@ private:
     const Source& m_source;
     const trace::About& m_about;
     const language::Phrases& m_own;
-    const render::Words& m_words;
+    const render::Vocabulary& m_vocabulary;
     const render::Palette& m_palette;
     std::optional<trace::TimeOfDay> m_logBegan;
     render::SvgMeasure m_measure;

@@ -129,11 +129,11 @@ class EpisodeSlides
 public:
     EpisodeSlides(const Storyboard& run, const TextMeasure& measure, const Progress& progress)
         : m_run(run)
-        , m_words(run.translations.pictures)
+        , m_vocabulary(run.translations.pictures)
         , m_measure(measure)
         , m_progress(progress)
         , m_figures(run.recording.trace, run.recording.states, run.steps.back().at,
-                    run.instantOf(run.steps.back().at), m_words, progress)
+                    run.instantOf(run.steps.back().at), m_vocabulary, progress)
     {
     }
 
@@ -154,7 +154,7 @@ public:
         }
         explain::episodes::Figure end{m_run.translations.own("At the end")};
         for (const auto& line :
-             explain::episodes::presentOf(story, m_run.trace().about(), m_words)) {
+             explain::episodes::presentOf(story, m_run.trace().about(), m_vocabulary)) {
             end.lines.push_back({line});
         }
         std::vector<Topic> topics(all.size() + 2);
@@ -210,7 +210,7 @@ private:
     [[nodiscard]] Topic opening() const
     {
         const auto& story = m_figures.episodeLog();
-        OverviewOptions options{.now = story.now, .words = m_words};
+        OverviewOptions options{.now = story.now, .vocabulary = m_vocabulary};
         showInOverview(story, m_run.trace().about(), options);
         Topic topic{{{m_run.title, 24, ColorRole::Text, Typeface::UiBold}, {m_run.summary}}};
         topic.addSlideOf(overview(m_run.recording.trace,
@@ -249,7 +249,7 @@ private:
     }
 
     const Storyboard& m_run;
-    const Words& m_words;
+    const Vocabulary& m_vocabulary;
     const TextMeasure& m_measure;
     const Progress& m_progress;
     explain::episodes::Figures m_figures;

@@ -60,8 +60,8 @@ void lookAt(const Opened& opened)
     for (std::uint64_t id = 1; id <= last; ++id) {
         const auto& event = trace[EventId(id)];
         check(event.cause.value < id, "a cause before its event");
-        const render::Words words;
-        const render::AccountSource source{trace, nullptr, EventId(last), words};
+        const render::Vocabulary vocabulary;
+        const render::AccountSource source{trace, nullptr, EventId(last), vocabulary};
         if (isStep(event)) {
             (void)accountOfStep(source, EventId(id));
             (void)accountOfNode(source, event.node, EventId(id), EventId(id));

@@ -81,7 +81,7 @@ WordRole roleOfWord(std::string_view verb, const options::option& word)
 std::string fileOfLesson(const std::string& word)
 {
     auto file = word;
-    Words names;
+    Arguments names;
     for (const auto& entry : session::wholeLibrary(resources() / "scenarios")) {
         const auto name = entry.file.stem().string();
         if (word == name || word == entry.folder + "/" + name) {
@@ -123,15 +123,15 @@ std::string resolvedWord(const std::string& word, WordRole role)
 void checkStandardInputIsNoOutput(std::string_view verb, const std::vector<options::option>& words)
 {
     bool isRead = false;
-    Words outputs{std::string(standardOutputPath)};
+    Arguments outputs{std::string(standardOutputPath)};
     for (const auto& word : words) {
         if (isOutputRole(roleOfWord(verb, word))) {
             outputs.insert(outputs.end(), word.value.begin(), word.value.end());
         } else {
-            isRead = isRead || word.value == Words{"-"};
+            isRead = isRead || word.value == Arguments{"-"};
         }
     }
-    for (const auto& output : isRead ? outputs : Words()) {
+    for (const auto& output : isRead ? outputs : Arguments()) {
         checkNoInput(output, "the output", {std::string(standardInputPath)});
     }
 }
@@ -149,7 +149,7 @@ std::string otherNameOfDuration(std::string_view verb)
 void applyCommonForms(std::string_view verb, std::vector<options::option>& words)
 {
     std::erase_if(words, [&](const options::option& word) {
-        return roleOfWord(verb, word) == WordRole::Printed && word.value == Words{"-"};
+        return roleOfWord(verb, word) == WordRole::Printed && word.value == Arguments{"-"};
     });
     checkStandardInputIsNoOutput(verb, words);
     // `watch -` reads a cluster file to its end, but a log while it arrives.

@@ -17,7 +17,7 @@ void ReportFile::addOption(Options& given)
                      "write to this file; .json implies --json, and operations also writes .csv");
 }
 
-ReportFile::ReportFile(Options& given, const Words& arguments, Table table)
+ReportFile::ReportFile(Options& given, const Arguments& arguments, Table table)
     : m_passwords(arguments)
 {
     constexpr std::array otherFormats{".csv", ".svg", ".html",      ".htm",     ".mmd",

@@ -17,7 +17,7 @@ public:
     static void addOption(Options&);
 
     /// The extension .json implies --json. One of a format that the verb does not write is refused.
-    ReportFile(Options&, const Words& arguments, Table = Table::None);
+    ReportFile(Options&, const Arguments& arguments, Table = Table::None);
     ReportFile(const ReportFile&) = delete;
     ReportFile& operator=(const ReportFile&) = delete;
     /// Without finish(), no file is written.

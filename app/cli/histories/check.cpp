@@ -298,7 +298,7 @@ CheckOptions checkOptionsOf(const Options& given)
 
 } // namespace
 
-int checkHistory(const Words& arguments)
+int checkHistory(const Arguments& arguments)
 {
     Options given("check");
     given.add()("model", options::value<std::string>(),
@@ -324,7 +324,7 @@ int checkHistory(const Words& arguments)
                                       "an array of objects for several files");
     addLogOptions(given);
     addScenarioOptions(given);
-    given.words("file");
+    given.addPositionalList("file");
     given.read(arguments);
     const auto requested = checkOptionsOf(given);
     JsonStream json(std::cout);

@@ -197,7 +197,7 @@ void printSummaries(const CheckedLog& log, const Options& given)
     }
 }
 
-std::string correctionInWords(const trace::ClockCorrection& correction)
+std::string clockCorrectionText(const trace::ClockCorrection& correction)
 {
     std::vector<std::string> parts;
     if (correction.shift != Duration{}) {
@@ -245,7 +245,7 @@ void printCheckedLog(const CheckedLog& log, const Options& given)
                  fmt::format("nodes: {}",
                              nodes.empty() ? "none" : fmt::format("{}", fmt::join(nodes, ", "))));
     for (const auto& correction : report.corrections) {
-        printLogLine("  ", correctionInWords(correction));
+        printLogLine("  ", clockCorrectionText(correction));
     }
     for (const auto& remark : report.remarks) {
         printLogLine("  ", remark);
@@ -367,7 +367,7 @@ void checkImportOptions(const Options& given)
 
 } // namespace
 
-int importLogs(const Words& arguments)
+int importLogs(const Arguments& arguments)
 {
     Options given("import");
     given.add()("output,o", options::value<std::string>(),
@@ -382,7 +382,7 @@ int importLogs(const Words& arguments)
         "propose", "only print the mapping that would be used for a text log")(
         "json", "print a JSON array with one object per run");
     addLogOptions(given);
-    given.words("file");
+    given.addPositionalList("file");
     given.read(arguments);
     checkImportOptions(given);
     const auto inputs =

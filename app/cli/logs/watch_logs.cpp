@@ -18,7 +18,7 @@ namespace {
 real::logs::FollowPlan allowedFollowPlan(const std::string& file, const Options& given)
 {
     auto plan = required(real::logs::readFollowPlan(file));
-    Words shown;
+    Arguments shown;
     for (const auto& command : plan.commands) {
         auto& line = shown.emplace_back(describe::quoted(command.program.file.string()));
         for (const auto& argument : command.program.arguments) {
@@ -39,7 +39,7 @@ void addFollowOptions(Options& given)
 {
     given.addLater()("logs",
                      "follow logs: the arguments are files, folders, or - for standard input")(
-        "command", options::value<Words>(),
+        "command", options::value<Arguments>(),
         "NODE=COMMAND: follow the command's output as the node's log")(
         "allow-program", "let a .follow file start its commands")(
         "mapping", options::value<std::string>(),

@@ -6,7 +6,7 @@
 
 namespace lightcone::cli {
 
-int certifyCluster(const Words& arguments)
+int certifyCluster(const Arguments& arguments)
 {
     Options given("certify");
     given.add()("days", options::value<int>()->default_value(1095),

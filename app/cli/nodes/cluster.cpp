@@ -127,9 +127,9 @@ real::cluster::AdminPlan adminOf(const Options& given, const std::string& where,
     return plan;
 }
 
-Words filesOfCluster(const Options& given, const std::string& where)
+Arguments filesOfCluster(const Options& given, const std::string& where)
 {
-    Words files{where};
+    Arguments files{where};
     for (const auto* option : {"authority", "ca", "certificate", "key", "token-file"}) {
         if (given.has(option)) {
             files.push_back(given.get<std::string>(option));

@@ -31,7 +31,7 @@ real::cluster::AdminPlan adminOf(const Options&, const std::string& where,
                                  const real::cluster::ClientPlan&);
 
 /// The files that are read to reach the cluster: its own, the certificates, the key and the token.
-Words filesOfCluster(const Options&, const std::string& where);
+Arguments filesOfCluster(const Options&, const std::string& where);
 
 /// The request of the cluster's protocol with these words.
 Result<node::PayloadPtr> requestFor(const real::cluster::ClusterClient&, const std::string& words);

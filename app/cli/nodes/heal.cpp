@@ -29,7 +29,7 @@ std::string uncheckedIn(const real::cluster::ClusterHealth& health)
 
 } // namespace
 
-int healCluster(const Words& arguments)
+int healCluster(const Arguments& arguments)
 {
     Options given("heal");
     addOperatorOptions(given);
@@ -39,7 +39,7 @@ int healCluster(const Words& arguments)
         refuse("expected an operator's cluster.toml, or the address of a control port");
     }
     OperatorLink link(given, words.front());
-    Words all;
+    Arguments all;
     for (const auto& fault : real::cluster::faultsIn(link.health())) {
         all.push_back(fault.line);
     }
@@ -51,7 +51,7 @@ int healCluster(const Words& arguments)
     }
     const auto work = [&] {
         required(real::cluster::endFaults(link.admin(), link.health(),
-                                          words.size() > 1 ? Words{one} : all));
+                                          words.size() > 1 ? Arguments{one} : all));
         required(link.refresh());
         const auto left = real::cluster::faultsIn(link.health());
         const auto unchecked = uncheckedIn(link.health());

@@ -35,7 +35,7 @@ using real::cluster::LoadPlan;
 using real::cluster::LoadResult;
 
 /// Options with the same meaning as in a scenario's load line.
-constexpr std::array words{"clients",  "loop", "rate",         "arrivals", "think",
+constexpr std::array loadOptionNames{"clients",  "loop", "rate",         "arrivals", "think",
                            "duration", "mix",  "distribution", "keys",     "length"};
 
 /// Only requests about keys and values can be written to a history.
@@ -61,7 +61,7 @@ LoadPlan planOf(const Options& given, const real::cluster::ClusterClient& cluste
                 const std::string& seed)
 {
     std::vector<scenario::parser::Setting> settings;
-    for (const auto* word : words) {
+    for (const auto* word : loadOptionNames) {
         if (given.has(word)) {
             settings.push_back({word, given.get<std::string>(word)});
         }
@@ -232,7 +232,7 @@ void addLoadOptions(Options& given)
 
 } // namespace
 
-int loadCluster(const Words& arguments)
+int loadCluster(const Arguments& arguments)
 {
     Options given("load");
     addLoadOptions(given);

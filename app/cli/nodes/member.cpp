@@ -232,7 +232,7 @@ const node::Protocol& changeableProtocol(OperatorLink& link)
 
 } // namespace
 
-int changeMember(const Words& arguments)
+int changeMember(const Arguments& arguments)
 {
     Options given("member");
     given.add()("dir", options::value<std::string>(),

@@ -25,7 +25,7 @@ void addOperatorOptions(Options& given)
     addClusterOptions(given);
     given.add()("token-file", options::value<std::string>(),
                 "without TLS: the file with the token for the control ports");
-    given.words("words");
+    given.addPositionalList("words");
 }
 
 OperatorLink::OperatorLink(const Options& given, const std::string& where)

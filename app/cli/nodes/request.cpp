@@ -61,13 +61,13 @@ int print(const real::cluster::Answered& answered, Duration took, const describe
 
 } // namespace
 
-int request(const Words& arguments)
+int request(const Arguments& arguments)
 {
     Options given("request");
     given.add()("node", options::value<std::string>(),
                 "send the request only to this node")("json", "print a JSON object");
     addClusterOptions(given);
-    given.words("words");
+    given.addPositionalList("words");
     given.read(arguments);
     const auto words = given.list("words");
     if (words.size() < 2) {

@@ -221,7 +221,7 @@ Result<void> putAll(OperatorLink& link, real::cluster::ClusterClient& client,
 }
 
 /// Reads the arguments of both verbs, and returns the cluster and the file.
-std::pair<std::string, std::string> clusterAndFile(Options& given, const Words& arguments)
+std::pair<std::string, std::string> clusterAndFile(Options& given, const Arguments& arguments)
 {
     addOperatorOptions(given);
     given.read(arguments);
@@ -234,7 +234,7 @@ std::pair<std::string, std::string> clusterAndFile(Options& given, const Words& 
 
 } // namespace
 
-int snapshotCluster(const Words& arguments)
+int snapshotCluster(const Arguments& arguments)
 {
     Options given("snapshot");
     given.add()("from", options::value<std::string>(),
@@ -252,7 +252,7 @@ int snapshotCluster(const Words& arguments)
     return fine;
 }
 
-int restoreCluster(const Words& arguments)
+int restoreCluster(const Arguments& arguments)
 {
     Options given("restore");
     const auto [where, file] = clusterAndFile(given, arguments);

@@ -17,7 +17,7 @@ namespace lightcone::cli {
 
 namespace {
 
-void printColumns(const std::vector<Words>& rows)
+void printColumns(const std::vector<Arguments>& rows)
 {
     std::vector<std::size_t> widths(rows.front().size());
     for (const auto& row : rows) {
@@ -92,7 +92,7 @@ void printHealth(const real::cluster::ClusterHealth& health)
     std::cout << '\n';
     const auto count = [](std::int64_t n) { return n < 0 ? "" : std::to_string(n); };
     const auto size = [](std::int64_t n) { return n < 0 ? "" : bytesText(static_cast<double>(n)); };
-    std::vector<Words> rows{
+    std::vector<Arguments> rows{
         {"node", "role", "term", "committed", "lag", "data", "free", "up", "version"}};
     for (const auto& member : health.members) {
         const auto& status = member.status;
@@ -167,7 +167,7 @@ OperatorLink linkToOnlyCluster(const Options& given)
 
 } // namespace
 
-int clusterStatus(const Words& arguments)
+int clusterStatus(const Arguments& arguments)
 {
     Options given("status");
     given.add()("watch", "refresh every second, until Ctrl+C")(
@@ -187,7 +187,7 @@ int clusterStatus(const Words& arguments)
     return health.problems.empty() ? fine : failed;
 }
 
-int listMembers(const Words& arguments)
+int listMembers(const Arguments& arguments)
 {
     Options given("members");
     given.add()("json", "print a JSON array");
@@ -195,7 +195,7 @@ int listMembers(const Words& arguments)
     given.read(arguments);
     const auto link = linkToOnlyCluster(given);
     boost::json::array json;
-    std::vector<Words> rows{{"node", "membership", "peer port", "control port", "reachable"}};
+    std::vector<Arguments> rows{{"node", "membership", "peer port", "control port", "reachable"}};
     for (const auto& member : link.health().members) {
         json.push_back(memberJson(member));
         rows.push_back({member.name, membershipOf(member), member.peer, member.control,

@@ -159,7 +159,7 @@ Result<void> printEpisodes(session::Session& watched, Duration lasts, const Opti
 
 } // namespace
 
-int watchCluster(const Words& arguments)
+int watchCluster(const Arguments& arguments)
 {
     const auto text = [] { return options::value<std::string>(); };
     Options given("watch");
@@ -180,7 +180,7 @@ int watchCluster(const Words& arguments)
         "poll only the given addresses, and not the other members that a real system reports");
     addFollowOptions(given);
     given.addLater()("record", text(), "on exit, write the retained events to a .lightcone file");
-    given.words("words");
+    given.addPositionalList("words");
     given.read(arguments);
     const auto where = given.list("words");
     const bool followsLogs = asksToFollow(given);

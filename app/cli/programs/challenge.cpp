@@ -104,7 +104,7 @@ void addTargets(boost::json::object& report, const real::programs::Settings& set
     report["targets"] = std::move(targets);
 }
 
-int runChallenge(const Words& arguments)
+int runChallenge(const Arguments& arguments)
 {
     Options given("challenge");
     given.add()("watch", "run again whenever the program changes, until Ctrl+C")(
@@ -118,7 +118,7 @@ int runChallenge(const Words& arguments)
     given.add()("duration", options::value<std::string>(),
                 "how long clients send requests, such as 10s");
     given.word("name");
-    given.words("program");
+    given.addPositionalList("program");
     given.read(arguments);
     if (!given.has("name")) {
         listChallenges(real::programs::challenges(), given.has("json"));

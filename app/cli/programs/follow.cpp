@@ -81,7 +81,7 @@ boost::json::object jsonOfValueTree(const real::programs::ValueTree& tree)
 
 } // namespace
 
-int followValue(const Words& arguments)
+int followValue(const Arguments& arguments)
 {
     Options given("follow");
     given.add()("value", options::value<std::int64_t>(),

@@ -81,7 +81,7 @@ void addHostOptions(Options& given)
         "record", options::value<std::string>(),
         "write the run to a .lightcone file")("json", "print a JSON object");
     addMaelstromOptions(given);
-    given.words("program");
+    given.addPositionalList("program");
 }
 
 void readTimes(const Options& given, real::programs::Settings& settings)
@@ -336,7 +336,7 @@ Reported runPrograms(const real::programs::Settings& settings,
 
 } // namespace
 
-int hostNodes(const Words& arguments)
+int hostNodes(const Arguments& arguments)
 {
     Options given("host");
     addHostOptions(given);

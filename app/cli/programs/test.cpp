@@ -70,7 +70,7 @@ void addTestOptions(Options& given)
         "record", text(), "the .lightcone file of the run (a new one in store/WORKLOAD/)")(
         "shrink", text(), "if a check fails, shrink the run and write its scenario to this file")(
         "json", repeatableSwitch(), "print one JSON object per run");
-    given.words("arguments");
+    given.addPositionalList("arguments");
 }
 
 /// The names of --nodes-file, --nodes and --node together.
@@ -169,7 +169,7 @@ real::programs::Settings testSettings(const Options& given)
 
 /// A web page can turn the first hyphen of a flag into a dash. Maelstrom then runs without the
 /// flag, and says nothing.
-void warnOfDashes(const Words& arguments)
+void warnOfDashes(const Arguments& arguments)
 {
     for (const auto& word : arguments) {
         if (word.starts_with("–") || word.starts_with("—")) {
@@ -225,7 +225,7 @@ int testOnce(const Options& given, const real::programs::Settings& settings)
 
 } // namespace
 
-int testNodes(const Words& arguments)
+int testNodes(const Arguments& arguments)
 {
     Options given("test");
     addTestOptions(given);

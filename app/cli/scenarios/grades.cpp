@@ -26,17 +26,17 @@ struct GradedFile
 };
 
 /// A folder stands for the .scenario files below it, except the lesson.
-Words sessionFilesIn(const Words& paths, const std::string& lesson)
+Arguments sessionFilesIn(const Arguments& paths, const std::string& lesson)
 {
     namespace fs = std::filesystem;
-    Words files;
+    Arguments files;
     for (const auto& path : paths) {
         std::error_code error;
         if (!fs::is_directory(path, error)) {
             files.push_back(path);
             continue;
         }
-        Words found;
+        Arguments found;
         for (fs::recursive_directory_iterator entry(path, error), end; !error && entry != end;
              entry.increment(error)) {
             const auto name = entry->path().string();
@@ -150,7 +150,7 @@ public:
 
     void printCsv(const std::vector<GradedFile>& files) const
     {
-        Words head{"file", "tasks solved", "answers right"};
+        Arguments head{"file", "tasks solved", "answers right"};
         for (std::size_t i = 1; const auto& task : m_tasks) {
             head.push_back(fmt::format("task {}: {}", i, m_narration(task.text)));
             head.push_back(fmt::format("task {} reason", i++));
@@ -162,7 +162,7 @@ public:
         head.emplace_back("error");
         printRow(head);
         for (const auto& [file, grades] : files) {
-            auto row = grades ? cellsOf(*grades) : Words();
+            auto row = grades ? cellsOf(*grades) : Arguments();
             row.insert(row.begin(), file);
             row.resize(head.size());
             row.back() = grades ? "" : grades.error().text();
@@ -195,9 +195,9 @@ private:
         }
     }
 
-    [[nodiscard]] Words cellsOf(const lessons::Grades& grades) const
+    [[nodiscard]] Arguments cellsOf(const lessons::Grades& grades) const
     {
-        Words cells{
+        Arguments cells{
             std::to_string(std::ranges::count(grades.tasks, TaskGrade::Is::Solved, &TaskGrade::is)),
             std::to_string(std::ranges::count_if(
                 grades.answers, [](const auto& each) { return each.isRight.value_or(false); }))};
@@ -211,7 +211,7 @@ private:
         return cells;
     }
 
-    static void printRow(const Words& cells)
+    static void printRow(const Arguments& cells)
     {
         for (std::string_view comma; const auto& cell : cells) {
             std::cout << std::exchange(comma, ",")
@@ -244,7 +244,7 @@ void warnOfTypos(const scenario::parser::Plan& plan)
     }
 }
 
-int gradeSessions(const scenario::parser::PlanPtr& lesson, const Words& paths, const Options& given,
+int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& paths, const Options& given,
                   const scenario::parser::Narration& narration)
 {
     if (lesson->scenario.offers.tasks.empty() && lessons::questionsOf(*lesson).empty()) {

@@ -7,7 +7,7 @@
 namespace lightcone::cli {
 
 /// Grades saved sessions and folders of them, prints the result, and returns the exit status.
-int gradeSessions(const scenario::parser::PlanPtr& lesson, const Words& paths, const Options&,
+int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& paths, const Options&,
                   const scenario::parser::Narration&);
 
 /// Prints a warning to stderr for each typo in the lesson's tries, tasks and controls.

@@ -116,7 +116,7 @@ int tellRealLesson(const session::RealLesson& lesson, const Options& given,
 
 } // namespace
 
-int tellLesson(const Words& arguments)
+int tellLesson(const Arguments& arguments)
 {
     namespace options = boost::program_options;
     Options given("lesson");
@@ -128,7 +128,7 @@ int tellLesson(const Words& arguments)
         "session", options::value<std::vector<std::string>>(),
         "grade these saved sessions, or folders of sessions, instead")(
         "csv", "with --session: a table with a row for each session");
-    given.words("scenario");
+    given.addPositionalList("scenario");
     given.read(arguments);
     const auto files = given.list("scenario");
     if (files.empty() || (files.size() > 1 && !given.has("session"))) {

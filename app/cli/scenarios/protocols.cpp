@@ -174,7 +174,7 @@ void printAlgorithm(const node::Card& card)
 
 } // namespace
 
-int protocols(const Words& arguments)
+int protocols(const Arguments& arguments)
 {
     Options options("protocols");
     options.add()("json",

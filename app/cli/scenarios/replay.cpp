@@ -13,7 +13,7 @@
 
 namespace lightcone::cli {
 
-int replay(const Words& arguments)
+int replay(const Arguments& arguments)
 {
     Options given("replay");
     given.add()("json", "print JSON: identical, events, and the first event that differs");

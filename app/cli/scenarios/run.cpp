@@ -190,7 +190,7 @@ RunOptions runOptionsOf(const Options& given)
 
 } // namespace
 
-int run(const Words& arguments)
+int run(const Arguments& arguments)
 {
     Options given("run");
     given.add()("seed", options::value<std::uint64_t>(), "override the scenario's seed")(
@@ -203,7 +203,7 @@ int run(const Words& arguments)
         "nodes", options::value<std::string>(), "the same as --set nodes=N")(
         "duration", options::value<std::string>(),
         "continue after the last line until this time; a protocol name runs for 10s by default");
-    given.words("scenario");
+    given.addPositionalList("scenario");
     given.read(arguments);
     const auto files = given.list("scenario");
     const auto requested = runOptionsOf(given);

@@ -27,7 +27,7 @@ boost::json::array pathsListing(const std::vector<session::LearningPath>& paths,
 
 } // namespace
 
-int scenarios(const Words& arguments)
+int scenarios(const Arguments& arguments)
 {
     Options options("scenarios");
     options.add()("json", "print a JSON array of protocol, file, title, summary, mistakes, paths");

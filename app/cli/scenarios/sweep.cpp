@@ -151,7 +151,7 @@ void addSweepOptions(Options& given)
 
 } // namespace
 
-int sweep(const Words& arguments)
+int sweep(const Arguments& arguments)
 {
     Options given("sweep");
     addSweepOptions(given);

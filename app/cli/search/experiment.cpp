@@ -23,7 +23,7 @@ using search::experiment::ExperimentResults;
 
 void addExperimentOptions(Options& given)
 {
-    Words measures;
+    Arguments measures;
     for (const auto& card : search::experiment::measureCards()) {
         measures.push_back(
             std::string(card.name)
@@ -32,12 +32,12 @@ void addExperimentOptions(Options& given)
     const auto text = [&](const char* name, const std::string& help) {
         given.add()(name, options::value<std::string>(), help.c_str());
     };
-    given.add()("vary", options::value<Words>(),
+    given.add()("vary", options::value<Arguments>(),
                 "KEY=A,B,C: a setting to vary, at most two; overrides the file's vary lines");
     text("seeds", "number of runs per value (default: 100)");
     text("measure", fmt::format("{}", fmt::join(measures, ", ")));
     given.add()("seed", options::value<std::uint64_t>(), "the first seed");
-    given.add()("set", options::value<Words>(), "KEY=VALUE: a setting for all runs");
+    given.add()("set", options::value<Arguments>(), "KEY=VALUE: a setting for all runs");
     text("output,o",
          "write a report (.html), a chart (.svg), the runs (.csv, .json), or the experiment "
          "(.scenario)");
@@ -50,7 +50,7 @@ void addExperimentOptions(Options& given)
     given.add()("merge", "merge the --json results of all shards, without running anything")(
         "json", "print JSON");
     given.addLater()("list", "list the experiments that come with Lightcone");
-    given.words("experiment");
+    given.addPositionalList("experiment");
 }
 
 /// Nothing unless the text is a whole number.
@@ -126,7 +126,7 @@ void listExperiments(const Options& given)
     }
     const auto folder = resources() / "experiments";
     std::istringstream names(wholeFile((folder / "contents.txt").string()));
-    std::vector<Words> table;
+    std::vector<Arguments> table;
     boost::json::array rows;
     for (std::string name; names >> name;) {
         const auto file = (folder / (name + ".scenario")).string();
@@ -280,7 +280,7 @@ int printEachMeasure(const Options& given, const std::string& list)
 
 } // namespace
 
-int runExperiment(const Words& arguments)
+int runExperiment(const Arguments& arguments)
 {
     Options given("experiment");
     addExperimentOptions(given);

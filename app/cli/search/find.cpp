@@ -408,7 +408,7 @@ void addFindOptions(Options& given)
                     fmt::format("{}: maximum per run (default: {})", card.text, usual.*card.amount)
                         .c_str());
     }
-    given.words("scenario");
+    given.addPositionalList("scenario");
 }
 
 int findInSimulation(const std::string& scenario, const Options& given)
@@ -453,7 +453,7 @@ int findInSimulation(const std::string& scenario, const Options& given)
 
 } // namespace
 
-int findRuns(const Words& arguments)
+int findRuns(const Arguments& arguments)
 {
     Options given("find");
     addFindOptions(given);

@@ -331,7 +331,7 @@ Side openSide(const Options& given, const std::string& file, const std::string& 
 {
     const bool takesSet = given.list("file").size() == 2 || side == "right";
     auto overrides = overridesOf(given);
-    auto shown = takesSet ? given.list("set") : Words();
+    auto shown = takesSet ? given.list("set") : Arguments();
     if (!takesSet) {
         overrides.erase(overrides.begin(), overrides.begin() + std::ssize(given.list("set")));
     }
@@ -371,7 +371,7 @@ void printComparison(const Side& left, const Side& right, const Options& given,
 
 } // namespace
 
-int compare(const Words& arguments)
+int compare(const Arguments& arguments)
 {
     Options given("compare");
     given.add()("left", options::value<std::vector<std::string>>(),
@@ -386,7 +386,7 @@ int compare(const Words& arguments)
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
-    given.words("file");
+    given.addPositionalList("file");
     given.read(arguments);
     ReportFile report(given, arguments);
     const auto files = given.list("file");

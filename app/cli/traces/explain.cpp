@@ -212,7 +212,7 @@ void printLineOutcomes(const session::Recording& recording)
 
 } // namespace
 
-int explain(const Words& arguments)
+int explain(const Arguments& arguments)
 {
     Options given("explain");
     given.add()("json", "print a JSON object");
@@ -227,7 +227,7 @@ int explain(const Words& arguments)
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
-    given.words("file");
+    given.addPositionalList("file");
     given.read(arguments);
     ReportFile report(given, arguments);
     const auto range = explainedRangeOf(given);

@@ -222,7 +222,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     }
     const auto formatter = required(web::PageTranslations::of(source, card.id));
     render::SvgOptions options;
-    options.timelineOptions.words = formatter.pictures;
+    options.timelineOptions.vocabulary = formatter.pictures;
     options.palette = palette;
     options.first = excerpt.first.value > 1 ? excerpt.first : EventId{};
     options.last = excerpt.last;
@@ -231,7 +231,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
         const EventId last(recording.trace->size());
         const auto story = explain::episodes::episodeLogOf(recording.trace, recording.states, last,
                                                       (*recording.trace)[last].at);
-        options.overview = {.words = formatter.pictures};
+        options.overview = {.vocabulary = formatter.pictures};
         showInOverview(story, recording.trace->about(), *options.overview);
     }
     out << required(render::timelineSvg(recording.trace, options));
@@ -335,7 +335,7 @@ bool exportIfPicture(const session::Recording& recording, const std::string& fil
     return true;
 }
 
-int exportTrace(const Words& arguments)
+int exportTrace(const Arguments& arguments)
 {
     namespace options = boost::program_options;
     Options given("export");

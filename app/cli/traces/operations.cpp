@@ -228,7 +228,7 @@ std::vector<RequestRow> rowsOf(const Options& given, const session::Recording& r
 
 } // namespace
 
-int operations(const Words& arguments)
+int operations(const Arguments& arguments)
 {
     Options given("operations");
     given.add()("sort", options::value<std::string>()->default_value("begin"),

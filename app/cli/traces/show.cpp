@@ -11,7 +11,7 @@
 
 namespace lightcone::cli {
 
-int show(const Words& arguments)
+int show(const Arguments& arguments)
 {
     Options given("show");
     given.add()("where", options::value<std::string>(),

@@ -52,7 +52,7 @@ void print(const trace::NodeState& node, const trace::About& about)
 
 } // namespace
 
-int state(const Words& arguments)
+int state(const Arguments& arguments)
 {
     Options given("state");
     given.add()("at", options::value<std::string>(),

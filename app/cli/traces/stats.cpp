@@ -263,7 +263,7 @@ std::optional<analysis::metrics::Window> rangeOf(const Options& given,
 
 } // namespace
 
-int stats(const Words& arguments)
+int stats(const Arguments& arguments)
 {
     Options given("stats");
     given.add()("patience", options::value<std::string>(),

@@ -31,7 +31,7 @@ Result<std::optional<EventId>> momentOf(const Options& given, const session::Rec
 
 } // namespace
 
-int when(const Words& arguments)
+int when(const Arguments& arguments)
 {
     Options given("when");
     given.add()("after", options::value<std::string>(), "the next moment after this event or time")(

@@ -292,7 +292,7 @@ Expression Parser::operandFor(const Expression& left, bool leftIsKey, Operator o
     if (operation == Operator::Contains || peek().kind != Token::Kind::Word) {
         return total();
     }
-    const auto words = wordsOf(left);
+    const auto words = possibleValuesOf(left);
     if (std::find(words.begin(), words.end(), peek().text) != words.end()) {
         return unknown(m_tokens[m_at++]);
     }

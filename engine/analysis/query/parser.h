@@ -64,7 +64,7 @@ private:
 
     // parser_words.cpp
     Expression word();
-    [[nodiscard]] std::vector<std::string> wordsOf(const Expression&) const;
+    [[nodiscard]] std::vector<std::string> possibleValuesOf(const Expression&) const;
     [[nodiscard]] static bool isUnknown(const Expression&);
     static Expression unknown(const Token&);
     [[nodiscard]] Expression wordFor(const Expression& other, Expression word, const Token&,

@@ -88,14 +88,14 @@ Expression Parser::word()
     return unknown(token);
 }
 
-std::vector<std::string> Parser::wordsOf(const Expression& expression) const
+std::vector<std::string> Parser::possibleValuesOf(const Expression& expression) const
 {
     std::vector<std::string> words;
     if (expression.operation == Operator::EventAttribute) {
-        words = query::wordsOf(expression.text, *m_context.card);
+        words = query::attributeValues(expression.text, *m_context.card);
     } else if (expression.operation == Operator::Message) {
         words = expression.text.empty() ? messageNames(*m_context.card)
-                                        : messageWords(*m_context.card, expression.text);
+                                        : messageFieldValues(*m_context.card, expression.text);
     } else if (const auto* shape = enumOf(innermost(expression).shape)) {
         for (const auto& enumerator : shape->enumerators) {
             words.push_back(enumerator.name);
@@ -121,7 +121,7 @@ Expression Parser::unknown(const Token& token)
 Expression Parser::wordFor(const Expression& other, Expression word, const Token& token,
                            Operator operation) const
 {
-    const auto words = wordsOf(other);
+    const auto words = possibleValuesOf(other);
     const bool listed = std::find(words.begin(), words.end(), word.text) != words.end();
     const bool isNone = word.text == "none";
     if (operation != Operator::Contains && !words.empty() && !listed && !isNone) {
@@ -261,7 +261,7 @@ std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operator 
         asked.number = request->sequence;
     } else if (isRule) {
         asked.operation = Operator::Applies;
-        if (const auto rules = wordsOf(left); !isAmong(token.text, rules)) {
+        if (const auto rules = possibleValuesOf(left); !isAmong(token.text, rules)) {
             stop(token.column,
                  rules.empty()
                      ? "this run does not record the rules of its algorithm"
@@ -402,11 +402,11 @@ std::optional<std::string> Parser::comparisonWith(const std::string& word) const
             }
         }
     }
-    if (takesEvents() && !m_atNode && isAmong(word, query::wordsOf("applies", card))) {
+    if (takesEvents() && !m_atNode && isAmong(word, query::attributeValues("applies", card))) {
         return "applies == " + word;
     }
     for (const auto& attribute : eventAttributes()) {
-        if (takesEvents() && !m_atNode && isAmong(word, query::wordsOf(attribute.name, card))) {
+        if (takesEvents() && !m_atNode && isAmong(word, query::attributeValues(attribute.name, card))) {
             return std::string(attribute.name) + " == " + word;
         }
     }

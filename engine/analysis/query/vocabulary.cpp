@@ -110,7 +110,7 @@ const Attribute* find(std::span<const Attribute> attributes, std::string_view na
     return found != attributes.end() ? &*found : nullptr;
 }
 
-std::vector<std::string> wordsOf(std::string_view attribute, const node::Card& card)
+std::vector<std::string> attributeValues(std::string_view attribute, const node::Card& card)
 {
     std::vector<std::string> words;
     if (attribute == "kind") {
@@ -162,7 +162,7 @@ bool isMessageField(const node::Card& card, std::string_view field)
     return found;
 }
 
-std::vector<std::string> messageWords(const node::Card& card, std::string_view path)
+std::vector<std::string> messageFieldValues(const node::Card& card, std::string_view path)
 {
     std::vector<std::string> words;
     bool onlyWords = true;
@@ -235,7 +235,7 @@ std::vector<std::string> vocabulary(const Context& context)
         words.emplace_back("msg");
         if (!context.card->pictures.algorithm.empty()) {
             words.emplace_back("applies");
-            std::ranges::copy(wordsOf("applies", *context.card), std::back_inserter(words));
+            std::ranges::copy(attributeValues("applies", *context.card), std::back_inserter(words));
         }
         if (hasTopics(*context.card)) {
             words.emplace_back("topic");

@@ -29,7 +29,7 @@ std::span<const Attribute> nodeAttributes();
 const Attribute* find(std::span<const Attribute>, std::string_view name);
 
 /// The possible values of an event's attribute; empty if any text is possible.
-std::vector<std::string> wordsOf(std::string_view eventAttribute, const node::Card&);
+std::vector<std::string> attributeValues(std::string_view eventAttribute, const node::Card&);
 
 /// The types of messages, requests, replies and writes, including those that all protocols share.
 std::vector<std::string> messageNames(const node::Card&);
@@ -43,7 +43,7 @@ bool isMessageField(const node::Card&, std::string_view field);
 
 /// The possible values of a message field, in any message that has it; empty if any text is
 /// possible.
-std::vector<std::string> messageWords(const node::Card&, std::string_view path);
+std::vector<std::string> messageFieldValues(const node::Card&, std::string_view path);
 
 /// The types at the end of a path into messages, in any message; 0: no message has it.
 Types messageTypes(const node::Card&, std::string_view path);

@@ -24,7 +24,7 @@ std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId ste
 } // namespace
 
 render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, EventId step, EventId last,
-                                const render::Words& words)
+                                const render::Vocabulary& vocabulary)
 {
     const auto& run = known.trace();
     const auto faultOf = [](const analysis::requests::CausePtr& cause) {
@@ -61,7 +61,7 @@ render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, Event
         && std::ranges::any_of(newest->faults, [&](EventId fault) {
                             return known.conditions().endOf(fault) < run[step].at;
                         });
-    return {causeText(*newest, run.about(), words), newest->rootCauses.front().evidence, isPast};
+    return {causeText(*newest, run.about(), vocabulary), newest->rootCauses.front().evidence, isPast};
 }
 
 } // namespace lightcone::explain::episodes

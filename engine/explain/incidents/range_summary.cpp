@@ -101,7 +101,7 @@ WaitGroup waitGroupOf(std::vector<const analysis::requests::Request*>& requests,
 } // namespace
 
 RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, Instant now,
-                            Instant from, Instant to, const render::Words& words,
+                            Instant from, Instant to, const render::Vocabulary& vocabulary,
                             const Progress& progress)
 {
     constexpr std::uint64_t slice = 20'000;
@@ -111,7 +111,7 @@ RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, I
     const Range range{from, to, facts.slowAfter()};
     const auto& requests = facts.requests();
     const episodes::Episode none;
-    const episodes::Narrator narrator(none, facts.trace().about(), words);
+    const episodes::Narrator narrator(none, facts.trace().about(), vocabulary);
     const auto waitOf = [&](const analysis::requests::Request& request) {
         return longestWaitIn(facts.pathOf(request, now), range, narrator);
     };

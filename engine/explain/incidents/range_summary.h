@@ -30,7 +30,7 @@ struct RangeSummary
 
 /// Grows the analysis to `last`; the run ends at `now`. The result is incomplete if cancelled.
 RangeSummary summarizeRange(analysis::requests::Analysis&, EventId last, Instant now, Instant from,
-                            Instant to, const render::Words&, const Progress& = {});
+                            Instant to, const render::Vocabulary&, const Progress& = {});
 
 /// What clients met in a whole run.
 struct RunCost
@@ -46,6 +46,6 @@ RunCost runCostOf(const trace::Trace&, Instant now, std::optional<Duration> slow
 
 /// The heading and the cell that a cost table has for this figure: "outage", "3.3 s".
 std::pair<std::string, std::string> figureText(const Impact&, Column, const trace::About&,
-                                               const render::Words&);
+                                               const render::Vocabulary&);
 
 } // namespace lightcone::explain::incidents

@@ -55,12 +55,12 @@ const char* patternOfSuspect(const Line& line)
 
 /// Two of one name get their times, and two of one time their numbers.
 std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::About& about,
-                                         const render::Words& words)
+                                         const render::Vocabulary& vocabulary)
 {
     std::vector<std::string> names;
     for (const auto& suspect : incident.suspects) {
         const auto& line = incident.lines[suspect.line];
-        names.push_back(Narrator(line.episode, about, words).say(patternOfSuspect(line)));
+        names.push_back(Narrator(line.episode, about, vocabulary).say(patternOfSuspect(line)));
     }
     const episodes::Episode none;
     for (const bool byTime : {true, false}) {
@@ -68,7 +68,7 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
         for (std::size_t i = 0; i < names.size(); ++i) {
             const auto& line = incident.lines[incident.suspects[i].line];
             if (std::ranges::count(before, before[i]) > 1) {
-                names[i] = Narrator(none, about, words)
+                names[i] = Narrator(none, about, vocabulary)
                                .say(byTime ? "{what} at {time}" : "{what} (#{event})",
                                     {{"what", before[i]},
                                      {"time", episodes::instantText(line.at, about)},
@@ -129,35 +129,35 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
 
 std::pair<std::string, std::string> figureText(const Impact& impact, Column column,
                                                const trace::About& about,
-                                               const render::Words& words)
+                                               const render::Vocabulary& vocabulary)
 {
     const episodes::Episode none;
     const auto value = impact.of(column);
-    return {words.translate(columnLabels.at(static_cast<std::size_t>(column)).first),
+    return {vocabulary.translate(columnLabels.at(static_cast<std::size_t>(column)).first),
             column == Column::Outage && value > 0
-                ? Narrator(none, about, words).time(Duration(value))
+                ? Narrator(none, about, vocabulary).time(Duration(value))
                 : render::grouped(static_cast<std::uint64_t>(value))};
 }
 
 TableText textOf(const Incident& incident, const CostTable& table, const trace::About& about,
-                 const render::Words& words)
+                 const render::Vocabulary& vocabulary)
 {
     using State = CostTable::State;
     const episodes::Episode none;
-    const Narrator narrator(none, about, words);
+    const Narrator narrator(none, about, vocabulary);
     if (table.seeds.empty()) {
         return {narrator.say(
             table.state == State::Measuring ? "Measuring the impact of each fault…"
                 : table.state == State::TooLong
                 ? "The run is too long to measure the impact of each fault."
                 : "The run cannot be repeated to measure the impact of each fault: {why}.",
-            {{"why", words.translate(table.problem)}})};
+            {{"why", vocabulary.translate(table.problem)}})};
     }
-    const auto names = namesOfSuspects(incident, about, words);
+    const auto names = namesOfSuspects(incident, about, vocabulary);
     const auto columns = columnsOf(incident, table);
     TableText text;
     for (const auto column : columns) {
-        text.columns.push_back(words.translate(columnLabels.at(static_cast<std::size_t>(column)).first));
+        text.columns.push_back(vocabulary.translate(columnLabels.at(static_cast<std::size_t>(column)).first));
     }
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
         const auto& omitted = table.rows[i];
@@ -171,7 +171,7 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
             row.act = incident.suspects[omitted.front()].acts.front();
         }
         for (const auto column : columns) {
-            row.cells.push_back(figureText(table.seeds.front()[i], column, about, words).second);
+            row.cells.push_back(figureText(table.seeds.front()[i], column, about, vocabulary).second);
         }
     }
     const auto conclusion = conclusionOf(incident, table);

@@ -24,11 +24,11 @@ constexpr std::size_t shownReactions = 1;
 class IncidentWriter
 {
 public:
-    IncidentWriter(const Incident& incident, const trace::About& about, const render::Words& words)
+    IncidentWriter(const Incident& incident, const trace::About& about, const render::Vocabulary& vocabulary)
         : m_incident(incident)
         , m_about(about)
-        , m_words(words)
-        , m_narrator(m_none, about, words)
+        , m_vocabulary(vocabulary)
+        , m_narrator(m_none, about, vocabulary)
         // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
         , m_seesClients(trace::capabilitiesOf(about).seesStart)
     {
@@ -75,7 +75,7 @@ private:
     }
     [[nodiscard]] std::string timed(std::string_view pattern, Duration time) const
     {
-        return say(pattern, {{"time", episodes::durationText(time, m_about, m_words)}});
+        return say(pattern, {{"time", episodes::durationText(time, m_about, m_vocabulary)}});
     }
 
     /// Empty for none.
@@ -91,9 +91,9 @@ private:
             : say(number == 1 ? one : several,
                   {{"number", render::grouped(number)},
                    {"failure",
-                    m_words.translate(hasOneWord ? std::string_view(failures.front().words)
+                    m_vocabulary.translate(hasOneWord ? std::string_view(failures.front().words)
                                             : "answered with a failure")},
-                   {"time", episodes::durationText(m_incident.range.slowAfter, m_about, m_words)}});
+                   {"time", episodes::durationText(m_incident.range.slowAfter, m_about, m_vocabulary)}});
     }
 
     [[nodiscard]] std::string outage() const
@@ -189,8 +189,8 @@ private:
                        ? "{number} succeeded, with a median of {time}; the baseline is {usual}"
                        : "{number} succeeded, with a median of {time}",
                    {{"number", render::grouped(count)},
-                    {"time", episodes::durationText(m_incident.median, m_about, m_words)},
-                    {"usual", episodes::durationText(m_incident.usual, m_about, m_words)}});
+                    {"time", episodes::durationText(m_incident.median, m_about, m_vocabulary)},
+                    {"usual", episodes::durationText(m_incident.usual, m_about, m_vocabulary)}});
     }
 
     [[nodiscard]] IncidentText::Row rowOf(const Line& line) const
@@ -205,7 +205,7 @@ private:
                     .tone = Tone::Busy};
         }
         const auto& episode = line.episode;
-        const Narrator narrator(episode, m_about, m_words);
+        const Narrator narrator(episode, m_about, m_vocabulary);
         auto formatter = narrator.formatWithoutCauses(true);
         IncidentText::Row row{.text = std::move(formatter.title), .tone = formatter.tone};
         if (line.kind == Line::Kind::Change) {
@@ -247,7 +247,7 @@ private:
                                             : nullptr;
             if (pattern != nullptr && fault.from <= typical.request.submittedAt + typical.latency
                 && fault.to >= typical.request.submittedAt) {
-                all.push_back(Narrator(fault, m_about, m_words).say(pattern));
+                all.push_back(Narrator(fault, m_about, m_vocabulary).say(pattern));
             }
         }
         return all.empty() ? "" : m_narrator.listed(all);
@@ -270,8 +270,8 @@ private:
                                               : "A typical request, {name}, has waited for {time}",
             {{"name", analysis::requests::nameOf(request.id, m_about)},
              {"failure",
-              outcome == Outcome::Failed ? m_words.translate(failures.at(request.failure).words) : ""},
-             {"time", episodes::durationText(typical.latency, m_about, m_words)}});
+              outcome == Outcome::Failed ? m_vocabulary.translate(failures.at(request.failure).words) : ""},
+             {"time", episodes::durationText(typical.latency, m_about, m_vocabulary)}});
         auto wait = typical.cause ? m_narrator.waitClause(*typical.cause) : "";
         if (typical.waitedInLine) { // its cause is that of other requests, and may be long past
             wait = say("the request waited for a free client");
@@ -288,7 +288,7 @@ private:
 
     const Incident& m_incident;
     const trace::About& m_about;
-    const render::Words& m_words;
+    const render::Vocabulary& m_vocabulary;
     const Episode m_none{};
     Narrator m_narrator;
     bool m_seesClients;
@@ -296,9 +296,9 @@ private:
 
 } // namespace
 
-IncidentText textOf(const Incident& incident, const trace::About& about, const render::Words& words)
+IncidentText textOf(const Incident& incident, const trace::About& about, const render::Vocabulary& vocabulary)
 {
-    return IncidentWriter(incident, about, words).write();
+    return IncidentWriter(incident, about, vocabulary).write();
 }
 
 } // namespace lightcone::explain::incidents

@@ -38,8 +38,8 @@ struct TableText
     std::string seeds{}; ///< "8 other seeds agree."
 };
 
-IncidentText textOf(const Incident&, const trace::About&, const render::Words&);
-TableText textOf(const Incident&, const CostTable&, const trace::About&, const render::Words&);
+IncidentText textOf(const Incident&, const trace::About&, const render::Vocabulary&);
+TableText textOf(const Incident&, const CostTable&, const trace::About&, const render::Vocabulary&);
 
 /// For a terminal: the lines below the headline. `table` may be nullptr.
 std::vector<std::string> plainLinesOf(const IncidentText&, const TableText* table, bool isUnfolded);

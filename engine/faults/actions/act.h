@@ -176,7 +176,7 @@ struct SetCpu
 
 struct Request
 {
-    SourceText words; ///< "put x 1"
+    SourceText body; ///< "put x 1"
     std::optional<NodeReference> from{};
     std::optional<NodeReference> to{};
     friend bool operator==(const Request&, const Request&) = default;

@@ -416,7 +416,7 @@ Act request(WordReader& words, Verb)
     while (end >= first + 2 && (words.at(end - 2) == "from" || words.at(end - 2) == "to")) {
         end -= 2;
     }
-    act.words = words.upTo(std::min(end, words.count()), expected);
+    act.body = words.upTo(std::min(end, words.count()), expected);
     while (!words.atEnd()) {
         const auto where = words.sourcePosition();
         const bool from = words.take("from") == "from";

@@ -157,7 +157,7 @@ struct ActNarrator
     std::string operator()(const Request& act) const
     {
         return fmt::format("{} asks{}: {}.", act.from ? toText(*act.from) : "c1",
-                           act.to ? " " + toText(*act.to) : "", act.words.text);
+                           act.to ? " " + toText(*act.to) : "", act.body.text);
     }
     std::string operator()(const Load& act) const
     {

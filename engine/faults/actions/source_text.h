@@ -43,7 +43,7 @@ struct SourceText
 /// matching node when the line is executed; for a role, the one with the highest epoch.
 struct NodeReference
 {
-    SourceText words; ///< a query is stored without its parentheses
+    SourceText source; ///< a query is stored without its parentheses
     bool query = false;
     friend bool operator==(const NodeReference&, const NodeReference&) = default;
 };

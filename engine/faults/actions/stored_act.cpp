@@ -34,8 +34,8 @@ struct StoredActReader
         if (!who || who->query) {
             return;
         }
-        addMember(who->words.text);
-        if (const auto* region = findRegion(about.regions, who->words.text)) {
+        addMember(who->source.text);
+        if (const auto* region = findRegion(about.regions, who->source.text)) {
             stored.regions.push_back(region->name);
             for (const auto node : region->nodes) {
                 addMember(about.nameOf(node));
@@ -78,9 +78,9 @@ struct StoredActReader
     }
     void operator()(const Request& act) const
     {
-        auto [name, rest] = splitVerb(act.words.text);
+        auto [name, rest] = splitVerb(act.body.text);
         const auto* protocol = node::findProtocol(about.card.id);
-        stored.request = act.words.text;
+        stored.request = act.body.text;
         stored.isOfOperator = needsOperator(about.card, name)
             || (protocol != nullptr && needsOperator(protocol->card(), name));
         // "b1", "backend=b1", "{n1, n2}"

@@ -159,7 +159,7 @@ std::string argumentsText(const SetDisk& act)
 
 std::string argumentsText(const Request& act)
 {
-    std::string text = " " + act.words.text;
+    std::string text = " " + act.body.text;
     if (act.from) {
         text += " from " + toText(*act.from);
     }
@@ -175,7 +175,7 @@ std::string argumentsText(const Load& act)
 
 std::string toText(const NodeReference& who)
 {
-    return who.query ? "(" + who.words.text + ")" : who.words.text;
+    return who.query ? "(" + who.source.text + ")" : who.source.text;
 }
 
 std::string toText(const Act& act)

@@ -154,7 +154,7 @@ bool TaskCondition::isConnected(const trace::ClusterState& state) const
         return m_nodes.contains(about.nameOf(link.from)) && m_nodes.contains(about.nameOf(link.to));
     };
     const auto fits = [&](const std::optional<scenario::parser::NodeReference>& end) {
-        return !end || m_nodes.contains(end->words.text);
+        return !end || m_nodes.contains(end->source.text);
     };
     const auto touchesOurs = [&](const std::string& text) {
         const auto line = scenario::parser::parseLine(text);

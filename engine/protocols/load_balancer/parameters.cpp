@@ -42,7 +42,7 @@ Result<void> validateBalancers(const Parameters& p)
 
 Result<void> validateRegions(const Parameters& p)
 {
-    const auto regions = wordsOf(p.regions);
+    const auto regions = splitAtBlanks(p.regions);
     if (!regions.empty() && regions.size() != p.backends) {
         return fail(fmt::format("regions: expected a region per backend ({}), found {}", p.backends,
                                 regions.size()));
@@ -67,7 +67,7 @@ Result<void> validateRegions(const Parameters& p)
 
 } // namespace
 
-std::vector<std::string> wordsOf(std::string_view text)
+std::vector<std::string> splitAtBlanks(std::string_view text)
 {
     std::vector<std::string> words;
     while (!text.empty()) {
@@ -98,7 +98,7 @@ Result<void> validateWeights(const std::vector<std::uint32_t>& weights, std::siz
 Result<std::vector<std::uint32_t>> parseWeights(std::string_view text, std::uint32_t backends)
 {
     std::vector<std::uint32_t> weights;
-    for (const auto& word : wordsOf(text)) {
+    for (const auto& word : splitAtBlanks(text)) {
         std::uint32_t weight = 0;
         const auto* end = word.data() + word.size();
         const auto read = std::from_chars(word.data(), end, weight);
@@ -122,7 +122,7 @@ Result<std::vector<Distance>> parseDistances(std::string_view text)
     std::vector<Distance> distances;
     while (!text.empty()) {
         const auto comma = std::min(text.find(','), text.size());
-        const auto words = wordsOf(text.substr(0, comma));
+        const auto words = splitAtBlanks(text.substr(0, comma));
         text.remove_prefix(std::min(comma + 1, text.size()));
         const auto far = words.size() == 3 ? parseDuration(words[2]) : Result<Duration>(fail(""));
         if (!far || *far < Duration::zero()) {

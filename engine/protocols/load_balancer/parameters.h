@@ -148,7 +148,7 @@ struct Distance
 Result<std::vector<Distance>> parseDistances(std::string_view text);
 
 /// The words of a text, separated by blanks.
-std::vector<std::string> wordsOf(std::string_view text);
+std::vector<std::string> splitAtBlanks(std::string_view text);
 
 /// Returns one sentence about the first parameter that is out of range.
 Result<void> validate(const Parameters&);

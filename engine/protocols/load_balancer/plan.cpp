@@ -29,7 +29,7 @@ Plan::Plan(const Parameters& parameters)
 
 void Plan::assignRegions(const Parameters& parameters)
 {
-    for (const auto& region : wordsOf(parameters.regions)) {
+    for (const auto& region : splitAtBlanks(parameters.regions)) {
         const auto known = std::find(regions.begin(), regions.end(), region);
         m_backendRegions.push_back(static_cast<std::size_t>(known - regions.begin()));
         if (known == regions.end()) {

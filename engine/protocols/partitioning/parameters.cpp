@@ -10,7 +10,7 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 /// The words of a text, separated by blanks and commas.
-std::vector<std::string> wordsOf(std::string_view text)
+std::vector<std::string> splitAtBlanks(std::string_view text)
 {
     std::vector<std::string> words;
     while (true) {
@@ -72,7 +72,7 @@ Result<Weights> parseWeights(const Parameters& parameters)
     for (std::uint32_t number = 1; number <= stores; ++number) {
         weights[storeId(parameters, number)] = 1;
     }
-    for (const auto& word : wordsOf(parameters.weights)) {
+    for (const auto& word : splitAtBlanks(parameters.weights)) {
         const auto equals = word.find('=');
         const auto number = word.starts_with('s') && equals != std::string::npos
             ? numberOf(std::string_view(word).substr(1, equals - 1))
@@ -91,7 +91,7 @@ Result<Weights> parseWeights(const Parameters& parameters)
 
 Result<std::vector<std::string>> parseBounds(const Parameters& parameters)
 {
-    auto bounds = wordsOf(parameters.bounds);
+    auto bounds = splitAtBlanks(parameters.bounds);
     for (std::size_t i = 1; i < bounds.size(); ++i) {
         if (bounds[i] <= bounds[i - 1]) {
             return fail(fmt::format("bounds: expected keys in ascending order, found '{}' after "
@@ -109,7 +109,7 @@ Result<std::vector<std::vector<std::string>>> parseGroups(const Parameters& para
     std::string_view rest = parameters.groups;
     while (true) {
         const auto bar = rest.find('|');
-        groups.push_back(wordsOf(rest.substr(0, bar)));
+        groups.push_back(splitAtBlanks(rest.substr(0, bar)));
         if (groups.back().empty()) {
             return fail("groups: expected columns such as \"name price | text | stock\", found an "
                         "empty group");

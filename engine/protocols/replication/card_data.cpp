@@ -39,7 +39,7 @@ node::BoardCard quorumBoard(std::string when, std::vector<node::FieldCard> field
     return {"replicas", std::move(when), std::move(fields)};
 }
 
-std::vector<node::WordsCard> wordsOfShipping()
+std::vector<node::WordsCard> shippingLabels()
 {
     return {
         {"Alive", "", "alive", Voice::Routine},
@@ -67,7 +67,7 @@ std::vector<node::WordsCard> wordsOfShipping()
     };
 }
 
-std::vector<node::WordsCard> wordsOfQuorums()
+std::vector<node::WordsCard> quorumLabels()
 {
     return {
         {"StoreVersions", "owner", "hint {key}={versions} for {owner}"},
@@ -111,8 +111,8 @@ void describeData(node::Pictures& pictures)
           {"writeIndex", "first"},
           {"writeEntries", "entries"}}},
     };
-    pictures.messages = wordsOfShipping();
-    for (auto& words : wordsOfQuorums()) {
+    pictures.messages = shippingLabels();
+    for (auto& words : quorumLabels()) {
         pictures.messages.push_back(std::move(words));
     }
 }

@@ -48,7 +48,7 @@ struct Layout
 struct Launch
 {
     /// A name from Traits::programs, then its arguments. Empty: the member is a Service.
-    std::vector<std::string> words;
+    std::vector<std::string> command;
 
     std::map<std::string, std::string> files{}; ///< written to its folder before the first start
     std::vector<std::string> identities{}; ///< all that the probes' Resolve may get for it

@@ -25,7 +25,7 @@ public:
         : m_source(source)
         , m_trace(source.trace)
         , m_about(source.trace.about())
-        , m_words(source.words)
+        , m_vocabulary(source.vocabulary)
         , m_sees(trace::capabilitiesOf(m_about))
     {
     }
@@ -46,16 +46,16 @@ public:
         if (main != nullptr) {
             const auto& row = *main->row;
             add({Part::Rule,
-                 m_words.translate(row.text),
+                 m_vocabulary.translate(row.text),
                  joined(isBrokenIn(m_about, row) ? say("This run breaks the rule.") : "",
-                        m_words.translate(row.purpose)),
+                        m_vocabulary.translate(row.purpose)),
                  Link::Rule,
                  {},
                  row.name});
         }
         addTrigger(step, !ground.head.empty());
         const auto states = statesAround(step);
-        for (auto& line : changesBetween(*states.before, *states.after, m_about, m_words)) {
+        for (auto& line : changesBetween(*states.before, *states.after, m_about, m_vocabulary)) {
             nameRoles(line, m_trace[step].node);
             add(std::move(line));
         }
@@ -109,7 +109,7 @@ private:
     [[nodiscard]] std::string say(std::string_view text,
                                   const std::map<std::string_view, std::string>& values = {}) const
     {
-        const auto pattern = m_words.translate(text);
+        const auto pattern = m_vocabulary.translate(text);
         std::string message;
         for (std::string_view rest = pattern; !rest.empty();) {
             message += trace::takeUpTo(rest, "{");
@@ -125,8 +125,8 @@ private:
             + second;
     }
 
-    [[nodiscard]] std::string name(NodeId id) const { return shownNameOf(m_about, id, m_words); }
-    [[nodiscard]] std::string label(EventId id) const { return labelOf(m_trace, id, m_words).text; }
+    [[nodiscard]] std::string name(NodeId id) const { return shownNameOf(m_about, id, m_vocabulary); }
+    [[nodiscard]] std::string label(EventId id) const { return labelOf(m_trace, id, m_vocabulary).text; }
 
     [[nodiscard]] std::string timeBetween(EventId first, EventId last) const
     {
@@ -186,7 +186,7 @@ private:
             trace::NodeState node;
             node.id = id;
             node.state = state;
-            return roleOf(m_about, node, m_words).name;
+            return roleOf(m_about, node, m_vocabulary).name;
         };
         const auto field = m_after.shape()->fieldWith(describe::Facet::Role);
         if (field && m_after.shape()->fields[*field].name == change.head) {
@@ -201,12 +201,12 @@ private:
     /// States are costly, and few sentences need them.
     std::string ruleTextOf(EventId step, const StepRule& rule)
     {
-        auto reported = fillRuleTemplate(rule.row->told, m_trace, step, rule.values, {}, m_words);
+        auto reported = fillRuleTemplate(rule.row->told, m_trace, step, rule.values, {}, m_vocabulary);
         if (!reported.isWhole) {
             reported =
-                fillRuleTemplate(rule.row->told, m_trace, step, rule.values, statesAround(step), m_words);
+                fillRuleTemplate(rule.row->told, m_trace, step, rule.values, statesAround(step), m_vocabulary);
         }
-        return reported.text.empty() ? m_words.translate(rule.row->text) : reported.text;
+        return reported.text.empty() ? m_vocabulary.translate(rule.row->text) : reported.text;
     }
 
     /// The first sentence without its full stop, and the others.
@@ -227,13 +227,13 @@ private:
         }
         Account::Line line{part, triggerOf(step), {}, Link::Event, step};
         if (const auto reason = reasonOf(m_trace, step)) {
-            line.text = textOf(*reason, m_words);
+            line.text = textOf(*reason, m_vocabulary);
         }
         for (EventId id(step.value + 1);
              line.text.empty() && id <= m_source.last && m_trace[id].cause == step; ++id.value) {
             if (m_trace[id].kind == Is::Note) {
                 const auto note = trace::textOf(m_trace[id]);
-                line.text = noteOf(m_about, m_trace[id].node, note, m_words.translate(note));
+                line.text = noteOf(m_about, m_trace[id].node, note, m_vocabulary.translate(note));
             }
         }
         return line;
@@ -355,7 +355,7 @@ private:
                        : event.kind == Is::Start ? "{node} starts for the first time"
                                                  : "{node} restarts from its disk",
                    {{"node", name(event.node)},
-                    {"timer", event.tag < timers.size() ? m_words.named(timers[event.tag]) : "?"}});
+                    {"timer", event.tag < timers.size() ? m_vocabulary.named(timers[event.tag]) : "?"}});
     }
 
     void addTrigger(EventId step, bool hasGround)
@@ -432,7 +432,7 @@ private:
         constexpr std::size_t maxReported = 4;
         struct Alike
         {
-            std::string words;
+            std::string text;
             EventId first;
             std::string receivers;
         };
@@ -445,7 +445,7 @@ private:
                 continue;
             }
             auto words = label(id);
-            if (const auto same = std::ranges::find(sent, words, &Alike::words);
+            if (const auto same = std::ranges::find(sent, words, &Alike::text);
                 same != sent.end()) {
                 same->receivers += ", " + name(m_trace[id].peer);
             } else if (sent.size() < maxReported) {
@@ -459,7 +459,7 @@ private:
         }
         for (const auto& each : sent) {
             add({part,
-                 name(m_trace[step].node) + " → " + each.receivers + ": " + each.words,
+                 name(m_trace[step].node) + " → " + each.receivers + ": " + each.text,
                  {},
                  Link::Message,
                  each.first});
@@ -497,7 +497,7 @@ private:
                 ? "{from} responds to client {to} that it cannot confirm the request."
                 : "{from} sends the result of the request to client {to}.";
         }
-        return fillRuleTemplate(text, m_trace, send, {}, {}, m_words).text;
+        return fillRuleTemplate(text, m_trace, send, {}, {}, m_vocabulary).text;
     }
 
     [[nodiscard]] std::string lossOf(const trace::Event& drop) const
@@ -580,7 +580,7 @@ private:
         auto look = *first;
         look.epoch = 0;
         const auto member = std::ranges::find(m_about.members, id, &node::Member::id);
-        return member != m_about.members.end() && member->role == roleWords(m_about, look, {})
+        return member != m_about.members.end() && member->role == roleLabel(m_about, look, {})
                 && look.tone != describe::Tone::Strong
             ? EventId()
             : first->event;
@@ -635,7 +635,7 @@ private:
     const AccountSource& m_source;
     const trace::Trace& m_trace;
     const trace::About& m_about;
-    const Words& m_words;
+    const Vocabulary& m_vocabulary;
     trace::Capabilities m_sees;
     Account m_made;
     std::set<std::string> m_rootCauses;

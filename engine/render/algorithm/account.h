@@ -60,7 +60,7 @@ struct AccountSource
     const trace::Trace& trace;
     const trace::StateSource* states; ///< may be nullptr
     EventId last; ///< later events are not told
-    const Words& words;
+    const Vocabulary& vocabulary;
     std::function<StepRootCause(EventId step)> rootCauseOf{}; ///< see explain::episodes::groundOfStep()
 };
 
@@ -80,6 +80,6 @@ EventId messageBehind(const trace::Trace&, EventId);
 /// The lines of Part::Changed and Part::Structures for two states of a node.
 std::vector<Account::Line> changesBetween(const describe::Value& before,
                                           const describe::Value& after, const trace::About&,
-                                          const Words&);
+                                          const Vocabulary&);
 
 } // namespace lightcone::render

@@ -31,11 +31,11 @@ std::string readablePath(const describe::Value& field, std::string_view path,
 }
 
 std::string changeText(const describe::Change& change, const trace::About& about,
-                       const Words& words)
+                       const Vocabulary& vocabulary)
 {
     const auto shown = [&](const describe::Value& value) {
-        const auto text = shownText(value, about, words);
-        return text.empty() ? words.translate("none") : text;
+        const auto text = shownText(value, about, vocabulary);
+        return text.empty() ? vocabulary.translate("none") : text;
     };
     return !change.before.exists() ? "+ " + shown(change.after)
         : !change.after.exists()   ? "− " + shown(change.before)
@@ -48,7 +48,7 @@ bool isPlainValue(const describe::Value& value)
 }
 
 /// "[n1, n3]". Empty for anything but a short list or set of plain values.
-std::string wholeList(const describe::Value& list, const trace::About& about, const Words& words)
+std::string wholeList(const describe::Value& list, const trace::About& about, const Vocabulary& vocabulary)
 {
     using describe::ShapeKind;
     constexpr std::size_t longest = 40;
@@ -60,7 +60,7 @@ std::string wholeList(const describe::Value& list, const trace::About& about, co
         if (!each.exists() || each.kind() > ShapeKind::Enum) {
             return {};
         }
-        text += shownText(each, about, words) + (&each == &list.children().back() ? "" : ", ");
+        text += shownText(each, about, vocabulary) + (&each == &list.children().back() ? "" : ", ");
         if (text.size() > longest) {
             return {};
         }
@@ -88,7 +88,7 @@ std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
 
 std::vector<Account::Line> changesBetween(const describe::Value& before,
                                           const describe::Value& after, const trace::About& about,
-                                          const Words& words)
+                                          const Vocabulary& vocabulary)
 {
     constexpr std::size_t maxLines = 6;
     if (!before.exists() || !after.exists() || after.kind() != describe::ShapeKind::Record) {
@@ -109,7 +109,7 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
         const auto changes = tellingChanges(describe::diff(*old, *now));
         const auto sizes = std::pair(Scope(about, &before).word(field.name + ".size"),
                                      Scope(about, &after).word(field.name + ".size"));
-        const auto lists = std::pair(wholeList(*old, about, words), wholeList(*now, about, words));
+        const auto lists = std::pair(wholeList(*old, about, vocabulary), wholeList(*now, about, vocabulary));
         if (lines.size() < maxLines && !lists.first.empty() && !lists.second.empty()) {
             lines.push_back(
                 {Account::Part::Changed, field.name, lists.first + " → " + lists.second});
@@ -120,7 +120,7 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
                     || (isPlainValue(*old) && isPlainValue(*now));
                 lines.push_back({isReadable ? Account::Part::Changed : Account::Part::Structures,
                                  field.name + readablePath(*now, change.path, about),
-                                 changeText(change, about, words)});
+                                 changeText(change, about, vocabulary)});
             }
         } else if (lines.size() < maxLines && sizes.first != sizes.second) {
             lines.push_back({Account::Part::Structures, "size(" + field.name + ")",

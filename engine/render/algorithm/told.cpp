@@ -15,15 +15,15 @@ struct PlaceholderResolver
     const trace::Event& event;
     std::span<const node::RuleValue> values;
     StepStates states;
-    const Words& words;
+    const Vocabulary& vocabulary;
 
-    [[nodiscard]] std::string nameOf(NodeId id) const { return shownNameOf(about, id, words); }
+    [[nodiscard]] std::string nameOf(NodeId id) const { return shownNameOf(about, id, vocabulary); }
 
     [[nodiscard]] std::optional<std::string> below(const describe::Value* value,
                                                    std::string_view path) const
     {
         const Scope scope(about, value);
-        return scope.find(path) != nullptr ? std::optional(scope.text(path, words))
+        return scope.find(path) != nullptr ? std::optional(scope.text(path, vocabulary))
                                            : scope.word(path);
     }
 
@@ -58,20 +58,20 @@ struct PlaceholderResolver
 
 } // namespace
 
-std::string shownNameOf(const trace::About& about, NodeId id, const Words& words)
+std::string shownNameOf(const trace::About& about, NodeId id, const Vocabulary& vocabulary)
 {
-    const auto& names = stagingOf(words).nodeNames;
+    const auto& names = stagingOf(vocabulary).nodeNames;
     const auto renamed = names.find(id);
-    return renamed != names.end() ? renamed->second : id ? about.nameOf(id) : words.translate("none");
+    return renamed != names.end() ? renamed->second : id ? about.nameOf(id) : vocabulary.translate("none");
 }
 
 FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace& trace, EventId id,
-                    std::span<const node::RuleValue> values, StepStates states, const Words& words)
+                    std::span<const node::RuleValue> values, StepStates states, const Vocabulary& vocabulary)
 {
     constexpr std::size_t longest = 1000;
-    const PlaceholderResolver places{trace.about(), trace[id], values, states, words};
+    const PlaceholderResolver places{trace.about(), trace[id], values, states, vocabulary};
     // Translated first, so that people's values cannot make another template fit.
-    const auto pattern = words.translate(reported.substr(0, longest));
+    const auto pattern = vocabulary.translate(reported.substr(0, longest));
     FilledTemplate made;
     for (std::string_view rest = pattern; !rest.empty() && made.text.size() < longest;) {
         made.text += trace::takeUpTo(rest, "{");

@@ -10,7 +10,7 @@
 namespace lightcone::render {
 
 /// A node's name, as a lesson may have changed it.
-std::string shownNameOf(const trace::About&, NodeId, const Words&);
+std::string shownNameOf(const trace::About&, NodeId, const Vocabulary&);
 
 /// The state of a node around one of its steps; nullptr where it is unknown.
 struct StepStates
@@ -28,6 +28,6 @@ struct FilledTemplate
 /// Translates RuleCard::told for a step, or a row of Pictures::meanings for a message, and fills in
 /// its places.
 FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace&, EventId,
-                    std::span<const node::RuleValue>, StepStates, const Words&);
+                    std::span<const node::RuleValue>, StepStates, const Vocabulary&);
 
 } // namespace lightcone::render

@@ -270,7 +270,7 @@ private:
     const Lines& textOf(std::size_t row)
     {
         if (m_texts[row].empty()) {
-            m_texts[row] = linesOf(m_context.words.translate(m_rows[row].rule->text), type,
+            m_texts[row] = linesOf(m_context.vocabulary.translate(m_rows[row].rule->text), type,
                                    m_width - indent - countSpace);
         }
         return m_texts[row];
@@ -280,7 +280,7 @@ private:
     const Lines& purposeOf(const node::RuleCard& rule)
     {
         if (m_purpose.empty()) {
-            const auto& words = m_context.words;
+            const auto& words = m_context.vocabulary;
             const auto broken = isBrokenIn(m_context.about, rule)
                 ? words.translate("This run breaks the rule.") + " "
                 : "";
@@ -329,7 +329,7 @@ private:
 
     void addGroup(std::size_t row, const Rect& place)
     {
-        const auto title = m_context.words.translate(m_rows[row].group->title);
+        const auto title = m_context.vocabulary.translate(m_rows[row].group->title);
         m_view.controls.push_back({{row, Control::Group}, place, title});
         if (place.width == 0) {
             return;
@@ -356,7 +356,7 @@ private:
     {
         const auto& rule = *m_rows[row].rule;
         const bool isOpened = m_view.opened == row;
-        m_view.controls.push_back({{row, Control::Rule}, place, m_context.words.translate(rule.text)});
+        m_view.controls.push_back({{row, Control::Rule}, place, m_context.vocabulary.translate(rule.text)});
         if (place.width == 0) {
             return;
         }
@@ -404,7 +404,7 @@ private:
         const auto& rule = *m_rows[row].rule;
         const double right = at.x + m_width - indent;
         const auto link = [&](Control kind, std::string_view words, bool leads, EventId event) {
-            const auto text = m_context.words.translate(words);
+            const auto text = m_context.vocabulary.translate(words);
             const double width = m_context.measure.width(text, Typeface::Ui, smallType);
             m_context.text({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType}, right - at.x);
             m_view.controls.push_back({{row, kind},
@@ -432,7 +432,7 @@ private:
 
     void addFooter(const std::vector<Rect>& places)
     {
-        const auto& words = m_context.words;
+        const auto& words = m_context.vocabulary;
         const auto& body = m_context.body;
         if (hasMarks() && !m_context.isAsking()) {
             m_context.explain({words.translate("uses so far")});

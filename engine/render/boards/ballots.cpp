@@ -191,7 +191,7 @@ private:
         const auto ballot = column < m_shown.size() ? m_shown[column] : 0;
         const auto* round = ballot != 0 ? &m_history.rounds.at(ballot) : nullptr;
         if (round != nullptr) {
-            auto head = m_context.words.translate(fmt::format("ballot {}", ballot));
+            auto head = m_context.vocabulary.translate(fmt::format("ballot {}", ballot));
             for (const auto proposer : round->proposers) {
                 head += " · " + m_context.about.nameOf(proposer);
             }
@@ -240,11 +240,11 @@ private:
                        std::uint64_t ballot, const Rect& rect)
     {
         const bool accepted = action.is == AcceptorAction::Is::Accepted;
-        CellStyle look{CellStyle::Style::Dashed, m_context.words.translate("promised"), ColorRole::Muted};
+        CellStyle look{CellStyle::Style::Dashed, m_context.vocabulary.translate("promised"), ColorRole::Muted};
         if (accepted) {
             look = {CellStyle::Style::Solid, action.value, colorOfValue(action.value)};
         } else if (action.is == AcceptorAction::Is::Refused) {
-            look = {CellStyle::Style::Dashed, m_context.words.translate("refused"), ColorRole::Bad};
+            look = {CellStyle::Style::Dashed, m_context.vocabulary.translate("refused"), ColorRole::Bad};
         }
         const auto promised = numberIn(m_context.field(node, "epoch", Facet::Epoch));
         look.struck = action.disk == AcceptorAction::Disk::Lost
@@ -253,7 +253,7 @@ private:
         auto source = accepted ? sourceOf(node.id, "log", Facet::Log)
                                : sourceOf(node.id, "epoch", Facet::Epoch);
         source.event = action.event;
-        source.tip = m_context.words.translate(fmt::format("ballot {}", ballot)) + ": " + look.text;
+        source.tip = m_context.vocabulary.translate(fmt::format("ballot {}", ballot)) + ": " + look.text;
         m_context.cell(rect, look, fmt::format("{} {}", node.id.value, ballot), std::move(source));
         if (action.disk == AcceptorAction::Disk::Writing && m_context.staging.shows("disks")) {
             m_hasUnwritten = true;
@@ -279,14 +279,14 @@ private:
         Rect rect{m_rows.right - learnedWidth, 0, learnedWidth, m_rows.height};
         const double x = rect.x - 7;
         m_context.drawing.add(LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {ColorRole::Line, 1}});
-        drawHead(m_context.words.translate("has learned"), rect, learnedWidth + 6);
+        drawHead(m_context.vocabulary.translate("has learned"), rect, learnedWidth + 6);
         for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
             const auto& node = *m_rows.nodes[row];
             rect.y = m_rows.y(row);
             CellStyle look;
             if (const auto value = learnedBy(m_context, node, m_history.slot)) {
                 look = {CellStyle::Style::Solid,
-                        value->empty() ? m_context.words.translate("snapshot") : *value,
+                        value->empty() ? m_context.vocabulary.translate("snapshot") : *value,
                         colorOfValue(*value)};
                 m_learned = value;
             } else if (node.life != trace::Life::NotStarted
@@ -393,12 +393,12 @@ private:
     void tell(const std::string& text, ColorRole color, std::uint64_t ballot)
     {
         color = color == ColorRole::Good ? colorNamedBy(text).value_or(color) : color;
-        m_context.caption(m_context.words.translate(text), color, cellAt(columnOf(ballot), 0).centre().x);
+        m_context.caption(m_context.vocabulary.translate(text), color, cellAt(columnOf(ballot), 0).centre().x);
     }
 
     void drawKey()
     {
-        const auto& words = m_context.words;
+        const auto& words = m_context.vocabulary;
         std::vector<std::string> parts;
         if (!m_context.path("slots").empty()) {
             parts.push_back(words.translate(fmt::format("slot {}", m_history.slot)));

@@ -90,9 +90,9 @@ private:
         m_context.drawing.add(LineItem{corner, {corner.x, body.y}, {ColorRole::Faint, 1}, true});
         m_context.drawing.add(LineItem{corner, {right(), corner.y}, {ColorRole::Faint, 1}, true});
         m_context.text(
-            {{corner.x + 9, body.y + 8}, m_context.words.translate("higher ballot"), ColorRole::Muted, 11},
+            {{corner.x + 9, body.y + 8}, m_context.vocabulary.translate("higher ballot"), ColorRole::Muted, 11},
             body.width / 2);
-        m_context.text({{right() + 8, corner.y + 4}, m_context.words.translate("later"), ColorRole::Muted, 11},
+        m_context.text({{right() + 8, corner.y + 4}, m_context.vocabulary.translate("later"), ColorRole::Muted, 11},
                      rivalWidth - 8);
     }
 
@@ -141,7 +141,7 @@ private:
         const bool isOutbid = m_bids[place].ballot < m_bids.back().ballot && !m_chosen;
         auto state = node->life != trace::Life::Up
             ? m_context.roleText(*node)
-            : TextItem{{}, isOutbid ? m_context.words.translate("preempted") : "", ColorRole::Muted, 11};
+            : TextItem{{}, isOutbid ? m_context.vocabulary.translate("preempted") : "", ColorRole::Muted, 11};
         state.at = {box.x + box.width + 6, name.at.y};
         m_context.drawing.add(name, subject);
         m_context.text(std::move(state), rivalWidth - box.width - 10, subject);
@@ -182,7 +182,7 @@ private:
                                                              m_choices[0].value, m_choices[1].value)
             : m_chosen                         ? *m_chosen + " is chosen"
                                                : "nothing is chosen yet";
-        m_context.caption(m_context.words.translate(text),
+        m_context.caption(m_context.vocabulary.translate(text),
                         m_choices.size() > 1 ? ColorRole::Bad
                             : m_chosen       ? colorNamedBy(*m_chosen).value_or(ColorRole::Good)
                                              : ColorRole::Text,

@@ -95,7 +95,7 @@ private:
                               refuses ? AcceptorAction::Is::Refused : AcceptorAction::Is::Promised};
         if (accepts) {
             action.is = AcceptorAction::Is::Accepted;
-            action.value = shownText(*proposal, m_context.about, m_context.words);
+            action.value = shownText(*proposal, m_context.about, m_context.vocabulary);
         }
         if (event.kind == Kind::Write && id.value > disk->synced) {
             action.disk =
@@ -156,7 +156,7 @@ void addBallotsOfState(const BoardContext& context, const LogRow& log, BallotHis
         const auto* shown = round.shownFor(node);
         if (shown == nullptr || shown->is != AcceptorAction::Is::Accepted) {
             round.deeds.push_back(
-                {node, AcceptorAction::Is::Accepted, shownText(*entry, context.about, context.words)});
+                {node, AcceptorAction::Is::Accepted, shownText(*entry, context.about, context.vocabulary)});
         }
     }
     if (log.epoch != 0 && history.rounds[log.epoch].shownFor(node) == nullptr) {
@@ -251,7 +251,7 @@ std::optional<std::string> learnedBy(const BoardContext& context, const trace::N
         return std::nullopt;
     }
     const auto* entry = log.at(slot);
-    return entry != nullptr ? shownText(*entry, context.about, context.words) : std::string();
+    return entry != nullptr ? shownText(*entry, context.about, context.vocabulary) : std::string();
 }
 
 } // namespace lightcone::render

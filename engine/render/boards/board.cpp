@@ -22,7 +22,7 @@ struct BoardKind
     void (*draw)(BoardContext&);
     Facet chosenBy; ///< in a state whose card names no board
     std::string_view paths; ///< the meanings that are paths, conditions or events
-    std::string_view words; ///< the others
+    std::string_view literals; ///< the others
     std::string_view parts = "legend conclusions";
     std::string_view view{}; ///< another drawing of the same data
     double wholeWidth = 520; ///< in units, when it has the whole stage
@@ -108,7 +108,7 @@ double drawTabs(BoardContext& context, const std::vector<node::BoardCard>& cards
         if (!chosen && !context.staging.board.empty()) {
             continue;
         }
-        const auto title = context.words.translate(kindNamed(cards[i].kind)->title);
+        const auto title = context.vocabulary.translate(kindNamed(cards[i].kind)->title);
         const double width = context.measure.width(title, Typeface::UiBold, 13);
         const auto subject =
             cards.size() > 1 ? Subject{Subject::Kind::Tab, {}, {}, {}, i} : Subject{};
@@ -133,7 +133,7 @@ std::vector<BoardMeanings> meaningsOfBoards()
     std::vector<BoardMeanings> all;
     all.reserve(boardKinds.size());
     for (const auto& kind : boardKinds) {
-        all.push_back({kind.name, kind.paths, kind.words, kind.view, kind.parts});
+        all.push_back({kind.name, kind.paths, kind.literals, kind.view, kind.parts});
     }
     return all;
 }
@@ -177,11 +177,11 @@ Board board(const trace::About& about, const trace::ClusterState& state, const t
     return board(about, state, trace, options, measure, which, nullptr);
 }
 
-std::vector<node::BoardCard> tabsOf(const trace::About& about, const Words& words)
+std::vector<node::BoardCard> tabsOf(const trace::About& about, const Vocabulary& vocabulary)
 {
     auto cards = boardsOf(about);
     if (!about.card.pictures.algorithm.empty() && cards.back().kind != "algorithm"
-        && (!words.staging || words.staging->board == "algorithm")) {
+        && (!vocabulary.staging || vocabulary.staging->board == "algorithm")) {
         cards.push_back({"algorithm"});
     }
     return cards;
@@ -192,21 +192,21 @@ Board board(const trace::About& about, const trace::ClusterState& state, const t
             AlgorithmView* view)
 {
     const auto cards =
-        view != nullptr || options.words.staging ? tabsOf(about, options.words) : boardsOf(about);
+        view != nullptr || options.vocabulary.staging ? tabsOf(about, options.vocabulary) : boardsOf(about);
     if (view != nullptr) {
         view->controls.clear();
     }
     if (cards.empty() || options.width < 1 || options.height < 1) {
         return {{options.width, options.height, {}}};
     }
-    const auto& staging = stagingOf(options.words);
+    const auto& staging = stagingOf(options.vocabulary);
     which = stagedBoard(cards, staging, which);
     const auto& kind = *kindNamed(cards[which].kind);
     const double factor = enlargementOf(kind, options, staging.isAlone());
     auto inUnits = options;
     inUnits.width /= factor;
     inUnits.height /= factor;
-    const auto renamed = withShownNames(about, options.words);
+    const auto renamed = withShownNames(about, options.vocabulary);
     BoardContext context(renamed ? *renamed : about, state, trace, inUnits, measure, cards[which]);
     context.drawing.add(RectItem{Rect{0, 0, inUnits.width, inUnits.height}.grown(-0.5),
                                10,

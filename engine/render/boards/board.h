@@ -41,7 +41,7 @@ Board board(const trace::About&, const trace::ClusterState&, const trace::Trace*
 
 /// The boards among which a reader chooses: boardsOf(), and last the algorithm. A lesson's stage
 /// has that only where it asks for it.
-std::vector<node::BoardCard> tabsOf(const trace::About&, const Words&);
+std::vector<node::BoardCard> tabsOf(const trace::About&, const Vocabulary&);
 
 /// Draws one of tabsOf() for a reader who can click. Without a view, it is the function above.
 Board board(const trace::About&, const trace::ClusterState&, const trace::Trace*,
@@ -56,7 +56,7 @@ struct BoardMeanings
 {
     std::string_view kind;
     std::string_view paths; ///< their values are paths, conditions or events
-    std::string_view words; ///< their values are plain words
+    std::string_view literals; ///< their values are plain words
     std::string_view views{}; ///< other drawings of the same data, which a lesson can ask for
     std::string_view parts{}; ///< what a lesson can show or leave out, in the board or its views
 };

@@ -32,7 +32,7 @@ CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node
         return {CellStyle::Style::Unknown};
     }
     CellStyle look{node.life == trace::Life::Up ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
-                  scope.text(field.name, context.words), ColorRole::Line};
+                  scope.text(field.name, context.vocabulary), ColorRole::Line};
     if (field.facet == Facet::Role) {
         const auto role = context.roleText(node);
         look.text = role.text;
@@ -71,7 +71,7 @@ void drawFields(BoardContext& context)
     const auto rows = std::min(fields.size(), static_cast<std::size_t>(height / minFieldRow));
     double gutter = 0;
     for (std::size_t row = 0; row < rows; ++row) {
-        const auto name = context.words.translate(fields[row].name);
+        const auto name = context.vocabulary.translate(fields[row].name);
         gutter = std::max(gutter, context.measure.width(name, Typeface::Ui, 11) + 8);
     }
     gutter = std::min(gutter, body.width / 3);
@@ -97,7 +97,7 @@ void drawFields(BoardContext& context)
     for (std::size_t row = 0; row < rows; ++row) {
         const auto& field = fields[row];
         const double y = body.y + fieldsHead + pitch * static_cast<double>(row);
-        context.text({{body.x, y + pitch / 2 + 2}, context.words.translate(field.name), ColorRole::Muted, 11},
+        context.text({{body.x, y + pitch / 2 + 2}, context.vocabulary.translate(field.name), ColorRole::Muted, 11},
                    gutter - 4);
         const auto read = [name = field.name](const describe::Value& state) {
             const auto* value = state.find(name);
@@ -111,14 +111,14 @@ void drawFields(BoardContext& context)
         }
     }
     if (nodes.size() < all) {
-        context.caption(context.words.counted(all - nodes.size(), "1 more node", "{} more nodes"),
+        context.caption(context.vocabulary.counted(all - nodes.size(), "1 more node", "{} more nodes"),
                       ColorRole::Muted, body.x + body.width);
     }
     if (rows < fields.size()) {
-        context.caption(context.words.counted(fields.size() - rows, "1 more field", "{} more fields"),
+        context.caption(context.vocabulary.counted(fields.size() - rows, "1 more field", "{} more fields"),
                       ColorRole::Muted, body.x);
     }
-    context.explain({context.words.translate("click a value to see where it was set")});
+    context.explain({context.vocabulary.translate("click a value to see where it was set")});
 }
 
 } // namespace lightcone::render

@@ -394,17 +394,17 @@ KeyMoves movesOf(const BoardContext& context, const KeyMap& map)
     return moves;
 }
 
-std::vector<std::string> movesInWords(const BoardContext& context, const KeyMap& map)
+std::vector<std::string> keyMovesText(const BoardContext& context, const KeyMap& map)
 {
     std::vector<std::string> lines;
     const auto [node, joins, moved, moving] = movesOf(context, map);
     if (node) {
         lines.push_back(
-            context.words.translate(context.about.nameOf(node) + (joins ? " joins" : " leaves")));
+            context.vocabulary.translate(context.about.nameOf(node) + (joins ? " joins" : " leaves")));
     }
     if (moved + moving > 0) {
         lines.push_back(
-            context.words.translate(fmt::format("{} of {} keys {}", grouped(moved + moving),
+            context.vocabulary.translate(fmt::format("{} of {} keys {}", grouped(moved + moving),
                                          grouped(map.total), moving > 0 ? "move" : "moved")));
     }
     return lines;

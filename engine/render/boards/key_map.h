@@ -93,7 +93,7 @@ KeyMoves movesOf(const BoardContext&, const KeyMap&);
 void drawKeyMoves(BoardContext&, const KeyMap&, const Rect& room);
 
 /// "s4 joins" and "7 of 30 keys move", as far as they apply.
-std::vector<std::string> movesInWords(const BoardContext&, const KeyMap&);
+std::vector<std::string> keyMovesText(const BoardContext&, const KeyMap&);
 
 /// A key as a cell shows it.
 struct KeyChip

@@ -66,7 +66,7 @@ private:
         const double x = left(column) + m_width / 2 - 2;
         const auto subject = m_context.subjectOf(cellOfPart(m_context, m_map, part));
         m_context.text({{x, m_context.body.y + 12},
-                      m_context.words.translate(range),
+                      m_context.vocabulary.translate(range),
                       ColorRole::Text,
                       12,
                       Typeface::UiBold,
@@ -74,7 +74,7 @@ private:
                      m_width - 4, subject);
         m_context.text({{x, m_context.body.y + 26},
                       m_context.staging.shows("shards")
-                          ? m_context.words.translate(fmt::format("shard {}", part.number))
+                          ? m_context.vocabulary.translate(fmt::format("shard {}", part.number))
                           : "",
                       ColorRole::Muted,
                       10.5,
@@ -84,7 +84,7 @@ private:
     }
 
     /// What the copy is, unless it is simply the owner's.
-    [[nodiscard]] static std::string copyStateInWords(const PartCopy* copy, const MapPart& part,
+    [[nodiscard]] static std::string copyStateText(const PartCopy* copy, const MapPart& part,
                                                       NodeId node)
     {
         if (copy == nullptr) {
@@ -112,7 +112,7 @@ private:
         }
         const bool owns =
             copy != nullptr ? copy->copyState == CopyState::Owned : part.owner == node.id;
-        const auto state = copyStateInWords(copy, part, node.id);
+        const auto state = copyStateText(copy, part, node.id);
         const auto color = ownerColor(m_context.about, node.id);
         m_context.drawing.add(RectItem{box,
                                      6,
@@ -124,7 +124,7 @@ private:
         if (!state.empty() && room.height >= 30) {
             const bool clashes = owns && copy != nullptr && !copy->isCurrent;
             m_context.text({{room.x + room.width, room.y + room.height - 1},
-                          m_context.words.translate(state),
+                          m_context.vocabulary.translate(state),
                           clashes ? ColorRole::Bad : ColorRole::Muted,
                           10.5,
                           Typeface::UiBold,
@@ -163,7 +163,7 @@ private:
             }
             const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
             m_context.text({{body.x, y + 13},
-                          m_context.words.translate(m_context.about.nameOf(node.id) + " believes"),
+                          m_context.vocabulary.translate(m_context.about.nameOf(node.id) + " believes"),
                           ColorRole::Muted,
                           10.5},
                          rangeGutter - 4, subject);
@@ -193,7 +193,7 @@ void drawKeyRanges(BoardContext& context, const KeyMap& map)
     const auto rows = static_cast<double>(map.holders.size());
     context.centreBody(rangeHead + 84 * rows + oldMapPitch * maxOldMaps);
     KeyRanges(context, map).draw();
-    context.explain({context.words.translate("solid frame: the owner of the range")});
+    context.explain({context.vocabulary.translate("solid frame: the owner of the range")});
 }
 
 } // namespace lightcone::render

@@ -110,7 +110,7 @@ private:
 
     void drawMiddle()
     {
-        const auto lines = movesInWords(m_context, m_map);
+        const auto lines = keyMovesText(m_context, m_map);
         double y = m_centre.y + 4 - (lines.size() > 1 ? 8 : 0);
         for (const auto& line : lines) {
             const bool first = &line == &lines.front();
@@ -373,7 +373,7 @@ void drawKeyCounts(BoardContext& context, const KeyMap& map, const Rect& room)
         }
         drawHolder(context, map, *node, {room.x, y, room.width / 2, pitch - 2});
         context.text({{room.x + room.width / 2, y + 13},
-                    node->state.exists() ? context.words.counted(keys, "1 key", "{} keys") : "?",
+                    node->state.exists() ? context.vocabulary.counted(keys, "1 key", "{} keys") : "?",
                     ColorRole::Text,
                     13},
                    room.width / 2);
@@ -399,11 +399,11 @@ void drawKeyRing(BoardContext& context, const KeyMap& map)
                 {body.x + width + 6, body.y + 6, body.width - width - 6, body.height - 6});
     const bool moves = std::ranges::any_of(
         map.parts, [](const MapPart& part) { return static_cast<bool>(part.movesTo); });
-    std::vector parts{context.words.translate("colour: owner")};
+    std::vector parts{context.vocabulary.translate("colour: owner")};
     if (moves) {
-        parts.push_back(context.words.translate("dashed: incoming"));
+        parts.push_back(context.vocabulary.translate("dashed: incoming"));
     } else if (map.total > 0 && hashPosition(context, "")) {
-        parts.push_back(context.words.translate("dot: the hash of a key"));
+        parts.push_back(context.vocabulary.translate("dot: the hash of a key"));
     }
     context.explain(parts);
 }

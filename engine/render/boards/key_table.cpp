@@ -79,8 +79,8 @@ public:
         const auto& body = m_context.body;
         for (const auto& column : m_columns) {
             m_context.text({{column.x + column.width / 2, body.y + tableHead - 8},
-                          column.name.empty() ? m_context.words.translate("value")
-                                              : shownData(column.name, m_context.words),
+                          column.name.empty() ? m_context.vocabulary.translate("value")
+                                              : shownData(column.name, m_context.vocabulary),
                           ColorRole::Text,
                           12,
                           Typeface::UiBold,
@@ -91,7 +91,7 @@ public:
         std::size_t shown = 0;
         for (const auto& [row, cells] : m_rows) {
             m_context.text(
-                {{body.x, y + 20}, shownData(row, m_context.words), ColorRole::Text, 12, Typeface::Data},
+                {{body.x, y + 20}, shownData(row, m_context.vocabulary), ColorRole::Text, 12, Typeface::Data},
                 m_gutter - 10);
             for (const auto& column : m_columns) {
                 const Rect box{column.x, y, column.width, tablePitch - 6};
@@ -101,16 +101,16 @@ public:
                     continue;
                 }
                 auto chip = chipOf(m_context, m_map, *found->second);
-                chip.style.text = shownData(found->second->value, m_context.words);
+                chip.style.text = shownData(found->second->value, m_context.vocabulary);
                 drawChip(m_context, box, chip);
                 ++shown;
             }
             y += tablePitch;
         }
-        std::vector parts{m_context.words.translate("colour: owner")};
+        std::vector parts{m_context.vocabulary.translate("colour: owner")};
         if (shown < m_map.total) {
             parts.push_back(
-                m_context.words.counted(m_map.total - shown, "1 more cell", "{} more cells"));
+                m_context.vocabulary.counted(m_map.total - shown, "1 more cell", "{} more cells"));
         }
         m_context.explain(parts);
     }
@@ -123,7 +123,7 @@ private:
         const auto& measure = m_context.measure;
         for (const auto& [row, cells] : m_rows) {
             m_gutter = std::max(
-                m_gutter, measure.width(shownData(row, m_context.words), Typeface::Data, 12) + 12);
+                m_gutter, measure.width(shownData(row, m_context.vocabulary), Typeface::Data, 12) + 12);
         }
         m_gutter = std::min(m_gutter, body.width / 4);
         const double pitch = minTableColumn + tableGroupGap;
@@ -133,10 +133,10 @@ private:
         double requested = 0;
         for (auto& column : m_columns) {
             double width =
-                measure.width(shownData(column.name, m_context.words), Typeface::UiBold, 12);
+                measure.width(shownData(column.name, m_context.vocabulary), Typeface::UiBold, 12);
             for (const auto& [row, cells] : m_rows) {
                 if (const auto found = cells.find(column.name); found != cells.end()) {
-                    const auto value = shownData(found->second->value, m_context.words).substr(0, 40);
+                    const auto value = shownData(found->second->value, m_context.vocabulary).substr(0, 40);
                     width = std::max(width, measure.width(value, Typeface::Data, 12) + 8);
                 }
             }

@@ -36,7 +36,7 @@ double loadOfHolder(const BoardContext& context, const KeyMap& map, NodeId node)
 std::vector<std::pair<std::string, ColorRole>> factsOfHolder(BoardContext& context, const KeyMap& map,
                                                        const trace::NodeState& node)
 {
-    const auto& words = context.words;
+    const auto& words = context.vocabulary;
     if (node.life != trace::Life::Up) {
         const auto life = context.roleText(node);
         return {{life.text, life.color}};
@@ -137,9 +137,9 @@ void drawKeyStrip(BoardContext& context, const KeyMap& map, const Rect& room)
 
 void concludeKeys(BoardContext& context, const KeyMap& map, bool withMoves)
 {
-    const auto& words = context.words;
+    const auto& words = context.vocabulary;
     const double middle = context.body.centre().x;
-    const auto moves = withMoves ? movesInWords(context, map) : std::vector<std::string>();
+    const auto moves = withMoves ? keyMovesText(context, map) : std::vector<std::string>();
     if (const auto& request = context.options.request; request && !request->key.empty()) {
         context.caption(fill(words.translate("this request is for {}"), {request->key}), ColorRole::Cursor,
                       middle);
@@ -188,7 +188,7 @@ void flowKeys(BoardContext& context, const Rect& room, std::span<const KeyChip> 
     const bool isLarge = context.staging.isAlone();
     const double height = std::min(room.height, isLarge ? 24.0 : 18.0);
     const double fold =
-        context.measure.width(fill(context.words.more, {grouped(all)}), Typeface::UiBold, 10.5) + 2;
+        context.measure.width(fill(context.vocabulary.more, {grouped(all)}), Typeface::UiBold, 10.5) + 2;
     const double right = room.x + room.width;
     Point at{room.x, room.y};
     std::size_t shown = 0;
@@ -216,7 +216,7 @@ void flowKeys(BoardContext& context, const Rect& room, std::span<const KeyChip> 
             ? Point{room.x, at.y + height + keyChipGap}
             : at;
         context.text({{at.x, at.y + height / 2 + 4},
-                    fill(context.words.more, {grouped(all - shown)}),
+                    fill(context.vocabulary.more, {grouped(all - shown)}),
                     ColorRole::Muted,
                     10.5,
                     Typeface::UiBold},
@@ -283,7 +283,7 @@ void drawKeyRows(BoardContext& context, const KeyMap& map, const Rect& room)
     }
     if (shown < all) {
         context.text({{room.x, room.y + pitch * static_cast<double>(shown) + 12},
-                    context.words.counted(all - shown, "1 more node", "{} more nodes"),
+                    context.vocabulary.counted(all - shown, "1 more node", "{} more nodes"),
                     ColorRole::Muted,
                     10.5},
                    room.width);
@@ -299,7 +299,7 @@ void drawKeyMoves(BoardContext& context, const KeyMap& map, const Rect& room)
         return;
     }
     context.text(
-        {{room.x, room.y + 12}, movesInWords(context, map).back(), ColorRole::Cursor, 13, Typeface::UiBold},
+        {{room.x, room.y + 12}, keyMovesText(context, map).back(), ColorRole::Cursor, 13, Typeface::UiBold},
         room.width);
     const auto perLine = static_cast<std::size_t>(std::max(1.0, room.width / pitch));
     const auto lines = static_cast<std::size_t>(std::max(0.0, (room.height - 20) / pitch));
@@ -317,7 +317,7 @@ void drawKeys(BoardContext& context)
 {
     const auto map = keyMapOf(context);
     const auto& body = context.body;
-    const auto& words = context.words;
+    const auto& words = context.vocabulary;
     const auto shape = context.path("shape");
     if (map.parts.empty()) {
         context.explain({words.translate("no node reports the key owners")});

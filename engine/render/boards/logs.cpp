@@ -92,7 +92,7 @@ private:
         const auto epoch = entryEpoch(entry);
         const bool committed = !log.committed || !m_showsCommitted || log.isCommitted(index);
         CellStyle look{committed ? CellStyle::Style::Solid : CellStyle::Style::Dashed,
-                      shownText(entry, m_context.about, m_context.words), colorOfEpoch(epoch),
+                      shownText(entry, m_context.about, m_context.vocabulary), colorOfEpoch(epoch),
                       epoch != 0 && m_showsEpochs ? std::to_string(epoch) : ""};
         shortenKey(look.text);
         look.color = colorNamedBy(look.text).value_or(look.color);
@@ -286,7 +286,7 @@ private:
         }
         if (right > 0) {
             // Of a real system's log, only the end is kept here. It may have no snapshot.
-            const auto word = m_context.words.translate(
+            const auto word = m_context.vocabulary.translate(
                 !trace::capabilitiesOf(m_context.about).seesEachState ? "earlier" : "snapshot");
             const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
             m_context.cell(rect, {CellStyle::Style::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
@@ -309,7 +309,7 @@ private:
             }
             if (entry == nullptr && !column.folded && column.first < log.last()) {
                 m_context.cell(
-                    rect, {CellStyle::Style::Empty, m_withTexts ? m_context.words.translate("hole") : ""},
+                    rect, {CellStyle::Style::Empty, m_withTexts ? m_context.vocabulary.translate("hole") : ""},
                     {}, {});
             } else if (entry == nullptr) {
                 const bool unknown = !log.known && &column == &m_columns.front();
@@ -341,7 +341,7 @@ private:
     {
         auto look = styleOf(log, index, *log.at(index));
         auto source = sourceOf(
-            log, index, m_context.words.translate(fmt::format("entry {}", index)) + ": " + look.text);
+            log, index, m_context.vocabulary.translate(fmt::format("entry {}", index)) + ": " + look.text);
         m_hasEpochs = m_hasEpochs || !look.number.empty();
         if (!m_withTexts) {
             look.text.clear();
@@ -410,7 +410,7 @@ private:
             }
         }
         if (middle) {
-            m_context.caption(m_context.words.translate("differs from the leader: will be replaced"),
+            m_context.caption(m_context.vocabulary.translate("differs from the leader: will be replaced"),
                             ColorRole::Bad, *middle);
         }
         return middle.has_value();
@@ -438,7 +438,7 @@ private:
             }
         }
         if (middle) {
-            m_context.caption(m_context.words.translate("differs from what was chosen"), ColorRole::Bad, *middle);
+            m_context.caption(m_context.vocabulary.translate("differs from what was chosen"), ColorRole::Bad, *middle);
         }
         return middle.has_value();
     }
@@ -455,9 +455,9 @@ private:
             const auto copies = copiesOf(*entry, index);
             if (copies < m_logs.size() && m_logs.size() == m_context.members("rows").size()) {
                 const auto text = fmt::format("{} is in {} of {} logs",
-                                              shownText(*entry, m_context.about, m_context.words),
+                                              shownText(*entry, m_context.about, m_context.vocabulary),
                                               copies, m_logs.size());
-                m_context.caption(m_context.words.translate(text), ColorRole::Cursor,
+                m_context.caption(m_context.vocabulary.translate(text), ColorRole::Cursor,
                                 column->x + column->width / 2);
             }
             return;
@@ -492,7 +492,7 @@ private:
     /// Explains the marks that are in use.
     void drawKey()
     {
-        const auto& words = m_context.words;
+        const auto& words = m_context.vocabulary;
         std::vector<std::string> parts;
         if (m_showsCommitted && !m_context.path("committed", Facet::Committed).empty()) {
             const bool hasSlots = !m_context.path("slots").empty();

@@ -158,7 +158,7 @@ std::string CardValue::text() const
     }
     const auto& held = m_value->held();
     return held.kind() == ShapeKind::Text ? held.asText()
-                                          : shownText(held, m_context->about, m_context->words);
+                                          : shownText(held, m_context->about, m_context->vocabulary);
 }
 
 std::vector<CardValue> CardValue::elements() const

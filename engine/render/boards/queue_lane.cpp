@@ -89,7 +89,7 @@ void readOpinions(const BoardContext& context, const Queues& queues, QueueLane& 
         if (health != nullptr && health->asUInt() > 0 && lane.health.empty()
             && health->asUInt() < health->shape()->enumerators.size()) {
             const auto tone = health->shape()->enumerators[health->asUInt()].tone;
-            lane.health = lane.briefHealth = context.words.named(health->name());
+            lane.health = lane.briefHealth = context.vocabulary.named(health->name());
             lane.healthColor = tone == describe::Tone::Neutral ? ColorRole::Muted : colorOf(tone);
         }
     }
@@ -102,7 +102,7 @@ void readOpinions(const BoardContext& context, const Queues& queues, QueueLane& 
 void readCondition(const BoardContext& context, QueueLane& lane)
 {
     const auto& node = *lane.node;
-    const auto& words = context.words;
+    const auto& words = context.vocabulary;
     const double slower = amountIn(context.field(node, "slower"));
     const auto role = roleOf(context.about, node, words);
     const bool alarms = role.tone == describe::Tone::Bad || role.tone == describe::Tone::Busy;
@@ -133,7 +133,7 @@ Cell cellOfRequest(const BoardContext& context, const QueueLane& lane, Instant a
         return std::string(has ? "here" : "");
     };
     return {
-        lane.node->id, read, {}, context.words.translate("here for " + trace::millisecondsText(waited))};
+        lane.node->id, read, {}, context.vocabulary.translate("here for " + trace::millisecondsText(waited))};
 }
 
 } // namespace

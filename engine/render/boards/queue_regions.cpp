@@ -109,7 +109,7 @@ private:
             area, 12, {color, 0.06}, true, {color, 1.3, isDark ? Dash::Dashed : Dash::Solid}, true});
         const auto inside = area.grown(-8);
         m_context.text({{area.centre().x, area.y + 19},
-                      m_context.words.translate(m_names[region]),
+                      m_context.vocabulary.translate(m_names[region]),
                       isDark ? ColorRole::Bad : ColorRole::Text,
                       14,
                       Typeface::UiBold,
@@ -128,7 +128,7 @@ private:
         if (shown < lanes.size()) {
             m_context.text(
                 {{inside.x, y + 12},
-                 m_context.words.counted(lanes.size() - shown, "1 more node", "{} more nodes"),
+                 m_context.vocabulary.counted(lanes.size() - shown, "1 more node", "{} more nodes"),
                  ColorRole::Muted,
                  10.5},
                 inside.width);

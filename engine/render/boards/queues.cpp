@@ -86,7 +86,7 @@ public:
         }
         if (m_shown < all) {
             m_context.text({{body.x, y(m_shown) + 12},
-                          m_context.words.counted(all - m_shown, "1 more node", "{} more nodes"),
+                          m_context.vocabulary.counted(all - m_shown, "1 more node", "{} more nodes"),
                           ColorRole::Muted,
                           10.5},
                          body.width);
@@ -133,7 +133,7 @@ private:
         const double left = body.x + std::min(names, body.width / 4) + 8;
         const double right = drawColumns(left + minTrack);
         const auto path = m_context.path("queue", describe::Facet::Level);
-        m_context.text({{left + 4, body.y + 11}, m_context.words.named(path), ColorRole::Muted, 10.5},
+        m_context.text({{left + 4, body.y + 11}, m_context.vocabulary.named(path), ColorRole::Muted, 10.5},
                      right - left);
         for (std::size_t i = 0; i < m_shown; ++i) {
             drawLane(m_lanes[i], {left, y(i), right - left, m_height});
@@ -226,7 +226,7 @@ private:
         for (const auto* send : m_queues.sends) {
             if (send->peer == lane.node->id) {
                 const auto message = send->payload->describe();
-                ++counts[Scope(m_context.about, &message).text(m_context.path("key"), m_context.words)];
+                ++counts[Scope(m_context.about, &message).text(m_context.path("key"), m_context.vocabulary)];
             }
         }
         std::vector<std::string> keys;
@@ -244,7 +244,7 @@ private:
     /// Makes the columns, the most important one first.
     void chooseColumns()
     {
-        const auto& words = m_context.words;
+        const auto& words = m_context.vocabulary;
         const auto& choosers = m_queues.choosers;
         const auto* first = choosers.empty() ? nullptr : choosers.front();
         if (queueShows(m_context, "time") && m_context.staging.shows("times")) {
@@ -306,7 +306,7 @@ private:
     {
         constexpr double pitch = 84;
         const auto& body = m_context.body;
-        const TextItem title{{body.x, top + 14}, m_context.words.translate("waited"), ColorRole::Muted, 10.5};
+        const TextItem title{{body.x, top + 14}, m_context.vocabulary.translate("waited"), ColorRole::Muted, 10.5};
         const double left = body.x + m_context.measure.width(title.text, title.face, title.size) + 10;
         const auto maximum = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
         std::vector<std::tuple<EventId, NodeId, Duration>> answers;
@@ -365,7 +365,7 @@ private:
         const auto& body = m_context.body;
         const TextItem title{
             {body.x, top + 14},
-            m_context.words.translate(m_context.options.request ? "this request went to" : "recent picks"),
+            m_context.vocabulary.translate(m_context.options.request ? "this request went to" : "recent picks"),
             ColorRole::Muted,
             10.5};
         const double left = body.x + m_context.measure.width(title.text, title.face, title.size) + 10;
@@ -463,14 +463,14 @@ void drawQueueTotals(BoardContext& context)
             sum += numberIn(Scope(context.about, *node).find(field.path)).value_or(0);
         }
         if (sum > 0 && context.staging.shows("counts")) {
-            write(context.words.named(field.path) + " " + grouped(sum),
+            write(context.vocabulary.named(field.path) + " " + grouped(sum),
                   field.meaning == "total" ? ColorRole::Text : ColorRole::Bad, Typeface::UiBold);
         }
     }
     for (const auto& [kind, word] :
          {std::pair(trace::Kind::Request, "arriving"), std::pair(trace::Kind::Reply, "leaving")}) {
         if (const auto rate = recentRate(context, kind); rate && context.staging.shows("rates")) {
-            write(context.words.translate(fmt::format("{}: {}/s", word, *rate)), ColorRole::Text, Typeface::Ui);
+            write(context.vocabulary.translate(fmt::format("{}: {}/s", word, *rate)), ColorRole::Text, Typeface::Ui);
         }
     }
 }
@@ -491,15 +491,15 @@ void drawQueues(BoardContext& context)
     drawQueueTotals(context);
     std::vector<std::string> parts;
     if (!context.path("atWork").empty()) {
-        parts = {context.words.translate("dot: a request")};
+        parts = {context.vocabulary.translate("dot: a request")};
         if (!flows) {
-            parts.push_back(context.words.translate("ring: being served"));
+            parts.push_back(context.vocabulary.translate("ring: being served"));
         }
     }
     if (context.showsAges || !parts.empty()) {
         const auto late =
             std::chrono::round<std::chrono::milliseconds>(requestTimeoutOf(context.about) * 2 / 3);
-        parts.push_back(context.words.translate("red: over " + trace::millisecondsText(late)));
+        parts.push_back(context.vocabulary.translate("red: over " + trace::millisecondsText(late)));
     }
     context.explain(parts);
 }

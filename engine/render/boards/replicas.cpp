@@ -250,7 +250,7 @@ private:
                                       : language::plural(count, " entry", " entries"));
         return count == 0
             ? ""
-            : m_context.words.translate(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
+            : m_context.vocabulary.translate(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
     }
 
     /// How the replica stands to the newest one, at the foot of its box.
@@ -261,7 +261,7 @@ private:
         if (newest == nullptr || !log.known) {
             return;
         }
-        const auto& words = m_context.words;
+        const auto& words = m_context.vocabulary;
         std::vector<std::pair<std::string, ColorRole>> lines;
         const auto stray = m_copies.strayFrom(log);
         if (stray != 0 && !m_context.isAsking()) {
@@ -313,7 +313,7 @@ private:
                                   ? " B behind"
                                   : language::plural(*lag, " byte behind", " bytes behind"));
         const auto color = *lag > 0 ? ColorRole::Cursor : ColorRole::Good;
-        centred(m_context.words.translate(text), boxAt(column), m_bottom - 8, strays ? ColorRole::Bad : color, 11);
+        centred(m_context.vocabulary.translate(text), boxAt(column), m_bottom - 8, strays ? ColorRole::Bad : color, 11);
     }
 
     /// Where time orders the versions, a wrong clock matters.
@@ -323,7 +323,7 @@ private:
         if (offset / std::chrono::milliseconds(1) != 0 && !m_context.path("time").empty()) {
             const auto text =
                 (offset > Duration{} ? "clock +" : "clock ") + trace::millisecondsText(offset);
-            centred(m_context.words.translate(text), boxAt(column), m_bottom - 8, ColorRole::Cursor, 11);
+            centred(m_context.vocabulary.translate(text), boxAt(column), m_bottom - 8, ColorRole::Cursor, 11);
         }
     }
 
@@ -361,7 +361,7 @@ private:
                 auto held = values[line];
                 if (line + 1 == row.lines && values.size() > row.lines) {
                     held.remark =
-                        m_context.words.translate(fmt::format("and {} more", values.size() - row.lines));
+                        m_context.vocabulary.translate(fmt::format("and {} more", values.size() - row.lines));
                 }
                 drawValue(held, log, row.key, rect);
                 rect.y += m_line;
@@ -377,7 +377,7 @@ private:
         auto look = styleOf(held, log.node->life == Life::Crashed);
         if (held.is == Is::Old) {
             // Colour alone does not say it.
-            const auto word = m_context.words.translate("stale");
+            const auto word = m_context.vocabulary.translate("stale");
             const double needed = m_context.measure.width(word + look.text, Typeface::Data, 12) + 12;
             look.number = needed <= rect.width ? word : "";
         }
@@ -394,7 +394,7 @@ private:
 
     void tell(const std::string& text, ColorRole color)
     {
-        m_context.caption(m_context.words.translate(text), color, m_context.body.x);
+        m_context.caption(m_context.vocabulary.translate(text), color, m_context.body.x);
     }
 
     void conclude()
@@ -461,7 +461,7 @@ private:
                     && !log.isUnwritten(index));
         });
         const auto all = m_copies.replicas.size();
-        tell(fmt::format("{} is on {} of {} disks", shownText(*entry, m_context.about, m_context.words),
+        tell(fmt::format("{} is on {} of {} disks", shownText(*entry, m_context.about, m_context.vocabulary),
                          disks, all),
              static_cast<std::size_t>(disks) == all ? ColorRole::Good : ColorRole::Cursor);
     }
@@ -495,7 +495,7 @@ private:
 
     void drawLegend()
     {
-        const auto& words = m_context.words;
+        const auto& words = m_context.vocabulary;
         std::vector<std::string> parts;
         if (m_folded > 0) {
             parts.push_back(words.counted(m_folded, "1 more key", "{} more keys"));

@@ -210,9 +210,9 @@ bool Copies::differIn(const std::string& key) const
 std::string Copies::textOf(const Value* value) const
 {
     if (value == nullptr || value->isEmptyOptional()) {
-        return m_context.words.translate("deleted");
+        return m_context.vocabulary.translate("deleted");
     }
-    return shownText(*value, m_context.about, m_context.words);
+    return shownText(*value, m_context.about, m_context.vocabulary);
 }
 
 std::uint64_t Copies::lastWriteOf(const LogRow& log, const std::string& key) const
@@ -342,7 +342,7 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
     for (const auto& version : own) {
         const Scope scope(m_context.about, version.value);
         HeldValue held{textOf(findDeep(*version.value, Facet::Content))};
-        held.remark = scope.say(m_context.path("version"), m_context.words);
+        held.remark = scope.say(m_context.path("version"), m_context.vocabulary);
         // Timestamps may be a nanosecond apart. Wide boxes have room for all digits.
         const auto* time =
             m_context.path("time").empty() ? nullptr : scope.find(m_context.path("time"));
@@ -353,7 +353,7 @@ std::vector<HeldValue> Copies::classifyVersions(const LogRow& log, const std::st
         }
         if (version.heldFor) {
             held.is = HeldValue::Is::Hint;
-            held.remark = m_context.words.translate("kept for " + m_context.about.nameOf(version.heldFor));
+            held.remark = m_context.vocabulary.translate("kept for " + m_context.about.nameOf(version.heldFor));
         } else if (placeOf(version) == current.end()) {
             held.is = HeldValue::Is::Old;
         } else if (current.size() > 1) {

@@ -55,9 +55,9 @@ BoardContext::BoardContext(const trace::About& theAbout, const trace::ClusterSta
     , trace(theTrace)
     , options(theOptions)
     , measure(theMeasure)
-    , words(theOptions.words)
+    , vocabulary(theOptions.vocabulary)
     , card(theCard)
-    , staging(stagingOf(theOptions.words))
+    , staging(stagingOf(theOptions.vocabulary))
     , body{boardMargin, titleHeight, options.width - 2 * boardMargin,
            options.height - titleHeight - captionHeight}
 {
@@ -107,8 +107,8 @@ std::vector<const trace::NodeState*> BoardContext::shown(std::vector<const trace
 std::string BoardContext::ownNameOf(NodeId node) const
 {
     auto name = about.nameOf(node);
-    const auto renamed = std::ranges::find(staging.nodeWords, name, &Renames::value_type::second);
-    return renamed != staging.nodeWords.end() ? renamed->first : name;
+    const auto renamed = std::ranges::find(staging.nodeRenames, name, &Renames::value_type::second);
+    return renamed != staging.nodeRenames.end() ? renamed->first : name;
 }
 
 bool BoardContext::showsField(std::string_view meaning, Facet facet) const
@@ -182,24 +182,24 @@ TextItem BoardContext::roleText(const trace::NodeState& node) const
 {
     const bool isUnheard = std::ranges::count(options.silentNodes, node.id) > 0;
     if (node.life == Life::Crashed || (node.life != Life::Up && !isUnheard)) {
-        const auto down = absenceWords(about, trace, node.id, state.event, words).state;
+        const auto down = downNodeLabels(about, trace, node.id, state.event, vocabulary).state;
         return {{},
                 node.life == Life::Crashed ? down
                     : node.life == Life::Paused
-                    ? words.isPaused
-                    : unstartedWords(about, trace, node.id, state.event, words),
+                    ? vocabulary.isPaused
+                    : unstartedLabel(about, trace, node.id, state.event, vocabulary),
                 node.life == Life::Crashed ? ColorRole::Bad : ColorRole::Muted,
                 10.5};
     }
     if (isUnheard) {
         const bool isLog = trace::capabilitiesOf(about).readsLines;
-        return {{}, words.translate(isLog ? "log ends here" : "no response"), ColorRole::Muted, 10.5};
+        return {{}, vocabulary.translate(isLog ? "log ends here" : "no response"), ColorRole::Muted, 10.5};
     }
     const auto& covered = options.covered;
     if (std::ranges::find(covered, path("role", Facet::Role)) != covered.end()) {
         return {};
     }
-    const auto role = roleOf(about, node, words);
+    const auto role = roleOf(about, node, vocabulary);
     const bool plain = role.tone == describe::Tone::Neutral || role.tone == describe::Tone::Calm;
     const bool repeatsName = role.name == about.nameOf(node.id);
     return {{}, repeatsName ? "" : role.name, plain ? ColorRole::Muted : colorOf(role.tone), 10.5};
@@ -244,7 +244,7 @@ Rows BoardContext::rows(std::vector<const trace::NodeState*> nodes, double top, 
     }
     if (rows.nodes.size() < all) {
         text({{body.x, rows.y(rows.nodes.size()) + 11},
-              words.counted(all - rows.nodes.size(), "1 more node", "{} more nodes"),
+              vocabulary.counted(all - rows.nodes.size(), "1 more node", "{} more nodes"),
               ColorRole::Muted,
               10.5},
              body.width);

@@ -60,7 +60,7 @@ public:
     const trace::Trace* trace; ///< may be nullptr; read it only up to state.event
     const TopologyOptions& options;
     const TextMeasure& measure;
-    const Words& words;
+    const Vocabulary& vocabulary;
     const node::BoardCard& card;
     const Staging& staging;
 

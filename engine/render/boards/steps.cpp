@@ -135,16 +135,16 @@ private:
     void drawTitle()
     {
         const auto& body = m_context.body;
-        const auto type = shownData(m_chain.type, m_context.words);
+        const auto type = shownData(m_chain.type, m_context.vocabulary);
         const auto name = m_chain.number == 0
             ? type
-            : fmt::format("{} {} · {}", m_context.words.named(m_context.path("chainWord")),
+            : fmt::format("{} {} · {}", m_context.vocabulary.named(m_context.path("chainWord")),
                           m_chain.number, type);
         m_context.text({{body.x, m_top + 10}, name, ColorRole::Text, 11.5, Typeface::UiBold},
                      body.width * 0.6);
         const auto text = status();
         m_context.text({{body.x + body.width, m_top + 10},
-                      m_context.words.translate(text.text),
+                      m_context.vocabulary.translate(text.text),
                       text.color,
                       11.5,
                       Typeface::UiBold,
@@ -162,7 +162,7 @@ private:
 
     void remark(std::size_t index, double cellTop, const StepRemark& text)
     {
-        centred(index, cellTop + m_height + m_size + 1.5, m_context.words.translate(text.text), text.color,
+        centred(index, cellTop + m_height + m_size + 1.5, m_context.vocabulary.translate(text.text), text.color,
                 Typeface::UiBold);
     }
 
@@ -204,7 +204,7 @@ private:
             return {"timed out", ColorRole::Bad};
         }
         if (!step.read.empty() && action.writeStatus != WriteStatus::Lost) {
-            return step.dirty ? StepRemark{"dirty read of " + step.read, warningColor(m_context.words)}
+            return step.dirty ? StepRemark{"dirty read of " + step.read, warningColor(m_context.vocabulary)}
                               : StepRemark{"has read " + step.read, ColorRole::Calm};
         }
         return troubleOf(action);
@@ -217,7 +217,7 @@ private:
         look.struck = look.struck || action.writeStatus == WriteStatus::Lost;
         auto source =
             cellWrittenBy(step.node, action.event, std::string(m_context.path("entries")),
-                          action.reason.empty() ? look.text : m_context.words.translate(action.reason));
+                          action.reason.empty() ? look.text : m_context.vocabulary.translate(action.reason));
         if (action.is == Is::Ahead || action.is == Is::Asked) {
             source.read = nullptr; // its service has written nothing of it
         }
@@ -234,8 +234,8 @@ private:
             const bool crashed = node->life == trace::Life::Crashed;
             const auto name = m_context.about.nameOf(step.node);
             centred(index, m_forward - 5,
-                    crashed ? fill(absenceWords(m_context.about, m_context.trace, step.node,
-                                                m_context.state.event, m_context.words)
+                    crashed ? fill(downNodeLabels(m_context.about, m_context.trace, step.node,
+                                                m_context.state.event, m_context.vocabulary)
                                        .sign,
                                    {name})
                             : name,
@@ -248,7 +248,7 @@ private:
         CellStyle look{is == Is::Unknown                         ? Style::Unknown
                           : is == Is::Done || is == Is::Refused ? Style::Solid
                                                                 : Style::Dashed,
-                      shownData(step.name, m_context.words),
+                      shownData(step.name, m_context.vocabulary),
                       is == Is::Done          ? ColorRole::Good
                           : is == Is::Refused ? ColorRole::Bad
                           : is == Is::Asked   ? ColorRole::Cursor
@@ -265,8 +265,8 @@ private:
         // At the end of a chain a pivot divides nothing.
         const bool divides =
             step.pivot && index + 1 < m_chain.steps.size() && m_context.staging.shows("pivot");
-        const auto text = m_context.words.translate(
-            is == Is::Withdrawn ? "tombstone" : "undo " + shownData(step.name, m_context.words));
+        const auto text = m_context.vocabulary.translate(
+            is == Is::Withdrawn ? "tombstone" : "undo " + shownData(step.name, m_context.vocabulary));
         if (is != Is::Ahead) {
             cell(index, true,
                  {is == Is::Asked ? Style::Dashed : Style::Solid, text,
@@ -277,8 +277,8 @@ private:
         } else if (divides) {
             const bool passed = step.action.is == Is::Done && !m_context.isAsking();
             const double y = m_back + m_height / 2 + 4;
-            centred(index, y, m_context.words.translate("pivot"), ColorRole::Strong, Typeface::UiBold);
-            centred(index, y + m_size + 3, passed ? m_context.words.translate("cannot undo") : "",
+            centred(index, y, m_context.vocabulary.translate("pivot"), ColorRole::Strong, Typeface::UiBold);
+            centred(index, y + m_size + 3, passed ? m_context.vocabulary.translate("cannot undo") : "",
                     ColorRole::Strong, Typeface::Ui);
         }
         if (divides) {
@@ -332,7 +332,7 @@ private:
 std::string stepNumberText(const BoardContext& context, const StepNumber& number, double room)
 {
     for (auto first = number.values.begin();; ++first) {
-        auto text = fmt::format("{} {}{}", shownData(number.key, context.words),
+        auto text = fmt::format("{} {}{}", shownData(number.key, context.vocabulary),
                                 first == number.values.begin() ? "" : "→",
                                 fmt::join(first, number.values.end(), "→"));
         const double width = context.measure.width(text, Typeface::Data, 9.5);
@@ -371,7 +371,7 @@ void drawNumbersOfService(BoardContext& context, NodeId node, const std::vector<
         context.cell(rect,
                    {number.pending ? CellStyle::Style::Dashed : CellStyle::Style::Solid,
                     stepNumberText(context, number, rect.width - 6),
-                    number.pending && locks                          ? warningColor(context.words)
+                    number.pending && locks                          ? warningColor(context.vocabulary)
                         : number.pending || number.values.size() > 1 ? ColorRole::Calm
                                                                      : ColorRole::Faint},
                    fmt::format("{} {}", node.value, number.key),
@@ -416,7 +416,7 @@ std::string drawNumbersOfSteps(BoardContext& context, const StepFacts& facts, do
 /// The counters that the card calls warnings, and then why a step was refused.
 void drawCaptionsOfSteps(BoardContext& context, const StepFacts& facts, const std::string& locked)
 {
-    const auto& words = context.words;
+    const auto& words = context.vocabulary;
     const double right = context.body.x + context.body.width;
     if (!locked.empty()) {
         context.caption(words.translate(shownData(locked, words) + " is locked"), warningColor(words), 0);
@@ -462,10 +462,10 @@ void drawSteps(BoardContext& context)
             .draw();
     }
     drawCaptionsOfSteps(context, facts, drawNumbersOfSteps(context, facts, context.body.y + room));
-    std::vector<std::string> parts{context.words.translate("dashed: pending")};
+    std::vector<std::string> parts{context.vocabulary.translate("dashed: pending")};
     if (facts.hidden > 0) {
         parts.insert(parts.begin(),
-                     context.words.translate(fmt::format("{} more in progress", facts.hidden)));
+                     context.vocabulary.translate(fmt::format("{} more in progress", facts.hidden)));
     }
     context.explain(parts);
 }

@@ -112,7 +112,7 @@ void drawProgressOfNodes(BoardContext& context)
     for (std::size_t row = 0; row < rows.nodes.size(); ++row) {
         drawProgressRow(context, rows, row, std::min(longest, fitting));
     }
-    context.explain({context.words.translate("dashed: pending")});
+    context.explain({context.vocabulary.translate("dashed: pending")});
 }
 
 } // namespace lightcone::render

@@ -18,7 +18,7 @@ class TransactionBoard
 public:
     explicit TransactionBoard(BoardContext& context)
         : m_context(context)
-        , m_words(context.words)
+        , m_vocabulary(context.vocabulary)
         , m_nodes(context.shown(context.members("rows")))
         , m_shown(transactionsOf(context, context.members("rows")))
         , m_count(m_shown.size())
@@ -113,7 +113,7 @@ private:
             m_columns[i] = {x, 0, width, m_height};
             if (width > 0) {
                 m_context.text({{x + width / 2, m_context.body.y + 11},
-                              shows(static_cast<Column>(i)) ? m_words.translate(titles[i]) : "",
+                              shows(static_cast<Column>(i)) ? m_vocabulary.translate(titles[i]) : "",
                               ColorRole::Muted,
                               11,
                               Typeface::Ui,
@@ -213,7 +213,7 @@ private:
             if (m_threePhases) {
                 cell(row, lane, PreCommit,
                      part.preCommitted
-                         ? CellStyle{Style::Solid, m_words.translate("received"), ColorRole::Strong}
+                         ? CellStyle{Style::Solid, m_vocabulary.translate("received"), ColorRole::Strong}
                          : CellStyle{},
                      part.preCommit, "branches");
             }
@@ -243,7 +243,7 @@ private:
         const auto& [text, color] = looks.at(static_cast<std::size_t>(position.is));
         const bool unsettled = position.is == Is::InDoubt || position.writeStatus == WriteStatus::Lost
             || (position.writeStatus == WriteStatus::Writing && position.forced);
-        CellStyle look{unsettled ? Style::Dashed : Style::Solid, m_words.translate(text), color};
+        CellStyle look{unsettled ? Style::Dashed : Style::Solid, m_vocabulary.translate(text), color};
         look.struck = position.writeStatus == WriteStatus::Lost;
         cell(row, lane, column, look, position.event, meaning);
         drawRecord(row, lane, column, position);
@@ -287,7 +287,7 @@ private:
             return {};
         }
         return {some >= all ? Style::Solid : Style::Dashed,
-                m_words.translate(fmt::format("{} of {}", std::min(some, all), all)),
+                m_vocabulary.translate(fmt::format("{} of {}", std::min(some, all), all)),
                 some >= all ? complete : ColorRole::Cursor};
     }
 
@@ -317,7 +317,7 @@ private:
         }
         const auto rect = rectOf(row, lane, Locks);
         m_context.text({{rect.x + 4, rect.centre().y + 4},
-                      m_words.translate(memory),
+                      m_vocabulary.translate(memory),
                       part.open ? ColorRole::Cursor : ColorRole::Muted,
                       11},
                      m_context.body.x + m_context.body.width - rect.x - 4);
@@ -330,7 +330,7 @@ private:
         const auto line = fmt::format("{}", fmt::join(texts, " "));
         const bool fits = texts.size() == all
             && m_context.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
-        return fits || all <= 1 ? line : m_words.translate(grouped(all) + " keys");
+        return fits || all <= 1 ? line : m_vocabulary.translate(grouped(all) + " keys");
     }
 
     void drawLocks(std::size_t row, std::size_t lane, const TransactionPart& part)
@@ -338,7 +338,7 @@ private:
         const auto requested = std::ranges::find_if(part.locks, &TransactionLock::waits);
         if (requested != part.locks.end() && shows(Locks)) {
             cell(row, lane, Locks,
-                 {Style::Dashed, m_words.translate("wants " + requested->key), ColorRole::Cursor}, {}, "locks");
+                 {Style::Dashed, m_vocabulary.translate("wants " + requested->key), ColorRole::Cursor}, {}, "locks");
             drawWait(row, lane, requested->key);
             return;
         }
@@ -351,8 +351,8 @@ private:
         const auto text = folded(keys, keys.size(), Locks);
         cell(row, lane, Locks,
              {keys.empty() ? Style::Empty : Style::Solid,
-              reads && keys.size() == 1 ? m_words.translate("reads " + text) : text,
-              reads ? ColorRole::Calm : warningColor(m_words)},
+              reads && keys.size() == 1 ? m_vocabulary.translate("reads " + text) : text,
+              reads ? ColorRole::Calm : warningColor(m_vocabulary)},
              {}, "locks");
     }
 
@@ -414,7 +414,7 @@ private:
 
     bool say(const std::string& text, ColorRole color, Column column)
     {
-        m_context.caption(m_words.translate(text), color, m_columns[column].centre().x);
+        m_context.caption(m_vocabulary.translate(text), color, m_columns[column].centre().x);
         return true;
     }
 
@@ -488,7 +488,7 @@ private:
                                    ? fmt::format("T{} waits for {}", facts.number, lock->key)
                                    : fmt::format("T{} has been blocked on {} for {}", facts.number,
                                                  lock->key, age),
-                               warningColor(m_words), Locks);
+                               warningColor(m_vocabulary), Locks);
                 }
                 const auto age = doubt.empty() ? ageOf(part.doubtsSince, node) : "";
                 if (!age.empty()) {
@@ -516,22 +516,22 @@ private:
     {
         std::vector<std::string> parts;
         if (m_shown.size() > 1) {
-            parts.push_back(m_words.translate("T: transaction"));
+            parts.push_back(m_vocabulary.translate("T: transaction"));
         } else if (m_count > 0) {
-            parts.push_back(m_words.translate(fmt::format("transaction {}", m_shown.front().number)));
+            parts.push_back(m_vocabulary.translate(fmt::format("transaction {}", m_shown.front().number)));
         }
         if (m_count > m_shown.size()) {
             parts.push_back(
-                m_words.translate(fmt::format("{} more in progress", m_count - m_shown.size())));
+                m_vocabulary.translate(fmt::format("{} more in progress", m_count - m_shown.size())));
         }
-        parts.push_back(m_words.translate("dashed: pending"));
+        parts.push_back(m_vocabulary.translate("dashed: pending"));
         m_context.explain(parts);
         const std::array meanings{"forced to disk", "not on disk", "lost in the crash",
                                   "manual decision"};
         Point at{m_context.body.x + 6, m_context.body.y + m_context.body.height - 4};
         for (const auto sign : {Forced, Writing, Lost, ByHand}) {
             const TextItem text{
-                {at.x + 10, at.y + 3.8}, m_words.translate(meanings.at(sign)), ColorRole::Muted, 10.5};
+                {at.x + 10, at.y + 3.8}, m_vocabulary.translate(meanings.at(sign)), ColorRole::Muted, 10.5};
             const auto box = boxOf(m_context.measure, text);
             if (m_signs.at(sign) && m_context.staging.shows("legend")
                 && box.x + box.width <= m_context.body.x + m_context.body.width) {
@@ -543,7 +543,7 @@ private:
     }
 
     BoardContext& m_context;
-    const Words& m_words;
+    const Vocabulary& m_vocabulary;
     std::vector<const trace::NodeState*> m_nodes;
     std::vector<TransactionFacts> m_shown; ///< an empty one before the first transaction
     std::size_t m_count; ///< of the transactions, those without a lane included

@@ -5,46 +5,46 @@
 
 namespace lightcone::render {
 
-AbsenceWords absenceWords(const trace::About& about, const trace::Event& begin, const Words& words)
+DownNodeLabels downNodeLabels(const trace::About& about, const trace::Event& begin, const Vocabulary& vocabulary)
 {
     const auto source = trace::capabilitiesOf(about);
     if (trace::contactOf(about, begin)) {
-        return {words.translate("no contact"), words.translate("{} is unresponsive"),
-                words.translate("no response")};
+        return {vocabulary.translate("no contact"), vocabulary.translate("{} is unresponsive"),
+                vocabulary.translate("no response")};
     }
     if (!source.seesCrashes) {
-        return {words.translate("no response"), words.translate("{} is unresponsive"),
-                words.translate("no response")};
+        return {vocabulary.translate("no response"), vocabulary.translate("{} is unresponsive"),
+                vocabulary.translate("no response")};
     }
     if (begin.kind == trace::Kind::Crash
         && begin.detail == static_cast<std::uint8_t>(trace::CrashReason::Stopped)) {
-        return {words.translate("stopped"), words.translate("{} stops"), words.translate("stops")};
+        return {vocabulary.translate("stopped"), vocabulary.translate("{} stops"), vocabulary.translate("stops")};
     }
     // Nobody has seen how the process of a real node ended, unless an act ended it.
     if (!source.seesStart && !begin.cause) {
-        return {words.translate("down"), words.translate("{} is down"), words.translate("down")};
+        return {vocabulary.translate("down"), vocabulary.translate("{} is down"), vocabulary.translate("down")};
     }
-    return {words.isCrashed, words.crashed, words.translate("crashes")};
+    return {vocabulary.isCrashed, vocabulary.crashed, vocabulary.translate("crashes")};
 }
 
-AbsenceWords absenceWords(const trace::About& about, const trace::Trace* trace, NodeId node,
-                          EventId now, const Words& words)
+DownNodeLabels downNodeLabels(const trace::About& about, const trace::Trace* trace, NodeId node,
+                          EventId now, const Vocabulary& vocabulary)
 {
     for (auto count = trace != nullptr ? trace->lanes().after(now) : 0; count > 0; --count) {
         if (const auto& change = trace->lanes()[count - 1]; change.node == node && change.event) {
-            return absenceWords(about, (*trace)[change.event], words);
+            return downNodeLabels(about, (*trace)[change.event], vocabulary);
         }
     }
-    return absenceWords(about, {}, words);
+    return downNodeLabels(about, {}, vocabulary);
 }
 
-std::string unstartedWords(const trace::About& about, const trace::Trace* trace, NodeId node,
-                           EventId now, const Words& words)
+std::string unstartedLabel(const trace::About& about, const trace::Trace* trace, NodeId node,
+                           EventId now, const Vocabulary& vocabulary)
 {
     if (trace != nullptr && trace::isRemoved(*trace, node, now)) {
-        return words.translate("removed");
+        return vocabulary.translate("removed");
     }
-    return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.translate("not seen");
+    return trace::capabilitiesOf(about).seesStart ? vocabulary.notStarted : vocabulary.translate("not seen");
 }
 
 } // namespace lightcone::render

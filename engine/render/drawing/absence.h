@@ -6,7 +6,7 @@
 namespace lightcone::render {
 
 /// What pictures say of a node that does not run. They claim no more than the source has seen.
-struct AbsenceWords
+struct DownNodeLabels
 {
     std::string state; ///< "crashed", "stopped", "down" or "no answer"
     std::string sign; ///< "{} crashed"
@@ -14,14 +14,14 @@ struct AbsenceWords
 };
 
 /// Of the absence that begins with this event.
-AbsenceWords absenceWords(const trace::About&, const trace::Event& begin, const Words&);
+DownNodeLabels downNodeLabels(const trace::About&, const trace::Event& begin, const Vocabulary&);
 
 /// Of a node that is absent at `now`. The trace may be nullptr.
-AbsenceWords absenceWords(const trace::About&, const trace::Trace*, NodeId, EventId now,
-                          const Words&);
+DownNodeLabels downNodeLabels(const trace::About&, const trace::Trace*, NodeId, EventId now,
+                          const Vocabulary&);
 
 /// Of a node without a state: "not started", "removed", or "not seen" for a real one that may run.
-std::string unstartedWords(const trace::About&, const trace::Trace*, NodeId, EventId now,
-                           const Words&);
+std::string unstartedLabel(const trace::About&, const trace::Trace*, NodeId, EventId now,
+                           const Vocabulary&);
 
 } // namespace lightcone::render

@@ -17,7 +17,7 @@ namespace {
 constexpr std::string_view refusalName = "Refusal";
 constexpr std::string_view redirectName = "Redirect";
 
-bool hasWords(const trace::About& about, const node::Payload& payload)
+bool hasCardLabel(const trace::About& about, const node::Payload& payload)
 {
     const auto name = payload.name();
     return std::ranges::any_of(about.card.pictures.messages,
@@ -29,7 +29,7 @@ Voice ownVoice(const trace::About& about, const node::Payload& payload)
     if (payload.name() == refusalName) {
         return Voice::Refusal;
     }
-    if (!hasWords(about, payload)) {
+    if (!hasCardLabel(about, payload)) {
         return Voice::Plain;
     }
     const auto value = payload.describe();
@@ -102,9 +102,9 @@ std::optional<node::Reason> firstNoteOf(const trace::Trace& trace, EventId step)
     return std::nullopt;
 }
 
-bool isLabelled(const node::Payload& payload, Channel channel, const Words& words)
+bool isLabelled(const node::Payload& payload, Channel channel, const Vocabulary& vocabulary)
 {
-    const auto& labels = stagingOf(words).labels;
+    const auto& labels = stagingOf(vocabulary).labels;
     return channel == Channel::Message ? labels.has(payload.name())
                                        : !labels.except.contains(payload.name());
 }
@@ -112,9 +112,9 @@ bool isLabelled(const node::Payload& payload, Channel channel, const Words& word
 /// The lesson's name for a message; nullptr if it has none. A type that is only sometimes a
 /// heartbeat or a refusal keeps its words then, because the new name is meant for its other use.
 const std::string* newNameOf(const trace::About& about, const node::Payload& payload, Voice voice,
-                             const Words& words)
+                             const Vocabulary& vocabulary)
 {
-    const auto& renames = stagingOf(words).messageNames;
+    const auto& renames = stagingOf(vocabulary).messageNames;
     const auto renamed = renames.find(payload.name());
     if (renamed == renames.end()) {
         return nullptr;
@@ -128,37 +128,37 @@ const std::string* newNameOf(const trace::About& about, const node::Payload& pay
                                                                              : nullptr;
 }
 
-std::string refusalFor(const std::string& reason, const Words& words)
+std::string refusalFor(const std::string& reason, const Vocabulary& vocabulary)
 {
-    return stagingOf(words).shows("reasons") ? fill(words.refused, {words.translate(reason)})
-                                             : words.translate("refused");
+    return stagingOf(vocabulary).shows("reasons") ? fill(vocabulary.refused, {vocabulary.translate(reason)})
+                                             : vocabulary.translate("refused");
 }
 
 Label ownLabel(const trace::About& about, const node::Payload& payload, Channel channel,
-               const Words& words)
+               const Vocabulary& vocabulary)
 {
     const auto value = payload.describe();
     const Scope scope(about, &value);
     if (payload.name() == refusalName) {
         const auto* reason = scope.find("reason");
         const bool known = reason != nullptr && reason->kind() == describe::ShapeKind::Text;
-        return {known ? refusalFor(reason->asText(), words) : words.translate("refused"), ColorRole::Bad,
+        return {known ? refusalFor(reason->asText(), vocabulary) : vocabulary.translate("refused"), ColorRole::Bad,
                 Voice::Refusal};
     }
     if (payload.name() == redirectName && channel == Channel::Reply) {
-        return {scope.say(scope.holds("to") ? "ask {to}" : "ask another", words), ColorRole::Muted};
+        return {scope.say(scope.holds("to") ? "ask {to}" : "ask another", vocabulary), ColorRole::Muted};
     }
     const auto* card = scope.choose(about.card.pictures.messages, payload.name());
-    Label label{card != nullptr && !card->words.empty() ? scope.say(card->words, words)
-                                                        : words.content(payload, about.names()),
+    Label label{card != nullptr && !card->words.empty() ? scope.say(card->words, vocabulary)
+                                                        : vocabulary.content(payload, about.names()),
                 typeColor(payload, channel), card != nullptr ? card->voice : Voice::Plain};
     if (card == nullptr && channel == Channel::Reply && label.text == "done") {
-        label.text = words.translate(label.text);
+        label.text = vocabulary.translate(label.text);
     }
     if (label.voice == Voice::Refusal) {
-        label.text = card->words.empty() || !stagingOf(words).shows("reasons")
-            ? words.translate("refused")
-            : fill(words.refused, {label.text});
+        label.text = card->words.empty() || !stagingOf(vocabulary).shows("reasons")
+            ? vocabulary.translate("refused")
+            : fill(vocabulary.refused, {label.text});
         label.color = ColorRole::Bad;
     } else if (label.voice == Voice::Routine) {
         label.color = ColorRole::Faint;
@@ -172,48 +172,48 @@ Label ownLabel(const trace::About& about, const node::Payload& payload, Channel 
 } // namespace
 
 Label labelOf(const trace::About& about, const node::Payload& payload, Channel channel,
-              const Words& words)
+              const Vocabulary& vocabulary)
 {
-    auto label = ownLabel(about, payload, channel, words);
-    if (!words.staging) {
+    auto label = ownLabel(about, payload, channel, vocabulary);
+    if (!vocabulary.staging) {
         return label;
     }
-    if (const auto* name = newNameOf(about, payload, label.voice, words)) {
+    if (const auto* name = newNameOf(about, payload, label.voice, vocabulary)) {
         const auto value = payload.describe();
-        label.text = Scope(about, &value).say(*name, words);
+        label.text = Scope(about, &value).say(*name, vocabulary);
     }
-    label.text = isLabelled(payload, channel, words)
-        ? Words{.staging = words.staging}.translate(label.text)
+    label.text = isLabelled(payload, channel, vocabulary)
+        ? Vocabulary{.staging = vocabulary.staging}.translate(label.text)
         : std::string();
     return label;
 }
 
-Label labelOf(const trace::Trace& trace, EventId id, const Words& words)
+Label labelOf(const trace::Trace& trace, EventId id, const Vocabulary& vocabulary)
 {
     const auto& event = trace[id];
     const auto* payload = payloadAt(trace, id);
     if (event.kind == Kind::Reply
         && event.detail == static_cast<std::uint8_t>(node::Answer::Unknown)
         && (payload == nullptr || payload->name() == refusalName)) {
-        return {words.translate("timed out"), ColorRole::Muted}; // it may still take effect
+        return {vocabulary.translate("timed out"), ColorRole::Muted}; // it may still take effect
     }
     if (payload == nullptr) {
-        return {event.kind == Kind::Reply ? words.translate("unknown") : "?", ColorRole::Muted};
+        return {event.kind == Kind::Reply ? vocabulary.translate("unknown") : "?", ColorRole::Muted};
     }
     const auto send = sendBehind(trace, id);
     const auto channel = send       ? static_cast<Channel>(trace[send].detail)
         : event.kind == Kind::Reply ? Channel::Reply
                                     : Channel::Request;
-    auto label = labelOf(trace.about(), *payload, channel, words);
+    auto label = labelOf(trace.about(), *payload, channel, vocabulary);
     label.voice = voiceInContext(trace, id, label.voice);
     if (label.voice == Voice::Routine) {
         label.color = ColorRole::Faint;
     } else if (label.voice == Voice::Refusal && send && payload->name() != refusalName) {
         label.color = ColorRole::Bad;
         const auto reason = reasonOf(trace, send);
-        const bool isRenamed = newNameOf(trace.about(), *payload, label.voice, words) != nullptr;
-        label.text = reason && !isRenamed && isLabelled(*payload, channel, words)
-            ? refusalFor(reason->text, words)
+        const bool isRenamed = newNameOf(trace.about(), *payload, label.voice, vocabulary) != nullptr;
+        label.text = reason && !isRenamed && isLabelled(*payload, channel, vocabulary)
+            ? refusalFor(reason->text, vocabulary)
             : label.text;
     }
     return label;
@@ -239,10 +239,10 @@ std::optional<node::Reason> reasonOf(const trace::Trace& trace, EventId id)
     return reason ? reason : firstNoteOf(trace, event.cause);
 }
 
-std::string textOf(const node::Reason& reason, const Words& words)
+std::string textOf(const node::Reason& reason, const Vocabulary& vocabulary)
 {
     const bool refuses = reason.kind == node::Reason::Kind::Refuses;
-    return fill(refuses ? words.refused : words.translate("ignored: {}"), {words.translate(reason.text)});
+    return fill(refuses ? vocabulary.refused : vocabulary.translate("ignored: {}"), {vocabulary.translate(reason.text)});
 }
 
 bool gotNoAnswer(const trace::Trace& trace, EventId reply)

@@ -19,10 +19,10 @@ struct Label
 
 /// The label of a payload alone: a refusal lacks its reason, and a heartbeat's answer is not known
 /// as one.
-Label labelOf(const trace::About&, const node::Payload&, trace::Channel, const Words&);
+Label labelOf(const trace::About&, const node::Payload&, trace::Channel, const Vocabulary&);
 
 /// The label of a Send, Duplicate, Deliver, Drop, Request or Reply.
-Label labelOf(const trace::Trace&, EventId, const Words&);
+Label labelOf(const trace::Trace&, EventId, const Vocabulary&);
 
 /// Whether the outcome of a Reply is unknown, and the card has no words for what came instead.
 bool gotNoAnswer(const trace::Trace&, EventId reply);
@@ -35,6 +35,6 @@ node::Voice voiceOf(const trace::Trace&, EventId);
 std::optional<node::Reason> reasonOf(const trace::Trace&, EventId);
 
 /// "refused: its log is longer" or "ignored: term 2 is over", translated.
-std::string textOf(const node::Reason&, const Words&);
+std::string textOf(const node::Reason&, const Vocabulary&);
 
 } // namespace lightcone::render

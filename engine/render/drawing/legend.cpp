@@ -87,7 +87,7 @@ private:
 };
 
 /// "candidate, leader": the roles whose cards have a thick border.
-std::string rolesInCharge(const describe::Shape& state, const Words& terms)
+std::string rolesInCharge(const describe::Shape& state, const Vocabulary& terms)
 {
     const auto role = state.fieldWith(Facet::Role);
     std::string text;
@@ -103,7 +103,7 @@ std::string rolesInCharge(const describe::Shape& state, const Words& terms)
     return text;
 }
 
-void explainCards(Samples& samples, const node::Card& card, const LegendWords& words)
+void explainCards(Samples& samples, const node::Card& card, const LegendTexts& words)
 {
     const auto& state = *card.state;
     if (const auto roles = rolesInCharge(state, words.terms); !roles.empty()) {
@@ -128,7 +128,7 @@ void explainCards(Samples& samples, const node::Card& card, const LegendWords& w
     }
 }
 
-void explainMessages(Samples& samples, const node::Card& card, const LegendWords& words)
+void explainMessages(Samples& samples, const node::Card& card, const LegendTexts& words)
 {
     samples.next(words.client);
     samples.add(RectItem{{8, 0, 68, 26}, 8, {ColorRole::Panel}, true, {ColorRole::Faint, 1}, true});
@@ -162,7 +162,7 @@ void explainMessages(Samples& samples, const node::Card& card, const LegendWords
     samples.pill("Ping", {ColorRole::Panel}, {ColorRole::Calm, 1.2, Dash::Dashed}, ColorRole::Calm);
 }
 
-void explainFaults(Samples& samples, const LegendWords& words)
+void explainFaults(Samples& samples, const LegendTexts& words)
 {
     samples.next(words.wall);
     samples.add(RectItem{{12, 1, 30, 24}, 0, {ColorRole::Owner1, 0.11}});
@@ -184,7 +184,7 @@ void explainFaults(Samples& samples, const LegendWords& words)
     samples.mark(Mark::Clock, 14, ColorRole::Bad, 53);
 }
 
-void explainGuesses(Samples& samples, const trace::About& about, const LegendWords& words)
+void explainGuesses(Samples& samples, const trace::About& about, const LegendTexts& words)
 {
     if (trace::capabilitiesOf(about).readsLines) {
         samples.next(words.logged);
@@ -201,7 +201,7 @@ void explainGuesses(Samples& samples, const trace::About& about, const LegendWor
 
 } // namespace
 
-std::vector<LegendEntry> legend(const trace::About& about, const LegendWords& words,
+std::vector<LegendEntry> legend(const trace::About& about, const LegendTexts& words,
                                 const TextMeasure& measure)
 {
     std::vector<LegendEntry> entries;

@@ -12,7 +12,7 @@ namespace lightcone::render {
 
 /// The sentences of a legend. A window provides translations; {} stands for the protocol's own
 /// term.
-struct LegendWords
+struct LegendTexts
 {
     std::string authority = "A thick border: {}";
     std::string epoch = "The node's {}";
@@ -39,7 +39,7 @@ struct LegendWords
         "In the timeline: a message whose cause is a guess. In the causal cone it is dotted.";
     std::string highlighted = "What the text is about";
     std::string covered = "Hidden until you have answered the question";
-    Words terms{}; ///< name the protocol's roles and fields
+    Vocabulary terms{}; ///< name the protocol's roles and fields
 };
 
 /// The explanation of one mark.
@@ -52,7 +52,7 @@ constexpr double legendSampleWidth = 84;
 constexpr double legendSampleHeight = 26;
 
 /// Explains each mark that the topology of this protocol can show.
-std::vector<LegendEntry> legend(const trace::About&, const LegendWords&, const TextMeasure&);
+std::vector<LegendEntry> legend(const trace::About&, const LegendTexts&, const TextMeasure&);
 
 /// The legend as a picture of that width, in as many columns as fit. `scale` enlarges samples and
 /// type. The picture is as high as it needs to be.

@@ -117,20 +117,20 @@ std::optional<ColorRole> colorNamedBy(std::string_view text)
     return std::nullopt;
 }
 
-std::string shownText(const Value& value, const trace::About& about, const Words& words)
+std::string shownText(const Value& value, const trace::About& about, const Vocabulary& vocabulary)
 {
-    return Scope(about, nullptr).shown(value, words);
+    return Scope(about, nullptr).shown(value, vocabulary);
 }
 
-std::string shownData(const std::string& name, const Words& words)
+std::string shownData(const std::string& name, const Vocabulary& vocabulary)
 {
-    const auto& renames = stagingOf(words).phrases;
+    const auto& renames = stagingOf(vocabulary).phrases;
     const auto found = renames.find(name);
     return found != renames.end() ? found->second : name;
 }
 
 /// The card's words for the command that an entry carries; nothing if it has none.
-std::optional<std::string> Scope::commandIn(const Value& entry, const Words& words) const
+std::optional<std::string> Scope::commandIn(const Value& entry, const Vocabulary& vocabulary) const
 {
     for (const auto& part : entry.children()) {
         if (m_inCommand || !part.exists() || part.kind() != ShapeKind::Variant) {
@@ -138,56 +138,56 @@ std::optional<std::string> Scope::commandIn(const Value& entry, const Words& wor
         }
         Scope scope(about(), &part);
         scope.m_inCommand = true;
-        const auto& renames = stagingOf(words).messageNames;
+        const auto& renames = stagingOf(vocabulary).messageNames;
         if (const auto renamed = renames.find(part.name()); renamed != renames.end()) {
-            return scope.say(renamed->second, words);
+            return scope.say(renamed->second, vocabulary);
         }
         if (const auto* card = scope.choose(about().card.pictures.messages, part.name())) {
-            return scope.say(card->words, words);
+            return scope.say(card->words, vocabulary);
         }
     }
     return std::nullopt;
 }
 
-std::string Scope::shown(const Value& value, const Words& words) const
+std::string Scope::shown(const Value& value, const Vocabulary& vocabulary) const
 {
     const auto& about = this->about();
     constexpr std::size_t maxElements = 3;
     const auto& held = value.held();
     if (!held.exists() || value.isEmptyOptional()) {
-        return words.translate("none");
+        return vocabulary.translate("none");
     }
     if (held.kind() == ShapeKind::Enum) {
-        return words.named(held.name());
+        return vocabulary.named(held.name());
     }
     if (held.kind() == ShapeKind::Record) {
-        if (auto command = commandIn(held, words)) {
+        if (auto command = commandIn(held, vocabulary)) {
             return std::move(*command);
         }
         const auto text = entryText(held, about.names());
         const bool isPeoples =
             findDeep(held, Facet::Key) != nullptr || findDeep(held, Facet::Content) != nullptr;
-        return isPeoples ? text : words.named(text);
+        return isPeoples ? text : vocabulary.named(text);
     }
     if (held.kind() != ShapeKind::List && held.kind() != ShapeKind::Set) {
-        return shownData(describe::brief(held, about.names()), words);
+        return shownData(describe::brief(held, about.names()), vocabulary);
     }
     const auto& elements = held.children();
     const auto count = elements.size() > maxElements ? maxElements - 1 : elements.size();
     std::string text;
     for (std::size_t i = 0; i < count; ++i) {
-        text += (i > 0 ? " " : "") + shown(elements[i], words);
+        text += (i > 0 ? " " : "") + shown(elements[i], vocabulary);
     }
     return count < elements.size() ? text + " (+" + grouped(elements.size() - count) + ")" : text;
 }
 
-std::string Scope::text(std::string_view path, const Words& words) const
+std::string Scope::text(std::string_view path, const Vocabulary& vocabulary) const
 {
     const auto* value = find(path);
-    return value != nullptr ? shown(*value, words) : word(path).value_or("?");
+    return value != nullptr ? shown(*value, vocabulary) : word(path).value_or("?");
 }
 
-std::string Scope::say(std::string_view words, const Words& language) const
+std::string Scope::say(std::string_view words, const Vocabulary& language) const
 {
     constexpr std::size_t longest = 400;
     std::string text;
@@ -200,9 +200,9 @@ std::string Scope::say(std::string_view words, const Words& language) const
     return language.translate(text);
 }
 
-ColorRole warningColor(const Words& words)
+ColorRole warningColor(const Vocabulary& vocabulary)
 {
-    return words.staging ? ColorRole::Bad : ColorRole::Cursor;
+    return vocabulary.staging ? ColorRole::Bad : ColorRole::Cursor;
 }
 
 bool isPassingRole(const trace::About& about, std::string_view enumerator)
@@ -218,7 +218,7 @@ bool isPassingRole(const trace::About& about, std::string_view enumerator)
     return false;
 }
 
-ShownRole roleOf(const trace::About& about, const trace::NodeState& node, const Words& words)
+ShownRole roleOf(const trace::About& about, const trace::NodeState& node, const Vocabulary& vocabulary)
 {
     ShownRole role;
     const auto* field = node.state.exists() ? node.state.findFacet(Facet::Role) : nullptr;
@@ -227,23 +227,23 @@ ShownRole roleOf(const trace::About& about, const trace::NodeState& node, const 
         && field->held().asUInt() < field->held().shape()->enumerators.size()) {
         const auto& enumerator = field->held().shape()->enumerators[field->held().asUInt()];
         role = {enumerator.name, enumerator.tone};
-        if (role.tone == describe::Tone::Bad && !words.staging && isPassingRole(about, role.name)) {
+        if (role.tone == describe::Tone::Bad && !vocabulary.staging && isPassingRole(about, role.name)) {
             role.tone = describe::Tone::Busy;
         }
     } else if (member != about.members.end()) {
         role.name = member->role;
     }
     const Scope scope(about, node);
-    const auto& staging = stagingOf(words);
+    const auto& staging = stagingOf(vocabulary);
     const auto* card = scope.choose(about.card.pictures.roles, role.name);
     const auto key = staging.roleKey(role.name, card != nullptr ? card->words : role.name);
     if (const auto renamed = staging.roleNames.find(key); renamed != staging.roleNames.end()) {
-        return {scope.say(renamed->second, words), role.tone};
+        return {scope.say(renamed->second, vocabulary), role.tone};
     }
     if (!staging.roles.has(key)) {
         return {};
     }
-    role.name = card != nullptr ? scope.say(card->words, words) : words.named(role.name);
+    role.name = card != nullptr ? scope.say(card->words, vocabulary) : vocabulary.named(role.name);
     return role;
 }
 

@@ -44,28 +44,28 @@ public:
     using CardScope::CardScope;
 
     /// The value as people read it: "n2", "x=5 y=1", "pre-candidate". "?" if it is unknown.
-    [[nodiscard]] std::string text(std::string_view path, const Words&) const;
+    [[nodiscard]] std::string text(std::string_view path, const Vocabulary&) const;
 
-    [[nodiscard]] std::string shown(const describe::Value&, const Words&) const;
+    [[nodiscard]] std::string shown(const describe::Value&, const Vocabulary&) const;
 
     /// The words with the values in them, translated.
-    [[nodiscard]] std::string say(std::string_view words, const Words&) const;
+    [[nodiscard]] std::string say(std::string_view words, const Vocabulary&) const;
 
 private:
-    [[nodiscard]] std::optional<std::string> commandIn(const describe::Value&, const Words&) const;
+    [[nodiscard]] std::optional<std::string> commandIn(const describe::Value&, const Vocabulary&) const;
 
     bool m_inCommand = false; ///< the words of a command do not nest
 };
 
 /// A value as people read it: see Scope::text().
-std::string shownText(const describe::Value&, const trace::About&, const Words&);
+std::string shownText(const describe::Value&, const trace::About&, const Vocabulary&);
 
 /// A name from people's data, as a lesson has renamed it. Nothing else translates such names.
-std::string shownData(const std::string& name, const Words&);
+std::string shownData(const std::string& name, const Vocabulary&);
 
 /// For what is part of healthy work, but has a price: a lock, a dirty read. It is red only in a
 /// lesson, which is about it.
-ColorRole warningColor(const Words&);
+ColorRole warningColor(const Vocabulary&);
 
 /// Whether each request can bring this role for a moment, so that it is no trouble in itself.
 bool isPassingRole(const trace::About&, std::string_view enumerator);
@@ -76,7 +76,7 @@ struct ShownRole
     std::string name; ///< translated; empty if the node has none
     describe::Tone tone = describe::Tone::Neutral;
 };
-ShownRole roleOf(const trace::About&, const trace::NodeState&, const Words&);
+ShownRole roleOf(const trace::About&, const trace::NodeState&, const Vocabulary&);
 
 /// The colour of a node that owns keys, from its index among the members of its tier. It is the
 /// same in all pictures.

@@ -86,10 +86,10 @@ bool Staging::showsMessage(const trace::Trace& trace, EventId id) const
         && (shows("heartbeats") || voiceOf(trace, id) != node::Voice::Routine);
 }
 
-const Staging& stagingOf(const Words& words)
+const Staging& stagingOf(const Vocabulary& vocabulary)
 {
     static const Staging everything;
-    return words.staging ? *words.staging : everything;
+    return vocabulary.staging ? *vocabulary.staging : everything;
 }
 
 std::span<const StagePart> stageParts()
@@ -97,10 +97,10 @@ std::span<const StagePart> stageParts()
     return switchedParts;
 }
 
-std::optional<trace::About> withShownNames(const trace::About& about, const Words& words)
+std::optional<trace::About> withShownNames(const trace::About& about, const Vocabulary& vocabulary)
 {
     auto shown = withShortNames(about);
-    for (const auto& [node, name] : stagingOf(words).nodeNames) {
+    for (const auto& [node, name] : stagingOf(vocabulary).nodeNames) {
         if (!shown) {
             shown = about;
         }

@@ -46,7 +46,7 @@ struct Staging
     std::map<std::string, bool, std::less<>> parts{}; ///< those that the lesson has switched
 
     std::map<NodeId, std::string> nodeNames{};
-    Renames nodeWords{}; ///< the same by name, for texts that mention nodes
+    Renames nodeRenames{}; ///< the same by name, for texts that mention nodes
     Renames roleNames{};
     Renames messageNames{}; ///< "{path}" stands for a field of the message
     Renames fieldNames{};
@@ -79,7 +79,7 @@ struct Staging
 using StagingPtr = std::shared_ptr<const Staging>;
 
 /// The staging of these words; one that shows everything if they have none.
-const Staging& stagingOf(const Words&);
+const Staging& stagingOf(const Vocabulary&);
 
 /// A part of a picture that `show` and `hide` switch.
 struct StagePart
@@ -91,6 +91,6 @@ std::span<const StagePart> stageParts();
 
 /// A copy whose members and clients have the lesson's names, or else short ones; nothing if no name
 /// changes. Hidden nodes stay in it.
-std::optional<trace::About> withShownNames(const trace::About&, const Words&);
+std::optional<trace::About> withShownNames(const trace::About&, const Vocabulary&);
 
 } // namespace lightcone::render

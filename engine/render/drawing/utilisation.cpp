@@ -24,12 +24,12 @@ std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
 }
 
 std::string utilisationText(const trace::About& about, const trace::Utilisation& busy,
-                            const Words& words)
+                            const Vocabulary& vocabulary)
 {
-    const auto what = busy.resource == trace::Resource::Cpu ? words.translate("CPU")
+    const auto what = busy.resource == trace::Resource::Cpu ? vocabulary.translate("CPU")
         : busy.resource == trace::Resource::Uplink
-        ? words.translate("all its links")
-        : fill(words.translate("link to {}"), {about.nameOf(busy.peer)});
+        ? vocabulary.translate("all its links")
+        : fill(vocabulary.translate("link to {}"), {about.nameOf(busy.peer)});
     return what + " " + std::to_string(busy.percent) + " %";
 }
 

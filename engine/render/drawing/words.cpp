@@ -45,32 +45,32 @@ bool isEmpty(const Value& held)
 }
 
 /// A number or a node is shown with its field's name: "hints 3", "voted for n1".
-std::string wordsOf(const std::string& name, const Value& held, Facet facet,
-                    const describe::NodeNames& names, const Words& words)
+std::string fieldSummary(const std::string& name, const Value& held, Facet facet,
+                    const describe::NodeNames& names, const Vocabulary& vocabulary)
 {
     if (held.kind() == ShapeKind::Bool) {
-        return words.named(name);
+        return vocabulary.named(name);
     }
     if (held.kind() == ShapeKind::UInt) {
-        return words.named(name) + " " + grouped(held.asUInt());
+        return vocabulary.named(name) + " " + grouped(held.asUInt());
     }
     if (facet == Facet::Peer) {
-        auto relation = words.named(name);
+        auto relation = vocabulary.named(name);
         std::ranges::replace(relation, '-', ' ');
         return relation + " " + describe::brief(held, names);
     }
     if (facet == Facet::Level) {
         const auto size = held.children().size();
-        return words.named(name) + " " + grouped(held.kind() == ShapeKind::Map ? size / 2 : size);
+        return vocabulary.named(name) + " " + grouped(held.kind() == ShapeKind::Map ? size / 2 : size);
     }
     if (held.kind() == ShapeKind::Text) {
-        return words.translate(held.asText());
+        return vocabulary.translate(held.asText());
     }
     return withoutBraces(describe::brief(held, names));
 }
 
 /// A few keys with their concurrent values: "x=2  y=5|6". Empty for any other value.
-std::string versionsInWords(const Value& map, const describe::NodeNames& names)
+std::string versionsSummary(const Value& map, const describe::NodeNames& names)
 {
     constexpr std::size_t maxKeys = 3;
     const auto& pairs = map.children();
@@ -93,10 +93,10 @@ std::string versionsInWords(const Value& map, const describe::NodeNames& names)
     return text;
 }
 
-constexpr std::array translatedTexts{&Words::crashed,   &Words::restarted, &Words::paused,
-                                     &Words::resumed,   &Words::cut,       &Words::healed,
-                                     &Words::isCrashed, &Words::isPaused,  &Words::notStarted,
-                                     &Words::clients,   &Words::waitsFor,  &Words::refused};
+constexpr std::array translatedTexts{&Vocabulary::crashed,   &Vocabulary::restarted, &Vocabulary::paused,
+                                     &Vocabulary::resumed,   &Vocabulary::cut,       &Vocabulary::healed,
+                                     &Vocabulary::isCrashed, &Vocabulary::isPaused,  &Vocabulary::notStarted,
+                                     &Vocabulary::clients,   &Vocabulary::waitsFor,  &Vocabulary::refused};
 
 std::optional<std::string> rephrasedBy(const Staging& staging, std::string_view text)
 {
@@ -143,22 +143,22 @@ std::string withNodeNames(std::string_view text, const Renames& names, bool back
 
 } // namespace
 
-Words Words::in(std::shared_ptr<const language::Phrases> phrases)
+Vocabulary Vocabulary::in(std::shared_ptr<const language::Phrases> phrases)
 {
-    Words words;
-    words.phrases = std::move(phrases);
+    Vocabulary vocabulary;
+    vocabulary.phrases = std::move(phrases);
     for (const auto text : translatedTexts) {
-        words.*text = words.translate(words.*text);
+        vocabulary.*text = vocabulary.translate(vocabulary.*text);
     }
-    return words;
+    return vocabulary;
 }
 
-Words Words::staged(std::shared_ptr<const Staging> lesson) const
+Vocabulary Vocabulary::staged(std::shared_ptr<const Staging> lesson) const
 {
     auto words = *this;
     words.staging = std::move(lesson);
     const auto& renamed = stagingOf(words).phrases;
-    static const Words english;
+    static const Vocabulary english;
     for (const auto text : translatedTexts) {
         if (const auto found = renamed.find(english.*text); found != renamed.end()) {
             words.*text = found->second;
@@ -167,7 +167,7 @@ Words Words::staged(std::shared_ptr<const Staging> lesson) const
     return words;
 }
 
-std::string Words::translate(std::string_view text) const
+std::string Vocabulary::translate(std::string_view text) const
 {
     if (!staging) {
         return phrases ? (*phrases)(text) : std::string(text);
@@ -177,17 +177,17 @@ std::string Words::translate(std::string_view text) const
         found = phrases->find(text);
     }
     if (!found && phrases) { // a template may expect a name without a blank
-        found = phrases->find(withNodeNames(text, staging->nodeWords, true));
+        found = phrases->find(withNodeNames(text, staging->nodeRenames, true));
     }
-    return withNodeNames(found ? std::string_view(*found) : text, staging->nodeWords, false);
+    return withNodeNames(found ? std::string_view(*found) : text, staging->nodeRenames, false);
 }
 
-std::string Words::counted(std::uint64_t count, std::string_view one, std::string_view other) const
+std::string Vocabulary::counted(std::uint64_t count, std::string_view one, std::string_view other) const
 {
     return translate(fill(language::plural(count, one, other), {grouped(count)}));
 }
 
-std::string Words::named(std::string_view name) const
+std::string Vocabulary::named(std::string_view name) const
 {
     const auto& lesson = stagingOf(*this);
     for (const auto* names : {&lesson.fieldNames, &lesson.roleNames, &lesson.phrases}) {
@@ -199,7 +199,7 @@ std::string Words::named(std::string_view name) const
     return translation ? std::move(*translation) : spoken(name);
 }
 
-std::string Words::content(const node::Payload& payload, const describe::NodeNames& names) const
+std::string Vocabulary::content(const node::Payload& payload, const describe::NodeNames& names) const
 {
     const auto value = payload.describe();
     // A file's payload has no C++ type, so the refusal is known by its name.
@@ -249,7 +249,7 @@ std::string spoken(std::string_view name)
     return text;
 }
 
-std::string stateInWords(const Value& state, const describe::NodeNames& names, const Words& words,
+std::string stateSummary(const Value& state, const describe::NodeNames& names, const Vocabulary& vocabulary,
                          const std::vector<std::string>& without)
 {
     std::string text;
@@ -260,16 +260,16 @@ std::string stateInWords(const Value& state, const describe::NodeNames& names, c
         const auto facet = fields[i].facet;
         const bool message = facet == Facet::Badge || facet == Facet::WaitingFor
             || facet == Facet::Peer || (facet == Facet::Level && isContainer(held));
-        if (!message || !stagingOf(words).showsField(fields[i].name) || value.isEmptyOptional()
+        if (!message || !stagingOf(vocabulary).showsField(fields[i].name) || value.isEmptyOptional()
             || isEmpty(held) || std::ranges::find(without, fields[i].name) != without.end()) {
             continue;
         }
-        auto part = versionsInWords(held, names);
+        auto part = versionsSummary(held, names);
         if (part.empty()) {
-            part = wordsOf(fields[i].name, held, facet, names, words);
+            part = fieldSummary(fields[i].name, held, facet, names, vocabulary);
         }
         if (facet == Facet::WaitingFor) {
-            part = fill(words.waitsFor, {part});
+            part = fill(vocabulary.waitsFor, {part});
         }
         text += (text.empty() ? "" : " · ") + part;
     }

@@ -18,7 +18,7 @@ struct Staging;
 
 /// The texts of pictures, except for names from users. {} stands for names, in order.
 /// resources/scenarios/words.LANGUAGE.txt has their translations.
-struct Words
+struct Vocabulary
 {
     std::string crashed = "{} crashed";
     std::string restarted = "{} restarted";
@@ -42,10 +42,10 @@ struct Words
     std::shared_ptr<const Staging> staging{};
 
     /// All texts in the language of the phrases; nullptr for English.
-    static Words in(std::shared_ptr<const language::Phrases>);
+    static Vocabulary in(std::shared_ptr<const language::Phrases>);
 
     /// These words with a lesson's names. They must not be staged already.
-    [[nodiscard]] Words staged(std::shared_ptr<const Staging>) const;
+    [[nodiscard]] Vocabulary staged(std::shared_ptr<const Staging>) const;
 
     /// The translation of a note, a reason or another text of a protocol; otherwise the text.
     [[nodiscard]] std::string translate(std::string_view text) const;
@@ -75,7 +75,7 @@ std::string spoken(std::string_view name);
 
 /// The parts of a state that are shown as words: badges, nodes that it waits for, and counts.
 /// Badges come first, because they may be alarms. Fields named in `without` are left out.
-std::string stateInWords(const describe::Value& state, const describe::NodeNames&, const Words&,
+std::string stateSummary(const describe::Value& state, const describe::NodeNames&, const Vocabulary&,
                          const std::vector<std::string>& without = {});
 
 } // namespace lightcone::render

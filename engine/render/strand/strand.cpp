@@ -19,10 +19,10 @@ namespace {
 class SequenceDiagramBuilder
 {
 public:
-    SequenceDiagramBuilder(const trace::Trace& trace, const SequenceEvents& requested, const Words& words)
+    SequenceDiagramBuilder(const trace::Trace& trace, const SequenceEvents& requested, const Vocabulary& vocabulary)
         : m_trace(trace)
         , m_requested(requested)
-        , m_words(words)
+        , m_vocabulary(vocabulary)
         , m_last(std::min(requested.last, EventId(trace.size())))
     {
     }
@@ -98,18 +98,18 @@ private:
             addToClient(id, event);
         }
         if (std::ranges::binary_search(m_requested.idleTries, id)) {
-            addNote(id, event.node, m_words.translate("retries"), ColorRole::Muted);
+            addNote(id, event.node, m_vocabulary.translate("retries"), ColorRole::Muted);
         } else if (event.kind == Is::Send && event.node && event.peer) {
             addMessage(id, end, event.node, event.peer);
         } else if (event.kind == Is::Reply && gotNoAnswer(m_trace, id)) {
-            addNote(id, event.node, m_words.translate("times out"), ColorRole::Bad);
+            addNote(id, event.node, m_vocabulary.translate("times out"), ColorRole::Bad);
         } else if (isOfClient && !m_seesClients && event.node && event.peer) {
             const bool asks = event.kind == Is::Request;
             addMessage(id, id, asks ? event.node : event.peer, asks ? event.peer : event.node);
         } else if (isOfClient && !m_seesClients) {
-            addNote(id, event.node, labelOf(m_trace, id, m_words).text, ColorRole::Text);
+            addNote(id, event.node, labelOf(m_trace, id, m_vocabulary).text, ColorRole::Text);
         } else if (event.kind == Is::Note) {
-            addNote(id, event.node, m_words.translate(trace::textOf(event)), ColorRole::Muted);
+            addNote(id, event.node, m_vocabulary.translate(trace::textOf(event)), ColorRole::Muted);
         } else if (event.kind >= Is::Cut) {
             addLandmark(id, event);
         } else if (event.kind <= Is::Resume) {
@@ -137,7 +137,7 @@ private:
     void addMessage(EventId id, EventId end, NodeId from, NodeId to)
     {
         const auto& event = m_trace[id];
-        auto label = labelOf(m_trace, id, m_words);
+        auto label = labelOf(m_trace, id, m_vocabulary);
         const auto outcome = !end              ? Row::DeliveryOutcome::InFlight
             : m_trace[end].kind == Is::Drop ? Row::DeliveryOutcome::Lost
                                             : Row::DeliveryOutcome::Arrived;
@@ -148,7 +148,7 @@ private:
         if (periodOf(event.at) % 2 == 1) {
             likeness = likeness.substr(0, likeness.find(' '));
         } else if (!isClient(to) && event.cause && m_trace[event.cause].kind == Is::Deliver) {
-            likeness += " " + shortForm(labelOf(m_trace, event.cause, m_words).text);
+            likeness += " " + shortForm(labelOf(m_trace, event.cause, m_vocabulary).text);
         }
         fold({Row::Kind::Message, from, to, std::move(label.text), color, outcome, 1, id, end,
               trace::isInferred(m_trace, id) || trace::restsOnGuess(m_trace, id)},
@@ -171,7 +171,7 @@ private:
             && m_trace[rows.back().event].kind == event.kind
             && m_trace[rows.back().event].at == event.at;
         m_atOnce = goesOn ? m_atOnce + 1 : 1;
-        auto text = landmarkWords(m_trace.about(), event, m_atOnce, m_words);
+        auto text = landmarkLabel(m_trace.about(), event, m_atOnce, m_vocabulary);
         if (goesOn) {
             rows.back().text = std::move(text);
         } else if (!text.empty()) {
@@ -191,8 +191,8 @@ private:
             && (changes[after - 1].tone == describe::Tone::Strong
                 || m_trace[id].kind == Is::Timer)) {
             const auto& change = changes[after - 1];
-            addNote(id, change.node, roleWords(m_trace.about(), change, m_words),
-                    roleColor(m_trace.about(), change, m_words));
+            addNote(id, change.node, roleLabel(m_trace.about(), change, m_vocabulary),
+                    roleColor(m_trace.about(), change, m_vocabulary));
         }
     }
 
@@ -239,7 +239,7 @@ private:
         std::uint64_t count = 0;
         std::for_each(middle, rows.end() - kept, [&](const Row& row) { count += row.count; });
         *middle = {.kind = Row::Kind::Note,
-                   .text = fill(m_words.translate("{} more not shown"), {grouped(count)}),
+                   .text = fill(m_vocabulary.translate("{} more not shown"), {grouped(count)}),
                    .color = ColorRole::Muted,
                    .event = middle->event};
         rows.erase(middle + 1, rows.end() - kept);
@@ -252,7 +252,7 @@ private:
             m_nodes.insert({row.node, row.peer});
         }
         m_nodes.erase(NodeId{});
-        const auto renamed = withShownNames(m_trace.about(), m_words);
+        const auto renamed = withShownNames(m_trace.about(), m_vocabulary);
         const auto& about = renamed ? *renamed : m_trace.about();
         for (const auto node : m_nodes) {
             m_diagram.lanes.push_back({node, about.nameOf(node)});
@@ -268,14 +268,14 @@ private:
         const auto since = m_requested.waits.empty()
             ? first()
             : std::min(first(), lastBefore(m_requested.waits.front().from));
-        for (const auto& change : addFaultBars(m_diagram, m_trace, since, m_until, m_words)) {
+        for (const auto& change : addFaultBars(m_diagram, m_trace, since, m_until, m_vocabulary)) {
             const auto& event = m_trace[change.front()];
             const bool isOfLife = event.kind <= Is::Resume;
             if (isOfLife
                 || ((event.kind == Is::Cut || event.kind == Is::Heal)
                     && !m_events.contains(change.front()))) {
                 addNote(change.front(), isOfLife ? event.node : NodeId{},
-                        landmarkWords(m_trace.about(), event, change.size(), m_words),
+                        landmarkLabel(m_trace.about(), event, change.size(), m_vocabulary),
                         landmarkStyleOf(event).color);
             }
         }
@@ -352,7 +352,7 @@ private:
 
     const trace::Trace& m_trace;
     const SequenceEvents& m_requested;
-    const Words& m_words;
+    const Vocabulary& m_vocabulary;
     EventId m_last;
     EventId m_until{}; ///< where the strand ends
     std::map<EventId, EventId> m_events{}; ///< for a Send: where it ends
@@ -367,9 +367,9 @@ private:
 
 } // namespace
 
-SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvents& requested, const Words& words)
+SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvents& requested, const Vocabulary& vocabulary)
 {
-    return SequenceDiagramBuilder(trace, requested, words).read();
+    return SequenceDiagramBuilder(trace, requested, vocabulary).read();
 }
 
 std::string textOf(const SequenceDiagram::Row& row)

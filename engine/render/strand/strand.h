@@ -80,7 +80,7 @@ struct SequenceDiagram
     std::vector<Bar> bars{};
 };
 
-SequenceDiagram sequenceDiagramOf(const trace::Trace&, const SequenceEvents&, const Words&);
+SequenceDiagram sequenceDiagramOf(const trace::Trace&, const SequenceEvents&, const Vocabulary&);
 
 /// "room ×3"
 std::string textOf(const SequenceDiagram::Row&);

@@ -32,9 +32,9 @@ public:
         while (layOutEndpoints(unit) > m_options.width && unit > narrowest) {
             unit *= 0.97;
         }
-        chooseWords(false);
+        chooseLabels(false);
         if (!layOutLabels()) {
-            chooseWords(true);
+            chooseLabels(true);
             while (!layOutLabels() && unit < 4 * widest) {
                 layOutEndpoints(unit *= 1.25);
             }
@@ -42,7 +42,7 @@ public:
         drawWaits();
         drawLanes();
         drawArrows();
-        drawWords();
+        drawLabels();
         return std::move(m_drawing);
     }
 
@@ -172,7 +172,7 @@ private:
     }
 
     /// Of equal messages that fan out or in, one has the words. A bar says what its ends are.
-    [[nodiscard]] bool needsWords(std::size_t i) const
+    [[nodiscard]] bool needsLabel(std::size_t i) const
     {
         const auto& rows = m_diagram.rows;
         const auto& row = rows[i];
@@ -187,7 +187,7 @@ private:
             || (rows[i - 1].node != row.node && rows[i - 1].peer != row.peer);
     }
 
-    void chooseWords(bool isShort)
+    void chooseLabels(bool isShort)
     {
         for (std::size_t i = 0; i < m_geometry.size(); ++i) {
             auto row = m_diagram.rows[i];
@@ -196,7 +196,7 @@ private:
                 isShort && row.kind == Row::Kind::Message ? shortForm(row.text) : row.text;
             row.text =
                 fit(m_measure, {{}, text, row.color, type, Typeface::UiBold}, longest, type).text;
-            m_geometry[i].text = needsWords(i) ? textOf(row) : "";
+            m_geometry[i].text = needsLabel(i) ? textOf(row) : "";
             m_geometry[i].width = m_measure.width(m_geometry[i].text, Typeface::UiBold, type);
         }
     }
@@ -399,7 +399,7 @@ private:
         }
     }
 
-    void drawWords()
+    void drawLabels()
     {
         for (std::size_t i = 0; i < m_geometry.size(); ++i) {
             const auto& row = m_diagram.rows[i];

@@ -14,11 +14,11 @@ namespace {
 class FaultBarBuilder
 {
 public:
-    FaultBarBuilder(SequenceDiagram& diagram, const trace::Trace& trace, const Words& words)
+    FaultBarBuilder(SequenceDiagram& diagram, const trace::Trace& trace, const Vocabulary& vocabulary)
         : m_diagram(diagram)
         , m_trace(trace)
-        , m_words(words)
-        , m_renamed(withShownNames(trace.about(), words))
+        , m_vocabulary(vocabulary)
+        , m_renamed(withShownNames(trace.about(), vocabulary))
     {
         for (const auto& lane : diagram.lanes) {
             m_lanes[lane.node];
@@ -161,8 +161,8 @@ private:
         for (const auto& [pattern, way] : ways) {
             const auto whom = way.second <= maxNamed
                 ? way.first
-                : fill(m_words.translate("{} nodes"), {grouped(way.second)});
-            text += (text.empty() ? "" : " · ") + fill(m_words.translate(pattern), {whom});
+                : fill(m_vocabulary.translate("{} nodes"), {grouped(way.second)});
+            text += (text.empty() ? "" : " · ") + fill(m_vocabulary.translate(pattern), {whom});
         }
         return text;
     }
@@ -173,19 +173,19 @@ private:
     {
         if (life.life == trace::Life::Crashed) {
             const auto begin = life.event ? m_trace[life.event] : trace::Event{};
-            return {node, absenceWords(m_trace.about(), begin, m_words).state, ColorRole::Bad,
+            return {node, downNodeLabels(m_trace.about(), begin, m_vocabulary).state, ColorRole::Bad,
                     life.event};
         }
         if (life.life == trace::Life::Paused && cut.contains(node)) {
-            return {node,     m_words.isPaused + " · " + textOfCuts(node, cut.at(node)),
+            return {node,     m_vocabulary.isPaused + " · " + textOfCuts(node, cut.at(node)),
                     ColorRole::Bad, now,
-                    {},       m_words.isPaused};
+                    {},       m_vocabulary.isPaused};
         }
         if (life.life == trace::Life::Paused) {
-            return {node, m_words.isPaused, ColorRole::Muted, life.event};
+            return {node, m_vocabulary.isPaused, ColorRole::Muted, life.event};
         }
         return cut.contains(node) ? SequenceDiagram::Bar{node, textOfCuts(node, cut.at(node)), ColorRole::Bad, now,
-                                                {},   m_words.translate("cut off")}
+                                                {},   m_vocabulary.translate("cut off")}
                                   : SequenceDiagram::Bar{};
     }
 
@@ -214,7 +214,7 @@ private:
 
     SequenceDiagram& m_diagram;
     const trace::Trace& m_trace;
-    const Words& m_words;
+    const Vocabulary& m_vocabulary;
     std::optional<trace::About> m_renamed;
     std::map<NodeId, Lane> m_lanes{};
     std::set<std::pair<NodeId, NodeId>> m_cuts{}; ///< from and to
@@ -224,9 +224,9 @@ private:
 } // namespace
 
 std::vector<std::vector<EventId>> addFaultBars(SequenceDiagram& diagram, const trace::Trace& trace,
-                                               EventId since, EventId until, const Words& words)
+                                               EventId since, EventId until, const Vocabulary& vocabulary)
 {
-    return FaultBarBuilder(diagram, trace, words).read(since, until);
+    return FaultBarBuilder(diagram, trace, vocabulary).read(since, until);
 }
 
 } // namespace lightcone::render

@@ -8,6 +8,6 @@ namespace lightcone::render {
 /// lane do not overlap. Returns the changes that begin or end one there: a single event, or the
 /// cuts or heals of one instant.
 std::vector<std::vector<EventId>> addFaultBars(SequenceDiagram&, const trace::Trace&, EventId since,
-                                               EventId until, const Words&);
+                                               EventId until, const Vocabulary&);
 
 } // namespace lightcone::render

@@ -130,7 +130,7 @@ void drawAnomalyCard(Frame& frame, const trace::Explanation& explanation,
     const double widest = std::clamp(frame.scale.plotWidth() * 0.45, 160.0, 480.0);
     const auto room = static_cast<std::size_t>(
         std::max((frame.scale.height - rulerHeight - 14) / anomalyRow, 2.0));
-    const auto& words = frame.options.words;
+    const auto& words = frame.options.vocabulary;
     std::vector<AnomalyLine> lines;
     addAnomalyLines(frame, {words.translate(explanation.text), ColorRole::Bad, Typeface::UiBold}, widest,
                     lines);

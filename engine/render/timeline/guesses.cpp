@@ -15,7 +15,7 @@ PathItem guessedCauseMark(Point at, ColorRole color)
         true};
 }
 
-std::string keyOfGuesses(const Drawing& timeline, const trace::About& about, const Words& words)
+std::string keyOfGuesses(const Drawing& timeline, const trace::About& about, const Vocabulary& vocabulary)
 {
     bool dotted = false;
     bool diamond = false;
@@ -27,10 +27,10 @@ std::string keyOfGuesses(const Drawing& timeline, const trace::About& about, con
             diamond = diamond || std::holds_alternative<PathItem>(item.shape);
         }
     }
-    std::string key = diamond ? words.translate("diamond: cause is a guess") : "";
+    std::string key = diamond ? vocabulary.translate("diamond: cause is a guess") : "";
     if (dotted) {
         key += key.empty() ? "" : " · ";
-        key += words.translate(trace::guessesCauses(about) ? "dotted: linked by a guess"
+        key += vocabulary.translate(trace::guessesCauses(about) ? "dotted: linked by a guess"
                                                       : "dotted: inferred, not logged");
     }
     return key;

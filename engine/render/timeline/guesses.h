@@ -20,6 +20,6 @@ constexpr std::uint64_t stepAt(Instant at)
 }
 
 /// Explains the marks of guesses that a timeline has, in one line. Empty if it has none.
-std::string keyOfGuesses(const Drawing& timeline, const trace::About&, const Words&);
+std::string keyOfGuesses(const Drawing& timeline, const trace::About&, const Vocabulary&);
 
 } // namespace lightcone::render

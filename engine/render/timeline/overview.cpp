@@ -24,7 +24,7 @@ void drawFork(OverviewFrame& frame, Instant fork, double base)
     const double top = overviewTop - 4;
     frame.drawing.add(
         RectItem{{scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {ColorRole::Line, 0.3}});
-    const auto text = frame.words.translate("identical up to here");
+    const auto text = frame.vocabulary.translate("identical up to here");
     const double width = frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
     if (x == scale.x(fork) && !frame.label({x - width - 7, base}, text, ColorRole::Cursor, {})) {
         frame.label({x + 7, base}, "← " + text, ColorRole::Cursor, {});
@@ -44,7 +44,7 @@ void drawOverviewMatches(OverviewFrame& frame, const std::vector<std::uint32_t>&
         if (const auto next = before(match, x + column); next != match) {
             frame.drawing.add(RectItem{{x, overviewTop - 7, column, 4}, 0, {ColorRole::Cursor}},
                               frame.subjectOf(Subject::Kind::Event, EventId(*match), {},
-                                              frame.words.translate("matches the filter")));
+                                              frame.vocabulary.translate("matches the filter")));
             match = next;
         }
     }
@@ -109,12 +109,12 @@ std::string OverviewFrame::timeOf(const TimeSpans& spans, const SpanBar& bar) co
     const auto text = [this](Instant at) {
         return trace::capabilitiesOf(about).seesTimes
             ? toText(at)
-            : fill(words.translate("step {}"), {grouped(stepAt(at))});
+            : fill(vocabulary.translate("step {}"), {grouped(stepAt(at))});
     };
     const auto from = spans[bar.first].from;
     const auto& last = spans[bar.first + bar.count - 1];
     if (last.isOpen()) {
-        return fill(words.translate("since {}"), {text(from)});
+        return fill(vocabulary.translate("since {}"), {text(from)});
     }
     return last.to == from ? text(from) : text(from) + " – " + text(last.to);
 }
@@ -181,14 +181,14 @@ std::string namesInRow(const trace::About& about, const std::vector<NodeId>& nod
     return names;
 }
 
-std::string meterWords(const node::MeterCard& card, std::uint64_t keys, const Words& words)
+std::string meterLabel(const node::MeterCard& card, std::uint64_t keys, const Vocabulary& vocabulary)
 {
-    const auto pattern = words.translate(card.words);
+    const auto pattern = vocabulary.translate(card.words);
     const auto text = fill(pattern, {grouped(keys)});
     return keys < 2 && text != pattern ? "" : " · " + text;
 }
 
-double overviewGutter(const trace::About& about, const Words& words, const TextMeasure& measure)
+double overviewGutter(const trace::About& about, const Vocabulary& vocabulary, const TextMeasure& measure)
 {
     constexpr std::size_t neverFolded = 7;
     const auto count = about.members.size();
@@ -198,31 +198,31 @@ double overviewGutter(const trace::About& about, const Words& words, const TextM
         widest = std::max(widest, measure.width(member.name, Typeface::UiBold, 12));
     }
     if (count > neverFolded) {
-        widest += measure.width(" " + fill(words.more, {grouped(count)}), Typeface::UiBold, 12);
+        widest += measure.width(" " + fill(vocabulary.more, {grouped(count)}), Typeface::UiBold, 12);
     }
     for (const auto& member : shortened ? shortened->members : about.members) {
         if (const auto* meter = meterOf(about, member.id)) {
             widest =
                 std::max(widest,
                          measure.width(member.name, Typeface::UiBold, 12)
-                             + measure.width(meterWords(*meter, OverviewMeters::maxKeys, words),
+                             + measure.width(meterLabel(*meter, OverviewMeters::maxKeys, vocabulary),
                                              Typeface::Ui, OverviewFrame::type));
         }
     }
     for (const auto* word : {"faults", "responses"}) {
-        widest = std::max(widest, measure.width(words.translate(word), Typeface::Ui, 12));
+        widest = std::max(widest, measure.width(vocabulary.translate(word), Typeface::Ui, 12));
     }
     return std::clamp(std::ceil(widest) + 14, 54.0, 180.0);
 }
 
-Scale overviewScale(const trace::About& about, const OverviewViewport& room, const Words& words,
+Scale overviewScale(const trace::About& about, const OverviewViewport& room, const Vocabulary& vocabulary,
                     const TextMeasure& measure)
 {
     constexpr double margin = 20; // for the ruler's last label
     Scale scale{.first = room.from,
                 .width = room.width,
                 .height = room.height,
-                .gutter = overviewGutter(about, words, measure)};
+                .gutter = overviewGutter(about, vocabulary, measure)};
     const auto length = static_cast<double>((room.to - room.from).count());
     scale.nanosecondsPerPixel = std::clamp(length / std::max(1.0, scale.plotWidth() - margin),
                                            Scale::finest, Scale::coarsest);
@@ -235,7 +235,7 @@ Drawing overview(const OverviewIndex& index, const Scale& scale, const OverviewO
     const auto& about = index.about();
     const auto end =
         std::max(index.size() ? index.trace()[index.size()].at : Instant{}, options.now);
-    OverviewFrame frame{index, about, scale, options, options.words, measure, end};
+    OverviewFrame frame{index, about, scale, options, options.vocabulary, measure, end};
     frame.drawing.width = scale.width;
     frame.drawing.height = scale.height;
 
@@ -247,7 +247,7 @@ Drawing overview(const OverviewIndex& index, const Scale& scale, const OverviewO
         drawFork(frame, *options.fork, strip.y - 6);
     }
     drawGrid(frame.drawing, scale);
-    drawRuler(frame.drawing, scale, about, options.words, measure);
+    drawRuler(frame.drawing, scale, about, options.vocabulary, measure);
 
     // Faults take more rows only from what seven lanes do not need.
     const auto lanes = static_cast<double>(std::min<std::size_t>(about.members.size(), 7));
@@ -274,9 +274,9 @@ Drawing overviewLanes(const OverviewIndex& index, const Scale& scale,
                       const OverviewOptions& options, const TextMeasure& measure,
                       std::vector<std::string>* tips)
 {
-    OverviewFrame frame{index, index.about(), scale, options, options.words, measure, options.now};
+    OverviewFrame frame{index, index.about(), scale, options, options.vocabulary, measure, options.now};
     drawGrid(frame.drawing, scale);
-    drawRuler(frame.drawing, scale, frame.about, options.words, measure);
+    drawRuler(frame.drawing, scale, frame.about, options.vocabulary, measure);
     drawOverviewLanes(frame, overviewTop, scale.height);
     if (options.matches != nullptr) {
         drawOverviewMatches(frame, *options.matches);
@@ -293,7 +293,7 @@ Drawing overview(const trace::TracePtr& trace, const OverviewViewport& room,
     auto shown = options;
     const auto last = trace->size() > 0 ? (*trace)[EventId(trace->size())].at : Instant{};
     shown.now = std::min(std::max(options.now, last), room.to);
-    return overview(index, overviewScale(trace->about(), room, options.words, measure), shown,
+    return overview(index, overviewScale(trace->about(), room, options.vocabulary, measure), shown,
                     measure);
 }
 

@@ -37,7 +37,7 @@ struct OverviewOptions
     NodeId selected{}; ///< has a lane of its own among many nodes
     /// The events that match the filter, in order; nullptr without a filter.
     const std::vector<std::uint32_t>* matches = nullptr;
-    Words words{};
+    Vocabulary vocabulary{};
 
     // From the story, like the gaps.
     std::vector<LabelledSpan> faults{};
@@ -56,9 +56,9 @@ struct OverviewViewport
 };
 
 /// The room for the lanes' names. It is the same for all branches of a run.
-double overviewGutter(const trace::About&, const Words&, const TextMeasure&);
+double overviewGutter(const trace::About&, const Vocabulary&, const TextMeasure&);
 
-Scale overviewScale(const trace::About&, const OverviewViewport&, const Words&, const TextMeasure&);
+Scale overviewScale(const trace::About&, const OverviewViewport&, const Vocabulary&, const TextMeasure&);
 
 /// The cost depends on the picture's size, not on the trace's. Lanes that do not fit fold, so the
 /// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap, or

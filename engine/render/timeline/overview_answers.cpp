@@ -12,7 +12,7 @@ namespace {
 struct AnswerKind
 {
     const std::vector<Instant>* instants = nullptr;
-    std::string words{}; ///< with a place for the number
+    std::string label{}; ///< with a place for the number
     Fill fill{};
     bool isSuccess = false;
     bool isRoutine = false;
@@ -28,7 +28,7 @@ std::uint64_t countBetween(const std::vector<Instant>& instants, Instant from, I
 std::vector<AnswerKind> answerKinds(const OverviewFrame& frame)
 {
     const auto& index = frame.index;
-    const auto& words = frame.words;
+    const auto& words = frame.vocabulary;
     const bool isRoutine = analysis::requests::refusesRoutinely(trace::capabilitiesOf(frame.about));
     std::vector<AnswerKind> kinds{
         {&index.unanswered(), words.translate("{} timed out"), {ColorRole::Bad, 0.65}},
@@ -124,7 +124,7 @@ private:
             if (const auto count = countBetween(*kind.instants, time.from, time.to);
                 count > 0 && !kind.isRoutine) {
                 color = text.empty() ? kind.fill.color : color;
-                text += (text.empty() ? "" : ", ") + fill(kind.words, {grouped(count)});
+                text += (text.empty() ? "" : ", ") + fill(kind.label, {grouped(count)});
             }
         }
         return {text, color};
@@ -171,7 +171,7 @@ private:
 
     void drawGap(const AnswerGap& gap, const Rect& rect)
     {
-        const auto& words = m_frame.words;
+        const auto& words = m_frame.vocabulary;
         // A log without times cannot tell the length.
         const auto text = gap.length.empty() ? words.translate("outage")
                                              : fill(words.translate("outage of {}"), {gap.length});
@@ -237,7 +237,7 @@ private:
         const auto ended = endedBetween(m_frame.index, interval.from, interval.to);
         const auto whole = ended < 20
             ? text
-            : fill(m_frame.words.translate("of {} requests: {}"), {grouped(ended), text});
+            : fill(m_frame.vocabulary.translate("of {} requests: {}"), {grouped(ended), text});
         const auto subject =
             m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(interval.from), {}, whole);
         const double wide = m_frame.measure.width(whole, Typeface::UiBold, OverviewFrame::type);
@@ -267,7 +267,7 @@ private:
 
 void drawAnswers(OverviewFrame& frame, const Rect& strip)
 {
-    frame.title(strip.centre().y, frame.words.translate("responses"), ColorRole::Muted, Typeface::Ui);
+    frame.title(strip.centre().y, frame.vocabulary.translate("responses"), ColorRole::Muted, Typeface::Ui);
     AnswerStrip(frame, strip).draw();
 }
 

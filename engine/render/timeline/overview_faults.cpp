@@ -32,7 +32,7 @@ using FaultTexts = std::vector<std::string>; ///< the longest first
 
 FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId begun)
 {
-    const auto& words = frame.words;
+    const auto& words = frame.vocabulary;
     // A connection is lost whichever direction drops its packets.
     if (cuts.sides.empty() && cuts.count == 1 && frame.index.trace()[begun].kind == Kind::Note) {
         const auto link = frame.about.nameOf(cuts.from) + "–" + frame.about.nameOf(cuts.to);
@@ -87,9 +87,9 @@ FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
     const auto* plural = bar.target->kind == Kind::Pause ? "{} are paused"
         : isSilent                                       ? "{} are unresponsive"
                                                          : "{} are down";
-    const auto pattern = frame.words.translate(one ? singular : plural);
+    const auto pattern = frame.vocabulary.translate(one ? singular : plural);
     const auto names = namesInRow(frame.about, bar.nodes);
-    const auto count = fill(frame.words.translate("{} nodes"), {grouped(bar.nodes.size())});
+    const auto count = fill(frame.vocabulary.translate("{} nodes"), {grouped(bar.nodes.size())});
     return {fill(pattern, {names}), one ? names : fill(pattern, {count})};
 }
 
@@ -102,13 +102,13 @@ FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
     if (target.kind == Kind::Cut) {
         return bar.spanBar.count == 1 ? textsOfCuts(frame, frame.index.cutsOf(bar.spanBar.first),
                                                   (*bar.spans)[bar.spanBar.first].event)
-                                    : FaultTexts{frame.words.translate("links cut")};
+                                    : FaultTexts{frame.vocabulary.translate("links cut")};
     }
     if (target.kind == Kind::Crash || target.kind == Kind::Pause) {
         return textsOfNodes(frame, bar);
     }
     const auto& event = frame.index.trace()[(*bar.spans)[bar.spanBar.first].event];
-    auto text = landmarkWords(frame.about, event, 1, frame.words);
+    auto text = landmarkLabel(frame.about, event, 1, frame.vocabulary);
     if (target.kind == Kind::Link && target.node) {
         const bool isOneWay = event.detail == static_cast<std::uint8_t>(trace::Direction::OneWay);
         text = frame.about.nameOf(target.node) + (isOneWay ? "→" : "–")
@@ -125,12 +125,12 @@ FaultTexts textsOfBar(const OverviewFrame& frame, const FaultBar& bar)
 {
     if (bar.others > 0) {
         const auto count = bar.others + bar.spanBar.count * bar.nodes.size();
-        return {fill(frame.words.translate("{} faults"), {grouped(count)})};
+        return {fill(frame.vocabulary.translate("{} faults"), {grouped(count)})};
     }
     auto texts = textsOfFault(frame, bar);
     for (auto& text : texts) {
         text +=
-            bar.spanBar.count > 1 ? " " + fill(frame.words.times, {grouped(bar.spanBar.count)}) : "";
+            bar.spanBar.count > 1 ? " " + fill(frame.vocabulary.times, {grouped(bar.spanBar.count)}) : "";
     }
     return texts;
 }
@@ -165,7 +165,7 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
         FaultTarget target{Kind::Reply, {}, {}, trace::textOf(trace[id])};
         if (act.verb == faults::actions::Verb::Isolate && act.nodes.size() == 1) {
             target.rule =
-                fill(frame.words.translate("{} is cut off"), {namesInRow(frame.about, act.nodes)});
+                fill(frame.vocabulary.translate("{} is cut off"), {namesInRow(frame.about, act.nodes)});
         } else if (isAlone) {
             const auto& cuts = frame.index.cutsOf(static_cast<std::size_t>(state - states.begin()));
             target.rule = textsOfCuts(frame, cuts, id).front();
@@ -273,7 +273,7 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t maxRo
 
 double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
 {
-    frame.title(top + faultHeight / 2, frame.words.translate("faults"), ColorRole::Muted, Typeface::Ui);
+    frame.title(top + faultHeight / 2, frame.vocabulary.translate("faults"), ColorRole::Muted, Typeface::Ui);
     std::vector<std::tuple<Rect, FaultTexts, Subject>> unlabelled;
     std::size_t rows = 1;
     std::map<FaultTarget, TimeSpans> reported;

@@ -31,7 +31,7 @@ struct OverviewFrame
     const trace::About& about;
     const Scale& scale;
     const OverviewOptions& options;
-    const Words& words;
+    const Vocabulary& vocabulary;
     const TextMeasure& measure;
     Instant end{}; ///< of the run
     Drawing drawing{};
@@ -82,7 +82,7 @@ void drawAnswers(OverviewFrame&, const Rect& strip);
 
 /// What follows a node's name in the gutter: " · 21 keys". Empty if it needs a number, and has
 /// none.
-std::string meterWords(const node::MeterCard&, std::uint64_t keys, const Words&);
+std::string meterLabel(const node::MeterCard&, std::uint64_t keys, const Vocabulary&);
 
 /// "n1 n2 n3"
 std::string namesInRow(const trace::About&, const std::vector<NodeId>&);

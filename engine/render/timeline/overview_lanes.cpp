@@ -233,19 +233,19 @@ private:
 };
 
 /// "leader, term 3", or "primary, epoch 1–4".
-std::string bandWords(const OverviewFrame& frame, NodeId node, const TimeSpan& span)
+std::string bandLabel(const OverviewFrame& frame, NodeId node, const TimeSpan& span)
 {
     const auto epoch = span.firstEpoch > 0 ? span.firstEpoch : span.lastEpoch;
-    auto text = roleWords(
-        frame.about, {span.event, node, trace::Life::Up, span.tone, span.role, epoch}, frame.words);
+    auto text = roleLabel(
+        frame.about, {span.event, node, trace::Life::Up, span.tone, span.role, epoch}, frame.vocabulary);
     const auto name = shortForm(text);
     if (span.lastEpoch != epoch && name != text) {
         text += "–" + std::to_string(span.lastEpoch);
     }
     // Where the card gives a state the name of the node's fixed role, the state's own says more.
     const auto member = std::ranges::find(frame.about.members, node, &node::Member::id);
-    if (name == frame.words.named(member->role)) {
-        text.replace(0, name.size(), frame.words.named(roleEnumerator(frame.about, span.role)));
+    if (name == frame.vocabulary.named(member->role)) {
+        text.replace(0, name.size(), frame.vocabulary.named(roleEnumerator(frame.about, span.role)));
     }
     return text;
 }
@@ -269,7 +269,7 @@ public:
         drawName();
         if (m_lane.isRest) {
             const auto text =
-                m_frame.words.counted(m_lane.nodes.size(), "1 more node", "{} more nodes");
+                m_frame.vocabulary.counted(m_lane.nodes.size(), "1 more node", "{} more nodes");
             m_frame.label({m_frame.scale.gutter + 6, m_y + 4}, text, ColorRole::Muted, {});
             return;
         }
@@ -306,7 +306,7 @@ private:
         constexpr std::size_t maxNamed = 40;
         auto name = m_frame.about.nameOf(m_node);
         if (m_lane.nodes.size() > 1) {
-            name += " " + fill(m_frame.words.more, {grouped(m_lane.nodes.size() - 1)});
+            name += " " + fill(m_frame.vocabulary.more, {grouped(m_lane.nodes.size() - 1)});
         }
         std::string names;
         for (std::size_t i = 0; i < std::min(m_lane.nodes.size(), maxNamed); ++i) {
@@ -326,7 +326,7 @@ private:
         const double x = 4 + m_frame.measure.width(name, Typeface::UiBold, 12);
         const TextItem words{
             {x, m_y + 4.3},
-            meterWords(m_meter->card(), m_frame.index.meters().keysOf(m_node), m_frame.words),
+            meterLabel(m_meter->card(), m_frame.index.meters().keysOf(m_node), m_frame.vocabulary),
             ColorRole::Muted,
             OverviewFrame::type};
         if (!words.text.empty() && x + boxOf(m_frame.measure, words).width < m_frame.scale.gutter) {
@@ -363,8 +363,8 @@ private:
         for (const auto& bar : m_frame.barsOf(busy.spans)) {
             const auto peaks = std::span(busy.peaks).subspan(bar.first, bar.count);
             const auto& peak = *std::ranges::max_element(peaks, {}, &trace::Utilisation::percent);
-            const auto text = fill(m_frame.words.translate("peak: {}"),
-                                   {utilisationText(m_frame.about, peak, m_frame.words)});
+            const auto text = fill(m_frame.vocabulary.translate("peak: {}"),
+                                   {utilisationText(m_frame.about, peak, m_frame.vocabulary)});
             const auto subject =
                 m_frame.subjectOf(Subject::Kind::Event, busy.spans[bar.first].event, m_node,
                                   text + "\n" + m_frame.timeOf(busy.spans, bar));
@@ -386,14 +386,14 @@ private:
         if (m_meter->isRate() || peak == values.end() || *peak < MeterReadings::high) {
             return;
         }
-        const auto text = fill(m_frame.words.translate("up to {}"), {std::to_string(*peak)});
+        const auto text = fill(m_frame.vocabulary.translate("up to {}"), {std::to_string(*peak)});
         const auto top = static_cast<std::size_t>(peak - values.begin());
         const auto subject = m_frame.subjectOf(
             Subject::Kind::Event, m_frame.eventAt(readings.columns[top].to), m_node, text);
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         const auto names = [&](double x) {
             const Rect place{x, m_y - m_height / 2, width + 12, m_height};
-            return isWithoutWords(place) && labelInside(place, {text}, ColorRole::Cursor, subject);
+            return isUnlabelled(place) && labelInside(place, {text}, ColorRole::Cursor, subject);
         };
         const double x = readings.columns[top].left - width / 2;
         for (int away = 0; away < m_frame.scale.plotWidth(); away += 8) {
@@ -403,7 +403,7 @@ private:
         }
     }
 
-    [[nodiscard]] bool isWithoutWords(const Rect& place) const
+    [[nodiscard]] bool isUnlabelled(const Rect& place) const
     {
         return place.x >= m_frame.scale.gutter && place.x + place.width <= m_frame.scale.width
             && std::ranges::none_of(m_frame.drawing.items, [&](const Item& item) {
@@ -470,7 +470,7 @@ private:
         const double width =
             m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type) + 12;
         const Rect end{whole.x + whole.width - width, whole.y, width, whole.height};
-        const bool fits = width <= whole.width && isWithoutWords(end)
+        const bool fits = width <= whole.width && isUnlabelled(end)
             && m_frame.labelInside(end, {text}, ColorRole::Cursor, subject);
         if (fits) {
             auto& items = m_frame.drawing.items;
@@ -519,8 +519,8 @@ private:
         const auto& spans = m_frame.index.rolesOf(m_node);
         const auto& span = spans[bar.first];
         const auto text = bar.count > 1
-            ? fill(m_frame.words.translate("{} brief states"), {grouped(bar.count)})
-            : bandWords(m_frame, m_node, span);
+            ? fill(m_frame.vocabulary.translate("{} brief states"), {grouped(bar.count)})
+            : bandLabel(m_frame, m_node, span);
         const auto subject = m_frame.subjectOf(Subject::Kind::Event, span.event, m_node,
                                                text + "\n" + m_frame.timeOf(spans, bar));
         const bool leads = bar.count == 1 && span.tone == describe::Tone::Strong;
@@ -553,10 +553,10 @@ private:
             auto stroke = ofFault;
             stroke.color = trace::contactOf(m_frame.about, begin) ? ColorRole::Muted : stroke.color;
             const auto word = kind == Kind::Crash
-                ? absenceWords(m_frame.about, begin, m_frame.words).state
-                : m_frame.words.isPaused;
+                ? downNodeLabels(m_frame.about, begin, m_frame.vocabulary).state
+                : m_frame.vocabulary.isPaused;
             const auto text =
-                bar.count > 1 ? word + " " + fill(m_frame.words.times, {grouped(bar.count)}) : word;
+                bar.count > 1 ? word + " " + fill(m_frame.vocabulary.times, {grouped(bar.count)}) : word;
             const auto subject =
                 m_frame.subjectOf(Subject::Kind::Fault, spans[bar.first].event, m_node,
                                   text + "\n" + m_frame.timeOf(spans, bar));

@@ -10,7 +10,7 @@ Drawing recentSteps(const TimelineIndex& index, const RecentOptions& recent,
     TimelineOptions options;
     options.selected = recent.last;
     options.cursor = recent.now;
-    options.words = recent.words;
+    options.vocabulary = recent.vocabulary;
     options.highlight = recent.highlight;
     options.linearization = recent.linearization;
     options.lesson = true;

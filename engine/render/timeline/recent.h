@@ -12,7 +12,7 @@ struct RecentOptions
     EventId last{}; ///< later events are not shown
     Instant now{}; ///< at or after `last`
     Highlight highlight{};
-    Words words{};
+    Vocabulary vocabulary{};
     std::shared_ptr<const Linearization> linearization{}; ///< for a lesson that shows the order
 };
 

@@ -93,11 +93,11 @@ RunStrip runStrip(const RunStripIndex& index, const Scale& scale, const Overview
     constexpr std::size_t maxRows = 4;
     const auto& about = index.overview().about();
     OverviewFrame frame{index.overview(), about,   scale,      options,
-                        options.words,    measure, options.now};
+                        options.vocabulary,    measure, options.now};
     frame.stripIndex = &index;
     RunStrip strip{scale};
 
-    drawRuler(frame.drawing, scale, about, options.words, measure);
+    drawRuler(frame.drawing, scale, about, options.vocabulary, measure);
     const double bottom = drawFaultRows(frame, RunStrip::faultsTop, maxRows) - 2;
     strip.faults = {scale.width, std::max(bottom, RunStrip::minFaultsHeight),
                     std::exchange(frame.drawing.items, {})};

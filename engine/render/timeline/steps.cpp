@@ -147,7 +147,7 @@ void drawArrowsOfSteps(Frame& frame, const AxisLayout& layout)
         if (const auto known = layout.arrows.find(id); known != layout.arrows.end()) {
             drawMessage(frame, id, known->second);
         } else if (id < layout.axis.knots.front().event) {
-            drawMessage(frame, id, {labelOf(frame.trace, id, frame.options.words).color, 1, 0.5});
+            drawMessage(frame, id, {labelOf(frame.trace, id, frame.options.vocabulary).color, 1, 0.5});
         } else if (!layout.axis.folds(id) && !(end && layout.axis.folds(end))) {
             drawMessage(frame, id, {ColorRole::Faint, 1, 0.3});
         }

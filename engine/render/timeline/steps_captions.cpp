@@ -14,7 +14,7 @@ using trace::Kind;
 
 namespace {
 
-constexpr double widestWords = 230;
+constexpr double maxCaptionWidth = 230;
 constexpr double widestReason = 380;
 
 /// The lane change at that event, and the one before it.
@@ -34,7 +34,7 @@ std::pair<const trace::LaneChange*, const trace::LaneChange*> changeAt(const Fra
     return {&*std::prev(end), first != changes.begin() ? &*std::prev(first) : nullptr};
 }
 
-bool cardHasWordsFor(const trace::About& about, const trace::Event& event)
+bool cardHasLabelFor(const trace::About& about, const trace::Event& event)
 {
     return event.payload
         && std::ranges::any_of(about.card.pictures.messages, [&](const auto& card) {
@@ -44,14 +44,14 @@ bool cardHasWordsFor(const trace::About& about, const trace::Event& event)
 
 /// What a log says of an event; empty if an earlier event tells of the same line. A history has no
 /// sentences, so its operations stand for themselves.
-std::string wordsOfLogLine(const Frame& frame, EventId id)
+std::string labelOfLogLine(const Frame& frame, EventId id)
 {
     const auto& event = frame.trace[id];
     if (event.kind == Kind::Request || event.kind == Kind::Reply) {
-        return labelOf(frame.trace, id, frame.options.words).text;
+        return labelOf(frame.trace, id, frame.options.vocabulary).text;
     }
     const auto logged = trace::loggedOf(event);
-    if (!logged || logged->inferred || cardHasWordsFor(frame.trace.about(), event)) {
+    if (!logged || logged->inferred || cardHasLabelFor(frame.trace.about(), event)) {
         return {};
     }
     if (event.cause && frame.trace[event.cause].node == event.node) {
@@ -76,15 +76,15 @@ AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
     const auto [now, before] = changeAt(frame, id);
     if (now != nullptr && now->life == trace::Life::Up && now->role != 0
         && (before == nullptr || before->role != now->role || before->epoch != now->epoch)) {
-        caption.text = roleWords(frame.trace.about(), *now, frame.options.words);
-        caption.color = roleColor(frame.about(), *now, frame.options.words);
+        caption.text = roleLabel(frame.trace.about(), *now, frame.options.vocabulary);
+        caption.color = roleColor(frame.about(), *now, frame.options.vocabulary);
         caption.face = Typeface::UiBold;
     } else {
-        caption.text = wordsOfLogLine(frame, id);
+        caption.text = labelOfLogLine(frame, id);
         caption.color = isClient(event.node) ? ColorRole::Text : ColorRole::Muted;
     }
     caption.text = fitted(frame.measure, caption.text, caption.face, size,
-                          std::min(widestWords * size / 11.5, frame.scale.plotWidth() * 0.7));
+                          std::min(maxCaptionWidth * size / 11.5, frame.scale.plotWidth() * 0.7));
     return caption;
 }
 
@@ -93,14 +93,14 @@ AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
 std::string AxisCaptions::within(const Label& label, std::string_view type, double width) const
 {
     const double maximum = std::min(width * m_size / 11.5, m_frame.scale.plotWidth() * 0.7);
-    return wordsWithin(m_frame.measure, label, type, m_size, maximum);
+    return labelWithinWidth(m_frame.measure, label, type, m_size, maximum);
 }
 
 AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
 {
     constexpr std::size_t remembered = 12;
     const auto& event = m_frame.trace[id];
-    const auto label = labelOf(m_frame.trace, id, m_frame.options.words);
+    const auto label = labelOf(m_frame.trace, id, m_frame.options.vocabulary);
     const bool refuses = label.voice == Voice::Refusal;
     const bool routine = label.voice == Voice::Routine;
     const bool highlighted = std::ranges::count(m_frame.options.highlight.messages, id) > 0;
@@ -138,7 +138,7 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowStyle& look)
         return {};
     }
     AxisCaption caption{within(label, event.payload ? event.payload->name() : "",
-                               refuses ? widestReason : widestWords),
+                               refuses ? widestReason : maxCaptionWidth),
                         routine ? ColorRole::Muted : label.color,
                         routine ? Typeface::Ui : Typeface::UiBold,
                         {Subject::Kind::Message, id, event.node, event.peer, 0, m_frame.endOf(id)},
@@ -179,11 +179,11 @@ AxisCaption AxisCaptions::ofRole(EventId id) const
         || (m_crowd.has(id) && now->epoch == (before != nullptr ? before->epoch : 0))) {
         return {};
     }
-    const auto text = roleWords(m_frame.trace.about(), *now, m_frame.options.words);
+    const auto text = roleLabel(m_frame.trace.about(), *now, m_frame.options.vocabulary);
     // A card may have one name for several roles, or for all.
     const auto nameOf = [&](trace::LaneChange look) {
         look.epoch = 0;
-        return roleWords(m_frame.trace.about(), look, m_frame.options.words);
+        return roleLabel(m_frame.trace.about(), look, m_frame.options.vocabulary);
     };
     if (before != nullptr && before->life == trace::Life::Up && before->role != now->role
         && (nameOf(*before) == nameOf(*now)
@@ -192,8 +192,8 @@ AxisCaption AxisCaptions::ofRole(EventId id) const
     }
     const bool isBrief =
         now->tone != describe::Tone::Strong && before != nullptr && before->epoch == now->epoch;
-    return {within({isBrief ? shortForm(text) : text}, {}, widestWords),
-            roleColor(m_frame.about(), *now, m_frame.options.words),
+    return {within({isBrief ? shortForm(text) : text}, {}, maxCaptionWidth),
+            roleColor(m_frame.about(), *now, m_frame.options.vocabulary),
             Typeface::UiBold,
             {Subject::Kind::Event, id, now->node},
             now->node,
@@ -216,7 +216,7 @@ AxisCaption AxisCaptions::ofReason(EventId id)
         return {};
     }
     const auto& event = m_frame.trace[id];
-    const auto text = textOf(*reason, m_frame.options.words);
+    const auto text = textOf(*reason, m_frame.options.vocabulary);
     const auto before = std::ranges::find(m_reasons, event.node, &PastCaption::node);
     const bool repeats = before != m_reasons.end() && before->text == text
         && event.at - before->at < std::chrono::milliseconds(10);
@@ -236,7 +236,7 @@ AxisCaption AxisCaptions::ofLandmark(EventId id) const
     if (count == 0) {
         return {};
     }
-    const auto text = landmarkWords(m_frame.about(), event, count, m_frame.options.words);
+    const auto text = landmarkLabel(m_frame.about(), event, count, m_frame.options.vocabulary);
     return {within({text}, {}, widestReason),
             landmarkStyleOf(event).color,
             Typeface::UiBold,
@@ -265,7 +265,7 @@ AxisCaption AxisCaptions::ofNote(EventId id) const
             return {};
         }
     }
-    return {within({m_frame.options.words.translate(trace::textOf(event))}, {}, widestWords),
+    return {within({m_frame.options.vocabulary.translate(trace::textOf(event))}, {}, maxCaptionWidth),
             ColorRole::Muted,
             Typeface::Ui,
             {Subject::Kind::Event, id, event.node, event.peer},
@@ -301,7 +301,7 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowStyle& look)
         captions.push_back(drawn ? ofMessage(id, look) : AxisCaption{});
         if (drawn && trace::capabilitiesOf(m_frame.trace.about()).readsLines) {
             auto line = captionOfLogLine(m_frame, id, m_size);
-            if (!line.text.empty() && !cardHasWordsFor(m_frame.trace.about(), event)) {
+            if (!line.text.empty() && !cardHasLabelFor(m_frame.trace.about(), event)) {
                 captions.back() = std::move(line);
             }
         }
@@ -310,7 +310,7 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowStyle& look)
     } else if (event.kind == Kind::Reply && !m_crowd.has(id)
                && static_cast<node::Answer>(event.detail) == node::Answer::Unknown) {
         const auto* words = gotNoAnswer(m_frame.trace, id) ? "timed out" : "outcome unknown";
-        captions.push_back({m_frame.options.words.translate(words), ColorRole::Strong, Typeface::UiBold,
+        captions.push_back({m_frame.options.vocabulary.translate(words), ColorRole::Strong, Typeface::UiBold,
                             Subject{Subject::Kind::Event, id, event.node, event.peer}, event.node});
     }
     std::erase_if(captions, [](const AxisCaption& each) { return each.text.empty(); });

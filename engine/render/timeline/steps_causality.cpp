@@ -112,7 +112,7 @@ void drawHalfCone(Frame& frame, const Cone& cone, bool past)
     const Point bottom{points.back().x, points.back().y + margin};
     points.insert(points.end(), {bottom, {edge, bottom.y}, {edge, top.y}, top});
     frame.drawing.add(PathItem{std::move(points), {color, 0}, true, {color, 0.13}, true});
-    const auto text = frame.options.words.translate(past ? "past" : "future");
+    const auto text = frame.options.vocabulary.translate(past ? "past" : "future");
     const double width = frame.measure.width(text, Typeface::UiBold, 12.5);
     frame.drawing.add(TextItem{
         {past ? left + 6 : edge - width - 6, top.y - 5}, text, color, 12.5, Typeface::UiBold});
@@ -135,8 +135,8 @@ AxisStamps::AxisStamps(const Frame& frame)
     m_lacksCounters = columns.size() > maxCounters;
     columns.resize(std::min(columns.size(), maxCounters));
     auto& clocks = frame.index.clocks();
-    if (!clocks || !clocks->isFor(columns, frame.options.words.staging)) {
-        clocks = std::make_shared<LogicalClocks>(std::move(columns), frame.options.words.staging);
+    if (!clocks || !clocks->isFor(columns, frame.options.vocabulary.staging)) {
+        clocks = std::make_shared<LogicalClocks>(std::move(columns), frame.options.vocabulary.staging);
     }
     clocks->grow(frame.index);
 }

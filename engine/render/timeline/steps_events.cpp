@@ -19,7 +19,7 @@ bool getsAxisSpace(const Frame& frame, EventId id)
     const auto& changes = frame.trace.lanes();
     const auto after = changes.after(id);
     return after > 0 && changes[after - 1].event == id && frame.yOf(frame.trace[id].node)
-        && showsRole(frame.about(), changes[after - 1], frame.options.words);
+        && showsRole(frame.about(), changes[after - 1], frame.options.vocabulary);
 }
 
 /// Walks over the events that are notable, match the filter, are lit, or were unfolded.

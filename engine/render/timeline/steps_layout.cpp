@@ -179,7 +179,7 @@ private:
     /// The bar of an operation has room for its words, and for a pin beside them.
     [[nodiscard]] double endOfBar(EventId request) const
     {
-        const auto words = request ? operationWords(m_frame, request) : std::string();
+        const auto words = request ? operationLabel(m_frame, request) : std::string();
         return xOfKnot(request) + m_frame.measure.width(words, Typeface::Data, 10.5) + 22;
     }
 
@@ -206,7 +206,7 @@ private:
             return std::max(last.x + 22, event.kind == Kind::Reply ? endOfBar(event.cause) : 0);
         }
         // Without its step, a message stands for that step.
-        const bool begins = event.kind == Kind::Send && m_frame.options.words.staging
+        const bool begins = event.kind == Kind::Send && m_frame.options.vocabulary.staging
             && xOfKnot(event.cause) == farLeft && m_frame.trace[last.event].cause != event.cause;
         x += begins ? 16 * room : 0;
         const bool isEffect = event.kind == Kind::Send || event.kind == Kind::Note
@@ -277,7 +277,7 @@ private:
         const auto node = m_frame.trace[stamp.event].node;
         m_stampX[node] = x + stamp.width;
         if (isTight()) {
-            m_wordsX[node] = x + stamp.width + 4;
+            m_labelsX[node] = x + stamp.width + 4;
         }
         m_layout.extent = std::max(m_layout.extent, x + stamp.width + 4);
         m_layout.stamps.push_back(std::move(stamp));
@@ -286,7 +286,7 @@ private:
     void write(AxisCaption caption, double x)
     {
         const auto row = bestRow(caption, x);
-        auto& previous = m_wordsX.try_emplace(m_frame.laneOf(caption.node), farLeft).first->second;
+        auto& previous = m_labelsX.try_emplace(m_frame.laneOf(caption.node), farLeft).first->second;
         caption.at = {std::max(previous, std::max(x, row.from) + row.indent), row.baseline};
         previous = caption.at.x;
         const double right =
@@ -309,7 +309,7 @@ private:
     AxisStamps m_stamps;
     std::map<NodeId, double> m_stampX; ///< from where each lane has room for a stamp
     std::map<NodeId, double> m_laneX; ///< of each lane's last event
-    std::map<NodeId, double> m_wordsX; ///< where each lane's last words begin
+    std::map<NodeId, double> m_labelsX; ///< where each lane's last words begin
     std::map<int, double> m_rowX; ///< from where each row is free
 };
 

@@ -35,7 +35,7 @@ LaneLayout layOutLanesOf(const TimelineOptions& options, double height)
 void stageLanes(const trace::About& about, const TimelineOptions& options,
                 std::vector<NodeId>& lanes)
 {
-    const auto& staging = stagingOf(options.words);
+    const auto& staging = stagingOf(options.vocabulary);
     if (hasWholeStage(options) && about.clients.size() <= 4) {
         std::erase_if(lanes, [](NodeId lane) { return isClient(lane) || lane == clientsLane; });
         for (std::uint32_t number = 1; number <= about.clients.size(); ++number) {
@@ -52,7 +52,7 @@ void stageLanes(const trace::About& about, const TimelineOptions& options,
 
 bool hasWholeStage(const TimelineOptions& options)
 {
-    const auto& staging = stagingOf(options.words);
+    const auto& staging = stagingOf(options.vocabulary);
     return staging.timelinePicture && staging.isAlone();
 }
 
@@ -130,9 +130,9 @@ std::string laneName(const TimelineIndex& index, const TimelineOptions& options,
 {
     if (const auto* group = options.groupOf(lane)) {
         return "▸ " + index.about().nameOf(lane) + " "
-            + fill(options.words.more, {grouped(group->size() - 1)});
+            + fill(options.vocabulary.more, {grouped(group->size() - 1)});
     }
-    const auto& renamed = stagingOf(options.words).nodeNames;
+    const auto& renamed = stagingOf(options.vocabulary).nodeNames;
     if (const auto name = renamed.find(lane); name != renamed.end()) {
         return name->second;
     }
@@ -143,7 +143,7 @@ std::string laneName(const TimelineIndex& index, const TimelineOptions& options,
     const auto count = std::ranges::count_if(nodes, isClient);
     const bool apart = std::ranges::any_of(options.lanes, isClient);
     return (apart ? "▾ " : "▸ ")
-        + fill(options.words.clients, {grouped(static_cast<std::uint64_t>(count))});
+        + fill(options.vocabulary.clients, {grouped(static_cast<std::uint64_t>(count))});
 }
 
 } // namespace
@@ -238,10 +238,10 @@ Frame::Frame(const TimelineIndex& theIndex, const Scale& theScale,
     , scale(theScale)
     , options(theOptions)
     , measure(theMeasure)
-    , staging(stagingOf(theOptions.words))
+    , staging(stagingOf(theOptions.vocabulary))
     , known(std::min(upTo, EventId(theIndex.size())))
     , m_renamed(staging.nodeNames.empty() ? std::nullopt
-                                          : withShownNames(trace.about(), theOptions.words))
+                                          : withShownNames(trace.about(), theOptions.vocabulary))
 {
     drawing.width = scale.width;
     drawing.height = scale.height;
@@ -316,7 +316,7 @@ std::optional<double> Frame::yOf(NodeId node) const
 bool Frame::shows(EventId id) const
 {
     using trace::Kind;
-    if (!options.words.staging) {
+    if (!options.vocabulary.staging) {
         return true;
     }
     const auto& event = trace[id];
@@ -361,7 +361,7 @@ EventId Frame::newestShown(Route route) const
 
 bool Frame::showsHistory() const
 {
-    return options.words.staging && std::ranges::all_of(options.lanes, isClient);
+    return options.vocabulary.staging && std::ranges::all_of(options.lanes, isClient);
 }
 
 bool Frame::among(EventId id) const
@@ -481,7 +481,7 @@ Duration roundStep(const Scale& scale, double pixels)
     return Duration(niceStep(scale.nanosecondsPerPixel, pixels));
 }
 
-void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, const Words& words,
+void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, const Vocabulary& vocabulary,
                const TextMeasure& measure)
 {
     const auto step = niceStep(scale.nanosecondsPerPixel, 96);
@@ -492,7 +492,7 @@ void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, 
             return;
         }
         auto text =
-            counts ? fill(words.translate("step {}"), {grouped(stepAt(Instant(at)))}) : toText(at);
+            counts ? fill(vocabulary.translate("step {}"), {grouped(stepAt(Instant(at)))}) : toText(at);
         // Six digits may not distinguish neighbours; then show the difference to the previous
         // label.
         if (text == before) {
@@ -617,7 +617,7 @@ Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineO
     if (options.scroll > 0) {
         frame.drawing.add(RectItem{{0, 0, scale.width, 20}, 0, {ColorRole::Background}});
     }
-    drawRuler(frame.drawing, scale, index.about(), options.words, measure);
+    drawRuler(frame.drawing, scale, index.about(), options.vocabulary, measure);
     if (options.showCursor) {
         auto cursor = timelineCursor(index.trace(), index.size(), scale, options);
         std::ranges::move(cursor.items, std::back_inserter(frame.drawing.items));

@@ -125,7 +125,7 @@ struct TimelineOptions
     /// When clients' operations took effect; nullptr if unknown.
     std::shared_ptr<const Linearization> linearization{};
     double scroll = 0; ///< how many pixels the lanes are scrolled up
-    Words words{};
+    Vocabulary vocabulary{};
     /// Members that share the lane of the first of them; `lanes` has only that one.
     std::vector<std::vector<NodeId>> groups{};
     Highlight highlight{};

@@ -129,10 +129,10 @@ private:
 bool hasWholeStage(const TimelineOptions&);
 
 /// "read x → 2": the words on the bar of an operation, with its answer once it is known.
-std::string operationWords(const Frame&, EventId request);
+std::string operationLabel(const Frame&, EventId request);
 
 void drawGrid(Drawing&, const Scale&);
-void drawRuler(Drawing&, const Scale&, const trace::About&, const Words&, const TextMeasure&);
+void drawRuler(Drawing&, const Scale&, const trace::About&, const Vocabulary&, const TextMeasure&);
 void drawLanes(Frame&);
 void labelRoles(Frame&); ///< those that have no label yet, wherever their bands have room
 void drawOperations(Frame&);
@@ -168,25 +168,25 @@ LandmarkStyle landmarkStyleOf(const trace::Event&);
 
 /// A landmark in a few words that are no query: "crashes", "3 links cut". `count`: how many of its
 /// kind happened at once.
-std::string landmarkWords(const trace::About&, const trace::Event&, std::size_t count,
-                          const Words&);
+std::string landmarkLabel(const trace::About&, const trace::Event&, std::size_t count,
+                          const Vocabulary&);
 
 /// Why a step refused or ignored something, also in a run that has only notes for that.
 std::optional<node::Reason> reasonAt(const TimelineIndex&, EventId step, EventId known);
 
 /// Whether a role is worth a band and a label: those of followers are not.
 bool standsOut(const trace::LaneChange&);
-bool showsRole(const trace::About&, const trace::LaneChange&, const Words&);
-ColorRole roleColor(const trace::About&, const trace::LaneChange&, const Words&);
+bool showsRole(const trace::About&, const trace::LaneChange&, const Vocabulary&);
+ColorRole roleColor(const trace::About&, const trace::LaneChange&, const Vocabulary&);
 
 /// The name of a LaneChange's role in the protocol's source; empty if there is none.
 std::string roleEnumerator(const trace::About&, std::uint16_t role);
 
 /// "leader, term 3"; empty if the role has no name.
-std::string roleWords(const trace::About&, const trace::LaneChange&, const Words&);
+std::string roleLabel(const trace::About&, const trace::LaneChange&, const Vocabulary&);
 
 /// A message's label, as much of it as has at most that width. It cuts no word.
-std::string wordsWithin(const TextMeasure&, const Label&, std::string_view type, double size,
+std::string labelWithinWidth(const TextMeasure&, const Label&, std::string_view type, double size,
                         double width);
 
 /// The colour of the type of a message, request or reply.

@@ -96,12 +96,12 @@ void drawLaneInterval(Frame& frame, NodeId node, double y, const LaneInterval& i
         break;
     }
     const bool paused = interval.laneState.life == Life::Paused;
-    if (standsOut(interval.laneState) && showsRole(frame.about(), interval.laneState, frame.options.words)) {
+    if (standsOut(interval.laneState) && showsRole(frame.about(), interval.laneState, frame.options.vocabulary)) {
         const bool leads = interval.laneState.tone == describe::Tone::Strong;
         const double thick = leads ? half : half / 2;
         drawing.add(RectItem{{interval.from, y - thick, width, 2 * thick},
                              width > 12 ? thick : 0.0,
-                             {roleColor(frame.about(), interval.laneState, frame.options.words),
+                             {roleColor(frame.about(), interval.laneState, frame.options.vocabulary),
                               paused ? 0.2 : 0.45}},
                     subject);
     } else if (!frame.scale.steps && interval.laneState.epoch > 0) {
@@ -176,12 +176,12 @@ void labelRole(Frame& frame, const RoleInterval& role)
     const double size = frame.laneLayout.spacing >= 35 ? 11.5 : 10.5;
     const double lift = std::clamp(frame.laneLayout.spacing / 2 - size, 3.0, 5.0) + 0.28 * size;
     const Subject subject{Subject::Kind::Event, look.event, look.node};
-    const auto text = roleWords(frame.trace.about(), look, frame.options.words);
+    const auto text = roleLabel(frame.trace.about(), look, frame.options.vocabulary);
     for (const auto& form : {text, shortForm(text)}) {
         for (int step = 0; !form.empty() && step < 30 && (step == 0 || from + 24 * step < to - 40);
              ++step) {
             if (frame.label({from + 3 + 24 * step, role.y - lift}, form,
-                            roleColor(frame.about(), look, frame.options.words), size,
+                            roleColor(frame.about(), look, frame.options.vocabulary), size,
                             Typeface::UiBold, subject)) {
                 return;
             }
@@ -419,8 +419,8 @@ bool labelBar(Frame& frame, const Bar& bar, const Rect& rect, std::optional<doub
     if (bar.count > 1 || rect.height < 11 || room < 24 || !request.payload) {
         return false;
     }
-    const auto text = frame.options.words.staging
-        ? operationWords(frame, bar.request)
+    const auto text = frame.options.vocabulary.staging
+        ? operationLabel(frame, bar.request)
         : describe::brief(request.payload->describe(), frame.trace.about().names());
     const double width = frame.measure.width(text, Typeface::Data, 10.5);
     if (width > room) {

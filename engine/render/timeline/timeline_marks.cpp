@@ -32,12 +32,12 @@ std::string shortened(const std::string& text, std::size_t maximum)
 
 std::string signText(const Frame& frame, const trace::Event& event)
 {
-    const auto& words = frame.options.words;
+    const auto& words = frame.options.vocabulary;
     const auto& about = frame.about();
     const auto name = about.nameOf(event.node);
     switch (event.kind) {
     case Kind::Crash:
-        return fill(absenceWords(about, event, words).sign, {name});
+        return fill(downNodeLabels(about, event, words).sign, {name});
     case Kind::Restart:
         return fill(words.restarted, {name});
     case Kind::Pause:
@@ -47,7 +47,7 @@ std::string signText(const Frame& frame, const trace::Event& event)
     case Kind::Cut:
     case Kind::Heal:
         if (event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay)) {
-            return landmarkWords(about, event, 1, words);
+            return landmarkLabel(about, event, 1, words);
         }
         return fill(event.kind == Kind::Cut ? words.cut : words.healed,
                     {name, about.nameOf(event.peer)});
@@ -60,7 +60,7 @@ std::string signText(const Frame& frame, const trace::Event& event)
         return {};
     default:
         if (frame.options.lesson) {
-            return landmarkWords(about, event, 1, words);
+            return landmarkLabel(about, event, 1, words);
         }
         const auto text = words.translate(trace::textOf(event));
         return shortened(text.substr(0, text.find('\n')), 60);
@@ -215,12 +215,12 @@ void labelSign(Frame& frame, const MarkSign& sign, std::set<EventId>& labelled)
         return;
     }
     if (links.count > 1 && sign.count <= links.count) {
-        text = landmarkWords(frame.about(), event, links.count, frame.options.words);
+        text = landmarkLabel(frame.about(), event, links.count, frame.options.vocabulary);
     } else if (sign.count > 1) {
         // The weightiest of them is named.
-        const auto others = fill(frame.options.words.more, {grouped(sign.count - 1)});
+        const auto others = fill(frame.options.vocabulary.more, {grouped(sign.count - 1)});
         text = sign.style.weight >= 5 ? text + " " + others
-                                     : fill(frame.options.words.times, {grouped(sign.count)});
+                                     : fill(frame.options.vocabulary.times, {grouped(sign.count)});
     }
     if (text.empty()) {
         return;
@@ -248,7 +248,7 @@ bool labelNote(Frame& frame, EventId id, double y, ColorRole color, Typeface fac
         return false;
     }
     const auto text =
-        noteOf(frame.about(), event.node, note, shortened(frame.options.words.translate(note), 70));
+        noteOf(frame.about(), event.node, note, shortened(frame.options.vocabulary.translate(note), 70));
     const double x = frame.scale.x(event.at);
     const double width = frame.measure.width(text, face, size);
     const Subject subject{Subject::Kind::Event, id, event.node, event.peer};
@@ -348,7 +348,7 @@ void labelReasons(Frame& frame)
             if (!y) {
                 continue;
             }
-            const auto text = textOf(*reason, frame.options.words);
+            const auto text = textOf(*reason, frame.options.vocabulary);
             const auto color = reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad : ColorRole::Muted;
             const Subject subject{Subject::Kind::Event, id, frame.trace[id].node};
             const auto put = [&](const std::string& form, double down) {

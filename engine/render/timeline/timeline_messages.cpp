@@ -234,7 +234,7 @@ void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
         if (type.empty() || (near != labelled.end() && arrow.x1 - near->second < apart)) {
             continue;
         }
-        const auto label = labelOf(frame.trace, arrow.begin, frame.options.words);
+        const auto label = labelOf(frame.trace, arrow.begin, frame.options.vocabulary);
         if (label.voice == node::Voice::Refusal && reasonOf(frame.trace, arrow.begin)) {
             continue; // its step has the label
         }
@@ -242,7 +242,7 @@ void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
             && frame.trace[event.cause].kind == Kind::Deliver) {
             continue;
         }
-        const auto text = wordsWithin(frame.measure, label, type, size, 160);
+        const auto text = labelWithinWidth(frame.measure, label, type, size, 160);
         const Point tail{arrow.x1, frame.laneAt(arrow.from)};
         const Point head = headOf(frame, arrow);
         const double width = frame.measure.width(text, Typeface::Ui, size);
@@ -331,7 +331,7 @@ void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
         }
         if (bundle.count >= 3 && frame.laneLayout.spacing >= 24 && !dimmed) {
             const Point at{(tail.x + head.x) / 2 + 4, (tail.y + head.y) / 2 + 4};
-            frame.label(at, fill(frame.options.words.times, {grouped(bundle.count)}), color, 10.5,
+            frame.label(at, fill(frame.options.vocabulary.times, {grouped(bundle.count)}), color, 10.5,
                         Typeface::Data, subject);
         }
     }
@@ -476,7 +476,7 @@ void drawBands(Frame& frame)
             ? frame.laneLayout.spacing / 2
             : -frame.laneLayout.spacing / 2;
         frame.label({band.rect.x + 4, frame.laneAt(band.subject.node) + gap + 4},
-                    fill(frame.options.words.times, {grouped(band.subject.count)}), ColorRole::Muted,
+                    fill(frame.options.vocabulary.times, {grouped(band.subject.count)}), ColorRole::Muted,
                     10.5, Typeface::Data, band.subject);
     }
 }

@@ -30,9 +30,9 @@ std::optional<Drawing> wholeSteps(const TimelineIndex& index, Scale scale, Event
 }
 
 /// A picture that is handed on explains its guesses itself, in a line below it.
-Drawing withKeyOfGuesses(Drawing drawing, const trace::About& about, const Words& words)
+Drawing withKeyOfGuesses(Drawing drawing, const trace::About& about, const Vocabulary& vocabulary)
 {
-    if (const auto key = keyOfGuesses(drawing, about, words); !key.empty()) {
+    if (const auto key = keyOfGuesses(drawing, about, vocabulary); !key.empty()) {
         drawing.height += 20;
         drawing.add(TextItem{{4, drawing.height - 6}, key, ColorRole::Muted, 11.5});
     }
@@ -43,7 +43,7 @@ Drawing wholeOverview(const trace::TracePtr& trace, const SvgOptions& requested,
                       const std::vector<std::uint32_t>* matches, const TextMeasure& measure)
 {
     auto options = *requested.overview;
-    options.words = requested.timelineOptions.words;
+    options.vocabulary = requested.timelineOptions.vocabulary;
     options.matches = matches;
     const auto lanes =
         static_cast<double>(std::min<std::size_t>(trace->about().members.size(), 30));
@@ -107,13 +107,13 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
         auto room = scale;
         room.width = requested.width > 0 ? requested.width : 12'000;
         if (auto drawing = wholeSteps(index, room, first, last, options, measure)) {
-            return withKeyOfGuesses(std::move(*drawing), trace->about(), options.words);
+            return withKeyOfGuesses(std::move(*drawing), trace->about(), options.vocabulary);
         }
     }
     const auto from = requested.first ? (*trace)[first].at : Instant{};
     scale = scale.fitted(from, std::max((*trace)[last].at, from + Duration(1)));
     return withKeyOfGuesses(timeline(index, scale, options, measure), trace->about(),
-                            options.words);
+                            options.vocabulary);
 }
 
 Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& requested)

@@ -59,76 +59,76 @@ LandmarkStyle landmarkStyleOf(const trace::Event& event)
 namespace {
 
 /// "messages are lost: n1→n2": what the rule of this event does, and to which messages.
-std::string ruleWords(const trace::About& about, const trace::Event& event, const Words& words)
+std::string ruleLabel(const trace::About& about, const trace::Event& event, const Vocabulary& vocabulary)
 {
     if (event.detail == 0) {
-        return words.translate("message rule removed");
+        return vocabulary.translate("message rule removed");
     }
     const auto rule = event.payload ? event.payload->describe() : describe::Value{};
     const Scope scope(about, &rule);
     if (!scope.holds("action=drop|hold|delay|duplicate")) {
-        return words.translate("some messages are affected");
+        return vocabulary.translate("some messages are affected");
     }
     const bool some = scope.holds("message") || scope.holds("chance!=1") || scope.holds("limit");
     const auto* outcome = scope.holds("action=drop") ? "lost"
         : scope.holds("action=hold")              ? "held back"
         : scope.holds("action=delay")             ? "delayed"
                                                   : "duplicated";
-    const auto text = words.translate(std::string(some ? "some " : "") + "messages are " + outcome);
+    const auto text = vocabulary.translate(std::string(some ? "some " : "") + "messages are " + outcome);
     const auto end = [&](const char* path) {
-        return scope.holds(path) ? scope.text(path, words) : words.translate("any");
+        return scope.holds(path) ? scope.text(path, vocabulary) : vocabulary.translate("any");
     };
     return scope.holds("from") || scope.holds("to") ? text + ": " + end("from") + "→" + end("to")
                                                     : text;
 }
 
-std::string diskWords(const trace::About& about, const trace::Event& event, const Words& words)
+std::string diskLabel(const trace::About& about, const trace::Event& event, const Vocabulary& vocabulary)
 {
     const auto disk = event.payload ? event.payload->describe() : describe::Value{};
     return Scope(about, &disk).holds("kind=forgetful")
-        ? words.translate("disk loses writes in a crash")
-        : words.translate("disk") + ": " + conditionOf(event);
+        ? vocabulary.translate("disk loses writes in a crash")
+        : vocabulary.translate("disk") + ": " + conditionOf(event);
 }
 
 } // namespace
 
-std::string landmarkWords(const trace::About& about, const trace::Event& event, std::size_t count,
-                          const Words& words)
+std::string landmarkLabel(const trace::About& about, const trace::Event& event, std::size_t count,
+                          const Vocabulary& vocabulary)
 {
     const auto link = about.nameOf(event.node)
         + (event.detail == static_cast<std::uint8_t>(trace::Direction::OneWay) ? "→" : "–")
         + about.nameOf(event.peer);
     switch (event.kind) {
     case Kind::Crash:
-        return absenceWords(about, event, words).verb;
+        return downNodeLabels(about, event, vocabulary).verb;
     case Kind::Restart:
-        return words.translate("restarts");
+        return vocabulary.translate("restarts");
     case Kind::Pause:
-        return words.translate("pauses");
+        return vocabulary.translate("pauses");
     case Kind::Resume:
-        return words.translate("resumes");
+        return vocabulary.translate("resumes");
     case Kind::Cut:
-        return count > 1 ? fill(words.translate("{} links are cut"), {grouped(count)})
-                         : fill(words.translate("the link {} is cut"), {link});
+        return count > 1 ? fill(vocabulary.translate("{} links are cut"), {grouped(count)})
+                         : fill(vocabulary.translate("the link {} is cut"), {link});
     case Kind::Heal:
-        return count > 1 ? fill(words.translate("{} links are healed"), {grouped(count)})
-                         : fill(words.translate("the link {} is healed"), {link});
+        return count > 1 ? fill(vocabulary.translate("{} links are healed"), {grouped(count)})
+                         : fill(vocabulary.translate("the link {} is healed"), {link});
     case Kind::Rule:
-        return ruleWords(about, event, words);
+        return ruleLabel(about, event, vocabulary);
     case Kind::Link:
-        return words.translate("network") + ": " + conditionOf(event);
+        return vocabulary.translate("network") + ": " + conditionOf(event);
     case Kind::Cpu:
-        return words.translate("CPU") + ": " + conditionOf(event);
+        return vocabulary.translate("CPU") + ": " + conditionOf(event);
     case Kind::Clock:
-        return words.translate("clock") + ": " + conditionOf(event);
+        return vocabulary.translate("clock") + ": " + conditionOf(event);
     case Kind::Disk:
-        return diskWords(about, event, words);
+        return diskLabel(about, event, vocabulary);
     case Kind::Gap:
-        return words.translate("events are missing");
+        return vocabulary.translate("events are missing");
     case Kind::Violation:
         return event.tag < about.card.invariants.size()
-            ? fill(words.translate("violated: {}"), {words.translate(about.card.invariants[event.tag].name)})
-            : words.translate("invariant violated");
+            ? fill(vocabulary.translate("violated: {}"), {vocabulary.translate(about.card.invariants[event.tag].name)})
+            : vocabulary.translate("invariant violated");
     default:
         return {};
     }
@@ -162,14 +162,14 @@ bool standsOut(const trace::LaneChange& look)
         && look.tone != describe::Tone::Neutral && look.tone != describe::Tone::Calm;
 }
 
-ColorRole roleColor(const trace::About& about, const trace::LaneChange& look, const Words& words)
+ColorRole roleColor(const trace::About& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
 {
     if (!standsOut(look)) {
         return ColorRole::Muted;
     }
     if (look.tone == describe::Tone::Bad
         && isPassingRole(about, roleEnumerator(about, look.role))) {
-        return warningColor(words);
+        return warningColor(vocabulary);
     }
     return look.epoch > 0 && look.tone != describe::Tone::Bad ? termColor(look.epoch)
                                                               : colorOf(look.tone);
@@ -204,10 +204,10 @@ const node::WordsCard* statelessCard(const std::vector<node::WordsCard>& cards,
 }
 
 std::string nameOnCard(const std::vector<node::WordsCard>& cards, const std::string& name,
-                       const Scope& scope, const Words& words)
+                       const Scope& scope, const Vocabulary& vocabulary)
 {
     const auto* card = statelessCard(cards, name, scope);
-    return card != nullptr ? scope.say(card->words, words) : words.named(name);
+    return card != nullptr ? scope.say(card->words, vocabulary) : vocabulary.named(name);
 }
 
 /// See Staging::roleKey(). A lane in an alarming state is not drawn as its fixed role.
@@ -223,13 +223,13 @@ std::string roleKeyOfLane(const trace::About& about, const trace::LaneChange& lo
 
 } // namespace
 
-bool showsRole(const trace::About& about, const trace::LaneChange& look, const Words& words)
+bool showsRole(const trace::About& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
 {
-    if (!words.staging) {
+    if (!vocabulary.staging) {
         return true;
     }
-    const auto key = roleKeyOfLane(about, look, *words.staging);
-    return words.staging->roles.has(key) || words.staging->roleNames.contains(key);
+    const auto key = roleKeyOfLane(about, look, *vocabulary.staging);
+    return vocabulary.staging->roles.has(key) || vocabulary.staging->roleNames.contains(key);
 }
 
 std::string roleEnumerator(const trace::About& about, std::uint16_t role)
@@ -241,22 +241,22 @@ std::string roleEnumerator(const trace::About& about, std::uint16_t role)
                                                      : std::string();
 }
 
-std::string roleWords(const trace::About& about, const trace::LaneChange& look, const Words& words)
+std::string roleLabel(const trace::About& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
 {
     const auto own = roleEnumerator(about, look.role);
-    if (own.empty() || !showsRole(about, look, words)) {
+    if (own.empty() || !showsRole(about, look, vocabulary)) {
         return {};
     }
     const auto& state = about.card.state;
     const Scope scope(about, nullptr, look.node);
     const auto& pictures = about.card.pictures;
 
-    auto text = nameOnCard(pictures.roles, own, scope, words);
+    auto text = nameOnCard(pictures.roles, own, scope, vocabulary);
     // "participant" says nothing of a node that is in doubt.
-    if (look.tone == describe::Tone::Bad && text == nameOnCard(pictures.roles, {}, scope, words)) {
-        text = words.named(own);
+    if (look.tone == describe::Tone::Bad && text == nameOnCard(pictures.roles, {}, scope, vocabulary)) {
+        text = vocabulary.named(own);
     }
-    const auto& staging = stagingOf(words);
+    const auto& staging = stagingOf(vocabulary);
     if (const auto renamed = staging.roleNames.find(roleKeyOfLane(about, look, staging));
         renamed != staging.roleNames.end()) {
         text = renamed->second;
@@ -268,22 +268,22 @@ std::string roleWords(const trace::About& about, const trace::LaneChange& look, 
         const auto renamed = staging.fieldNames.find(field);
         const auto name = renamed != staging.fieldNames.end()
             ? renamed->second
-            : nameOnCard(pictures.fields, field, scope, words);
+            : nameOnCard(pictures.fields, field, scope, vocabulary);
         text += name.empty() ? "" : ", " + name + " " + std::to_string(look.epoch);
     }
     return text;
 }
 
-std::string operationWords(const Frame& frame, EventId request)
+std::string operationLabel(const Frame& frame, EventId request)
 {
-    const auto& words = frame.options.words;
+    const auto& words = frame.options.vocabulary;
     const auto reply = frame.index.replyOf(request);
     const auto asked = labelOf(frame.trace, request, words).text;
     return reply && reply <= frame.known ? asked + " → " + labelOf(frame.trace, reply, words).text
                                          : asked;
 }
 
-std::string wordsWithin(const TextMeasure& measure, const Label& label, std::string_view type,
+std::string labelWithinWidth(const TextMeasure& measure, const Label& label, std::string_view type,
                         double size, double width)
 {
     if (label.text.empty()) {

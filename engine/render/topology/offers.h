@@ -11,7 +11,7 @@ namespace lightcone::render {
 /// A request of the protocol that concerns one node, such as handing over its leadership.
 struct NodeOffer
 {
-    std::string words; ///< as on the card, not translated
+    std::string label; ///< as on the card, not translated
     std::string line; ///< of a scenario: "request drain b1 to lb1"
 
     friend bool operator==(const NodeOffer&, const NodeOffer&) = default;

@@ -72,7 +72,7 @@ struct TopologyOptions
     /// the room allows.
     double scale = 1;
     Zoom zoom{};
-    Words words{};
+    Vocabulary vocabulary{};
     /// Among more members than the room has full cards for, equal ones share a card until the
     /// picture is zoomed.
     bool foldsEqual = true;

@@ -82,7 +82,7 @@ StoredKeys storedIn(const Value& state, const describe::NodeNames& names)
 }
 
 /// A state whose fields have no meaning for pictures, as a program gives it: "last read 0-4, 7".
-std::string fieldsInWords(const Value& state, const CardContext& context)
+std::string fieldsSummary(const Value& state, const CardContext& context)
 {
     constexpr std::size_t maximum = 6; // more never fit
     const auto& fields = state.shape()->fields;
@@ -97,10 +97,10 @@ std::string fieldsInWords(const Value& state, const CardContext& context)
     for (std::size_t i = 0; i < std::min({fields.size(), state.children().size(), maximum}); ++i) {
         const auto& value = state.children()[i].held();
         if (!value.exists() || fields[i].facet == Facet::Epoch || context.covers(fields[i].name)
-            || !stagingOf(context.options.words).showsField(fields[i].name)) {
+            || !stagingOf(context.options.vocabulary).showsField(fields[i].name)) {
             continue;
         }
-        auto name = context.options.words.named(fields[i].name);
+        auto name = context.options.vocabulary.named(fields[i].name);
         std::ranges::replace(name, '-', ' ');
         const auto shown = value.kind() == ShapeKind::Text && value.asText().size() < 256
             ? value.asText()
@@ -120,14 +120,14 @@ public:
                Rect rect, CardSize size)
         : m_drawing(drawing)
         , m_context(context)
-        , m_words(context.options.words)
-        , m_staging(stagingOf(m_words))
+        , m_vocabulary(context.options.vocabulary)
+        , m_staging(stagingOf(m_vocabulary))
         , m_node(node)
         , m_scope(context.about, node)
         , m_rect(rect)
         , m_size(size)
         , m_subject{Subject::Kind::Node, node.lastStep, node.id}
-        , m_role(roleOf(context.about, node, m_words))
+        , m_role(roleOf(context.about, node, m_vocabulary))
         , m_isCovered(context.covers(node.state, Facet::Role))
         , m_isOld(node.life != Life::Crashed
                   && std::ranges::count(context.options.silentNodes, node.id) > 0)
@@ -193,7 +193,7 @@ private:
     [[nodiscard]] bool hides(std::string_view paths) const
     {
         const auto& shape = *m_node.state.shape();
-        return m_words.staging && namesAny(paths, [&](std::string_view word) {
+        return m_vocabulary.staging && namesAny(paths, [&](std::string_view word) {
                    const auto field = shape.fieldIndex(word);
                    return field
                        && (shape.fields[*field].facet == Facet::Role ? m_role.name.empty()
@@ -291,8 +291,8 @@ private:
             return {};
         }
         return {{},
-                (named && !m_staging.fieldNames.contains(path) ? m_words.translate(card->words)
-                                                               : m_words.named(path))
+                (named && !m_staging.fieldNames.contains(path) ? m_vocabulary.translate(card->words)
+                                                               : m_vocabulary.named(path))
                     + " " + (covered ? "?" : std::to_string(*number)),
                 covered || m_down ? ColorRole::Faint : ColorRole::Muted,
                 10.5,
@@ -323,22 +323,22 @@ private:
     {
         switch (m_isOld ? Life::Up : m_node.life) {
         case Life::Crashed:
-            return line(absenceWords(m_context.about, m_context.trace, m_node.id,
-                                     m_context.state.event, m_words)
+            return line(downNodeLabels(m_context.about, m_context.trace, m_node.id,
+                                     m_context.state.event, m_vocabulary)
                             .state,
                         base, right, cardType, ColorRole::Bad);
         case Life::Paused:
-            return line(m_words.isPaused, base, right, cardType, ColorRole::Strong);
+            return line(m_vocabulary.isPaused, base, right, cardType, ColorRole::Strong);
         case Life::NotStarted:
-            return line(unstartedWords(m_context.about, m_context.trace, m_node.id,
-                                       m_context.state.event, m_words),
+            return line(unstartedLabel(m_context.about, m_context.trace, m_node.id,
+                                       m_context.state.event, m_vocabulary),
                         base, right, cardType, ColorRole::Faint);
         case Life::Up:
             break;
         }
         if (m_isOld) {
             const bool isLog = trace::capabilitiesOf(m_context.about).readsLines;
-            return line(m_words.translate(isLog ? "log ends here" : "no response"), base, right,
+            return line(m_vocabulary.translate(isLog ? "log ends here" : "no response"), base, right,
                         cardType, ColorRole::Muted);
         }
         if (m_isCovered && !m_role.name.empty()) {
@@ -391,15 +391,15 @@ private:
         const auto needed = numberIn(state.findFacet(Facet::Quorum)).value_or(0);
         if (votes > 0 && votes < needed && !m_isCovered && !m_context.covers(state, Facet::Votes)
             && !m_context.covers(state, Facet::Quorum) && !hides(Facet::Votes)) {
-            return m_words.translate(fill("{} of {} votes", {grouped(votes), grouped(needed)}));
+            return m_vocabulary.translate(fill("{} of {} votes", {grouped(votes), grouped(needed)}));
         }
         const auto names = m_context.about.names();
-        const auto badges = stateInWords(state, names, m_words, m_context.options.covered);
+        const auto badges = stateSummary(state, names, m_vocabulary, m_context.options.covered);
         const auto [data, keys] = hides(Facet::Store) ? StoredKeys{}
             : m_context.covers(state, Facet::Store)   ? StoredKeys{"?"}
                                                       : storedIn(state, names);
         if (badges.empty() && data.empty()) {
-            return fieldsInWords(state, m_context);
+            return fieldsSummary(state, m_context);
         }
         // A badge that only names a key adds nothing to the key's value.
         if (badges.empty() || std::ranges::count(keys, badges) > 0) {
@@ -433,7 +433,7 @@ private:
         }
         if (m_isOld) {
             if (!plain()) {
-                line(m_words.translate(fill("was {}", {m_role.name})), base, right, factType,
+                line(m_vocabulary.translate(fill("was {}", {m_role.name})), base, right, factType,
                      ColorRole::Muted);
             }
             return;
@@ -446,8 +446,8 @@ private:
                 || hides(card.when) || hides(card.words) || !m_scope.holds(card.when)) {
                 continue;
             }
-            auto text = m_scope.say(card.words, m_words);
-            const auto alarm = m_role.tone == Tone::Busy ? warningColor(m_words) : ColorRole::Bad;
+            auto text = m_scope.say(card.words, m_vocabulary);
+            const auto alarm = m_role.tone == Tone::Busy ? warningColor(m_vocabulary) : ColorRole::Bad;
             const auto color = card.voice == node::Voice::Refusal ? alarm
                 : card.voice == node::Voice::Consent            ? ColorRole::Good
                                                                 : ColorRole::Text;
@@ -474,7 +474,7 @@ private:
             x += rect.width + 3;
         };
         if (!m_node.disk.empty()) {
-            pill(Mark::Disk, m_words.translate(m_node.disk), hasClockFault(m_node) ? bare + 3 : 0);
+            pill(Mark::Disk, m_vocabulary.translate(m_node.disk), hasClockFault(m_node) ? bare + 3 : 0);
         }
         if (hasClockFault(m_node)) {
             pill(Mark::Clock, clockFaultOf(m_node), 0);
@@ -483,7 +483,7 @@ private:
 
     Drawing& m_drawing;
     const CardContext& m_context;
-    const Words& m_words;
+    const Vocabulary& m_vocabulary;
     const Staging& m_staging;
     const trace::NodeState& m_node;
     Scope m_scope;

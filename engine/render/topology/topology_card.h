@@ -37,7 +37,7 @@ constexpr bool isWideStage(const TopologyOptions& options)
 /// The height that a card keeps for a lesson's gauges, at its lower edge.
 inline double gaugeSpaceOf(const TopologyOptions& options, CardSize size)
 {
-    const auto rows = size == CardSize::Small ? 0 : stagingOf(options.words).gaugesOnCards;
+    const auto rows = size == CardSize::Small ? 0 : stagingOf(options.vocabulary).gaugesOnCards;
     return gaugeRow * static_cast<double>(rows);
 }
 

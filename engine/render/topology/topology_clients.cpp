@@ -13,20 +13,20 @@ namespace {
 constexpr std::uint64_t maxSearchedForClients = 20'000;
 
 /// What the client was told, or whom it waits for.
-Label responseLabelOf(const Exchange& exchange, const trace::Trace& trace, const Words& words)
+Label responseLabelOf(const Exchange& exchange, const trace::Trace& trace, const Vocabulary& vocabulary)
 {
     if (!exchange.reply) {
-        const auto& staging = stagingOf(words);
+        const auto& staging = stagingOf(vocabulary);
         const auto renamed = staging.nodeNames.find(exchange.asked);
         const auto name = renamed != staging.nodeNames.end() ? renamed->second
                                                              : trace.about().nameOf(exchange.asked);
         const bool named = exchange.asked && staging.shows(exchange.asked);
-        return {named ? fill(words.waitsFor, {name}) : "", ColorRole::Muted};
+        return {named ? fill(vocabulary.waitsFor, {name}) : "", ColorRole::Muted};
     }
     if (gotNoAnswer(trace, exchange.reply)) {
-        return {words.translate("timed out"), ColorRole::Bad};
+        return {vocabulary.translate("timed out"), ColorRole::Bad};
     }
-    auto label = labelOf(trace, exchange.reply, words);
+    auto label = labelOf(trace, exchange.reply, vocabulary);
     // An answer may be bad news, such as "aborted": only the card can call it good.
     const bool plain = label.voice == node::Voice::Plain && label.color != ColorRole::Bad;
     label.color = plain ? colorNamedBy(label.text).value_or(ColorRole::Text) : label.color;
@@ -63,7 +63,7 @@ void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& c
             names += (names.empty() ? "" : " ") + context.about.nameOf(node);
         }
     }
-    const auto& words = context.options.words;
+    const auto& words = context.options.vocabulary;
     TextItem text{{card.centre().x, card.y + card.height + 8},
                   fill(words.translate("reaches only {}"), {names}),
                   ColorRole::Bad,
@@ -126,7 +126,7 @@ Exchanges exchangesAt(const trace::Trace* trace, EventId at, const TopologyLayou
 void drawClients(Drawing& drawing, const CardContext& context, const TopologyLayout& layout,
                  const trace::Trace* trace, const Exchanges& exchanges, const Sides& sides)
 {
-    const auto& words = context.options.words;
+    const auto& words = context.options.vocabulary;
     for (const auto& [client, rect] : layout.clients) {
         Label asked;
         const auto& staging = stagingOf(words);

@@ -177,7 +177,7 @@ private:
         Label label;
         double share = 0; ///< of its way
         Point at{};
-        TextItem words{}; ///< empty for a dot
+        TextItem textItem{}; ///< empty for a dot
         double width = 10;
         bool hasEnded = false;
 
@@ -223,7 +223,7 @@ private:
         for (const auto id : m_options.highlight.messages) {
             if (!id || id.value > last || (*trace)[id].kind != trace::Kind::Send
                 || m_ended.size() >= maxEnded
-                || !stagingOf(m_options.words).showsMessage(*trace, id)
+                || !stagingOf(m_options.vocabulary).showsMessage(*trace, id)
                 || std::ranges::count(state.flights, id, &trace::Flight::message) > 0) {
                 continue;
             }
@@ -236,7 +236,7 @@ private:
             const bool lost = *end == trace::Kind::Drop;
             auto& flight = m_ended.emplace_back(trace::Flight{id, sent.node, sent.peer});
             flight.held = lost; // it looks the same: dashed, and without a tail
-            auto label = labelOf(*trace, id, m_options.words);
+            auto label = labelOf(*trace, id, m_options.vocabulary);
             sights.push_back({&flight, std::move(*wire),
                               lost ? Label{"× " + label.text, ColorRole::Bad} : label, lost ? 0.5 : 1.0});
             sights.back().hasEnded = true;
@@ -276,12 +276,12 @@ private:
             if (emphasised || (few && tells)) {
                 // Equal messages say their details once.
                 const bool whole = emphasised && text.insert(sight.label.text).second;
-                sight.words = pillText(measure, sight.label, whole);
-                sight.width = boxOf(measure, sight.words).width + 16;
+                sight.textItem = pillText(measure, sight.label, whole);
+                sight.width = boxOf(measure, sight.textItem).width + 16;
             }
             // It begins and ends beside the cards, not on them.
             const auto ahead = sight.wire.direction();
-            const double height = sight.words.text.empty() ? sight.width : pillHeight;
+            const double height = sight.textItem.text.empty() ? sight.width : pillHeight;
             const double inset = std::min(sight.width / std::max(0.01, std::abs(ahead.x)),
                                           height / std::max(0.01, std::abs(ahead.y)));
             const double lost = std::min(1.0, inset / sight.wire.length());
@@ -289,7 +289,7 @@ private:
             sight.at = sight.wire.at(sight.share);
         }
         std::ranges::stable_sort(sights, {}, [this](const Sight& sight) {
-            return sight.words.text.empty() ? 2 : isEmphasised(*sight.flight) ? 0 : 1;
+            return sight.textItem.text.empty() ? 2 : isEmphasised(*sight.flight) ? 0 : 1;
         });
     }
 
@@ -320,8 +320,8 @@ private:
             && ((*trace)[flight.message].kind == trace::Kind::Send
                 || (*trace)[flight.message].kind == trace::Kind::Duplicate);
         return recorded
-            ? labelOf(*trace, flight.message, m_options.words)
-            : labelOf(m_wiring.context.about, *flight.payload, flight.channel, m_options.words);
+            ? labelOf(*trace, flight.message, m_options.vocabulary)
+            : labelOf(m_wiring.context.about, *flight.payload, flight.channel, m_options.vocabulary);
     }
 
     Label labelFor(const trace::Flight& flight)
@@ -371,7 +371,7 @@ private:
 
     void drawTail(const Sight& sight)
     {
-        if (sight.flight->held || (sight.isRoutine() && sight.words.text.empty())) {
+        if (sight.flight->held || (sight.isRoutine() && sight.textItem.text.empty())) {
             return;
         }
         const double behind = (sight.width / 2 + 26) / sight.wire.length();
@@ -388,7 +388,7 @@ private:
     {
         std::vector<MovingLabel> labels;
         for (const auto& sight : sights) {
-            if (!sight.words.text.empty()) {
+            if (!sight.textItem.text.empty()) {
                 labels.push_back({sight.at, sight.wire.points.back(), sight.width, pillHeight});
             }
         }
@@ -446,7 +446,7 @@ private:
                      {color, 1.2, flight.held ? Dash::Dashed : Dash::Solid},
                      outlined},
             FlightPart::Pill);
-        auto words = sight.words;
+        auto words = sight.textItem;
         words.at = {rect.centre().x, rect.centre().y + 0.35 * words.size};
         words.color = outlined ? color : ColorRole::Panel;
         add(sight, std::move(words), FlightPart::Text);

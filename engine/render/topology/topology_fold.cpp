@@ -79,13 +79,13 @@ ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState&
                            const TopologyOptions& options, const trace::Trace* trace)
     : m_about(about)
     , m_state(state)
-    , m_ownAbout(withShownNames(about, options.words))
+    , m_ownAbout(withShownNames(about, options.vocabulary))
 {
     if (options.replay && trace != nullptr) {
         m_ownState.emplace(state).flights = flightsAt(*options.replay, state, *trace);
     }
-    if (options.words.staging) {
-        leaveOut(*options.words.staging, trace);
+    if (options.vocabulary.staging) {
+        leaveOut(*options.vocabulary.staging, trace);
     }
     const auto count = this->about().members.size();
     if (!options.foldsEqual || options.zoom.factor > 1 || count <= maxUnfoldedCards
@@ -101,7 +101,7 @@ ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState&
     }
     for (const auto& [likeness, group] : groups) {
         if (group.size() > 2) {
-            foldMembers(group, options.words);
+            foldMembers(group, options.vocabulary);
         }
     }
     if (!m_folded.empty()) {
@@ -129,7 +129,7 @@ void ShownCluster::leaveOut(const Staging& staging, const trace::Trace* trace)
     });
 }
 
-void ShownCluster::foldMembers(const std::vector<NodeId>& group, const Words& words)
+void ShownCluster::foldMembers(const std::vector<NodeId>& group, const Vocabulary& vocabulary)
 {
     if (!m_ownAbout) {
         m_ownAbout = m_about;
@@ -142,7 +142,7 @@ void ShownCluster::foldMembers(const std::vector<NodeId>& group, const Words& wo
         return member.id != group.front() && std::ranges::binary_search(group, member.id);
     });
     std::ranges::find(members, group.front(), &node::Member::id)->name +=
-        " " + fill(words.more, {grouped(group.size() - 1)});
+        " " + fill(vocabulary.more, {grouped(group.size() - 1)});
 }
 
 void ShownCluster::foldState()

@@ -34,7 +34,7 @@ public:
 
 private:
     void leaveOut(const Staging&, const trace::Trace*);
-    void foldMembers(const std::vector<NodeId>& group, const Words&);
+    void foldMembers(const std::vector<NodeId>& group, const Vocabulary&);
     void foldState();
 
     const trace::About& m_about;

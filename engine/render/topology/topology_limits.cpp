@@ -18,7 +18,7 @@ void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string tex
         return;
     }
     if (wiring.layout.folded.contains(node)) {
-        text = fill(wiring.context.options.words.translate("one node: {}"), {text});
+        text = fill(wiring.context.options.vocabulary.translate("one node: {}"), {text});
     }
     const double width = wiring.context.measure.width(text, Typeface::UiBold, type) + 12;
     const double x = card->x + card->width / 2;
@@ -42,7 +42,7 @@ Drawing drawLimits(Wiring& wiring)
 {
     Drawing badges;
     const auto& context = wiring.context;
-    const auto& words = context.options.words;
+    const auto& words = context.options.vocabulary;
     if (wiring.trace == nullptr || !stagingOf(words).shows("faults")) {
         return badges;
     }

@@ -46,7 +46,7 @@ public:
 
     std::map<Pair, LinkFacts> find(const Exchanges& exchanges)
     {
-        const bool showsLinks = stagingOf(m_context.options.words).shows("links");
+        const bool showsLinks = stagingOf(m_context.options.vocabulary).shows("links");
         if (showsLinks && m_members.size() <= maxLinedNodes && !byCard() && m_inTiers
             && !byOrder()) {
             byTiers();
@@ -259,12 +259,12 @@ public:
     {
         const auto& options = m_wiring.context.options;
         if ((amongMany && options.hovered != m_subject)
-            || !stagingOf(options.words).shows("faults")) {
+            || !stagingOf(options.vocabulary).shows("faults")) {
             return;
         }
         std::string text;
         for (const auto* state : m_facts.states) {
-            const auto model = state != nullptr ? m_wiring.context.options.words.translate(state->model)
+            const auto model = state != nullptr ? m_wiring.context.options.vocabulary.translate(state->model)
                                                 : std::string();
             if (!model.empty() && model != text) {
                 text += (text.empty() ? "" : " / ") + model;

@@ -34,7 +34,7 @@ public:
         const double opacity = 1 - share;
         const double fallen = depth * share * share;
         const bool atDoor = static_cast<trace::DropReason>(drop.detail) == trace::DropReason::Down;
-        const auto text = labelOf(*m_wiring.trace, id, options.words);
+        const auto text = labelOf(*m_wiring.trace, id, options.vocabulary);
         const bool routine = text.voice == node::Voice::Routine;
         // Overlapping texts are unreadable, so only the newest lost message on a link has a label,
         // and only if nothing is in its way until it is gone.
@@ -109,7 +109,7 @@ void drawLost(Wiring& wiring)
             break;
         }
         if (trace::isLostMessage(event)
-            && stagingOf(options.words).showsMessage(*wiring.trace, EventId(id))) {
+            && stagingOf(options.vocabulary).showsMessage(*wiring.trace, EventId(id))) {
             losses.fall(EventId(id), event);
             ++deaths;
         }

@@ -131,7 +131,7 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
     const Rect all{16, top, std::max(40.0, options.width - 32),
                    std::max(40.0, options.height - top - 16)};
     const bool isRing = cast.rows.empty();
-    if (!stagingOf(options.words).shows("clients")) {
+    if (!stagingOf(options.vocabulary).shows("clients")) {
         return {all.grown(-8), {}, isWideStage(options)};
     }
     if (isWideStage(options)) {
@@ -142,7 +142,7 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
                 true};
     }
     // Alone on the stage, there is room for an answer on its way.
-    const double apart = stagingOf(options.words).isAlone() && all.height > 320 ? 40 : 16;
+    const double apart = stagingOf(options.vocabulary).isAlone() && all.height > 320 ? 40 : 16;
     const double rest = std::max(40.0, all.height - clientHeight - (isRing ? apart : 0));
     return {{all.x, isRing ? all.y : all.y + clientHeight, all.width, rest},
             {all.x + stageCorner, isRing ? all.y + all.height - clientHeight : all.y,
@@ -198,7 +198,7 @@ struct Arrangement
 CardChoice staged(CardChoice choice, const TopologyOptions& options)
 {
     constexpr double withoutFacts = 40;
-    if (choice.size == CardSize::Large && !stagingOf(options.words).shows("facts")) {
+    if (choice.size == CardSize::Large && !stagingOf(options.vocabulary).shows("facts")) {
         choice.extent.height = withoutFacts;
     }
     if (const double room = gaugeSpaceOf(options, choice.size); room > 0) {
@@ -255,7 +255,7 @@ Arrangement seat(const MemberRows& cast, const StageAreas& ground, const Topolog
 {
     // On a ring, wide cards would leave no room for the messages between them.
     const std::size_t onRing = cast.members.size() > 5 && ground.members.width < 500 ? 3 : 2;
-    const bool isSpacious = !cast.rows.empty() || stagingOf(options.words).gaugesOnCards > 0;
+    const bool isSpacious = !cast.rows.empty() || stagingOf(options.vocabulary).gaugesOnCards > 0;
     const std::size_t first = cast.isSilent ? 0 : isSpacious ? 1 : onRing;
     for (auto i = std::max<std::size_t>(first, 2); i < cardChoices.size() && !cast.regions.empty();
          ++i) {
@@ -399,7 +399,7 @@ UnitLayout layOutInUnits(const trace::About& about, const trace::ClusterState& s
         placed.layout.nodes[cast.members[i]->id] = {whole(rect.x), whole(rect.y), whole(rect.width),
                                                     rect.height};
     }
-    if (const auto clients = clientsIn(about, state, stagingOf(options.words)); !clients.empty()) {
+    if (const auto clients = clientsIn(about, state, stagingOf(options.vocabulary)); !clients.empty()) {
         layOutClients(placed.layout, ground, clients);
     }
     movePerson(placed.layout, placed.options);

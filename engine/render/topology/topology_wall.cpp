@@ -320,7 +320,7 @@ void tintSide(Drawing& drawing, const SideOutline& outline, std::size_t side)
 void labelWall(Wiring& wiring, const std::vector<Point>& wall, bool hovered)
 {
     const Subject subject{Subject::Kind::Wall};
-    const auto& words = wiring.context.options.words;
+    const auto& words = wiring.context.options.vocabulary;
     const auto name = words.translate("partition");
     const auto offer = words.translate("click to heal");
     const auto widthOf = [&](const std::string& text) {

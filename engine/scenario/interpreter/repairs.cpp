@@ -46,7 +46,7 @@ LinkSet linksCutBy(const parser::Act& act, const trace::About& about)
     }
     bool isKnown = true;
     const auto idOf = [&](const faults::actions::NodeReference& who) {
-        const auto node = about.names().find(who.words.text);
+        const auto node = about.names().find(who.source.text);
         isKnown = isKnown && node && !who.query;
         if (node && isClient(*node)) {
             clients.push_back(*node);
@@ -85,8 +85,8 @@ LinkSet linksCutBy(const parser::Act& act, const trace::About& about)
 LinkSet linksHealedBy(const faults::actions::LinkAction& heal, LinkSet cuts,
                       const trace::About& about)
 {
-    const auto from = heal.from ? about.names().find(heal.from->words.text) : std::nullopt;
-    const auto to = heal.to ? about.names().find(heal.to->words.text) : std::nullopt;
+    const auto from = heal.from ? about.names().find(heal.from->source.text) : std::nullopt;
+    const auto to = heal.to ? about.names().find(heal.to->source.text) : std::nullopt;
     const auto fits = [&](NodeId a, NodeId b) {
         return from.value_or(a) == a && to.value_or(b) == b;
     };
@@ -129,7 +129,7 @@ Result<void> rememberTargets(const parser::PlannedLine& line, std::size_t index,
         if (canName) {
             // A region gets no name and needs none. For any other failure, the fault fails too.
             std::ignore = port.nameNode({{nameOfTarget(index, place++)}, *who});
-        } else if (who->query || !port.trace()->about().names().find(who->words.text)) {
+        } else if (who->query || !port.trace()->about().names().find(who->source.text)) {
             return fail("outside a simulation, 'for' needs the name of a node");
         }
     }

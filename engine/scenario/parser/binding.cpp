@@ -74,7 +74,7 @@ public:
     sim::Action operator()(const NodeAction& act) const
     {
         if (regionOf(act.node) != nullptr && act.verb != Verb::Start) {
-            return sim::OnRegion{act.verb, act.node.words.text};
+            return sim::OnRegion{act.verb, act.node.source.text};
         }
         const auto fit = act.verb == Verb::Restart ? Fit::Crashed
             : act.verb == Verb::Start              ? Fit::NotStarted
@@ -241,7 +241,7 @@ public:
 
     sim::Action operator()(const Request& act) const
     {
-        auto body = requestOf(act.words, m_plan);
+        auto body = requestOf(act.body, m_plan);
         if (!body) {
             throw body.error();
         }
@@ -281,7 +281,7 @@ private:
 
     [[nodiscard]] const trace::Region* regionOf(const std::optional<NodeReference>& who) const
     {
-        return who && !who->query ? findRegion(m_plan.about.regions, who->words.text) : nullptr;
+        return who && !who->query ? findRegion(m_plan.about.regions, who->source.text) : nullptr;
     }
 
     [[nodiscard]] NodeId member(const NodeReference& who, Fit fit = Fit::Up) const
@@ -293,17 +293,17 @@ private:
         if (who.query) {
             return byQuery(who, fit);
         }
-        if (const auto named = m_plan.about.names().find(who.words.text)) {
+        if (const auto named = m_plan.about.names().find(who.source.text)) {
             if (allowed == Allowed::Members && isClient(*named)) {
-                wrong(who.words.position(), "'" + who.words.text + "' is a client: expected a node");
+                wrong(who.source.position(), "'" + who.source.text + "' is a client: expected a node");
             }
             if (allowed == Allowed::Clients && !isClient(*named)) {
-                wrong(who.words.position(), "'" + who.words.text + "' is a node: expected a client");
+                wrong(who.source.position(), "'" + who.source.text + "' is a node: expected a client");
             }
             return *named;
         }
         if (regionOf(who) != nullptr) {
-            wrong(who.words.position(), "'" + who.words.text + "' is a region: expected a node");
+            wrong(who.source.position(), "'" + who.source.text + "' is a region: expected a node");
         }
         return byRole(who, fit, allowed);
     }
@@ -317,11 +317,11 @@ private:
     [[nodiscard]] NodeId byQuery(const NodeReference& who, Fit fit) const
     {
         const auto query = analysis::query::Query::parse(
-            who.words.text,
+            who.source.text,
             analysis::query::Context::of(m_plan.about, analysis::query::Scope::Node));
         if (!query) {
             const auto column = query.error().column;
-            wrong(who.words.positionAt(column == 0 ? 0 : column - 1), query.error().message);
+            wrong(who.source.positionAt(column == 0 ? 0 : column - 1), query.error().message);
         }
         if (m_cluster == nullptr) {
             return {};
@@ -332,18 +332,18 @@ private:
             }
             const auto chosen = query->answerFor(*m_cluster, i);
             if (!chosen) {
-                wrong(who.words.position(), chosen.error().message);
+                wrong(who.source.position(), chosen.error().message);
             }
             if (*chosen) {
                 return m_cluster->id(i);
             }
         }
-        wrong(who.words.position(), "no node matches (" + who.words.text + ") now");
+        wrong(who.source.position(), "no node matches (" + who.source.text + ") now");
     }
 
     [[nodiscard]] NodeId byRole(const NodeReference& who, Fit fit, Allowed allowed) const
     {
-        const auto& word = who.words.text;
+        const auto& word = who.source.text;
         const auto* role = stateField(describe::Facet::Role);
         std::vector<std::string> known;
         if (allowed != Allowed::Clients) {
@@ -365,7 +365,7 @@ private:
             isRole = isRole || (!member.role.empty() && member.role == word);
         }
         if (!isRole) {
-            wrong(who.words.position(), "unknown node '" + word + "': " + suggestion(word, known));
+            wrong(who.source.position(), "unknown node '" + word + "': " + suggestion(word, known));
         }
         return m_cluster == nullptr ? NodeId{} : withRole(who, role, fit);
     }
@@ -380,7 +380,7 @@ private:
     [[nodiscard]] NodeId withRole(const NodeReference& who, const describe::FieldShape* role,
                                   Fit fit) const
     {
-        const auto& word = who.words.text;
+        const auto& word = who.source.text;
         const auto* epoch = stateField(describe::Facet::Epoch);
         std::optional<std::size_t> best;
         std::uint64_t bestEpoch = 0;
@@ -405,7 +405,7 @@ private:
             }
         }
         if (!best) {
-            wrong(who.words.position(), "there is no node that is " + word + " now");
+            wrong(who.source.position(), "there is no node that is " + word + " now");
         }
         return m_cluster->id(*best);
     }

@@ -101,7 +101,7 @@ std::string strayMarkOfMix(const std::string& mix, const Plan& plan)
 std::string strayMarkIn(const Act& act, const Plan& plan)
 {
     if (const auto* request = std::get_if<Request>(&act)) {
-        return strayMarkOf(request->words, plan);
+        return strayMarkOf(request->body, plan);
     }
     if (const auto* load = std::get_if<Load>(&act)) {
         const auto mix = std::ranges::find(load->settings, "mix", &Setting::key);

@@ -98,7 +98,7 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
 
 NodeReference withNode(NodeReference who, const NamedNodes& named, const trace::About& about)
 {
-    auto& text = who.words.text;
+    auto& text = who.source.text;
     if (!who.query || named.empty()) {
         const auto found = named.find(text);
         text = found != named.end() ? found->second : text;

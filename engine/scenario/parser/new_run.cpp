@@ -134,7 +134,7 @@ Proposal proposalFor(const Cluster& cluster)
         return trace::CardScope(about, &about.parameters).holds(each.when);
     });
     if (row != rows.end()) {
-        proposal.words = row->words;
+        proposal.description = row->words;
         proposal.load = row->load;
         proposal.rate = isFar ? std::max(row->rate / 4, 5U) : row->rate;
         if (const auto parsed = parseScenario("cluster any " + row->settings)) {

@@ -16,7 +16,7 @@ struct Proposal
     std::vector<Setting> parameters{};
     std::vector<Setting> world{}; ///< likewise, for the traffic and the limits of nodes
 
-    std::string words{}; ///< what the clients do, not translated
+    std::string description{}; ///< what the clients do, not translated
     std::string load = "keys=5";
     std::uint32_t rate = 20;
     Duration timeout{};

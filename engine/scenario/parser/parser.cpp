@@ -254,7 +254,7 @@ Let readLet(WordReader& words)
     if (!faults::actions::isName(words.peek())) {
         words.expect("a name, as in: let old = leader");
     }
-    auto name = words.who().words;
+    auto name = words.who().source;
     if (!words.takeIf("=")) {
         words.expect("'='");
     }
@@ -608,7 +608,7 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
     }
 }
 
-Line parseWords(faults::actions::LogicalLine sentence, std::string_view protocol)
+Line parseLogicalLine(faults::actions::LogicalLine sentence, std::string_view protocol)
 {
     return readLine(sentence, protocol);
 }

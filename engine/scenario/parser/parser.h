@@ -5,6 +5,6 @@
 namespace lightcone::scenario::parser {
 
 /// As parseLine(), for words that keep their places in a file. It throws its Error.
-Line parseWords(faults::actions::LogicalLine, std::string_view protocol);
+Line parseLogicalLine(faults::actions::LogicalLine, std::string_view protocol);
 
 } // namespace lightcone::scenario::parser

@@ -69,7 +69,7 @@ public:
             m_where = "the label for '" + each.name + "'";
             if (const auto types = each.name.empty() ? m_all : typesNamed(each.name);
                 !types.empty()) {
-                checkWords(each, types);
+                checkTextCard(each, types);
             }
         }
         for (const auto& each : pictures.failures) {
@@ -83,7 +83,7 @@ public:
         m_where = "the label for a node";
         for (const auto* cards : {&pictures.roles, &pictures.fields, &pictures.facts}) {
             for (const auto& each : *cards) {
-                checkWords(each, m_state);
+                checkTextCard(each, m_state);
             }
         }
         m_where = "a line";
@@ -263,7 +263,7 @@ private:
         }
     }
 
-    void checkWords(const node::WordsCard& card, const Shapes& roots)
+    void checkTextCard(const node::WordsCard& card, const Shapes& roots)
     {
         checkCondition(card.when, roots);
         for (auto open = card.words.find('{'); open != std::string::npos;
@@ -328,7 +328,7 @@ private:
         }
         m_where = "the board '" + board.kind + "'";
         checkParameters(board.when);
-        const auto words = partsBetween(kind->words, " ");
+        const auto words = partsBetween(kind->literals, " ");
         auto known = partsBetween(kind->paths, " ");
         known.emplace_back("role");
         for (const auto& [meaning, path] : board.fields) {
@@ -474,7 +474,7 @@ private:
             } else if ((meaning == "title" || meaning == "many" || meaning == "reason"
                         || meaning == "alarm" || meaning == "same")
                        && !roots.empty()) {
-                checkWords({"", "", withoutEpisodePlaceholders(value)}, roots);
+                checkTextCard({"", "", withoutEpisodePlaceholders(value)}, roots);
             }
         }
     }

@@ -224,9 +224,9 @@ Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan, cons
         }
         return found ? Result<std::optional<analysis::query::Query>>(std::nullopt) : found.error();
     }
-    auto nodes = readQuery(subject.what.words, plan, analysis::query::Scope::Node);
+    auto nodes = readQuery(subject.what.source, plan, analysis::query::Scope::Node);
     auto events =
-        nodes ? nodes : readQuery(subject.what.words, plan, analysis::query::Scope::Events);
+        nodes ? nodes : readQuery(subject.what.source, plan, analysis::query::Scope::Events);
     if (!events) {
         // Report the error that lies further into the text: that parse is probably the intended
         // one.

@@ -129,18 +129,18 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
 
 void BoundGauge::bindNodes(const NodeReference& on, const trace::About& about)
 {
-    const auto& word = on.words.text;
+    const auto& word = on.source.text;
     const auto named = on.query ? std::nullopt : about.names().find(word);
     if (named && isClient(*named)) {
         if (!isMark()) {
-            throw failAt(on.words.position(), "'" + word + "' is a client: it can only have a mark");
+            throw failAt(on.source.position(), "'" + word + "' is a client: it can only have a mark");
         }
         m_client = *named;
         return;
     }
     m_onMembers = true;
     if (on.query) {
-        m_chosen = formulaOf(on.words, true);
+        m_chosen = formulaOf(on.source, true);
         return;
     }
     auto known = roleNamesOf(about);
@@ -156,10 +156,10 @@ void BoundGauge::bindNodes(const NodeReference& on, const trace::About& about)
     }
     if (!isRole) {
         known.emplace_back("all");
-        throw failAt(on.words.position(), "unknown node '" + word + "': " + suggestion(word, known));
+        throw failAt(on.source.position(), "unknown node '" + word + "': " + suggestion(word, known));
     }
     m_chosen = formulaOf(
-        SourceText{"up and " + roleFieldOf(about)->name + " == " + word, on.words.marks}, true);
+        SourceText{"up and " + roleFieldOf(about)->name + " == " + word, on.source.marks}, true);
 }
 
 BoundGauge::Formula BoundGauge::formulaOf(const std::optional<SourceText>& source,

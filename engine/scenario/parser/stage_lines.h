@@ -20,14 +20,14 @@ using faults::actions::WordReader;
 /// stage nodes board=keys
 struct PicturesLine
 {
-    std::vector<SourceText> words;
+    std::vector<SourceText> arguments;
 };
 
 /// hide messages Vote; show timers
 struct VisibilityLine
 {
     bool shown = false;
-    std::vector<SourceText> words;
+    std::vector<SourceText> arguments;
 };
 
 /// rename role leader "answers"

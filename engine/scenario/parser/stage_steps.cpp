@@ -73,13 +73,13 @@ public:
 private:
     void take(const PicturesLine& line)
     {
-        if (line.words.size() == 1 && line.words[0].text == "everything") {
+        if (line.arguments.size() == 1 && line.arguments[0].text == "everything") {
             staging = {};
             return;
         }
         staging.nodesPicture = staging.boardPicture = staging.timelinePicture = false;
         staging.board.clear();
-        for (const auto& word : line.words) {
+        for (const auto& word : line.arguments) {
             constexpr std::string_view prefix = "board=";
             const bool hasKind = word.text.starts_with(prefix);
             if (hasKind) {
@@ -100,8 +100,8 @@ private:
 
     void take(const VisibilityLine& line)
     {
-        const auto& first = line.words.front().text;
-        const auto names = std::span(line.words).subspan(1);
+        const auto& first = line.arguments.front().text;
+        const auto names = std::span(line.arguments).subspan(1);
         if (first == "messages" || first == "labels") {
             switchMessages(first == "labels" ? staging.labels : staging.messages, names,
                            line.shown);
@@ -112,7 +112,7 @@ private:
         } else if (first == "nodes") {
             switchNodes(line);
         } else {
-            for (const auto& word : line.words) {
+            for (const auto& word : line.arguments) {
                 staging.parts[knownName(word, partNames(), "a part of a picture")] = line.shown;
             }
         }
@@ -233,13 +233,13 @@ private:
 
     void switchNodes(const VisibilityLine& line)
     {
-        if (line.words.size() == 1 && !line.shown) {
-            throw failAt(line.words[0].position(), "expected the names of nodes after 'hide nodes'");
+        if (line.arguments.size() == 1 && !line.shown) {
+            throw failAt(line.arguments[0].position(), "expected the names of nodes after 'hide nodes'");
         }
-        if (line.words.size() == 1) {
+        if (line.arguments.size() == 1) {
             staging.hiddenNodes.clear();
         }
-        for (const auto& word : std::span(line.words).subspan(1)) {
+        for (const auto& word : std::span(line.arguments).subspan(1)) {
             for (const auto node : nodesNamed(word)) {
                 if (line.shown) {
                     staging.hiddenNodes.erase(node);
@@ -256,10 +256,10 @@ private:
         for (const auto node : nodesNamed(line.name)) {
             const auto name = m_about.nameOf(node);
             if (line.text) {
-                staging.nodeWords[name] = staging.nodeNames[node] =
+                staging.nodeRenames[name] = staging.nodeNames[node] =
                     withValues(m_translate(line.text->text), {name.substr(stem.size())});
             } else {
-                staging.nodeWords.erase(name);
+                staging.nodeRenames.erase(name);
                 staging.nodeNames.erase(node);
             }
         }

@@ -21,7 +21,7 @@ bool isRequestOf(const node::Card& card, const std::string& line)
         return faults::actions::isName(word) ? std::optional(NodeId(1)) : std::nullopt;
     };
     return act
-        && (protocol == nullptr || requestOf(std::get<Request>(*act).words, *protocol, names));
+        && (protocol == nullptr || requestOf(std::get<Request>(*act).body, *protocol, names));
 }
 
 } // namespace

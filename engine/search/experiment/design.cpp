@@ -153,7 +153,7 @@ void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
         words.take("a line");
         sentence.words.erase(sentence.words.begin(), sentence.words.begin() + taken);
         design.lines.push_back(
-            {scenario::parser::parseWords(sentence, design.cluster.protocol), only});
+            {scenario::parser::parseLogicalLine(sentence, design.cluster.protocol), only});
         return;
     }
     if (verb == "vary") {

@@ -13,12 +13,12 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::array<std::string_view, 4> stateWords{"missing", "measured", "notApplied",
+constexpr std::array<std::string_view, 4> stateNames{"missing", "measured", "notApplied",
                                                      "noFigure"};
 
 std::string_view stateWord(const Sample& sample)
 {
-    return sample.figure == never ? "never" : stateWords.at(static_cast<std::size_t>(sample.state));
+    return sample.figure == never ? "never" : stateNames.at(static_cast<std::size_t>(sample.state));
 }
 
 json::value figureJson(double figure)
@@ -231,10 +231,10 @@ Sample sampleIn(const json::value& run, analysis::metrics::Unit unit)
 {
     const std::string_view word = run.at("state").as_string();
     const auto state =
-        std::ranges::find(stateWords, word == "never" ? "measured" : word) - stateWords.begin();
+        std::ranges::find(stateNames, word == "never" ? "measured" : word) - stateNames.begin();
     Sample sample{static_cast<Sample::State>(state), run.at("events").to_number<std::uint32_t>()};
     const auto figure = word == "measured" ? run.at("figure").to_number<double>() : 0;
-    if (state == 0 || state == std::ssize(stateWords) || !(figure >= 0 && figure < 1e18)) {
+    if (state == 0 || state == std::ssize(stateNames) || !(figure >= 0 && figure < 1e18)) {
         throw std::invalid_argument("run");
     }
     sample.failedPercent = run.at("failedPercent").to_number<std::uint8_t>();

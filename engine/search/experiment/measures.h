@@ -21,7 +21,7 @@ struct MeasureCard // NOLINT(clang-analyzer-optin.performance.Padding): a short,
     enum class Needs : std::uint8_t { Requests, OpenLoad, LossWitness, Keys, Query };
 
     std::string_view name;
-    std::string_view words;
+    std::string_view label;
     analysis::metrics::Unit unit;
     Needs needs;
     std::optional<double> (*read)(const MeasuredRun&); ///< nothing: there was nothing to measure

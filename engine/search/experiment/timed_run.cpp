@@ -38,7 +38,7 @@ faults::actions::Act withVictims(faults::actions::Act act, const session::Runner
 {
     const auto& about = run.plan().about;
     const auto isName = [&](const auto* who) {
-        return about.names().find(who->words.text).has_value();
+        return about.names().find(who->source.text).has_value();
     };
     if (!std::holds_alternative<faults::actions::Request>(act)
         && !std::ranges::all_of(scenario::parser::referencesIn(act), isName)) {
@@ -71,7 +71,7 @@ std::vector<std::string> keyOwnersHitIn(const TimedRun& timed)
             return {};
         }
         for (const auto* who : scenario::parser::referencesIn(step.act)) {
-            isHit = isHit || std::ranges::count(owners, who->words.text) > 0;
+            isHit = isHit || std::ranges::count(owners, who->source.text) > 0;
         }
     }
     return isHit ? owners : std::vector<std::string>();
@@ -94,7 +94,7 @@ public:
         const auto verb = faults::actions::verbOf(act);
         const auto references = scenario::parser::referencesIn(act);
         for (auto* who : references) {
-            const auto original = who->words.text;
+            const auto original = who->source.text;
             if (isRepairAct(act)) {
                 std::erase(m_victims, Victim(original, verb));
             } else {
@@ -103,7 +103,7 @@ public:
                 }
                 m_victims.emplace_back(original, repairOf(verb));
             }
-            who->words.text = mapped(original);
+            who->source.text = mapped(original);
         }
         std::erase_if(m_victims, [&](const Victim& each) {
             return each.second == faults::actions::Verb::Other

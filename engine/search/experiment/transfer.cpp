@@ -282,7 +282,7 @@ private:
     Alias* aliasOf(const faults::actions::NodeReference& who, bool isRepaired,
                    const session::Runner& run)
     {
-        const bool isName = !who.query && m_plan.about.names().find(who.words.text);
+        const bool isName = !who.query && m_plan.about.names().find(who.source.text);
         const auto hit = scenario::parser::nodeOf(who, {&m_plan, &run.cluster()});
         if (!hit || m_keepsNames || (isRepaired && !isName)) {
             return nullptr;
@@ -493,7 +493,7 @@ std::map<NodeId, std::string> changingRoles(const session::Runner& run)
 void leaveLargestGroupUnnamed(faults::actions::Partition& partition, const trace::About& about)
 {
     const auto isMember = [&](const faults::actions::NodeReference& who) {
-        return std::ranges::count(about.members, who.words.text, &node::Member::name) > 0;
+        return std::ranges::count(about.members, who.source.text, &node::Member::name) > 0;
     };
     auto& groups = partition.groups;
     std::ptrdiff_t named = 0;

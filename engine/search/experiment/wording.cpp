@@ -55,7 +55,7 @@ std::string distancesText(const std::string& geography, const Language& say)
 std::string measureName(const Experiment& experiment, const Language& say)
 {
     const auto& query = experiment.design.measure.query.text;
-    const auto words = say(experiment.measure.words);
+    const auto words = say(experiment.measure.label);
     return query.empty() ? words : say("{a} ({b})", {words, query});
 }
 
@@ -591,7 +591,7 @@ std::string caseText(const Experiment& experiment, const Case& which, const Lang
 std::string measureText(const Experiment& experiment, const Language& say)
 {
     const auto& design = experiment.design;
-    auto text = say(experiment.measure.words);
+    auto text = say(experiment.measure.label);
     text = design.measure.query.text.empty() ? text
                                              : say("{a}: {b}", {text, design.measure.query.text});
     return design.from == Duration::zero() ? text
@@ -607,7 +607,7 @@ std::string runText(const ExperimentResults& results, std::size_t run, const Lan
     if (sample.figure == never && experiment.measure.needs != MeasureCard::Needs::Query) {
         text = say("too many requests are never served");
     }
-    text = say("{a}: {b}", {say(experiment.measure.words), text});
+    text = say("{a}: {b}", {say(experiment.measure.label), text});
     if (sample.isBroken()) {
         text = say("{a}, and “{b}” is violated", {text, say(sample.trouble->broken)});
     }

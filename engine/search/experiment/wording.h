@@ -9,7 +9,7 @@ namespace lightcone::search::experiment {
 struct Language
 {
     language::Phrases own{}; ///< resources/experiments/words.LANGUAGE.txt
-    render::Words protocol{};
+    render::Vocabulary protocol{};
     std::string code = "en";
 
     /// Translates a text, and fills its places {a}, {b}, … in that order.

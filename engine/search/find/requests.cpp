@@ -63,7 +63,7 @@ std::vector<Value> requestsOf(const scenario::parser::Plan& plan)
         if (const auto* load = std::get_if<scenario::parser::Load>(act)) {
             std::ranges::move(requestsOf(*load, plan), std::back_inserter(requests));
         } else if (const auto* request = std::get_if<scenario::parser::Request>(act)) {
-            if (const auto body = scenario::parser::requestOf(request->words, plan)) {
+            if (const auto body = scenario::parser::requestOf(request->body, plan)) {
                 requests.push_back((*body)->describe());
             }
         }

@@ -316,26 +316,26 @@ private:
 };
 
 /// "put x 1" for "put key=x value=1", where both mean the same.
-void usePlainWords(Draft& draft, const scenario::parser::Plan& plan)
+void usePositionalArguments(Draft& draft, const scenario::parser::Plan& plan)
 {
     for (auto& line : draft.lines) {
         auto* request = actOfKind<scenario::parser::Request>(line);
-        const auto meant = request != nullptr ? requestOf(request->words, plan) : fail({});
+        const auto meant = request != nullptr ? requestOf(request->body, plan) : fail({});
         if (!meant) {
             continue;
         }
         const auto value = (*meant)->describe();
         for (const auto& field : value.held().shape()->fields) {
             const auto name = " " + field.name + "=";
-            const auto at = request->words.text.find(name);
+            const auto at = request->body.text.find(name);
             if (at == std::string::npos) {
                 continue;
             }
-            scenario::parser::SourceText plainer{request->words.text};
+            scenario::parser::SourceText plainer{request->body.text};
             plainer.text.replace(at, name.size(), " ");
             const auto same = requestOf(plainer, plan);
             if (same && (*same)->describe() == value) {
-                request->words = plainer;
+                request->body = plainer;
             }
         }
     }
@@ -389,7 +389,7 @@ std::optional<Lesson> shrink(const Draft& draft, const Symptom& violation, const
         shrinker.shrink();
     }
     auto best = shrinker.best();
-    usePlainWords(best, *planOfText(textOf(best)).value());
+    usePositionalArguments(best, *planOfText(textOf(best)).value());
     auto reported = narrated(best, shrinker.violation(), shrinker.knowsReason());
     const bool holds = lessonOf(reported, violation).has_value();
     return Lesson{holds ? std::move(reported) : textOf(best), shrinker.violation()};

@@ -244,7 +244,7 @@ void Draft::pinFrom(Instant from)
             const auto old = scenario::parser::referencesIn(written);
             const auto now = scenario::parser::referencesIn(act);
             for (std::size_t i = 0; i < std::min(old.size(), now.size()); ++i) {
-                if (names.contains(old[i]->words.text)) {
+                if (names.contains(old[i]->source.text)) {
                     *now[i] = *old[i];
                 }
             }

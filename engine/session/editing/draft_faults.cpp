@@ -27,7 +27,7 @@ void swapNodesOf(DraftLine& line, const std::string& one, const std::string& oth
 {
     auto act = line.pinned.value_or(*line.as<faults::actions::Act>());
     for (auto* who : scenario::parser::referencesIn(act)) {
-        auto& name = who->words.text;
+        auto& name = who->source.text;
         name = name == one ? other : name == other ? one : name;
     }
     line.pinned = act;

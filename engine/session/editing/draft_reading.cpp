@@ -209,7 +209,7 @@ Result<void> Draft::readTargets(const SimulationView& view, const Progress& prog
             return *run;
         };
         for (auto* who : scenario::parser::referencesIn(*line.pinned)) {
-            const auto& word = who->words.text;
+            const auto& word = who->source.text;
             if (who->query
                 || (!about.names().find(word) && findRegion(about.regions, word) == nullptr)) {
                 const auto node = scenario::parser::nodeOf(*who, {view.plan, &before().cluster()});
@@ -266,7 +266,7 @@ EditableFault Draft::faultOf(const DraftLine& line) const
     EditableFault fault{line.event, line.pinned.value(), {}, (*m_trace)[line.event].at};
     for (const auto* who : scenario::parser::referencesIn(fault.act)) {
         const auto& members = m_trace->about().members;
-        const auto member = std::ranges::find(members, who->words.text, &node::Member::name);
+        const auto member = std::ranges::find(members, who->source.text, &node::Member::name);
         if (member != members.end()) {
             fault.nodes.push_back(member->id);
         }

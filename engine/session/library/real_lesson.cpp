@@ -46,8 +46,8 @@ public:
                     focus.add({{}, {{nodes.front(), others.front()}}});
                 }
             } else if (subject.what.query
-                       && !parse(subject.what.words.text, analysis::query::Scope::Node)) {
-                const auto query = parse(subject.what.words.text, analysis::query::Scope::Events);
+                       && !parse(subject.what.source.text, analysis::query::Scope::Node)) {
+                const auto query = parse(subject.what.source.text, analysis::query::Scope::Events);
                 const auto events =
                     query ? newestMatches(*query, m_trace, after, text) : std::vector<EventId>();
                 focus.add(scenario::pacing::focusOn(*m_trace, events, text));
@@ -108,7 +108,7 @@ private:
     [[nodiscard]] std::vector<NodeId> nodesOf(const scenario::parser::NodeReference& who,
                                               const trace::ClusterState& state) const
     {
-        const auto& words = who.words.text;
+        const auto& words = who.source.text;
         const auto& about = m_trace->about();
         const auto member = std::ranges::find(about.members, words, &node::Member::name);
         const auto client = std::ranges::find(about.clients, words);

@@ -36,7 +36,7 @@ enum class Part : std::uint8_t {
     Scenario,
     Origin,
     Board,
-    Words,
+    Phrase,
     Line,
     Episode,
     Offer,
@@ -234,7 +234,7 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
     }
     for (std::size_t list = 0; list < wordLists.size(); ++list) {
         for (const auto& words : pictures.*wordLists[list]) {
-            out.record(Part::Words, [&](ByteWriter& writer) {
+            out.record(Part::Phrase, [&](ByteWriter& writer) {
                 writer.byte(static_cast<std::uint8_t>(list));
                 writer.text(words.name);
                 writer.text(words.when);
@@ -488,7 +488,7 @@ private:
                 rule.mistakes.push_back(text());
             }
             pictures.algorithm.back().rules.push_back(std::move(rule));
-        } else if (part == static_cast<std::uint64_t>(Part::Words)) {
+        } else if (part == static_cast<std::uint64_t>(Part::Phrase)) {
             const auto list = reader.byte();
             node::WordsCard words{text(), text(), text()};
             const auto voice = reader.byte();

@@ -27,7 +27,7 @@ public:
         , m_session(*page.session)
         , m_about(m_session.about())
         , m_state(m_session.state())
-        , m_staging(render::stagingOf(page.stage.words()))
+        , m_staging(render::stagingOf(page.stage.vocabulary()))
     {
     }
 
@@ -262,7 +262,7 @@ private:
         m_blocks.push_back({"name", m_page.nameOf(node)});
         Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
         for (const auto& group :
-             lessons::nodeMenuOf(m_about, *m_state, node, m_page.stage.words())) {
+             lessons::nodeMenuOf(m_about, *m_state, node, m_page.stage.vocabulary())) {
             for (const auto& [line, label] : group.acts) {
                 if (group.kind == Kind::Bar) {
                     offer(label, line);
@@ -284,14 +284,14 @@ private:
     /// Not while the run plays, and not beside a lesson, which has words of its own.
     [[nodiscard]] bool tells() const
     {
-        return !m_session.plays() && !m_page.stage.words().staging
+        return !m_session.plays() && !m_page.stage.vocabulary().staging
             && !m_about.card.pictures.algorithm.empty();
     }
 
     [[nodiscard]] render::AccountSource accountSource() const
     {
         const auto& branch = m_session.branch();
-        return {*branch.trace, branch.states.get(), m_session.end().event, m_page.stage.words()};
+        return {*branch.trace, branch.states.get(), m_session.end().event, m_page.stage.vocabulary()};
     }
 
     /// A menu has room for one line of each of the main parts.

@@ -44,7 +44,7 @@ void addFigures(Blocks& blocks, const lessons::ComparedChoices& compared)
 
 lessons::ColumnHost hostOf(const PageState& page)
 {
-    lessons::ColumnHost host{page.stage.words()};
+    lessons::ColumnHost host{page.stage.vocabulary()};
     host.plays = true; // a text that changed at each pause would move the tools below it
     for (const auto& text : page.lesson.learned) {
         host.learned.push_back(page.translations.translate(text));
@@ -85,7 +85,7 @@ void addMistakes(Blocks& blocks, const PageState& page)
 std::vector<std::string> PageState::answers() const
 {
     auto texts = machine().asksNow() ? machine().line()->choices : std::vector<std::string>();
-    std::ranges::transform(texts, texts.begin(), machine().words().translate);
+    std::ranges::transform(texts, texts.begin(), machine().translations().translate);
     return texts;
 }
 
@@ -136,7 +136,7 @@ Blocks offersOf(const PageState& page)
         return {};
     }
     // The column is read from the top, so the controls, which appear first, stand there.
-    auto groups = offersOf(page.machine(), page.stage.words());
+    auto groups = offersOf(page.machine(), page.stage.vocabulary());
     std::ranges::stable_sort(groups, std::greater(),
                              [](const auto& each) { return std::min(each.kind, Kind::Switch); });
     Blocks blocks;

@@ -52,17 +52,17 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
     m_index->grow(event);
     m_director->setFinished(session.machine().hasEnded() || !session.machine().isNarrating());
     auto staging = choices.showsEverything ? nullptr : m_director->stagingAt(event);
-    if (!isNewTrace && staging == m_words.staging) {
+    if (!isNewTrace && staging == m_vocabulary.staging) {
         return false;
     }
-    m_words = m_translations.pictures.staged(std::move(staging));
+    m_vocabulary = m_translations.pictures.staged(std::move(staging));
     return true;
 }
 
 /// A large stage shows all that the lesson asks for. A small one shows two pictures, or one.
 std::array<Rect, 4> LiveStage::layOutPictures(const trace::About& about, const Choices& choices)
 {
-    const auto& staged = render::stagingOf(m_words);
+    const auto& staged = render::stagingOf(m_vocabulary);
     const std::array isStaged{staged.nodesPicture,
                               staged.boardPicture && !render::boardsOf(about).empty(),
                               staged.timelinePicture};
@@ -175,8 +175,8 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
     const auto state = session.state();
     const auto places = layOutPictures(m_trace->about(), choices);
     const render::SvgMeasure measure;
-    const Scene scene(m_trace, moment, *state, *m_index, measure, m_words,
-                      m_words.staging ? m_director->gaugesAt(*state, moment.now)
+    const Scene scene(m_trace, moment, *state, *m_index, measure, m_vocabulary,
+                      m_vocabulary.staging ? m_director->gaugesAt(*state, moment.now)
                                       : std::vector<render::Gauge>());
     const bool stands =
         !session.plays() && !session.machine().isInTransition() && !session.machine().isRepeating();
@@ -222,7 +222,7 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
             place.x, place.y, place.width, place.height, m_scale,
             jsonText(stands && place.height > 0 ? name + ": "
                              + descriptionOf(each.drawing, which == Picture::Timeline, *m_trace,
-                                             *state, m_words)
+                                             *state, m_vocabulary)
                                                 : name),
             place.height > 0 ? shapesAsJson(painted(which, choices)) : "[]");
         if (json != each.json) {

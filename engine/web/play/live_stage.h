@@ -42,7 +42,7 @@ public:
     [[nodiscard]] bool needsTime() const;
 
     // Of the last draw():
-    [[nodiscard]] const render::Words& words() const { return m_words; }
+    [[nodiscard]] const render::Vocabulary& vocabulary() const { return m_vocabulary; }
     [[nodiscard]] bool hasStageLines() const { return m_director && !m_director->empty(); }
     /// The pictures among which a small stage lets people choose.
     [[nodiscard]] const std::vector<Picture>& tabs() const { return m_tabs; }
@@ -83,7 +83,7 @@ private:
     trace::TracePtr m_trace;
     std::optional<render::TimelineIndex> m_index;
     std::optional<scenario::parser::StageDirector> m_director;
-    render::Words m_words;
+    render::Vocabulary m_vocabulary;
     std::array<Shown, 4> m_shown;
     std::vector<Picture> m_tabs;
 

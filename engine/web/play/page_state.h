@@ -33,7 +33,7 @@ struct PageState
     /// Whether the reader drives the run, and not the lesson.
     [[nodiscard]] bool isFree() const { return !machine().isTelling() && !machine().isInTransition(); }
     /// Episodes speak the protocol's language, which a lesson's stage may not have taught yet.
-    [[nodiscard]] bool showsEpisodes() const { return isFree() && !stage.words().staging; }
+    [[nodiscard]] bool showsEpisodes() const { return isFree() && !stage.vocabulary().staging; }
 
     /// One of the page's own texts in its language, with a value for each {}.
     [[nodiscard]] std::string own(std::string_view pattern,

@@ -49,16 +49,16 @@ void addPrimitive(std::string& json, const Primitive& each, double opacity)
     json += ']';
 }
 
-std::string messageInWords(const trace::Trace& trace, EventId id, const render::Words& words)
+std::string messageDescription(const trace::Trace& trace, EventId id, const render::Vocabulary& vocabulary)
 {
     const auto& event = trace[id];
-    return fmt::format("{} → {} {}", lessons::shownName(trace.about(), event.node, words),
-                       lessons::shownName(trace.about(), event.peer, words),
-                       render::labelOf(trace, id, words).text);
+    return fmt::format("{} → {} {}", lessons::shownName(trace.about(), event.node, vocabulary),
+                       lessons::shownName(trace.about(), event.peer, vocabulary),
+                       render::labelOf(trace, id, vocabulary).text);
 }
 
 /// Texts belong together if they stand for the same node, or else on the same line.
-std::vector<std::string> wordsByPart(const render::Drawing& drawing)
+std::vector<std::string> textsByPart(const render::Drawing& drawing)
 {
     std::vector<std::pair<std::int64_t, std::string>> parts;
     for (const auto& item : drawing.items) {
@@ -113,9 +113,9 @@ std::string shapesAsJson(const render::Drawing& drawing)
 
 std::string descriptionOf(const render::Drawing& drawing, bool isTimeline,
                           const trace::Trace& trace, const trace::ClusterState& state,
-                          const render::Words& words)
+                          const render::Vocabulary& vocabulary)
 {
-    auto parts = isTimeline ? std::vector<std::string>() : wordsByPart(drawing);
+    auto parts = isTimeline ? std::vector<std::string>() : textsByPart(drawing);
     std::set<EventId> messages;
     bool hasLinks = false;
     for (const auto& item : drawing.items) {
@@ -128,9 +128,9 @@ std::string descriptionOf(const render::Drawing& drawing, bool isTimeline,
     }
     for (const auto& link : state.links) {
         if (hasLinks && link.cut) {
-            parts.push_back(render::fill(words.cut,
-                                         {lessons::shownName(trace.about(), link.from, words),
-                                          lessons::shownName(trace.about(), link.to, words)}));
+            parts.push_back(render::fill(vocabulary.cut,
+                                         {lessons::shownName(trace.about(), link.from, vocabulary),
+                                          lessons::shownName(trace.about(), link.to, vocabulary)}));
         }
     }
     parts.resize(std::min(parts.size(), maxDescribedParts));
@@ -138,10 +138,10 @@ std::string descriptionOf(const render::Drawing& drawing, bool isTimeline,
         messages.erase(messages.begin());
     }
     for (const auto id : messages) {
-        parts.push_back(messageInWords(trace, id, words));
+        parts.push_back(messageDescription(trace, id, vocabulary));
     }
     if (parts.empty()) {
-        parts = wordsByPart(drawing);
+        parts = textsByPart(drawing);
     }
     return fmt::to_string(fmt::join(parts, "; "));
 }

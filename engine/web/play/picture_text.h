@@ -18,6 +18,6 @@ std::string shapesAsJson(const render::Drawing&);
 
 /// The words of the drawing, by what they belong to. For a timeline, its newest messages.
 std::string descriptionOf(const render::Drawing&, bool isTimeline, const trace::Trace&,
-                          const trace::ClusterState&, const render::Words&);
+                          const trace::ClusterState&, const render::Vocabulary&);
 
 } // namespace lightcone::web

@@ -55,7 +55,7 @@ Result<PageTranslations> readTranslations(const boost::json::object& opening)
         return own.error();
     }
     translations.narration = std::move(*narration);
-    translations.pictures = phrases->empty() ? render::Words() : render::Words::in(std::move(phrases));
+    translations.pictures = phrases->empty() ? render::Vocabulary() : render::Vocabulary::in(std::move(phrases));
     return translations;
 }
 
@@ -71,7 +71,7 @@ bool PageState::isLesson() const
 
 std::string PageState::nameOf(NodeId node) const
 {
-    return lessons::shownName(session->about(), node, stage.words());
+    return lessons::shownName(session->about(), node, stage.vocabulary());
 }
 
 class Player::Page : PageState
@@ -166,7 +166,7 @@ Result<void> Player::Page::begin(const std::string& text)
     }
     session = std::make_unique<PageSession>(std::move(*tree));
     session->setMoves(m_moves);
-    session->machine().setWords({[this](const std::string& each) { return translations.translate(each); }});
+    session->machine().setTranslations({[this](const std::string& each) { return translations.translate(each); }});
     session->settle();
     select({});
     mistake.reset();
@@ -441,7 +441,7 @@ void Player::Page::share()
     const auto later = cursor.instant - (cursor.event ? trace[cursor.event].at : Instant{});
     const auto link = fmt::format(
         "{}{} {}\n{}", linkHead, later / std::chrono::microseconds(1),
-        stage.words().staging ? 1 : 0,
+        stage.vocabulary().staging ? 1 : 0,
         scenario::parser::withoutSolutions(session::openingAt(text, trace, cursor.event)));
     m_once += R"(,"link":)" + boost::json::serialize(boost::json::string(link));
 }

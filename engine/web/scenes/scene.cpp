@@ -18,13 +18,13 @@ Moment Moment::at(const Storyboard& storyboard, const Step& step)
 
 Scene::Scene(trace::TracePtr trace, const Moment& moment, const trace::ClusterState& state,
              const render::TimelineIndex& index, const render::TextMeasure& measure,
-             const render::Words& words, std::vector<render::Gauge> gauges)
+             const render::Vocabulary& vocabulary, std::vector<render::Gauge> gauges)
     : m_trace(std::move(trace))
     , m_moment(moment)
     , m_state(state)
     , m_index(index)
     , m_measure(measure)
-    , m_words(words)
+    , m_vocabulary(vocabulary)
     , m_gauges(std::move(gauges))
 {
 }
@@ -50,7 +50,7 @@ render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
     }
     options.gauges = m_gauges;
     options.scale = 0;
-    options.words = m_words;
+    options.vocabulary = m_vocabulary;
     return options;
 }
 
@@ -74,7 +74,7 @@ render::Board Scene::board(const render::Rect& place, std::size_t which,
 
 render::Drawing Scene::gauges(const render::Rect& place) const
 {
-    return render::gaugeBand(m_gauges, stagingOf(m_words), place.width, m_measure);
+    return render::gaugeBand(m_gauges, stagingOf(m_vocabulary), place.width, m_measure);
 }
 
 render::Drawing Scene::stage(const render::Rect& place) const
@@ -91,8 +91,8 @@ render::Drawing Scene::timeline(const render::Rect& place) const
     options.last = m_moment.event;
     options.now = m_moment.now;
     options.highlight = m_moment.highlight;
-    options.words = m_words;
-    if (render::stagingOf(m_words).shows("order")) {
+    options.vocabulary = m_vocabulary;
+    if (render::stagingOf(m_vocabulary).shows("order")) {
         options.linearization = session::linearizabilityOf(m_trace, m_moment.event).linearization;
     }
     return render::recentSteps(m_index, options, m_measure);

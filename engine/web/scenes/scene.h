@@ -29,10 +29,10 @@ class Scene
 {
 public:
     Scene(trace::TracePtr, const Moment&, const trace::ClusterState&, const render::TimelineIndex&,
-          const render::TextMeasure&, const render::Words&, std::vector<render::Gauge>);
+          const render::TextMeasure&, const render::Vocabulary&, std::vector<render::Gauge>);
 
     /// What the lesson shows at this moment; nullptr: everything.
-    [[nodiscard]] const render::Staging* staging() const { return m_words.staging.get(); }
+    [[nodiscard]] const render::Staging* staging() const { return m_vocabulary.staging.get(); }
 
     /// These five need a recording with states.
     [[nodiscard]] render::Drawing nodes(const render::Rect& place) const;
@@ -52,7 +52,7 @@ private:
     const trace::ClusterState& m_state;
     const render::TimelineIndex& m_index;
     const render::TextMeasure& m_measure;
-    const render::Words& m_words;
+    const render::Vocabulary& m_vocabulary;
     std::vector<render::Gauge> m_gauges;
 };
 

@@ -16,7 +16,7 @@ struct PageTranslations
     std::string language = "en";
     language::Phrases own{}; ///< the page's own words: buttons and headings
     scenario::parser::Narration narration{};
-    render::Words pictures{};
+    render::Vocabulary pictures{};
 
     /// The error says that the language is unknown, or what is wrong with the file's translation.
     static Result<PageTranslations> of(const Source&, std::string_view protocol);

@@ -21,7 +21,7 @@ protected:
         const auto& protocol = stops.trace().about().card.id;
         const auto chinese = std::make_shared<const language::Phrases>(session::chinese(protocol));
         for (const bool inChinese : {false, true}) {
-            stops.words = Words::in(inChinese ? chinese : nullptr);
+            stops.words = Vocabulary::in(inChinese ? chinese : nullptr);
             for (const auto& screen : {laptop, desk}) {
                 stops.screen = screen;
                 for (std::size_t stop = 0; stop < stops.size(); ++stop) {

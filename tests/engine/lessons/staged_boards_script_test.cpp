@@ -31,7 +31,7 @@ struct WholeBoard
 
     void rename(const std::string& name, const std::string& shown)
     {
-        staging.nodeNames[node(name)] = staging.nodeWords[name] = shown;
+        staging.nodeNames[node(name)] = staging.nodeRenames[name] = shown;
     }
 
     [[nodiscard]] Drawing drawing() const
@@ -41,7 +41,7 @@ struct WholeBoard
         options.height = 650;
         options.now = run.state.now + later;
         options.covered = covered;
-        options.words.staging = std::make_shared<const Staging>(staging);
+        options.vocabulary.staging = std::make_shared<const Staging>(staging);
         auto drawn = board(run.about, run.state, run.recording.trace.get(), options, SvgMeasure());
         EXPECT_THAT(diagnosticsOf(drawn.drawing, SvgMeasure()), IsEmpty());
         return std::move(drawn.drawing);
@@ -169,9 +169,9 @@ TEST(StagedBoards, ShowRenamedNamesFromTheData)
                     "flights: take seats 1 undo add seats 1\"\nrequest start book\nrun 1s\n");
     saga.staging.phrases = {{"book", "订票"}, {"seat", "座位"}, {"seats", "空座"}};
     EXPECT_THAT(saga.texts(), IsSupersetOf({"saga 1 · 订票", "座位", "undo 座位", "空座 5→4"}));
-    const Words words{.staging = std::make_shared<const Staging>(saga.staging)};
+    const Vocabulary vocabulary{.staging = std::make_shared<const Staging>(saga.staging)};
     EXPECT_EQ(shownText(describe::Value::text(describe::shapeOf<std::string>(), "seat"),
-                        saga.run.about, words),
+                        saga.run.about, vocabulary),
               "座位");
 
     WholeBoard table("cluster partitioning strategy=column groups=\"name | price\"\nrun 100ms\n"

@@ -17,7 +17,7 @@ public:
                                     .value()
                               : scenario::parser::Narration())
         , texts(lessons::scheduleOf(recording, narration).texts)
-        , words(Words::in(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
+        , words(Vocabulary::in(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
         , director(recording.trace,
                    [this](const std::string& text) {
                        return narration.knows(text) ? narration(text) : words.translate(text);
@@ -26,7 +26,7 @@ public:
     {
     }
 
-    [[nodiscard]] Words wordsAt(EventId event) { return words.staged(director.stagingAt(event)); }
+    [[nodiscard]] Vocabulary wordsAt(EventId event) { return words.staged(director.stagingAt(event)); }
 
     /// The nodes, the board and the gauges; then the timeline, if it is shown. Events must not
     /// decrease.
@@ -35,13 +35,13 @@ public:
     {
         const auto state = recording.states->at(event);
         TopologyOptions options{.width = screen.width, .now = state.now, .scale = 0};
-        options.words = wordsAt(event);
+        options.vocabulary = wordsAt(event);
         options.gauges = director.gaugesAt(state, state.now);
         if (text != nullptr) {
             options.highlight = {text->focus.nodes, text->focus.links, text->focus.messages};
             options.covered = text->covered;
         }
-        const auto& staging = stagingOf(options.words);
+        const auto& staging = stagingOf(options.vocabulary);
         const double whole = screen.stage + screen.timeline + 50;
         options.height = !staging.timelinePicture          ? whole
             : staging.nodesPicture || staging.boardPicture ? screen.stage
@@ -53,7 +53,7 @@ public:
             pictures.push_back(recentSteps(
                 m_index,
                 {screen.width, staging.isAlone() ? whole - 50 : screen.timeline, event, state.now,
-                 options.highlight, options.words,
+                 options.highlight, options.vocabulary,
                  staging.shows("order") ? session::linearizabilityOf(recording.trace, event).linearization
                                         : nullptr},
                 SvgMeasure()));
@@ -64,7 +64,7 @@ public:
     session::Recording recording;
     scenario::parser::Narration narration;
     std::vector<lessons::ScheduledText> texts;
-    Words words;
+    Vocabulary words;
     scenario::parser::StageDirector director;
 
 private:

@@ -36,7 +36,7 @@ public:
     }
 
     Screen screen = laptop;
-    Words words{};
+    Vocabulary words{};
 
     [[nodiscard]] std::size_t size() const { return m_texts.size(); }
     [[nodiscard]] const lessons::ScheduledText& text(std::size_t stop) const { return m_texts.at(stop); }
@@ -73,7 +73,7 @@ public:
         options.highlight = {focus.nodes, focus.links, focus.messages};
         options.covered = text(stop).covered;
         options.scale = 0;
-        options.words = words;
+        options.vocabulary = words;
         return options;
     }
 

@@ -209,7 +209,7 @@ TEST(TaskParts, ASolutionIsListedAsAReaderWouldDoIt)
         "#   solution: request put x 1; until replied; until n2.store.x == 1; crash n1; heal;\n"
         "#     until n2.role == leader; expect n1.crashed\n");
     const lessons::AttemptState attemptState{.task = 0};
-    render::Staging staging{.nodeWords = {{"n1", "server 1"}}};
+    render::Staging staging{.nodeRenames = {{"n1", "server 1"}}};
     const lessons::AttemptFormatter formatter{
         lesson.offers,
         attemptState,

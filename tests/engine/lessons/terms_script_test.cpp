@@ -31,12 +31,12 @@ const Terms paperTerms{
 /// Roles whose names everybody knows.
 const std::set<std::string> plainRoles{"client", "down", "node", "server", "service", "up"};
 
-Terms termsOf(const trace::About& about, const Words& words)
+Terms termsOf(const trace::About& about, const Vocabulary& vocabulary)
 {
     auto terms = paperTerms;
     const auto add = [&](const std::string& name) {
         if (!name.empty() && !plainRoles.contains(name)) {
-            terms.emplace(spoken(name), words.named(name));
+            terms.emplace(spoken(name), vocabulary.named(name));
         }
     };
     for (const auto& member : about.members) {

@@ -31,11 +31,11 @@ struct RuledRun : FreeRun
 
     [[nodiscard]] AccountSource source() const
     {
-        return {*trace, recording.states.get(), EventId(trace->size()), options.words,
+        return {*trace, recording.states.get(), EventId(trace->size()), options.vocabulary,
                 [this](EventId step) {
                     analysis::requests::Analysis known(*trace);
                     return explain::episodes::rootCauseOfStep(known, step, EventId(trace->size()),
-                                                           options.words);
+                                                           options.vocabulary);
                 }};
     }
 
@@ -44,7 +44,7 @@ struct RuledRun : FreeRun
         state = at ? recording.states->at(at) : state;
         view.last = EventId(trace->size());
         return render::board(trace->about(), state, trace.get(), options, SvgMeasure(),
-                             tabsOf(trace->about(), options.words).size() - 1, &view)
+                             tabsOf(trace->about(), options.vocabulary).size() - 1, &view)
             .drawing;
     }
 
@@ -282,8 +282,8 @@ protected:
 
     void speakChinese()
     {
-        run.options.words =
-            Words::in(std::make_shared<const language::Phrases>(session::chinese(GetParam())));
+        run.options.vocabulary =
+            Vocabulary::in(std::make_shared<const language::Phrases>(session::chinese(GetParam())));
     }
 
     RuledRun run{scenarioOf(GetParam())};
@@ -304,7 +304,7 @@ TEST_P(AlgorithmOf, ShowsTheRuleOfEachStepReadably)
             EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty()) << name;
             const auto rules = rulesOfStep(*run.trace, run.use(name));
             ASSERT_FALSE(rules.empty()) << name;
-            EXPECT_GT(run.control(run.options.words.translate(mainRuleOf(rules)->row->text)).rect.width,
+            EXPECT_GT(run.control(run.options.vocabulary.translate(mainRuleOf(rules)->row->text)).rect.width,
                       0)
                 << name;
         }
@@ -324,7 +324,7 @@ TEST_P(AlgorithmOf, HasItsCoreOnOnePage)
             for (const auto& [group, rule] : rows) {
                 if (!group->isFolded && (rule == nullptr || isEnlarged)) {
                     const auto text =
-                        run.options.words.translate(rule != nullptr ? rule->text : group->title);
+                        run.options.vocabulary.translate(rule != nullptr ? rule->text : group->title);
                     EXPECT_GT(run.control(text).rect.width, 0) << text;
                 }
             }

@@ -25,7 +25,7 @@ TEST(CardWords, ShowTheConcurrentValuesOfAFewKeys)
 {
     QuorumReplica replica;
     replica.versions["x"] = {kv::Put{"x", "1"}, kv::Put{"x", "2"}};
-    EXPECT_EQ(stateInWords(describe::toValue(replica), describe::plainNames(), {}, {}), "x=1|2");
+    EXPECT_EQ(stateSummary(describe::toValue(replica), describe::plainNames(), {}, {}), "x=1|2");
 }
 
 } // namespace

@@ -46,7 +46,7 @@ protected:
                 trace::eventAt(*run.trace, Instant(std::chrono::milliseconds(milliseconds))));
             run.options.now = run.state.now;
             for (const bool inChinese : {false, true}) {
-                run.options.words = Words::in(inChinese ? chinese : nullptr);
+                run.options.vocabulary = Vocabulary::in(inChinese ? chinese : nullptr);
                 const auto where = fmt::format("{}-{}-{}-{}", GetParam().name, part,
                                                inChinese ? "zh" : "en", milliseconds);
                 const Drawing drawing = draw();
@@ -90,7 +90,7 @@ TEST_P(FreePictures, HaveAReadableOverview)
     expectReadable("overview", [&] {
         return run.whole({.gaps = {{Instant(2s), Instant(2300ms), "300 ms"},
                                    {Instant(2400ms), Instant(2500ms), "100 ms"}},
-                          .words = run.options.words});
+                          .vocabulary = run.options.vocabulary});
     });
 }
 
@@ -106,7 +106,7 @@ TEST_P(FreePictures, HaveReadableMessages)
             Scale scale{.width = 900, .height = 270};
             TimelineOptions options{.selected = run.state.event,
                                     .cursor = run.state.now,
-                                    .words = run.options.words,
+                                    .vocabulary = run.options.vocabulary,
                                     .steps = steps,
                                     .readableLanes = readableLanes(scale.height)};
             options.groups = equalMembers(roles, run.state.now - 200ms, run.state.now, {}, 9);

@@ -132,7 +132,7 @@ TEST_F(Guesses, AnInferredArrowIsDottedAndThePictureSaysWhy)
         EXPECT_EQ(dashOf(drawing, inferred), Dash::Dotted);
         EXPECT_THAT(wordsOf(drawing), HasSubstr("dotted: inferred, not logged"));
     }
-    EXPECT_THAT(legendTexts(), Contains(LegendWords().inferred));
+    EXPECT_THAT(legendTexts(), Contains(LegendTexts().inferred));
     EXPECT_EQ(linesWith("mermaid", "n1-->>n3"), 1);
     EXPECT_EQ(linesWith("mermaid", "n1->>n2"), 1);
     EXPECT_EQ(linesWith("json", R"("inferred":true)"), 2);
@@ -192,7 +192,7 @@ TEST_F(GuessedCauses, OnlyAnAnswerOfAProgramNamesItsCause)
         EXPECT_EQ(dashOf(drawing, other), Dash::Solid) << "the message itself is a fact";
         EXPECT_THAT(wordsOf(drawing), HasSubstr("cause is a guess"));
     }
-    EXPECT_THAT(legendTexts(), Contains(LegendWords().guessed));
+    EXPECT_THAT(legendTexts(), Contains(LegendTexts().guessed));
     EXPECT_EQ(linesWith("json", "causeIsGuess"), 1);
     EXPECT_EQ(linesWith("chrome", "causeIsGuess"), 1);
 }
@@ -211,7 +211,7 @@ TEST_F(GuessedCauses, ASimulationKnowsItsCauses)
 {
     play("simulated");
     EXPECT_FALSE(hasDiamond(drawn(false), other));
-    EXPECT_THAT(legendTexts(), Not(Contains(LegendWords().guessed)));
+    EXPECT_THAT(legendTexts(), Not(Contains(LegendTexts().guessed)));
     EXPECT_EQ(linesWith("json", "causeIsGuess") + linesWith("csv", "causeIsGuess"), 0);
 }
 

@@ -25,7 +25,7 @@ TEST(Legend, ExplainsWhatThisProtocolShowsInItsOwnTerms)
 {
     auto about = sample::about(5);
     about.card.timers = {"election"};
-    const LegendWords words;
+    const LegendTexts words;
     const auto texts = textsOf(legend(about, words, FixedMeasure()));
     const auto has = [&](const std::string& text) { return std::ranges::count(texts, text) == 1; };
     EXPECT_TRUE(has("A thick border: candidate, leader"));

@@ -37,7 +37,7 @@ struct ProposedRun : FreeRun
 
     [[nodiscard]] Drawing narration() const
     {
-        OverviewOptions expected{.words = options.words};
+        OverviewOptions expected{.vocabulary = options.vocabulary};
         showInOverview(story, trace->about(), expected);
         return whole(expected);
     }
@@ -55,7 +55,7 @@ struct ProposedRun : FreeRun
         const auto chinese =
             std::make_shared<const language::Phrases>(session::chinese(trace->about().card.id));
         for (const bool inChinese : {true, false}) {
-            options.words = Words::in(inChinese ? chinese : nullptr);
+            options.vocabulary = Vocabulary::in(inChinese ? chinese : nullptr);
             for (const auto& drawing : {nodes(), board(), narration()}) {
                 EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), IsEmpty()) << toText(state.now);
                 for (const auto& each : allTexts(drawing)) {

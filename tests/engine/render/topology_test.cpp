@@ -197,7 +197,7 @@ TEST(Topology, CardSpeaksTheLanguageOfItsWords)
     auto options = sized(1000, 420);
     auto phrases = std::make_shared<language::Phrases>();
     ASSERT_TRUE(phrases->add("candidate\n= 候选者\nslow {}\n= 变慢 {}\nlatency {}\n= 延迟 {}\n"));
-    options.words.phrases = phrases;
+    options.vocabulary.phrases = phrases;
     auto state = sample::cluster();
     state.nodes[1].disk = "slow 90ms";
     for (auto& link : state.links) {

@@ -31,7 +31,7 @@ protected:
     [[nodiscard]] std::vector<std::string> wordsFor(const std::string& name) const
     {
         std::vector<std::string> all;
-        std::ranges::transform(offersTo(name), std::back_inserter(all), &render::NodeOffer::words);
+        std::ranges::transform(offersTo(name), std::back_inserter(all), &render::NodeOffer::label);
         return all;
     }
 
@@ -39,7 +39,7 @@ protected:
     void take(const std::string& name, const std::string& words)
     {
         const auto all = offersTo(name);
-        const auto offer = std::ranges::find(all, words, &render::NodeOffer::words);
+        const auto offer = std::ranges::find(all, words, &render::NodeOffer::label);
         ASSERT_NE(offer, all.end()) << name << " does not offer " << words;
         go(offer->line);
         EventId reply(m_run.trace->size());

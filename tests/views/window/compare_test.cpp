@@ -371,20 +371,20 @@ TEST_F(WhatIfWindow, KeepsTheWhatIfAsABranchThatCanBeCompared)
 
 TEST(MeasureWordsTest, SayDifferences)
 {
-    using panels::charts::MeasureWords;
+    using panels::charts::MetricFormatter;
     const auto compared = [](Unit unit, std::optional<double> a, std::optional<double> b) {
         return ComparedRow{{Measure::P99, {}, unit, Better::Less, a}, b};
     };
-    EXPECT_EQ(MeasureWords::difference(compared(Unit::Time, 42e6, 2e6)), QStringLiteral("÷ 21"));
-    EXPECT_EQ(MeasureWords::difference(compared(Unit::Count, 10, 3)), QStringLiteral("−7"));
-    EXPECT_EQ(MeasureWords::difference(compared(Unit::Count, 3, 3)), QStringLiteral("="));
-    EXPECT_EQ(MeasureWords::difference(compared(Unit::Count, {}, 3)), QString());
-    EXPECT_EQ(MeasureWords::value(Unit::Share, 0.062), QStringLiteral("6.2 %"));
-    EXPECT_EQ(MeasureWords::improvementSign(compared(Unit::Time, 2, 1)), 1);
-    EXPECT_EQ(MeasureWords::improvementSign(compared(Unit::Time, 1, 2)), -1);
+    EXPECT_EQ(MetricFormatter::difference(compared(Unit::Time, 42e6, 2e6)), QStringLiteral("÷ 21"));
+    EXPECT_EQ(MetricFormatter::difference(compared(Unit::Count, 10, 3)), QStringLiteral("−7"));
+    EXPECT_EQ(MetricFormatter::difference(compared(Unit::Count, 3, 3)), QStringLiteral("="));
+    EXPECT_EQ(MetricFormatter::difference(compared(Unit::Count, {}, 3)), QString());
+    EXPECT_EQ(MetricFormatter::value(Unit::Share, 0.062), QStringLiteral("6.2 %"));
+    EXPECT_EQ(MetricFormatter::improvementSign(compared(Unit::Time, 2, 1)), 1);
+    EXPECT_EQ(MetricFormatter::improvementSign(compared(Unit::Time, 1, 2)), -1);
     for (int i = 0; i <= static_cast<int>(Measure::Lazy); ++i) {
         if (static_cast<Measure>(i) != Measure::MessagesOfKind) {
-            EXPECT_FALSE(MeasureWords::name({static_cast<Measure>(i)}).isEmpty()) << i;
+            EXPECT_FALSE(MetricFormatter::name({static_cast<Measure>(i)}).isEmpty()) << i;
         }
     }
 }

@@ -25,7 +25,7 @@ void EpisodeWorker::ask(std::optional<Topic> topic)
     if (topic && m_asked.branch.trace) {
         m_asked.question =
             std::make_shared<Question>(Question{std::move(*topic), m_asked.branch.events});
-        EventFormatter::translate(m_asked.question->words, m_asked.branch.trace->about().card.id);
+        EventFormatter::translate(m_asked.question->vocabulary, m_asked.branch.trace->about().card.id);
         m_worker.order(m_asked);
     }
 }
@@ -48,12 +48,12 @@ void EpisodeWorker::tell(Question& question, const trace::Trace& trace, Instant 
             known ? explain::episodes::RequestPick{known->request.begin} : *pick);
         if (reported.request) {
             reported.figure = std::make_shared<explain::episodes::Figure>(
-                explain::episodes::figureOf(*reported.request, trace, question.words));
+                explain::episodes::figureOf(*reported.request, trace, question.vocabulary));
         }
     } else {
         reported.figure = std::make_shared<explain::episodes::Figure>(
             explain::episodes::figureOf(std::get<explain::episodes::Episode>(question.topic),
-                                        m_reader.finder(), trace, now, question.words));
+                                        m_reader.finder(), trace, now, question.vocabulary));
     }
     const std::scoped_lock lock(m_mutex);
     question.answer = std::move(reported);

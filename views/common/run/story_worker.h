@@ -49,7 +49,7 @@ private:
     {
         Topic topic;
         std::uint64_t events = 0; ///< that must be read first
-        render::Words words{};
+        render::Vocabulary vocabulary{};
         std::optional<Answer> answer{}; ///< guarded by m_mutex
     };
     struct Order

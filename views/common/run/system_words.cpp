@@ -8,14 +8,14 @@
 
 namespace lightcone::common::run {
 
-QString SystemWords::cut(bool loses)
+QString SystemFormatter::cut(bool loses)
 {
     return loses ? tr("A cut link drops messages: they never arrive.")
                  : tr("A cut link buffers data and delivers it after healing, unless a node has "
                       "closed the connection.");
 }
 
-QString SystemWords::cut(const trace::About& about)
+QString SystemFormatter::cut(const trace::About& about)
 {
     if (!trace::capabilitiesOf(about).proxiesLinks || !modules::load<real::systems::Module>()) {
         return {};
@@ -27,7 +27,7 @@ QString SystemWords::cut(const trace::About& about)
     return offer != offers.end() ? cut(offer->cutsLose) : QString();
 }
 
-std::optional<Duration> SystemWords::ageOf(const trace::NodeState& node)
+std::optional<Duration> SystemFormatter::ageOf(const trace::NodeState& node)
 {
     const auto* age = node.state.exists() ? node.state.find("age") : nullptr;
     return age != nullptr && age->kind() == describe::ShapeKind::Duration

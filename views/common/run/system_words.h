@@ -11,9 +11,9 @@
 namespace lightcone::common::run {
 
 /// What the window says about a real system, such as etcd, beyond its nodes and events.
-class SystemWords
+class SystemFormatter
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::SystemWords)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::SystemFormatter)
 
 public:
     /// What a cut does, in one sentence.

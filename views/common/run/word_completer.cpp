@@ -13,7 +13,7 @@ WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, analysis::que
     : QCompleter(&field)
     , m_field(field)
 {
-    setModel(&m_words);
+    setModel(&m_completions);
     setWidget(&field);
     setCaseSensitivity(Qt::CaseInsensitive);
     const auto learn = [this, &run, scope] {
@@ -27,7 +27,7 @@ WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, analysis::que
         // People type small letters: "lea" means leader before LeadershipTransferred.
         std::stable_partition(words.begin(), words.end(),
                               [](const QString& word) { return !word[0].isUpper(); });
-        m_words.setStringList(words);
+        m_completions.setStringList(words);
     };
     learn();
     connect(&run, &RunView::opened, this, learn);
@@ -70,7 +70,7 @@ void WordCompleter::offer()
         setCompletionPrefix(word.section(u'.', -1)); // a field of a node: n3.term
     }
     if (completionPrefix().isEmpty() || completionCount() == 0
-        || m_words.stringList().contains(completionPrefix())) {
+        || m_completions.stringList().contains(completionPrefix())) {
         popup()->hide();
     } else {
         complete();

@@ -25,7 +25,7 @@ private:
     void insert(const QString& word);
 
     QLineEdit& m_field;
-    QStringListModel m_words;
+    QStringListModel m_completions;
 };
 
 } // namespace lightcone::common::run

@@ -124,9 +124,9 @@ QString EventFormatter::narration(const trace::About& about, const std::string& 
     return reported;
 }
 
-void EventFormatter::translate(render::Words& words, const std::string& protocol)
+void EventFormatter::translate(render::Vocabulary& vocabulary, const std::string& protocol)
 {
-    words = render::Words::in(Glossary::of(protocol));
+    vocabulary = render::Vocabulary::in(Glossary::of(protocol));
 }
 
 QString EventFormatter::life(const trace::Trace& trace, const trace::NodeState& node, EventId now)
@@ -134,12 +134,12 @@ QString EventFormatter::life(const trace::Trace& trace, const trace::NodeState& 
     if (node.life == trace::Life::Up || node.life == trace::Life::Paused) {
         return life(node.life);
     }
-    render::Words words;
-    translate(words);
+    render::Vocabulary vocabulary;
+    translate(vocabulary);
     return QString::fromStdString(
         node.life == trace::Life::NotStarted
-            ? unstartedWords(trace.about(), &trace, node.id, now, words)
-            : absenceWords(trace.about(), &trace, node.id, now, words).state);
+            ? unstartedLabel(trace.about(), &trace, node.id, now, vocabulary)
+            : downNodeLabels(trace.about(), &trace, node.id, now, vocabulary).state);
 }
 
 QString EventFormatter::life(trace::Life life)
@@ -203,24 +203,24 @@ QString EventFormatter::content(const trace::About& about, const trace::Event& e
     if (auto condition = render::conditionOf(event); !condition.empty()) {
         return q(condition);
     }
-    render::Words words;
-    words.refused = tr("refused: {}").toStdString();
-    words.phrases = Glossary::of(about.card.id);
-    return q(words.content(*event.payload, about.names()));
+    render::Vocabulary vocabulary;
+    vocabulary.refused = tr("refused: {}").toStdString();
+    vocabulary.phrases = Glossary::of(about.card.id);
+    return q(vocabulary.content(*event.payload, about.names()));
 }
 
-QString EventFormatter::words(const trace::Trace& trace, EventId id)
+QString EventFormatter::messageLabel(const trace::Trace& trace, EventId id)
 {
-    render::Words words;
-    translate(words, trace.about().card.id);
+    render::Vocabulary vocabulary;
+    translate(vocabulary, trace.about().card.id);
     const auto kind = trace[id].kind;
     QStringList parts;
     if (isMessage(kind)) {
-        parts << q(render::labelOf(trace, id, words).text);
+        parts << q(render::labelOf(trace, id, vocabulary).text);
     }
     // The label of a refusal has its reason already.
     if (const auto reason = kind == Kind::Send ? std::nullopt : render::reasonOf(trace, id)) {
-        parts << q(render::textOf(*reason, words));
+        parts << q(render::textOf(*reason, vocabulary));
     }
     return parts.join(QStringLiteral(" · "));
 }
@@ -230,26 +230,26 @@ QString EventFormatter::sentence(const trace::Trace& trace, EventId id, bool pla
     if (!plain) {
         return sentenceIn(nullptr, trace, id);
     }
-    render::Words words;
-    translate(words, trace.about().card.id);
-    return sentenceIn(&words, trace, id);
+    render::Vocabulary vocabulary;
+    translate(vocabulary, trace.about().card.id);
+    return sentenceIn(&vocabulary, trace, id);
 }
 
-QString EventFormatter::sentenceIn(const render::Words* words, const trace::Trace& trace, EventId id)
+QString EventFormatter::sentenceIn(const render::Vocabulary* vocabulary, const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
-    const auto renamed = words != nullptr && words->staging
-        ? render::withShownNames(trace.about(), *words)
+    const auto renamed = vocabulary != nullptr && vocabulary->staging
+        ? render::withShownNames(trace.about(), *vocabulary)
         : std::nullopt;
     const auto& about = renamed ? *renamed : trace.about();
     const auto node = name(about, event.node);
     const auto peer = name(about, event.peer);
     auto what = content(about, event);
-    if (words != nullptr && event.payload && isMessage(event.kind)) {
-        const auto label = render::labelOf(trace, id, *words).text;
+    if (vocabulary != nullptr && event.payload && isMessage(event.kind)) {
+        const auto label = render::labelOf(trace, id, *vocabulary).text;
         what = label.empty() ? tr("a message") : QStringLiteral("“%1”").arg(q(label));
-    } else if (words != nullptr && words->staging && event.kind == Kind::Note) {
-        what = q(words->translate(textOf(event)));
+    } else if (vocabulary != nullptr && vocabulary->staging && event.kind == Kind::Note) {
+        what = q(vocabulary->translate(textOf(event)));
     }
     switch (event.kind) {
     case Kind::Start:

@@ -21,7 +21,7 @@ class EventFormatter
 
 public:
     /// Translates the words of pictures, and what that protocol says in them.
-    static void translate(render::Words& words, const std::string& protocol = {});
+    static void translate(render::Vocabulary& vocabulary, const std::string& protocol = {});
 
     /// A text or a name of the protocol: a note, an invariant, a reason, a role, a timer.
     static QString protocolText(const trace::About& about, const std::string& text);
@@ -43,14 +43,14 @@ public:
 
     /// What pictures write on a message, with the reason if its receiver refused or ignored it:
     /// "asks for votes · refused: its log is longer". For another step only such a reason.
-    static QString words(const trace::Trace& trace, EventId id);
+    static QString messageLabel(const trace::Trace& trace, EventId id);
 
     /// A complete sentence: "n4 becomes leader of term 3", "n1 → n3: AppendEntries".
     /// `plain`: a message has the words of the pictures in place of its type and fields.
     static QString sentence(const trace::Trace& trace, EventId id, bool plain = false);
 
     /// The plain sentence in the words of a picture, with a lesson's names. nullptr: not plain.
-    static QString sentenceIn(const render::Words* words, const trace::Trace& trace, EventId id);
+    static QString sentenceIn(const render::Vocabulary* vocabulary, const trace::Trace& trace, EventId id);
 
     /// The reason of a step, a crash or a pause: "Vote{term 3, granted} from n5", "the election
     /// timer ran out".

@@ -76,7 +76,7 @@ void Nodes::refresh()
     std::map<NodeId, Duration> ages;
     for (std::size_t i = 0; m_run.state() && i < m_run.state()->nodes.size(); ++i) {
         const auto& node = m_run.state()->nodes[i];
-        if (const auto age = common::run::SystemWords::ageOf(node)) {
+        if (const auto age = common::run::SystemFormatter::ageOf(node)) {
             ages[node.id] = *age;
         }
     }
@@ -102,7 +102,7 @@ QStringList Nodes::notes() const
     }
     const auto& about = trace->about();
     if (trace::capabilitiesOf(about).proxiesLinks) {
-        QStringList lines{common::run::SystemWords::cut(about)};
+        QStringList lines{common::run::SystemFormatter::cut(about)};
         for (const auto& remark : m_run.snapshot().remarks) { // it counts the other bytes
             lines << common::run::EventFormatter::protocolText(about, remark.text);
         }

@@ -105,7 +105,7 @@ void SystemForm::check()
     m_plan = plan ? std::optional(*plan) : std::nullopt;
     if (plan) {
         m_note = tr("This starts %1.").arg(joinedNames(plan->files, QStringLiteral(", "))) + u'\n'
-            + common::run::SystemWords::cut(m_offer.cutsLose);
+            + common::run::SystemFormatter::cut(m_offer.cutsLose);
     } else if (!m_offer.missing.empty()) {
         m_note = tr("%1 is not installed. On Debian or Ubuntu: sudo apt install %2")
                      .arg(common::run::Glossary::text(card.id, card.title),

@@ -22,12 +22,12 @@ struct KeptRun
         , now(run.now())
         , scenario(scenarioOf(run))
     {
-        common::run::EventFormatter::translate(words, trace->about().card.id);
+        common::run::EventFormatter::translate(vocabulary, trace->about().card.id);
     }
 
     [[nodiscard]] explain::episodes::Figures read(const Progress& progress) const
     {
-        return {trace, states, last, now, words, progress};
+        return {trace, states, last, now, vocabulary, progress};
     }
 
     trace::TracePtr trace;
@@ -36,7 +36,7 @@ struct KeptRun
     Instant now;
     std::string scenario;
     std::string version = QCoreApplication::applicationVersion().toStdString();
-    render::Words words;
+    render::Vocabulary vocabulary;
 };
 
 using FindFigures = std::function<Result<FigureList>(const KeptRun&, const Progress&)>;
@@ -54,7 +54,7 @@ Job figureJob(const common::theme::Theme& theme, const KeptRun& run, const Forma
             return figures.error();
         }
         const auto imprint =
-            explain::episodes::imprintOf(run.trace->about(), run.scenario, run.version, run.words);
+            explain::episodes::imprintOf(run.trace->about(), run.scenario, run.version, run.vocabulary);
         if (format.ending != Offers::mermaid().ending) {
             return Product{{explain::episodes::drawFigures(*figures, imprint, *measure)}};
         }

@@ -120,7 +120,7 @@ Offer Offers::view(const View& shown) const
         }
         auto options = *shown.timeline;
         if (its.lock() != m_run.trace()) {
-            options.timelineOptions = {.words = options.timelineOptions.words};
+            options.timelineOptions = {.vocabulary = options.timelineOptions.vocabulary};
             options.folds.clear();
         }
         options.first = choice.first;

@@ -58,7 +58,7 @@ PartitionDialog::PartitionDialog(const trace::About& about, NodeId selected, QWi
     auto* layout = new QVBoxLayout(this);
     layout->setSpacing(Space::small);
     layout->addWidget(new QLabel(tr("Nodes in different groups cannot reach each other."), this));
-    if (const auto cut = common::run::SystemWords::cut(about); !cut.isEmpty()) {
+    if (const auto cut = common::run::SystemFormatter::cut(about); !cut.isEmpty()) {
         auto* label = new QLabel(cut, this);
         label->setWordWrap(true);
         layout->addWidget(label);

@@ -58,7 +58,7 @@ std::size_t bytesInSample(const real::logs::Sample& sample, int letters)
     return static_cast<std::size_t>(q(sample.text).left(letters).toUtf8().size());
 }
 
-QString meaningInWords(const real::logs::Module& module, std::string_view name)
+QString meaningLabel(const real::logs::Module& module, std::string_view name)
 {
     const auto all = module.meanings();
     const auto known = std::ranges::find(all, name, &real::logs::Meaning::name);
@@ -234,7 +234,7 @@ void MappingDialog::fillMeanings()
     for (const auto& meaning : m_module.meanings()) {
         const std::string name(meaning.name);
         (usual.contains(q(name)) ? m_meanings : rest)
-            ->addAction(tr("This is %1").arg(meaningInWords(m_module, name)), this,
+            ->addAction(tr("This is %1").arg(meaningLabel(m_module, name)), this,
                         [this, name] { mark(name); })
             ->setObjectName(q(name));
     }
@@ -371,7 +371,7 @@ void MappingDialog::showSamples()
             part(word.begin, word.end).setBackground(colour);
             const auto entry = QStringLiteral("<span style=\"background:%1\">&nbsp;%2&nbsp;</span>")
                                    .arg(colour.name(QColor::HexArgb),
-                                        meaningInWords(m_module, word.meaning).toHtmlEscaped());
+                                        meaningLabel(m_module, word.meaning).toHtmlEscaped());
             if (!key.contains(entry)) {
                 key << entry;
             }

@@ -216,8 +216,8 @@ void CompareCharts::showDifferences()
     std::vector<DifferencesModel::Row> others;
     if (const auto event = runs.firstDifference) {
         others.push_back({tr("first different event"),
-                          CompareWords::event(m_compared->run(0).trace(), *event),
-                          CompareWords::event(m_compared->run(1).trace(), *event),
+                          CompareFormatter::event(m_compared->run(0).trace(), *event),
+                          CompareFormatter::event(m_compared->run(1).trace(), *event),
                           QStringLiteral("#") + EventFormatter::count(event->value)});
     }
     addNodes(others);

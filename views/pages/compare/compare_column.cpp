@@ -60,7 +60,7 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
     setProperty("kind", "column");
     setFixedWidth(compareColumnWidth);
     for (std::size_t i = 0; i < 2; ++i) {
-        EventFormatter::translate(m_words.at(i), m_compared->run(i).trace().about().card.id);
+        EventFormatter::translate(m_vocabularies.at(i), m_compared->run(i).trace().about().card.id);
     }
     auto* page = new QWidget(this);
     auto* texts = new QVBoxLayout(page);
@@ -73,8 +73,8 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
             texts->addWidget(label);
         }
     };
-    const auto cluster = CompareWords::cluster(m_compared->run(0).recording);
-    if (cluster == CompareWords::cluster(m_compared->run(1).recording)) {
+    const auto cluster = CompareFormatter::cluster(m_compared->run(0).recording);
+    if (cluster == CompareFormatter::cluster(m_compared->run(1).recording)) {
         add(cluster, "muted", "cluster");
     }
     add(m_compared->heading, "lessonTitle", "heading");
@@ -83,7 +83,7 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
     texts->addStretch(1);
     m_list->setContentsMargins(0, 0, 0, 0);
     m_list->setSpacing(Space::small);
-    if (const auto violation = CompareWords::violationText(*m_compared, 1);
+    if (const auto violation = CompareFormatter::violationText(*m_compared, 1);
         !violation.isEmpty() && !m_compared->lesson.isEmpty()) {
         auto* verdict = columnLabel(violation, "lessonWrong", m_results);
         verdict->setObjectName("verdict");
@@ -115,7 +115,7 @@ QString CompareColumn::timeText(Duration time, std::size_t side) const
         return tr("0 s");
     }
     return q(explain::episodes::durationText(time, m_compared->run(side).trace().about(),
-                                             m_words.at(side)));
+                                             m_vocabularies.at(side)));
 }
 
 QString CompareColumn::instantText(Instant at, std::size_t side) const
@@ -135,7 +135,7 @@ void CompareColumn::addSection(const QString& title)
 void CompareColumn::addFigures()
 {
     using analysis::metrics::Better;
-    using panels::charts::MeasureWords;
+    using panels::charts::MetricFormatter;
     const auto& aligned = m_compared->runs.aligned;
     const auto& [left, right] = m_compared->runs.sides;
     const auto span = timeText(aligned.to - aligned.from, 0);
@@ -171,8 +171,8 @@ void CompareColumn::addFigures()
     for (const auto& [own, other] : analysis::metrics::compareTotals(left.totals, right.totals)) {
         if (own.measure >= analysis::metrics::Measure::Failed
             && own.measure <= analysis::metrics::Measure::Unknown && (own.value > 0 || other > 0)) {
-            count(own.of.empty() ? panels::charts::MeasureWords::name(own)
-                                 : q(m_words.at(own.value > 0 ? 0 : 1).translate(own.of)),
+            count(own.of.empty() ? panels::charts::MetricFormatter::name(own)
+                                 : q(m_vocabularies.at(own.value > 0 ? 0 : 1).translate(own.of)),
                   static_cast<std::uint64_t>(own.value.value_or(0)),
                   static_cast<std::uint64_t>(other.value_or(0)), Better::Less);
         }
@@ -192,7 +192,7 @@ void CompareColumn::addFigures()
             static_cast<QLabel*>(grid->itemAtPosition(grid->rowCount() - 1, side + 1)->widget());
         setLinearizability(which, nullptr);
     }
-    if (const auto remarks = CompareWords::remarks(*m_compared); !remarks.isEmpty()) {
+    if (const auto remarks = CompareFormatter::remarks(*m_compared); !remarks.isEmpty()) {
         auto* label = columnLabel(remarks.join(QLatin1Char('\n')), "small", m_results);
         label->setObjectName("remarks");
         m_list->addWidget(label);
@@ -246,7 +246,7 @@ void CompareColumn::setLinearizability(std::size_t side, const session::Lineariz
                      : suspect > 0 ? tr("%1 suspect").arg(suspect)
                      : held > 0    ? tr("%n hold", nullptr, static_cast<int>(held))
                                    : tr("not checked"));
-    cell.setToolTip(plainTip(CompareWords::violationText(*m_compared, side)));
+    cell.setToolTip(plainTip(CompareFormatter::violationText(*m_compared, side)));
     lesson::setStyled(cell, "kind", broken > 0 ? QStringLiteral("bad") : QString());
 }
 
@@ -283,7 +283,7 @@ void CompareColumn::addEpisode(const explain::episodes::Episode& episode, std::s
                                const char* group, const explain::episodes::Episode* inOther)
 {
     const auto formatter = explain::episodes::formatEpisode(
-        episode, m_compared->run(side).trace().about(), m_words.at(side));
+        episode, m_compared->run(side).trace().about(), m_vocabularies.at(side));
     const auto time = instantText(episode.from, side);
     QStringList lines;
     if (inOther == nullptr) {
@@ -291,7 +291,7 @@ void CompareColumn::addEpisode(const explain::episodes::Episode& episode, std::s
     } else {
         const auto when = instantText(inOther->from, 1);
         const auto title =
-            explain::episodes::formatEpisode(*inOther, m_compared->run(1).trace().about(), m_words[1])
+            explain::episodes::formatEpisode(*inOther, m_compared->run(1).trace().about(), m_vocabularies[1])
                 .title;
         if (title != formatter.title) {
             lines << tr("In “%1” at %2: %3").arg(m_compared->names[1], when, q(title));
@@ -330,14 +330,14 @@ void CompareColumn::addDivergences()
         addSection(tr("WHERE THE RUNS DIVERGE"));
     }
     for (const auto& found : all) {
-        auto* link = new QPushButton(CompareWords::name(found.kind), m_results);
+        auto* link = new QPushButton(CompareFormatter::name(found.kind), m_results);
         link->setObjectName("divergence");
         link->setProperty("link", true);
         link->setFocusPolicy(Qt::TabFocus); // Space still plays after a click
         link->setCursor(Qt::PointingHandCursor);
-        link->setToolTip(m_compared->names[0] + ": " + CompareWords::side(*m_compared, found, 0)
+        link->setToolTip(m_compared->names[0] + ": " + CompareFormatter::side(*m_compared, found, 0)
                          + "\n" + m_compared->names[1] + ": "
-                         + CompareWords::side(*m_compared, found, 1));
+                         + CompareFormatter::side(*m_compared, found, 1));
         link->setToolTip(plainTip(link->toolTip()));
         connect(link, &QPushButton::clicked, this, [this, found] { emit divergenceChosen(found); });
         m_list->addWidget(link, 0, Qt::AlignLeft);

@@ -58,7 +58,7 @@ private:
 
     const common::theme::Theme& m_theme;
     std::shared_ptr<const Compared> m_compared;
-    std::array<render::Words, 2> m_words;
+    std::array<render::Vocabulary, 2> m_vocabularies;
     QWidget* m_results;
     QVBoxLayout* m_list; ///< of m_results
     QVBoxLayout* m_foot;

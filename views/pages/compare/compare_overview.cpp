@@ -24,13 +24,13 @@ CompareOverview::CompareOverview(const common::theme::Theme& theme, const Compar
 {
     const auto& aligned = compared.runs.aligned;
     const auto& about = compared.run(which).trace().about();
-    common::run::EventFormatter::translate(m_options.words, about.card.id);
+    common::run::EventFormatter::translate(m_options.vocabulary, about.card.id);
     m_options.peer = m_peer.get();
     m_options.now = compared.run(which).end;
     m_options.fork = aligned.fork ? std::optional(aligned.from) : std::nullopt;
     showInOverview(compared.runs.sides.at(which).episodeLog, about, m_options);
     const auto gutter = [&](std::size_t side) {
-        return render::overviewGutter(compared.run(side).trace().about(), m_options.words,
+        return render::overviewGutter(compared.run(side).trace().about(), m_options.vocabulary,
                                       m_measure);
     };
     m_widest = compared.run(gutter(1) > gutter(0) ? 1 : 0).recording.trace;
@@ -66,7 +66,7 @@ render::Scale CompareOverview::scale() const
 {
     const render::OverviewViewport room{m_span.from, m_span.to, static_cast<double>(width()),
                                     static_cast<double>(height())};
-    return render::overviewScale(m_widest->about(), room, m_options.words, m_measure);
+    return render::overviewScale(m_widest->about(), room, m_options.vocabulary, m_measure);
 }
 
 const render::Drawing& CompareOverview::drawing()

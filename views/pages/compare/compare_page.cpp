@@ -224,7 +224,7 @@ void ComparePage::goTo(const analysis::metrics::Divergence& found)
     QStringList sides;
     for (std::size_t i = 0; i < 2; ++i) {
         sides << tr("%1: %2").arg(m_compared->names.at(i),
-                                  CompareWords::side(*m_compared, found, i));
+                                  CompareFormatter::side(*m_compared, found, i));
     }
     m_status->setText(sides.join(QLatin1Char('\n')));
 }

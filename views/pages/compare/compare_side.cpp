@@ -11,8 +11,8 @@ namespace {
 /// The column names the cluster if both runs have the same.
 QString subtitleOfSide(const Compared& compared, std::size_t which)
 {
-    const auto own = CompareWords::cluster(compared.run(which).recording);
-    return own == CompareWords::cluster(compared.run(1 - which).recording) ? QString() : own;
+    const auto own = CompareFormatter::cluster(compared.run(which).recording);
+    return own == CompareFormatter::cluster(compared.run(1 - which).recording) ? QString() : own;
 }
 
 } // namespace

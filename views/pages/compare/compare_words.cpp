@@ -8,7 +8,7 @@ namespace lightcone::pages::compare {
 
 using common::run::EventFormatter;
 
-QString CompareWords::question(const scenario::parser::Act& omitted)
+QString CompareFormatter::question(const scenario::parser::Act& omitted)
 {
     if (const auto* act = std::get_if<scenario::parser::NodeAction>(&omitted)) {
         const auto node = q(toText(act->node));
@@ -33,7 +33,7 @@ QString CompareWords::question(const scenario::parser::Act& omitted)
         : tr("What if you had left out “%1”?").arg(q(toText(omitted)));
 }
 
-QString CompareWords::cluster(const session::Recording& recording)
+QString CompareFormatter::cluster(const session::Recording& recording)
 {
     const auto& about = recording.trace->about();
     QStringList parts{EventFormatter::protocolText(about, about.card.title),
@@ -46,7 +46,7 @@ QString CompareWords::cluster(const session::Recording& recording)
     return parts.join(QStringLiteral(" · "));
 }
 
-QStringList CompareWords::remarks(const Compared& compared)
+QStringList CompareFormatter::remarks(const Compared& compared)
 {
     const auto& aligned = compared.runs.aligned;
     QStringList remarks;
@@ -82,7 +82,7 @@ QStringList CompareWords::remarks(const Compared& compared)
     return remarks;
 }
 
-QString CompareWords::violationText(const Compared& compared, std::size_t side)
+QString CompareFormatter::violationText(const Compared& compared, std::size_t side)
 {
     const auto broken = compared.broken(side);
     if (broken.empty()) {
@@ -108,21 +108,21 @@ QString CompareWords::violationText(const Compared& compared, std::size_t side)
     return lines.join(QLatin1Char('\n'));
 }
 
-QString CompareWords::event(const trace::Trace& trace, EventId id)
+QString CompareFormatter::event(const trace::Trace& trace, EventId id)
 {
     return id.value > trace.size()
         ? tr("no further event")
         : EventFormatter::at(trace[id].at) + QLatin1Char(' ') + EventFormatter::sentence(trace, id);
 }
 
-QString CompareWords::name(analysis::metrics::Divergence::Kind kind)
+QString CompareFormatter::name(analysis::metrics::Divergence::Kind kind)
 {
     const std::array names{tr("First different leader"), tr("First different response"),
                            tr("First different outcome"), tr("First violation")};
     return names.at(static_cast<std::size_t>(kind));
 }
 
-QString CompareWords::side(const Compared& compared, const analysis::metrics::Divergence& found,
+QString CompareFormatter::side(const Compared& compared, const analysis::metrics::Divergence& found,
                            std::size_t side)
 {
     const auto id = found.events.at(side);
@@ -134,11 +134,11 @@ QString CompareWords::side(const Compared& compared, const analysis::metrics::Di
     if (found.role.empty()) {
         return event(trace, id);
     }
-    render::Words words;
-    EventFormatter::translate(words, trace.about().card.id);
+    render::Vocabulary vocabulary;
+    EventFormatter::translate(vocabulary, trace.about().card.id);
     return tr("%1 %2 becomes %3")
         .arg(EventFormatter::at(trace[id].at), q(trace.about().nameOf(trace[id].node)),
-             q(words.named(found.role)));
+             q(vocabulary.named(found.role)));
 }
 
 } // namespace lightcone::pages::compare

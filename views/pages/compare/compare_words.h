@@ -8,9 +8,9 @@
 namespace lightcone::pages::compare {
 
 /// The sentences of a comparison.
-class CompareWords
+class CompareFormatter
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::pages::compare::CompareWords)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::pages::compare::CompareFormatter)
 
 public:
     /// "What if you had not crashed n4?"

@@ -9,7 +9,7 @@
 namespace lightcone::pages::compare {
 
 using common::theme::Type;
-using panels::charts::MeasureWords;
+using panels::charts::MetricFormatter;
 using render::ColorRole;
 using render::Typeface;
 
@@ -39,10 +39,10 @@ void DifferencesModel::show(const std::vector<analysis::metrics::ComparedRow>& n
         if (row.left.value == row.right) {
             continue;
         }
-        m_rows.push_back({MeasureWords::name(row.left, protocol),
-                          MeasureWords::value(row.left.unit, row.left.value),
-                          MeasureWords::value(row.left.unit, row.right),
-                          MeasureWords::difference(row), MeasureWords::improvementSign(row)});
+        m_rows.push_back({MetricFormatter::name(row.left, protocol),
+                          MetricFormatter::value(row.left.unit, row.left.value),
+                          MetricFormatter::value(row.left.unit, row.right),
+                          MetricFormatter::difference(row), MetricFormatter::improvementSign(row)});
     }
     std::ranges::move(others, std::back_inserter(m_rows));
     endResetModel();

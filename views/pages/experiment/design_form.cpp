@@ -155,7 +155,7 @@ void DesignForm::addMeasure()
     fitToColumn(*m_measure, tr("Measure"));
     for (const auto& card : m_context.engine.measureCards()) {
         if (m_context.engine.checkMeasure(card, *m_cluster)) {
-            m_measure->addItem(q(m_context.say(card.words)), q(std::string(card.name)));
+            m_measure->addItem(q(m_context.say(card.label)), q(std::string(card.name)));
             m_measure->setItemData(m_measure->count() - 1,
                                    card.needs == search::experiment::MeasureCard::Needs::Query,
                                    takesQueryRole);
@@ -317,17 +317,17 @@ QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>
     QStringList parts;
     for (std::size_t i = 0; i < targets.size(); ++i) {
         const auto who = std::exchange(*targets[i], {{"\n"}});
-        if (const auto let = unused.extract(who.words.text)) {
+        if (const auto let = unused.extract(who.source.text)) {
             parts << link(
                 let.mapped(), 0,
                 std::get<scenario::parser::Let>(m_design.lines[let.mapped()].line.statement).node);
         } else {
-            parts << (who.words.text == newest && !m_cluster->about.names().find(newest)
+            parts << (who.source.text == newest && !m_cluster->about.names().find(newest)
                               && targetText(newest) == q(newest) && !who.query
                           ? tr("that node")
                           : link(line, i, who));
         }
-        newest = targets.size() == 1 ? who.words.text : "";
+        newest = targets.size() == 1 ? who.source.text : "";
     }
     QString text;
     for (const auto& piece :

@@ -80,7 +80,7 @@ bool RunOverview::simulate(const std::string& text)
 void RunOverview::tell(const explain::episodes::EpisodeLog& episodeLog)
 {
     const auto& words = m_context.say.protocol;
-    m_options = {.now = episodeLog.now, .words = words};
+    m_options = {.now = episodeLog.now, .vocabulary = words};
     explain::episodes::showInOverview(episodeLog, m_trace->about(), m_options);
     QStringList parts;
     const auto fork = timeOfReseed(*m_trace);
@@ -108,7 +108,7 @@ void RunOverview::paintEvent(QPaintEvent* /*event*/)
             static_cast<double>(width()),
             static_cast<double>(height())};
         const auto scale =
-            render::overviewScale(m_trace->about(), room, m_options.words, m_measure);
+            render::overviewScale(m_trace->about(), room, m_options.vocabulary, m_measure);
         QPainter painter(this);
         common::theme::Painter(m_context.theme)
             .paint(painter, render::overview(*m_index, scale, m_options, m_measure));

@@ -191,7 +191,7 @@ void Heading::refresh()
     const int now = textOf(m_player);
     m_left->setText(
         timeText(timeLeft(m_player.outline(), m_player.lines(),
-                          static_cast<std::size_t>(std::max(now, 0)), m_player.words().translate)));
+                          static_cast<std::size_t>(std::max(now, 0)), m_player.translations().translate)));
 }
 
 QString Heading::timeText(Duration left)

@@ -106,7 +106,7 @@ void LoadChart::refresh()
     }
     QStringList words;
     for (const auto& curve : m_curves) {
-        words << curve.words;
+        words << curve.label;
     }
     words << m_span;
     setAccessibleName(words.join(QStringLiteral(", ")));
@@ -134,7 +134,7 @@ void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place)
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));
     painter.setPen(m_theme.colour(ColorRole::Muted));
     const double words = painter.fontMetrics().height();
-    painter.drawText(place, Qt::AlignLeft | Qt::AlignTop, curve.words);
+    painter.drawText(place, Qt::AlignLeft | Qt::AlignTop, curve.label);
     const auto room = place.adjusted(1, words + 3, -1, -1);
     double maximum = 0;
     for (const double value : curve.values) {

@@ -32,7 +32,7 @@ private:
     /// One curve with the words above it.
     struct Curve
     {
-        QString words;
+        QString label;
         std::vector<double> values{};
         render::ColorRole color = render::ColorRole::Calm;
     };

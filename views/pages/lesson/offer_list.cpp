@@ -83,7 +83,7 @@ void OfferList::rebuild()
         group->hide();
         group->deleteLater();
     }
-    m_offers = offersOf(m_player.machine(), m_player.pictureWords());
+    m_offers = offersOf(m_player.machine(), m_player.pictureVocabulary());
     for (std::size_t i = 0; i < m_offers.size(); ++i) {
         auto* group = m_groups.emplace_back(new QWidget(this));
         group->hide();
@@ -108,7 +108,7 @@ void OfferList::rebuild()
 
 void OfferList::refresh()
 {
-    m_offers = offersOf(m_player.machine(), m_player.pictureWords());
+    m_offers = offersOf(m_player.machine(), m_player.pictureVocabulary());
     for (const auto& update : m_updates) {
         update();
     }

@@ -413,7 +413,7 @@ QString Panel::emphasised(const QString& text) const
     const auto colour = m_theme.colour(ColorRole::Cursor).name();
     for (const auto node : m_player.focus().nodes) {
         const auto name =
-            q(lessons::shownName(m_run.trace()->about(), node, m_player.pictureWords()))
+            q(lessons::shownName(m_run.trace()->about(), node, m_player.pictureVocabulary()))
                 .toHtmlEscaped();
         // "server 1" can begin a sentence, but the word "a" is not the node A.
         const auto capital = name.left(1).toUpper() + name.mid(1);

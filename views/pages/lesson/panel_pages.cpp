@@ -111,7 +111,7 @@ void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Pag
 /// The links that it adds lead to other parts of the window.
 Panel::Page Panel::page() const
 {
-    lessons::ColumnHost host{.words = m_player.pictureWords(),
+    lessons::ColumnHost host{.vocabulary = m_player.pictureVocabulary(),
                              .howToAct = m_run.isRecorded() ? "" : howToAct().toStdString(),
                              .plays = m_playing};
     for (const auto& text : m_lesson.learned) {

@@ -68,8 +68,8 @@ void Player::setTranslate(const Translate& translate)
             .toStdString();
     };
     m_offers = nullptr;
-    input(&Machine::setWords,
-          lessons::LessonWords{
+    input(&Machine::setTranslations,
+          lessons::LessonTranslations{
               [translate](const std::string& text) { return translate(text).toStdString(); },
               named(tr("explored")), named(tr("lesson")), named(tr("task %1")),
               named(tr("solution %1")), named(tr("%1: %2"))});
@@ -77,15 +77,15 @@ void Player::setTranslate(const Translate& translate)
 
 QString Player::translated(const std::string& text) const
 {
-    return q(words().translate(text));
+    return q(translations().translate(text));
 }
 
-render::Words Player::pictureWords() const
+render::Vocabulary Player::pictureVocabulary() const
 {
-    render::Words words;
-    common::run::EventFormatter::translate(words,
+    render::Vocabulary vocabulary;
+    common::run::EventFormatter::translate(vocabulary,
                                     m_run.trace() ? m_run.trace()->about().card.id : std::string());
-    return words.staged(m_run.staging());
+    return vocabulary.staged(m_run.staging());
 }
 
 void Player::follow(const std::string& requested)
@@ -105,9 +105,9 @@ void Player::takeOver(const Player& old)
          std::initializer_list<const QObject*>{&m_run, &m_sharedCursor, &old.m_timer}) {
         disconnect(sender, nullptr, &old, nullptr);
     }
-    auto own = words();
+    auto own = translations();
     static_cast<Machine&>(*this) = static_cast<const Machine&>(old);
-    setWords(std::move(own));
+    setTranslations(std::move(own));
     input(&Machine::jobsLost);
 }
 

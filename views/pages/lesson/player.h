@@ -42,7 +42,7 @@ public:
 
     [[nodiscard]] const Machine& machine() const { return *this; }
     /// Those of the pictures, with their stage.
-    [[nodiscard]] render::Words pictureWords() const;
+    [[nodiscard]] render::Vocabulary pictureVocabulary() const;
     /// Does what an entry of the column says.
     void follow(const std::string& requested);
 
@@ -89,7 +89,7 @@ public:
     using Machine::lessonBranch;
     using Machine::attempt;
     using Machine::typos;
-    using Machine::words;
+    using Machine::translations;
 
 signals:
     /// The stop, the text, the phase or the trial has changed.

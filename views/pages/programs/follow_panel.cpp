@@ -21,15 +21,15 @@ namespace {
 
 constexpr int stepRole = Qt::UserRole;
 
-QString inOurWords(const std::string& text)
+QString translatedText(const std::string& text)
 {
     return common::run::Glossary::text("program", text);
 }
 
 QString sentenceOf(const real::programs::ValueStep& step)
 {
-    return step.guess ? FollowPanel::tr("Inferred: %1").arg(inOurWords(step.text))
-                      : inOurWords(step.text);
+    return step.guess ? FollowPanel::tr("Inferred: %1").arg(translatedText(step.text))
+                      : translatedText(step.text);
 }
 
 } // namespace
@@ -56,7 +56,7 @@ void ValueTreeView::layOut()
     const auto room = parentWidget()->size();
     const real::programs::ValueTreeStyle look{
         static_cast<double>(room.width()), static_cast<double>(room.height()), m_chosen,
-        [](const std::string& text) { return inOurWords(text).toStdString(); }};
+        [](const std::string& text) { return translatedText(text).toStdString(); }};
     m_drawing = m_tree.steps.empty() ? render::Drawing{look.width, look.height, {}}
                                       : modules::loaded<real::programs::Module>().drawValueTree(
                                           m_tree, look, common::theme::FontMeasure(m_theme));
@@ -238,9 +238,9 @@ void FollowPanel::take(const Order& order, const Result<real::programs::ValueTre
         || !m_valueTree.take(order.trace, tree ? std::optional(*tree) : std::nullopt)) {
         return;
     }
-    m_headline->setText(tree ? inOurWords(tree->headline)
+    m_headline->setText(tree ? translatedText(tree->headline)
                               : common::run::errorMessage(tree.error(), "program"));
-    m_evidence->setText(tree ? inOurWords(tree->evidence) : QString());
+    m_evidence->setText(tree ? translatedText(tree->evidence) : QString());
     m_view->setTree(m_valueTree->value_or(real::programs::ValueTree{}), std::nullopt);
     listSteps();
     render::Highlight highlight;

@@ -404,7 +404,7 @@ void NewRunDialog::propose()
     if (const QSignalBlocker quietRate(m_rate); !m_hasOwnRate) {
         m_rate->setValue(static_cast<int>(proposal.rate));
     }
-    m_doings->setText(common::run::Glossary::text(protocol.id.toStdString(), proposal.words));
+    m_doings->setText(common::run::Glossary::text(protocol.id.toStdString(), proposal.description));
     m_doings->setEnabled(m_traffic->isChecked());
     const auto usual = scenario::parser::Plan().settings;
     for (const auto& [field, time] :

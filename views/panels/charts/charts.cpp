@@ -278,10 +278,10 @@ void Charts::fillMenu()
             gauges = true;
         }
         auto* action =
-            m_menu->addAction(TopicWords::title(topic), this, [this, topic] { toggle(topic); });
+            m_menu->addAction(ChartFormatter::title(topic), this, [this, topic] { toggle(topic); });
         action->setCheckable(true);
         action->setChecked(open.contains(topic.key()));
-        action->setToolTip(plainTip(TopicWords::hint(topic)));
+        action->setToolTip(plainTip(ChartFormatter::hint(topic)));
     }
     m_menu->addSeparator();
     m_menu->addAction(tr("Default charts for this protocol"), this, [this] {
@@ -446,7 +446,7 @@ Result<void> Charts::write(const QString& path)
         PlotModel model;
         model.show(panel->topic(), m_survey, {});
         text += (text.isEmpty() ? QString() : QStringLiteral("\r\n"))
-            + TopicWords::title(panel->topic()) + QStringLiteral("\r\n") + model.csv();
+            + ChartFormatter::title(panel->topic()) + QStringLiteral("\r\n") + model.csv();
     }
     return writeFile(path.toStdString(), text.toStdString());
 }

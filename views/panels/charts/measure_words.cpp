@@ -10,7 +10,7 @@ namespace lightcone::panels::charts {
 using analysis::metrics::Measure;
 using analysis::metrics::Unit;
 
-QString MeasureWords::name(const analysis::metrics::Reading& reading, const std::string& protocol)
+QString MetricFormatter::name(const analysis::metrics::Reading& reading, const std::string& protocol)
 {
     const auto label = analysis::metrics::definitionOf(reading.measure).label;
     const auto of = reading.measure == Measure::MessagesOfKind ? QString::fromStdString(reading.of)
@@ -20,28 +20,28 @@ QString MeasureWords::name(const analysis::metrics::Reading& reading, const std:
         common::run::Glossary::text(protocol, std::string(label)).toStdString(), of.toStdString()));
 }
 
-QString MeasureWords::value(Unit unit, const std::optional<double>& value)
+QString MetricFormatter::value(Unit unit, const std::optional<double>& value)
 {
     if (!value) {
         return QStringLiteral("–");
     }
     switch (unit) {
     case Unit::Time:
-        return TopicWords::value(Scale::Time, *value);
+        return ChartFormatter::value(Scale::Time, *value);
     case Unit::Bytes:
-        return *value < 1e4 ? tr("%1 B").arg(TopicWords::value(Scale::Count, *value))
-            : *value < 1e7  ? tr("%1 kB").arg(TopicWords::value(Scale::Count, *value / 1e3))
-                            : tr("%1 MB").arg(TopicWords::value(Scale::Count, *value / 1e6));
+        return *value < 1e4 ? tr("%1 B").arg(ChartFormatter::value(Scale::Count, *value))
+            : *value < 1e7  ? tr("%1 kB").arg(ChartFormatter::value(Scale::Count, *value / 1e3))
+                            : tr("%1 MB").arg(ChartFormatter::value(Scale::Count, *value / 1e6));
     case Unit::PerSecond:
-        return TopicWords::value(Scale::PerSecond, *value);
+        return ChartFormatter::value(Scale::PerSecond, *value);
     case Unit::Share:
         return QStringLiteral("%1 %").arg(100 * *value, 0, 'f', 1);
     default:
-        return TopicWords::value(Scale::Count, *value);
+        return ChartFormatter::value(Scale::Count, *value);
     }
 }
 
-QString MeasureWords::difference(const analysis::metrics::ComparedRow& row)
+QString MetricFormatter::difference(const analysis::metrics::ComparedRow& row)
 {
     if (!row.left.value || !row.right) {
         return {};
@@ -58,7 +58,7 @@ QString MeasureWords::difference(const analysis::metrics::ComparedRow& row)
             + value(row.left.unit, std::abs(b - a));
 }
 
-int MeasureWords::improvementSign(const analysis::metrics::ComparedRow& row)
+int MetricFormatter::improvementSign(const analysis::metrics::ComparedRow& row)
 {
     if (!row.left.value || !row.right || *row.left.value == *row.right
         || row.left.better == analysis::metrics::Better::Neither) {

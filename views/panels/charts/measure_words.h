@@ -10,9 +10,9 @@
 namespace lightcone::panels::charts {
 
 /// Texts for a run's numbers and for differences between two runs.
-class MeasureWords
+class MetricFormatter
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::panels::charts::MeasureWords)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::panels::charts::MetricFormatter)
 
 public:
     /// The protocol names its fields.

@@ -25,7 +25,7 @@ Panel::Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent)
     , m_theme(theme)
     , m_topic(std::move(topic))
     , m_model(new PlotModel(this))
-    , m_title(new QLabel(TopicWords::title(m_topic), this))
+    , m_title(new QLabel(ChartFormatter::title(m_topic), this))
     , m_unit(new QLabel(this))
     , m_legend(new QLabel(this))
 {
@@ -39,7 +39,7 @@ Panel::Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent)
     setObjectName(QStringLiteral("chart"));
     setAutoFillBackground(true);
     m_title->setToolTip(
-        plainTip(TopicWords::hint(m_topic))); // the plot itself shows values as its tooltip
+        plainTip(ChartFormatter::hint(m_topic))); // the plot itself shows values as its tooltip
     m_unit->setProperty("kind", "muted");
     m_unit->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     // the title takes precedence
@@ -84,7 +84,7 @@ void Panel::dress()
     m_title->setFont(m_theme.font(Typeface::UiBold, Type::small));
     m_unit->setFont(m_theme.font(Typeface::Ui, Type::tiny));
     m_legend->setFont(m_theme.font(Typeface::Ui, Type::tiny));
-    refreshWords();
+    refreshLabels();
 }
 
 void Panel::show(const MeasurementsPtr& left, const MeasurementsPtr& right)
@@ -96,10 +96,10 @@ void Panel::show(const MeasurementsPtr& left, const MeasurementsPtr& right)
     } else {
         m_bars->show(left, right);
     }
-    refreshWords();
+    refreshLabels();
 }
 
-void Panel::refreshWords()
+void Panel::refreshLabels()
 {
     if (m_plot == nullptr) {
         m_legend->hide();
@@ -117,7 +117,7 @@ void Panel::setLog(bool log)
     if (m_plot != nullptr) {
         m_plot->setLog(log);
     }
-    refreshWords();
+    refreshLabels();
 }
 
 void Panel::setMoment(Instant moment)

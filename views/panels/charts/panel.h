@@ -58,7 +58,7 @@ protected:
 
 private:
     void dress();
-    void refreshWords();
+    void refreshLabels();
 
     void fillMenu(QMenu& menu);
 

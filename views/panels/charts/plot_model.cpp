@@ -33,7 +33,7 @@ void PlotModel::show(const Topic& topic, const MeasurementsPtr& left, const Meas
 {
     beginResetModel();
     m_columns.clear();
-    m_scale = TopicWords::scale(topic);
+    m_scale = ChartFormatter::scale(topic);
     for (const auto& survey : {left, right}) {
         const auto* figure = survey ? survey->figure(topic) : nullptr;
         if (figure == nullptr) {
@@ -67,7 +67,7 @@ void PlotModel::addLines(const Figure& figure, const Measurements& survey, const
     }
     const auto look = m_scale == Scale::Time ? CellFormat::Latency : CellFormat::Value;
     for (const auto& line : figure.lines) {
-        Column column{TopicWords::column(figure.topic, line.name, survey.protocol) + side, look};
+        Column column{ChartFormatter::column(figure.topic, line.name, survey.protocol) + side, look};
         std::ranges::transform(line.values, std::back_inserter(column.cells), numberOf);
         m_columns.push_back(std::move(column));
     }
@@ -133,13 +133,13 @@ QVariant PlotModel::data(const QModelIndex& index, int role) const
     }
     switch (column.format) {
     case CellFormat::Time:
-        return TopicWords::value(Scale::Time, value.toDouble() * 1e9);
+        return ChartFormatter::value(Scale::Time, value.toDouble() * 1e9);
     case CellFormat::Latency:
-        return TopicWords::value(Scale::Time, value.toDouble());
+        return ChartFormatter::value(Scale::Time, value.toDouble());
     case CellFormat::Percent:
         return QStringLiteral("%1 %").arg(value.toDouble(), 0, 'f', 3);
     default:
-        return TopicWords::value(m_scale, value.toDouble());
+        return ChartFormatter::value(m_scale, value.toDouble());
     }
 }
 

@@ -67,7 +67,7 @@ PlotView::PlotView(const common::theme::Theme& theme, Topic topic, QWidget* pare
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
-    setAccessibleName(TopicWords::title(m_topic));
+    setAccessibleName(ChartFormatter::title(m_topic));
     auto* drawn = chart();
     drawn->legend()->hide();
     // Reserves room for the painted labels, which Qt does not know about.
@@ -181,7 +181,7 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
             > 0;
     for (std::size_t place = hasParts ? 1 : 0; place < figure.lines.size(); ++place) {
         const auto& line = figure.lines[place];
-        Stroke stroke{TopicWords::line(m_topic, line.name, survey.protocol), colorRoleOf(line.name),
+        Stroke stroke{ChartFormatter::line(m_topic, line.name, survey.protocol), colorRoleOf(line.name),
                       dashed};
         QList<QPointF> part;
         const auto isDrawn = [&](std::size_t i) {
@@ -252,7 +252,7 @@ void PlotView::rebuild()
     }
     double maximum = 0;
     double minimum = std::numeric_limits<double>::infinity();
-    bool whole = TopicWords::scale(m_topic) == Scale::Count;
+    bool whole = ChartFormatter::scale(m_topic) == Scale::Count;
     for (const auto& stroke : m_strokes) {
         for (const auto& part : stroke.parts) {
             for (const auto& point : part) {
@@ -271,7 +271,7 @@ void PlotView::rebuild()
 
 void PlotView::layAxes(double maximum, double minimum, bool whole)
 {
-    m_unit = TopicWords::unit(TopicWords::scale(m_topic), maximum);
+    m_unit = ChartFormatter::unit(ChartFormatter::scale(m_topic), maximum);
     const auto top = maximum > 0 ? maximum / m_unit.size : 1;
     const auto step = stepFor(top, whole);
     m_y->setRange(0, step * std::ceil(top / step - 1e-9));
@@ -416,8 +416,8 @@ QStringList PlotView::valuesAt(const Measurements& survey, std::size_t bucket,
     for (const auto& line : figure->lines) {
         if (bucket < line.values.size() && std::isfinite(line.values[bucket])) {
             lines << QStringLiteral("%1%2  %3")
-                         .arg(TopicWords::line(m_topic, line.name, survey.protocol), side,
-                              TopicWords::value(TopicWords::scale(m_topic), line.values[bucket]));
+                         .arg(ChartFormatter::line(m_topic, line.name, survey.protocol), side,
+                              ChartFormatter::value(ChartFormatter::scale(m_topic), line.values[bucket]));
         }
     }
     return lines;
@@ -434,7 +434,7 @@ QStringList PlotView::readout(double x) const
         QStringList lines{QStringLiteral("%1 %").arg(100 * share, 0, 'g', 5)};
         for (const auto& survey : {m_left, m_right}) {
             if (const auto* figure = survey ? survey->figure(m_topic) : nullptr) {
-                lines << TopicWords::value(
+                lines << ChartFormatter::value(
                     Scale::Time, static_cast<double>(figure->latency.quantile(share).count()));
             }
         }

@@ -124,7 +124,7 @@ private:
     MeasurementsPtr m_left;
     MeasurementsPtr m_right;
     bool m_log = false;
-    TopicWords::Unit m_unit;
+    ChartFormatter::Unit m_unit;
     Duration m_timeStep{1}; ///< the distance between two time labels
     std::optional<Instant> m_moment;
     std::optional<analysis::metrics::Window> m_band;

@@ -28,7 +28,7 @@ ShareBars::ShareBars(const common::theme::Theme& theme, QWidget* parent)
     , m_theme(theme)
 {
     setAccessibleName(
-        TopicWords::title({Topic::Kind::Share, analysis::metrics::Chart::Latency, {}}));
+        ChartFormatter::title({Topic::Kind::Share, analysis::metrics::Chart::Latency, {}}));
     connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 

@@ -54,7 +54,7 @@ QString Topic::key() const
         + QLatin1String(ends.at(static_cast<std::size_t>(gauge.of)));
 }
 
-QString TopicWords::title(const Topic& topic)
+QString ChartFormatter::title(const Topic& topic)
 {
     switch (topic.kind) {
     case Topic::Kind::Distribution:
@@ -96,7 +96,7 @@ QString TopicWords::title(const Topic& topic)
     return {};
 }
 
-QString TopicWords::hint(const Topic& topic)
+QString ChartFormatter::hint(const Topic& topic)
 {
     switch (topic.kind) {
     case Topic::Kind::Distribution:
@@ -138,7 +138,7 @@ QString TopicWords::hint(const Topic& topic)
     return {};
 }
 
-QString TopicWords::line(const Topic& topic, const std::string& name, const std::string& protocol)
+QString ChartFormatter::line(const Topic& topic, const std::string& name, const std::string& protocol)
 {
     if (topic.kind != Topic::Kind::Plot) {
         return q(name);
@@ -161,7 +161,7 @@ QString TopicWords::line(const Topic& topic, const std::string& name, const std:
     return byType && name == analysis::metrics::otherKinds ? tr("others") : q(name);
 }
 
-QString TopicWords::column(const Topic& topic, const std::string& name, const std::string& protocol)
+QString ChartFormatter::column(const Topic& topic, const std::string& name, const std::string& protocol)
 {
     if (topic.kind == Topic::Kind::Plot) {
         if (topic.chart == Chart::Latency && name == "most") {
@@ -177,7 +177,7 @@ QString TopicWords::column(const Topic& topic, const std::string& name, const st
     return line(topic, name, protocol);
 }
 
-Scale TopicWords::scale(const Topic& topic)
+Scale ChartFormatter::scale(const Topic& topic)
 {
     switch (topic.kind) {
     case Topic::Kind::Distribution:
@@ -203,7 +203,7 @@ Scale TopicWords::scale(const Topic& topic)
     }
 }
 
-TopicWords::Unit TopicWords::unit(Scale scale, double maximum)
+ChartFormatter::Unit ChartFormatter::unit(Scale scale, double maximum)
 {
     switch (scale) {
     case Scale::Time:
@@ -227,14 +227,14 @@ TopicWords::Unit TopicWords::unit(Scale scale, double maximum)
     return {};
 }
 
-QString TopicWords::value(Scale scale, double value)
+QString ChartFormatter::value(Scale scale, double value)
 {
     if (!std::isfinite(value)) {
         return QStringLiteral("–");
     }
     switch (scale) {
     case Scale::Time: {
-        const auto unit = TopicWords::unit(scale, std::abs(value));
+        const auto unit = ChartFormatter::unit(scale, std::abs(value));
         return digits(value / unit.size) + QLatin1Char(' ') + unit.name;
     }
     case Scale::BytesPerSecond:

@@ -33,9 +33,9 @@ struct Topic
 enum class Scale : std::uint8_t { Time, PerSecond, BytesPerSecond, Count, Part };
 
 /// Texts for topics and their values.
-class TopicWords
+class ChartFormatter
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::panels::charts::TopicWords)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::panels::charts::ChartFormatter)
 
 public:
     static QString title(const Topic& topic);

@@ -53,8 +53,8 @@ ScenarioEdit::ScenarioEdit(const common::theme::Theme& theme, const common::run:
     , m_theme(theme)
     , m_run(run)
     , m_numbers(new QWidget(this))
-    , m_words(new QStringListModel(this))
-    , m_completer(new QCompleter(m_words, this))
+    , m_completions(new QStringListModel(this))
+    , m_completer(new QCompleter(m_completions, this))
 {
     setFont(theme.font(render::Typeface::Data, common::theme::Type::body));
     setStyleSheet(
@@ -200,13 +200,13 @@ void ScenarioEdit::complete(bool isAsked)
     const auto before = toPlainText().left(textCursor().position()).toStdString();
     const auto found = scenario::parser::completionsAfter(before, m_run.trace()->about());
     QStringList words;
-    std::ranges::transform(found.words, std::back_inserter(words), q);
+    std::ranges::transform(found.candidates, std::back_inserter(words), q);
     if (words.isEmpty()
         || (!isAsked && (found.prefix.empty() || words.contains(q(found.prefix))))) {
         m_completer->popup()->hide();
         return;
     }
-    m_words->setStringList(words);
+    m_completions->setStringList(words);
     m_completer->setCompletionPrefix(q(found.prefix));
     m_completer->popup()->setStyleSheet(QStringLiteral("QListView { border: 1px solid %1 }")
                                             .arg(m_theme.colour(ColorRole::Faint).name()));

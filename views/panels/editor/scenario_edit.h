@@ -36,7 +36,7 @@ private:
     const common::theme::Theme& m_theme;
     const common::run::RunView& m_run;
     QWidget* m_numbers;
-    QStringListModel* m_words;
+    QStringListModel* m_completions;
     QCompleter* m_completer;
     std::vector<Error> m_errors;
 };

@@ -45,15 +45,15 @@ EventId identityOf(const explain::incidents::Outline::Entry& entry)
 }
 
 void presentEntry(EpisodeRow& row, const explain::incidents::Outline::Entry& entry,
-                  const trace::Trace& trace, const render::Words& words)
+                  const trace::Trace& trace, const render::Vocabulary& vocabulary)
 {
     if (const auto* episode = std::get_if<explain::episodes::Episode>(&entry)) {
-        auto [title, lines, tone] = explain::episodes::formatEpisode(*episode, trace.about(), words);
+        auto [title, lines, tone] = explain::episodes::formatEpisode(*episode, trace.about(), vocabulary);
         return row.present({std::move(title), tone, std::move(lines)},
                            timeOfRow(trace, episode->from));
     }
     const auto& incident = std::get<explain::incidents::Incident>(entry);
-    auto text = explain::incidents::textOf(incident, trace.about(), words);
+    auto text = explain::incidents::textOf(incident, trace.about(), vocabulary);
     for (std::size_t i = 0; i < text.lines.size(); ++i) {
         auto& time = text.lines[i].time;
         time = time.empty() ? time : timeOfRow(trace, incident.lines[i].at).toStdString();
@@ -292,7 +292,7 @@ EventId EpisodeList::undoableActOf(std::size_t row) const
 
 /// Of the current incident, or else of the newest one. An open one is measured only while the run
 /// stands still, because its figures would always be out of date.
-void EpisodeList::showTable(const render::Words& words)
+void EpisodeList::showTable(const render::Vocabulary& vocabulary)
 {
     auto row = currentRow();
     for (auto i = m_rows.size(); i > 0 && incidentOf(row) == nullptr; --i) {
@@ -314,7 +314,7 @@ void EpisodeList::showTable(const render::Words& words)
         m_rows[i]->setMitigationsOffered(i == row && incident != nullptr && incident->isSimulated
                                  && !snapshot.question);
         m_rows[i]->presentTable(isMeasured && i == row ? std::optional(explain::incidents::textOf(
-                                    *incident, m_costs->table(), m_run.trace()->about(), words))
+                                    *incident, m_costs->table(), m_run.trace()->about(), vocabulary))
                                                        : std::nullopt);
     }
 }
@@ -324,8 +324,8 @@ void EpisodeList::refresh()
     m_stale = false;
     const auto& trace = m_run.trace();
     const auto story = m_shown->episodeLog = m_run.episodeLog();
-    render::Words words;
-    common::run::EventFormatter::translate(words, trace ? trace->about().card.id : std::string());
+    render::Vocabulary vocabulary;
+    common::run::EventFormatter::translate(vocabulary, trace ? trace->about().card.id : std::string());
     const auto before = std::exchange(m_shown->entries,
                                       story ? m_run.outline()->entries
                                             : std::vector<explain::incidents::Outline::Entry>());
@@ -341,26 +341,26 @@ void EpisodeList::refresh()
             addRow();
         }
         if (i >= before.size() || before[i] != all[i]) {
-            presentEntry(*m_rows[i], all[i], *trace, words);
+            presentEntry(*m_rows[i], all[i], *trace, vocabulary);
         }
     }
-    showTable(words);
+    showTable(vocabulary);
     m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
                          : m_run.events() == 0 ? tr("Nothing has happened yet.")
                          : story               ? tr("No incidents.")
                                                : tr("Reading the run…"));
     m_empty->setVisible(all.empty());
     markCurrent();
-    showPresent(story.get(), words);
+    showPresent(story.get(), vocabulary);
 }
 
-void EpisodeList::showPresent(const explain::episodes::EpisodeLog* episodeLog, const render::Words& words)
+void EpisodeList::showPresent(const explain::episodes::EpisodeLog* episodeLog, const render::Vocabulary& vocabulary)
 {
     QStringList sentences;
     // The present could reveal the answer to an open question.
     if (episodeLog != nullptr && episodeLog->last && !m_run.snapshot().question) {
         for (const auto& sentence :
-             explain::episodes::presentOf(*episodeLog, m_run.trace()->about(), words)) {
+             explain::episodes::presentOf(*episodeLog, m_run.trace()->about(), vocabulary)) {
             sentences << q(sentence);
         }
     }

@@ -63,11 +63,11 @@ private:
     void makePresent(QVBoxLayout& column);
     void invalidate();
     void refresh();
-    void showTable(const render::Words& words);
+    void showTable(const render::Vocabulary& vocabulary);
     [[nodiscard]] const explain::episodes::Episode* episodeOf(std::size_t row) const;
     [[nodiscard]] const explain::incidents::Incident* incidentOf(std::size_t row) const;
     [[nodiscard]] EventId undoableActOf(std::size_t row) const;
-    void showPresent(const explain::episodes::EpisodeLog* episodeLog, const render::Words& words);
+    void showPresent(const explain::episodes::EpisodeLog* episodeLog, const render::Vocabulary& vocabulary);
     void addRow();
     [[nodiscard]] std::size_t currentRow() const;
     void markCurrent();

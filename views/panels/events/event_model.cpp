@@ -215,7 +215,7 @@ QString EventModel::cell(EventId id, int column) const
     }
     case Content: {
         auto text = EventFormatter::content(about, event);
-        if (const auto words = EventFormatter::words(trace, id); words.startsWith(text)) {
+        if (const auto words = EventFormatter::messageLabel(trace, id); words.startsWith(text)) {
             text = words;
         } else if (!words.isEmpty()) {
             text = words + QStringLiteral(" · ") + text;
@@ -237,7 +237,7 @@ QString EventModel::brief(EventId id) const
     const auto& trace = *m_run.trace();
     const auto kind = trace[id].kind;
     if (kind == Kind::Send || kind == Kind::Deliver) {
-        return cell(id, Peer) + QStringLiteral("  ") + EventFormatter::words(trace, id);
+        return cell(id, Peer) + QStringLiteral("  ") + EventFormatter::messageLabel(trace, id);
     }
     QStringList parts{kind == Kind::Note ? QString() : cell(id, Kind), cell(id, Peer),
                       cell(id, Content)};

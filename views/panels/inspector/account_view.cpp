@@ -73,19 +73,19 @@ void AccountView::order()
     *m_ordered = requested;
     m_rest.start();
     Order made{topic, m_run.trace(), m_run.states(), requested.second};
-    common::run::EventFormatter::translate(made.words, made.trace->about().card.id);
+    common::run::EventFormatter::translate(made.vocabulary, made.trace->about().card.id);
     m_worker.order(std::move(made));
 }
 
 void AccountView::work(const Order& order)
 {
-    render::AccountSource source{*order.trace, order.states.get(), order.last, order.words};
+    render::AccountSource source{*order.trace, order.states.get(), order.last, order.vocabulary};
     if (m_analysed != order.trace) {
         m_analysis = std::make_shared<analysis::requests::Analysis>(*order.trace);
         m_analysed = order.trace;
     }
     source.rootCauseOf = [&](EventId step) {
-        return explain::episodes::rootCauseOfStep(*m_analysis, step, order.last, order.words);
+        return explain::episodes::rootCauseOfStep(*m_analysis, step, order.last, order.vocabulary);
     };
     const auto& topic = order.topic;
     auto account = topic.message ? accountOfMessage(source, topic.message)

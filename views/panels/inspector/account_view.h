@@ -56,7 +56,7 @@ private:
         trace::TracePtr trace{};
         std::shared_ptr<const trace::StateSource> states{};
         EventId last{};
-        render::Words words{};
+        render::Vocabulary vocabulary{};
     };
 
     void order();

@@ -99,7 +99,7 @@ QString FlightModel::name(NodeId node) const
                                  : QString();
 }
 
-std::string FlightModel::timerWords(const Next& next) const
+std::string FlightModel::timerLabel(const Next& next) const
 {
     auto words = m_run.trace()->about().nameOf(next.to) + " " + next.timer;
     return next.about == 0 ? words : words + " about=" + std::to_string(next.about);
@@ -109,14 +109,14 @@ std::string FlightModel::pickLine(int row) const
 {
     const auto& next = at(row);
     return next.timer.empty() ? "pick #" + std::to_string(next.message.value)
-                              : "pick " + timerWords(next);
+                              : "pick " + timerLabel(next);
 }
 
 std::string FlightModel::nowLine(int row) const
 {
     const auto& next = at(row);
     return next.timer.empty() ? "deliver #" + std::to_string(next.message.value)
-                              : "fire " + timerWords(next);
+                              : "fire " + timerLabel(next);
 }
 
 QString FlightModel::whenText(const Next& next) const

@@ -67,7 +67,7 @@ private:
     [[nodiscard]] std::vector<Next> gathered() const;
     [[nodiscard]] QString name(NodeId node) const;
     [[nodiscard]] QString whenText(const Next& next) const;
-    [[nodiscard]] std::string timerWords(const Next& next) const;
+    [[nodiscard]] std::string timerLabel(const Next& next) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

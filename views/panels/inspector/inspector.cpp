@@ -37,9 +37,9 @@ constexpr qsizetype longestCause = 240; ///< in characters; the tooltip has the 
 /// As the node's card names it.
 QString roleOf(const trace::About& about, const trace::NodeState& node)
 {
-    render::Words words;
-    EventFormatter::translate(words, about.card.id);
-    return q(render::roleOf(about, node, words).name);
+    render::Vocabulary vocabulary;
+    EventFormatter::translate(vocabulary, about.card.id);
+    return q(render::roleOf(about, node, vocabulary).name);
 }
 
 /// Keeps the beginning and the end, which names the sender.
@@ -458,7 +458,7 @@ void Inspector::refreshNext()
         }
         const bool cut = linkIsCut(state, flight.from, flight.to);
         const auto brief = flight.message.value <= m_run.events()
-            ? EventFormatter::words(*m_run.trace(), flight.message)
+            ? EventFormatter::messageLabel(*m_run.trace(), flight.message)
             : QString();
         const auto what =
             tr("%1 %2 → %3").arg(brief, q(about.nameOf(flight.from)), q(about.nameOf(flight.to)));

@@ -49,7 +49,7 @@ QString Reasons::line(EventId id, render::ColorRole color) const
                           "<span style=\"color:%5\">%6</span>")
         .arg(QString::number(id.value), m_theme.colour(render::ColorRole::Muted).name(),
              common::run::timeIn(trace, event.at), ends.join(QStringLiteral(" → ")),
-             m_theme.colour(color).name(), common::run::EventFormatter::words(trace, id).toHtmlEscaped());
+             m_theme.colour(color).name(), common::run::EventFormatter::messageLabel(trace, id).toHtmlEscaped());
 }
 
 void Reasons::showEarlier(NodeId node)
@@ -76,7 +76,7 @@ void Reasons::showCurrent(NodeId node)
     // While the run plays, this line would come and go too quickly to be read.
     const EventId here(now);
     if (here && !m_run.snapshot().running && trace[here].at == m_run.cursor().instant()
-        && !common::run::EventFormatter::words(trace, here).isEmpty()) {
+        && !common::run::EventFormatter::messageLabel(trace, here).isEmpty()) {
         const auto reason = render::reasonOf(trace, here);
         const bool refuses = render::voiceOf(trace, here) == node::Voice::Refusal
             || (reason && reason->kind == node::Reason::Kind::Refuses);

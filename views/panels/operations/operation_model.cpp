@@ -85,7 +85,7 @@ void OperationModel::take(std::shared_ptr<const Table> table)
         beginResetModel();
         m_table = std::move(table);
         if (m_table->trace) {
-            EventFormatter::translate(m_words, m_table->trace->about().card.id);
+            EventFormatter::translate(m_vocabulary, m_table->trace->about().card.id);
         }
         endResetModel();
     }
@@ -136,7 +136,7 @@ int OperationModel::columnCount(const QModelIndex& parent) const
 QString OperationModel::outcomeOf(const RequestRow& row) const
 {
     if (row.request.outcome == analysis::requests::Outcome::Failed) {
-        return q(m_words.translate(
+        return q(m_vocabulary.translate(
             m_table->trace->about().card.pictures.failures[row.request.failure].words));
     }
     if (row.impact.isStale) {
@@ -155,7 +155,7 @@ QString OperationModel::causeOf(const RequestRow& row) const
     }
     const auto& cause = row.wentWrong() ? row.impact.failure : row.impact.delay;
     const auto text = cause
-        ? q(explain::episodes::causeText(*cause, m_table->trace->about(), m_words))
+        ? q(explain::episodes::causeText(*cause, m_table->trace->about(), m_vocabulary))
         : QString();
     return text.isEmpty() ? tr("unknown") : text;
 }

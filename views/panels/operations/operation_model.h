@@ -89,7 +89,7 @@ private:
     const common::theme::Theme& m_theme;
     std::shared_ptr<const Table> m_table = std::make_shared<Table>();
     std::uint64_t m_serial = 0;
-    render::Words m_words; ///< of the table's protocol
+    render::Vocabulary m_vocabulary; ///< of the table's protocol
     // Used by the worker only.
     trace::TracePtr m_indexed;
     std::shared_ptr<analysis::metrics::RequestTable> m_requests;

@@ -184,9 +184,9 @@ void RequestDetails::read()
 {
     m_request = m_run.selection().request();
     if (m_request) {
-        render::Words words;
-        common::run::EventFormatter::translate(words, m_run.trace()->about().card.id);
-        m_requestText = explain::episodes::formatRequest(*m_request, *m_run.trace(), words);
+        render::Vocabulary vocabulary;
+        common::run::EventFormatter::translate(vocabulary, m_run.trace()->about().card.id);
+        m_requestText = explain::episodes::formatRequest(*m_request, *m_run.trace(), vocabulary);
         m_title->setText(q(m_requestText.title));
         m_head->setText(QStringLiteral("<div style=\"color:%1\"><big><b>%2</b></big></div>"
                                        "<div style=\"margin:3px 0\">%3</div>"

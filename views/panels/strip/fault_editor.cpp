@@ -23,7 +23,7 @@ struct FaultEditor::Job
 {
     session::Branch branch;
     render::ActBar bar;
-    render::Words words;
+    render::Vocabulary vocabulary;
     Instant cursor{};
     bool followsEnd = false;
     std::atomic<bool> isCancelled = false;
@@ -36,7 +36,7 @@ struct FaultEditor::Job
     {
         if (!bar.act) {
             faults::actions::NodeReference node;
-            node.words.text = branch.trace->about().nameOf(draft.newNode);
+            node.source.text = branch.trace->about().nameOf(draft.newNode);
             return session::AddFault{faults::actions::NodeAction{draft.verb, node}, draft.from,
                                      draft.to};
         }
@@ -62,9 +62,9 @@ struct FaultEditor::Job
         int count = 0;
         for (const auto column : explain::incidents::allColumns) {
             const auto before =
-                explain::incidents::figureText(cost.impact, column, branch.trace->about(), words);
+                explain::incidents::figureText(cost.impact, column, branch.trace->about(), vocabulary);
             const auto after =
-                explain::incidents::figureText(impact, column, branch.trace->about(), words);
+                explain::incidents::figureText(impact, column, branch.trace->about(), vocabulary);
             if (before != after && count++ < maxFigures) {
                 text += (text.empty() ? "" : " · ") + before.first + " " + before.second + " → "
                     + after.second;
@@ -140,7 +140,7 @@ bool FaultEditor::begin(const render::ActBar& bar)
     m_job->bar = m_bar;
     m_job->cursor = m_run.cursor().instant();
     m_job->followsEnd = m_run.cursor().followsEnd();
-    common::run::EventFormatter::translate(m_job->words, m_run.trace()->about().card.id);
+    common::run::EventFormatter::translate(m_job->vocabulary, m_run.trace()->about().card.id);
     m_draft = original();
     m_state = State::Editing;
     emit began();

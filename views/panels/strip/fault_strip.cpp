@@ -100,11 +100,11 @@ void FaultStrip::refresh()
     Order order;
     if (m_run.trace() && isVisible()) {
         const auto& about = m_run.trace()->about();
-        common::run::EventFormatter::translate(order.words, about.card.id);
+        common::run::EventFormatter::translate(order.vocabulary, about.card.id);
         const render::Scale room{.width = static_cast<double>(width()),
                                  .gutter = m_run.trace() == m_input.trace
                                      ? m_input.scale.gutter
-                                     : render::overviewGutter(about, order.words, m_measure)};
+                                     : render::overviewGutter(about, order.vocabulary, m_measure)};
         order.input = {m_run.trace(),       EventId(m_run.events()),
                        m_run.now(),         m_run.episodeLog(),
                        m_editor->preview(), common::run::wholeRunScale(m_run, room)};
@@ -131,7 +131,7 @@ bool FaultStrip::work(const Order& order)
     const auto draw = [&](const render::RunStripIndex& index,
                           const explain::episodes::EpisodeLog* episodeLog) {
         render::OverviewOptions options{
-            .peer = &m_index->overview(), .now = input.now, .words = order.words};
+            .peer = &m_index->overview(), .now = input.now, .vocabulary = order.vocabulary};
         if (episodeLog != nullptr) {
             showInOverview(*episodeLog, input.trace->about(), options);
         }

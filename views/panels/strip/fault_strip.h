@@ -62,7 +62,7 @@ private:
     struct Order
     {
         Input input{};
-        render::Words words{};
+        render::Vocabulary vocabulary{};
         std::uint64_t serial = 0;
     };
     struct Press

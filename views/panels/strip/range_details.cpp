@@ -63,7 +63,7 @@ void RangeDetails::refresh()
     if (shows && isVisible() && range != m_shown->range) {
         *m_shown = {range, std::nullopt};
         Order order{m_run.trace(), EventId(m_run.events()), m_run.now(), *range};
-        common::run::EventFormatter::translate(order.words, m_run.trace()->about().card.id);
+        common::run::EventFormatter::translate(order.vocabulary, m_run.trace()->about().card.id);
         m_worker.order(std::move(order));
         // The text of a quick result replaces the old one without a flicker.
         QTimer::singleShot(100, this, [this, range] {
@@ -87,7 +87,7 @@ bool RangeDetails::work(const Order& order)
         m_analysis = std::make_shared<analysis::requests::Analysis>(*order.trace);
     }
     const auto summary = explain::incidents::summarizeRange(
-        *m_analysis, order.last, order.now, order.range.from, order.range.to, order.words,
+        *m_analysis, order.last, order.now, order.range.from, order.range.to, order.vocabulary,
         {.cancelled = [this] { return m_worker.isStale(); }});
     if (!m_worker.isStale()) {
         QMetaObject::invokeMethod(
@@ -111,8 +111,8 @@ void RangeDetails::showText()
         return;
     }
     const auto& about = m_run.trace()->about();
-    render::Words words;
-    common::run::EventFormatter::translate(words, about.card.id);
+    render::Vocabulary vocabulary;
+    common::run::EventFormatter::translate(vocabulary, about.card.id);
     if (summary->groups.empty()) {
         m_text->setText(tr("There are no requests in this range."));
         return;
@@ -120,7 +120,7 @@ void RangeDetails::showText()
     auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Metrics for this range"));
     for (const auto column : explain::incidents::allColumns) {
         const auto [label, value] =
-            explain::incidents::figureText(summary->impact, column, about, words);
+            explain::incidents::figureText(summary->impact, column, about, vocabulary);
         if (column == explain::incidents::Column::Successes || (value != "0" && !value.empty())) {
             html += QStringLiteral("<tr><td>%1</td><td align='right'><b>%2</b></td></tr>")
                         .arg(q(label), q(value));
@@ -129,13 +129,13 @@ void RangeDetails::showText()
     html += QStringLiteral("</table><h4>%1</h4>")
                 .arg(tr("Requests in this range, by their longest wait"));
     for (const auto& group : summary->groups) {
-        html += htmlOf(group, words);
+        html += htmlOf(group, vocabulary);
     }
     m_text->setText(html);
 }
 
 QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
-                             const render::Words& words) const
+                             const render::Vocabulary& vocabulary) const
 {
     const auto& about = m_run.trace()->about();
     const auto count = QStringLiteral("<b>%1</b>").arg(common::run::EventFormatter::count(group.count));
@@ -146,7 +146,7 @@ QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
     if (group.errors > 0) {
         details << tr("%1 unsuccessful").arg(common::run::EventFormatter::count(group.errors));
     }
-    if (const auto median = explain::episodes::durationText(group.median, about, words);
+    if (const auto median = explain::episodes::durationText(group.median, about, vocabulary);
         !median.empty()) {
         details << tr("median %1").arg(q(median));
     }

@@ -33,7 +33,7 @@ private:
         EventId last{};
         Instant now{};
         common::run::TimeRange range{};
-        render::Words words{};
+        render::Vocabulary vocabulary{};
     };
     struct Shown
     {
@@ -44,7 +44,7 @@ private:
     void refresh();
     bool work(const Order&);
     void showText();
-    [[nodiscard]] QString htmlOf(const explain::incidents::WaitGroup&, const render::Words&) const;
+    [[nodiscard]] QString htmlOf(const explain::incidents::WaitGroup&, const render::Vocabulary&) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

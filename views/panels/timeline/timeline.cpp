@@ -546,9 +546,9 @@ void Timeline::showCounts()
             m_counts->setToolTip(plainTip(text));
         }
     }
-    render::Words words;
-    common::run::EventFormatter::translate(words);
-    if (const auto key = render::keyOfGuesses(shown->drawing, m_run.trace()->about(), words);
+    render::Vocabulary vocabulary;
+    common::run::EventFormatter::translate(vocabulary);
+    if (const auto key = render::keyOfGuesses(shown->drawing, m_run.trace()->about(), vocabulary);
         !key.empty()) {
         text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);
         m_counts->setToolTip(plainTip(text));

@@ -88,7 +88,7 @@ private:
         made.types = m_index->types();
         if (order.overview) {
             scale.gutter =
-                render::overviewGutter(order.trace->about(), options.words, *order.measure);
+                render::overviewGutter(order.trace->about(), options.vocabulary, *order.measure);
             return;
         }
         scale.gutter = render::gutterFor(*m_index, options, *order.measure);

@@ -80,8 +80,8 @@ void BoardView::refresh(render::TopologyOptions options)
     const bool sameSize = options.width == m_options.width && options.height == m_options.height;
     const bool same = sameSize && *m_state == shownState() && options.highlight == m_options.highlight
         && options.selected == m_options.selected && options.covered == m_options.covered
-        && options.silentNodes == m_options.silentNodes && options.words.phrases == m_options.words.phrases
-        && options.words.staging == m_options.words.staging && options.gauges == m_options.gauges
+        && options.silentNodes == m_options.silentNodes && options.vocabulary.phrases == m_options.vocabulary.phrases
+        && options.vocabulary.staging == m_options.vocabulary.staging && options.gauges == m_options.gauges
         && (!m_board->showsAges
             || (options.now == m_options.now && options.replay == m_options.replay));
     m_options = std::move(options);
@@ -202,7 +202,7 @@ void BoardView::keyPressEvent(QKeyEvent* event)
 bool BoardView::takeKey(int key)
 {
     if (key == Qt::Key_B) {
-        const auto count = render::tabsOf(m_run.trace()->about(), m_options.words).size();
+        const auto count = render::tabsOf(m_run.trace()->about(), m_options.vocabulary).size();
         choose({Subject::Kind::Tab, {}, {}, {}, m_which + 1 < count ? m_which + 1 : 0});
         return true;
     }
@@ -247,7 +247,7 @@ bool BoardView::showAlgorithm(const QString& rule)
         return false;
     }
     const auto& about = m_run.trace()->about();
-    const auto tabs = render::tabsOf(about, m_options.words);
+    const auto tabs = render::tabsOf(about, m_options.vocabulary);
     if (tabs.empty() || tabs.back().kind != "algorithm") {
         return false;
     }

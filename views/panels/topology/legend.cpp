@@ -41,7 +41,7 @@ void Legend::arrange()
     if (!m_about) {
         return;
     }
-    auto translated = words();
+    auto translated = translatedTexts();
     common::run::EventFormatter::translate(translated.terms, m_about->card.id);
     translated.terms = translated.terms.staged(m_staging);
     m_entries = render::legend(*m_about, translated, *m_measure);
@@ -89,10 +89,10 @@ void Legend::paintEvent(QPaintEvent*)
     m_painter->paint(painter, m_drawing);
 }
 
-render::LegendWords Legend::words()
+render::LegendTexts Legend::translatedTexts()
 {
     // {} stays, because the legend fills in the protocol's terms.
-    render::LegendWords words;
+    render::LegendTexts words;
     words.authority = tr("A thick border: {}").toStdString();
     words.epoch = tr("The node's {}").toStdString();
     words.timer = tr("The time until its timer fires").toStdString();

@@ -27,7 +27,7 @@ public:
     [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
 
     /// The sentences in the window's language.
-    static render::LegendWords words();
+    static render::LegendTexts translatedTexts();
 
     [[nodiscard]] bool hasHeightForWidth() const override { return true; }
     [[nodiscard]] int heightForWidth(int width) const override;

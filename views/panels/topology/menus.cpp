@@ -69,7 +69,7 @@ void Topology::positionNodeBar()
     // An open question hides the fields that decide it, and the offers would tell them.
     if (known != nullptr && m_covered.empty()) {
         for (const auto& group :
-             lessons::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node, options().words)) {
+             lessons::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node, options().vocabulary)) {
             for (const auto& [line, label] : group.acts) {
                 if ((group.kind == NodeGroup::Bar || group.kind == NodeGroup::Protocol)
                     && !m_run.whyNot(line, m_cursor.event())) {
@@ -136,7 +136,7 @@ QMenu* Topology::nodeMenu(NodeId node)
     const auto& about = m_run.trace()->about();
     const trace::ClusterState none{};
     for (const auto& group :
-         lessons::nodeMenuOf(about, state ? *state : none, node, options().words)) {
+         lessons::nodeMenuOf(about, state ? *state : none, node, options().vocabulary)) {
         const bool hasDialog = group.kind == NodeGroup::Clock || group.kind == NodeGroup::Disk;
         if (group.acts.empty() || group.kind == NodeGroup::Bar
             || ((hasDialog || group.kind == NodeGroup::Cpu) && !m_run.can().simulate)
@@ -181,7 +181,7 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     };
     const bool there = isCut(from, to);
     const bool back = isCut(to, from);
-    if (const auto cut = common::run::SystemWords::cut(m_run.trace()->about()); !cut.isEmpty()) {
+    if (const auto cut = common::run::SystemFormatter::cut(m_run.trace()->about()); !cut.isEmpty()) {
         menu->addAction(cut)->setEnabled(false);
     }
     if (there || back) {
@@ -315,7 +315,7 @@ QString Topology::describe(const Subject& subject) const
         return {};
     }
     const auto& trace = *m_run.trace();
-    const auto cut = common::run::SystemWords::cut(trace.about());
+    const auto cut = common::run::SystemFormatter::cut(trace.about());
     const auto cutLine = cut.isEmpty() ? cut : QStringLiteral("<br>") + cut;
     // Timers, types and fields would say what a lesson has left out.
     const bool isMessage =
@@ -324,7 +324,7 @@ QString Topology::describe(const Subject& subject) const
         return plainTip(spoken(subject.node));
     }
     if (m_run.staging() && isMessage && m_run.has(subject.event)) {
-        const auto label = render::labelOf(trace, subject.event, m_shownOptions.words);
+        const auto label = render::labelOf(trace, subject.event, m_shownOptions.vocabulary);
         return plainTip(QStringLiteral("%1 → %2\n%3")
                             .arg(shownName(subject.node), shownName(subject.peer), q(label.text))
                             .trimmed());
@@ -339,7 +339,7 @@ QString Topology::describe(const Subject& subject) const
         if (!isClient(subject.node)) {
             text += QStringLiteral(" · ") + EventFormatter::life(trace, *node, m_run.state()->event);
         }
-        if (const auto age = common::run::SystemWords::ageOf(*node)) {
+        if (const auto age = common::run::SystemFormatter::ageOf(*node)) {
             text += QStringLiteral("<br>")
                 + (*age == Duration{} ? tr("polled just now")
                                       : tr("polled %1 ago").arg(EventFormatter::time(*age)));

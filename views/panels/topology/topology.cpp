@@ -154,9 +154,9 @@ render::TopologyOptions Topology::options() const
     options.silentNodes = common::run::silentNodes(m_run);
     options.scale = m_scale;
     options.zoom = m_zoom;
-    EventFormatter::translate(options.words,
+    EventFormatter::translate(options.vocabulary,
                        m_run.trace() ? m_run.trace()->about().card.id : std::string());
-    options.words = options.words.staged(m_run.staging());
+    options.vocabulary = options.vocabulary.staged(m_run.staging());
     options.gauges = m_run.staged().gauges();
     // The state may belong to an older event, so time is limited to the cursor's instant.
     options.now = m_cursor.instant();
@@ -193,8 +193,8 @@ bool Topology::isShown(const render::TopologyOptions& requested) const
         && requested.hovered == shown.hovered && requested.highlight == shown.highlight
         && requested.covered == shown.covered && requested.silentNodes == shown.silentNodes
         && requested.scale == shown.scale && requested.zoom == shown.zoom && requested.replay == shown.replay
-        && requested.falling == shown.falling && requested.words.phrases == shown.words.phrases
-        && requested.words.staging == shown.words.staging && requested.gauges == shown.gauges
+        && requested.falling == shown.falling && requested.vocabulary.phrases == shown.vocabulary.phrases
+        && requested.vocabulary.staging == shown.vocabulary.staging && requested.gauges == shown.gauges
         && std::ranges::equal(requested.positions, shown.positions, same)
         && (requested.now == shown.now
             || (requested.now > shown.now && std::ranges::none_of(m_drawing->items, moves)));

@@ -238,7 +238,7 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
         return nullptr;
     }
     const auto whatIf = compared.whatIf;
-    compared.heading = pages::compare::CompareWords::question(whatIf->omitted);
+    compared.heading = pages::compare::CompareFormatter::question(whatIf->omitted);
     auto* page = open(std::move(compared));
     connect(
         page, &pages::compare::ComparePage::keepBranchRequested, this,

@@ -85,7 +85,7 @@ void ExportCommands::askExportOfChart(panels::charts::Panel* chart)
     }
     auto& dialog = askExport();
     const auto title =
-        chart != nullptr ? panels::charts::TopicWords::title(chart->topic()) : allChartsTitle();
+        chart != nullptr ? panels::charts::ChartFormatter::title(chart->topic()) : allChartsTitle();
     if (const QPointer kept(chart); kept) {
         dialog.offer({dialogs::exports::Offers::chart(
             title,

@@ -89,8 +89,8 @@ void StageFooter::dress()
 
 void StageFooter::arrange()
 {
-    const render::Words words{.staging = m_run.staging()};
-    const auto& staging = render::stagingOf(words);
+    const render::Vocabulary vocabulary{.staging = m_run.staging()};
+    const auto& staging = render::stagingOf(vocabulary);
     m_everything->setText(m_run.staged().showsEverything() ? tr("Show less")
                                                            : tr("Show everything"));
     m_everything->adjustSize();

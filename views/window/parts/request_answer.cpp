@@ -69,7 +69,7 @@ void RequestAnswer::read()
         const auto ended = model.endedAfter(EventId(m_seen->reply.value - 1));
         const bool done =
             !ended.empty() && ended.front().outcome == analysis::requests::Outcome::Succeeded;
-        say(tr("Response: %1").arg(common::run::EventFormatter::words(trace, m_seen->reply)),
+        say(tr("Response: %1").arg(common::run::EventFormatter::messageLabel(trace, m_seen->reply)),
             done ? ColorRole::Good : ColorRole::Bad);
     } else if (m_seen->act) {
         say(m_run.snapshot().running ? tr("Waiting for the response…")

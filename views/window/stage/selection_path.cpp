@@ -71,9 +71,9 @@ QString SelectionPath::labelOf(common::run::Selection::Level level) const
     }
     case Level::Episode: {
         constexpr int maxWidth = 220;
-        render::Words words;
-        common::run::EventFormatter::translate(words, about.card.id);
-        return fontMetrics().elidedText(q(formatEpisode(*selection.episode(), about, words).title),
+        render::Vocabulary vocabulary;
+        common::run::EventFormatter::translate(vocabulary, about.card.id);
+        return fontMetrics().elidedText(q(formatEpisode(*selection.episode(), about, vocabulary).title),
                                         Qt::ElideRight, maxWidth);
     }
     case Level::Request:

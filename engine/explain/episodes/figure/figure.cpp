@@ -13,10 +13,10 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-Figure withKeyOfGuesses(Figure figure, const render::Words& words)
+Figure withKeyOfGuesses(Figure figure, const render::Vocabulary& vocabulary)
 {
     if (std::ranges::any_of(figure.diagram.rows, &render::SequenceDiagram::Row::isGuess)) {
-        figure.key += (figure.key.empty() ? "" : " ") + words.translate("Dotted arrows are inferred.");
+        figure.key += (figure.key.empty() ? "" : " ") + vocabulary.translate("Dotted arrows are inferred.");
     }
     return figure;
 }
@@ -24,13 +24,13 @@ Figure withKeyOfGuesses(Figure figure, const render::Words& words)
 /// The faults of a protocol's own that hit the request, such as a slow backend. A lane's other bars
 /// keep their place.
 void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanation& request,
-                         const trace::Trace& trace, const render::Words& words)
+                         const trace::Trace& trace, const render::Vocabulary& vocabulary)
 {
     EpisodeLog faults;
     for (const auto& each : request.faults) {
         faults.episodes.push_back(each.second);
     }
-    render::OverviewOptions reported{.words = words};
+    render::OverviewOptions reported{.vocabulary = vocabulary};
     showInOverview(faults, trace.about(), reported);
     for (const auto& [node, span, text] : reported.faults) {
         if (span.to > request.request.submittedAt
@@ -71,12 +71,12 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
 
 } // namespace
 
-Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, const render::Words& words)
+Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, const render::Vocabulary& vocabulary)
 {
-    const auto formatter = formatRequest(story, trace, words);
+    const auto formatter = formatRequest(story, trace, vocabulary);
     Figure figure{formatter.title,
                   {{formatter.outcome, {}, formatter.color}, {formatter.remarks}},
-                  render::sequenceDiagramOf(trace, story.diagramEvents, words)};
+                  render::sequenceDiagramOf(trace, story.diagramEvents, vocabulary)};
     std::set<EventId> linked;
     const auto add = [&](RequestText::Part part, render::ColorRole color) {
         for (const auto& link : part.links) {
@@ -84,42 +84,42 @@ Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, cons
         }
         figure.lines.push_back({part.text, part.time, color});
     };
-    addFaultsOfProtocol(figure.diagram, story, trace, words);
+    addFaultsOfProtocol(figure.diagram, story, trace, vocabulary);
     add(formatter.failure, render::ColorRole::Text);
     for (std::size_t i = 0; i < formatter.segmentGroups.size(); ++i) {
         add(formatter.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
     }
     figure.lines.push_back({formatter.alike});
-    return withKeyOfGuesses(std::move(figure), words);
+    return withKeyOfGuesses(std::move(figure), vocabulary);
 }
 
 Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace& trace,
-                Instant now, const render::Words& words)
+                Instant now, const render::Vocabulary& vocabulary)
 {
     const auto& about = trace.about();
     const auto pick = witnessOf(episode, trace);
     const auto witness = pick ? finder.explainRequest(*pick, now) : nullptr;
-    const auto formatter = formatEpisode(episode, about, words);
+    const auto formatter = formatEpisode(episode, about, vocabulary);
     const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
     Figure figure{formatter.title + (when.empty() ? "" : " · " + when),
                   {},
                   render::sequenceDiagramOf(
-                      trace, sequenceEventsOf(episode, witness.get(), trace, finder.size()), words)};
+                      trace, sequenceEventsOf(episode, witness.get(), trace, finder.size()), vocabulary)};
     for (const auto& line : formatter.lines) {
         figure.lines.push_back({line});
     }
     if (witness) {
-        addFaultsOfProtocol(figure.diagram, *witness, trace, words);
-        figure.key = render::fill(words.translate("Only request {} is drawn."),
+        addFaultsOfProtocol(figure.diagram, *witness, trace, vocabulary);
+        figure.key = render::fill(vocabulary.translate("Only request {} is drawn."),
                                   {analysis::requests::nameOf(witness->request.id, about)});
     }
-    return withKeyOfGuesses(std::move(figure), words);
+    return withKeyOfGuesses(std::move(figure), vocabulary);
 }
 
 Figures::Figures(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states,
-                 EventId last, Instant now, render::Words words, const Progress& progress)
+                 EventId last, Instant now, render::Vocabulary vocabulary, const Progress& progress)
     : m_trace(std::move(trace))
-    , m_words(std::move(words))
+    , m_vocabulary(std::move(vocabulary))
     , m_finder(m_trace, std::move(states))
 {
     constexpr std::uint64_t portion = 50'000;
@@ -142,7 +142,7 @@ std::vector<Episode> Figures::episodesFrom(EventId first) const
 
 Figure Figures::of(const Episode& episode) const
 {
-    return figureOf(episode, m_finder, *m_trace, m_episodeLog.now, m_words);
+    return figureOf(episode, m_finder, *m_trace, m_episodeLog.now, m_vocabulary);
 }
 
 Result<std::vector<Figure>> Figures::named(const std::string& request,
@@ -155,7 +155,7 @@ Result<std::vector<Figure>> Figures::named(const std::string& request,
         if (!story) {
             return story.error();
         }
-        return std::vector{figureOf(*story, *m_trace, m_words)};
+        return std::vector{figureOf(*story, *m_trace, m_vocabulary)};
     }
     const auto& all = m_episodeLog.episodes;
     const auto time = episode.ends_with('s') || episode.ends_with("min") ? parseDuration(episode)

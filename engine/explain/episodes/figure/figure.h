@@ -26,11 +26,11 @@ struct Figure
     [[nodiscard]] bool hasMessages() const;
 };
 
-Figure figureOf(const RequestExplanation&, const trace::Trace&, const render::Words&);
+Figure figureOf(const RequestExplanation&, const trace::Trace&, const render::Vocabulary&);
 
 /// The finder has read the trace up to `now`.
 Figure figureOf(const Episode&, const Finder&, const trace::Trace&, Instant now,
-                const render::Words&);
+                const render::Vocabulary&);
 
 /// Reads a run once, and makes its figures.
 class Figures
@@ -38,7 +38,7 @@ class Figures
 public:
     /// If the work is cancelled, it knows only the beginning of the run.
     Figures(trace::TracePtr, std::shared_ptr<const trace::StateSource>, EventId last, Instant now,
-            render::Words, const Progress& = {});
+            render::Vocabulary, const Progress& = {});
 
     [[nodiscard]] const EpisodeLog& episodeLog() const { return m_episodeLog; }
     [[nodiscard]] const Finder& finder() const { return m_finder; }
@@ -55,7 +55,7 @@ public:
 
 private:
     trace::TracePtr m_trace;
-    render::Words m_words;
+    render::Vocabulary m_vocabulary;
     Finder m_finder;
     EpisodeLog m_episodeLog;
 };

@@ -8,13 +8,13 @@
 namespace lightcone::explain::episodes {
 
 Imprint imprintOf(const trace::About& about, const std::string& scenario,
-                  const std::string& version, const render::Words& words)
+                  const std::string& version, const render::Vocabulary& vocabulary)
 {
     const auto parsed = scenario::parser::parseScenario(scenario);
     const bool repeats = parsed && !scenario.empty();
     std::vector<std::string> parts{
-        repeats ? words.translate(parsed->title) : "", words.translate(about.card.title),
-        repeats ? render::fill(words.translate("seed {}"), {std::to_string(about.seed)}) : "",
+        repeats ? vocabulary.translate(parsed->title) : "", vocabulary.translate(about.card.title),
+        repeats ? render::fill(vocabulary.translate("seed {}"), {std::to_string(about.seed)}) : "",
         "Lightcone " + version};
     std::erase(parts, "");
     return {fmt::to_string(fmt::join(parts, " · ")),

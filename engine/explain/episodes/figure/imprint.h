@@ -6,6 +6,6 @@ namespace lightcone::explain::episodes {
 
 /// What others need to repeat a run. The scenario loses its solutions and its other branches.
 Imprint imprintOf(const trace::About&, const std::string& scenario, const std::string& version,
-                  const render::Words&);
+                  const render::Vocabulary&);
 
 } // namespace lightcone::explain::episodes

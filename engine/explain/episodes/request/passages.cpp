@@ -34,7 +34,7 @@ bool isWaitOfNode(const PathSegment& segment)
         && !isClient(segment.cause->waits.front().node);
 }
 
-bool hasWordsOfCard(const PathSegment& segment)
+bool hasCardText(const PathSegment& segment)
 {
     return segment.cause && !segment.cause->waits.empty() && segment.cause->waits.back().row != 0;
 }
@@ -127,7 +127,7 @@ bool continuesGroup(const SegmentGroup& before, const SegmentGroup& next)
     };
     const auto covers = [](const SegmentGroup& one, const SegmentGroup& other) {
         return one.faults == other.faults
-            || (hasWordsOfCard(one.main) && one.mainDuration > other.mainDuration / 3
+            || (hasCardText(one.main) && one.mainDuration > other.mainDuration / 3
                 && std::ranges::includes(one.faults, other.faults));
     };
     return topicOfGroup(before) == topicOfGroup(next)
@@ -139,7 +139,7 @@ void joinEqualGroups(std::vector<SegmentGroup>& all)
 {
     // The card's words say most, and a wait says more than the pause after it.
     const auto rankOf = [](const PathSegment& segment) {
-        return std::tuple(hasWordsOfCard(segment), segment.cause ? segment.cause->faults.size() : 0,
+        return std::tuple(hasCardText(segment), segment.cause ? segment.cause->faults.size() : 0,
                           isPauseOfClient(segment) ? segment.length() / 4 : segment.length());
     };
     std::vector<SegmentGroup> joined;

@@ -92,6 +92,6 @@ struct RequestText
     [[nodiscard]] std::vector<std::string> lines() const;
 };
 
-RequestText formatRequest(const RequestExplanation&, const trace::Trace&, const render::Words&);
+RequestText formatRequest(const RequestExplanation&, const trace::Trace&, const render::Vocabulary&);
 
 } // namespace lightcone::explain::episodes

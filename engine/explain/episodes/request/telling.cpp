@@ -187,13 +187,13 @@ void addEnding(RequestExplanation& story, const analysis::requests::Analysis& fa
 void countAlike(RequestExplanation& story, const analysis::requests::Analysis& facts)
 {
     const auto& own = story.request;
-    const render::Words words;
+    const render::Vocabulary vocabulary;
     const auto endOf = [&](const analysis::requests::Request& request) {
         const auto harm = facts.impactOf(request, {});
         const auto& why = harm.failure;
         // Answers that differ only in the number of a saga or a transaction are alike.
         auto reason = request.outcome == analysis::requests::Outcome::Failed
-            ? render::labelOf(facts.trace(), request.end, words).text
+            ? render::labelOf(facts.trace(), request.end, vocabulary).text
             : "";
         std::erase_if(reason, [](char letter) { return letter >= '0' && letter <= '9'; });
         if (request.outcome == analysis::requests::Outcome::Refused) {

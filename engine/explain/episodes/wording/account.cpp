@@ -68,13 +68,13 @@ std::vector<Episode> effectsOf(const Episode& episode)
 
 } // namespace
 
-EpisodeText formatEpisode(const Episode& episode, const trace::About& about, const render::Words& words)
+EpisodeText formatEpisode(const Episode& episode, const trace::About& about, const render::Vocabulary& vocabulary)
 {
-    auto formatter = Narrator(episode, about, words).alone();
+    auto formatter = Narrator(episode, about, vocabulary).alone();
     std::string cause; // of the gravest cost that has one
     std::vector<std::string> reactions;
     for (const auto& effect : effectsOf(episode)) {
-        const Narrator narrator(effect, about, words);
+        const Narrator narrator(effect, about, vocabulary);
         const auto lines = narrator.under(episode);
         std::ranges::copy(
             lines,

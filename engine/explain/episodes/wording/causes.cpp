@@ -214,10 +214,10 @@ std::string Narrator::timeByNodeText() const
 }
 
 std::string causeText(const analysis::requests::Cause& cause, const trace::About& about,
-                      const render::Words& words)
+                      const render::Vocabulary& vocabulary)
 {
     const Episode none;
-    return Narrator(none, about, words).clause(cause);
+    return Narrator(none, about, vocabulary).clause(cause);
 }
 
 } // namespace lightcone::explain::episodes

@@ -148,7 +148,7 @@ EpisodeText Narrator::requests() const
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
     const Placeholders times{{"time", time(episode.cost.latency)},
-                       {"failure", m_words.translate(episode.label)}};
+                       {"failure", m_vocabulary.translate(episode.label)}};
     const auto* pattern = is(Type::Stale)
         ? (isSingle ? "A client read a stale value from {node}"
                     : "{count} reads from {node} returned a stale value")
@@ -259,7 +259,7 @@ EpisodeText Narrator::ofProtocol() const
         return {say(isOne() ? "{node} is not polled" : "{node} are not polled")};
     }
     if (row == nullptr) {
-        return {m_words.named(episode.name())};
+        return {m_vocabulary.named(episode.name())};
     }
     const auto tone = meaningOf(*row, "tone");
     const auto many = meaningOf(*row, "many");

@@ -93,7 +93,7 @@ void Narrator::addLoggedFigures(std::vector<std::string>& lines) const
                                                          : "{voter} refused {candidate}: {why}",
                                      {{"voter", m_about.nameOf(refusal.voter)},
                                       {"candidate", m_about.nameOf(refusal.candidate)},
-                                      {"why", m_words.translate(refusal.why)}})));
+                                      {"why", m_vocabulary.translate(refusal.why)}})));
     }
     if (logged.leaderless) {
         lines.push_back(

@@ -13,7 +13,7 @@ class Narrator
 public:
     using Placeholders = std::vector<std::pair<std::string, std::string>>;
 
-    Narrator(const Episode&, const trace::About&, const render::Words&);
+    Narrator(const Episode&, const trace::About&, const render::Vocabulary&);
 
     /// Without its consequences and its causes.
     [[nodiscard]] EpisodeText formatWithoutCauses(bool isNested) const;
@@ -94,7 +94,7 @@ private:
 
     const Episode& m_episode;
     const trace::About& m_about;
-    const render::Words& m_words;
+    const render::Vocabulary& m_vocabulary;
 };
 
 /// What can be said of the clients of real nodes; nullptr if the usual words are true.

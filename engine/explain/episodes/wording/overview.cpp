@@ -11,7 +11,7 @@ namespace lightcone::explain::episodes {
 void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, render::OverviewOptions& options)
 {
     const auto add = [&](std::vector<render::LabelledSpan>& spans, const Episode& episode) {
-        auto text = Narrator(episode, about, options.words).band();
+        auto text = Narrator(episode, about, options.vocabulary).band();
         if (!text.empty() && !episode.nodes.empty() && !episode.dropped) {
             spans.push_back(
                 {episode.nodes.front(),
@@ -45,7 +45,7 @@ void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, ren
             trace::capabilitiesOf(about).seesStart || std::ranges::any_of(episodeLog.episodes, tellsIt);
         if (length >= std::chrono::seconds(1) || isReported) {
             options.gaps.push_back(
-                {outage.from, outage.to, durationText(length, about, options.words)});
+                {outage.from, outage.to, durationText(length, about, options.vocabulary)});
         }
     }
     options.slow = episodeLog.slow;

@@ -20,14 +20,14 @@ class RequestNarrator
 {
 public:
     RequestNarrator(const RequestExplanation& story, const trace::Trace& trace,
-                    const render::Words& words)
+                    const render::Vocabulary& vocabulary)
         : m_explanation(story)
         , m_request(story.request)
         , m_trace(trace)
         , m_about(trace.about())
-        , m_words(words)
+        , m_vocabulary(vocabulary)
         // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
-        , m_narrator(m_none, m_about, words)
+        , m_narrator(m_none, m_about, vocabulary)
     {
     }
 
@@ -35,7 +35,7 @@ public:
     {
         using render::ColorRole;
         RequestText formatter{analysis::requests::nameOf(m_request.id, m_about) + ": "
-                                   + render::labelOf(m_trace, m_request.begin, m_words).text,
+                                   + render::labelOf(m_trace, m_request.begin, m_vocabulary).text,
                                outcome(),
                                m_explanation.wentWrong()      ? ColorRole::Bad
                                    : m_explanation.isSlow     ? ColorRole::Cursor
@@ -117,7 +117,7 @@ private:
     {
         constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown", "Still pending"};
         auto what = m_request.outcome == analysis::requests::Outcome::Failed
-            ? capitalised(m_words.translate(m_about.card.pictures.failures[m_request.failure].words))
+            ? capitalised(m_vocabulary.translate(m_about.card.pictures.failures[m_request.failure].words))
             : say(m_explanation.isStale ? "Read a stale value"
                                   : names.at(static_cast<std::size_t>(m_request.outcome)));
         return trace::capabilitiesOf(m_about).seesTimes
@@ -140,7 +140,7 @@ private:
             && !render::gotNoAnswer(m_trace, m_request.end)) {
             append(text,
                    say("The response was “{text}”.",
-                       {{"text", render::labelOf(m_trace, m_request.end, m_words).text}}));
+                       {{"text", render::labelOf(m_trace, m_request.end, m_vocabulary).text}}));
         }
         if (m_request.tries > 1) {
             append(text,
@@ -182,7 +182,7 @@ private:
             ? m_narrator.clause(analysis::requests::Cause{{*sequel.effect}})
             : say("{who} responded “{text}”",
                   {{"who", m_about.nameOf(m_trace[event].node)},
-                   {"text", render::labelOf(m_trace, event, m_words).text}});
+                   {"text", render::labelOf(m_trace, event, m_vocabulary).text}});
         append(part.text,
                say(event > m_request.end ? "After the client had timed out, {text}."
                                          : "The client did not learn in time that {text}.",
@@ -197,7 +197,7 @@ private:
         const auto rules =
             step ? render::rulesOfStep(m_trace, step) : std::vector<render::StepRule>();
         if (const auto* rule = mainRuleOf(rules)) {
-            const auto reported = fillRuleTemplate(rule->row->told, m_trace, step, rule->values, {}, m_words);
+            const auto reported = fillRuleTemplate(rule->row->told, m_trace, step, rule->values, {}, m_vocabulary);
             if (reported.isWhole && !reported.text.empty()) {
                 part.links.push_back({reported.text, step});
             }
@@ -206,7 +206,7 @@ private:
 
     [[nodiscard]] std::string titleOf(const Episode& fault) const
     {
-        const auto title = isChange(fault) ? Narrator(fault, m_about, m_words).alone().title
+        const auto title = isChange(fault) ? Narrator(fault, m_about, m_vocabulary).alone().title
                                            : trace::textOf(m_trace[fault.event]);
         return title.empty() ? say("An earlier fault") : title;
     }
@@ -386,7 +386,7 @@ private:
             ? say(group.mainDuration < group.length() / 2 ? "Among other things, {text}."
                                                       : "Mainly, {text}.",
                   {{"text", text}})
-            : m_narrator.sentence(m_words.phrases ? text : capitalised(text));
+            : m_narrator.sentence(m_vocabulary.phrases ? text : capitalised(text));
         appendAhead(text, group.queue);
         if (isRoutine && group.disks > group.length() / 10) {
             append(text, say("Disks took {time}.", {{"time", trace::durationText(group.disks)}}));
@@ -410,7 +410,7 @@ private:
     const analysis::requests::Request& m_request;
     const trace::Trace& m_trace;
     const trace::About& m_about;
-    const render::Words& m_words;
+    const render::Vocabulary& m_vocabulary;
     Episode m_none;
     Narrator m_narrator;
 };
@@ -442,9 +442,9 @@ std::vector<std::string> RequestText::lines() const
 }
 
 RequestText formatRequest(const RequestExplanation& story, const trace::Trace& trace,
-                         const render::Words& words)
+                         const render::Vocabulary& vocabulary)
 {
-    return RequestNarrator(story, trace, words).formatAll();
+    return RequestNarrator(story, trace, vocabulary).formatAll();
 }
 
 } // namespace lightcone::explain::episodes

@@ -26,7 +26,7 @@ std::vector<std::string> Narrator::textsOf(std::vector<Symptom> all, std::size_t
     std::vector<std::string> texts;
     while (!all.empty() && texts.size() < maximum) {
         if (all.front().name != trace::disconnectedSymptom) {
-            texts.push_back(m_words.translate(all.front().text));
+            texts.push_back(m_vocabulary.translate(all.front().text));
             all.erase(all.begin());
             continue;
         }

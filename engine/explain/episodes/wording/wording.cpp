@@ -23,16 +23,16 @@ std::string shortened(std::string_view text)
 
 } // namespace
 
-Narrator::Narrator(const Episode& episode, const trace::About& about, const render::Words& words)
+Narrator::Narrator(const Episode& episode, const trace::About& about, const render::Vocabulary& vocabulary)
     : m_episode(episode)
     , m_about(about)
-    , m_words(words)
+    , m_vocabulary(vocabulary)
 {
 }
 
 std::string Narrator::say(std::string_view pattern, const Placeholders& places) const
 {
-    const auto translated = m_words.translate(pattern);
+    const auto translated = m_vocabulary.translate(pattern);
     std::string_view rest = translated;
     std::string text;
     for (auto open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
@@ -70,7 +70,7 @@ std::string Narrator::placeholderValue(std::string_view name, const Placeholders
         return names(episode.groups.front());
     }
     if (name == "actor") {
-        return m_words.translate(valueOf(name) == "lesson"         ? "The lesson"
+        return m_vocabulary.translate(valueOf(name) == "lesson"         ? "The lesson"
                                 : valueOf(name) == "operator" ? "An operator"
                                                               : "You");
     }
@@ -78,19 +78,19 @@ std::string Narrator::placeholderValue(std::string_view name, const Placeholders
         return time(episode.to - episode.from);
     }
     if (name == "text") {
-        return shortened(m_words.translate(episode.text));
+        return shortened(m_vocabulary.translate(episode.text));
     }
     if (name == "epoch" && episode.kind != Kind::OfProtocol) {
         return epochText(episode.epoch);
     }
-    return shortened(m_words.translate(valueOf(name)));
+    return shortened(m_vocabulary.translate(valueOf(name)));
 }
 
 std::string Narrator::epochText(std::uint64_t epoch) const
 {
     const auto& state = m_about.card.state;
     const auto field = state ? state->fieldWith(describe::Facet::Epoch) : std::nullopt;
-    return m_words.named(field ? state->fields[*field].name : "term") + " " + std::to_string(epoch);
+    return m_vocabulary.named(field ? state->fields[*field].name : "term") + " " + std::to_string(epoch);
 }
 
 std::string Narrator::sentence(const std::string& title) const
@@ -171,7 +171,7 @@ EpisodeText Narrator::formatWithoutCauses(bool isNested) const
         break;
     }
     EpisodeText text{
-        say("The invariant “{check}” is violated", {{"check", m_words.translate(m_episode.label)}}),
+        say("The invariant “{check}” is violated", {{"check", m_vocabulary.translate(m_episode.label)}}),
         {sentence(say("{text}"))},
         describe::Tone::Bad};
     if (m_episode.count > 1) {
@@ -244,11 +244,11 @@ std::vector<std::string> Narrator::under(const Episode& parent) const
 }
 
 std::vector<std::string> presentOf(const EpisodeLog& episodeLog, const trace::About& about,
-                                   const render::Words& words)
+                                   const render::Vocabulary& vocabulary)
 {
     using Service = Present::Service;
     const Episode none;
-    const Narrator narrator(none, about, words);
+    const Narrator narrator(none, about, vocabulary);
     const auto& present = episodeLog.present;
     std::vector<std::string> lines;
     const auto tell = [&](const std::vector<NodeId>& nodes, const char* one, const char* several) {
@@ -276,14 +276,14 @@ std::vector<std::string> presentOf(const EpisodeLog& episodeLog, const trace::Ab
     }
     if (const auto* seen = patternOfUnwatchedClients(present, about)) {
         lines.push_back(
-            narrator.say(seen, {{"time", durationText(present.unserved, about, words)}}));
+            narrator.say(seen, {{"time", durationText(present.unserved, about, vocabulary)}}));
     } else if (present.service != Service::Unknown) {
         lines.push_back(narrator.say(
             present.service == Service::Idle         ? "No client is sending requests."
                 : present.service == Service::Served ? "Clients are served."
                 : present.service == Service::Partly ? "Some requests fail or hang."
                                                      : "No request has succeeded for {time}.",
-            {{"time", durationText(present.unserved, about, words)}}));
+            {{"time", durationText(present.unserved, about, vocabulary)}}));
     }
     if (present.service == Service::Unserved && !episodeLog.outages.empty()
         && episodeLog.outages.back().answers > 0) {
@@ -301,23 +301,23 @@ std::vector<std::string> presentOf(const EpisodeLog& episodeLog, const trace::Ab
     for (const auto& episode : present.stuck) {
         if (const auto* row = rowNamed(about, episode.label)) {
             lines.push_back(
-                narrator.sentence(Narrator(episode, about, words).say(meaningOf(*row, "now"))));
+                narrator.sentence(Narrator(episode, about, vocabulary).say(meaningOf(*row, "now"))));
         }
     }
     for (const auto& episode : episodeLog.episodes) {
         if (episode.open && episode.isCondition) {
-            lines.push_back(narrator.sentence(Narrator(episode, about, words).alone().title));
+            lines.push_back(narrator.sentence(Narrator(episode, about, vocabulary).alone().title));
         }
     }
     return lines;
 }
 
-std::string durationText(Duration duration, const trace::About& about, const render::Words& words)
+std::string durationText(Duration duration, const trace::About& about, const render::Vocabulary& vocabulary)
 {
     const auto source = trace::capabilitiesOf(about);
     Episode scale;
     scale.grain = !source.seesRequests ? 100ms : source.readsLines ? 1ms : 0ms;
-    return source.seesTimes ? Narrator(scale, about, words).time(duration) : "";
+    return source.seesTimes ? Narrator(scale, about, vocabulary).time(duration) : "";
 }
 
 std::string instantText(Instant at, const trace::About& about)

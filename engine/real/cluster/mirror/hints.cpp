@@ -11,22 +11,22 @@ namespace lightcone::real::cluster::mirror {
 
 namespace {
 
-constexpr std::array<std::string_view, 5> hintWords{
+constexpr std::array<std::string_view, 5> hintKindNames{
     "settings:", "process:", "earlier:", "own:", "removed:"};
 
 } // namespace
 
 Remarked Hint::stored() const
 {
-    return {std::string(hintWords.at(static_cast<std::size_t>(kind))) + text};
+    return {std::string(hintKindNames.at(static_cast<std::size_t>(kind))) + text};
 }
 
 std::optional<Hint> Hint::in(const Input& input)
 {
     const auto* remark = input.node ? std::get_if<Remarked>(&input.what) : nullptr;
-    for (std::size_t i = 0; remark != nullptr && i < hintWords.size(); ++i) {
-        if (remark->text.starts_with(hintWords[i])) {
-            return Hint{static_cast<Kind>(i), remark->text.substr(hintWords[i].size())};
+    for (std::size_t i = 0; remark != nullptr && i < hintKindNames.size(); ++i) {
+        if (remark->text.starts_with(hintKindNames[i])) {
+            return Hint{static_cast<Kind>(i), remark->text.substr(hintKindNames[i].size())};
         }
     }
     return std::nullopt;

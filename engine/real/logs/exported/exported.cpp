@@ -153,7 +153,7 @@ private:
     }
 
     /// An event that has only words here: timers and the like are not on the card.
-    Mark addWords(Kind kind, Json event, Line line)
+    Mark addAsNote(Kind kind, Json event, Line line)
     {
         const auto words = kind == Kind::Timer
             ? fmt::format("timer {} fires", event["timer"].text())
@@ -199,7 +199,7 @@ private:
                    || (kind == Kind::Drop && causedBy(Kind::Send) && peer)) {
             mark = m_builder.event(line, kind, peer, detail);
         } else {
-            mark = addWords(kind, event, line);
+            mark = addAsNote(kind, event, line);
         }
         m_builder.cause(cause, mark);
         return mark;

@@ -27,7 +27,7 @@ bool Scan::operator()(std::string_view text, std::string_view form)
             }
             length = static_cast<std::size_t>(end - text.data());
         }
-        m_words.at(place++) = text.substr(0, length);
+        m_fields.at(place++) = text.substr(0, length);
         text.remove_prefix(length);
     }
     m_rest = text;

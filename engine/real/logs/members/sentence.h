@@ -14,12 +14,12 @@ public:
     bool operator()(std::string_view text, std::string_view form);
 
     /// What stood for the places of the last form that matched, from 0.
-    [[nodiscard]] std::string_view word(std::size_t place) const { return m_words.at(place); }
+    [[nodiscard]] std::string_view word(std::size_t place) const { return m_fields.at(place); }
     [[nodiscard]] std::uint64_t number(std::size_t place) const { return m_numbers.at(place); }
     [[nodiscard]] std::string_view rest() const { return m_rest; }
 
 private:
-    std::array<std::string_view, 8> m_words{};
+    std::array<std::string_view, 8> m_fields{};
     std::array<std::uint64_t, 8> m_numbers{};
     std::string_view m_rest;
 };

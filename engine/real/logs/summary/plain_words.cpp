@@ -5,7 +5,7 @@
 namespace lightcone::real::logs {
 namespace {
 
-Pattern plainWords(const std::string& source)
+Pattern compilePhrase(const std::string& source)
 {
     return Pattern::compile("(?i)" + source, Pattern::Ends::Text).value();
 }
@@ -19,16 +19,16 @@ std::string_view firstSentenceOf(std::string_view text)
 
 bool mentionsTimerExpiry(std::string_view text, bool isCampaign)
 {
-    thread_local auto ranOut = plainWords(
+    thread_local auto ranOut = compilePhrase(
         R"(time[ds][ _-]?out|time(?:r|[ _]?out)[ _](?:\(\S+\) )?(?:has |is |was )?)"
         R"((?:reached|expir|elapsed|fire[ds]|occurr|trigger|ran out|exceeded)|)"
         R"((?<!with |(?<!due) to |new |next |random |_election_)time[ _]?out\b(?! now| is| of| (?:re)?started(?! (?:an? |new )*elect)|\W{0,3}\d|[=(]|\.\w)|)"
         R"((?:\bno|missed|missing|(?:not|n't) (?:receive|hear)d?(?: an?y?)?) (?:leader )?heart ?beat|)"
         R"(超时(?!时间))");
     thread_local auto ofElection =
-        plainWords(R"(^(?!.*(?:set\b|setting|config|random|rpc|send|request|fail|error|重置)))"
+        compilePhrase(R"(^(?!.*(?:set\b|setting|config|random|rpc|send|request|fail|error|重置)))"
                    R"(.*(?:elect|heart ?beat|leader|timer|选举|心跳))");
-    thread_local auto sets = plainWords(R"(\b(?:re)?set(?:s|ting)? (?:\w+ ){0,2}\w*time)");
+    thread_local auto sets = compilePhrase(R"(\b(?:re)?set(?:s|ting)? (?:\w+ ){0,2}\w*time)");
     text = firstSentenceOf(text);
     if (!ranOut.search(text)) {
         return false;
@@ -39,7 +39,7 @@ bool mentionsTimerExpiry(std::string_view text, bool isCampaign)
 
 bool mentionsShutdown(std::string_view text)
 {
-    thread_local auto words = plainWords(
+    thread_local auto words = compilePhrase(
         R"(^(?!.*(?:peer|client|connection|error|fail|wait|handler)).*)"
         R"((?:shutting down(?: gracefully|(?: the)?(?: raft)? (?:node|server)(?: ?\S*\d)?)?\W*$|)"
         R"((?:received|caught|got) (?:signal\W+)?(?:sigterm|sigint|shutdown signal)|)"
@@ -50,20 +50,20 @@ bool mentionsShutdown(std::string_view text)
 bool mentionsLostQuorum(std::string_view text)
 {
     thread_local auto words =
-        plainWords(R"(\b(?:lost|no|without) (?:the |a |its )?(?:quorum|majority)|quorum lost)");
+        compilePhrase(R"(\b(?:lost|no|without) (?:the |a |its )?(?:quorum|majority)|quorum lost)");
     return words.search(firstSentenceOf(text));
 }
 
 bool mentionsReason(std::string_view text)
 {
     thread_local auto words =
-        plainWords(R"(\b(?:because|due to|reason\W+\w|(?:higher|newer|greater|larger)[ _]term))");
+        compilePhrase(R"(\b(?:because|due to|reason\W+\w|(?:higher|newer|greater|larger)[ _]term))");
     return words.search(firstSentenceOf(text));
 }
 
 bool mentionsRefusedConnection(std::string_view text)
 {
-    thread_local auto words = plainWords("connection refused");
+    thread_local auto words = compilePhrase("connection refused");
     return words.search(firstSentenceOf(text));
 }
 

@@ -71,7 +71,7 @@ public:
     {
         const bool isKnown = removal() || handOver()
             || (m_ending.clue != Clue::LostQuorum && ending()) || delay() || ending() || request()
-            || higherTerm() || lastWords();
+            || higherTerm() || lastLeaderLines();
         if (!isKnown) {
             const bool isOfCandidate =
                 !isDeposedEarlier() && (start() || unreachable() || silence() || timer());
@@ -165,7 +165,7 @@ private:
     }
 
     /// Where no reader knows the program's words, the leader's last lines may have the usual ones.
-    bool lastWords()
+    bool lastLeaderLines()
     {
         if (m_former == nullptr || m_builder.hasClues()) {
             return false;

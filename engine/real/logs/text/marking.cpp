@@ -52,7 +52,7 @@ std::string kindOfLine(std::string_view text)
     return kind;
 }
 
-std::vector<Marked> wordsOfReading(const Reading& reading)
+std::vector<Marked> wordMeaningsOf(const Reading& reading)
 {
     std::vector<Marked> words;
     const auto whole = reading.searched;
@@ -254,7 +254,7 @@ Result<std::vector<Sample>> samples(std::span<const Input> inputs, const Mapping
             } else if (found.size() < maximum) {
                 const bool understood = reading.is != Reading::Is::NotUnderstood;
                 found.push_back({input.name, reading.line.number, std::string(reading.searched),
-                                 understood, wordsOfReading(reading)});
+                                 understood, wordMeaningsOf(reading)});
             }
         }
     }

@@ -59,7 +59,7 @@ void appendScalars(const boost::json::value& value, std::string& words)
     }
 }
 
-std::string wordsOfBody(std::string_view type, const boost::json::value& body)
+std::string bodyScenarioText(std::string_view type, const boost::json::value& body)
 {
     std::string words(type);
     if (const auto* members = body.if_object()) {
@@ -73,15 +73,15 @@ std::string wordsOfBody(std::string_view type, const boost::json::value& body)
 }
 
 /// A request as a scenario writes it; nothing if those words would be another request.
-std::optional<std::string> wordsOfRequest(const Workload& workload, const trace::Event& request)
+std::optional<std::string> requestScenarioText(const Workload& workload, const trace::Event& request)
 {
     if (!request.payload) {
         return std::nullopt;
     }
     const auto type = request.payload->name();
-    auto words = wordsOfBody(type, describe::toJson(request.payload->describe()));
+    auto words = bodyScenarioText(type, describe::toJson(request.payload->describe()));
     const auto again = readRequest(workload, words, 0);
-    return again && wordsOfBody(type, *again) == words ? std::optional(std::move(words))
+    return again && bodyScenarioText(type, *again) == words ? std::optional(std::move(words))
                                                        : std::nullopt;
 }
 
@@ -169,7 +169,7 @@ void locateFailure(Symptom& failure, const Settings& settings, const trace::Trac
         began = story->steps.front().event;
         cause = story->steps[*story->cause].event;
         if (!story->ofCounter) {
-            failure.request = wordsOfRequest(*settings.workload, trace[began]);
+            failure.request = requestScenarioText(*settings.workload, trace[began]);
         }
     }
     failure.at = trace[began].at - readyAt(trace);
@@ -248,7 +248,7 @@ std::optional<Symptom> failureIn(const Settings& settings, const trace::Trace& t
 
 std::optional<scenario::parser::Act> RunSchedule::Line::fault() const
 {
-    return to ? std::nullopt : faults::actions::parseAct(words);
+    return to ? std::nullopt : faults::actions::parseAct(text);
 }
 
 bool RunSchedule::Line::endsFault() const
@@ -282,7 +282,7 @@ RunSchedule scheduleOf(const Settings& settings, const trace::Trace& trace, bool
         const auto at = inWholeMilliseconds(event.at - ready);
         if (event.kind == Kind::Act) {
             RunSchedule::Line line{at, trace::textOf(event)};
-            schedule.end = line.words == toText(scenario::parser::Statement(scenario::parser::Stop{}))
+            schedule.end = line.text == toText(scenario::parser::Statement(scenario::parser::Stop{}))
                 ? at
                 : std::max(schedule.end, at);
             if (isFault(line.fault())) {
@@ -296,7 +296,7 @@ RunSchedule scheduleOf(const Settings& settings, const trace::Trace& trace, bool
         const bool byHand = event.cause && trace[event.cause].kind == Kind::Act;
         const bool last = settings.workload->readsAtEnd && at >= schedule.end + settings.settle;
         if (byHand || (spelled && !event.cause && !last)) {
-            auto words = wordsOfRequest(*settings.workload, event);
+            auto words = requestScenarioText(*settings.workload, event);
             if (words) {
                 schedule.lines.push_back({at, std::move(*words), event.peer});
             } else {
@@ -315,9 +315,9 @@ std::string scenarioOf(const Settings& settings, const RunSchedule& schedule)
     auto text = toText(clusterLineOf(settings, schedule)) + "\n";
     for (const auto& line : schedule.lines) {
         const auto at = toScenarioText(inWholeMilliseconds(line.at));
-        text += line.to ? fmt::format("at {} request {} to {}\n", at, line.words,
+        text += line.to ? fmt::format("at {} request {} to {}\n", at, line.text,
                                       settings.terms.names.of(line.to))
-                        : fmt::format("at {} {}\n", at, line.words);
+                        : fmt::format("at {} {}\n", at, line.text);
     }
     return text;
 }

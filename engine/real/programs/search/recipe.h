@@ -33,7 +33,7 @@ struct RunSchedule
     struct Line
     {
         Duration at{};
-        std::string words{};
+        std::string text{};
         NodeId to{}; ///< of a request; none for a fault
 
         /// Nothing for a request.

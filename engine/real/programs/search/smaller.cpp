@@ -60,13 +60,13 @@ RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, c
     part.lines.clear();
     for (const auto& line : whole.lines) {
         if (!line.to && line.at < from) {
-            part.lines.push_back({{}, line.words});
+            part.lines.push_back({{}, line.text});
         }
     }
     dropRepairedFaults(part.lines);
     for (const auto& line : whole.lines) {
         if (line.at >= from && line.at - from <= part.end && (!line.to || requested(line))) {
-            part.lines.push_back({line.at - from, line.words, line.to});
+            part.lines.push_back({line.at - from, line.text, line.to});
         }
     }
     return part;
@@ -76,7 +76,7 @@ RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, c
 std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint32_t nodes,
                                       const std::map<NodeId, NodeId>& kept, const Names& names)
 {
-    const auto& words = fault.words;
+    const auto& words = fault.text;
     const bool isPartition =
         std::holds_alternative<scenario::parser::Partition>(fault.fault().value());
     const auto isWord = ascii::isAlnum;
@@ -113,7 +113,7 @@ RunSchedule amongNodes(const RunSchedule& whole, const std::vector<NodeId>& node
     for (const auto& line : whole.lines) {
         if (line.to) {
             part.lines.push_back(
-                {line.at, line.words, kept.at(kept.contains(line.to) ? line.to : nodes.front())});
+                {line.at, line.text, kept.at(kept.contains(line.to) ? line.to : nodes.front())});
         } else if (auto fault = faultAmong(line, whole.nodes, kept, names)) {
             part.lines.push_back({line.at, std::move(*fault)});
         }
@@ -157,7 +157,7 @@ std::vector<RunSchedule> aroundFailure(const RunSchedule& whole, const Symptom& 
     const auto at = std::min(failure.at, whole.end);
     std::vector<RunSchedule> schedules;
     if (failure.request) {
-        const auto isIt = [&](const RunSchedule::Line& line) { return line.words == failure.request; };
+        const auto isIt = [&](const RunSchedule::Line& line) { return line.text == failure.request; };
         schedules.push_back(excerptOf(whole, at, at + breath, isIt));
         schedules.push_back(excerptOf(whole, at, at + 10 * breath, isIt));
     }
@@ -205,7 +205,7 @@ std::vector<RunSchedule> withFewerLines(const RunSchedule& whole)
     const auto& lines = whole.lines;
     std::vector<RunSchedule> schedules;
     addWithout(schedules, whole, [&](std::size_t i) { return !lines[i].to; });
-    addWithout(schedules, whole, [&](std::size_t i) { return lines[i].words == "read"; });
+    addWithout(schedules, whole, [&](std::size_t i) { return lines[i].text == "read"; });
     if (whole.rate >= 2) {
         schedules.push_back(whole);
         schedules.back().rate /= 2;
@@ -240,7 +240,7 @@ std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole, const Sympt
         }
     }
     // What chance has done once, a rule does every time.
-    if (failure.loss && std::ranges::count(whole.lines, *failure.loss, &RunSchedule::Line::words) == 0) {
+    if (failure.loss && std::ranges::count(whole.lines, *failure.loss, &RunSchedule::Line::text) == 0) {
         auto& certain = schedules.emplace_back(whole);
         certain.network.loss = 0;
         certain.lines.insert(certain.lines.begin(), {{}, *failure.loss});

@@ -32,9 +32,9 @@ Result<Order> requestOrder(const scenario::parser::Request& request, const Setti
     if (request.from) {
         return fail("each node has its own clients: expected a request without 'from'");
     }
-    auto body = readRequest(*settings.workload, request.words.text, fresh);
+    auto body = readRequest(*settings.workload, request.body.text, fresh);
     if (!body) {
-        return failAt(request.words.position(), body.error().message);
+        return failAt(request.body.position(), body.error().message);
     }
     const auto to =
         request.to ? scenario::parser::nodeOf(*request.to, context) : Result<NodeId>(NodeId{});

@@ -28,7 +28,7 @@ std::vector<node::ParameterCard> etcdParameters()
     };
 }
 
-std::vector<node::WordsCard> etcdMessageWords()
+std::vector<node::WordsCard> etcdMessageLabels()
 {
     using node::Voice;
     return {
@@ -86,7 +86,7 @@ node::Card makeCard()
     auto& pictures = card.pictures;
     pictures.boards = {{"logs", "", {{"next", "nextIndex"}, {"match", "matchIndex"}}},
                        {"replicas", "", {{"store", "store"}}}};
-    pictures.messages = etcdMessageWords();
+    pictures.messages = etcdMessageLabels();
     pictures.facts = {
         {"", "alarms", "{alarms}", node::Voice::Refusal},
         {"", "withheld", "unknown: {withheld}"},

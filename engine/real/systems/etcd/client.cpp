@@ -53,7 +53,7 @@ std::optional<kv::Result> valueFound(const boost::json::value& range, kv::Outcom
     if (pairs.empty()) {
         return kv::Result{kv::Outcome::NotFound};
     }
-    auto value = fromBase64(jsonWords(jsonAt(pairs.front(), "value")));
+    auto value = fromBase64(jsonString(jsonAt(pairs.front(), "value")));
     return value ? std::optional(kv::Result{ifThere, std::move(value)}) : std::nullopt;
 }
 

@@ -35,7 +35,7 @@ const boost::json::array& jsonList(const boost::json::value& value)
     return value.is_array() ? value.get_array() : nothing;
 }
 
-std::string_view jsonWords(const boost::json::value& value)
+std::string_view jsonString(const boost::json::value& value)
 {
     return value.is_string() ? std::string_view(value.get_string()) : std::string_view();
 }
@@ -45,7 +45,7 @@ std::uint64_t jsonNumber(const boost::json::value& value)
     if (value.is_int64()) {
         return static_cast<std::uint64_t>(std::max<std::int64_t>(value.get_int64(), 0));
     }
-    const auto text = jsonWords(value);
+    const auto text = jsonString(value);
     std::uint64_t number = value.is_uint64() ? value.get_uint64() : 0;
     std::from_chars(text.data(), text.data() + text.size(), number);
     return number;
@@ -60,8 +60,8 @@ std::string complaintIn(unsigned status, std::string_view body)
 {
     constexpr std::size_t longest = 200;
     const auto json = jsonIn(body);
-    auto words = json.is_object() ? jsonWords(jsonAt(json, "message")) : body;
-    words = words.empty() ? jsonWords(jsonAt(json, "error")) : words;
+    auto words = json.is_object() ? jsonString(jsonAt(json, "message")) : body;
+    words = words.empty() ? jsonString(jsonAt(json, "error")) : words;
     auto line = describe::asUtf8(describe::utf8Prefix(words.substr(0, words.find('\n')), longest));
     std::erase_if(line, [](unsigned char c) { return c < ' ' || c == 0x7F; });
     return line.empty() ? "HTTP status " + std::to_string(status) : line;

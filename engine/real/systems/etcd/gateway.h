@@ -21,7 +21,7 @@ const boost::json::value& jsonAt(const boost::json::value&, std::string_view nam
 
 /// Empty, 0 or false for a value of another kind.
 const boost::json::array& jsonList(const boost::json::value&);
-std::string_view jsonWords(const boost::json::value&);
+std::string_view jsonString(const boost::json::value&);
 std::uint64_t jsonNumber(const boost::json::value&);
 bool jsonFlag(const boost::json::value&);
 

@@ -23,10 +23,10 @@ constexpr std::size_t maxEtcdMembers = 64;
 /// A login that cannot be committed takes the whole patience of its poll.
 constexpr Duration afterFailedLogin = std::chrono::seconds(10);
 
-std::string shortWords(const json::value& value)
+std::string shortString(const json::value& value)
 {
     constexpr std::size_t longest = 100;
-    return std::string(describe::utf8Prefix(jsonWords(value), longest));
+    return std::string(describe::utf8Prefix(jsonString(value), longest));
 }
 
 std::string hexId(const json::value& value)
@@ -36,9 +36,9 @@ std::string hexId(const json::value& value)
 
 KnownMember knownMemberOf(const json::value& member)
 {
-    KnownMember known{hexId(jsonAt(member, "ID")), shortWords(jsonAt(member, "name"))};
+    KnownMember known{hexId(jsonAt(member, "ID")), shortString(jsonAt(member, "name"))};
     for (const auto& each : jsonList(jsonAt(member, "clientURLs"))) {
-        const auto url = jsonWords(each);
+        const auto url = jsonString(each);
         const bool tls = url.starts_with("https://");
         const auto address = tls || url.starts_with("http://")
             ? readAddress(url.substr(url.find("//") + 2))
@@ -59,7 +59,7 @@ std::vector<std::string> alarmsIn(const json::value& status)
     for (const std::string_view kind : {"NOSPACE", "CORRUPT"}) {
         if (std::ranges::any_of(jsonList(jsonAt(status, "errors")),
                                 [kind](const json::value& each) {
-                                    return jsonWords(each).find(kind) != std::string_view::npos;
+                                    return jsonString(each).find(kind) != std::string_view::npos;
                                 })) {
             alarms.emplace_back(kind);
         }
@@ -196,7 +196,7 @@ private:
             return;
         }
         const bool isFutile = knowsRaft()
-            && (jsonWords(jsonAt(m_raft, "lead")) == "0" || m_loop->now() < m_logsInFrom);
+            && (jsonString(jsonAt(m_raft, "lead")) == "0" || m_loop->now() < m_logsInFrom);
         if (contact.user.empty() || isFutile || std::exchange(m_triedPassword, true)) {
             doWithout(which, refusal("does not let this user read its status", demand));
             return;
@@ -209,7 +209,7 @@ private:
     void takeToken(Call which, const HttpClient::Answer& answer)
     {
         const auto text = jsonIn(answer.body);
-        const auto token = jsonWords(jsonAt(text, "token"));
+        const auto token = jsonString(jsonAt(text, "token"));
         const bool fitsAHeader = !token.empty()
             && std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; });
         const bool isUndecided = answer.status == 0 || answer.status >= 500;
@@ -256,25 +256,25 @@ private:
     /// Returns the id of its leader.
     std::string readRaft(State& state) const
     {
-        const auto role = jsonWords(jsonAt(m_raft, "raftState"));
+        const auto role = jsonString(jsonAt(m_raft, "raftState"));
         state.role = role == "StateLeader" ? Role::Leader
             : role == "StateCandidate"     ? Role::Candidate
             : role == "StatePreCandidate"  ? Role::PreCandidate
                                            : Role::Follower;
         state.term = jsonNumber(jsonAt(m_raft, "term"));
-        state.votedFor = nodeOf(jsonWords(jsonAt(m_raft, "vote")));
+        state.votedFor = nodeOf(jsonString(jsonAt(m_raft, "vote")));
         state.commitIndex = jsonNumber(jsonAt(m_raft, "commit"));
         state.lastApplied = jsonNumber(jsonAt(m_raft, "applied"));
         if (const auto* all = jsonAt(m_raft, "progress").if_object()) {
             for (const auto& each : *all) {
                 const auto node = nodeOf(each.key());
-                if (node && each.key() != jsonWords(jsonAt(m_raft, "id"))) {
+                if (node && each.key() != jsonString(jsonAt(m_raft, "id"))) {
                     state.nextIndex[node] = jsonNumber(jsonAt(each.value(), "next"));
                     state.matchIndex[node] = jsonNumber(jsonAt(each.value(), "match"));
                 }
             }
         }
-        return shortWords(jsonAt(m_raft, "lead"));
+        return shortString(jsonAt(m_raft, "lead"));
     }
 
     std::string readStatus(State& state, const std::string& self) const
@@ -291,7 +291,7 @@ private:
     {
         Reading read;
         State state;
-        read.self.identity = knowsRaft() ? shortWords(jsonAt(m_raft, "id"))
+        read.self.identity = knowsRaft() ? shortString(jsonAt(m_raft, "id"))
                                          : hexId(jsonAt(jsonAt(m_status, "header"), "member_id"));
         const auto leader = knowsRaft() ? readRaft(state) : readStatus(state, read.self.identity);
         state.leader = nodeOf(leader);
@@ -303,7 +303,7 @@ private:
         state.withheld = m_status.is_null() ? (m_knowsMembers ? "alarms" : "alarms and members")
                                             : (m_knowsMembers ? "" : "members");
         state.store = m_store.store();
-        state.version = shortWords(jsonAt(m_status, "version"));
+        state.version = shortString(jsonAt(m_status, "version"));
         if (state.role == Role::Follower && jsonFlag(jsonAt(m_status, "isLearner"))) {
             state.role = Role::Learner;
         }

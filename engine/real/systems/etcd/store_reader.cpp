@@ -38,8 +38,8 @@ void StoreReader::take(const boost::json::value& answer)
     m_keys.clear();
     for (const auto& range : ranges) {
         for (const auto& pair : jsonList(jsonAt(jsonAt(range, "response_range"), "kvs"))) {
-            const auto key = fromBase64(jsonWords(jsonAt(pair, "key")));
-            const auto value = fromBase64(jsonWords(jsonAt(pair, "value")));
+            const auto key = fromBase64(jsonString(jsonAt(pair, "key")));
+            const auto value = fromBase64(jsonString(jsonAt(pair, "value")));
             if (key && value && m_keys.size() < maxShownKeys) {
                 m_keys.push_back(*key);
                 (*m_store)[shownText(*key)] = shownText(*value);

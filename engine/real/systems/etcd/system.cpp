@@ -98,7 +98,7 @@ public:
                                     loopbackUrl(each.proxyPort));
         }
         // The defaults of --pre-vote, --snapshot-count and --logger differ by version.
-        return {.words = {"etcd", "--name=" + site.member.name,
+        return {.command = {"etcd", "--name=" + site.member.name,
                           "--data-dir=" + (site.folder / "data").string(),
                           "--listen-client-urls=" + loopbackUrl(site.clientPort),
                           "--advertise-client-urls=" + loopbackUrl(site.clientPort),

@@ -57,7 +57,7 @@ std::vector<node::ParameterCard> settingsOfHaproxy()
     };
 }
 
-std::vector<node::WordsCard> wordsOfHaproxy()
+std::vector<node::WordsCard> haproxyMessageLabels()
 {
     return {
         {"Forward", "writes", "increment {key}"},
@@ -165,7 +165,7 @@ node::Pictures picturesOfHaproxy()
 {
     node::Pictures pictures;
     pictures.boards = boardsOfHaproxy();
-    pictures.messages = wordsOfHaproxy();
+    pictures.messages = haproxyMessageLabels();
     pictures.roles = {{"balancer", "", "HAProxy"}};
     pictures.fields = {{"server", "", ""}, {"check", "", ""}};
     pictures.facts = {

@@ -48,7 +48,7 @@ std::vector<node::ParameterCard> settingsOfPostgres()
     };
 }
 
-std::vector<node::WordsCard> wordsOfPostgres()
+std::vector<node::WordsCard> postgresMessageLabels()
 {
     return {
         {"Login", "", "log in", Voice::Routine},
@@ -154,7 +154,7 @@ std::vector<node::EpisodeCard> episodesOfPostgres()
 node::Pictures picturesOfPostgres()
 {
     node::Pictures pictures;
-    pictures.messages = wordsOfPostgres();
+    pictures.messages = postgresMessageLabels();
     pictures.roles = {{"", "member=coordinator", "coordinator"},
                       {"", "member=participant", "shard"},
                       {"backup", "", "standby"}};

@@ -28,7 +28,7 @@ namespace {
 
 constexpr std::string_view clusterFolderPrefix = "lightcone-system-";
 
-std::string wordsOfErrno()
+std::string errnoText()
 {
     return std::generic_category().message(errno);
 }
@@ -131,7 +131,7 @@ Result<std::unique_ptr<Processes>> Processes::prepare(const Plan& plan,
     auto folder = (parent / clusterFolderPrefix).string() + "XXXXXX";
     if (::mkdtemp(folder.data()) == nullptr) {
         return fail(
-            fmt::format("cannot create a folder in '{}': {}", parent.string(), wordsOfErrno()));
+            fmt::format("cannot create a folder in '{}': {}", parent.string(), errnoText()));
     }
     std::unique_ptr<Processes> made(new Processes(plan, std::move(folder)));
     const auto& setup = *plan.bound->setup;
@@ -194,7 +194,7 @@ Result<void> Processes::chooseUser()
 Result<void> Processes::handOver(const std::filesystem::path& path) const
 {
     if (m_user && ::chown(path.c_str(), m_user->id, m_user->group) != 0) {
-        return fail("'" + path.string() + "' cannot be given to 'nobody': " + wordsOfErrno());
+        return fail("'" + path.string() + "' cannot be given to 'nobody': " + errnoText());
     }
     return {};
 }
@@ -208,7 +208,7 @@ Result<void> Processes::addSite(const node::Member& member, std::uint16_t proxyP
     }
     const auto folder = std::filesystem::path(m_folder) / member.name;
     if (::mkdir(folder.c_str(), S_IRWXU) != 0) {
-        return fail("'" + folder.string() + "' cannot be created: " + wordsOfErrno());
+        return fail("'" + folder.string() + "' cannot be created: " + errnoText());
     }
     m_layout.sites.push_back({member, *peerPort, *clientPort, proxyPort, folder});
     for (std::uint32_t i = 0; i < m_plan->system->traits().sparePorts; ++i) {
@@ -235,7 +235,7 @@ Result<std::uint16_t> Processes::reservePort()
     if (!socket.isOpen() || ::bind(socket.number(), plain, size) != 0
         || ::setsockopt(socket.number(), SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) != 0
         || ::getsockname(socket.number(), plain, &size) != 0) {
-        return fail("no port on 127.0.0.1 is free: " + wordsOfErrno());
+        return fail("no port on 127.0.0.1 is free: " + errnoText());
     }
     m_ports.push_back(std::move(socket));
     return ntohs(address.sin_port);
@@ -256,7 +256,7 @@ NodeId Processes::resolve(std::string_view identity) const
 Result<void> Processes::start(NodeId id)
 {
     auto& member = m_members[id.value - 1];
-    const auto& words = member.launch.words;
+    const auto& words = member.launch.command;
     const auto file = m_plan->files.at(words.front()).string();
     if (file.find('=') != std::string::npos) {
         return fail("'" + file + "' cannot be started: expected a path without '='");

@@ -32,7 +32,7 @@ public:
 
     [[nodiscard]] bool isService(NodeId id) const
     {
-        return m_members[id.value - 1].launch.words.empty();
+        return m_members[id.value - 1].launch.command.empty();
     }
 
     /// Replaces the member's launch for its next starts.

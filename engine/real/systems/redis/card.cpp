@@ -48,7 +48,7 @@ std::vector<node::ParameterCard> settingsOfRedis()
     };
 }
 
-std::vector<node::WordsCard> wordsOfRedis()
+std::vector<node::WordsCard> redisMessageLabels()
 {
     return {
         {"Ship", "entries", "copy {entries}"},
@@ -88,7 +88,7 @@ std::vector<node::WordsCard> wordsOfRedis()
 node::Pictures picturesOfRedis()
 {
     node::Pictures pictures;
-    pictures.messages = wordsOfRedis();
+    pictures.messages = redisMessageLabels();
     pictures.roles = {{"backup", "", "replica"}, {"monitor", "", "Sentinel"}};
     pictures.facts = {
         {"", "alarms", "{alarms}", Voice::Refusal},

@@ -89,7 +89,7 @@ Launch launchOf(const Layout& layout, NodeId id)
     const bool isSentinel = site.member.role == sentinelRole;
     Launch launch{{std::string(serverProgram), "redis.conf"}};
     if (isSentinel) {
-        launch.words.emplace_back("--sentinel");
+        launch.command.emplace_back("--sentinel");
     }
     launch.files["redis.conf"] = fmt::format("bind 127.0.0.1\nport {}\n", site.peerPort)
         + (isSentinel ? sentinelConfiguration(layout, site) : serverConfiguration(layout, site));

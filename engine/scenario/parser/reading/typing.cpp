@@ -237,7 +237,7 @@ Completions completionsAfter(std::string_view text, const trace::About& about)
         && std::ranges::none_of(words, fits) && words.contains(result.prefix.substr(0, dot))) {
         result.prefix.erase(0, dot + 1); // a field of a node: n3.term
     }
-    std::ranges::copy_if(words, std::back_inserter(result.words), fits);
+    std::ranges::copy_if(words, std::back_inserter(result.candidates), fits);
     return result;
 }
 

@@ -23,7 +23,7 @@ std::vector<Token> tokensOf(std::string_view line, bool& inText);
 struct Completions
 {
     std::string prefix{}; ///< the end of the text that each word replaces
-    std::vector<std::string> words{};
+    std::vector<std::string> candidates{};
 };
 
 /// The words that can continue a scenario's text. Nodes and fields are those of `about`.

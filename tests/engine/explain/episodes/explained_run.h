@@ -53,17 +53,17 @@ inline std::vector<std::string> namesOf(const std::vector<Episode>& episodes)
 
 /// What a reader sees.
 inline std::string textOf(const EpisodeLog& episodeLog, const trace::About& about,
-                          const render::Words& words = {})
+                          const render::Vocabulary& vocabulary = {})
 {
     std::string text;
     for (const auto& episode : episodeLog.episodes) {
-        const auto formatter = formatEpisode(episode, about, words);
+        const auto formatter = formatEpisode(episode, about, vocabulary);
         text += fmt::format("{} {}\n", instantText(episode.from, about), formatter.title);
         for (const auto& line : formatter.lines) {
             text += "        " + line + "\n";
         }
     }
-    return text + fmt::format("Now: {}\n", fmt::join(presentOf(episodeLog, about, words), " "));
+    return text + fmt::format("Now: {}\n", fmt::join(presentOf(episodeLog, about, vocabulary), " "));
 }
 
 inline std::string textOf(const ExplainedRun& run)

@@ -8,9 +8,9 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-Figures figuresOfRun(const ExplainedRun& run, const render::Words& words = {})
+Figures figuresOfRun(const ExplainedRun& run, const render::Vocabulary& vocabulary = {})
 {
-    return {run.recording.trace, run.recording.states, run.last(), run.story.now, words};
+    return {run.recording.trace, run.recording.states, run.last(), run.story.now, vocabulary};
 }
 
 /// Returns its texts.
@@ -85,10 +85,10 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
     const auto slowest =
         finder.explainRequest({.to = Instant::max(), .prefersFailed = true}, run.story.now);
     std::vector<Error> errors;
-    const auto chinese = render::Words::in(std::make_shared<const language::Phrases>(
+    const auto chinese = render::Vocabulary::in(std::make_shared<const language::Phrases>(
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios",
                             run.trace().about().card.id, "zh_CN", errors)));
-    for (const auto& words : {render::Words(), chinese}) {
+    for (const auto& words : {render::Vocabulary(), chinese}) {
         auto all = figuresOfRun(run, words).named("", "all").value();
         all.push_back(figureOf(*slowest, run.trace(), words));
         EXPECT_TRUE(all.at(1).hasMessages() && all.back().hasMessages());

@@ -60,7 +60,7 @@ struct ReportedRun : render::FreeRun
 
     [[nodiscard]] std::string text(const RequestExplanation& story) const
     {
-        return fmt::to_string(fmt::join(formatRequest(story, *trace, options.words).lines(), "\n"));
+        return fmt::to_string(fmt::join(formatRequest(story, *trace, options.vocabulary).lines(), "\n"));
     }
 
     render::Drawing boardOf(const RequestExplanation& story, std::size_t which = 0)
@@ -132,9 +132,9 @@ TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
     for (auto at = Instant(2s); at < Instant(7s); at += 1s) {
         const auto story = run.tell({.from = at, .to = at + 1s});
         for (const bool inChinese : {false, true}) {
-            run.options.words = render::Words::in(inChinese ? chinese : nullptr);
+            run.options.vocabulary = render::Vocabulary::in(inChinese ? chinese : nullptr);
             SCOPED_TRACE(analysis::requests::nameOf(story.request.id, run.trace->about()));
-            const auto diagram = sequenceDiagramOf(*run.trace, story.diagramEvents, run.options.words);
+            const auto diagram = sequenceDiagramOf(*run.trace, story.diagramEvents, run.options.vocabulary);
             const auto drawing = drawSequenceDiagram(diagram, {880, 330}, measure);
             EXPECT_THAT(diagnosticsOf(drawing, measure), IsEmpty());
             EXPECT_LE(drawing.width, 880);

@@ -8,13 +8,13 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-render::Words chineseWords(const std::string& protocol)
+render::Vocabulary chineseWords(const std::string& protocol)
 {
     std::vector<Error> errors;
     auto phrases =
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios", protocol, "zh_CN", errors);
     EXPECT_TRUE(errors.empty());
-    return render::Words::in(std::make_shared<const language::Phrases>(std::move(phrases)));
+    return render::Vocabulary::in(std::make_shared<const language::Phrases>(std::move(phrases)));
 }
 
 std::set<std::string> matchesIn(const std::string& text, const std::regex& pattern)
@@ -22,11 +22,11 @@ std::set<std::string> matchesIn(const std::string& text, const std::regex& patte
     return {std::sregex_token_iterator(text.begin(), text.end(), pattern, 1), {}};
 }
 
-void expectChinese(const render::Words& words, const std::string& pattern)
+void expectChinese(const render::Vocabulary& vocabulary, const std::string& pattern)
 {
     static const std::regex place(R"(\{([a-zA-Z.]+)\})");
     static const std::regex letter("\\b[a-z]");
-    const auto translation = words.translate(pattern);
+    const auto translation = vocabulary.translate(pattern);
     EXPECT_NE(translation, pattern);
     EXPECT_EQ(matchesIn(translation, place), matchesIn(pattern, place)) << pattern;
     EXPECT_FALSE(std::regex_search(std::regex_replace(translation, place, ""), letter))

@@ -117,7 +117,7 @@ TEST(ShrinkingPrograms, FewerNodesKeepThoseOfTheFailureUnderNewNames)
     failure.nodes = {NodeId(5), NodeId(2)};
     const auto two = withFewerNodes(whole, failure, {}).at(1);
     ASSERT_EQ(two.lines.size(), 2U);
-    EXPECT_EQ(two.lines[0].words, "partition {n1} {n2}");
+    EXPECT_EQ(two.lines[0].text, "partition {n1} {n2}");
     EXPECT_EQ(two.lines[1].to, NodeId(2));
 }
 

@@ -41,7 +41,7 @@ TEST(LessonLines, ATextCanBeAboutSeveralThings)
     ASSERT_EQ(say.about.size(), 3U);
     EXPECT_EQ(toText(say.about[0].what), "n1");
     EXPECT_TRUE(say.about[1].what.query);
-    EXPECT_EQ(say.about[1].what.words.text, "role == follower and up");
+    EXPECT_EQ(say.about[1].what.source.text, "role == follower and up");
     EXPECT_FALSE(say.about[2].to);
 }
 

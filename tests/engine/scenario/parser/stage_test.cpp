@@ -61,7 +61,7 @@ public:
     {
         const auto state = recording.states->at(texts.at(text));
         render::TopologyOptions options{.width = 940, .height = 690, .now = state.now, .scale = 0};
-        options.words = options.words.staged(director.stagingAt(state.event));
+        options.vocabulary = options.vocabulary.staged(director.stagingAt(state.event));
         options.gauges = gaugesAt(text);
         return render::allTexts(render::stage(
             recording.trace->about(), state, recording.trace.get(), options, render::SvgMeasure()));
@@ -160,8 +160,8 @@ TEST(StageLines, RenameFixedRolesAndTypesThatOnlyRefuse)
     EXPECT_THAT(renamed.drawnAt(0), testing::IsSupersetOf({"bank", "coordinator", "never"}));
     EXPECT_THAT(renamed.drawnAt(0), Not(Contains("participant")));
     const auto& about = renamed.recording.trace->about();
-    EXPECT_EQ(render::roleWords(about, {.node = about.members.back().id},
-                                render::Words().staged(renamed.director.stagingAt({}))),
+    EXPECT_EQ(render::roleLabel(about, {.node = about.members.back().id},
+                                render::Vocabulary().staged(renamed.director.stagingAt({}))),
               "bank");
     EXPECT_THAT(StagedStory(refusedTransfer("hide roles participant")).drawnAt(0),
                 testing::AllOf(Contains("coordinator"), Not(Contains("participant"))));
@@ -187,14 +187,14 @@ rename message AppendEntries "take {entries} in {term}")");
     EXPECT_THAT(german.drawnAt(1), testing::IsSupersetOf({"Rechner 2", "1 nimm x=1"}));
     EXPECT_THAT(stageTexts(parseScenario(text).value()),
                 ElementsAre("server {}", "boss", "round", "needs {}", "take {} in {}"));
-    const auto words = render::Words().staged(german.director.stagingAt({}));
+    const auto words = render::Vocabulary().staged(german.director.stagingAt({}));
     EXPECT_EQ(words.translate("n1 follows n2, not n21"), "Rechner 1 follows Rechner 2, not n21");
 }
 
 TEST(StageLines, RenameAWordOnlyOnce)
 {
     StagedStory story(stagedStory(R"(rename word "copy {}" "copy of {}")"));
-    const auto words = render::Words().staged(story.director.stagingAt({}));
+    const auto words = render::Vocabulary().staged(story.director.stagingAt({}));
     EXPECT_EQ(words.translate(words.translate("copy x=1")), "copy of x=1");
 }
 
@@ -203,7 +203,7 @@ TEST(StageLines, RenameAWordByItsTextOfRelease06)
     StagedStory story(stagedStory(R"(rename word "{} gives no answer" "{} is away")",
                                   R"(rename word "{} gives no answer")"));
     const auto drawnAt = [&](EventId event) {
-        return render::Words().staged(story.director.stagingAt(event)).translate("n2 is unresponsive");
+        return render::Vocabulary().staged(story.director.stagingAt(event)).translate("n2 is unresponsive");
     };
     EXPECT_EQ(drawnAt(story.texts.front()), "n2 is away");
     EXPECT_EQ(drawnAt(story.texts.back()), "n2 is unresponsive");
@@ -216,7 +216,7 @@ TEST(StageLines, KeepHiddenTermsOutOfTheLegend)
         std::string all;
         for (const auto& entry :
              render::legend(story.recording.trace->about(),
-                            {.terms = render::Words().staged(staging)}, render::SvgMeasure())) {
+                            {.terms = render::Vocabulary().staged(staging)}, render::SvgMeasure())) {
             all += entry.text + "\n";
         }
         return all;

@@ -58,12 +58,12 @@ TEST(Typing, CompletesFromTheTablesOfTheEngine)
              {"raft\nrequest ge", "get"},
              {"raft\ndisk n1 sl", "slow="},
              {"raft\nuntil n1.commitI", "commitIndex"}}) {
-        EXPECT_THAT(completionsAfter("cluster " + text, plan->about).words,
+        EXPECT_THAT(completionsAfter("cluster " + text, plan->about).candidates,
                     testing::ElementsAre(word))
             << text;
     }
     for (const auto* text : {"cluster raft\n# cr", "cluster raft\nsay \"le"}) {
-        EXPECT_THAT(completionsAfter(text, plan->about).words, testing::IsEmpty());
+        EXPECT_THAT(completionsAfter(text, plan->about).candidates, testing::IsEmpty());
     }
 }
 

@@ -63,8 +63,8 @@ TEST(ShippedExperiments, CoverEachProtocolAndSpeakChinese)
     }
     EXPECT_EQ(protocols.size(), node::catalog().size());
     for (const auto& card : measureCards()) {
-        EXPECT_EQ(std::ranges::count(measureCards(), card.words, &MeasureCard::words), 1);
-        texts.insert({std::string(card.words), std::string(card.incidence)});
+        EXPECT_EQ(std::ranges::count(measureCards(), card.label, &MeasureCard::label), 1);
+        texts.insert({std::string(card.label), std::string(card.incidence)});
     }
     const std::regex message(R"re(say\(\s*"([^"]+)")re");
     for (const auto& file :

@@ -73,11 +73,11 @@ TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
     EXPECT_TRUE(EventFormatter::content(about, reply).contains(QStringLiteral("已经是领导者")));
     trace::Event timer{{}, Instant{}, NodeId(1), {}, Kind::Timer};
     EXPECT_EQ(EventFormatter::content(about, timer), QStringLiteral("选举"));
-    render::Words words;
-    EventFormatter::translate(words, "raft");
-    EXPECT_EQ(words.named("preCandidate"), "预候选者");
-    EXPECT_EQ(words.named("ownField"), "own-field");
-    EXPECT_EQ(words.translate("something new"), "something new");
+    render::Vocabulary vocabulary;
+    EventFormatter::translate(vocabulary, "raft");
+    EXPECT_EQ(vocabulary.named("preCandidate"), "预候选者");
+    EXPECT_EQ(vocabulary.named("ownField"), "own-field");
+    EXPECT_EQ(vocabulary.translate("something new"), "something new");
     EXPECT_EQ(Glossary::field("load_balancer", "queue"), QStringLiteral("队列"));
     EXPECT_EQ(Glossary::field("load_balancer", "queue.ownField"), QStringLiteral("queue.ownField"));
 }

@@ -144,7 +144,7 @@ TEST_F(ChartsTest, SeveralAreChosenWhileTheMenuIsOpen)
     menu->popup({});
     for (const auto chart : {Chart::Bytes, Chart::Work}) {
         for (auto* action : menu->actions()) {
-            if (action->text() == TopicWords::title(plot(chart))) {
+            if (action->text() == ChartFormatter::title(plot(chart))) {
                 // Qt 6.8 closes a menu at a click if the pointer has hardly moved since it opened.
                 const auto place = menu->actionGeometry(action).center();
                 for (int left = 10; left >= 0; --left) {
@@ -222,8 +222,8 @@ TEST_F(ChartsTest, EveryTopicHasNumbersAndWords)
     EXPECT_GE(topics.size(), 14U);
     QStringList keys;
     for (const auto& topic : topics) {
-        EXPECT_FALSE(TopicWords::title(topic).isEmpty()) << topic.key().toStdString();
-        EXPECT_FALSE(TopicWords::hint(topic).isEmpty()) << topic.key().toStdString();
+        EXPECT_FALSE(ChartFormatter::title(topic).isEmpty()) << topic.key().toStdString();
+        EXPECT_FALSE(ChartFormatter::hint(topic).isEmpty()) << topic.key().toStdString();
         EXPECT_FALSE(keys.contains(topic.key())) << topic.key().toStdString();
         keys << topic.key();
     }
@@ -237,7 +237,7 @@ TEST_F(ChartsTest, EveryTopicHasNumbersAndWords)
         EXPECT_TRUE(!figure->lines.empty() || !figure->latency.empty() || !figure->shares.empty())
             << topic.key().toStdString();
         for (const auto& line : figure->lines) {
-            EXPECT_FALSE(TopicWords::line(topic, line.name).isEmpty());
+            EXPECT_FALSE(ChartFormatter::line(topic, line.name).isEmpty());
         }
     }
     const auto grabbed = itsCharts.grab();
@@ -437,12 +437,12 @@ TEST_F(ChartsTest, LooksRightInBothThemes)
 
 TEST(TopicWordsTest, NumbersAreShort)
 {
-    EXPECT_EQ(TopicWords::value(Scale::Time, 12'345'678), QStringLiteral("12.3 ms"));
-    EXPECT_EQ(TopicWords::value(Scale::Time, 999), QStringLiteral("999 ns"));
-    EXPECT_EQ(TopicWords::value(Scale::PerSecond, 811.4), QStringLiteral("811 /s"));
-    EXPECT_EQ(TopicWords::value(Scale::Count, 3), QStringLiteral("3"));
-    EXPECT_EQ(TopicWords::value(Scale::BytesPerSecond, 15'300), QStringLiteral("15.3 kB/s"));
-    EXPECT_EQ(TopicWords::value(Scale::Count, std::nan("")), QStringLiteral("–"));
+    EXPECT_EQ(ChartFormatter::value(Scale::Time, 12'345'678), QStringLiteral("12.3 ms"));
+    EXPECT_EQ(ChartFormatter::value(Scale::Time, 999), QStringLiteral("999 ns"));
+    EXPECT_EQ(ChartFormatter::value(Scale::PerSecond, 811.4), QStringLiteral("811 /s"));
+    EXPECT_EQ(ChartFormatter::value(Scale::Count, 3), QStringLiteral("3"));
+    EXPECT_EQ(ChartFormatter::value(Scale::BytesPerSecond, 15'300), QStringLiteral("15.3 kB/s"));
+    EXPECT_EQ(ChartFormatter::value(Scale::Count, std::nan("")), QStringLiteral("–"));
 }
 
 TEST(Measurer, MeasuresInTwoRunsSideBySide)

@@ -41,9 +41,9 @@ void DiagramContent::setPreview(trace::TracePtr trace,
     m_previewEpisodeLog = std::move(episodeLog);
 }
 
-render::Words DiagramContent::words() const
+render::Vocabulary DiagramContent::vocabulary() const
 {
-    render::Words translated{};
+    render::Vocabulary translated{};
     common::run::EventFormatter::translate(translated,
                                     m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return translated.staged(m_run.staging());
@@ -68,7 +68,7 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     options.lesson = m_mode.isLesson();
     options.steps = m_mode.showsSteps();
     options.clocks = m_clocks;
-    options.words = words();
+    options.vocabulary = vocabulary();
     return options;
 }
 
@@ -85,7 +85,7 @@ render::TimelineOptions DiagramContent::shownOptions() const
 render::OverviewOptions DiagramContent::overviewOptions() const
 {
     render::OverviewOptions overview{
-        .now = m_run.now(), .selected = m_cursor.node(), .words = words()};
+        .now = m_run.now(), .selected = m_cursor.node(), .vocabulary = vocabulary()};
     if (const auto& story = m_previewTrace ? m_previewEpisodeLog : m_run.episodeLog()) {
         showInOverview(*story, m_run.trace()->about(), overview);
     }

@@ -40,7 +40,7 @@ public:
     void endPreview() { m_previewTrace.reset(); }
 
     /// Returns the diagram's vocabulary, translated and adapted to a lesson.
-    [[nodiscard]] render::Words words() const;
+    [[nodiscard]] render::Vocabulary vocabulary() const;
 
     /// Returns the options with the lanes and groups of the picture that is shown.
     [[nodiscard]] render::TimelineOptions shownOptions() const;

@@ -26,9 +26,9 @@ QString evidenceInTip(const trace::Trace& trace, EventId id, EventId end = {})
     return text;
 }
 
-QString eventInTip(const trace::Trace& trace, EventId id, const render::Words& words)
+QString eventInTip(const trace::Trace& trace, EventId id, const render::Vocabulary& vocabulary)
 {
-    return EventFormatter::sentenceIn(words.staging ? &words : nullptr, trace, id);
+    return EventFormatter::sentenceIn(vocabulary.staging ? &vocabulary : nullptr, trace, id);
 }
 
 /// The name on the node's lane, unless that is only shortened.
@@ -60,7 +60,7 @@ QString DiagramDescriber::describePosition(EventId event) const
 QString DiagramDescriber::describeEvent(EventId event) const
 {
     return QStringLiteral("%1<br>%2")
-        .arg(eventInTip(*m_run.trace(), event, m_content.words()).toHtmlEscaped(),
+        .arg(eventInTip(*m_run.trace(), event, m_content.vocabulary()).toHtmlEscaped(),
              describePosition(event));
 }
 
@@ -75,21 +75,21 @@ QString DiagramDescriber::describeReason(EventId event) const
          effect = EventId(effect.value + 1)) {
         reason = render::reasonOf(trace, effect);
     }
-    if (!reason || !render::stagingOf(m_content.words()).shows("reasons")) {
+    if (!reason || !render::stagingOf(m_content.vocabulary()).shows("reasons")) {
         return {};
     }
     const auto text =
-        nodeInTip(m_run, trace[event].node) + " · " + render::textOf(*reason, m_content.words());
+        nodeInTip(m_run, trace[event].node) + " · " + render::textOf(*reason, m_content.vocabulary());
     return QStringLiteral("<br><b>%1</b>").arg(QString::fromStdString(text).toHtmlEscaped());
 }
 
 QString DiagramDescriber::spokenText(EventId event) const
 {
     const auto& trace = *m_run.trace();
-    auto text = QStringLiteral("%1, %2").arg(eventInTip(trace, event, m_content.words()),
+    auto text = QStringLiteral("%1, %2").arg(eventInTip(trace, event, m_content.vocabulary()),
                                              describePosition(event));
     if (const auto reason = render::reasonOf(trace, event)) {
-        text += QString::fromStdString(", " + render::textOf(*reason, m_content.words()));
+        text += QString::fromStdString(", " + render::textOf(*reason, m_content.vocabulary()));
     }
     return text;
 }
@@ -109,7 +109,7 @@ QString DiagramDescriber::describeMessage(EventId send, EventId end) const
                  QString::fromStdString(about.nameOf(sent.peer)).toHtmlEscaped());
     // Types and fields would say what a lesson has left out or renamed.
     if (m_run.staging()) {
-        text = eventInTip(trace, send, m_content.words()).toHtmlEscaped();
+        text = eventInTip(trace, send, m_content.vocabulary()).toHtmlEscaped();
     } else if (sent.payload) {
         auto value =
             QString::fromStdString(describe::toText(sent.payload->describe(), about.names()));

@@ -81,7 +81,7 @@ TEST_F(LateInputs, AStallIsNotKnownAndThenFilledIn)
     run.pass(4s);
     const auto note = run.shown()[unknown().at(0)];
     EXPECT_LT(std::chrono::abs(note.at - Instant(2s)), 100ms);
-    EXPECT_EQ(render::absenceWords(run.plan->about, note, {}).state, "no contact");
+    EXPECT_EQ(render::downNodeLabels(run.plan->about, note, {}).state, "no contact");
     EXPECT_THAT(run.narration(), HasSubstr("Lightcone loses contact"));
     expectNoHarm();
     run.watcher.setStalled(leader, false);

@@ -105,9 +105,9 @@ TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
 TEST_F(WatchedRaft, ACardClaimsNoMoreThanIsRecorded)
 {
     auto about = plan->about;
-    EXPECT_EQ(render::unstartedWords(about, nullptr, {}, {}, {}), "not started");
+    EXPECT_EQ(render::unstartedLabel(about, nullptr, {}, {}, {}), "not started");
     about.origin = trace::realNodesOrigin;
-    EXPECT_EQ(render::unstartedWords(about, nullptr, {}, {}, {}), "not seen");
+    EXPECT_EQ(render::unstartedLabel(about, nullptr, {}, {}, {}), "not seen");
     cluster.nodes[0]->setSkew(-30ms); // as the delay of a busy connection makes it look
     cluster.nodes[1]->setSkew(-3s);
     bootAll();

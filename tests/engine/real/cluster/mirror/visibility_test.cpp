@@ -140,7 +140,7 @@ protected:
         for (const auto& each : reported.findings) {
             EXPECT_FALSE(each.kind == explain::episodes::Kind::Fault && each.open) << each.name();
         }
-        EXPECT_EQ(render::unstartedWords(trace->about(), trace.get(), id, reported.last, {}),
+        EXPECT_EQ(render::unstartedLabel(trace->about(), trace.get(), id, reported.last, {}),
                   "removed");
         render::OverviewIndex overview(trace);
         overview.grow();

@@ -78,13 +78,13 @@ protected:
         const Parameters quick{.nodes = 1, .electionTimeout = std::chrono::milliseconds(500)};
         auto launch = etcdSystem().launch({{site}, describe::toValue(quick)}, NodeId(1));
         identity = launch.identities.at(0);
-        for (auto& word : launch.words) {
+        for (auto& word : launch.command) {
             if (contact.tls && word.find("client-urls") != std::string::npos) {
                 word.insert(word.find("://"), "s");
             }
         }
-        launch.words.insert(launch.words.end(), more.begin(), more.end());
-        const auto program = support::process::findProgram(launch.words, folder);
+        launch.command.insert(launch.command.end(), more.begin(), more.end());
+        const auto program = support::process::findProgram(launch.command, folder);
         ASSERT_TRUE(program) << "install etcd-server";
         member = support::process::Process::start(*program).value();
         while (!poll().has_value()) {

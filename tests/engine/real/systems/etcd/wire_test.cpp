@@ -297,7 +297,7 @@ TEST(EtcdCauses, FollowAWriteAndAnElection)
 TEST(EtcdSystem, SetsWhatDiffersByVersionAndKnowsItsLimits)
 {
     Layout layout{{{{NodeId(1), "n1", ""}, 1, 2, 12381}}, describe::toValue(Parameters{1, false})};
-    EXPECT_THAT(etcdSystem().launch(layout, NodeId(1)).words,
+    EXPECT_THAT(etcdSystem().launch(layout, NodeId(1)).command,
                 testing::Contains("--pre-vote=false"));
     const auto hasty = etcdSystem().setup(
         describe::toValue(Parameters{.electionTimeout = std::chrono::milliseconds(200)}));

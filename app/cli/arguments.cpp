@@ -72,14 +72,14 @@ Arguments withFullNames(Arguments arguments, const options::options_description&
 
 } // namespace
 
-int attempt(std::string_view verb, const std::function<int()>& work, int refusal)
+int runReportingErrors(std::string_view verb, const std::function<int()>& work, int refusal)
 {
     try {
         return work();
     } catch (const HelpShown&) {
-        return fine;
+        return exitSuccess;
     } catch (const WrongInput& refused) {
-        complain(verb, refused.error);
+        reportError(verb, refused.error);
         return refusal;
     }
 }
@@ -90,7 +90,7 @@ Options::Options(std::string_view verb)
     m_named.add_options()("help,h", "show this help and exit");
 }
 
-void Options::word(const std::string& name)
+void Options::addPositional(const std::string& name)
 {
     m_positionalOptions.add_options()(name.c_str(), options::value<std::vector<std::string>>());
     m_positions.add(name.c_str(), 1);
@@ -102,11 +102,11 @@ void Options::addPositionalList(const std::string& name)
     m_positions.add(name.c_str(), -1);
 }
 
-void Options::read(const Arguments& arguments)
+void Options::parse(const Arguments& arguments)
 {
-    const auto all = verbs();
+    const auto all = subcommands();
     const auto verb = std::find_if(all.begin(), all.end(),
-                                   [&](const Verb& known) { return known.name == m_verb; });
+                                   [&](const Subcommand& known) { return known.name == m_verb; });
     const auto usage = " (usage: lightcone-cli " + std::string(verb->usage) + ")";
     const auto duration = otherNameOfDuration(m_verb);
     try {
@@ -122,7 +122,7 @@ void Options::read(const Arguments& arguments)
         options::store(parsed, m_values);
         options::notify(m_values);
     } catch (const options::unknown_option& error) {
-        refuse("unrecognised option '" + shownUnknownWord(error.get_option_name()) + "'" + usage);
+        refuse("unrecognised option '" + redactUnknownArgument(error.get_option_name()) + "'" + usage);
     } catch (const options::error& error) {
         refuse(error.what() + usage);
     }
@@ -146,17 +146,17 @@ void Options::read(const Arguments& arguments)
             }
         }
         if (has(inputs)) {
-            noteInput(list(inputs).front());
+            setGuardedInput(list(inputs).front());
         }
     }
 }
 
-void Options::imply(const std::string& name, std::string value)
+void Options::setIfMissing(const std::string& name, std::string value)
 {
     m_values.emplace(name, options::variable_value(std::move(value), true));
 }
 
-std::vector<std::string> Options::named() const
+std::vector<std::string> Options::specifiedNames() const
 {
     std::vector<std::string> names;
     for (const auto& [name, value] : m_values) {
@@ -172,7 +172,7 @@ std::vector<std::string> Options::list(const std::string& name) const
     return has(name) ? m_values[name].as<std::vector<std::string>>() : std::vector<std::string>{};
 }
 
-std::string Options::only(const std::string& name, std::string expected) const
+std::string Options::requireSingle(const std::string& name, std::string expected) const
 {
     if (list(name).size() != 1) {
         refuse(std::move(expected));
@@ -197,7 +197,7 @@ Duration durationOf(const Options& given, const std::string& option)
     return *duration;
 }
 
-void checkNoInput(const std::string& output, std::string_view purpose, const Arguments& inputs)
+void refuseIfOutputIsInput(const std::string& output, std::string_view purpose, const Arguments& inputs)
 {
     for (const auto& input : inputs) {
         if (isSameFile(output, input)) {
@@ -208,7 +208,7 @@ void checkNoInput(const std::string& output, std::string_view purpose, const Arg
     }
 }
 
-void checkNoScenario(const std::string& output, const std::string& purpose,
+void refuseIfOutputIsScenario(const std::string& output, const std::string& purpose,
                      const std::string& scenario)
 {
     if (isSameFile(output, scenario)) {
@@ -223,12 +223,12 @@ void warnOfFile(const std::string& file, const std::optional<std::string>& text)
     }
 }
 
-int complain(std::string_view verb, const Error& error)
+int reportError(std::string_view verb, const Error& error)
 {
     auto shown = error;
     shown.file = describe::printableLine(error.file);
     std::cerr << "lightcone-cli " << verb << ": " << shown.text() << '\n';
-    return wrong;
+    return exitBadInput;
 }
 
 } // namespace lightcone::cli

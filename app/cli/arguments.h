@@ -21,7 +21,7 @@ namespace options = boost::program_options;
 
 /// Does the work of a verb, or its work on one of several files. Returns the work's exit status,
 /// or `refusal` after it has reported what was refused.
-int attempt(std::string_view verb, const std::function<int()>& work, int refusal = wrong);
+int runReportingErrors(std::string_view verb, const std::function<int()>& work, int refusal = exitBadInput);
 
 /// The options of one verb, including --help.
 class Options
@@ -33,18 +33,18 @@ public:
 
     /// For options that a verb got after a release: an abbreviation that fits one of its other
     /// options keeps meaning that one.
-    options::options_description_easy_init addLater() { return m_later.add_options(); }
+    options::options_description_easy_init addUnabbreviated() { return m_later.add_options(); }
 
     /// A positional argument: the next one or, with `all`, all remaining ones.
-    void word(const std::string& name);
+    void addPositional(const std::string& name);
     void addPositionalList(const std::string& name);
 
     /// Parses the arguments, with their common forms. Ends the verb if they are wrong, and after
     /// --help.
-    void read(const Arguments& arguments);
+    void parse(const Arguments& arguments);
 
     /// Gives a value to an option that has none.
-    void imply(const std::string& name, std::string value);
+    void setIfMissing(const std::string& name, std::string value);
 
     [[nodiscard]] bool has(const std::string& name) const { return m_values.count(name) != 0; }
     [[nodiscard]] bool isDefault(const std::string& name) const
@@ -65,12 +65,12 @@ public:
     }
 
     /// The names of all that was given.
-    [[nodiscard]] std::vector<std::string> named() const;
+    [[nodiscard]] std::vector<std::string> specifiedNames() const;
 
     [[nodiscard]] std::vector<std::string> list(const std::string& name) const;
 
     /// The positional argument of which there must be one; otherwise `expected` is refused.
-    [[nodiscard]] std::string only(const std::string& name, std::string expected) const;
+    [[nodiscard]] std::string requireSingle(const std::string& name, std::string expected) const;
 
     /// Prints a line to stderr, after the names of the program and the verb.
     void warn(std::string_view text) const;
@@ -89,16 +89,16 @@ Duration durationOf(const Options&, const std::string& option);
 
 /// Refuses an output that is one of the inputs, by whatever name. The error names the purpose:
 /// "-o".
-void checkNoInput(const std::string& output, std::string_view purpose, const Arguments& inputs);
+void refuseIfOutputIsInput(const std::string& output, std::string_view purpose, const Arguments& inputs);
 
 /// Refuses an output that is the scenario's own file.
-void checkNoScenario(const std::string& output, const std::string& purpose,
+void refuseIfOutputIsScenario(const std::string& output, const std::string& purpose,
                      const std::string& scenario);
 
 /// Prints what there is to say about a file to stderr, if there is anything.
 void warnOfFile(const std::string& file, const std::optional<std::string>& text);
 
 /// Prints the error to stderr and returns the exit status.
-int complain(std::string_view verb, const Error& error);
+int reportError(std::string_view verb, const Error& error);
 
 } // namespace lightcone::cli

@@ -43,14 +43,14 @@ void write(const boost::json::value& value, std::string& out, std::size_t level)
 
 } // namespace
 
-std::string readable(const boost::json::value& value)
+std::string prettyJson(const boost::json::value& value)
 {
     std::string out;
     write(value, out, 0);
     return out + "\n";
 }
 
-void JsonStream::next()
+void JsonStream::writeSeparator()
 {
     if (m_named || m_levels.empty()) {
         m_named = false;
@@ -63,7 +63,7 @@ void JsonStream::next()
 
 void JsonStream::begin(char bracket)
 {
-    next();
+    writeSeparator();
     m_out << bracket;
     m_levels.push_back({bracket == '[' ? ']' : '}'});
 }
@@ -80,14 +80,14 @@ void JsonStream::end()
 
 void JsonStream::name(std::string_view member)
 {
-    next();
+    writeSeparator();
     m_out << boost::json::serialize(boost::json::value(member)) << ": ";
     m_named = true;
 }
 
 void JsonStream::value(const boost::json::value& value)
 {
-    next();
+    writeSeparator();
     std::string text;
     write(value, text, m_levels.size());
     m_out << text;

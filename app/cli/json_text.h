@@ -12,7 +12,7 @@ namespace lightcone::cli {
 
 /// JSON that is easy to read and to compare: two blanks per level, one member per line, small
 /// arrays and objects on one line.
-std::string readable(const boost::json::value&);
+std::string prettyJson(const boost::json::value&);
 
 /// Streams JSON in the same format, for output that is too large to hold as one value. An array or
 /// object opened with begin() always gets its own lines.
@@ -36,7 +36,7 @@ private:
         bool isEmpty = true;
     };
 
-    void next();
+    void writeSeparator();
 
     std::ostream& m_out;
     std::vector<Level> m_levels;

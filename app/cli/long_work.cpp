@@ -32,42 +32,42 @@ void interruptOnce(int signal)
 
 } // namespace
 
-ShownWork::ShownWork(std::string what)
+ProgressLine::ProgressLine(std::string what)
     : m_what(std::move(what))
     , m_terminal(isatty(STDERR_FILENO) != 0)
     , m_next(Clock::now() + beforeFirst)
 {
-    m_work.describe = [this](const std::string& soFar) { report(soFar); };
-    m_work.report = [this](double share) {
+    m_progress.describe = [this](const std::string& soFar) { report(soFar); };
+    m_progress.report = [this](double share) {
         report(std::to_string(static_cast<int>(share * 100)) + " %");
     };
 }
 
-ShownWork::~ShownWork()
+ProgressLine::~ProgressLine()
 {
     if (m_shown) {
-        PrintableOutput::control(std::cerr, clearLine);
+        PrintableOutput::writeControlSequence(std::cerr, clearLine);
     }
 }
 
-void ShownWork::report(const std::string& soFar)
+void ProgressLine::report(const std::string& soFar)
 {
     if (!m_terminal || Clock::now() < m_next) {
         return;
     }
     m_next = Clock::now() + between;
     m_shown = true;
-    PrintableOutput::control(std::cerr, clearLine);
+    PrintableOutput::writeControlSequence(std::cerr, clearLine);
     std::cerr << m_what << ": " << soFar << std::flush;
 }
 
-CaughtInterrupts::CaughtInterrupts(Second second)
-    : m_onInterrupt(std::signal(SIGINT, second == Second::IsCaught ? &interrupt : &interruptOnce))
-    , m_onTerminate(std::signal(SIGTERM, second == Second::IsCaught ? &interrupt : &interruptOnce))
+InterruptGuard::InterruptGuard(SecondSignal second)
+    : m_onInterrupt(std::signal(SIGINT, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
+    , m_onTerminate(std::signal(SIGTERM, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
 {
 }
 
-CaughtInterrupts::~CaughtInterrupts()
+InterruptGuard::~InterruptGuard()
 {
     std::signal(SIGINT, m_onInterrupt);
     std::signal(SIGTERM, m_onTerminate);

@@ -10,15 +10,15 @@ namespace lightcone::cli {
 
 /// Shows the progress of long work on stderr, if that is a terminal. The line disappears at the
 /// end.
-class ShownWork
+class ProgressLine
 {
 public:
-    explicit ShownWork(std::string what);
-    ShownWork(const ShownWork&) = delete;
-    ShownWork& operator=(const ShownWork&) = delete;
-    ~ShownWork();
+    explicit ProgressLine(std::string what);
+    ProgressLine(const ProgressLine&) = delete;
+    ProgressLine& operator=(const ProgressLine&) = delete;
+    ~ProgressLine();
 
-    [[nodiscard]] const Progress& work() const { return m_work; }
+    [[nodiscard]] const Progress& progress() const { return m_progress; }
 
 private:
     void report(const std::string& soFar);
@@ -27,19 +27,19 @@ private:
     bool m_terminal;
     bool m_shown = false;
     std::chrono::steady_clock::time_point m_next;
-    Progress m_work;
+    Progress m_progress;
 };
 
 /// While it lives, SIGINT and SIGTERM only make wasInterrupted() true.
-class CaughtInterrupts
+class InterruptGuard
 {
 public:
-    enum class Second : bool { IsCaught, EndsProgram };
+    enum class SecondSignal : bool { IsCaught, EndsProgram };
 
-    explicit CaughtInterrupts(Second = Second::IsCaught);
-    CaughtInterrupts(const CaughtInterrupts&) = delete;
-    CaughtInterrupts& operator=(const CaughtInterrupts&) = delete;
-    ~CaughtInterrupts();
+    explicit InterruptGuard(SecondSignal = SecondSignal::IsCaught);
+    InterruptGuard(const InterruptGuard&) = delete;
+    InterruptGuard& operator=(const InterruptGuard&) = delete;
+    ~InterruptGuard();
 
 private:
     void (*m_onInterrupt)(int);

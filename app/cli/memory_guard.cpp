@@ -27,7 +27,7 @@ namespace {
 constexpr std::uint64_t mebibyte = 1 << 20;
 
 /// The sentence is prepared, because nothing can be allocated when it is needed.
-struct GuardedWork
+struct MemoryGuardState
 {
     std::string verb;
     std::string file; ///< only for the main thread
@@ -40,7 +40,7 @@ struct GuardedWork
     std::terminate_handler usualEnd = nullptr;
 };
 
-GuardedWork guarded;
+MemoryGuardState guarded;
 
 /// The limit at which allocations fail; 0 if there is none.
 std::uint64_t allocationLimit()
@@ -71,7 +71,7 @@ std::uint64_t allocationLimit()
     }
     std::fprintf(stderr, "memory that this process may use%s\n",
                  guarded.runsSeveral ? ", or fewer --threads" : "");
-    std::_Exit(wrong);
+    std::_Exit(exitBadInput);
 }
 
 /// The readers of logs and recordings catch the exception, and have their own sentences.
@@ -121,7 +121,7 @@ void noteRunningLine(const std::string& file, std::size_t line)
 {
     if (!file.empty() && (line != guarded.line || file != guarded.file)) {
         if (file != guarded.file) {
-            noteInput(file);
+            setGuardedInput(file);
         }
         guarded.line = line;
         guarded.isScenario = true;
@@ -137,14 +137,14 @@ void noteRunningLine(const std::string& file, std::size_t line)
 void guardMemory(std::string_view verb)
 {
     guarded.verb = verb;
-    noteInput({});
+    setGuardedInput({});
     std::set_new_handler(&onFailedAllocation);
     guarded.usualEnd = std::set_terminate(&onUncaughtException);
     allocationWatcher = &checkResidentMemory;
     session::followLines(&noteRunningLine);
 }
 
-void noteInput(const std::string& file)
+void setGuardedInput(const std::string& file)
 {
     auto place = "lightcone-cli " + guarded.verb + (file.empty() ? "" : ": ")
         + describe::printableLine(withoutPassword(file));
@@ -155,7 +155,7 @@ void noteInput(const std::string& file)
     guarded.isScenario = file.ends_with(".scenario");
 }
 
-void noteThreads(unsigned count)
+void setGuardedThreadCount(unsigned count)
 {
     guarded.runsSeveral = count > 1;
 }

@@ -11,10 +11,10 @@ namespace lightcone::cli {
 void guardMemory(std::string_view verb);
 
 /// The file that the sentence names from now on. Its lines follow by themselves.
-void noteInput(const std::string& file);
+void setGuardedInput(const std::string& file);
 
 /// So many runs share the memory. With more than one, the sentence also proposes fewer.
-void noteThreads(unsigned count);
+void setGuardedThreadCount(unsigned count);
 
 /// Ends the program with the sentence if this exception comes from a lack of memory.
 void endIfOutOfMemory(const std::exception&);

@@ -26,7 +26,7 @@ std::variant<std::vector<real::logs::Input>, session::Recording> logsOrRun(const
 {
     std::error_code ignored;
     if (std::filesystem::is_directory(path, ignored)) {
-        return required(real::logs::readInputs({path}, ShownWork(path).work()));
+        return required(real::logs::readInputs({path}, ProgressLine(path).progress()));
     }
     std::ifstream in(path, std::ios::binary);
     const auto mark = trace::formats::fileMark;
@@ -35,10 +35,10 @@ std::variant<std::vector<real::logs::Input>, session::Recording> logsOrRun(const
     const bool isOurs = mark.starts_with(bytes);
     const bool isFile = !in.is_open() || std::filesystem::is_regular_file(path, ignored);
     if (isFile && !isOurs) {
-        return required(real::logs::readInputs({path}, ShownWork(path).work()));
+        return required(real::logs::readInputs({path}, ProgressLine(path).progress()));
     }
     if (isFile) {
-        return required(session::openRecording(path, ShownWork(path).work()));
+        return required(session::openRecording(path, ProgressLine(path).progress()));
     }
     for (std::string piece(1 << 16, '\0');
          in && (isOurs || bytes.size() <= real::logs::limits::bytes);) {
@@ -59,12 +59,12 @@ session::Recording recordingIn(std::string bytes, const std::string& name)
     return {opened.trace, opened.states, {}, opened.hash, opened.damage};
 }
 
-session::Recording openOwnRun(const std::string& path)
+session::Recording openTraceOrScenario(const std::string& path)
 {
-    const ShownWork shown(path);
+    const ProgressLine shown(path);
     return required(path == standardInputPath && hasExtension(path, ".scenario")
-                        ? session::recordScenario(required(session::planOf(path)), shown.work())
-                        : session::openRecording(path, shown.work()));
+                        ? session::recordScenario(required(session::planOf(path)), shown.progress())
+                        : session::openRecording(path, shown.progress()));
 }
 
 session::Recording joinLogs(const Arguments& paths, const Options& given)
@@ -75,7 +75,7 @@ session::Recording joinLogs(const Arguments& paths, const Options& given)
     if (!overridesOf(given).empty()) {
         refuse("expected --set and --seed only with a scenario, found logs");
     }
-    const auto inputs = required(real::logs::readInputs(paths, ShownWork("reading").work()));
+    const auto inputs = required(real::logs::readInputs(paths, ProgressLine("reading").progress()));
     const auto run = chosenRun(inputs, given);
     return {run.trace, run.states};
 }
@@ -83,7 +83,7 @@ session::Recording joinLogs(const Arguments& paths, const Options& given)
 session::Recording openAnyRun(const std::string& path, const Options& given,
                               const Overrides& overrides)
 {
-    noteInput(path);
+    setGuardedInput(path);
     const auto noLog =
         Error{"is not a log: --mapping, --format and --run apply only to logs", path};
     const bool isProtocol = namesProtocol(path);
@@ -91,16 +91,16 @@ session::Recording openAnyRun(const std::string& path, const Options& given,
     if (!isScenario && !overrides.empty()) {
         refuse("is not a scenario: --set and --seed apply only to scenarios", path);
     }
-    if ((isProtocol || isNamedAsOurs(path)) && asksForLogs(given)) {
+    if ((isProtocol || isNamedAsOurs(path)) && hasLogOptions(given)) {
         refuse(noLog);
     }
     if (isProtocol || !overrides.empty()) {
         return required(
-            session::recordScenario(planFor(given, path, overrides), ShownWork(path).work()));
+            session::recordScenario(planFor(given, path, overrides), ProgressLine(path).progress()));
     }
     if (isNamedAsOurs(path)) {
         try {
-            return openOwnRun(path);
+            return openTraceOrScenario(path);
         } catch (const WrongInput& refused) {
             if (isScenario) {
                 refuseScenario(given, path, refused.error, {});
@@ -113,18 +113,18 @@ session::Recording openAnyRun(const std::string& path, const Options& given,
         const auto run = chosenRun(*inputs, given);
         return {run.trace, run.states};
     }
-    if (asksForLogs(given)) {
+    if (hasLogOptions(given)) {
         refuse(noLog);
     }
     return std::get<session::Recording>(std::move(opened));
 }
 
-session::Recording loadOne(const Options& options)
+session::Recording loadRunArgument(const Options& options)
 {
     if (const auto files = options.list("file"); files.size() > 1) {
         return joinLogs(files, options);
     }
-    const auto file = options.only(
+    const auto file = options.requireSingle(
         "file", "expected one file (a .lightcone trace, a .scenario, a log or a folder of logs)");
     auto recording = openAnyRun(file, options, overridesOf(options));
     warnOfFile(file, recording.damage);
@@ -132,7 +132,7 @@ session::Recording loadOne(const Options& options)
     return recording;
 }
 
-session::Recording withRightClocks(session::Recording recording, const Options& options)
+session::Recording withCorrectedClocks(session::Recording recording, const Options& options)
 {
     if (const auto note = session::correctLateClocks(recording); !note.empty()) {
         options.warn(note);
@@ -140,7 +140,7 @@ session::Recording withRightClocks(session::Recording recording, const Options& 
     return recording;
 }
 
-Arguments filesBehind(const std::string& file)
+Arguments inputFilesOf(const std::string& file)
 {
     Arguments files{file};
     if (std::error_code ignored; std::filesystem::is_directory(file, ignored)) {
@@ -159,9 +159,9 @@ Arguments filesBehind(const std::string& file)
     return files;
 }
 
-int statusOf(const session::Recording& recording)
+int exitStatusOf(const session::Recording& recording)
 {
-    return recording.damage ? wrong : fine;
+    return recording.damage ? exitBadInput : exitSuccess;
 }
 
 } // namespace lightcone::cli

@@ -13,7 +13,7 @@ namespace lightcone::cli {
 session::Recording recordingIn(std::string bytes, const std::string& name);
 
 /// Opens a recording, or runs a scenario.
-session::Recording openOwnRun(const std::string& path);
+session::Recording openTraceOrScenario(const std::string& path);
 
 /// The run that several logs or folders tell together.
 session::Recording joinLogs(const Arguments& paths, const Options&);
@@ -22,16 +22,16 @@ session::Recording joinLogs(const Arguments& paths, const Options&);
 session::Recording openAnyRun(const std::string& path, const Options&, const Overrides&);
 
 /// Opens the verb's file, or joins its logs. Reports damaged parts on stderr.
-session::Recording loadOne(const Options&);
+session::Recording loadRunArgument(const Options&);
 
 /// Corrects the clocks of an old recording before it is measured, and says so on stderr.
-session::Recording withRightClocks(session::Recording, const Options&);
+session::Recording withCorrectedClocks(session::Recording, const Options&);
 
 /// The files that opening this one may read: a flight recording continues its other parts, and a
 /// folder stands for its logs.
-Arguments filesBehind(const std::string& file);
+Arguments inputFilesOf(const std::string& file);
 
 /// The exit status of a verb that has shown everything. A damaged file counts as wrong input.
-int statusOf(const session::Recording&);
+int exitStatusOf(const session::Recording&);
 
 } // namespace lightcone::cli

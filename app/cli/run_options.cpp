@@ -47,10 +47,10 @@ std::vector<scenario::parser::Setting> overridesOf(const Options& options)
     return overrides;
 }
 
-Where whereOf(const Options& options, const trace::TracePtr& trace)
+EventPredicate whereFilterOf(const Options& options, const trace::TracePtr& trace)
 {
     if (!options.has("where")) {
-        return Where{};
+        return EventPredicate{};
     }
     auto question = analysis::query::Query::parse(
         options.get<std::string>("where"),
@@ -88,12 +88,12 @@ Where whereOf(const Options& options, const trace::TracePtr& trace)
 }
 
 EventId eventOf(const Options& given, const std::string& option, const trace::Trace& trace,
-                AtTime which)
+                TimeRounding which)
 {
     const auto text = given.get<std::string>(option);
     if (parseDuration(text)) {
         const Instant time(durationOf(given, option));
-        return which == AtTime::LastUpTo ? eventAt(trace, time)
+        return which == TimeRounding::LastUpTo ? eventAt(trace, time)
                                          : EventId(eventAt(trace, time - Duration(1)).value + 1);
     }
     const auto event = trace::parsedNumber<std::uint64_t>(

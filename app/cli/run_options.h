@@ -23,15 +23,15 @@ std::vector<scenario::parser::Setting> overridesOf(const Options&);
 
 /// The condition of --where; call it for all events in order. An empty function if the option is
 /// missing.
-using Where = std::function<bool(EventId, const trace::Event&)>;
-Where whereOf(const Options&, const trace::TracePtr&);
+using EventPredicate = std::function<bool(EventId, const trace::Event&)>;
+EventPredicate whereFilterOf(const Options&, const trace::TracePtr&);
 
 /// Which event a time stands for. The first from a time on may lie behind the run's end.
-enum class AtTime : bool { LastUpTo, FirstFrom };
+enum class TimeRounding : bool { LastUpTo, FirstFrom };
 
 /// The event that an option names: "812", "#812", or a time of the run, "200ms".
 EventId eventOf(const Options&, const std::string& option, const trace::Trace&,
-                AtTime = AtTime::LastUpTo);
+                TimeRounding = TimeRounding::LastUpTo);
 
 /// The node or client of --node; nothing without the option.
 std::optional<NodeId> nodeNamedIn(const Options&, const trace::About&);

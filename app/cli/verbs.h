@@ -8,31 +8,31 @@
 /// The verbs of lightcone-cli, one file each. They end with one of these exit statuses.
 namespace lightcone::cli {
 
-constexpr int fine = 0;
-constexpr int failed = 1; ///< an expectation failed, a replay differed, or a history is not
+constexpr int exitSuccess = 0;
+constexpr int exitFailed = 1; ///< an expectation failed, a replay differed, or a history is not
                           ///< linearizable
-constexpr int wrong = 2; ///< wrong usage or input
-constexpr int gaveUp = 3; ///< not judged within the time or memory that was given
-constexpr int testMisused = 254; ///< `wrong` of `maelstrom test`
+constexpr int exitBadInput = 2; ///< wrong usage or input
+constexpr int exitUndecided = 3; ///< not judged within the time or memory that was given
+constexpr int exitTestBadInput = 254; ///< `wrong` of `maelstrom test`
 
 using Arguments = std::vector<std::string>;
 
-struct Verb
+struct Subcommand
 {
-    std::string_view job; ///< its heading in --help
+    std::string_view category; ///< its heading in --help
     std::string_view name;
     std::string_view usage;
     std::string_view summary;
     int (*run)(const Arguments& arguments);
-    int refusal = wrong; ///< the exit status after refuse()
+    int errorStatus = exitBadInput; ///< the exit status after refuse()
 };
 
-std::span<const Verb> verbs();
+std::span<const Subcommand> subcommands();
 
 int protocols(const Arguments& arguments);
 int scenarios(const Arguments& arguments);
 int run(const Arguments& arguments);
-int tellLesson(const Arguments& arguments);
+int printLesson(const Arguments& arguments);
 int sweep(const Arguments& arguments);
 int findRuns(const Arguments& arguments);
 int runExperiment(const Arguments& arguments);

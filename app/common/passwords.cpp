@@ -98,13 +98,13 @@ std::string withoutPassword(std::string_view word)
     return begin < end ? shown.replace(begin, end - begin, passwordMask) : shown;
 }
 
-std::string shownUnknownWord(std::string_view word)
+std::string redactUnknownArgument(std::string_view word)
 {
     const auto shown = withoutPassword(word);
     return shown.starts_with('-') ? shown.substr(0, shown.find('=')) : shown;
 }
 
-Passwords::Passwords(const std::vector<std::string>& arguments)
+PasswordRedactor::PasswordRedactor(const std::vector<std::string>& arguments)
 {
     for (const auto& word : arguments) {
         for (const auto& span : passwordSpansOf(word)) {
@@ -115,7 +115,7 @@ Passwords::Passwords(const std::vector<std::string>& arguments)
     }
 }
 
-std::string Passwords::hiddenIn(std::string_view text) const
+std::string PasswordRedactor::redact(std::string_view text) const
 {
     // One password may contain another, so all are found before any is replaced.
     std::vector<bool> isSecret(text.size());

@@ -13,18 +13,18 @@ namespace lightcone {
 std::string withoutPassword(std::string_view word);
 
 /// The same for a word that nobody knows. A misspelled flag loses its value too.
-std::string shownUnknownWord(std::string_view word);
+std::string redactUnknownArgument(std::string_view word);
 
-class Passwords
+class PasswordRedactor
 {
 public:
-    explicit Passwords(const std::vector<std::string>& arguments);
+    explicit PasswordRedactor(const std::vector<std::string>& arguments);
 
     [[nodiscard]] bool empty() const { return m_all.empty(); }
 
     /// Hides them where the text repeats their word, also with escapes or cut short. The same
     /// letters elsewhere stay: hiding each "postgres" would tell that password.
-    [[nodiscard]] std::string hiddenIn(std::string_view text) const;
+    [[nodiscard]] std::string redact(std::string_view text) const;
 
 private:
     struct Password

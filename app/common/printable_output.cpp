@@ -24,7 +24,7 @@ std::size_t openEndOf(std::string_view text)
 
 } // namespace
 
-PrintableOutput::PrintableOutput(std::ostream& stream, const Passwords& passwords)
+PrintableOutput::PrintableOutput(std::ostream& stream, const PasswordRedactor& passwords)
     : m_stream(stream)
     , m_passwords(passwords)
     , m_target(stream.rdbuf(this))
@@ -33,11 +33,11 @@ PrintableOutput::PrintableOutput(std::ostream& stream, const Passwords& password
 
 PrintableOutput::~PrintableOutput()
 {
-    pass(m_open);
+    writeFiltered(m_incomplete);
     m_stream.rdbuf(m_target);
 }
 
-void PrintableOutput::control(std::ostream& stream, std::string_view sequence)
+void PrintableOutput::writeControlSequence(std::ostream& stream, std::string_view sequence)
 {
     const auto* filter = dynamic_cast<PrintableOutput*>(stream.rdbuf());
     (filter != nullptr ? filter->m_target : stream.rdbuf())
@@ -45,10 +45,10 @@ void PrintableOutput::control(std::ostream& stream, std::string_view sequence)
     stream.flush();
 }
 
-bool PrintableOutput::pass(std::string_view text)
+bool PrintableOutput::writeFiltered(std::string_view text)
 {
     const auto shown = m_passwords.empty() ? describe::printable(text)
-                                           : describe::printable(m_passwords.hiddenIn(text));
+                                           : describe::printable(m_passwords.redact(text));
     return m_target->sputn(shown.data(), std::ssize(shown)) == std::ssize(shown);
 }
 
@@ -56,15 +56,15 @@ std::streamsize PrintableOutput::xsputn(const char* bytes, std::streamsize count
 {
     std::string_view text(bytes, static_cast<std::size_t>(count));
     std::string joined;
-    if (!m_open.empty()) {
-        joined = std::exchange(m_open, {}).append(text);
+    if (!m_incomplete.empty()) {
+        joined = std::exchange(m_incomplete, {}).append(text);
         text = joined;
     }
     if (const auto open = openEndOf(text); open != 0) {
-        m_open = text.substr(text.size() - open);
+        m_incomplete = text.substr(text.size() - open);
         text.remove_suffix(open);
     }
-    return pass(text) ? count : 0;
+    return writeFiltered(text) ? count : 0;
 }
 
 PrintableOutput::int_type PrintableOutput::overflow(int_type next)

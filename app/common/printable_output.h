@@ -14,24 +14,24 @@ namespace lightcone {
 class PrintableOutput final : public std::streambuf
 {
 public:
-    PrintableOutput(std::ostream&, const Passwords&);
+    PrintableOutput(std::ostream&, const PasswordRedactor&);
     PrintableOutput(const PrintableOutput&) = delete;
     PrintableOutput& operator=(const PrintableOutput&) = delete;
     ~PrintableOutput() override;
 
     /// Writes the program's own control sequence to a stream as it is.
-    static void control(std::ostream&, std::string_view sequence);
+    static void writeControlSequence(std::ostream&, std::string_view sequence);
 
 private:
     std::streamsize xsputn(const char* bytes, std::streamsize count) override;
     int_type overflow(int_type next) override;
     int sync() override;
-    bool pass(std::string_view text);
+    bool writeFiltered(std::string_view text);
 
     std::ostream& m_stream;
-    const Passwords& m_passwords;
+    const PasswordRedactor& m_passwords;
     std::streambuf* m_target;
-    std::string m_open; ///< the beginning of a character or of "\r\n", which waits for its end
+    std::string m_incomplete; ///< the beginning of a character or of "\r\n", which waits for its end
 };
 
 } // namespace lightcone

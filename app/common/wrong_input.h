@@ -24,7 +24,7 @@ struct WrongInput
     refuse(Error{std::move(message), std::move(file)});
 }
 
-inline Error aboutFile(Error error, std::string file)
+inline Error withFileName(Error error, std::string file)
 {
     error.file = std::move(file);
     return error;
@@ -35,7 +35,7 @@ template <class T>
 T required(Result<T> result, const std::string& file = {})
 {
     if (!result) {
-        refuse(file.empty() ? result.error() : aboutFile(result.error(), file));
+        refuse(file.empty() ? result.error() : withFileName(result.error(), file));
     }
     return *std::move(result);
 }

@@ -74,7 +74,7 @@ window::Services makeServices()
         return modules::loaded<real::cluster::Module>().connect(plan, progress);
     };
     services.listProtocols = listProtocols;
-    services.shelves = desktop::shelves;
+    services.shelves = desktop::libraryGroups;
     const auto data = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
     services.flights = data + QStringLiteral("/lightcone/flights");
     services.unsaved = data + QStringLiteral("/lightcone/unsaved");
@@ -263,7 +263,7 @@ QStringList withoutQtOptions(int argc, char** argv)
 
 int main(int argc, char** argv)
 {
-    const Passwords passwords(std::vector<std::string>(argv + 1, argv + argc));
+    const PasswordRedactor passwords(std::vector<std::string>(argv + 1, argv + argc));
     const PrintableOutput errors(std::cerr, passwords);
     CommandLine line;
     const bool opensWindow = line.opensWindow(withoutQtOptions(argc, argv));

@@ -36,7 +36,7 @@ std::vector<const node::Protocol*> inCourseOrder(const std::vector<session::Libr
     return protocols;
 }
 
-std::vector<panels::library::ProtocolGroup> shelves(const QString& language)
+std::vector<panels::library::ProtocolGroup> libraryGroups(const QString& language)
 {
     const auto folder = resources() + QStringLiteral("/scenarios");
     const auto paths = session::allLearningPaths(folder.toStdString());

@@ -47,7 +47,7 @@ Result<void> checkFirstStart(const Settings& settings, const std::string& again)
         again));
 }
 
-Result<void> noteFirstStart(const Settings& settings)
+Result<void> recordFirstStart(const Settings& settings)
 {
     if (settings.stateDirectory.empty()) {
         return fail("the node has no configuration file");

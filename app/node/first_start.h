@@ -13,6 +13,6 @@ namespace lightcone::node_program {
 Result<void> checkFirstStart(const Settings&, const std::string& again);
 
 /// Makes the note durable, unless it is there already.
-Result<void> noteFirstStart(const Settings&);
+Result<void> recordFirstStart(const Settings&);
 
 } // namespace lightcone::node_program

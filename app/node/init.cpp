@@ -40,10 +40,10 @@ std::string newToken()
 }
 
 /// Writes the files of one cluster.
-class Maker
+class ClusterWriter
 {
 public:
-    Maker(const NewCluster& requested, std::vector<real::cluster::MemberAddress> members)
+    ClusterWriter(const InitOptions& requested, std::vector<real::cluster::MemberAddress> members)
         : m_options(requested)
         , m_root(requested.directory)
         , m_folders{m_root,
@@ -72,7 +72,7 @@ public:
             if (!m_options.tls && role != real::cluster::Role::Operator) {
                 continue; // without certificates all of them would be identical
             }
-            makeVisitor(role);
+            makeUser(role);
         }
         return m_summary;
     }
@@ -90,32 +90,32 @@ private:
     void makeAuthority()
     {
         m_folders.authority = required(real::cluster::makeAuthority(m_options.name));
-        say("authority", "the CA key, which signs certificates: keep it offline");
+        addSummaryLine("authority", "the CA key, which signs certificates: keep it offline");
         required(m_folders.writeAuthority());
     }
 
     void makeNode(const real::cluster::MemberAddress& member)
     {
-        say(member.name, fmt::format("peer port {}, control port {}", member.peer, member.control));
+        addSummaryLine(member.name, fmt::format("peer port {}, control port {}", member.peer, member.control));
         required(m_folders.writeNode(member));
     }
 
-    void makeVisitor(real::cluster::Role role)
+    void makeUser(real::cluster::Role role)
     {
         const auto* what = role == real::cluster::Role::Client ? "may send requests"
             : role == real::cluster::Role::Observer
             ? "may watch"
             : "may watch, send requests and, where nodes allow it, inject faults";
-        say(describe::nameOf(role), what);
+        addSummaryLine(describe::nameOf(role), what);
         required(m_folders.writeUser(role, what));
     }
 
-    void say(const std::string& folder, std::string_view what)
+    void addSummaryLine(const std::string& folder, std::string_view what)
     {
         m_summary.push_back(fmt::format("{}  {}", (m_root / folder).string(), what));
     }
 
-    const NewCluster& m_options;
+    const InitOptions& m_options;
     fs::path m_root;
     real::cluster::ClusterFolders m_folders;
     std::vector<std::string> m_summary;
@@ -176,7 +176,7 @@ Duration roundTripBeside(const node::Protocol& protocol, const Assignments& give
 
 /// One node for each host, unless there is a host for each member already, or the other parameters
 /// do not allow that number.
-void countNodesFromHosts(const node::Protocol& protocol, NewCluster& requested)
+void countNodesFromHosts(const node::Protocol& protocol, InitOptions& requested)
 {
     const auto setupWith = [&](const Assignments& given) {
         return setupAt(protocol, given,
@@ -202,13 +202,13 @@ std::vector<real::cluster::MemberAddress> membersOn(const std::vector<Machine>& 
     return members;
 }
 
-void describeTimeouts(const NewCluster& requested, const node::Card& card, const node::Setup& setup,
-                      Duration written, MadeCluster& made)
+void describeTimeouts(const InitOptions& requested, const node::Card& card, const node::Setup& setup,
+                      Duration written, InitReport& made)
 {
-    if (!requested.roundTrip && !areRemote(requested.hosts)) {
+    if (!requested.roundTrip && !hasRemoteHost(requested.hosts)) {
         return;
     }
-    made.facts.push_back(fmt::format(
+    made.summary.push_back(fmt::format(
         "The timeouts assume a round trip of up to {} between machines; --round-trip changes that.",
         toText(std::max(written, real::cluster::defaultsRoundTrip))));
     const auto meant = requested.roundTrip.value_or(usualRoundTrip);
@@ -222,7 +222,7 @@ void describeTimeouts(const NewCluster& requested, const node::Card& card, const
 
 } // namespace
 
-MadeCluster makeCluster(const NewCluster& asked)
+InitReport makeCluster(const InitOptions& asked)
 {
     auto requested = asked;
     const RawSetting protocolName{requested.protocol};
@@ -231,22 +231,22 @@ MadeCluster makeCluster(const NewCluster& asked)
     requested.protocol = card.id;
     requested.name = requested.name.empty() ? card.id : requested.name;
     requested.id = requested.id.empty() ? real::cluster::drawId() : requested.id;
-    if (requested.asService && !areRemote(requested.hosts)) {
+    if (requested.asService && !hasRemoteHost(requested.hosts)) {
         refuse("--service: expected --host with the machines that run the services");
     }
     if (requested.nodes != 0) {
         requested.parameters.emplace_back("nodes", std::to_string(requested.nodes));
     }
-    const bool followsHosts = areSeveral(requested.hosts) && !names(requested.parameters, "nodes");
+    const bool followsHosts = hasSeveralMachines(requested.hosts) && !names(requested.parameters, "nodes");
     if (followsHosts) {
         countNodesFromHosts(protocol, requested);
     }
     const auto roundTrip = requested.roundTrip.value_or(
-        areRemote(requested.hosts) ? roundTripBeside(protocol, requested.parameters) : Duration());
+        hasRemoteHost(requested.hosts) ? roundTripBeside(protocol, requested.parameters) : Duration());
     const auto setup = required(setupAt(protocol, requested.parameters, roundTrip));
     const auto machines = assignMachines(requested, *setup, followsHosts);
     requested.parameters = completed(card, requested.parameters, roundTrip);
-    MadeCluster made{Maker(requested, membersOn(machines, *setup)).make(),
+    InitReport made{ClusterWriter(requested, membersOn(machines, *setup)).make(),
                      placementWarnings(*setup, machines)};
     if (requested.hosts.size() > setup->members.size()) {
         made.warnings.push_back(

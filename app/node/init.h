@@ -12,7 +12,7 @@
 namespace lightcone::node_program {
 
 /// The settings of a new cluster.
-struct NewCluster
+struct InitOptions
 {
     std::string protocol = "raft";
     std::string name{}; ///< empty: the protocol's name
@@ -31,15 +31,15 @@ struct NewCluster
 };
 
 /// What a person needs to know about a new cluster.
-struct MadeCluster
+struct InitReport
 {
-    std::vector<std::string> facts{}; ///< a line for each folder, and for the time-outs
+    std::vector<std::string> summary{}; ///< a line for each folder, and for the time-outs
     std::vector<std::string> warnings{};
     std::vector<std::string> commands{}; ///< lines for a shell
 };
 
 /// Writes a folder for each node, client, observer and operator. Each is complete and can be copied
 /// to another machine. The authority's folder should stay here. Never overwrites files.
-MadeCluster makeCluster(const NewCluster&);
+InitReport makeCluster(const InitOptions&);
 
 } // namespace lightcone::node_program

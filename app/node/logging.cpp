@@ -56,7 +56,7 @@ std::string asJson(std::string_view what, std::span<const real::cluster::LogFiel
 
 } // namespace
 
-real::cluster::Log openLog(const Settings& settings, const Passwords& passwords)
+real::cluster::Log openLog(const Settings& settings, const PasswordRedactor& passwords)
 {
     auto sink = std::make_shared<spdlog::sinks::stderr_sink_mt>();
     auto logger = std::make_shared<spdlog::logger>(settings.name, std::move(sink));
@@ -71,7 +71,7 @@ real::cluster::Log openLog(const Settings& settings, const Passwords& passwords)
                                           std::span<const real::cluster::LogField> fields) {
         const auto at = levelOf(level);
         if (logger->should_log(at)) {
-            logger->log(at, passwords.hiddenIn(json ? asJson(what, fields) : asText(what, fields)));
+            logger->log(at, passwords.redact(json ? asJson(what, fields) : asText(what, fields)));
         }
     });
 }

@@ -67,18 +67,18 @@ std::vector<std::filesystem::path> ownModules()
 }
 
 /// A program beside this one, with the flags that it needs for the protocol.
-std::string localProgram(const NewCluster& requested, const char* name)
+std::string localProgram(const InitOptions& requested, const char* name)
 {
-    auto words = shellWord(std::filesystem::path(requested.program).replace_filename(name));
+    auto words = shellQuoted(std::filesystem::path(requested.program).replace_filename(name));
     for (const auto& flag : modules::flags()) {
-        words += " " + shellWord(flag);
+        words += " " + shellQuoted(flag);
     }
     return words;
 }
 
-std::string fileIn(const NewCluster& requested, const std::string& folder, const char* name)
+std::string fileIn(const InitOptions& requested, const std::string& folder, const char* name)
 {
-    return shellWord(std::filesystem::path(requested.directory) / folder / name);
+    return shellQuoted(std::filesystem::path(requested.directory) / folder / name);
 }
 
 std::string portsComment(const Machine& machine)
@@ -103,33 +103,33 @@ std::string serviceCommand(const std::string& folder, const std::string& name)
                        "sudo install -d -m 750 -g lightcone {1} && "
                        "sudo install -m 640 -g lightcone {0}/* {1} && rm -r {0} && "
                        "sudo systemctl enable --now {2}",
-                       shellWord(folder + "/" + name), shellWord("/etc/lightcone/" + name),
-                       shellWord("lightcone-node@" + name));
+                       shellQuoted(folder + "/" + name), shellQuoted("/etc/lightcone/" + name),
+                       shellQuoted("lightcone-node@" + name));
 }
 
 std::string backgroundCommand(const std::string& folder, const std::string& name)
 {
     std::string flags;
     for (const auto& module : ownModules()) {
-        flags += " --protocol-module " + shellWord(folder / module.filename());
+        flags += " --protocol-module " + shellQuoted(folder / module.filename());
     }
     return fmt::format("nohup lightcone-node{} --config {} >> {} 2>&1 &", flags,
-                       shellWord(folder + "/" + name + "/node.toml"),
-                       shellWord(folder + "/" + name + ".log"));
+                       shellQuoted(folder + "/" + name + "/node.toml"),
+                       shellQuoted(folder + "/" + name + ".log"));
 }
 
-void addRemoteCommands(const NewCluster& requested, const Machine& machine, Lines& lines)
+void addRemoteCommands(const InitOptions& requested, const Machine& machine, Lines& lines)
 {
     // The id keeps a new cluster away from the data of an earlier one.
     constexpr std::size_t idDigits = 8;
     const auto folder = requested.protocol + "-" + requested.id.substr(0, idDigits);
-    auto pack = "tar -chf - -C " + shellWord(requested.directory); // a module may be a link
+    auto pack = "tar -chf - -C " + shellQuoted(requested.directory); // a module may be a link
     for (const auto& member : machine.members) {
-        pack += " " + shellWord(member.name);
+        pack += " " + shellQuoted(member.name);
     }
     for (const auto& module : ownModules()) {
         pack +=
-            fmt::format(" -C {} {}", shellWord(module.parent_path()), shellWord(module.filename()));
+            fmt::format(" -C {} {}", shellQuoted(module.parent_path()), shellQuoted(module.filename()));
     }
     lines.push_back(portsComment(machine));
     lines.push_back(fmt::format("{0} | ssh {1} 'mkdir -p {2} && tar -xof - -C {2}'", pack,
@@ -138,14 +138,14 @@ void addRemoteCommands(const NewCluster& requested, const Machine& machine, Line
         // Without -n, ssh would read the lines that were pasted after it. sudo needs a terminal.
         lines.push_back(
             fmt::format("ssh {} {} {}", requested.asService ? "-t" : "-n", machine.host,
-                        shellWord(requested.asService ? serviceCommand(folder, member.name)
+                        shellQuoted(requested.asService ? serviceCommand(folder, member.name)
                                                    : backgroundCommand(folder, member.name))));
     }
 }
 
 } // namespace
 
-std::string shellWord(const std::string& text)
+std::string shellQuoted(const std::string& text)
 {
     const bool isPlain = std::ranges::all_of(text, [](unsigned char c) {
         return ascii::isAlnum(c) || c >= 0x80
@@ -161,20 +161,20 @@ std::string shellWord(const std::string& text)
     return word + "'";
 }
 
-bool areSeveral(const std::vector<std::string>& hosts)
+bool hasSeveralMachines(const std::vector<std::string>& hosts)
 {
     return std::ranges::any_of(
         hosts, [&](const auto& host) { return machineKey(host) != machineKey(hosts.front()); });
 }
 
-bool areRemote(const std::vector<std::string>& hosts)
+bool hasRemoteHost(const std::vector<std::string>& hosts)
 {
     return std::ranges::any_of(hosts, [](const auto& host) {
         return !real::cluster::isLoopback({host, 0});
     });
 }
 
-std::vector<Machine> assignMachines(const NewCluster& requested, const node::Setup& setup, bool spread)
+std::vector<Machine> assignMachines(const InitOptions& requested, const node::Setup& setup, bool spread)
 {
     using real::cluster::controlOffset;
     const auto count = setup.members.size();
@@ -254,7 +254,7 @@ std::vector<std::string> placementWarnings(const node::Setup& setup,
     return warnings;
 }
 
-std::vector<std::string> startCommands(const NewCluster& requested,
+std::vector<std::string> startCommands(const InitOptions& requested,
                                        const std::vector<Machine>& machines)
 {
     Lines lines{std::ranges::all_of(machines, &Machine::isLoopback)

@@ -18,22 +18,22 @@ struct Machine
 };
 
 /// A text as one word of a shell.
-std::string shellWord(const std::string&);
+std::string shellQuoted(const std::string&);
 
 /// Whether the hosts name more than one machine.
-bool areSeveral(const std::vector<std::string>& hosts);
+bool hasSeveralMachines(const std::vector<std::string>& hosts);
 
 /// Whether a host is beyond loopback.
-bool areRemote(const std::vector<std::string>& hosts);
+bool hasRemoteHost(const std::vector<std::string>& hosts);
 
 /// Gives each member its host and ports. The members beyond the hosts go to the last host; with
 /// `spread` they go round the hosts, beginning at the last.
-std::vector<Machine> assignMachines(const NewCluster&, const node::Setup&, bool spread);
+std::vector<Machine> assignMachines(const InitOptions&, const node::Setup&, bool spread);
 
 /// What is unwise about these places, one sentence each.
 std::vector<std::string> placementWarnings(const node::Setup&, const std::vector<Machine>&);
 
 /// Lines for a shell that copy and start the nodes. Comments name the ports to open.
-std::vector<std::string> startCommands(const NewCluster&, const std::vector<Machine>&);
+std::vector<std::string> startCommands(const InitOptions&, const std::vector<Machine>&);
 
 } // namespace lightcone::node_program

@@ -116,7 +116,7 @@ options::options_description nodeOptions()
     return all;
 }
 
-options::options_description repairOptions(const RepairVerb& verb)
+options::options_description repairOptions(const RepairCommand& verb)
 {
     auto all = nodeOptions();
     auto add = all.add_options();
@@ -357,7 +357,7 @@ Error withRepairHint(Error error, const Settings& settings, const std::string& a
 }
 
 /// Runs the node until a signal arrives or its disk fails.
-int serve(const Settings& settings, const std::string& again, const Passwords& passwords)
+int serve(const Settings& settings, const std::string& again, const PasswordRedactor& passwords)
 {
     std::set_new_handler(endWithoutMemory);
     static_cast<void>(std::signal(SIGPIPE, SIG_IGN)); // The reader of the log may end first.
@@ -374,7 +374,7 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
         complain(withRepairHint(daemon.error(), settings, again));
         return mayPass(daemon.error()) ? failed : wrong;
     }
-    if (const auto noted = noteFirstStart(settings); !noted) {
+    if (const auto noted = recordFirstStart(settings); !noted) {
         log(real::cluster::LogLevel::Warning,
             "cannot note its start, so it will not notice a missing data volume",
             {{"why", noted.error().text()},
@@ -425,19 +425,19 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
 }
 
 /// `verb`: nullptr runs the node.
-int run(const options::variables_map& given, const RepairVerb* verb, const Passwords& passwords)
+int run(const options::variables_map& given, const RepairCommand* verb, const PasswordRedactor& passwords)
 {
     RawSettings requested;
     if (given.count("config") != 0) {
         requested = readNodeFile(textOf(given, "config"));
     }
     takeFlags(given, requested);
-    auto settings = understand(requested);
+    auto settings = resolveSettings(requested);
     settings.stateDirectory = textOf(given, "state-dir");
     if (settings.stateDirectory.empty() && given.count("config") != 0) {
         settings.stateDirectory = std::filesystem::absolute(textOf(given, "config")).parent_path();
     }
-    const auto again = optionsAgain(textOf(given, "config"), textOf(given, "data"));
+    const auto again = nodeOptionsText(textOf(given, "config"), textOf(given, "data"));
     if (verb == nullptr) {
         try {
             return serve(settings, again, passwords);
@@ -453,7 +453,7 @@ int run(const options::variables_map& given, const RepairVerb* verb, const Passw
 }
 
 /// Where the nodes of a new cluster run.
-void takeMachines(const options::variables_map& given, NewCluster& requested)
+void takeMachines(const options::variables_map& given, InitOptions& requested)
 {
     for (const auto& list : listOf(given, "host")) {
         for (std::size_t begin = 0; begin <= list.size();) {
@@ -485,7 +485,7 @@ int init(const options::variables_map& given)
     if (given.count("dir") == 0) {
         refuse("expected a directory: lightcone-node init --dir DIR");
     }
-    NewCluster requested;
+    InitOptions requested;
     requested.protocol = given["protocol"].as<std::string>();
     requested.directory = given["dir"].as<std::string>();
     requested.basePort = given["base-port"].as<std::uint16_t>();
@@ -504,7 +504,7 @@ int init(const options::variables_map& given)
         requested.parameters.push_back(pairOf(each, "--set KEY=VALUE"));
     }
     const auto made = makeCluster(requested);
-    for (const auto& line : made.facts) {
+    for (const auto& line : made.summary) {
         std::cout << line << '\n';
     }
     for (const auto& warning : made.warnings) {
@@ -545,7 +545,7 @@ options::variables_map readOptions(const Arguments& arguments, const options::op
         }
         options::store(parsed, given);
     } catch (const options::unknown_option& error) {
-        refuse("unrecognised option '" + shownUnknownWord(error.get_option_name())
+        refuse("unrecognised option '" + redactUnknownArgument(error.get_option_name())
                + "'; --help shows the options");
     } catch (const options::error& error) {
         refuse(std::string(error.what()) + "; --help shows the options");
@@ -553,14 +553,14 @@ options::variables_map readOptions(const Arguments& arguments, const options::op
     return given;
 }
 
-int main(const Arguments& arguments, const Passwords& passwords)
+int main(const Arguments& arguments, const PasswordRedactor& passwords)
 {
     auto words = required(modules::start(arguments));
     for (const auto& refusal : modules::refusals()) {
         complain(refusal);
     }
     const bool initializes = !words.empty() && words.front() == "init";
-    const auto* repair = words.empty() ? nullptr : findRepairVerb(words.front());
+    const auto* repair = words.empty() ? nullptr : findRepairCommand(words.front());
     if (initializes || repair != nullptr) {
         words.erase(words.begin());
     }
@@ -599,7 +599,7 @@ int main(const Arguments& arguments, const Passwords& passwords)
 int main(int argc, char** argv)
 {
     const std::vector<std::string> arguments(argv + 1, argv + argc);
-    const lightcone::Passwords passwords(arguments);
+    const lightcone::PasswordRedactor passwords(arguments);
     const lightcone::PrintableOutput output(std::cout, passwords);
     const lightcone::PrintableOutput errors(std::cerr, passwords);
     try {

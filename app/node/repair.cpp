@@ -28,13 +28,13 @@
 namespace lightcone::node_program {
 namespace {
 
-std::string commandFor(const Repair& repair, std::string_view verb)
+std::string commandFor(const RepairOptions& repair, std::string_view verb)
 {
-    return fmt::format("lightcone-node {}{}{}", verb, verb.empty() ? "" : " ", repair.again);
+    return fmt::format("lightcone-node {}{}{}", verb, verb.empty() ? "" : " ", repair.nodeOptions);
 }
 
 /// Says what may be lost, and waits for the operator's word.
-void agreeTo(const Repair& repair, const std::string& loss)
+void agreeTo(const RepairOptions& repair, const std::string& loss)
 {
     std::cout << loss << '\n';
     if (repair.yes) {
@@ -51,7 +51,7 @@ void agreeTo(const Repair& repair, const std::string& loss)
 }
 
 /// A data directory, read without a boot.
-struct Offline
+struct OfflineDirectory
 {
     std::unique_ptr<real::cluster::DirectoryLock> lock; ///< none on a copy that cannot be written
     real::cluster::FolderIdentity identity;
@@ -82,7 +82,7 @@ struct Offline
     }
 };
 
-Offline readOffline(const Repair& repair)
+OfflineDirectory readOffline(const RepairOptions& repair)
 {
     const auto& settings = repair.settings;
     const auto& directory = settings.directory;
@@ -91,7 +91,7 @@ Offline readOffline(const Repair& repair)
         refuse(names.error().message
                + "; mount its volume, or if the data is lost: " + commandFor(repair, "replace"));
     }
-    Offline offline;
+    OfflineDirectory offline;
     if (auto lock = files.lock(directory)) {
         offline.lock = std::move(*lock);
     } else if (lock.error().code == Error::Code::InUse) {
@@ -144,7 +144,7 @@ Offline readOffline(const Repair& repair)
 }
 
 /// For the verbs that let the node start on it.
-Offline readUndamaged(const Repair& repair)
+OfflineDirectory readUndamaged(const RepairOptions& repair)
 {
     auto offline = readOffline(repair);
     if (offline.data.damage) {
@@ -166,7 +166,7 @@ Offline readUndamaged(const Repair& repair)
     return offline;
 }
 
-Result<void> keepConfiguration(const Repair& repair, const Offline& offline)
+Result<void> keepConfiguration(const RepairOptions& repair, const OfflineDirectory& offline)
 {
     auto& files = real::cluster::posixFilesystem();
     const auto kept = keepParameters(files, repair.settings.directory, offline.parameters);
@@ -174,13 +174,13 @@ Result<void> keepConfiguration(const Repair& repair, const Offline& offline)
 }
 
 /// Ends with a line break, unless it is empty.
-std::string unprovenEndText(const Offline& offline)
+std::string unprovenEndText(const OfflineDirectory& offline)
 {
     return offline.data.unprovenEnd ? offline.data.unprovenEnd->message + ".\n" : "";
 }
 
 /// After readmit(), so that an interruption does not let the node start as if it had all its data.
-Result<void> acceptUnprovenEnd(const Repair& repair, const Offline& offline)
+Result<void> acceptUnprovenEnd(const RepairOptions& repair, const OfflineDirectory& offline)
 {
     return offline.data.unprovenEnd ? acceptEnd(real::cluster::posixFilesystem(),
                                                 repair.settings.directory, offline.data.recovered)
@@ -188,7 +188,7 @@ Result<void> acceptUnprovenEnd(const Repair& repair, const Offline& offline)
 }
 
 /// One line for each.
-std::string changesText(const Offline& offline)
+std::string changesText(const OfflineDirectory& offline)
 {
     std::string text;
     for (const auto& change : offline.changes) {
@@ -220,12 +220,12 @@ void printRow(std::string_view name, const std::string& text)
 }
 
 /// The log of a protocol that changes its members names them itself, whatever is configured.
-bool needsAlone(const Repair& repair, const Offline& offline)
+bool needsAlone(const RepairOptions& repair, const OfflineDirectory& offline)
 {
     return offline.before && real::cluster::changesMembers(repair.settings.protocol->card());
 }
 
-void printRepairChoices(const Repair& repair, const Offline& offline, bool hasKeys)
+void printRepairChoices(const RepairOptions& repair, const OfflineDirectory& offline, bool hasKeys)
 {
     const auto& settings = repair.settings;
     const auto& rescue = node::rescueOf(*settings.protocol);
@@ -274,7 +274,7 @@ void printRepairChoices(const Repair& repair, const Offline& offline, bool hasKe
     }
 }
 
-void inspect(const Repair& repair)
+void inspect(const RepairOptions& repair)
 {
     const auto offline = readOffline(repair);
     const auto& settings = repair.settings;
@@ -329,7 +329,7 @@ void inspect(const Repair& repair)
     }
 }
 
-void snapshot(const Repair& repair)
+void snapshot(const RepairOptions& repair)
 {
     const auto& settings = repair.settings;
     if (repair.output.empty()) {
@@ -365,10 +365,10 @@ void snapshot(const Repair& repair)
                                                  real::cluster::wallNow(), std::move(*contents)})));
     std::cout << fmt::format("saved {} to {}. To restore the snapshot into a new cluster:\n"
                              "  lightcone-cli restore NEW/operator/cluster.toml {}\n",
-                             keys, repair.output, shellWord(repair.output));
+                             keys, repair.output, shellQuoted(repair.output));
 }
 
-void replace(const Repair& repair)
+void replace(const RepairOptions& repair)
 {
     const auto& settings = repair.settings;
     const auto [kind, text] =
@@ -391,7 +391,7 @@ void replace(const Repair& repair)
 
 /// Fails if the cluster can serve without this member. Returns the names of the members that run
 /// with their data nevertheless.
-std::vector<std::string> checkOthersAreDown(const Repair& repair, const Offline& offline)
+std::vector<std::string> checkOthersAreDown(const RepairOptions& repair, const OfflineDirectory& offline)
 {
     const auto& settings = repair.settings;
     const auto& card = settings.protocol->card();
@@ -439,7 +439,7 @@ std::vector<std::string> checkOthersAreDown(const Repair& repair, const Offline&
                        why, settings.name));
 }
 
-void recover(const Repair& repair)
+void recover(const RepairOptions& repair)
 {
     const auto& settings = repair.settings;
     const auto& rescue = node::rescueOf(*settings.protocol);
@@ -512,7 +512,7 @@ std::string keysText(const node::Rescue::Contents& contents)
 }
 
 /// Names the keys that are at risk, and saves them once the operator has agreed.
-void agreeAndCopyKeys(const Repair& repair, const Offline& offline, std::string_view verb,
+void agreeAndCopyKeys(const RepairOptions& repair, const OfflineDirectory& offline, std::string_view verb,
                       std::string loss, const std::string& advice)
 {
     const auto& settings = repair.settings;
@@ -534,7 +534,7 @@ void agreeAndCopyKeys(const Repair& repair, const Offline& offline, std::string_
     }
 }
 
-void unmark(const Repair& repair)
+void unmark(const RepairOptions& repair)
 {
     const auto& settings = repair.settings;
     const auto offline = readUndamaged(repair);
@@ -583,7 +583,7 @@ void unmark(const Repair& repair)
               << commandFor(repair, "") << '\n';
 }
 
-std::string otherMembersText(const Repair& repair, const real::cluster::FolderMembers& before,
+std::string otherMembersText(const RepairOptions& repair, const real::cluster::FolderMembers& before,
                              const real::cluster::FolderMembers& now)
 {
     auto text =
@@ -603,7 +603,7 @@ std::string otherMembersText(const Repair& repair, const real::cluster::FolderMe
     return text;
 }
 
-void reconfigure(const Repair& repair)
+void reconfigure(const RepairOptions& repair)
 {
     const auto& settings = repair.settings;
     const auto offline = readUndamaged(repair);
@@ -624,7 +624,7 @@ void reconfigure(const Repair& repair)
     std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
 }
 
-void reset(const Repair& repair)
+void reset(const RepairOptions& repair)
 {
     const auto& settings = repair.settings;
     agreeTo(repair,
@@ -637,22 +637,22 @@ void reset(const Repair& repair)
 }
 
 constexpr std::array repairVerbs{
-    RepairVerb{"inspect", "shows the contents of the data directory, and the recovery options",
+    RepairCommand{"inspect", "shows the contents of the data directory, and the recovery options",
                inspect},
-    RepairVerb{"snapshot", "saves the keys in the data directory to a file", snapshot},
-    RepairVerb{"replace", "prepares an empty data directory in place of a lost one", replace},
-    RepairVerb{"recover", "restarts the cluster from this member's data alone", recover},
-    RepairVerb{"unmark", "lets the node start on data that is, or may be, outdated", unmark},
-    RepairVerb{"reconfigure", "lets the node start with changed members or parameters",
+    RepairCommand{"snapshot", "saves the keys in the data directory to a file", snapshot},
+    RepairCommand{"replace", "prepares an empty data directory in place of a lost one", replace},
+    RepairCommand{"recover", "restarts the cluster from this member's data alone", recover},
+    RepairCommand{"unmark", "lets the node start on data that is, or may be, outdated", unmark},
+    RepairCommand{"reconfigure", "lets the node start with changed members or parameters",
                reconfigure},
-    RepairVerb{"reset", "prepares an empty data directory for a new, empty cluster", reset},
+    RepairCommand{"reset", "prepares an empty data directory for a new, empty cluster", reset},
 };
 
 } // namespace
 
-const RepairVerb* findRepairVerb(std::string_view name)
+const RepairCommand* findRepairCommand(std::string_view name)
 {
-    const auto* found = std::ranges::find(repairVerbs, name, &RepairVerb::name);
+    const auto* found = std::ranges::find(repairVerbs, name, &RepairCommand::name);
     return found == repairVerbs.end() ? nullptr : found;
 }
 
@@ -665,12 +665,12 @@ std::string repairHelp()
     return lines;
 }
 
-std::string optionsAgain(const std::string& config, const std::string& data)
+std::string nodeOptionsText(const std::string& config, const std::string& data)
 {
     if (config.empty()) {
         return "[the same options]";
     }
-    return "--config " + shellWord(config) + (data.empty() ? "" : " --data " + shellWord(data));
+    return "--config " + shellQuoted(config) + (data.empty() ? "" : " --data " + shellQuoted(data));
 }
 
 } // namespace lightcone::node_program

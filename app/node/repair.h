@@ -10,10 +10,10 @@
 /// back from a copy.
 namespace lightcone::node_program {
 
-struct Repair
+struct RepairOptions
 {
     Settings settings{};
-    std::string again{}; ///< the options that name this node in the next command
+    std::string nodeOptions{}; ///< the options that name this node in the next command
     bool yes = false;
     bool alone = false;
     bool dump = false;
@@ -21,20 +21,20 @@ struct Repair
     std::string config{}; ///< the file that the settings come from, if any
 };
 
-struct RepairVerb
+struct RepairCommand
 {
     std::string_view name;
     std::string_view help;
-    void (*work)(const Repair&);
+    void (*work)(const RepairOptions&);
 };
 
 /// nullptr if there is none of that name.
-const RepairVerb* findRepairVerb(std::string_view name);
+const RepairCommand* findRepairCommand(std::string_view name);
 
 /// One line for each verb.
 std::string repairHelp();
 
 /// For Repair::again, ready to paste. Each argument may be empty.
-std::string optionsAgain(const std::string& config, const std::string& data);
+std::string nodeOptionsText(const std::string& config, const std::string& data);
 
 } // namespace lightcone::node_program

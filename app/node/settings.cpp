@@ -54,7 +54,7 @@ void readParameters(TomlTable& root, const std::string& file, RawSettings& reque
 real::cluster::Address addressOf(const RawSetting& text)
 {
     const auto address = real::cluster::parseAddress(text.text);
-    return required(address ? address : text.wrong(address.error().message));
+    return required(address ? address : text.error(address.error().message));
 }
 
 Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const RawSettings& requested)
@@ -62,7 +62,7 @@ Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const RawSettings
     node::Parameters parameters(protocol.card());
     for (const auto& [name, text] : requested.parameters) {
         if (auto set = parameters.set(name, text.text); !set) {
-            return text.wrong(set.error().message);
+            return text.error(set.error().message);
         }
     }
     auto setup = protocol.setup(parameters.value());
@@ -70,7 +70,7 @@ Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const RawSettings
         // The parameters contradict each other; report the position of the first one.
         return requested.parameters.empty()
             ? fail(setup.error().message)
-            : requested.parameters.front().second.wrong(setup.error().message);
+            : requested.parameters.front().second.error(setup.error().message);
     }
     return setup;
 }
@@ -85,12 +85,12 @@ Result<std::vector<real::cluster::MemberAddress>> membersOf(const node::Setup& s
         const auto found =
             std::ranges::find(requested.members, member.name, &real::cluster::MemberAddress::name);
         if (found == requested.members.end()) {
-            return at.wrong("the cluster has a member '" + member.name
+            return at.error("the cluster has a member '" + member.name
                             + "', and its address is not given: [[member]] name = \"" + member.name
                             + "\" peer = \"HOST:PORT\", or --member " + member.name + "=HOST:PORT");
         }
         if (found->peer.empty()) {
-            return at.wrong("member '" + member.name + "' has no peer address");
+            return at.error("member '" + member.name + "' has no peer address");
         }
         auto whole = *found;
         whole.id = member.id;
@@ -99,7 +99,7 @@ Result<std::vector<real::cluster::MemberAddress>> membersOf(const node::Setup& s
     }
     for (const auto& member : requested.members) {
         if (std::ranges::find(out, member.name, &real::cluster::MemberAddress::name) == out.end()) {
-            return at.wrong(
+            return at.error(
                 "'" + member.name + "' is not a member: with these parameters there are "
                 + std::to_string(setup.members.size()) + ", from '" + setup.members.front().name
                 + "' to '" + setup.members.back().name + "'");
@@ -113,7 +113,7 @@ void understandLog(const RawSettings& requested, Settings& settings)
     if (requested.logLevel) {
         settings.logLevel = requested.logLevel->text;
         if (std::find(logLevels.begin(), logLevels.end(), settings.logLevel) == logLevels.end()) {
-            refuse(requested.logLevel->wrong(
+            refuse(requested.logLevel->error(
                 "expected a log level (debug, info, warning or error), found '" + settings.logLevel
                 + "'"));
         }
@@ -121,7 +121,7 @@ void understandLog(const RawSettings& requested, Settings& settings)
     if (requested.logFormat) {
         const auto& format = requested.logFormat->text;
         if (format != "text" && format != "json") {
-            refuse(requested.logFormat->wrong("expected a log format (text or json), found '" + format
+            refuse(requested.logFormat->error("expected a log format (text or json), found '" + format
                                            + "'"));
         }
         settings.logFormat = format == "json" ? LogFormat::Json : LogFormat::Text;
@@ -139,7 +139,7 @@ void resolveIdAndAddresses(const RawSettings& requested, Settings& settings)
         return member.name == requested.id->text || std::to_string(member.id.value) == requested.id->text;
     });
     if (mine == settings.members.end()) {
-        refuse(requested.id->wrong(
+        refuse(requested.id->error(
             "expected one of the members as id, from '" + settings.members.front().name + "' to '"
             + settings.members.back().name + "', found '" + requested.id->text + "'"));
     }
@@ -160,7 +160,7 @@ void checkSafety(const RawSettings& requested, const Settings& settings)
     const auto open = [&](const real::cluster::Address& address, const std::optional<RawSetting>& at,
                           std::string_view what) {
         if (!settings.tlsFiles.isConfigured() && !real::cluster::isLoopback(address)) {
-            refuse(at.value_or(RawSetting{}).wrong(
+            refuse(at.value_or(RawSetting{}).error(
                 "the " + std::string(what) + " would listen on " + address.text()
                 + " without TLS, where anybody could connect: give [tls] authority, certificate "
                   "and "
@@ -175,7 +175,7 @@ void checkSafety(const RawSettings& requested, const Settings& settings)
 
 } // namespace
 
-Error RawSetting::wrong(std::string message) const
+Error RawSetting::error(std::string message) const
 {
     return {std::move(message), file, line, column};
 }
@@ -220,10 +220,10 @@ const node::Protocol& protocolOf(const RawSetting& name)
     for (const auto* each : node::catalog()) {
         known += (known.empty() ? "" : ", ") + each->card().id;
     }
-    refuse(name.wrong("'" + name.text + "' is not a protocol: expected one of " + known));
+    refuse(name.error("'" + name.text + "' is not a protocol: expected one of " + known));
 }
 
-Settings understand(const RawSettings& requested)
+Settings resolveSettings(const RawSettings& requested)
 {
     if (!requested.protocol) {
         refuse("expected a protocol: protocol = \"raft\" in the file, or --protocol raft");
@@ -244,7 +244,7 @@ Settings understand(const RawSettings& requested)
     understandLog(requested, settings);
     if (requested.tokenFile) {
         if (settings.tlsFiles.isConfigured()) {
-            refuse(requested.tokenFile->wrong("expected either TLS or a token, not both"));
+            refuse(requested.tokenFile->error("expected either TLS or a token, not both"));
         }
         settings.token = required(real::cluster::readTokenFile(requested.tokenFile->text));
     }

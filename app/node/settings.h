@@ -21,7 +21,7 @@ struct RawSetting
     std::size_t line = 0;
     std::size_t column = 0;
 
-    [[nodiscard]] Error wrong(std::string message) const;
+    [[nodiscard]] Error error(std::string message) const;
 };
 
 /// The settings as given, before they are interpreted.
@@ -63,7 +63,7 @@ struct Settings : real::cluster::DaemonPlan
         members{}; ///< all members of the setup, with their ids
 };
 
-Settings understand(const RawSettings&);
+Settings resolveSettings(const RawSettings&);
 
 /// Looks up a protocol. The error lists the known names.
 const node::Protocol& protocolOf(const RawSetting&);

@@ -14,7 +14,7 @@ namespace lightcone::cli {
 
 namespace {
 
-enum class WordRole : std::uint8_t {
+enum class ArgumentRole : std::uint8_t {
     Plain, ///< a number, a time, an address, or one of some names
     Protocol,
     Verbatim, ///< the user's own data, in which a password has a meaning
@@ -26,35 +26,35 @@ enum class WordRole : std::uint8_t {
     Printed, ///< an output that the verb prints unless a file is named
 };
 
-struct WordForm
+struct ArgumentForm
 {
     std::string_view verbs; ///< empty: all
     std::string_view options;
-    WordRole role;
+    ArgumentRole role;
     int position = -1; ///< among the positional words; -1: any
 };
 
 /// The first row that fits counts.
-constexpr WordForm wordForms[]{
-    {"import", "file", WordRole::Input},
-    {"check", "file", WordRole::Streamed},
-    {"protocols scenarios", "protocol", WordRole::Protocol},
-    {"", "file scenario experiment", WordRole::Run},
+constexpr ArgumentForm wordForms[]{
+    {"import", "file", ArgumentRole::Input},
+    {"check", "file", ArgumentRole::Streamed},
+    {"protocols scenarios", "protocol", ArgumentRole::Protocol},
+    {"", "file scenario experiment", ArgumentRole::Run},
     {"", "mapping expect-file nodes-file session token-file authority ca certificate key",
-     WordRole::Input},
-    {"export", "output", WordRole::Printed},
-    {"import run", "output", WordRole::BinaryOutput},
-    {"", "record", WordRole::BinaryOutput},
-    {"", "output history shrink", WordRole::Output},
-    {"load", "where", WordRole::Input},
-    {"request status heal members snapshot restore", "words", WordRole::Input, 0},
-    {"member restore", "words", WordRole::Input, 1},
-    {"snapshot", "words", WordRole::BinaryOutput, 1},
-    {"request watch", "words", WordRole::Verbatim},
+     ArgumentRole::Input},
+    {"export", "output", ArgumentRole::Printed},
+    {"import run", "output", ArgumentRole::BinaryOutput},
+    {"", "record", ArgumentRole::BinaryOutput},
+    {"", "output history shrink", ArgumentRole::Output},
+    {"load", "where", ArgumentRole::Input},
+    {"request status heal members snapshot restore", "words", ArgumentRole::Input, 0},
+    {"member restore", "words", ArgumentRole::Input, 1},
+    {"snapshot", "words", ArgumentRole::BinaryOutput, 1},
+    {"request watch", "words", ArgumentRole::Verbatim},
     {"",
      "query where eventually while end expect set left right initial mix key-prefix run cluster "
      "user group program arguments vary measure command",
-     WordRole::Verbatim},
+     ArgumentRole::Verbatim},
 };
 
 bool listsWord(std::string_view list, std::string_view word)
@@ -62,10 +62,10 @@ bool listsWord(std::string_view list, std::string_view word)
     return fmt::format(" {} ", list).find(fmt::format(" {} ", word)) != std::string::npos;
 }
 
-WordRole roleOfWord(std::string_view verb, const options::option& word)
+ArgumentRole roleOfWord(std::string_view verb, const options::option& word)
 {
     if (verb == "watch" && word.position_key == 0 && word.value.front() == "-") {
-        return WordRole::Input;
+        return ArgumentRole::Input;
     }
     for (const auto& form : wordForms) {
         if ((form.verbs.empty() || listsWord(form.verbs, verb))
@@ -74,7 +74,7 @@ WordRole roleOfWord(std::string_view verb, const options::option& word)
             return form.role;
         }
     }
-    return WordRole::Plain;
+    return ArgumentRole::Plain;
 }
 
 /// The file of the lesson NAME or FOLDER/NAME. Any other word stays.
@@ -95,28 +95,28 @@ std::string fileOfLesson(const std::string& word)
     return file;
 }
 
-bool isOutputRole(WordRole role)
+bool isOutputRole(ArgumentRole role)
 {
-    return role == WordRole::Output || role == WordRole::BinaryOutput || role == WordRole::Printed;
+    return role == ArgumentRole::Output || role == ArgumentRole::BinaryOutput || role == ArgumentRole::Printed;
 }
 
-std::string resolvedWord(const std::string& word, WordRole role)
+std::string resolvedWord(const std::string& word, ArgumentRole role)
 {
     if (isOutputRole(role)) {
-        return word == "-" ? claimStandardOutput(role == WordRole::BinaryOutput) : word;
+        return word == "-" ? claimStandardOutput(role == ArgumentRole::BinaryOutput) : word;
     }
-    if (role == WordRole::Protocol) {
+    if (role == ArgumentRole::Protocol) {
         return scenario::parser::fullProtocolName(withoutPassword(word));
     }
     if (word == "-") {
-        return role == WordRole::Input || role == WordRole::Run ? claimStandardInput() : word;
+        return role == ArgumentRole::Input || role == ArgumentRole::Run ? claimStandardInput() : word;
     }
     std::error_code ignored;
-    if (role == WordRole::Verbatim || exists(std::filesystem::symlink_status(word, ignored))) {
+    if (role == ArgumentRole::Verbatim || exists(std::filesystem::symlink_status(word, ignored))) {
         return word;
     }
     const auto shown = withoutPassword(word);
-    return role == WordRole::Run || role == WordRole::Streamed ? fileOfLesson(shown) : shown;
+    return role == ArgumentRole::Run || role == ArgumentRole::Streamed ? fileOfLesson(shown) : shown;
 }
 
 /// Once the standard input is copied, nobody can tell which file it was.
@@ -132,7 +132,7 @@ void checkStandardInputIsNoOutput(std::string_view verb, const std::vector<optio
         }
     }
     for (const auto& output : isRead ? outputs : Arguments()) {
-        checkNoInput(output, "the output", {std::string(standardInputPath)});
+        refuseIfOutputIsInput(output, "the output", {std::string(standardInputPath)});
     }
 }
 
@@ -149,7 +149,7 @@ std::string otherNameOfDuration(std::string_view verb)
 void applyCommonForms(std::string_view verb, std::vector<options::option>& words)
 {
     std::erase_if(words, [&](const options::option& word) {
-        return roleOfWord(verb, word) == WordRole::Printed && word.value == Arguments{"-"};
+        return roleOfWord(verb, word) == ArgumentRole::Printed && word.value == Arguments{"-"};
     });
     checkStandardInputIsNoOutput(verb, words);
     // `watch -` reads a cluster file to its end, but a log while it arrives.
@@ -159,7 +159,7 @@ void applyCommonForms(std::string_view verb, std::vector<options::option>& words
         });
     for (auto& word : words) {
         const auto role =
-            followsLogs && word.string_key == "words" ? WordRole::Verbatim : roleOfWord(verb, word);
+            followsLogs && word.string_key == "words" ? ArgumentRole::Verbatim : roleOfWord(verb, word);
         for (auto& value : word.value) {
             value = resolvedWord(value, role);
         }

@@ -13,7 +13,7 @@ namespace lightcone::cli {
 
 void ReportFile::addOption(Options& given)
 {
-    given.addLater()("output,o", options::value<std::string>(),
+    given.addUnabbreviated()("output,o", options::value<std::string>(),
                      "write to this file; .json implies --json, and operations also writes .csv");
 }
 
@@ -38,37 +38,37 @@ ReportFile::ReportFile(Options& given, const Arguments& arguments, Table table)
                         extension));
     }
     if (extension == ".json") {
-        given.imply("json", "");
+        given.setIfMissing("json", "");
     }
-    checkNoInput(*path, "-o", {given.find("mapping").value_or("")});
+    refuseIfOutputIsInput(*path, "-o", {given.find("mapping").value_or("")});
     for (const auto& input : given.list("file")) {
-        checkNoInput(*path, "-o", filesBehind(input));
+        refuseIfOutputIsInput(*path, "-o", inputFilesOf(input));
     }
     m_file = required(OutputFile::open(*path));
-    m_usual = std::cout.rdbuf(m_file->stream().rdbuf());
+    m_originalBuffer = std::cout.rdbuf(m_file->stream().rdbuf());
     m_filter.emplace(std::cout, m_passwords);
 }
 
 ReportFile::~ReportFile()
 {
-    giveBackOutput();
+    restoreStdout();
 }
 
 int ReportFile::finish(int status)
 {
     if (m_file) {
         m_file->stream().setstate(std::cout.rdstate());
-        giveBackOutput();
+        restoreStdout();
         required(m_file->finish());
     }
     return status;
 }
 
-void ReportFile::giveBackOutput()
+void ReportFile::restoreStdout()
 {
     if (m_filter) {
         m_filter.reset();
-        std::cout.rdbuf(m_usual);
+        std::cout.rdbuf(m_originalBuffer);
     }
 }
 

@@ -29,12 +29,12 @@ public:
     int finish(int status);
 
 private:
-    void giveBackOutput();
+    void restoreStdout();
 
-    Passwords m_passwords;
+    PasswordRedactor m_passwords;
     std::optional<OutputFile> m_file;
     std::optional<PrintableOutput> m_filter;
-    std::streambuf* m_usual = nullptr;
+    std::streambuf* m_originalBuffer = nullptr;
     bool m_isCsv = false;
 };
 

@@ -33,11 +33,11 @@ constexpr double defaultTimeout = 60;
 constexpr std::string_view defaultMemory = "1GB";
 
 /// Which order of a history file counts.
-enum class CountedOrder : std::uint8_t { Both, Lines, Time };
+enum class HistoryOrder : std::uint8_t { Both, Lines, Time };
 
 struct CheckOptions
 {
-    CountedOrder order = CountedOrder::Both;
+    HistoryOrder order = HistoryOrder::Both;
     std::optional<analysis::checkers::Model> model{};
     analysis::checkers::HistoryOptions history{};
     std::vector<std::string> initials{};
@@ -65,19 +65,19 @@ int statusOf(VerdictStatus finding)
     switch (finding) {
     case VerdictStatus::Holds:
     case VerdictStatus::Suspect:
-        return fine;
+        return exitSuccess;
     case VerdictStatus::Broken:
-        return failed;
+        return exitFailed;
     case VerdictStatus::NotChecked:
         break;
     }
-    return gaveUp;
+    return exitUndecided;
 }
 
 /// Returns the more severe exit status. A failed check outranks an unfinished one.
 int worseOf(int one, int other)
 {
-    constexpr std::array bySeverity{fine, gaveUp, failed, wrong};
+    constexpr std::array bySeverity{exitSuccess, exitUndecided, exitFailed, exitBadInput};
     return *std::max(std::ranges::find(bySeverity, one), std::ranges::find(bySeverity, other));
 }
 
@@ -166,14 +166,14 @@ void compareOrders(CheckReport& report, const CheckOptions& requested,
 /// Prints the verdict on a workload that needs no search.
 int reportWorkloadResult(const CheckInput& input, const CheckOptions& requested, JsonStream& json)
 {
-    if (requested.model || !requested.initials.empty() || requested.order == CountedOrder::Time) {
+    if (requested.model || !requested.initials.empty() || requested.order == HistoryOrder::Time) {
         refuse("expected no --model, --initial or --order time for the workload "
                    + input.workloadResult->workload,
                input.name);
     }
     std::cout << (requested.several && !requested.json ? input.name + ": " : "");
     const int status = reportWorkload(*input.workloadResult, requested.json ? &json : nullptr);
-    return input.damaged ? wrong : status;
+    return input.damaged ? exitBadInput : status;
 }
 
 /// Checks one file and prints the result.
@@ -188,7 +188,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     if (const auto why = analysis::checkers::whyNothingToCheck(input.history); why && !hasGaps) {
         refuse(*why, input.name);
     }
-    if (requested.order == CountedOrder::Time && !input.trace) {
+    if (requested.order == HistoryOrder::Time && !input.trace) {
         if (std::ranges::all_of(input.times, [](auto each) { return std::isnan(each.ended); })) {
             refuse("expected operations with a :time for --order time, found none", input.name);
         }
@@ -210,17 +210,17 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     }
     if (hasGaps && result.status == VerdictStatus::NotChecked) {
         given.warn("undecided: events of the run were lost, so operations may be missing");
-        return gaveUp;
+        return exitUndecided;
     }
     CheckReport report{input, model, std::move(result), memory};
-    if (requested.order == CountedOrder::Both) {
+    if (requested.order == HistoryOrder::Both) {
         compareOrders(report, requested, limits);
     }
     if (report.result.status == VerdictStatus::Broken) {
         analysis::checkers::findStarts(input.history, model, limits, report.result);
         report.initials = initialsFor(input, model, limits, report.result);
     }
-    if (!input.transactions.empty() && requested.order != CountedOrder::Time) {
+    if (!input.transactions.empty() && requested.order != HistoryOrder::Time) {
         report.models =
             analysis::checkers::modelsAfterSearch(input.transactions, report.status());
     }
@@ -231,8 +231,8 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         print(report);
     }
     const auto status = report.result.status;
-    return input.damaged                          ? wrong
-        : hasGaps && status != VerdictStatus::Broken ? gaveUp
+    return input.damaged                          ? exitBadInput
+        : hasGaps && status != VerdictStatus::Broken ? exitUndecided
                                                   : statusOf(status);
 }
 
@@ -283,7 +283,7 @@ CheckOptions checkOptionsOf(const Options& given)
         if (name != "lines" && name != "time") {
             refuse("expected --order lines or time, found '" + *name + "'");
         }
-        requested.order = name == "time" ? CountedOrder::Time : CountedOrder::Lines;
+        requested.order = name == "time" ? HistoryOrder::Time : HistoryOrder::Lines;
     }
     if (const auto name = given.find("model")) {
         requested.model = analysis::checkers::modelOf(*name);
@@ -325,16 +325,16 @@ int checkHistory(const Arguments& arguments)
     addLogOptions(given);
     addScenarioOptions(given);
     given.addPositionalList("file");
-    given.read(arguments);
+    given.parse(arguments);
     const auto requested = checkOptionsOf(given);
     JsonStream json(std::cout);
     if (requested.json && requested.several) {
         json.begin('[');
     }
-    int status = fine;
+    int status = exitSuccess;
     for (const auto& path : given.list("file")) {
         const auto work = [&] { return checkOne(path, given, requested, json); };
-        status = worseOf(status, attempt("check", work));
+        status = worseOf(status, runReportingErrors("check", work));
     }
     if (requested.json && requested.several) {
         json.end();

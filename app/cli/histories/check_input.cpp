@@ -48,7 +48,7 @@ Result<CheckInput> inputFromWorkloadResult(Result<analysis::checkers::CheckedHis
                             const std::string& name)
 {
     if (!checked) {
-        return aboutFile(checked.error(), name);
+        return withFileName(checked.error(), name);
     }
     return CheckInput{
         .history = {}, .damaged = damaged, .name = name, .workloadResult = std::move(*checked)};
@@ -91,7 +91,7 @@ Result<CheckInput> ofText(std::istream& in, const std::string& name,
     };
     const auto workload = analysis::checkers::workloadOf(keeping, options);
     if (!workload) {
-        return aboutFile(workload.error(), name);
+        return withFileName(workload.error(), name);
     }
     if (*workload != analysis::checkers::linearizableWorkload) {
         options.workload = std::string(*workload);
@@ -112,7 +112,7 @@ Result<CheckInput> ofText(std::istream& in, const std::string& name,
     CheckInput input;
     auto history = analysis::history::readJepsen(again, &input.times);
     if (!history) {
-        return aboutFile(history.error(), name);
+        return withFileName(history.error(), name);
     }
     input.history = std::move(*history);
     input.transactions = transactions ? std::move(seen) : std::string();
@@ -142,8 +142,8 @@ CheckInput fromStdin(const analysis::checkers::HistoryOptions& options)
 CheckInput ofLogs(const std::string& path, const Options& given,
                   analysis::checkers::HistoryOptions options)
 {
-    auto inputs = required(real::logs::readInputs({path}, ShownWork(path).work()));
-    const bool isHistory = !asksForLogs(given) && real::logs::recognise(inputs).format == "jepsen";
+    auto inputs = required(real::logs::readInputs({path}, ProgressLine(path).progress()));
+    const bool isHistory = !hasLogOptions(given) && real::logs::recognise(inputs).format == "jepsen";
     const auto folder = std::filesystem::path(path);
     for (const auto& input : inputs) {
         if (isHistory && folder / "jepsen.log" == input.name && !options.isolation
@@ -217,7 +217,7 @@ std::size_t signIn(const std::string& word)
 
 } // namespace
 
-std::string CheckInput::process(const Operation& operation) const
+std::string CheckInput::processName(const Operation& operation) const
 {
     if (trace == nullptr) {
         return "process " + analysis::history::plain(history.nameOf(operation.process));
@@ -242,17 +242,17 @@ std::string CheckInput::locationText(const Operation& operation) const
 CheckInput openCheckInput(const std::string& path, const Options& given,
                           const analysis::checkers::HistoryOptions& options)
 {
-    noteInput(path);
+    setGuardedInput(path);
     const auto overrides = overridesOf(given);
     if (path == "-") {
-        return asksForLogs(given) || !overrides.empty() || mayBeScenarioOrPacked(std::cin)
+        return hasLogOptions(given) || !overrides.empty() || mayBeScenarioOrPacked(std::cin)
             ? openCheckInput(claimStandardInput(), given, options)
             : fromStdin(options);
     }
     if (!overrides.empty() || namesProtocol(path)) {
         return ofRecording(openAnyRun(path, given, overrides), path, options);
     }
-    if (std::filesystem::is_directory(path) || asksForLogs(given)) {
+    if (std::filesystem::is_directory(path) || hasLogOptions(given)) {
         return ofLogs(path, given, options);
     }
     std::ifstream in(path, std::ios::binary);
@@ -260,7 +260,7 @@ CheckInput openCheckInput(const std::string& path, const Options& given,
         refuse("the file cannot be read", path);
     }
     if (hasExtension(path, ".scenario") || beginsWithTrace(in)) {
-        return ofRecording(openOwnRun(path), path, options);
+        return ofRecording(openTraceOrScenario(path), path, options);
     }
     in.clear();
     auto input = ofText(in, path == standardInputPath ? nameOfStandardInput : path, options);

@@ -27,7 +27,7 @@ struct CheckInput
     /// The file, if it has transactions for which no model was named.
     std::string transactions{};
 
-    [[nodiscard]] std::string process(const analysis::history::Operation&) const;
+    [[nodiscard]] std::string processName(const analysis::history::Operation&) const;
 
     /// "lines 10 to 11", "events #10 to #19".
     [[nodiscard]] std::string locationText(const analysis::history::Operation&) const;

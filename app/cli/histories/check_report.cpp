@@ -23,7 +23,7 @@ using analysis::history::Operation;
 constexpr std::size_t maxPrintedOperations = 40; ///< the most operations of an order that are printed
 constexpr std::size_t maxListedKeys = 5; ///< keys in a list
 
-struct Counts
+struct OperationCounts
 {
     std::size_t operations = 0;
     std::size_t unknown = 0;
@@ -31,9 +31,9 @@ struct Counts
     std::set<std::uint64_t> processes;
 };
 
-Counts count(const History& history)
+OperationCounts count(const History& history)
 {
-    Counts counts;
+    OperationCounts counts;
     for (const auto& operation : history.operations()) {
         ++counts.operations;
         counts.unknown += operation.ending == Ending::Unknown ? 1 : 0;
@@ -64,7 +64,7 @@ void printOrder(const CheckReport& report, const KeyResult& key)
     for (auto i = skipped; i < key.order.size(); ++i) {
         const auto& operation = operations[key.order[i]];
         std::cout << fmt::format("    {:>12}  {:<12}  {:<24}  {}\n", toText(key.points[i]),
-                                 report.input.process(operation),
+                                 report.input.processName(operation),
                                  analysis::history::describe(operation),
                                  operation.ending == Ending::Unknown ? "outcome unknown" : "");
     }
@@ -104,7 +104,7 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
               << analysis::checkers::sentence(history, worst) << '\n';
     printAssumption(report);
     std::cout << fmt::format("  cannot be linearized: {} by {}, {} ({} to {})\n",
-                             analysis::history::describe(culprit), input.process(culprit),
+                             analysis::history::describe(culprit), input.processName(culprit),
                              input.locationText(culprit), toText(culprit.at), toText(culprit.until));
     if (worst.outside != analysis::checkers::OutsideWrite::OfTheValue) {
         printOrder(report, worst);
@@ -163,7 +163,7 @@ boost::json::object toJson(const CheckInput& input, const Operation& operation)
 {
     const auto named = input.history.nameOf(operation.process);
     boost::json::object object{{"process", operation.process},
-                               {"who", input.process(operation)},
+                               {"who", input.processName(operation)},
                                {"operation", analysis::history::describe(operation)},
                                {"at", operation.at.time_since_epoch().count()},
                                {"until", operation.until.time_since_epoch().count()}};

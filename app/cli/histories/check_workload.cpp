@@ -38,9 +38,9 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
     const auto& verdict = checked.verdict;
     std::cout << fmt::format(
         "{}: {}{}\n",
-        status == fine
+        status == exitSuccess
             ? (checked.status() == analysis::checkers::VerdictStatus::Holds ? "passed" : "not checked")
-            : status == failed ? "FAILED"
+            : status == exitFailed ? "FAILED"
                                : "undecided",
         checked.workload, checked.isolation ? fmt::format(", {}", nameOf(*checked.isolation)) : "");
     std::map<std::string_view, std::size_t> counts;
@@ -66,7 +66,7 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
         std::cout << "  " << sentence << '\n';
     }
     for (const auto& each : checked.verdicts()) {
-        if (status == fine && each.status() == analysis::checkers::VerdictStatus::NotChecked) {
+        if (status == exitSuccess && each.status() == analysis::checkers::VerdictStatus::NotChecked) {
             std::cout << fmt::format("  not checked: {}: {}\n", each.rule, each.text);
         }
     }
@@ -124,9 +124,9 @@ boost::json::object violationJson(const analysis::checkers::Verdict& violation, 
 int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream* json)
 {
     const auto& verdict = checked.verdict;
-    const int status = !verdict.violations.empty() ? failed
-        : verdict.undecided.empty()              ? fine
-                                                 : gaveUp;
+    const int status = !verdict.violations.empty() ? exitFailed
+        : verdict.undecided.empty()              ? exitSuccess
+                                                 : exitUndecided;
     if (json == nullptr) {
         printWorkload(checked, status);
         return status;
@@ -147,8 +147,8 @@ int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream
                                             {"examined", each.examined()}});
     }
     json->value(boost::json::object{{"verdict",
-                                     status == fine         ? "good"
-                                         : status == failed ? "notGood"
+                                     status == exitSuccess         ? "good"
+                                         : status == exitFailed ? "notGood"
                                                             : "undecided"},
                                     {"workload", checked.workload},
                                     {"model", checked.isolation ? nameOf(*checked.isolation) : ""},

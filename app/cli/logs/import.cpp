@@ -180,7 +180,7 @@ std::string shiftText(Duration shift)
 /// People bring a log because of what happened last. Those of many runs would hide the verdicts.
 void printSummaries(const CheckedLog& log, const Options& given)
 {
-    const auto runs = given.has("run") ? 1 : log.numbered.of;
+    const auto runs = given.has("run") ? 1 : log.numbered.total;
     const auto shown =
         std::min(log.summaries.size(), runs > maxRunsSummarised ? 0 : maxSummariesPrinted / runs);
     if (shown < log.summaries.size()) {
@@ -301,12 +301,12 @@ void writeWorstLog(const std::vector<CheckedLog>& logs, const std::string& path,
     const auto& worst = std::ranges::max_element(logs, {}, badness)->numbered;
     const session::Recording recording{worst.run.trace, worst.run.states};
     if (!exportIfPicture(recording, path, given)) {
-        required(session::saveRecording(recording, path, ShownWork(path).work()));
+        required(session::saveRecording(recording, path, ProgressLine(path).progress()));
     }
     if (logs.size() > 1) {
         std::cerr << fmt::format(
             "lightcone-cli import: {} contains run {} of {}; --run selects another\n",
-            describe::printableLine(path), worst.number, worst.of);
+            describe::printableLine(path), worst.number, worst.total);
     }
 }
 
@@ -324,7 +324,7 @@ int checkLogs(std::span<const real::logs::Input> inputs, const Options& given)
         writeWorstLog(logs, *output, given);
     }
     boost::json::array json;
-    int status = fine;
+    int status = exitSuccess;
     for (const auto& log : logs) {
         if (given.has("json")) {
             json.push_back(jsonOfCheckedLog(log));
@@ -335,9 +335,9 @@ int checkLogs(std::span<const real::logs::Input> inputs, const Options& given)
             && (log.has(VerdictStatus::Suspect)
                 || std::ranges::count(log.expectations, VerdictStatus::NotChecked, &LogFinding::status)
                     > 0);
-        status = log.has(VerdictStatus::Broken) || doubts ? failed : status;
+        status = log.has(VerdictStatus::Broken) || doubts ? exitFailed : status;
     }
-    std::cout << (given.has("json") ? readable(json) : "");
+    std::cout << (given.has("json") ? prettyJson(json) : "");
     return status;
 }
 
@@ -355,14 +355,14 @@ void checkImportOptions(const Options& given)
     }
     auto read = given.list("expect-file");
     for (const auto& file : given.list("file")) {
-        std::ranges::move(filesBehind(file), std::back_inserter(read));
+        std::ranges::move(inputFilesOf(file), std::back_inserter(read));
     }
     if (given.has("mapping")) {
         read.push_back(given.get<std::string>("mapping"));
     }
     // A run that was written into the folder before is no log.
     std::erase_if(read, [&](const std::string& file) { return file.ends_with(".lightcone"); });
-    checkNoInput(given.find("output").value_or(""), "-o", read);
+    refuseIfOutputIsInput(given.find("output").value_or(""), "-o", read);
 }
 
 } // namespace
@@ -383,13 +383,13 @@ int importLogs(const Arguments& arguments)
         "json", "print a JSON array with one object per run");
     addLogOptions(given);
     given.addPositionalList("file");
-    given.read(arguments);
+    given.parse(arguments);
     checkImportOptions(given);
     const auto inputs =
-        required(real::logs::readInputs(given.list("file"), ShownWork("reading").work()));
+        required(real::logs::readInputs(given.list("file"), ProgressLine("reading").progress()));
     if (given.has("propose")) {
         std::cout << real::logs::mappingText(real::logs::proposeMapping(inputs));
-        return fine;
+        return exitSuccess;
     }
     return required(real::logs::withinMemory(
         inputs.front().name, [&]() -> Result<int> { return checkLogs(inputs, given); }));

@@ -46,7 +46,7 @@ real::logs::Options importOptionsOf(const Options& given)
     return options;
 }
 
-bool asksForLogs(const Options& given)
+bool hasLogOptions(const Options& given)
 {
     return given.has("mapping") || given.has("format") || given.has("run");
 }
@@ -55,7 +55,7 @@ std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::Input> inputs, c
 {
     const auto options = importOptionsOf(given);
     auto runs =
-        required(real::logs::importRuns(inputs, options, ShownWork(inputs.front().name).work()));
+        required(real::logs::importRuns(inputs, options, ProgressLine(inputs.front().name).progress()));
     if (!options.mapping && options.format.empty()
         && real::logs::recognise(inputs).is == real::logs::Recognition::Is::Unknown) {
         remarkOnLogs(
@@ -88,7 +88,7 @@ real::logs::Run chosenRun(std::span<const real::logs::Input> inputs, const Optio
     if (runs.size() > 1) {
         remarkOnLogs(inputs,
                      fmt::format("this is run {} of {}{}; --run selects another", first.number,
-                                 first.of, report.name.empty() ? "" : ", " + report.name));
+                                 first.total, report.name.empty() ? "" : ", " + report.name));
     }
     if (report.notUnderstood > 0) {
         remarkOnLogs(inputs,

@@ -16,7 +16,7 @@ namespace lightcone::cli {
 void addLogOptions(Options&);
 
 /// Whether one of them is given.
-bool asksForLogs(const Options&);
+bool hasLogOptions(const Options&);
 
 real::logs::Options importOptionsOf(const Options&);
 
@@ -25,7 +25,7 @@ struct NumberedRun
 {
     real::logs::Run run;
     std::size_t number = 1;
-    std::size_t of = 1;
+    std::size_t total = 1;
 };
 
 /// All runs, or those that --run names. Says on stderr if the format had to be guessed.

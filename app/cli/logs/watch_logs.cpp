@@ -37,7 +37,7 @@ real::logs::FollowPlan allowedFollowPlan(const std::string& file, const Options&
 
 void addFollowOptions(Options& given)
 {
-    given.addLater()("logs",
+    given.addUnabbreviated()("logs",
                      "follow logs: the arguments are files, folders, or - for standard input")(
         "command", options::value<Arguments>(),
         "NODE=COMMAND: follow the command's output as the node's log")(
@@ -55,7 +55,7 @@ bool asksToFollow(const Options& given)
             || std::filesystem::is_directory(word, ignored);
     };
     const auto words = given.list("words");
-    return given.has("logs") || given.has("command") || asksForLogs(given)
+    return given.has("logs") || given.has("command") || hasLogOptions(given)
         || (!given.has("system") && !words.empty() && isLog(words.front()));
 }
 
@@ -95,10 +95,10 @@ std::unique_ptr<session::Session> watchLogs(const Options& given)
     for (const auto& path : plan.paths) {
         std::ranges::copy(real::logs::filesBelow(path), std::back_inserter(inputs));
     }
-    checkNoInput(std::string(standardOutputPath), "the output", inputs);
+    refuseIfOutputIsInput(std::string(standardOutputPath), "the output", inputs);
     if (const auto record = given.find("record")) {
         inputs.insert(inputs.end(), {plan.mapping, given.find("mapping").value_or("")});
-        checkNoInput(*record, "--record", inputs);
+        refuseIfOutputIsInput(*record, "--record", inputs);
     }
     return required(real::logs::followLogs(plan, {.import = importOptionsOf(given)}));
 }

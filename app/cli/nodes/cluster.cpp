@@ -73,7 +73,7 @@ std::optional<std::string> tokenOf(const Options& given)
     return file ? std::optional(required(real::cluster::readTokenFile(*file))) : std::nullopt;
 }
 
-real::cluster::ClientPlan clusterOf(const Options& given, const std::string& where)
+real::cluster::ClientPlan clientPlanOf(const Options& given, const std::string& where)
 {
     real::cluster::ClientPlan plan;
     plan.software = "lightcone-cli " LIGHTCONE_VERSION;
@@ -102,7 +102,7 @@ real::cluster::ClientPlan clusterOf(const Options& given, const std::string& whe
     return plan;
 }
 
-real::cluster::AdminPlan adminOf(const Options& given, const std::string& where,
+real::cluster::AdminPlan adminPlanOf(const Options& given, const std::string& where,
                                  const real::cluster::ClientPlan& client)
 {
     real::cluster::AdminPlan plan;

@@ -24,10 +24,10 @@ bool isClusterFile(const std::string& where);
 std::optional<std::string> tokenOf(const Options&);
 
 /// The cluster's addresses: HOST:PORT[,HOST:PORT…], or a cluster file from `lightcone-node init`.
-real::cluster::ClientPlan clusterOf(const Options&, const std::string& where);
+real::cluster::ClientPlan clientPlanOf(const Options&, const std::string& where);
 
 /// The same cluster's control ports. Here, addresses in `where` are control ports.
-real::cluster::AdminPlan adminOf(const Options&, const std::string& where,
+real::cluster::AdminPlan adminPlanOf(const Options&, const std::string& where,
                                  const real::cluster::ClientPlan&);
 
 /// The files that are read to reach the cluster: its own, the certificates, the key and the token.

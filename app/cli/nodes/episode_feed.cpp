@@ -34,7 +34,7 @@ bool EpisodeFeed::isSettled(Duration since) const
     return m_isLast || m_clock - since >= std::chrono::milliseconds(1500);
 }
 
-void EpisodeFeed::tell(const explain::episodes::EpisodeLog& episodeLog, const trace::Trace& trace,
+void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog, const trace::Trace& trace,
                        Duration clock, bool isLast)
 {
     m_clock = clock;
@@ -57,15 +57,15 @@ void EpisodeFeed::tell(const explain::episodes::EpisodeLog& episodeLog, const tr
             : key;
         auto& reported =
             kept.try_emplace(key, m_printedLines[m_printedLines.contains(key) ? key : alias]).first->second;
-        tellEpisode(episode, trace, key, reported);
+        printEpisode(episode, trace, key, reported);
         kept.try_emplace(alias, reported);
     }
     m_printedLines = std::move(kept);
-    tellPresent(episodeLog, trace);
+    printCurrentState(episodeLog, trace);
     m_out.flush();
 }
 
-void EpisodeFeed::tellEpisode(const explain::episodes::Episode& episode, const trace::Trace& trace,
+void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const trace::Trace& trace,
                               const std::string& key, PrintedLines& printedLines)
 {
     const auto formatter = explain::episodes::formatEpisode(episode, trace.about(), {});
@@ -104,7 +104,7 @@ void EpisodeFeed::tellEpisode(const explain::episodes::Episode& episode, const t
     }
 }
 
-void EpisodeFeed::tellPresent(const explain::episodes::EpisodeLog& episodeLog, const trace::Trace& trace)
+void EpisodeFeed::printCurrentState(const explain::episodes::EpisodeLog& episodeLog, const trace::Trace& trace)
 {
     // Figures grow all the time. An outage is news again after 5 s, and whenever that doubles.
     auto steady = episodeLog;
@@ -133,7 +133,7 @@ void EpisodeFeed::tellPresent(const explain::episodes::EpisodeLog& episodeLog, c
     const auto time = feedTime(trace, episodeLog.now);
     if (m_asJson) {
         m_out << boost::json::serialize(
-            boost::json::object{{"time", time}, {"present", presentJson(episodeLog, trace.about())}})
+            boost::json::object{{"time", time}, {"present", currentStateJson(episodeLog, trace.about())}})
               << '\n';
     } else if (!sentences.empty()) {
         m_out << fmt::format("{:>9}  Now: {}\n", shortFeedTime(time), fmt::join(sentences, " "));

@@ -23,7 +23,7 @@ public:
     }
 
     /// clock: any that goes on in real time. isLast: print what is left, settled or not.
-    void tell(const explain::episodes::EpisodeLog&, const trace::Trace&, Duration clock, bool isLast);
+    void printUpdates(const explain::episodes::EpisodeLog&, const trace::Trace&, Duration clock, bool isLast);
 
 private:
     struct PrintedLines
@@ -32,9 +32,9 @@ private:
         std::map<std::string, Duration> waiting{}; ///< since when a text has been the same
     };
 
-    void tellEpisode(const explain::episodes::Episode&, const trace::Trace&, const std::string& key,
+    void printEpisode(const explain::episodes::Episode&, const trace::Trace&, const std::string& key,
                      PrintedLines&);
-    void tellPresent(const explain::episodes::EpisodeLog&, const trace::Trace&);
+    void printCurrentState(const explain::episodes::EpisodeLog&, const trace::Trace&);
     [[nodiscard]] bool isSettled(Duration since) const;
 
     std::ostream& m_out;

@@ -33,12 +33,12 @@ int healCluster(const Arguments& arguments)
 {
     Options given("heal");
     addOperatorOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     const auto words = given.list("words");
     if (words.empty()) {
         refuse("expected an operator's cluster.toml, or the address of a control port");
     }
-    OperatorLink link(given, words.front());
+    OperatorConnection link(given, words.front());
     Arguments all;
     for (const auto& fault : real::cluster::faultsIn(link.health())) {
         all.push_back(fault.line);
@@ -65,9 +65,9 @@ int healCluster(const Arguments& arguments)
             std::cout << "No member reports an injected fault.\n";
         }
         std::cout << unchecked;
-        return unchecked.empty() ? fine : failed;
+        return unchecked.empty() ? exitSuccess : exitFailed;
     };
-    return attempt("heal", work, failed);
+    return runReportingErrors("heal", work, exitFailed);
 }
 
 } // namespace lightcone::cli

@@ -227,7 +227,7 @@ void addLoadOptions(Options& given)
         "history", text(), "write the clients' operations as a Jepsen history, for `check`")(
         "json", "print a JSON object");
     addClusterOptions(given);
-    given.word("where");
+    given.addPositional("where");
 }
 
 } // namespace
@@ -236,14 +236,14 @@ int loadCluster(const Arguments& arguments)
 {
     Options given("load");
     addLoadOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     const auto named =
-        given.only("where", "expected one cluster: HOST:PORT[,HOST:PORT…], or its file");
+        given.requireSingle("where", "expected one cluster: HOST:PORT[,HOST:PORT…], or its file");
     const auto path = given.find("history");
     if (path) {
-        checkNoInput(*path, "--history", filesOfCluster(given, named));
+        refuseIfOutputIsInput(*path, "--history", filesOfCluster(given, named));
     }
-    const auto where = clusterOf(given, named);
+    const auto where = clientPlanOf(given, named);
 
     boost::asio::io_context context(1);
     const auto cluster = required(openCluster(context, where));
@@ -264,11 +264,11 @@ int loadCluster(const Arguments& arguments)
     const LoadSettings settings{plan.clients, plan.loop, rateOf(given), std::stoull(seed)};
     const auto& welcome = cluster->welcome();
     if (given.has("json")) {
-        std::cout << readable(toJson(settings, result, welcome));
+        std::cout << prettyJson(toJson(settings, result, welcome));
     } else {
         print(settings, result, welcome);
     }
-    return result.done != 0 ? fine : failed;
+    return result.done != 0 ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

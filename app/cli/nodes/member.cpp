@@ -45,7 +45,7 @@ real::cluster::MemberAddress newAddresses(const std::string& text, bool hasTls)
 class MemberChange
 {
 public:
-    MemberChange(OperatorLink& link, const node::Protocol& protocol, std::filesystem::path root,
+    MemberChange(OperatorConnection& link, const node::Protocol& protocol, std::filesystem::path root,
                  Duration wait)
         : m_link(link)
         , m_protocol(protocol)
@@ -203,13 +203,13 @@ private:
                            name, why));
     }
 
-    OperatorLink& m_link;
+    OperatorConnection& m_link;
     const node::Protocol& m_protocol;
     std::filesystem::path m_root;
     Duration m_wait;
 };
 
-const node::Protocol& changeableProtocol(OperatorLink& link)
+const node::Protocol& changeableProtocol(OperatorConnection& link)
 {
     const auto& health = link.health();
     const auto* protocol = node::findProtocol(health.protocol);
@@ -241,7 +241,7 @@ int changeMember(const Arguments& arguments)
         "wait", options::value<std::string>()->default_value("10m"),
         "how long a new member may take to start and to catch up");
     addOperatorOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     const auto rest = given.list("words");
     const auto action = rest.empty() ? "" : rest.front();
     const bool known = action == "add" || action == "remove" || action == "replace";
@@ -250,7 +250,7 @@ int changeMember(const Arguments& arguments)
                "replace CLUSTER NAME [HOST:PORT]");
     }
     const auto wait = durationOf(given, "wait");
-    OperatorLink link(given, rest[1]);
+    OperatorConnection link(given, rest[1]);
     const auto& protocol = changeableProtocol(link);
     const auto* old = link.health().member(rest[2]);
     if (action != "add" && old == nullptr) {
@@ -270,9 +270,9 @@ int changeMember(const Arguments& arguments)
         } else {
             change.add(rest.size() == 4 ? rest[3] : old->peer + "," + old->control, rest[2]);
         }
-        return fine;
+        return exitSuccess;
     };
-    return attempt("member", work, failed);
+    return runReportingErrors("member", work, exitFailed);
 }
 
 } // namespace lightcone::cli

@@ -11,7 +11,7 @@ namespace {
 
 real::cluster::ClientPlan operatorsPlan(const Options& given, const std::string& where)
 {
-    auto client = clusterOf(given, where);
+    auto client = clientPlanOf(given, where);
     if (client.tls && client.tls->role == real::cluster::Role::Client) {
         refuse("expected the certificate of an operator or an observer, found a client's");
     }
@@ -28,9 +28,9 @@ void addOperatorOptions(Options& given)
     given.addPositionalList("words");
 }
 
-OperatorLink::OperatorLink(const Options& given, const std::string& where)
+OperatorConnection::OperatorConnection(const Options& given, const std::string& where)
     : m_client(operatorsPlan(given, where))
-    , m_admin(adminOf(given, where, m_client))
+    , m_admin(adminPlanOf(given, where, m_client))
 {
     const auto end = real::cluster::steadyNow() + m_client.settings.patience;
     for (auto reached = refresh(); !reached; reached = refresh()) {
@@ -41,7 +41,7 @@ OperatorLink::OperatorLink(const Options& given, const std::string& where)
     }
 }
 
-Result<void> OperatorLink::refresh()
+Result<void> OperatorConnection::refresh()
 {
     auto health = m_admin.health();
     if (!health) {
@@ -51,13 +51,13 @@ Result<void> OperatorLink::refresh()
     return {};
 }
 
-Result<std::unique_ptr<real::cluster::ClusterClient>> OperatorLink::client()
+Result<std::unique_ptr<real::cluster::ClusterClient>> OperatorConnection::client()
 {
     m_client.addresses = m_admin.peerAddresses();
     return openCluster(m_context, m_client);
 }
 
-Result<real::cluster::Answered> OperatorLink::request(const std::string& words)
+Result<real::cluster::Answered> OperatorConnection::request(const std::string& words)
 {
     const auto cluster = client();
     return cluster ? execute(m_context, **cluster, words) : cluster.error();

@@ -10,11 +10,11 @@ namespace lightcone::cli {
 void addOperatorOptions(Options&);
 
 /// A cluster as the verbs for operators use it: its control ports, and a client.
-class OperatorLink
+class OperatorConnection
 {
 public:
     /// Tries until --timeout for one member to answer.
-    OperatorLink(const Options&, const std::string& where);
+    OperatorConnection(const Options&, const std::string& where);
 
     [[nodiscard]] real::cluster::Admin& admin() { return m_admin; }
     [[nodiscard]] boost::asio::io_context& context() { return m_context; }

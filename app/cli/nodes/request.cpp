@@ -47,7 +47,7 @@ int print(const real::cluster::Answered& answered, Duration took, const describe
         boost::json::object row{
             {"answer", word}, {"by", by}, {"tries", answered.tries}, {"nanoseconds", took.count()}};
         row["reply"] = value.exists() ? describe::toJson(value, names) : boost::json::value();
-        std::cout << readable(row);
+        std::cout << prettyJson(row);
     } else {
         std::cout << word << (by.empty() ? "" : " by " + by) << " in " << trace::durationText(took)
                   << (value.exists() ? ": " + describe::toText(value, names) : "") << '\n';
@@ -56,7 +56,7 @@ int print(const real::cluster::Answered& answered, Duration took, const describe
                       << "the request may or may not have been executed\n";
         }
     }
-    return answered.answer == node::Answer::Done ? fine : failed;
+    return answered.answer == node::Answer::Done ? exitSuccess : exitFailed;
 }
 
 } // namespace
@@ -68,12 +68,12 @@ int request(const Arguments& arguments)
                 "send the request only to this node")("json", "print a JSON object");
     addClusterOptions(given);
     given.addPositionalList("words");
-    given.read(arguments);
+    given.parse(arguments);
     const auto words = given.list("words");
     if (words.size() < 2) {
         refuse("expected a cluster and a request: HOST:PORT[,HOST:PORT…] put x 1");
     }
-    const auto plan = clusterOf(given, words.front());
+    const auto plan = clientPlanOf(given, words.front());
 
     boost::asio::io_context context(1);
     const auto cluster = required(openCluster(context, plan));

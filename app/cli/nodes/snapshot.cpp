@@ -22,7 +22,7 @@ namespace lightcone::cli {
 
 namespace {
 
-Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card,
+Result<describe::Value> stateOfMember(OperatorConnection& link, const node::Card& card,
                                       const real::cluster::MemberAddress& member)
 {
     const auto answers = link.admin().ask({link.admin().controlOf(member.name)},
@@ -41,7 +41,7 @@ Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card
 }
 
 /// Refreshes the health. Returns the member's applied index if it still leads in the same term.
-std::optional<std::int64_t> appliedByLeader(OperatorLink& link, const std::string& name)
+std::optional<std::int64_t> appliedByLeader(OperatorConnection& link, const std::string& name)
 {
     const auto before = link.health();
     if (before.leader != name || !link.refresh() || link.health().leader != name) {
@@ -53,7 +53,7 @@ std::optional<std::int64_t> appliedByLeader(OperatorLink& link, const std::strin
 }
 
 /// The name of a follower that has applied this index. Empty if none has within 2 s.
-std::string followerAt(OperatorLink& link, std::int64_t index)
+std::string followerAt(OperatorConnection& link, std::int64_t index)
 {
     const auto deadline = real::cluster::steadyNow() + std::chrono::seconds(2);
     while (true) {
@@ -77,7 +77,7 @@ std::string followerAt(OperatorLink& link, std::int64_t index)
 /// A state with all writes that the answering node has applied. A node of 0.4 pauses while it
 /// encodes its state, and a leader that pauses is replaced. So the state comes from a follower if
 /// possible.
-Result<describe::Value> stateAfterRead(OperatorLink& link, const node::Card& card, NodeId answerer,
+Result<describe::Value> stateAfterRead(OperatorConnection& link, const node::Card& card, NodeId answerer,
                                        std::string& source)
 {
     const auto members = link.admin().known().welcome.members;
@@ -101,14 +101,14 @@ Result<describe::Value> stateAfterRead(OperatorLink& link, const node::Card& car
     return stateOfMember(link, card, *leader);
 }
 
-struct ReadStore
+struct FetchedSnapshot
 {
     real::cluster::StoreSnapshot snapshot;
     std::string source; ///< the member that it comes from
 };
 
 /// unsuited: the error if the state has no keys.
-ReadStore storeIn(const describe::Value& state, const real::cluster::ClusterHealth& health,
+FetchedSnapshot storeIn(const describe::Value& state, const real::cluster::ClusterHealth& health,
                   std::string source, const std::string& unsuited)
 {
     const auto* entries = state.findPath("store.entries");
@@ -126,7 +126,7 @@ ReadStore storeIn(const describe::Value& state, const real::cluster::ClusterHeal
 }
 
 /// What one member has applied, whether or not the cluster serves.
-ReadStore readStoreOf(OperatorLink& link, const std::string& name)
+FetchedSnapshot readStoreOf(OperatorConnection& link, const std::string& name)
 {
     const auto& health = link.health();
     const auto members = link.admin().known().welcome.members;
@@ -147,7 +147,7 @@ ReadStore readStoreOf(OperatorLink& link, const std::string& name)
 }
 
 /// The node that answers a read has applied every write that was acknowledged before.
-ReadStore readStore(OperatorLink& link, std::string_view key = "snapshot")
+FetchedSnapshot readStore(OperatorConnection& link, std::string_view key = "snapshot")
 {
     const auto& health = link.health();
     const auto* protocol = node::findProtocol(health.protocol);
@@ -165,7 +165,7 @@ ReadStore readStore(OperatorLink& link, std::string_view key = "snapshot")
 
 /// Closes the cluster to all but new clients of this connection. They are many, so that their
 /// writes share commits.
-void closeForRestore(OperatorLink& link, real::cluster::ClusterClient& client)
+void closeForRestore(OperatorConnection& link, real::cluster::ClusterClient& client)
 {
     constexpr std::size_t count = 64;
     // A client's id shows with its first request.
@@ -183,7 +183,7 @@ void closeForRestore(OperatorLink& link, real::cluster::ClusterClient& client)
     }
 }
 
-Result<void> putAll(OperatorLink& link, real::cluster::ClusterClient& client,
+Result<void> putAll(OperatorConnection& link, real::cluster::ClusterClient& client,
                     const std::map<std::string, std::string>& entries)
 {
     Result<void> result;
@@ -224,7 +224,7 @@ Result<void> putAll(OperatorLink& link, real::cluster::ClusterClient& client,
 std::pair<std::string, std::string> clusterAndFile(Options& given, const Arguments& arguments)
 {
     addOperatorOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     const auto rest = given.list("words");
     if (rest.size() != 2) {
         refuse("expected an operator's cluster.toml and the snapshot's file");
@@ -241,15 +241,15 @@ int snapshotCluster(const Arguments& arguments)
                 "read the keys from this member's memory, even if the cluster is unavailable; "
                 "acknowledged writes may be missing");
     const auto [where, file] = clusterAndFile(given, arguments);
-    checkNoInput(file, "the snapshot", filesOfCluster(given, where));
-    OperatorLink link(given, where);
+    refuseIfOutputIsInput(file, "the snapshot", filesOfCluster(given, where));
+    OperatorConnection link(given, where);
     const auto from = given.find("from");
     const auto read = from ? readStoreOf(link, *from) : readStore(link);
     required(writeFile(file, real::cluster::encodeSnapshot(read.snapshot)));
     std::cout << fmt::format("saved {} of cluster {} from {} to {}\n",
                              language::counted(read.snapshot.entries.size(), "key"),
                              read.snapshot.cluster, read.source, file);
-    return fine;
+    return exitSuccess;
 }
 
 int restoreCluster(const Arguments& arguments)
@@ -261,7 +261,7 @@ int restoreCluster(const Arguments& arguments)
     if (!snapshot) {
         refuse("expected a snapshot, but " + snapshot.error().message, file);
     }
-    OperatorLink link(given, where);
+    OperatorConnection link(given, where);
     const std::string key(real::cluster::restoreKey);
     const bool isPartial = snapshot->entries.erase(key) != 0;
     // An interrupted restore leaves a part of the snapshot, and nothing else.
@@ -293,7 +293,7 @@ int restoreCluster(const Arguments& arguments)
     reopen();
     std::cout << fmt::format("restored {} into cluster {}\n",
                              language::counted(snapshot->entries.size(), "key"), name);
-    return fine;
+    return exitSuccess;
 }
 
 } // namespace lightcone::cli

@@ -121,7 +121,7 @@ void printHealth(const real::cluster::ClusterHealth& health)
 }
 
 /// Nodes that have just connected need about a second to compare their data.
-void awaitComparison(OperatorLink& link)
+void awaitComparison(OperatorConnection& link)
 {
     const auto end = real::cluster::steadyNow() + std::chrono::seconds(3);
     while (link.health().problems.empty() && link.health().isComparing
@@ -132,7 +132,7 @@ void awaitComparison(OperatorLink& link)
 }
 
 /// Goes on through outages, until the process is interrupted or its output is closed.
-void watchHealth(OperatorLink& link, bool asJson)
+void watchHealth(OperatorConnection& link, bool asJson)
 {
     while (std::cout.flush()) {
         real::cluster::ClusterHealth health{link.health().cluster, link.health().protocol};
@@ -148,7 +148,7 @@ void watchHealth(OperatorLink& link, bool asJson)
         if (asJson) {
             std::cout << boost::json::serialize(healthJson(health)) << '\n';
         } else {
-            PrintableOutput::control(std::cout,
+            PrintableOutput::writeControlSequence(std::cout,
                                      ::isatty(STDOUT_FILENO) != 0 ? "\x1B[H\x1B[J" : "\n");
             printHealth(health);
         }
@@ -157,10 +157,10 @@ void watchHealth(OperatorLink& link, bool asJson)
     }
 }
 
-OperatorLink linkToOnlyCluster(const Options& given)
+OperatorConnection linkToOnlyCluster(const Options& given)
 {
     return {given,
-            given.only("words",
+            given.requireSingle("words",
                        "expected one cluster: an operator's or observer's cluster.toml, or the "
                        "address of a control port")};
 }
@@ -173,18 +173,18 @@ int clusterStatus(const Arguments& arguments)
     given.add()("watch", "refresh every second, until Ctrl+C")(
         "json", "print a JSON object; with --watch, one per line");
     addOperatorOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     auto link = linkToOnlyCluster(given);
     awaitComparison(link);
     const auto& health = link.health();
     if (given.has("watch")) {
         watchHealth(link, given.has("json"));
     } else if (given.has("json")) {
-        std::cout << readable(healthJson(health));
+        std::cout << prettyJson(healthJson(health));
     } else {
         printHealth(health);
     }
-    return health.problems.empty() ? fine : failed;
+    return health.problems.empty() ? exitSuccess : exitFailed;
 }
 
 int listMembers(const Arguments& arguments)
@@ -192,7 +192,7 @@ int listMembers(const Arguments& arguments)
     Options given("members");
     given.add()("json", "print a JSON array");
     addOperatorOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     const auto link = linkToOnlyCluster(given);
     boost::json::array json;
     std::vector<Arguments> rows{{"node", "membership", "peer port", "control port", "reachable"}};
@@ -202,11 +202,11 @@ int listMembers(const Arguments& arguments)
                         member.whyDown.empty() ? "yes" : "no"});
     }
     if (given.has("json")) {
-        std::cout << readable(json);
+        std::cout << prettyJson(json);
     } else {
         printColumns(rows);
     }
-    return fine;
+    return exitSuccess;
 }
 
 } // namespace lightcone::cli

@@ -148,7 +148,7 @@ Result<void> printEpisodes(session::Session& watched, Duration lasts, const Opti
         if (!snapshot.branches.empty() && snapshot.branch().events > 0
             && (!followsLogs || !snapshot.branch().trace->about().members.empty())) {
             while (!reader.read(snapshot.branch())) { }
-            feed.tell(reader.episodeLog(), *snapshot.branch().trace, Clock::now() - begun, isLast);
+            feed.printUpdates(reader.episodeLog(), *snapshot.branch().trace, Clock::now() - begun, isLast);
         }
         if (stopped || (hasEnded && !snapshot.problem.empty())) {
             return fail(stopped ? snapshot.status.detail : snapshot.problem);
@@ -179,9 +179,9 @@ int watchCluster(const Arguments& arguments)
         "only",
         "poll only the given addresses, and not the other members that a real system reports");
     addFollowOptions(given);
-    given.addLater()("record", text(), "on exit, write the retained events to a .lightcone file");
+    given.addUnabbreviated()("record", text(), "on exit, write the retained events to a .lightcone file");
     given.addPositionalList("words");
-    given.read(arguments);
+    given.parse(arguments);
     const auto where = given.list("words");
     const bool followsLogs = asksToFollow(given);
     if (where.empty() && !followsLogs) {
@@ -190,7 +190,7 @@ int watchCluster(const Arguments& arguments)
     const auto lasts = given.has("for") ? durationOf(given, "for") : Duration::max();
     const auto record = given.find("record");
     if (record) {
-        checkNoInput(*record, "--record", where);
+        refuseIfOutputIsInput(*record, "--record", where);
         if (!isWrittenDirectly(*record)) { // fail now, not after hours
             required(OutputFile::open(*record));
         }
@@ -198,16 +198,16 @@ int watchCluster(const Arguments& arguments)
     const auto watched = followsLogs
         ? watchLogs(given)
         : required(openWatch(given, fmt::format("{}", fmt::join(where, " "))));
-    std::optional<CaughtInterrupts> interrupts;
+    std::optional<InterruptGuard> interrupts;
     if (record) {
-        interrupts.emplace(CaughtInterrupts::Second::EndsProgram);
+        interrupts.emplace(InterruptGuard::SecondSignal::EndsProgram);
     }
     auto printed = printEpisodes(*watched, lasts, given);
     if (record) {
         required(watched->save(*record, {}));
     }
     required(std::move(printed));
-    return fine;
+    return exitSuccess;
 }
 
 } // namespace lightcone::cli

@@ -36,7 +36,7 @@ void listChallenges(std::span<const real::programs::Challenge> challenges, bool 
                                      each.id, each.title, each.text, text, each.flags);
         }
     }
-    std::cout << (json ? readable(rows) : "");
+    std::cout << (json ? prettyJson(rows) : "");
 }
 
 real::programs::Settings challengeSettings(const Options& given)
@@ -117,17 +117,17 @@ int runChallenge(const Arguments& arguments)
                                                                                 "print JSON");
     given.add()("duration", options::value<std::string>(),
                 "how long clients send requests, such as 10s");
-    given.word("name");
+    given.addPositional("name");
     given.addPositionalList("program");
-    given.read(arguments);
+    given.parse(arguments);
     if (!given.has("name")) {
         listChallenges(real::programs::challenges(), given.has("json"));
-        return fine;
+        return exitSuccess;
     }
     const auto* challenge = required(real::programs::findChallenge(given.list("name").front()));
     if (!given.has("program")) {
         listChallenges({challenge, 1}, given.has("json"));
-        return fine;
+        return exitSuccess;
     }
     const auto settings = challengeSettings(given);
     const auto& program = settings.program;

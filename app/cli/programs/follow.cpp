@@ -87,19 +87,19 @@ int followValue(const Arguments& arguments)
     given.add()("value", options::value<std::int64_t>(),
                 "the value to follow (default: the first lost value); for a counter, the number of "
                 "a finding")("json", "print a JSON object");
-    given.word("file");
-    given.read(arguments);
-    const auto recording = loadOne(given);
+    given.addPositional("file");
+    given.parse(arguments);
+    const auto recording = loadRunArgument(given);
     const auto& trace = *recording.trace;
     const auto story = required(
         real::programs::follow(trace, EventId(trace.size()), given.find<std::int64_t>("value")),
         given.list("file").front());
     if (given.has("json")) {
-        std::cout << readable(jsonOfValueTree(story));
+        std::cout << prettyJson(jsonOfValueTree(story));
     } else {
         printValueTree(story);
     }
-    return statusOf(recording);
+    return exitStatusOf(recording);
 }
 
 } // namespace lightcone::cli

@@ -171,7 +171,7 @@ real::programs::Settings hostSettings(const Options& given)
     return settings;
 }
 
-bool isUnknown(const real::programs::Finished& run, const Reporting& reporting)
+bool isUnknown(const real::programs::Finished& run, const ReportOptions& reporting)
 {
     return reporting.needsProof && run.good() && !run.verdict.undecided.empty();
 }
@@ -216,8 +216,8 @@ boost::json::object jsonOfFigures(const real::programs::Figures& figures)
     return all;
 }
 
-void print(const real::programs::Settings& settings, const Reported& reported,
-           const Reporting& reporting = {})
+void print(const real::programs::Settings& settings, const ReportedRun& reported,
+           const ReportOptions& reporting = {})
 {
     const auto& run = *reported.run;
     const auto& violations = run.verdict.violations;
@@ -267,8 +267,8 @@ void print(const real::programs::Settings& settings, const Reported& reported,
     }
 }
 
-boost::json::object toJson(const real::programs::Settings& settings, const Reported& reported,
-                           const Reporting& reporting = {})
+boost::json::object toJson(const real::programs::Settings& settings, const ReportedRun& reported,
+                           const ReportOptions& reporting = {})
 {
     const auto& run = *reported.run;
     auto remarks = jsonOfRemarks(run.remarks);
@@ -310,11 +310,11 @@ boost::json::object toJson(const real::programs::Settings& settings, const Repor
 }
 
 /// Runs the programs, and writes the recording if one is wanted.
-Reported runPrograms(const real::programs::Settings& settings,
+ReportedRun runPrograms(const real::programs::Settings& settings,
                      const std::optional<std::string>& record,
                      const real::programs::Listener& listener = {})
 {
-    const CaughtInterrupts caught;
+    const InterruptGuard caught;
     Progress progress;
     progress.cancelled = &wasInterrupted;
     const auto repeated = settings.repeats > 1 ? std::optional(real::programs::repeatRun(
@@ -340,7 +340,7 @@ int hostNodes(const Arguments& arguments)
 {
     Options given("host");
     addHostOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     return runAndReport(hostSettings(given), given);
 }
 
@@ -351,8 +351,8 @@ void checkOutputs(const real::programs::Settings& settings, const Options& given
     checkOutput(record, settings.program, "--record");
 }
 
-Reported reportRun(const real::programs::Settings& settings, const Options& given,
-                   const Reporting& reporting)
+ReportedRun reportRun(const real::programs::Settings& settings, const Options& given,
+                   const ReportOptions& reporting)
 {
     auto reported = runPrograms(settings, reporting.record, listenerOf(given));
     const auto& run = reported.run;
@@ -375,7 +375,7 @@ Reported reportRun(const real::programs::Settings& settings, const Options& give
         if (found) {
             report["shrunk"] = jsonOfShrunk(*found, small.value_or(""));
         }
-        std::cout << readable(report) << std::flush;
+        std::cout << prettyJson(report) << std::flush;
     } else if (found) {
         printShrunk(*found, small.value_or(""));
     }
@@ -386,7 +386,7 @@ int runAndReport(const real::programs::Settings& settings, const Options& given)
 {
     const auto record = given.find("record");
     checkOutputs(settings, given, record);
-    return required(reportRun(settings, given, {record}).run).good() ? fine : failed;
+    return required(reportRun(settings, given, {record}).run).good() ? exitSuccess : exitFailed;
 }
 
 int hostScenario(scenario::parser::Scenario scenario,
@@ -399,7 +399,7 @@ int hostScenario(scenario::parser::Scenario scenario,
     const auto run = required(reported.run);
     if (rows == nullptr) {
         print(settings, reported);
-        return run.good() ? fine : failed;
+        return run.good() ? exitSuccess : exitFailed;
     }
     auto row = toJson(settings, reported);
     row["scenario"] = settings.scenario.file;
@@ -409,7 +409,7 @@ int hostScenario(scenario::parser::Scenario scenario,
     row["lines"] = jsonOfLines(run.lines);
     row["failures"] = jsonOfFailures(failuresOf(run.lines));
     rows->push_back(std::move(row));
-    return run.good() ? fine : failed;
+    return run.good() ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

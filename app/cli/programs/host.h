@@ -13,13 +13,13 @@
 
 namespace lightcone::cli {
 
-struct Reporting
+struct ReportOptions
 {
     std::optional<std::string> record{};
     bool needsProof = false; ///< a run that proves nothing is not called good
 };
 
-struct Reported
+struct ReportedRun
 {
     Result<real::programs::Finished>
         run; ///< an error also if the nodes did not get to a first request
@@ -33,7 +33,7 @@ void checkOutputs(const real::programs::Settings&, const Options& given,
                   const std::optional<std::string>& record);
 
 /// Runs the programs and prints the report, as --shrink, --json and the log flags ask.
-Reported reportRun(const real::programs::Settings&, const Options& given, const Reporting&);
+ReportedRun reportRun(const real::programs::Settings&, const Options& given, const ReportOptions&);
 
 /// Both, with the file of --record. Returns the exit status.
 int runAndReport(const real::programs::Settings&, const Options& given);

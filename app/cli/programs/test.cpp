@@ -210,7 +210,7 @@ int testOnce(const Options& given, const real::programs::Settings& settings)
     checkOutputs(settings, given, record);
     const auto reported = reportRun(settings, given, {record, true});
     if (!reported.run) {
-        complain("test", reported.run.error());
+        reportError("test", reported.run.error());
     }
     if (reported.recorded && record != standardOutputPath) {
         (given.has("json") ? std::cerr : std::cout)
@@ -218,9 +218,9 @@ int testOnce(const Options& given, const real::programs::Settings& settings)
     }
     const auto& run = reported.run;
     return !run || !run->problem.empty()  ? testBroke
-        : !run->good()                    ? failed
+        : !run->good()                    ? exitFailed
         : !run->verdict.undecided.empty() ? testUndecided
-                                          : fine;
+                                          : exitSuccess;
 }
 
 } // namespace
@@ -229,7 +229,7 @@ int testNodes(const Arguments& arguments)
 {
     Options given("test");
     addTestOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     auto settings = testSettings(given);
     warnOfDashes(given.list("arguments"));
     const auto count = given.get<std::int64_t>("test-count");
@@ -237,11 +237,11 @@ int testNodes(const Arguments& arguments)
         if (count > 1 && !given.has("json")) {
             std::cout << fmt::format("run {} of {}", number, count) << std::endl;
         }
-        if (const auto status = testOnce(given, settings); status != fine) {
+        if (const auto status = testOnce(given, settings); status != exitSuccess) {
             return status;
         }
     }
-    return fine;
+    return exitSuccess;
 }
 
 } // namespace lightcone::cli

@@ -228,10 +228,10 @@ private:
 int statusOfGrades(const Result<lessons::Grades>& grades)
 {
     if (!grades) {
-        return complain("lesson", grades.error());
+        return reportError("lesson", grades.error());
     }
     const auto isSolved = [](const TaskGrade& each) { return each.is == TaskGrade::Is::Solved; };
-    return std::ranges::all_of(grades->tasks, isSolved) ? fine : failed;
+    return std::ranges::all_of(grades->tasks, isSolved) ? exitSuccess : exitFailed;
 }
 
 } // namespace
@@ -254,12 +254,12 @@ int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& path
     const bool isOne = paths.size() == 1 && files == paths;
     const GradeReport report(*lesson, narration);
     std::vector<GradedFile> graded;
-    int status = fine;
+    int status = exitSuccess;
     for (const auto& file : files) {
         const auto text = session::scenarioTextOf(file);
         graded.push_back({file,
                           text ? lessons::grade(lesson, *text, file,
-                                                ShownWork(describe::printableLine(file)).work())
+                                                ProgressLine(describe::printableLine(file)).progress())
                                : text.error()});
         const auto& grades = graded.back().grades;
         status = std::max(status, statusOfGrades(grades));
@@ -271,9 +271,9 @@ int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& path
     if (given.has("csv")) {
         report.printCsv(graded);
     } else if (given.has("json") && !isOne) {
-        std::cout << readable(report.json(graded));
+        std::cout << prettyJson(report.json(graded));
     } else if (given.has("json") && graded.front().grades) {
-        std::cout << readable(report.json(*graded.front().grades));
+        std::cout << prettyJson(report.json(*graded.front().grades));
     }
     return status;
 }

@@ -95,7 +95,7 @@ void tell(const session::Recording& recording, const std::string& title, const O
 {
     const auto schedule = lessons::scheduleOf(recording, narration);
     if (given.has("json")) {
-        std::cout << readable(toJson(schedule));
+        std::cout << prettyJson(toJson(schedule));
     } else {
         print(schedule, narration(title));
     }
@@ -111,12 +111,12 @@ int tellRealLesson(const session::RealLesson& lesson, const Options& given,
         refuse("expected a trace of a real system", file);
     }
     tell(recording, lesson.scenario.title, given, narration);
-    return fine;
+    return exitSuccess;
 }
 
 } // namespace
 
-int tellLesson(const Arguments& arguments)
+int printLesson(const Arguments& arguments)
 {
     namespace options = boost::program_options;
     Options given("lesson");
@@ -129,7 +129,7 @@ int tellLesson(const Arguments& arguments)
         "grade these saved sessions, or folders of sessions, instead")(
         "csv", "with --session: a table with a row for each session");
     given.addPositionalList("scenario");
-    given.read(arguments);
+    given.parse(arguments);
     const auto files = given.list("scenario");
     if (files.empty() || (files.size() > 1 && !given.has("session"))) {
         refuse("expected one scenario file");
@@ -152,20 +152,20 @@ int tellLesson(const Arguments& arguments)
         paths.insert(paths.end(), files.begin() + 1, files.end());
         return gradeSessions(plan, paths, given, narration);
     }
-    const auto recording = required(session::recordScenario(plan, ShownWork(file).work()));
+    const auto recording = required(session::recordScenario(plan, ProgressLine(file).progress()));
     tell(recording, plan->scenario.title, given, narration);
     std::vector<scenario::parser::ExerciseDiagnostic> diagnostics;
     for (const auto& failure : recording.run->failures()) {
         diagnostics.push_back({failure.line, failure.sentence()});
     }
     if (given.has("offers")) {
-        const auto more = lessons::diagnoseOffers(plan, ShownWork(file).work());
+        const auto more = lessons::diagnoseOffers(plan, ProgressLine(file).progress());
         diagnostics.insert(diagnostics.end(), more.begin(), more.end());
     }
     for (const auto& diagnostic : diagnostics) {
         std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text() << '\n';
     }
-    return diagnostics.empty() ? fine : failed;
+    return diagnostics.empty() ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

@@ -179,8 +179,8 @@ int protocols(const Arguments& arguments)
     Options options("protocols");
     options.add()("json",
                   "print a JSON array of id, title, parameters, requests, invariants, mistakes");
-    options.word("protocol");
-    options.read(arguments);
+    options.addPositional("protocol");
+    options.parse(arguments);
     const auto all = node::catalog();
     std::vector<const node::Protocol*> shown(all.begin(), all.end());
     if (const auto requested = options.list("protocol"); !requested.empty()) {
@@ -194,8 +194,8 @@ int protocols(const Arguments& arguments)
         for (const auto* protocol : shown) {
             cards.push_back(toJson(protocol->card()));
         }
-        std::cout << readable(cards);
-        return fine;
+        std::cout << prettyJson(cards);
+        return exitSuccess;
     }
     bool first = true;
     for (const auto* protocol : shown) {
@@ -206,7 +206,7 @@ int protocols(const Arguments& arguments)
         }
         first = false;
     }
-    return fine;
+    return exitSuccess;
 }
 
 } // namespace lightcone::cli

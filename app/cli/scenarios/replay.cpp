@@ -18,10 +18,10 @@ int replay(const Arguments& arguments)
     Options given("replay");
     given.add()("json", "print JSON: identical, events, and the first event that differs");
     addLogOptions(given);
-    given.word("file");
-    given.read(arguments);
-    const auto recording = loadOne(given);
-    const auto compared = required(session::replay(recording, ShownWork("replaying").work()));
+    given.addPositional("file");
+    given.parse(arguments);
+    const auto recording = loadRunArgument(given);
+    const auto compared = required(session::replay(recording, ProgressLine("replaying").progress()));
     const auto& again = compared.again;
     const auto& first = compared.firstDifference;
     const bool identical = !first;
@@ -45,7 +45,7 @@ int replay(const Arguments& arguments)
             object["recorded"] = line(*recording.trace);
             object["replayed"] = line(*again);
         }
-        std::cout << readable(object);
+        std::cout << prettyJson(object);
     } else if (identical) {
         std::cout << fmt::format("identical{}{}: {}, trace {:016x}\n",
                                  release.empty() ? "" : " with the steps of release " + release,
@@ -56,7 +56,7 @@ int replay(const Arguments& arguments)
         std::cout << fmt::format("different from event #{} on\n  recorded: {}\n  replayed: {}\n",
                                  first->value, line(*recording.trace), line(*again));
     }
-    return recording.damage ? wrong : identical ? fine : failed;
+    return recording.damage ? exitBadInput : identical ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

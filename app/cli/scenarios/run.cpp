@@ -137,7 +137,7 @@ boost::json::object toJson(const session::Recording& recording)
 int runOne(const Options& given, const std::string& file, const RunOptions& requested,
            boost::json::array& rows)
 {
-    noteInput(file);
+    setGuardedInput(file);
     if (auto scenario = requested.allowsProgram ? session::programScenarioIn(file) : std::nullopt) {
         return hostScenario(std::move(*scenario), requested.overrides, requested.record,
                             requested.json ? &rows : nullptr);
@@ -146,20 +146,20 @@ int runOne(const Options& given, const std::string& file, const RunOptions& requ
         return runRealSystem(std::move(*scenario), requested.overrides, requested.record,
                              requested.json ? &rows : nullptr);
     }
-    const ShownWork shown(file);
+    const ProgressLine shown(file);
     const auto plan = planFor(given, file, requested.overrides, requested.length);
     warnOfFile(file, plan->notice);
     warnOfTypos(*plan);
-    const auto recording = required(session::recordScenario(plan, shown.work()));
+    const auto recording = required(session::recordScenario(plan, shown.progress()));
     if (requested.record) {
-        required(session::saveRecording(recording, *requested.record, shown.work()));
+        required(session::saveRecording(recording, *requested.record, shown.progress()));
     }
     if (requested.json) {
         rows.push_back(toJson(recording));
     } else {
         print(recording);
     }
-    return recording.run->failures().empty() ? fine : failed;
+    return recording.run->failures().empty() ? exitSuccess : exitFailed;
 }
 
 RunOptions runOptionsOf(const Options& given)
@@ -199,12 +199,12 @@ int run(const Arguments& arguments)
         "record", options::value<std::string>(), "write the trace to a .lightcone file")(
         "allow-program", "let a scenario start its program, or a real system")(
         "json", "print a JSON array with one object per scenario");
-    given.addLater()("output,o", options::value<std::string>(), "the same as --record")(
+    given.addUnabbreviated()("output,o", options::value<std::string>(), "the same as --record")(
         "nodes", options::value<std::string>(), "the same as --set nodes=N")(
         "duration", options::value<std::string>(),
         "continue after the last line until this time; a protocol name runs for 10s by default");
     given.addPositionalList("scenario");
-    given.read(arguments);
+    given.parse(arguments);
     const auto files = given.list("scenario");
     const auto requested = runOptionsOf(given);
     if (files.empty()) {
@@ -213,15 +213,15 @@ int run(const Arguments& arguments)
     if (requested.record && files.size() != 1) {
         refuse("expected one scenario with --record, found " + std::to_string(files.size()));
     }
-    checkNoScenario(requested.record.value_or(""), "--record", files.front());
-    int status = fine;
+    refuseIfOutputIsScenario(requested.record.value_or(""), "--record", files.front());
+    int status = exitSuccess;
     boost::json::array rows;
     for (const auto& file : files) {
         status =
-            std::max(status, attempt("run", [&] { return runOne(given, file, requested, rows); }));
+            std::max(status, runReportingErrors("run", [&] { return runOne(given, file, requested, rows); }));
     }
     if (requested.json) {
-        std::cout << readable(rows);
+        std::cout << prettyJson(rows);
     }
     return status;
 }

@@ -46,7 +46,7 @@ void checkHasNoEnd(const std::string& text, const std::string& file)
 
 void addScenarioOptions(Options& given)
 {
-    given.addLater()("set", options::value<Arguments>(),
+    given.addUnabbreviated()("set", options::value<Arguments>(),
                      "for a scenario: KEY=VALUE, a protocol parameter or a simulation setting")(
         "seed", options::value<std::uint64_t>(), "for a scenario: override its seed");
 }

@@ -31,8 +31,8 @@ int scenarios(const Arguments& arguments)
 {
     Options options("scenarios");
     options.add()("json", "print a JSON array of protocol, file, title, summary, mistakes, paths");
-    options.word("protocol");
-    options.read(arguments);
+    options.addPositional("protocol");
+    options.parse(arguments);
     const auto requested = options.list("protocol");
     const auto paths = session::allLearningPaths(resources() / "scenarios");
     const bool ofProtocol = !requested.empty()
@@ -70,9 +70,9 @@ int scenarios(const Arguments& arguments)
         }
     }
     if (options.has("json")) {
-        std::cout << readable(rows);
+        std::cout << prettyJson(rows);
     }
-    return fine;
+    return exitSuccess;
 }
 
 } // namespace lightcone::cli

@@ -146,7 +146,7 @@ void addSweepOptions(Options& given)
         "set", options::value<Texts>(),
         "KEY=VALUE: set a protocol parameter (such as mistake=…) or a simulation setting")(
         "json", "print JSON");
-    given.word("scenario");
+    given.addPositional("scenario");
 }
 
 } // namespace
@@ -155,19 +155,19 @@ int sweep(const Arguments& arguments)
 {
     Options given("sweep");
     addSweepOptions(given);
-    given.read(arguments);
-    const auto file = given.only("scenario", "expected one scenario file");
+    given.parse(arguments);
+    const auto file = given.requireSingle("scenario", "expected one scenario file");
     const auto plan = required(session::planOf(file, overridesOf(given)));
     const auto requested = sweepRequestOf(given, *plan);
-    const auto rows = required(session::sweep(plan, requested, ShownWork(file).work()));
+    const auto rows = required(session::sweep(plan, requested, ProgressLine(file).progress()));
     if (given.has("json")) {
-        std::cout << readable(toJson(*plan, requested, rows));
+        std::cout << prettyJson(toJson(*plan, requested, rows));
     } else {
         print(*plan, requested, rows);
     }
     const bool passed = std::all_of(rows.begin(), rows.end(),
                                     [](const SweepRow& row) { return row.failures.empty(); });
-    return passed ? fine : failed;
+    return passed ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

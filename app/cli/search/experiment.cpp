@@ -49,7 +49,7 @@ void addExperimentOptions(Options& given)
     text("shard", "K/N: run only the Kth of N shards of the seeds");
     given.add()("merge", "merge the --json results of all shards, without running anything")(
         "json", "print JSON");
-    given.addLater()("list", "list the experiments that come with Lightcone");
+    given.addUnabbreviated()("list", "list the experiments that come with Lightcone");
     given.addPositionalList("experiment");
 }
 
@@ -74,13 +74,13 @@ std::string wholeFile(const std::string& path)
 search::experiment::Experiment experimentOf(const Options& given,
                                             const std::optional<std::string>& measure)
 {
-    auto file = given.only("experiment", "expected one scenario file");
+    auto file = given.requireSingle("experiment", "expected one scenario file");
     std::error_code ignored;
     if (const auto shipped = resources() / "experiments" / (file + ".scenario");
         !std::filesystem::exists(file, ignored) && exists(shipped, ignored)) {
         file = shipped.string();
     }
-    noteInput(file);
+    setGuardedInput(file);
     const auto overrides = overridesOf(given);
     auto read = search::experiment::readDesign(scenarioTextFor(file, overrides), file, {});
     if (!read) {
@@ -139,7 +139,7 @@ void listExperiments(const Options& given)
                                            {"summary", design.summary}});
     }
     if (given.has("json")) {
-        std::cout << readable(rows);
+        std::cout << prettyJson(rows);
     } else {
         printTable(table);
     }
@@ -158,11 +158,11 @@ void runExperimentShard(ExperimentResults& results, const Options& given)
     if (work.threads > 1024) {
         refuse("--threads: expected a number from 0 to 1024");
     }
-    noteThreads(work.threads != 0 ? work.threads : processorCount());
-    const CaughtInterrupts interrupts(CaughtInterrupts::Second::EndsProgram);
-    const ShownWork shown(results.experiment.design.file);
+    setGuardedThreadCount(work.threads != 0 ? work.threads : processorCount());
+    const InterruptGuard interrupts(InterruptGuard::SecondSignal::EndsProgram);
+    const ProgressLine shown(results.experiment.design.file);
     required(
-        runMissing(results.experiment, results.samples, work, {shown.work().report, wasInterrupted}));
+        runMissing(results.experiment, results.samples, work, {shown.progress().report, wasInterrupted}));
     results.outcome =
         outcomeOf(results.experiment, results.samples,
                   work.shards > 1 || wasInterrupted() ? search::experiment::CompareCases::NotYet
@@ -251,9 +251,9 @@ int exitStatusOfResults(const ExperimentResults& results, const Options& given)
                            .text());
         }
     }
-    return outcome.broken > 0 || std::ranges::count(outcome.held, false) > 0 ? failed
-        : wasInterrupted() || (outcome.hasVerdict && !outcome.best)            ? gaveUp
-                                                                             : fine;
+    return outcome.broken > 0 || std::ranges::count(outcome.held, false) > 0 ? exitFailed
+        : wasInterrupted() || (outcome.hasVerdict && !outcome.best)            ? exitUndecided
+                                                                             : exitSuccess;
 }
 
 /// `--measure p99,throughput` makes one experiment for each.
@@ -264,13 +264,13 @@ int printEachMeasure(const Options& given, const std::string& list)
     for (std::string measure; std::getline(measures, measure, ',');) {
         resultses.push_back({experimentOf(given, measure)});
     }
-    int status = fine;
+    int status = exitSuccess;
     for (auto& study : resultses) {
         runExperimentShard(study, given);
         std::cout << (&study == &resultses.front() ? "" : "\n");
         printExperimentResults(study);
         const int own = exitStatusOfResults(study, given);
-        status = status == fine || own == failed ? own : status;
+        status = status == exitSuccess || own == exitFailed ? own : status;
         if (wasInterrupted()) {
             break;
         }
@@ -284,10 +284,10 @@ int runExperiment(const Arguments& arguments)
 {
     Options given("experiment");
     addExperimentOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     if (given.has("list")) {
         listExperiments(given);
-        return fine;
+        return exitSuccess;
     }
     const auto format = resultsFormatOf(given);
     const auto measure = given.find("measure");
@@ -300,7 +300,7 @@ int runExperiment(const Arguments& arguments)
     }
     std::optional<OutputFile> output;
     if (const auto path = given.find("output")) {
-        checkNoInput(*path, "-o", given.list("experiment"));
+        refuseIfOutputIsInput(*path, "-o", given.list("experiment"));
         output = required(OutputFile::open(*path));
     }
     auto study = given.has("merge") ? mergedResults(given) : ExperimentResults{experimentOf(given, measure)};
@@ -315,7 +315,7 @@ int runExperiment(const Arguments& arguments)
                    "worst");
         }
         std::cout << scenarioOf(study.experiment, *run);
-        return fine;
+        return exitSuccess;
     }
     if (!format.empty()) {
         const auto tokens = (resources() / "theme" / "tokens.json").string();

@@ -416,8 +416,8 @@ int findInSimulation(const std::string& scenario, const Options& given)
     const auto goal = searchOf(given);
     const auto subject = subjectOf(scenario, given);
     const auto output = given.find("output").value_or("");
-    checkNoScenario(output, "-o", scenario);
-    const CaughtInterrupts caught(CaughtInterrupts::Second::EndsProgram);
+    refuseIfOutputIsScenario(output, "-o", scenario);
+    const InterruptGuard caught(InterruptGuard::SecondSignal::EndsProgram);
     std::vector<std::string> written;
     std::size_t number = 0;
     Result<void> saved;
@@ -433,8 +433,8 @@ int findInSimulation(const std::string& scenario, const Options& given)
     };
     Findings findings;
     {
-        const ShownWork shown(scenario);
-        auto work = shown.work();
+        const ProgressLine shown(scenario);
+        auto work = shown.progress();
         work.cancelled = [&] { return wasInterrupted() || !saved; };
         findings = given.has("shrink")
             ? shrunk(subject, work, save)
@@ -443,12 +443,12 @@ int findInSimulation(const std::string& scenario, const Options& given)
     required(saved);
     warnOfGaps(findings);
     if (given.has("json")) {
-        std::cout << readable(toJson(scenario, subject.protocol(), findings, written));
+        std::cout << prettyJson(toJson(scenario, subject.protocol(), findings, written));
     } else {
         print(findings, written);
         std::cout << (findings.list.empty() ? coverageText(findings, goal) : "");
     }
-    return findings.list.empty() ? fine : failed;
+    return findings.list.empty() ? exitSuccess : exitFailed;
 }
 
 } // namespace
@@ -457,7 +457,7 @@ int findRuns(const Arguments& arguments)
 {
     Options given("find");
     addFindOptions(given);
-    given.read(arguments);
+    given.parse(arguments);
     const std::array goals{
         "where",        "broken", "eventually", "loses-write", "not-linearizable",
         "erases-write", "shrink", "merge"};
@@ -471,7 +471,7 @@ int findRuns(const Arguments& arguments)
     if (given.has("merge")) {
         return mergeFindings(given.list("scenario"), given.has("json"));
     }
-    const auto file = given.only("scenario", "expected one scenario file");
+    const auto file = given.requireSingle("scenario", "expected one scenario file");
     if (auto scenario =
             given.has("allow-program") ? session::programScenarioIn(file) : std::nullopt) {
         return findInPrograms(std::move(*scenario), given);

@@ -17,7 +17,7 @@ namespace lightcone::cli {
 namespace {
 
 /// The sum of a campaign's jobs.
-struct Campaign
+struct CampaignTotals
 {
     std::map<std::pair<std::string, std::string>, boost::json::object>
         found; ///< by protocol and breach
@@ -55,7 +55,7 @@ int mergeFindings(const std::vector<std::string>& files, bool asJson)
     if (files.empty()) {
         refuse("--merge: expected files that find --json has written");
     }
-    Campaign campaign;
+    CampaignTotals campaign;
     for (const auto& path : files) {
         std::ifstream file(path, std::ios::binary);
         if (!file) {
@@ -75,7 +75,7 @@ int mergeFindings(const std::vector<std::string>& files, bool asJson)
                             finding.at("scenario").as_string().c_str());
     }
     if (asJson) {
-        std::cout << readable(boost::json::object{{"found", list},
+        std::cout << prettyJson(boost::json::object{{"found", list},
                                                   {"jobs", files.size()},
                                                   {"runs", campaign.runs},
                                                   {"steps", campaign.steps}});
@@ -86,7 +86,7 @@ int mergeFindings(const std::vector<std::string>& files, bool asJson)
                                  language::counted(campaign.runs, "run"),
                                  language::counted(campaign.steps, "step"));
     }
-    return list.empty() ? fine : failed;
+    return list.empty() ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

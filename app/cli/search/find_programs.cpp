@@ -18,16 +18,16 @@ namespace {
 /// While it exists, Ctrl+C ends the work with the smallest run so far.
 struct InterruptibleWork
 {
-    ShownWork shown;
-    CaughtInterrupts caught{CaughtInterrupts::Second::EndsProgram};
-    Progress work{.cancelled = &wasInterrupted, .describe = shown.work().describe};
+    ProgressLine shown;
+    InterruptGuard caught{InterruptGuard::SecondSignal::EndsProgram};
+    Progress work{.cancelled = &wasInterrupted, .describe = shown.progress().describe};
 };
 
 real::programs::SearchOptions wishesOf(const Options& given)
 {
     constexpr std::array known{"scenario", "broken", "shrink",  "allow-program", "seeds", "repeats",
                                "time",     "output", "threads", "seed",          "set",   "json"};
-    for (const auto& option : given.named()) {
+    for (const auto& option : given.specifiedNames()) {
         if (std::ranges::count(known, option) == 0) {
             refuse("--" + option
                    + " is for simulated protocols: for programs, expected --broken or "
@@ -156,7 +156,7 @@ Result<std::optional<real::programs::Shrunk>> shrinkInto(const std::string& file
         return std::optional<real::programs::Shrunk>();
     }
     auto shrunk = real::programs::shrinkFailure(settings, *run.trace, {},
-                                                InterruptibleWork{ShownWork(file)}.work);
+                                                InterruptibleWork{ProgressLine(file)}.work);
     const auto written = shrunk ? writeShrunk(*shrunk, file) : shrunk.error();
     if (!written) {
         return written.error();
@@ -172,11 +172,11 @@ int findInPrograms(scenario::parser::Scenario scenario, const Options& given)
         required(real::programs::settingsOf(std::move(scenario), overridesOf(given)));
     const auto output = given.find("output").value_or("");
     if (!output.empty()) {
-        checkNoScenario(output, "-o", file);
+        refuseIfOutputIsScenario(output, "-o", file);
         checkOutput(output, settings.program, "-o");
     }
     const auto seeds = required(
-        real::programs::searchSeeds(settings, options, InterruptibleWork{ShownWork(file)}.work));
+        real::programs::searchSeeds(settings, options, InterruptibleWork{ProgressLine(file)}.work));
     const auto& found = seeds.found;
     if (!found && options.keepsSeed) {
         refuse(fmt::format("no check failed in {}: expected a scenario that fails, or --broken to "
@@ -193,7 +193,7 @@ int findInPrograms(scenario::parser::Scenario scenario, const Options& given)
             list.push_back(jsonOfShrunk(*found, output));
             list.back().as_object()["seed"] = seeds.seed;
         }
-        std::cout << readable(boost::json::object{{"scenario", file},
+        std::cout << prettyJson(boost::json::object{{"scenario", file},
                                                   {"protocol", "program"},
                                                   {"found", std::move(list)},
                                                   {"runs", seeds.tried},
@@ -201,7 +201,7 @@ int findInPrograms(scenario::parser::Scenario scenario, const Options& given)
     } else {
         printSeeds(seeds, options.keepsSeed, output);
     }
-    return found ? failed : fine;
+    return found ? exitFailed : exitSuccess;
 }
 
 } // namespace lightcone::cli

@@ -115,7 +115,7 @@ int runRealSystem(scenario::parser::Scenario scenario,
     for (const auto& [name, file] : plan->files) {
         checkOutput(record, {file, {}, {}}, "--record");
     }
-    const CaughtInterrupts caught;
+    const InterruptGuard caught;
     const auto report = real::systems::runToEnd(plan, wasInterrupted);
     const EventId last(report.states->trace()->size());
     const auto saved =
@@ -129,7 +129,7 @@ int runRealSystem(scenario::parser::Scenario scenario,
         printRealRun(*plan->bound, report);
     }
     required(saved);
-    return report.good() ? fine : failed;
+    return report.good() ? exitSuccess : exitFailed;
 }
 
 } // namespace lightcone::cli

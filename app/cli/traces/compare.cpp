@@ -85,7 +85,7 @@ std::string eventText(const trace::Trace& trace, EventId event)
     return toText(what.at) + " " + where + formatter.sentence(what);
 }
 
-struct Side
+struct ComparedRun
 {
     std::string file;
     session::Recording recording;
@@ -204,7 +204,7 @@ std::string padded(const std::string& text, std::size_t width)
     return letters < width ? std::string(width - letters, ' ') + text : text;
 }
 
-void print(const Side& left, const Side& right, const RunComparison& comparison)
+void print(const ComparedRun& left, const ComparedRun& right, const RunComparison& comparison)
 {
     const auto& aligned = comparison.aligned;
     constexpr std::size_t wide = 16;
@@ -256,7 +256,7 @@ boost::json::value jsonOf(const std::optional<double>& value)
     return value ? boost::json::value(*value) : boost::json::value(nullptr);
 }
 
-boost::json::object toJson(const Side& side)
+boost::json::object toJson(const ComparedRun& side)
 {
     const auto& about = side.recording.trace->about();
     return {{"file", side.file},
@@ -295,7 +295,7 @@ boost::json::object episodePairsJson(const RunComparison& comparison)
     return lists;
 }
 
-boost::json::object toJson(const Side& left, const Side& right, const RunComparison& comparison)
+boost::json::object toJson(const ComparedRun& left, const ComparedRun& right, const RunComparison& comparison)
 {
     const auto& aligned = comparison.aligned;
     boost::json::array rows;
@@ -327,7 +327,7 @@ boost::json::object toJson(const Side& left, const Side& right, const RunCompari
 
 /// Opens a file, or runs a scenario with other settings. Of a single file, --set changes the right
 /// side only.
-Side openSide(const Options& given, const std::string& file, const std::string& side)
+ComparedRun openSide(const Options& given, const std::string& file, const std::string& side)
 {
     const bool takesSet = given.list("file").size() == 2 || side == "right";
     auto overrides = overridesOf(given);
@@ -340,10 +340,10 @@ Side openSide(const Options& given, const std::string& file, const std::string& 
     }
     std::ranges::copy(settingsOf(given, side), std::back_inserter(overrides));
     std::ranges::copy(given.list(side), std::back_inserter(shown));
-    return {file, withRightClocks(openAnyRun(file, given, overrides), given), shown};
+    return {file, withCorrectedClocks(openAnyRun(file, given, overrides), given), shown};
 }
 
-void printComparison(const Side& left, const Side& right, const Options& given,
+void printComparison(const ComparedRun& left, const ComparedRun& right, const Options& given,
                      std::optional<Duration> timeout)
 {
     // Only a cancellation is an error.
@@ -354,7 +354,7 @@ void printComparison(const Side& left, const Side& right, const Options& given,
         const auto found =
             analysis::metrics::divergencesOf(aligned.runs[0].trace(), aligned.runs[1].trace());
         if (given.has("json")) {
-            std::cout << readable(
+            std::cout << prettyJson(
                 boost::json::object{{"differences", divergencesJson(found, aligned)}});
         } else {
             printDivergences(found, aligned);
@@ -363,7 +363,7 @@ void printComparison(const Side& left, const Side& right, const Options& given,
     }
     const auto comparison = explain::compare::compareRuns(std::move(aligned), {timeout}).value();
     if (given.has("json")) {
-        std::cout << readable(toJson(left, right, comparison));
+        std::cout << prettyJson(toJson(left, right, comparison));
     } else {
         print(left, right, comparison);
     }
@@ -387,7 +387,7 @@ int compare(const Arguments& arguments)
     addScenarioOptions(given);
     ReportFile::addOption(given);
     given.addPositionalList("file");
-    given.read(arguments);
+    given.parse(arguments);
     ReportFile report(given, arguments);
     const auto files = given.list("file");
     if (files.size() != 2
@@ -401,7 +401,7 @@ int compare(const Arguments& arguments)
     warnOfFile(left.file, left.recording.damage);
     warnOfFile(right.file, right.recording.damage);
     printComparison(left, right, given, timeout);
-    return report.finish(std::max(statusOf(left.recording), statusOf(right.recording)));
+    return report.finish(std::max(exitStatusOf(left.recording), exitStatusOf(right.recording)));
 }
 
 } // namespace lightcone::cli

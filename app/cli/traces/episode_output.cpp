@@ -112,7 +112,7 @@ boost::json::object episodeJson(const explain::episodes::Episode& episode,
             {"consequences", std::move(consequences)}};
 }
 
-boost::json::object presentJson(const explain::episodes::EpisodeLog& episodeLog, const trace::About& about)
+boost::json::object currentStateJson(const explain::episodes::EpisodeLog& episodeLog, const trace::About& about)
 {
     const auto& present = episodeLog.present;
     return {{"lines", boost::json::value_from(explain::episodes::presentOf(episodeLog, about, {}))},

@@ -14,6 +14,6 @@ namespace lightcone::cli {
 std::string episodeText(const explain::episodes::Episode&, const trace::About&);
 
 boost::json::object episodeJson(const explain::episodes::Episode&, const trace::About&);
-boost::json::object presentJson(const explain::episodes::EpisodeLog&, const trace::About&);
+boost::json::object currentStateJson(const explain::episodes::EpisodeLog&, const trace::About&);
 
 } // namespace lightcone::cli

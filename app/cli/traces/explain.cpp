@@ -24,11 +24,11 @@ namespace lightcone::cli {
 namespace {
 
 /// Nothing for an incident that is not to be measured.
-using TableOf = std::function<std::optional<explain::incidents::CostTable>(
+using CostTableLookup = std::function<std::optional<explain::incidents::CostTable>(
     const explain::incidents::Incident&)>;
 
 void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const explain::incidents::Outline& outline,
-                const TableOf& tableOf, const trace::About& about, bool isUnfolded)
+                const CostTableLookup& tableOf, const trace::About& about, bool isUnfolded)
 {
     bool needsGap = false;
     for (const auto& entry : outline.entries) {
@@ -51,7 +51,7 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const expl
 }
 
 boost::json::object episodeLogJson(const std::string& file, const explain::episodes::EpisodeLog& episodeLog,
-                              const explain::incidents::Outline& outline, const TableOf& tableOf,
+                              const explain::incidents::Outline& outline, const CostTableLookup& tableOf,
                               const trace::About& about)
 {
     boost::json::array reported;
@@ -76,7 +76,7 @@ boost::json::object episodeLogJson(const std::string& file, const explain::episo
             {"incidents", std::move(reported)},
             {"episodes", std::move(all)},
             {"outages", std::move(outages)},
-            {"present", presentJson(episodeLog, about)}};
+            {"present", currentStateJson(episodeLog, about)}};
 }
 
 boost::json::object requestExplanationJson(const explain::episodes::RequestExplanation& story,
@@ -116,7 +116,7 @@ void printRequestExplanation(const explain::episodes::RequestExplanation& story,
     const auto& about = trace.about();
     const auto formatter = explain::episodes::formatRequest(story, trace, {});
     if (asJson) {
-        std::cout << readable(requestExplanationJson(story, formatter, about));
+        std::cout << prettyJson(requestExplanationJson(story, formatter, about));
         return;
     }
     auto lines = formatter.lines();
@@ -220,7 +220,7 @@ int explain(const Arguments& arguments)
                 "explain one request: its name (c2#4), the number of its event, or slowest");
     given.add()("all", "print every line of each incident");
     given.add()("no-reruns", "do not rerun a simulation to measure the impact of each fault");
-    given.addLater()("from", options::value<std::string>(),
+    given.addUnabbreviated()("from", options::value<std::string>(),
                      "only incidents and episodes that end at or after this time, such as 2s")(
         "to", options::value<std::string>(),
         "only incidents and episodes that begin at or before this time");
@@ -228,10 +228,10 @@ int explain(const Arguments& arguments)
     addScenarioOptions(given);
     ReportFile::addOption(given);
     given.addPositionalList("file");
-    given.read(arguments);
+    given.parse(arguments);
     ReportFile report(given, arguments);
     const auto range = explainedRangeOf(given);
-    const auto recording = withRightClocks(loadOne(given), given);
+    const auto recording = withCorrectedClocks(loadRunArgument(given), given);
     const auto& trace = recording.trace;
     const EventId last(trace->size());
     const auto now = recording.run ? recording.run->now() : Instant{};
@@ -239,7 +239,7 @@ int explain(const Arguments& arguments)
         const auto name = requestNameOf(given, recording);
         printRequestExplanation(required(explain::episodes::explainRequest(trace, name, last, now)),
                           *trace, given.has("json"));
-        return report.finish(statusOf(recording));
+        return report.finish(exitStatusOf(recording));
     }
     explain::episodes::Finder finder(trace, recording.states);
     finder.grow(last);
@@ -255,12 +255,12 @@ int explain(const Arguments& arguments)
         auto json = episodeLogJson(given.list("file").front(), story, outline, tableOf, trace->about());
         json["remarks"] = jsonOfRemarks(remarksOnLines(recording));
         json["failures"] = jsonOfFailures(failuresOfLines(recording));
-        std::cout << readable(json);
+        std::cout << prettyJson(json);
     } else {
         printEpisodeLog(story, outline, tableOf, trace->about(), given.has("all"));
         printLineOutcomes(recording);
     }
-    return report.finish(statusOf(recording));
+    return report.finish(exitStatusOf(recording));
 }
 
 } // namespace lightcone::cli

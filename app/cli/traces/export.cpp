@@ -154,16 +154,16 @@ int writeCourse(const Options& given)
                                    &warnOf,
                                    given.has("play")};
     const std::filesystem::path folder = given.get<std::string>("output");
-    const auto lessons = required(web::writeSite(options, folder, ShownWork("exporting").work()));
+    const auto lessons = required(web::writeSite(options, folder, ProgressLine("exporting").progress()));
     std::cout << fmt::format("{}: {}\n", language::counted(lessons, "lesson"),
                              (folder / "index.html").string());
-    return fine;
+    return exitSuccess;
 }
 
 void writePage(std::ostream& out, const web::Source& source, bool asReport)
 {
     const auto page =
-        required((asReport ? web::report : web::page)(source, ShownWork("exporting").work()));
+        required((asReport ? web::report : web::page)(source, ProgressLine("exporting").progress()));
     if (const auto why = source.play ? web::whyOnlyAFilm(source) : std::nullopt) {
         warnOf({std::string(why->sentence), source.file.string()});
     }
@@ -286,7 +286,7 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
                      const std::string& name, const Options& given)
 {
     if (wantsFigure(given)) {
-        writeFigure(out, withRightClocks(recording, given), given);
+        writeFigure(out, withCorrectedClocks(recording, given), given);
         return {};
     }
     if (name == "scenario") {
@@ -300,7 +300,7 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
     trace::formats::Excerpt excerpt;
     excerpt.trace = recording.trace.get();
     excerpt.states = recording.states.get();
-    excerpt.where = whereOf(given, recording.trace);
+    excerpt.where = whereFilterOf(given, recording.trace);
     limitToTimes(excerpt, given);
     if (name == "svg") {
         writeSvg(out, recording, excerpt, given);
@@ -316,8 +316,8 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording,
             "default: write less with --from, --until or --where, or fold it with --episode all\n",
             written, name, maximum);
     };
-    const ShownWork shown("exporting");
-    excerpt.progress = shown.work();
+    const ProgressLine shown("exporting");
+    excerpt.progress = shown.progress();
     return format->write(excerpt, out);
 }
 
@@ -361,10 +361,10 @@ int exportTrace(const Arguments& arguments)
         "all");
     addLogOptions(given);
     addScenarioOptions(given);
-    given.word("file");
-    given.read(arguments);
+    given.addPositional("file");
+    given.parse(arguments);
     if (const auto format = formatOfFile(given.find("output").value_or(""))) {
-        given.imply("to", *format);
+        given.setIfMissing("to", *format);
     }
     if (wantsFigure(given)) {
         checkOptionsOfFigure(given);
@@ -381,11 +381,11 @@ int exportTrace(const Arguments& arguments)
         return writeCourse(given);
     }
     if (given.has("output") && given.has("file")) {
-        auto read = filesBehind(given.list("file").front());
+        auto read = inputFilesOf(given.list("file").front());
         read.push_back(given.find("mapping").value_or(""));
-        checkNoInput(given.get<std::string>("output"), "-o", read);
+        refuseIfOutputIsInput(given.get<std::string>("output"), "-o", read);
     }
-    const auto recording = loadOne(given);
+    const auto recording = loadRunArgument(given);
     warnOfLesson(recording);
     const auto format = given.get<std::string>("to");
     if (const auto output = given.find("output")) {
@@ -394,7 +394,7 @@ int exportTrace(const Arguments& arguments)
     } else {
         required(writeTo(std::cout, recording, format, given));
     }
-    return statusOf(recording);
+    return exitStatusOf(recording);
 }
 
 } // namespace lightcone::cli

@@ -205,7 +205,7 @@ std::vector<RequestRow> rowsOf(const Options& given, const session::Recording& r
     if (!(percentile >= 0 && percentile <= wholeShare)) {
         refuse(fmt::format("--percentile: expected a number from 0 to 100, found {}", percentile));
     }
-    const auto where = whereOf(given, recording.trace);
+    const auto where = whereFilterOf(given, recording.trace);
     table.grow(EventId(recording.trace->size()), recording.run ? recording.run->now() : Instant{});
     auto rows = table.rows();
     if (where) {
@@ -246,16 +246,16 @@ int operations(const Arguments& arguments)
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
-    given.word("file");
-    given.read(arguments);
+    given.addPositional("file");
+    given.parse(arguments);
     ReportFile report(given, arguments, ReportFile::Table::Csv);
-    const auto recording = withRightClocks(loadOne(given), given);
+    const auto recording = withCorrectedClocks(loadRunArgument(given), given);
     const auto& trace = *recording.trace;
     analysis::metrics::RequestTable table(trace);
     const auto rows = rowsOf(given, recording, table);
     if (!given.has("json")) {
         report.isCsv() ? printCsv(rows, trace) : print(rows, trace);
-        return report.finish(statusOf(recording));
+        return report.finish(exitStatusOf(recording));
     }
     const trace::formats::EventTextFormatter formatter(trace.about());
     JsonStream out(std::cout);
@@ -264,7 +264,7 @@ int operations(const Arguments& arguments)
         out.value(toJson(row, table.pathOf(row.request), trace, formatter));
     }
     out.end();
-    return report.finish(statusOf(recording));
+    return report.finish(exitStatusOf(recording));
 }
 
 } // namespace lightcone::cli

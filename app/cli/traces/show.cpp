@@ -18,17 +18,17 @@ int show(const Arguments& arguments)
                 "only events that match this query, such as kind == drop and to == n3")(
         "limit", options::value<std::uint64_t>(), "maximum number of events")(
         "json", "print the events in the JSON export format, one object per line");
-    given.addLater()("node", options::value<std::string>(),
+    given.addUnabbreviated()("node", options::value<std::string>(),
                      "only the events of this node or client");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
-    given.word("file");
-    given.read(arguments);
+    given.addPositional("file");
+    given.parse(arguments);
     ReportFile report(given, arguments);
-    const auto recording = loadOne(given);
+    const auto recording = loadRunArgument(given);
     const auto& trace = recording.trace;
-    const auto where = whereOf(given, trace);
+    const auto where = whereFilterOf(given, trace);
     const auto only = nodeNamedIn(given, trace->about());
     auto left =
         given.find<std::uint64_t>("limit").value_or(std::numeric_limits<std::uint64_t>::max());
@@ -40,7 +40,7 @@ int show(const Arguments& arguments)
     };
     if (given.has("json")) {
         required(trace::formats::findFormat("json")->write(excerpt, std::cout));
-        return report.finish(statusOf(recording));
+        return report.finish(exitStatusOf(recording));
     }
     const trace::formats::EventTextFormatter formatter(trace->about());
     for (std::uint64_t number = 1; number <= trace->size() && left > 0; ++number) {
@@ -48,7 +48,7 @@ int show(const Arguments& arguments)
             std::cout << trace::formats::eventLine(*trace, EventId(number), formatter) << '\n';
         }
     }
-    return report.finish(statusOf(recording));
+    return report.finish(exitStatusOf(recording));
 }
 
 } // namespace lightcone::cli

@@ -62,13 +62,13 @@ int state(const Arguments& arguments)
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
-    given.word("file");
-    given.read(arguments);
+    given.addPositional("file");
+    given.parse(arguments);
     ReportFile report(given, arguments);
     if (!given.has("at")) {
         refuse("expected --at EVENT or --at TIME");
     }
-    const auto recording = loadOne(given);
+    const auto recording = loadRunArgument(given);
     const auto& about = recording.trace->about();
     const auto at = eventOf(given, "at", *recording.trace);
     if (recording.states == nullptr) {
@@ -88,9 +88,9 @@ int state(const Arguments& arguments)
         }
     }
     if (given.has("json")) {
-        std::cout << readable(rows);
+        std::cout << prettyJson(rows);
     }
-    return report.finish(statusOf(recording));
+    return report.finish(exitStatusOf(recording));
 }
 
 } // namespace lightcone::cli

@@ -277,12 +277,12 @@ int stats(const Arguments& arguments)
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
-    given.word("file");
-    given.read(arguments);
+    given.addPositional("file");
+    given.parse(arguments);
     ReportFile report(given, arguments);
     const auto timeout =
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
-    const auto recording = withRightClocks(loadOne(given), given);
+    const auto recording = withCorrectedClocks(loadRunArgument(given), given);
     const auto& trace = recording.trace;
     auto last = EventId(trace->size());
     const auto end = std::max(last ? (*trace)[last].at : Instant{},
@@ -311,13 +311,13 @@ int stats(const Arguments& arguments)
             json["from"] = countOf(range->from);
             json["to"] = countOf(range->to);
         }
-        std::cout << readable(json);
+        std::cout << prettyJson(json);
     } else if (given.has("percentiles")) {
         printPercentiles(totals.latency);
     } else {
         print(file, recording, totals, range);
     }
-    return report.finish(statusOf(recording));
+    return report.finish(exitStatusOf(recording));
 }
 
 } // namespace lightcone::cli

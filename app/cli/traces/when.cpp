@@ -23,7 +23,7 @@ Result<std::optional<EventId>> momentOf(const Options& given, const session::Rec
     const analysis::query::Past past{recording.trace, recording.states.get(),
                                      EventId(trace.size())};
     if (given.has("before")) {
-        return momentBefore(question, past, eventOf(given, "before", trace, AtTime::FirstFrom));
+        return momentBefore(question, past, eventOf(given, "before", trace, TimeRounding::FirstFrom));
     }
     return momentAfter(question, past,
                        given.has("after") ? eventOf(given, "after", trace) : EventId{});
@@ -40,18 +40,18 @@ int when(const Arguments& arguments)
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
-    given.word("file");
-    given.word("query");
-    given.read(arguments);
+    given.addPositional("file");
+    given.addPositional("query");
+    given.parse(arguments);
     ReportFile report(given, arguments);
     if (!given.has("query") || (given.has("after") && given.has("before"))) {
         refuse("expected FILE QUERY, and at most one of --after and --before");
     }
-    const auto recording = loadOne(given);
+    const auto recording = loadRunArgument(given);
     const auto moment = required(momentOf(given, recording));
     const auto& trace = *recording.trace;
     if (given.has("json")) {
-        std::cout << readable(
+        std::cout << prettyJson(
             moment ? boost::json::value{{"event", moment->value},
                                         {"at", trace[*moment].at.time_since_epoch().count()}}
                    : boost::json::value(nullptr));
@@ -62,7 +62,7 @@ int when(const Arguments& arguments)
     } else {
         std::cout << "never\n";
     }
-    return report.finish(recording.damage ? wrong : moment ? fine : failed);
+    return report.finish(recording.damage ? exitBadInput : moment ? exitSuccess : exitFailed);
 }
 
 } // namespace lightcone::cli

@@ -54,7 +54,7 @@ EventPredicate whereFilterOf(const Options& options, const trace::TracePtr& trac
     }
     auto question = analysis::query::Query::parse(
         options.get<std::string>("where"),
-        analysis::query::Context::of(trace->about(), analysis::query::Scope::Events));
+        analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Events));
     if (!question) {
         refuse("--where: " + question.error().text());
     }
@@ -68,7 +68,7 @@ EventPredicate whereFilterOf(const Options& options, const trace::TracePtr& trac
         void upTo(std::uint64_t event)
         {
             while (answers.size() < event) {
-                answers.push_back(filter.next());
+                answers.push_back(filter.matchNext());
             }
         }
     };

@@ -238,7 +238,7 @@ private:
         }
         const auto before = m_column.entries.size();
         for (const auto& check : m_machine.snapshot().checks) {
-            if (check.verdict.isBroken()) {
+            if (check.verdict.isViolated()) {
                 add(Kind::Alarm, own("Violated: {check}", {translated(check.card.name)}));
                 add(Kind::Note, translated(check.verdict.text));
             }

@@ -19,7 +19,7 @@ constexpr Duration longestSpan = std::chrono::seconds(60);
 constexpr std::array<std::string_view, 5> plainFigures{"p50", "p99", "done", "failed", "broken"};
 
 /// nullptr for a figure that is not about requests.
-const analysis::metrics::Definition* tableRowOf(Measure::Kind kind)
+const analysis::metrics::MeasureDefinition* tableRowOf(Measure::Kind kind)
 {
     constexpr std::array rows{analysis::metrics::Measure::P50, analysis::metrics::Measure::P99,
                               analysis::metrics::Measure::Done,
@@ -47,7 +47,7 @@ Result<Measure> measureOf(const scenario::parser::Figure& figure)
         measure.kind = static_cast<Measure::Kind>(plain - plainFigures.begin());
         if (measure.better == Measure::Better::Neither) {
             const auto* row = tableRowOf(measure.kind);
-            const bool isMore = row != nullptr && row->better == analysis::metrics::Better::More;
+            const bool isMore = row != nullptr && row->better == analysis::metrics::BetterDirection::More;
             measure.better = isMore ? Measure::Better::More : Measure::Better::Less;
         }
         return measure;
@@ -73,7 +73,7 @@ public:
         , m_from(from)
     {
         // A request from before the choice says nothing about it.
-        const analysis::requests::Model model(*recording.trace);
+        const analysis::requests::RequestModel model(*recording.trace);
         for (const auto& request : model.ended()) {
             if (request.submittedAt >= from) {
                 m_totals.add(request);
@@ -125,9 +125,9 @@ private:
 
     [[nodiscard]] Result<Reading> amountOf(const std::string& text) const
     {
-        const auto amount = analysis::query::Query::amountOf(
+        const auto amount = analysis::query::Query::evaluateNumber(
             text,
-            analysis::query::Context::of(m_recording.trace->about(),
+            analysis::query::QueryContext::forRun(m_recording.trace->about(),
                                          analysis::query::Scope::Cluster),
             m_recording.run->cluster());
         return amount ? Result<Reading>(Reading{amount->number, amount->isTime}) : amount.error();
@@ -137,21 +137,21 @@ private:
     {
         const auto& trace = m_recording.trace;
         auto parsed = analysis::query::Query::parse(
-            text, analysis::query::Context::of(trace->about(), analysis::query::Scope::Events));
+            text, analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Events));
         if (!parsed) {
             return parsed.error();
         }
         analysis::query::EventFilter filter(std::move(*parsed), trace);
         double count = 0;
         for (EventId id(1); id <= m_recording.run->last(); ++id.value) {
-            count += filter.next() && (*trace)[id].at >= m_from ? 1 : 0;
+            count += filter.matchNext() && (*trace)[id].at >= m_from ? 1 : 0;
         }
         return filter.problem() ? Result<Reading>(*filter.problem()) : Reading{count};
     }
 
     const session::Recording& m_recording;
     Instant m_from;
-    analysis::metrics::Totals m_totals;
+    analysis::metrics::RunTotals m_totals;
 };
 
 Result<Figures> measureRun(const std::string& text, const scenario::parser::Control& control,

@@ -315,7 +315,7 @@ private:
     [[nodiscard]] std::string checksOf(EventId last) const
     {
         analysis::checkers::RecordedChecks recorded(m_about);
-        recorded.grow(m_run.trace(), last);
+        recorded.readEvents(m_run.trace(), last);
         std::string items;
         for (const auto& check : recorded.checks()) {
             const auto& verdict = check.verdict;

@@ -44,14 +44,14 @@ void compareSizes(benchmark::State& state, const std::function<std::string(std::
 }
 
 /// `writesPerKey` 0: the same keys all the time.
-void transactions(benchmark::State& state, Objects objects, Isolation kept, int writesPerKey = 16)
+void transactions(benchmark::State& state, ObjectKind objects, Isolation kept, int writesPerKey = 16)
 {
     const auto history = [&](std::size_t size) {
         return Database({objects, kept, size, 1, 10, 10, writesPerKey != 0 ? writesPerKey : -1})
             .history();
     };
     compareSizes(state, history,
-                 {objects == Objects::Lists ? "txn-list-append" : "txn-rw-register"},
+                 {objects == ObjectKind::Lists ? "txn-list-append" : "txn-rw-register"},
                  kept == Isolation::StrictSerializable);
 }
 
@@ -67,15 +67,15 @@ void once(benchmark::internal::Benchmark* each)
 }
 
 using enum Isolation;
-BENCHMARK_CAPTURE(transactions, listsStrict, Objects::Lists, StrictSerializable)->Apply(once);
-BENCHMARK_CAPTURE(transactions, listsSnapshot, Objects::Lists, StrongSnapshotIsolation)
+BENCHMARK_CAPTURE(transactions, listsStrict, ObjectKind::Lists, StrictSerializable)->Apply(once);
+BENCHMARK_CAPTURE(transactions, listsSnapshot, ObjectKind::Lists, StrongSnapshotIsolation)
     ->Apply(once);
-BENCHMARK_CAPTURE(transactions, listsCommitted, Objects::Lists, StrongReadCommitted)->Apply(once);
-BENCHMARK_CAPTURE(transactions, registersStrict, Objects::Registers, StrictSerializable)
+BENCHMARK_CAPTURE(transactions, listsCommitted, ObjectKind::Lists, StrongReadCommitted)->Apply(once);
+BENCHMARK_CAPTURE(transactions, registersStrict, ObjectKind::Registers, StrictSerializable)
     ->Apply(once);
-BENCHMARK_CAPTURE(transactions, registersCommitted, Objects::Registers, StrongReadCommitted)
+BENCHMARK_CAPTURE(transactions, registersCommitted, ObjectKind::Registers, StrongReadCommitted)
     ->Apply(once);
-BENCHMARK_CAPTURE(transactions, registersOfTenKeys, Objects::Registers, StrongReadCommitted, 0)
+BENCHMARK_CAPTURE(transactions, registersOfTenKeys, ObjectKind::Registers, StrongReadCommitted, 0)
     ->Apply(once);
 BENCHMARK(kafka)->Apply(once);
 

@@ -72,7 +72,7 @@ public:
             read.name = "read";
             read.key = "0";
             read.at = m_now;
-            m_history.end(m_history.invoke(read), Ending::Ok, m_now, m_early);
+            m_history.end(m_history.invoke(read), OperationStatus::Ok, m_now, m_early);
         }
         return std::move(m_history);
     }
@@ -130,12 +130,12 @@ private:
         const auto running = *m_running[client];
         m_running[client].reset();
         if (!running.happened || m_dice.chance(m_plan.unknown / 2)) {
-            m_history.end(running.place, Ending::Unknown, m_now);
+            m_history.end(running.place, OperationStatus::Unknown, m_now);
             m_process[client] += m_plan.clients;
         } else if (!running.hit) {
-            m_history.miss(running.place, m_now, running.saw);
+            m_history.endMismatched(running.place, m_now, running.saw);
         } else {
-            m_history.end(running.place, Ending::Ok, m_now, running.saw);
+            m_history.end(running.place, OperationStatus::Ok, m_now, running.saw);
         }
     }
 
@@ -155,7 +155,7 @@ void checkHistory(benchmark::State& state, const Plan& plan, VerdictStatus expec
     const auto history = Store(plan).run();
     std::uint64_t steps = 0;
     for (auto _ : state) {
-        const auto result = checkLinearizability(history, Model::Kv);
+        const auto result = checkLinearizability(history, ObjectModel::Kv);
         if (result->status != expected) {
             state.SkipWithError("another finding than expected");
         }
@@ -171,7 +171,7 @@ BENCHMARK_CAPTURE(checkHistory, the_same_with_five_values, Plan{.values = 5}, Ve
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(checkHistory, the_same_a_tenth_unknown, Plan{.unknown = 0.1}, VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(checkHistory, the_same_with_a_stale_read, Plan{.lies = true}, VerdictStatus::Broken)
+BENCHMARK_CAPTURE(checkHistory, the_same_with_a_stale_read, Plan{.lies = true}, VerdictStatus::Violated)
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_one_key, Plan{.keys = 1}, VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
@@ -214,11 +214,11 @@ History appends(std::uint64_t operations, std::uint64_t clients)
         } else if (!under->happened) {
             const auto& operation = history.operations()[under->place];
             auto& text = held[operation.key.str()];
-            text += operation.value ? plain(*operation.value) : "";
+            text += operation.value ? plainTextOf(*operation.value) : "";
             under->saw = "\"" + text + "\"";
             under->happened = true;
         } else {
-            history.end(under->place, Ending::Ok, now, under->saw);
+            history.end(under->place, OperationStatus::Ok, now, under->saw);
             under.reset();
         }
     }
@@ -229,7 +229,7 @@ void checkAppends(benchmark::State& state)
 {
     const auto history = appends(static_cast<std::uint64_t>(state.range(0)), 50);
     for (auto _ : state) {
-        if (checkLinearizability(history, Model::Append)->status != VerdictStatus::Holds) {
+        if (checkLinearizability(history, ObjectModel::Append)->status != VerdictStatus::Holds) {
             state.SkipWithError("another finding than expected");
         }
     }
@@ -253,18 +253,18 @@ void searchInVain(benchmark::State& state)
     }
     Operation read;
     read.process = 100;
-    history.end(history.invoke(std::move(read)), Ending::Ok, {}, "99");
+    history.end(history.invoke(std::move(read)), OperationStatus::Ok, {}, "99");
     for (const auto operation : under) {
-        history.end(operation, Ending::Ok, {});
+        history.end(operation, OperationStatus::Ok, {});
     }
     history.setInitial("0");
     SearchLimits limits;
     limits.memory = static_cast<std::size_t>(state.range(0)) << 20U;
     std::uint64_t steps = 0;
     for (auto _ : state) {
-        const auto result = checkLinearizability(history, Model::CasRegister, limits);
+        const auto result = checkLinearizability(history, ObjectModel::CasRegister, limits);
         steps = result->steps;
-        if (!result->keys.front().lackedMemory) {
+        if (!result->keys.front().hitMemoryLimit) {
             state.SkipWithError("the search came to an end");
         }
     }
@@ -299,7 +299,7 @@ void checkAFileOfAMillion(benchmark::State& state)
         state.counters["MB"] = memoryOf([&] {
             std::ifstream in(path, std::ios::binary);
             const auto history = history::readJepsen(describe::TextSource::of(in));
-            _exit(checkLinearizability(*history, Model::Kv)->status == VerdictStatus::Holds ? 0 : 1);
+            _exit(checkLinearizability(*history, ObjectModel::Kv)->status == VerdictStatus::Holds ? 0 : 1);
         });
     }
     std::filesystem::remove(path);

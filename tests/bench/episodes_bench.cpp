@@ -25,21 +25,21 @@ double secondsOn(const std::string& path, Work work)
 double secondsOfPeers(const std::string& path, const std::string& number)
 {
     auto seconds = secondsOn(path, [](const session::Recording& run, EventId last) {
-        analysis::metrics::Meter meter(run.trace);
-        meter.grow(last);
+        analysis::metrics::MetricsCollector meter(run.trace);
+        meter.readEvents(last);
         benchmark::DoNotOptimize(analysis::metrics::totalsOf(meter));
-        benchmark::DoNotOptimize(analysis::metrics::ofStates(*run.trace, *run.states, last));
+        benchmark::DoNotOptimize(analysis::metrics::stateMetricsOf(*run.trace, *run.states, last));
     });
     for (const auto* pattern :
          {"any({} > 999999999)", "max({}) > 999999998", "count({} > 999999997) > 1"}) {
         seconds += secondsOn(path, [&](const session::Recording& run, EventId last) {
             const auto context =
-                analysis::query::Context::of(run.trace->about(), analysis::query::Scope::Both);
+                analysis::query::QueryContext::forRun(run.trace->about(), analysis::query::Scope::Both);
             const auto question =
                 analysis::query::Query::parse(fmt::format(fmt::runtime(pattern), number), context)
                     .value();
-            benchmark::DoNotOptimize(momentAfter(
-                question, analysis::query::Past{run.trace, run.states.get(), last}, {}));
+            benchmark::DoNotOptimize(findNextMatch(
+                question, analysis::query::RecordedRun{run.trace, run.states.get(), last}, {}));
         });
     }
     return seconds;

@@ -92,11 +92,11 @@ const trace::TracePtr& run()
     return trace;
 }
 
-const Meter& meter()
+const MetricsCollector& meter()
 {
     static const auto measured = [] {
-        Meter made(run());
-        made.grow(EventId(run()->size()));
+        MetricsCollector made(run());
+        made.readEvents(EventId(run()->size()));
         return made;
     }();
     return measured;
@@ -106,8 +106,8 @@ void measure(benchmark::State& state)
 {
     const auto& trace = run();
     for (auto _ : state) {
-        Meter made(trace);
-        made.grow(EventId(trace->size()));
+        MetricsCollector made(trace);
+        made.readEvents(EventId(trace->size()));
         benchmark::DoNotOptimize(made.model().ended().size());
     }
     state.counters["events/s"] = benchmark::Counter(static_cast<double>(trace->size()),
@@ -127,8 +127,8 @@ void draw(benchmark::State& state)
 {
     const auto chart = static_cast<Chart>(state.range(0));
     const auto parts = state.range(1);
-    const Window window{{}, Instant(meter().now().time_since_epoch() / parts)};
-    const auto cut = Cut::of(window, 240);
+    const TimeWindow window{{}, Instant(meter().now().time_since_epoch() / parts)};
+    const auto cut = TimeBuckets::covering(window, 240);
     state.SetLabel(describe::nameOf(chart) + (parts == 1 ? ", whole" : ", a part"));
     for (auto _ : state) {
         benchmark::DoNotOptimize(plotOf(meter(), chart, cut).lines.size());
@@ -152,7 +152,7 @@ void readStates(benchmark::State& state)
     const auto recording = session::recordScenario(*plan).value();
     const EventId last(recording.trace->size());
     for (auto _ : state) {
-        benchmark::DoNotOptimize(ofStates(*recording.trace, *recording.states, last).levels.size());
+        benchmark::DoNotOptimize(stateMetricsOf(*recording.trace, *recording.states, last).levels.size());
     }
     state.counters["events"] = static_cast<double>(last.value);
 }

@@ -61,13 +61,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         return 0;
     }
     const auto result = analysis::checkers::checkLinearizability(
-        *history, analysis::checkers::modelFor(*history), {.steps = 20'000});
+        *history, analysis::checkers::simplestModelFor(*history), {.steps = 20'000});
     check(result.has_value() || result.error().line >= 1, "an operation that is no model's");
     if (result) {
         for (const auto& key : result->keys) {
-            check(key.culprit.has_value() == (key.status == analysis::checkers::VerdictStatus::Broken),
+            check(key.culprit.has_value() == (key.status == analysis::checkers::VerdictStatus::Violated),
                   "an impossible history has its culprit");
-            check(key.order.size() == key.points.size(), "a point for each operation");
+            check(key.order.size() == key.linearizationPoints.size(), "a point for each operation");
         }
         std::ostringstream out;
         analysis::history::writeJepsen(out, *history);

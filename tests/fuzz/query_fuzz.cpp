@@ -31,11 +31,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     for (const auto scope : {analysis::query::Scope::Events, analysis::query::Scope::Cluster,
                              analysis::query::Scope::Node, analysis::query::Scope::Both}) {
         const auto query =
-            analysis::query::Query::parse(text, analysis::query::Context::of(about, scope));
+            analysis::query::Query::parse(text, analysis::query::QueryContext::forRun(about, scope));
         if (!query) {
             check(query.error().column >= 1 && query.error().column <= size + 1,
                   "an error within the text");
-        } else if (!query->asksEvents()) {
+        } else if (!query->usesEvents()) {
             (void)query->holdsFor(cluster, 0);
         }
     }

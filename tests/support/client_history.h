@@ -47,18 +47,18 @@ inline std::optional<std::string> whyNotLinearizable(const analysis::history::Hi
     analysis::checkers::SearchLimits limits;
     limits.steps = 300'000;
     const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, limits);
+        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, limits);
     if (!result) {
         return result.error().message;
     }
-    const auto* worst = result->worst(history);
+    const auto* worst = result->worstKey(history);
     return worst == nullptr ? std::nullopt
-                            : std::optional("not linearizable: " + sentence(history, *worst));
+                            : std::optional("not linearizable: " + violationText(history, *worst));
 }
 
 inline analysis::history::Datum datumOf(const std::optional<std::string>& value)
 {
-    return value ? analysis::history::Datum(analysis::history::datum(*value))
+    return value ? analysis::history::Datum(analysis::history::toDatum(*value))
                  : analysis::history::Datum();
 }
 
@@ -72,10 +72,10 @@ inline std::optional<std::string> whyStoreIsNotLinearizable(const History& opera
     const auto end = [](analysis::history::History& history, std::size_t place,
                         const Operation& operation) {
         if (operation.answer == node::Answer::Done) {
-            analysis::history::endAnswered(history, place, *operation.ended,
+            analysis::history::completeFromReply(history, place, *operation.ended,
                                            operation.reply->describe());
         } else {
-            history.end(place, analysis::history::Ending::Unknown, *operation.ended);
+            history.end(place, analysis::history::OperationStatus::Unknown, *operation.ended);
         }
     };
     return whyNotLinearizable(historyOf(operations, ask, end));

@@ -46,9 +46,9 @@ inline analysis::history::History keyValueHistory(const History& operations)
         } else if (const auto place = places.find(number); place == places.end()) {
             continue;
         } else if (operation.answer == node::Answer::Done) {
-            analysis::history::endAnswered(history, place->second, at, operation.reply->describe());
+            analysis::history::completeFromReply(history, place->second, at, operation.reply->describe());
         } else {
-            history.end(place->second, analysis::history::Ending::Unknown, at);
+            history.end(place->second, analysis::history::OperationStatus::Unknown, at);
         }
     }
     return history;
@@ -62,13 +62,13 @@ inline std::optional<std::string> isLinearizable(const sim::World& /*world*/,
     analysis::checkers::SearchLimits limits;
     limits.steps = 300'000;
     const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, limits);
+        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, limits);
     if (!result) {
         return result.error().message;
     }
-    const auto* worst = result->worst(history);
+    const auto* worst = result->worstKey(history);
     return worst == nullptr ? std::nullopt
-                            : std::optional(analysis::checkers::sentence(history, *worst));
+                            : std::optional(analysis::checkers::violationText(history, *worst));
 }
 
 } // namespace lightcone::test

@@ -104,7 +104,7 @@ void LongWatch::keepIfImpossible()
     auto* watch = dialogs::connect::watchOf(m_run);
     const auto& linearizability = m_run.linearizability();
     if (watch != nullptr && m_run.showsRealNodes() && linearizability
-        && linearizability->verdict.isBroken() && !std::exchange(m_keptImpossible, true)) {
+        && linearizability->verdict.isViolated() && !std::exchange(m_keptImpossible, true)) {
         watch->keep(linearizability->verdict.event, linearizability->verdict.text);
     }
 }

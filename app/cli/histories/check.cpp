@@ -38,7 +38,7 @@ enum class HistoryOrder : std::uint8_t { Both, Lines, Time };
 struct CheckOptions
 {
     HistoryOrder order = HistoryOrder::Both;
-    std::optional<analysis::checkers::Model> model{};
+    std::optional<analysis::checkers::ObjectModel> model{};
     analysis::checkers::HistoryOptions history{};
     std::vector<std::string> initials{};
     double seconds = defaultTimeout;
@@ -66,7 +66,7 @@ int statusOf(VerdictStatus finding)
     case VerdictStatus::Holds:
     case VerdictStatus::Suspect:
         return exitSuccess;
-    case VerdictStatus::Broken:
+    case VerdictStatus::Violated:
         return exitFailed;
     case VerdictStatus::NotChecked:
         break;
@@ -82,16 +82,16 @@ int worseOf(int one, int other)
 }
 
 /// The --initial options that make an impossible history linearizable; empty if there are none.
-std::string initialsFor(CheckInput& input, analysis::checkers::Model model,
+std::string initialsFor(CheckInput& input, analysis::checkers::ObjectModel model,
                         const analysis::checkers::SearchLimits& limits, const LinearizabilityResult& result)
 {
     std::set<analysis::history::Datum> values;
     std::vector<std::string> single;
     for (const auto& key : result.keys) {
-        if (key.status != VerdictStatus::Holds && key.couldStart.empty()) {
+        if (key.status != VerdictStatus::Holds && key.possibleInitialValues.empty()) {
             return {};
         }
-        for (const auto& [name, value] : key.couldStart) {
+        for (const auto& [name, value] : key.possibleInitialValues) {
             values.insert(value);
             single.push_back(initialOption(name, value));
         }
@@ -195,7 +195,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         input.history = analysis::history::inTimeOrder(input.history, std::move(input.times));
     }
     required(setInitials(input.history, requested.initials), input.name);
-    const auto model = requested.model.value_or(analysis::checkers::modelFor(input.history));
+    const auto model = requested.model.value_or(analysis::checkers::simplestModelFor(input.history));
     const auto deadline = Clock::now()
         + std::chrono::duration_cast<Clock::duration>(
                               std::chrono::duration<double>(requested.seconds));
@@ -205,7 +205,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     auto result = required(
         analysis::checkers::checkLinearizability(input.history, model, limits), input.name);
     if (const auto& trace = input.trace; trace && (hasGaps || requested.initials.empty())) {
-        analysis::checkers::weighOutsideWrites(result, input.history, *trace,
+        analysis::checkers::adjustForOutsideWrites(result, input.history, *trace,
                                                EventId(trace->size()));
     }
     if (hasGaps && result.status == VerdictStatus::NotChecked) {
@@ -216,8 +216,8 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     if (requested.order == HistoryOrder::Both) {
         compareOrders(report, requested, limits);
     }
-    if (report.result.status == VerdictStatus::Broken) {
-        analysis::checkers::findStarts(input.history, model, limits, report.result);
+    if (report.result.status == VerdictStatus::Violated) {
+        analysis::checkers::findInitialValues(input.history, model, limits, report.result);
         report.initials = initialsFor(input, model, limits, report.result);
     }
     if (!input.transactions.empty() && requested.order != HistoryOrder::Time) {
@@ -232,7 +232,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     }
     const auto status = report.result.status;
     return input.damaged                          ? exitBadInput
-        : hasGaps && status != VerdictStatus::Broken ? exitUndecided
+        : hasGaps && status != VerdictStatus::Violated ? exitUndecided
                                                   : statusOf(status);
 }
 

@@ -61,7 +61,7 @@ Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::strin
         return inputFromWorkloadResult(analysis::checkers::checkWorkloadRun(*trace, options), damaged, name);
     }
     analysis::history::TraceHistory gathered(trace);
-    gathered.grow(EventId(trace->size()));
+    gathered.readEvents(EventId(trace->size()));
     auto history = gathered.history();
     if (history.operations().empty() && !analysis::history::hasHistory(trace->about())) {
         return fail("expected a run whose clients put and get keys, found one of "
@@ -201,7 +201,7 @@ Datum valueOfWord(const std::string& word)
     const auto more = reader.next();
     const bool one = value && *value && more && !*more;
     if (!one || (*value)->kind == analysis::history::edn::Kind::Symbol) {
-        return analysis::history::datum(word);
+        return analysis::history::toDatum(word);
     }
     return (*value)->kind == analysis::history::edn::Kind::Nil
         ? Datum()
@@ -220,7 +220,7 @@ std::size_t signIn(const std::string& word)
 std::string CheckInput::processName(const Operation& operation) const
 {
     if (trace == nullptr) {
-        return "process " + analysis::history::plain(history.nameOf(operation.process));
+        return "process " + analysis::history::plainTextOf(history.nameOf(operation.process));
     }
     return operation.request
         ? trace->about().nameOf(clientId(static_cast<std::uint32_t>(operation.process)))
@@ -282,7 +282,7 @@ Result<void> setInitials(analysis::history::History& history,
         const auto name = word.substr(0, sign);
         bool found = false;
         for (const auto& key : keys) {
-            if (key == name || analysis::history::plain(key) == name || key == ":" + name) {
+            if (key == name || analysis::history::plainTextOf(key) == name || key == ":" + name) {
                 history.setInitial(key, valueOfWord(word.substr(sign + 1)));
                 found = true;
             }
@@ -297,11 +297,11 @@ Result<void> setInitials(analysis::history::History& history,
 
 std::string initialOption(const std::string& key, const Datum& value)
 {
-    auto word = value ? analysis::history::plain(*value) : "nil";
+    auto word = value ? analysis::history::plainTextOf(*value) : "nil";
     if (valueOfWord(word) != value && value) {
         word = value->str(); // a text that looks like a number
     }
-    word = (key.empty() ? "" : analysis::history::plain(key) + "=") + word;
+    word = (key.empty() ? "" : analysis::history::plainTextOf(key) + "=") + word;
     const bool isSimple = word.find_first_of(" \"'\\$`;&|<>()[]{}*?!#~\n\t") == std::string::npos;
     if (isSimple) {
         return "--initial " + word;

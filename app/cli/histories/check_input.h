@@ -18,7 +18,7 @@ struct CheckInput
     trace::TracePtr trace{}; ///< nullptr if the input is a history file
     bool damaged = false;
     std::string name{}; ///< of the file
-    std::vector<analysis::history::WrittenTimes>
+    std::vector<analysis::history::FileTimestamps>
         times{}; ///< of a history file, in the order of its lines
 
     /// Instead of the history, for a workload that is not judged by a search for an order.

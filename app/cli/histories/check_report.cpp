@@ -16,7 +16,7 @@ namespace {
 
 using analysis::checkers::KeyResult;
 using analysis::checkers::VerdictStatus;
-using analysis::history::Ending;
+using analysis::history::OperationStatus;
 using analysis::history::History;
 using analysis::history::Operation;
 
@@ -36,8 +36,8 @@ OperationCounts count(const History& history)
     OperationCounts counts;
     for (const auto& operation : history.operations()) {
         ++counts.operations;
-        counts.unknown += operation.ending == Ending::Unknown ? 1 : 0;
-        counts.failed += operation.ending == Ending::Failed ? 1 : 0;
+        counts.unknown += operation.ending == OperationStatus::Unknown ? 1 : 0;
+        counts.failed += operation.ending == OperationStatus::Failed ? 1 : 0;
         counts.processes.insert(operation.process);
     }
     return counts;
@@ -46,9 +46,9 @@ OperationCounts count(const History& history)
 std::string nameOf(const CheckReport& report, const KeyResult& key)
 {
     if (!key.key.empty()) {
-        return analysis::history::shown(key.key);
+        return analysis::history::displayText(key.key);
     }
-    return report.model == analysis::checkers::Model::Mutex ? "the mutex" : "the register";
+    return report.model == analysis::checkers::ObjectModel::Mutex ? "the mutex" : "the register";
 }
 
 void printOrder(const CheckReport& report, const KeyResult& key)
@@ -63,10 +63,10 @@ void printOrder(const CheckReport& report, const KeyResult& key)
     }
     for (auto i = skipped; i < key.order.size(); ++i) {
         const auto& operation = operations[key.order[i]];
-        std::cout << fmt::format("    {:>12}  {:<12}  {:<24}  {}\n", toText(key.points[i]),
+        std::cout << fmt::format("    {:>12}  {:<12}  {:<24}  {}\n", toText(key.linearizationPoints[i]),
                                  report.input.processName(operation),
                                  analysis::history::describe(operation),
-                                 operation.ending == Ending::Unknown ? "outcome unknown" : "");
+                                 operation.ending == OperationStatus::Unknown ? "outcome unknown" : "");
     }
 }
 
@@ -75,12 +75,12 @@ void printAssumption(const CheckReport& report)
 {
     std::vector<std::string> assumed;
     for (const auto& key : report.result.keys) {
-        for (const auto& [name, value] : key.couldStart) {
+        for (const auto& [name, value] : key.possibleInitialValues) {
             const auto& held = report.input.history.initialOf(name);
-            const auto thing = name.empty() ? nameOf(report, key) : analysis::history::plain(name);
-            assumed.push_back(report.model == analysis::checkers::Model::Mutex
+            const auto thing = name.empty() ? nameOf(report, key) : analysis::history::plainTextOf(name);
+            assumed.push_back(report.model == analysis::checkers::ObjectModel::Mutex
                                   ? thing + (held ? " was held" : " was free")
-                                  : thing + " held " + analysis::history::shown(held));
+                                  : thing + " held " + analysis::history::displayText(held));
         }
     }
     if (assumed.empty()) {
@@ -100,8 +100,8 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
     const auto& input = report.input;
     const auto& history = input.history;
     const auto& culprit = history.operations()[*worst.culprit];
-    std::cout << (worst.status == VerdictStatus::Broken ? "not linearizable: " : "suspect: ")
-              << analysis::checkers::sentence(history, worst) << '\n';
+    std::cout << (worst.status == VerdictStatus::Violated ? "not linearizable: " : "suspect: ")
+              << analysis::checkers::violationText(history, worst) << '\n';
     printAssumption(report);
     std::cout << fmt::format("  cannot be linearized: {} by {}, {} ({} to {})\n",
                              analysis::history::describe(culprit), input.processName(culprit),
@@ -110,9 +110,9 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
         printOrder(report, worst);
     }
     for (const auto& key : report.result.keys) {
-        if (&key != &worst && key.status == VerdictStatus::Broken) {
+        if (&key != &worst && key.status == VerdictStatus::Violated) {
             std::cout << fmt::format("  also not linearizable on {}: {}, {}\n", nameOf(report, key),
-                                     analysis::checkers::sentence(history, key),
+                                     analysis::checkers::violationText(history, key),
                                      input.locationText(history.operations()[*key.culprit]));
         }
     }
@@ -126,7 +126,7 @@ void printEvidence(const CheckReport& report)
     }
     std::vector<std::string> unanswered;
     for (const auto& key : report.result.keys) {
-        if (key.answered == 0) {
+        if (key.completed == 0) {
             unanswered.push_back(nameOf(report, key));
         }
     }
@@ -144,7 +144,7 @@ std::string_view word(VerdictStatus finding)
     switch (finding) {
     case VerdictStatus::Holds:
         return "linearizable";
-    case VerdictStatus::Broken:
+    case VerdictStatus::Violated:
         return "impossible";
     case VerdictStatus::Suspect:
         return "suspect";
@@ -156,7 +156,7 @@ std::string_view word(VerdictStatus finding)
 
 boost::json::value toJson(const analysis::history::Datum& datum)
 {
-    return datum ? boost::json::value(analysis::history::plain(*datum)) : boost::json::value();
+    return datum ? boost::json::value(analysis::history::plainTextOf(*datum)) : boost::json::value();
 }
 
 boost::json::object toJson(const CheckInput& input, const Operation& operation)
@@ -168,7 +168,7 @@ boost::json::object toJson(const CheckInput& input, const Operation& operation)
                                {"at", operation.at.time_since_epoch().count()},
                                {"until", operation.until.time_since_epoch().count()}};
     if (named != std::to_string(operation.process)) {
-        object["process"] = analysis::history::plain(named);
+        object["process"] = analysis::history::plainTextOf(named);
     }
     if (input.trace) {
         object["request"] = operation.request.value;
@@ -192,26 +192,26 @@ void writeKey(const CheckInput& input, const KeyResult& key, JsonStream& out)
 {
     const auto& history = input.history;
     out.begin('{');
-    writeMembers({{"key", analysis::history::plain(key.key)},
+    writeMembers({{"key", analysis::history::plainTextOf(key.key)},
                   {"verdict", word(key.status)},
                   {"operations", key.operations},
-                  {"answered", key.answered}},
+                  {"answered", key.completed}},
                  out);
     if (key.status == VerdictStatus::NotChecked) {
-        writeMembers({{"lacked", key.lackedMemory ? "memory" : "time"}}, out);
+        writeMembers({{"lacked", key.hitMemoryLimit ? "memory" : "time"}}, out);
     }
     if (key.culprit) {
         boost::json::array couldHold;
-        for (const auto& value : key.couldHold) {
+        for (const auto& value : key.possibleValues) {
             couldHold.push_back(toJson(value));
         }
         boost::json::array couldStart;
-        for (const auto& [name, value] : key.couldStart) {
-            couldStart.push_back(boost::json::object{{"key", analysis::history::plain(name)},
+        for (const auto& [name, value] : key.possibleInitialValues) {
+            couldStart.push_back(boost::json::object{{"key", analysis::history::plainTextOf(name)},
                                                      {"value", toJson(value)}});
         }
         writeMembers({{"cannotBePlaced", toJson(input, history.operations()[*key.culprit])},
-                      {"why", analysis::checkers::sentence(history, key)},
+                      {"why", analysis::checkers::violationText(history, key)},
                       {"couldHold", std::move(couldHold)},
                       {"couldStart", std::move(couldStart)}},
                      out);
@@ -220,7 +220,7 @@ void writeKey(const CheckInput& input, const KeyResult& key, JsonStream& out)
     out.begin('[');
     for (std::size_t i = 0; i < key.order.size(); ++i) {
         auto operation = toJson(input, history.operations()[key.order[i]]);
-        operation["point"] = key.points[i].time_since_epoch().count();
+        operation["point"] = key.linearizationPoints[i].time_since_epoch().count();
         out.value(operation);
     }
     out.end();
@@ -240,7 +240,7 @@ void print(const CheckReport& report)
 {
     const auto& result = report.result;
     const auto counts = count(report.input.history);
-    if (const auto* worst = result.worst(report.input.history)) {
+    if (const auto* worst = result.worstKey(report.input.history)) {
         printImpossible(report, *worst);
     } else {
         const bool holds = result.status == VerdictStatus::Holds;
@@ -256,7 +256,7 @@ void print(const CheckReport& report)
             printEvidence(report);
         }
     }
-    for (const auto& sentence : report.models.sentencesOnModels()) {
+    for (const auto& sentence : report.models.describeModels()) {
         std::cout << "  " << sentence << '\n';
     }
     if (!report.disagreement.empty()) {
@@ -266,7 +266,7 @@ void print(const CheckReport& report)
         if (key.status == VerdictStatus::NotChecked) {
             std::cout << fmt::format(
                 "  not checked {}: {}, {}\n",
-                key.lackedMemory ? "within " + report.memory + " of memory" : "within the timeout",
+                key.hitMemoryLimit ? "within " + report.memory + " of memory" : "within the timeout",
                 nameOf(report, key), language::counted(key.operations, "operation"));
         }
     }
@@ -284,7 +284,7 @@ void writeJson(const CheckReport& report, JsonStream& out)
                   {"processes", counts.processes.size()},
                   {"unknown", counts.unknown},
                   {"failed", counts.failed},
-                  {"marks", report.input.history.marks().size()},
+                  {"marks", report.input.history.nemesisEvents().size()},
                   {"steps", report.result.steps}},
                  out);
     if (!report.disagreement.empty()) {

@@ -12,7 +12,7 @@ namespace lightcone::cli {
 struct CheckReport
 {
     const CheckInput& input;
-    analysis::checkers::Model model;
+    analysis::checkers::ObjectModel model;
     analysis::checkers::LinearizabilityResult result;
     std::string memory; ///< the bound that was set: "1GB"
 

@@ -62,7 +62,7 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
     for (const auto& line : {verdict.undecided, verdict.summary}) {
         std::cout << (line.empty() ? "" : "  " + line + '\n');
     }
-    for (const auto& sentence : checked.sentencesOnModels()) {
+    for (const auto& sentence : checked.describeModels()) {
         std::cout << "  " << sentence << '\n';
     }
     for (const auto& each : checked.verdicts()) {

@@ -42,13 +42,13 @@ struct LogFinding
 
     [[nodiscard]] std::string_view word() const
     {
-        return isExpectation && status == VerdictStatus::Broken ? "failed" : nameOf(status);
+        return isExpectation && status == VerdictStatus::Violated ? "failed" : nameOf(status);
     }
 
     /// Returns the verdict as users read it. word() is the JSON value.
     [[nodiscard]] std::string_view label() const
     {
-        return isExpectation && status == VerdictStatus::Broken ? "failed" : verdictLabel(status);
+        return isExpectation && status == VerdictStatus::Violated ? "failed" : verdictLabel(status);
     }
 };
 
@@ -110,7 +110,7 @@ void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& 
         checked = checked || !isRefused;
         refusal = refusal || !isRefused ? refusal : fail(verdict.text);
         // Only these end at an event that decides them.
-        const bool hasEvent = verdict.isBroken()
+        const bool hasEvent = verdict.isViolated()
             ? expectation.expect.when == When::Always || expectation.expect.when == When::Never
             : expectation.expect.when == When::Eventually;
         log.expectations.push_back(
@@ -296,7 +296,7 @@ void writeWorstLog(const std::vector<CheckedLog>& logs, const std::string& path,
                    const Options& given)
 {
     const auto badness = [](const CheckedLog& log) {
-        return log.has(VerdictStatus::Broken) ? 2 : log.has(VerdictStatus::Suspect) ? 1 : 0;
+        return log.has(VerdictStatus::Violated) ? 2 : log.has(VerdictStatus::Suspect) ? 1 : 0;
     };
     const auto& worst = std::ranges::max_element(logs, {}, badness)->numbered;
     const session::Recording recording{worst.run.trace, worst.run.states};
@@ -335,7 +335,7 @@ int checkLogs(std::span<const real::logs::Input> inputs, const Options& given)
             && (log.has(VerdictStatus::Suspect)
                 || std::ranges::count(log.expectations, VerdictStatus::NotChecked, &LogFinding::status)
                     > 0);
-        status = log.has(VerdictStatus::Broken) || doubts ? exitFailed : status;
+        status = log.has(VerdictStatus::Violated) || doubts ? exitFailed : status;
     }
     std::cout << (given.has("json") ? prettyJson(json) : "");
     return status;

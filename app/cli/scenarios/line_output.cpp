@@ -26,7 +26,7 @@ std::string_view verdictLabel(analysis::checkers::VerdictStatus status)
 {
     using analysis::checkers::VerdictStatus;
     return status == VerdictStatus::NotChecked ? "not checked"
-        : status == VerdictStatus::Broken     ? "violated"
+        : status == VerdictStatus::Violated     ? "violated"
                                            : nameOf(status);
 }
 

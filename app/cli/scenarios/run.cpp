@@ -74,7 +74,7 @@ void print(const session::Recording& recording)
     }
     printRemarks(plan.scenario.file, *recording.trace, runner.remarks());
     for (const auto& each : runner.monitor().checks()) {
-        if (each.verdict.isBroken()) {
+        if (each.verdict.isViolated()) {
             std::cout << fmt::format("  violated: {} at #{} ({}): {}\n", each.card.name,
                                      each.recorded.value, instantOf(recording, each.recorded),
                                      each.verdict.text);
@@ -92,12 +92,12 @@ boost::json::object toJson(const session::Recording& recording)
     const auto& runner = *recording.run;
     const auto& plan = runner.plan();
     boost::json::array invariants;
-    analysis::checkers::Evidence evidence;
-    evidence.grow(*recording.trace, EventId(recording.trace->size()));
+    analysis::checkers::InvariantCoverage evidence;
+    evidence.readEvents(*recording.trace, EventId(recording.trace->size()));
     for (const auto& [card, verdict, recorded, pending] :
-         evidence.weigh(runner.monitor().checks())) {
+         evidence.markUntested(runner.monitor().checks())) {
         invariants.push_back(boost::json::object{{"name", card.name},
-                                                 {"holds", !verdict.isBroken()},
+                                                 {"holds", !verdict.isViolated()},
                                                  {"standing", nameOf(verdict.status())},
                                                  {"examined", verdict.examined()},
                                                  {"event", recorded.value},

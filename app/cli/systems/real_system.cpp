@@ -21,7 +21,7 @@ std::string_view verdictStatusOfHistory(const real::systems::Report& report)
     const auto status = report.history ? report.history->verdict.status()
                                          : analysis::checkers::VerdictStatus::NotChecked;
     return status == analysis::checkers::VerdictStatus::Holds ? "linearizable"
-        : status == analysis::checkers::VerdictStatus::Broken ? "not linearizable"
+        : status == analysis::checkers::VerdictStatus::Violated ? "not linearizable"
                                                            : nameOf(status);
 }
 

@@ -37,11 +37,11 @@ boost::json::value causeJson(const analysis::requests::CausePtr& cause, const tr
     return cause ? causeJson(*cause, about) : nullptr;
 }
 
-boost::json::value causeJson(const analysis::requests::Cause& cause, const trace::About& about)
+boost::json::value causeJson(const analysis::requests::CauseChain& cause, const trace::About& about)
 {
     const auto& rows = about.card.pictures.waits;
     auto all = cause.waits;
-    std::ranges::copy_if(cause.beside, std::back_inserter(all), [&](const auto& each) {
+    std::ranges::copy_if(cause.beliefs, std::back_inserter(all), [&](const auto& each) {
         return std::ranges::count(cause.waits, each) == 0;
     });
     boost::json::array waits;

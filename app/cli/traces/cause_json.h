@@ -15,7 +15,7 @@ boost::json::array nodeNamesJson(const std::vector<NodeId>&, const trace::About&
 boost::json::array eventNumbersJson(const std::vector<EventId>&);
 
 /// {text, waits, obstacles, faults}; null if the cause is not known.
-boost::json::value causeJson(const analysis::requests::Cause&, const trace::About&);
+boost::json::value causeJson(const analysis::requests::CauseChain&, const trace::About&);
 boost::json::value causeJson(const analysis::requests::CausePtr&, const trace::About&);
 
 } // namespace lightcone::cli

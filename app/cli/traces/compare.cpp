@@ -123,8 +123,8 @@ void printDivergences(const std::vector<analysis::metrics::Divergence>& all,
             return (event ? fmt::format("#{} ", event.value) : "") + sideText(found, aligned, side);
         };
         using Kind = analysis::metrics::Divergence::Kind;
-        const auto label = found.kind == Kind::Promise ? "check"
-            : found.kind == Kind::Answer               ? "response"
+        const auto label = found.kind == Kind::FailedCheck ? "check"
+            : found.kind == Kind::Response               ? "response"
                                                        : kindOf(found);
         std::cout << fmt::format("\n  the first {} that differs:\n    left   {}\n    right  {}\n",
                                  label, line(0), line(1));
@@ -192,7 +192,7 @@ std::vector<ComparedRow> comparedRows(const RunComparison& comparison)
 {
     std::array totals{comparison.sides[0].totals, comparison.sides[1].totals};
     for (std::size_t side = 0; side < 2; ++side) {
-        totals.at(side).ofStates = explain::compare::measureStates(comparison.aligned, side);
+        totals.at(side).stateMetrics = explain::compare::measureStates(comparison.aligned, side);
     }
     return analysis::metrics::compareTotals(totals[0], totals[1]);
 }
@@ -233,7 +233,7 @@ void print(const ComparedRun& left, const ComparedRun& right, const RunCompariso
     for (const auto& row : comparedRows(comparison)) {
         const auto difference = differenceText(row);
         const std::string label(analysis::metrics::definitionOf(row.left.measure).label);
-        std::cout << fmt::format("  {:<32}", analysis::metrics::labelOf(label, row.left.of))
+        std::cout << fmt::format("  {:<32}", analysis::metrics::labelOf(label, row.left.qualifier))
                   << padded(valueText(row.left.unit, row.left.value), wide)
                   << padded(valueText(row.left.unit, row.right), wide)
                   << (difference.empty() ? "" : padded(difference, wide)) << '\n';
@@ -303,7 +303,7 @@ boost::json::object toJson(const ComparedRun& left, const ComparedRun& right, co
         const auto measure = describe::enumeratorName(describe::nameOf(row.left.measure));
         rows.push_back(
             boost::json::object{{"measure", measure},
-                                {"of", row.left.of},
+                                {"of", row.left.qualifier},
                                 {"unit", describe::enumeratorName(describe::nameOf(row.left.unit))},
                                 {"left", jsonOf(row.left.value)},
                                 {"right", jsonOf(row.right)}});

@@ -14,7 +14,7 @@ boost::json::object impactJson(const explain::incidents::Impact& impact)
 {
     boost::json::object json{{"failed", impact.tally.failed},
                              {"refused", impact.tally.refused},
-                             {"unanswered", impact.tally.unanswered}};
+                             {"unanswered", impact.tally.timedOut}};
     for (const auto column : explain::incidents::allColumns) {
         json[toText(column)] = impact.of(column);
     }

@@ -50,8 +50,8 @@ void printCauses(const RequestRow& row, const trace::About& about)
         const auto text = cause ? explain::episodes::causeText(*cause, about, {}) : std::string();
         return text.empty() ? "cause unknown" : describe::printableLine(text);
     };
-    const auto failure = row.wentWrong() ? textOf(row.impact.failure) : std::string();
-    if (row.wentWrong()) {
+    const auto failure = row.isFailedOrStale() ? textOf(row.impact.failure) : std::string();
+    if (row.isFailedOrStale()) {
         std::cout << fmt::format("      {}: {}\n",
                                  row.impact.isStale ? "stale" : resultOf(row, about), failure);
     }
@@ -151,7 +151,7 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     }
 }
 
-boost::json::array pathSegmentsJson(const analysis::requests::Path& path, const trace::About& about)
+boost::json::array pathSegmentsJson(const analysis::requests::CriticalPath& path, const trace::About& about)
 {
     boost::json::array segments;
     for (const auto& segment : path.segments) {
@@ -167,7 +167,7 @@ boost::json::array pathSegmentsJson(const analysis::requests::Path& path, const 
     return segments;
 }
 
-boost::json::object toJson(const RequestRow& row, const analysis::requests::Path& path,
+boost::json::object toJson(const RequestRow& row, const analysis::requests::CriticalPath& path,
                            const trace::Trace& trace, const trace::formats::EventTextFormatter& formatter)
 {
     const auto& about = trace.about();
@@ -206,13 +206,13 @@ std::vector<RequestRow> rowsOf(const Options& given, const session::Recording& r
         refuse(fmt::format("--percentile: expected a number from 0 to 100, found {}", percentile));
     }
     const auto where = whereFilterOf(given, recording.trace);
-    table.grow(EventId(recording.trace->size()), recording.run ? recording.run->now() : Instant{});
+    table.readEvents(EventId(recording.trace->size()), recording.run ? recording.run->now() : Instant{});
     auto rows = table.rows();
     if (where) {
-        table.keepFitting(rows, where);
+        table.keepMatching(rows, where);
     }
     if (given.has("unanswered")) {
-        std::erase_if(rows, [](const RequestRow& row) { return row.request.isAnswered(); });
+        std::erase_if(rows, [](const RequestRow& row) { return row.request.hasResponse(); });
     }
     if (given.has("longer")) {
         const auto longer = durationOf(given, "longer");

@@ -21,7 +21,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using analysis::metrics::Totals;
+using analysis::metrics::RunTotals;
 
 std::string nameOf(trace::Channel channel)
 {
@@ -33,7 +33,7 @@ std::int64_t countOf(Instant at)
     return at.time_since_epoch().count();
 }
 
-double perSecond(const Totals& totals, std::uint64_t count)
+double perSecond(const RunTotals& totals, std::uint64_t count)
 {
     const auto seconds = std::chrono::duration<double>(totals.time).count();
     return seconds > 0 ? static_cast<double>(count) / seconds : 0;
@@ -44,7 +44,7 @@ double share(std::uint64_t part, std::uint64_t all)
     return all > 0 ? 100.0 * static_cast<double>(part) / static_cast<double>(all) : 0;
 }
 
-void printOperations(const Totals& totals)
+void printOperations(const RunTotals& totals)
 {
     std::cout << fmt::format(
         "  {}: {} succeeded, {}{} refused, {} with unknown outcome, {} pending; {}\n",
@@ -53,18 +53,18 @@ void printOperations(const Totals& totals)
         language::counted(totals.retries, "retry", "retries"));
     std::cout << fmt::format(
         "  throughput {:.4g}/s, {:.3g} % errors, {:.3g} round trips per request\n",
-        totals.throughput(), 100 * totals.errors(), totals.roundTrips);
+        totals.throughput(), 100 * totals.errorRate(), totals.roundTrips);
     if (totals.staleReads > 0) {
         std::cout << fmt::format("  {} of the reads returned a stale value\n", totals.staleReads);
     }
     // The patience follows the latency, so earlier outages can be shorter than it is now.
-    const bool fitsAll = std::ranges::all_of(totals.unavailable, [&](const auto& interval) {
+    const bool fitsAll = std::ranges::all_of(totals.outages, [&](const auto& interval) {
         return interval.to - interval.from > totals.outageThreshold;
     });
     const auto rule = fmt::format(" (threshold: {})", trace::durationText(totals.outageThreshold));
-    std::cout << fmt::format("  outage: {}{}\n", trace::durationText(totals.unavailableTime),
+    std::cout << fmt::format("  outage: {}{}\n", trace::durationText(totals.outageTime),
                              fitsAll ? rule : "");
-    for (const auto& span : totals.unavailable) {
+    for (const auto& span : totals.outages) {
         std::cout << fmt::format("    from {} to {}\n", toText(span.from), toText(span.to));
     }
     std::cout << '\n' << latencyHeading();
@@ -74,7 +74,7 @@ void printOperations(const Totals& totals)
     std::cout << latencyRow("all", totals.latency);
 }
 
-void printMessages(const Totals& totals)
+void printMessages(const RunTotals& totals)
 {
     std::cout << fmt::format("\n  {:<28}{:>10}{:>12}{:>12}{:>12}\n", "messages", "sent",
                              "per second", "bytes", "mean size");
@@ -93,13 +93,13 @@ void printMessages(const Totals& totals)
     std::cout << fmt::format("  {} lost in transit\n", totals.dropped);
 }
 
-void printNodes(const Totals& totals, const trace::About& about)
+void printNodes(const RunTotals& totals, const trace::About& about)
 {
     std::cout << fmt::format("\n  {:<10}{:>9}{:>10}{:>10}{:>9}{:>10}{:>8}{:>10}{:>9}{:>8}{:>8}\n",
                              "nodes", "steps", "messages", "requests", "sent", "responses", "share",
                              "forced", "forced/s", "lazy", "syncs");
     for (const auto& node : totals.nodes) {
-        const auto answered = totals.answeredBy(node.node);
+        const auto answered = totals.responsesBy(node.node);
         std::cout << fmt::format(
             "  {:<10}{:>9}{:>10}{:>10}{:>9}{:>10}{:>7.1f}%{:>10}{:>9.3g}{:>8}{:>8}\n",
             about.nameOf(node.node), node.steps.total, node.messages.total, node.requests.total,
@@ -109,15 +109,15 @@ void printNodes(const Totals& totals, const trace::About& about)
 }
 
 /// Numbers that the protocol's state contains.
-void printLevels(const Totals& totals, const trace::About& about)
+void printLevels(const RunTotals& totals, const trace::About& about)
 {
-    const auto& levels = totals.ofStates.levels;
+    const auto& levels = totals.stateMetrics.levels;
     if (levels.empty()) {
         return;
     }
     std::cout << fmt::format("\n  {:<28}{:>10}{:>12}\n", "node state", "max", "node");
     for (const auto& level : levels) {
-        const auto maximum = level.time
+        const auto maximum = level.isDuration
             ? trace::durationText(Duration(static_cast<std::int64_t>(level.peak)))
             : fmt::format("{:.6g}", level.peak);
         std::cout << fmt::format("  {:<28}{:>10}{:>12}\n", level.path, maximum,
@@ -125,8 +125,8 @@ void printLevels(const Totals& totals, const trace::About& about)
     }
 }
 
-void print(const std::string& file, const session::Recording& recording, const Totals& totals,
-           const std::optional<analysis::metrics::Window>& range)
+void print(const std::string& file, const session::Recording& recording, const RunTotals& totals,
+           const std::optional<analysis::metrics::TimeWindow>& range)
 {
     const auto& about = recording.trace->about();
     std::cout << fmt::format("{}: {}, {}, {}, {} in {}\n", file, about.card.id,
@@ -162,17 +162,17 @@ void printPercentiles(const Histogram& latency)
                              static_cast<double>(latency.most().count()) / 1e6, latency.count());
 }
 
-boost::json::object operationsJson(const Totals& totals)
+boost::json::object operationsJson(const RunTotals& totals)
 {
     boost::json::object kinds;
     for (const auto& kind : totals.kinds) {
-        kinds[kind.name] = boost::json::object{{"asked", kind.asked},
+        kinds[kind.name] = boost::json::object{{"asked", kind.submitted},
                                                {"done", kind.done},
                                                {"failed", kind.failed},
                                                {"latency", latencyJson(kind.latency)}};
     }
     boost::json::array intervals;
-    for (const auto& interval : totals.unavailable) {
+    for (const auto& interval : totals.outages) {
         intervals.push_back(boost::json::array{countOf(interval.from), countOf(interval.to)});
     }
     return {{"wanted", totals.submitted},
@@ -186,19 +186,19 @@ boost::json::object operationsJson(const Totals& totals)
             {"open", totals.open},
             {"retries", totals.retries},
             {"perSecond", totals.throughput()},
-            {"errors", totals.errors()},
+            {"errors", totals.errorRate()},
             {"roundTrips", totals.roundTrips},
             {"latency", latencyJson(totals.latency)},
             {"kinds", std::move(kinds)},
             {"buckets", bucketsOf(totals.latency)},
             {"unavailable",
              {{"patience", totals.outageThreshold.count()},
-              {"nanoseconds", totals.unavailableTime.count()},
+              {"nanoseconds", totals.outageTime.count()},
               {"stretches", std::move(intervals)}}}};
 }
 
 boost::json::object toJson(const std::string& file, const session::Recording& recording,
-                           const Totals& totals)
+                           const RunTotals& totals)
 {
     const auto& about = recording.trace->about();
     boost::json::array kinds;
@@ -215,15 +215,15 @@ boost::json::object toJson(const std::string& file, const session::Recording& re
                                             {"messages", node.messages.total},
                                             {"requests", node.requests.total},
                                             {"sent", node.sent.total},
-                                            {"answered", totals.answeredBy(node.node)},
+                                            {"answered", totals.responsesBy(node.node)},
                                             {"forced", node.forced.total},
                                             {"lazy", node.lazy},
                                             {"syncs", node.syncs}});
     }
     boost::json::array levels;
-    for (const auto& level : totals.ofStates.levels) {
+    for (const auto& level : totals.stateMetrics.levels) {
         levels.push_back(boost::json::object{{"level", level.path},
-                                             {"unit", level.time ? "nanoseconds" : "count"},
+                                             {"unit", level.isDuration ? "nanoseconds" : "count"},
                                              {"most", level.peak},
                                              {"node", about.nameOf(level.node)}});
     }
@@ -238,13 +238,13 @@ boost::json::object toJson(const std::string& file, const session::Recording& re
               {"bytes", totals.bytes},
               {"dropped", totals.dropped},
               {"kinds", std::move(kinds)}}},
-            {"writes", {{"forced", totals.forced}, {"lazy", totals.lazy}, {"syncs", totals.syncs}}},
+            {"writes", {{"forced", totals.forcedWrites}, {"lazy", totals.lazyWrites}, {"syncs", totals.syncs}}},
             {"nodes", std::move(nodes)},
             {"levels", std::move(levels)}};
 }
 
 /// The range that --from and --to ask for, within the run. Nothing without them.
-std::optional<analysis::metrics::Window> rangeOf(const Options& given,
+std::optional<analysis::metrics::TimeWindow> rangeOf(const Options& given,
                                                  const session::Recording& recording, Instant end)
 {
     if (!given.has("from") && !given.has("to")) {
@@ -258,7 +258,7 @@ std::optional<analysis::metrics::Window> rangeOf(const Options& given,
                            "times between {} and {}",
                            toText(from), toText(to), toText(begin), toText(end)));
     }
-    return analysis::metrics::Window{std::max(from, begin), std::min(to, end)};
+    return analysis::metrics::TimeWindow{std::max(from, begin), std::min(to, end)};
 }
 
 } // namespace
@@ -289,20 +289,20 @@ int stats(const Arguments& arguments)
                               recording.run ? recording.run->now() : Instant{});
     const auto range = rangeOf(given, recording, end);
     EventId after;
-    Totals totals;
+    RunTotals totals;
     if (range) {
         after = trace::eventAt(*trace, range->from - Duration(1));
         last = trace::eventAt(*trace, range->to);
         totals =
             analysis::metrics::totalsBetween(trace, after, range->from, range->to, timeout, end);
     } else {
-        analysis::metrics::Meter meter(trace, timeout);
-        meter.grow(last);
+        analysis::metrics::MetricsCollector meter(trace, timeout);
+        meter.readEvents(last);
         totals = analysis::metrics::totalsOf(meter, end);
     }
     totals.staleReads = analysis::metrics::countStaleReads(*trace, after, last);
     if (recording.states) {
-        totals.ofStates = analysis::metrics::ofStates(*trace, *recording.states, last, after);
+        totals.stateMetrics = analysis::metrics::stateMetricsOf(*trace, *recording.states, last, after);
     }
     const auto file = given.list("file").front();
     if (given.has("json")) {

@@ -19,13 +19,13 @@ Result<std::optional<EventId>> momentOf(const Options& given, const session::Rec
     const auto& trace = *recording.trace;
     const auto question = required(analysis::query::Query::parse(
         given.list("query").front(),
-        analysis::query::Context::of(trace.about(), analysis::query::Scope::Both)));
-    const analysis::query::Past past{recording.trace, recording.states.get(),
+        analysis::query::QueryContext::forRun(trace.about(), analysis::query::Scope::Both)));
+    const analysis::query::RecordedRun past{recording.trace, recording.states.get(),
                                      EventId(trace.size())};
     if (given.has("before")) {
-        return momentBefore(question, past, eventOf(given, "before", trace, TimeRounding::FirstFrom));
+        return findPreviousMatch(question, past, eventOf(given, "before", trace, TimeRounding::FirstFrom));
     }
-    return momentAfter(question, past,
+    return findNextMatch(question, past,
                        given.has("after") ? eventOf(given, "after", trace) : EventId{});
 }
 

@@ -15,7 +15,7 @@ constexpr std::string_view suspectMark = "suspect: ";
 
 } // namespace
 
-VerdictStatus worstOf(const std::vector<Check>& checks)
+VerdictStatus worstStatusOf(const std::vector<Check>& checks)
 {
     auto worst = VerdictStatus::NotChecked;
     for (const auto& check : checks) {
@@ -30,21 +30,21 @@ std::string recordedText(const Verdict& verdict)
                                                    : verdict.text;
 }
 
-trace::Event recordOf(const Verdict& verdict, std::uint16_t rule)
+trace::Event verdictEvent(const Verdict& verdict, std::uint16_t rule)
 {
     trace::Event event{.cause = verdict.event, .tag = rule};
-    event.kind = verdict.isBroken() ? trace::Kind::Violation : trace::Kind::Note;
-    event.detail = verdict.isBroken() ? 0 : trace::notCheckedDetail;
+    event.kind = verdict.isViolated() ? trace::Kind::Violation : trace::Kind::Note;
+    event.detail = verdict.isViolated() ? 0 : trace::notCheckedDetail;
     event.payload = verdict.explanation.steps.empty()
         ? node::makePayload(node::Text{describe::asUtf8(recordedText(verdict))})
         : node::makePayload(trace::Explanation(verdict.explanation));
     return event;
 }
 
-std::optional<Verdict> verdictIn(const trace::Event& event)
+std::optional<Verdict> recordedVerdictOf(const trace::Event& event)
 {
     if (event.kind == trace::Kind::Violation) {
-        return Verdict::broken(trace::textOf(event), event.cause);
+        return Verdict::violated(trace::textOf(event), event.cause);
     }
     if (!trace::isNotChecked(event)) {
         return std::nullopt;
@@ -56,7 +56,7 @@ std::optional<Verdict> verdictIn(const trace::Event& event)
 }
 
 RecordedChecks::RecordedChecks(const trace::About& about)
-    : m_countsAnswers(trace::capabilitiesOf(about).hasWorkload)
+    : m_countsResponses(trace::capabilitiesOf(about).hasWorkload)
     , m_countsLines(trace::capabilitiesOf(about).readsLines)
 {
     for (const auto& card : about.card.invariants) {
@@ -64,27 +64,27 @@ RecordedChecks::RecordedChecks(const trace::About& about)
     }
 }
 
-void RecordedChecks::grow(const trace::Trace& trace, EventId last)
+void RecordedChecks::readEvents(const trace::Trace& trace, EventId last)
 {
     trace::forEach(trace, EventId(m_last.value + 1), last,
-                   [&](EventId id, const trace::Event& event) { see(id, event); });
+                   [&](EventId id, const trace::Event& event) { observe(id, event); });
     m_last = std::max(m_last, last);
-    m_evidence.grow(trace, m_last);
+    m_coverage.readEvents(trace, m_last);
 }
 
-void RecordedChecks::see(EventId id, const trace::Event& event)
+void RecordedChecks::observe(EventId id, const trace::Event& event)
 {
     const bool counts = m_countsLines ? bool(event.node)
-        : m_countsAnswers             ? event.kind == trace::Kind::Reply
+        : m_countsResponses             ? event.kind == trace::Kind::Reply
                                       : trace::isStep(event);
     m_examined += counts ? 1 : 0;
-    auto verdict = event.tag < m_checks.size() ? verdictIn(event) : std::nullopt;
+    auto verdict = event.tag < m_checks.size() ? recordedVerdictOf(event) : std::nullopt;
     if (!verdict) {
         return;
     }
     auto& check = m_checks[event.tag];
     if (!check.recorded || verdict->status() > check.verdict.status()) {
-        check.verdict = std::move(*verdict).on(check.card.name);
+        check.verdict = std::move(*verdict).forRule(check.card.name);
         check.recorded = id;
     }
 }
@@ -94,16 +94,16 @@ std::vector<Check> RecordedChecks::checks() const
     auto checks = m_checks;
     for (auto& check : checks) {
         if (!check.recorded) {
-            check.verdict = Verdict::holds(m_examined).on(check.card.name);
+            check.verdict = Verdict::holds(m_examined).forRule(check.card.name);
         }
     }
-    return m_evidence.weigh(std::move(checks));
+    return m_coverage.markUntested(std::move(checks));
 }
 
 std::vector<Check> checksOf(const trace::Trace& trace)
 {
     RecordedChecks recorded(trace.about());
-    recorded.grow(trace, EventId(trace.size()));
+    recorded.readEvents(trace, EventId(trace.size()));
     return recorded.checks();
 }
 

@@ -22,16 +22,16 @@ struct Check
 };
 
 /// The worst standing; NotJudged if there are no checks.
-VerdictStatus worstOf(const std::vector<Check>&);
+VerdictStatus worstStatusOf(const std::vector<Check>&);
 
 /// The event that records a verdict that does not hold. rule: its place on the card.
-trace::Event recordOf(const Verdict&, std::uint16_t rule);
+trace::Event verdictEvent(const Verdict&, std::uint16_t rule);
 
 /// The text of that event.
 std::string recordedText(const Verdict&);
 
 /// The verdict that an event records; nothing for other events.
-std::optional<Verdict> verdictIn(const trace::Event&);
+std::optional<Verdict> recordedVerdictOf(const trace::Event&);
 
 /// Reads the checks of a run from its events. A rule against which nothing is recorded holds if the
 /// run has something to examine: steps, or for a workload answers, or for a log lines.
@@ -41,17 +41,17 @@ public:
     explicit RecordedChecks(const trace::About&);
 
     /// Reads the events up to `last`. Of the worst records of a rule, the first counts.
-    void grow(const trace::Trace&, EventId last);
+    void readEvents(const trace::Trace&, EventId last);
 
     [[nodiscard]] std::vector<Check> checks() const;
 
 private:
-    void see(EventId, const trace::Event&);
+    void observe(EventId, const trace::Event&);
 
-    Evidence m_evidence;
+    InvariantCoverage m_coverage;
     EventId m_last{};
     std::vector<Check> m_checks;
-    bool m_countsAnswers;
+    bool m_countsResponses;
     bool m_countsLines;
     std::uint64_t m_examined = 0;
 };

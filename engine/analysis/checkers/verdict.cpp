@@ -27,9 +27,9 @@ Verdict Verdict::holds(std::uint64_t examined, std::string lacking)
     return verdict;
 }
 
-Verdict Verdict::broken(std::string how, EventId event)
+Verdict Verdict::violated(std::string how, EventId event)
 {
-    return {VerdictStatus::Broken, std::move(how), event};
+    return {VerdictStatus::Violated, std::move(how), event};
 }
 
 Verdict Verdict::suspect(std::string how, EventId event)
@@ -37,7 +37,7 @@ Verdict Verdict::suspect(std::string how, EventId event)
     return {VerdictStatus::Suspect, std::move(how), event};
 }
 
-Verdict Verdict::doubted(std::string how, std::string_view doubt, EventId event)
+Verdict Verdict::suspectWithDoubt(std::string how, std::string_view doubt, EventId event)
 {
     auto verdict = suspect(how + ", but " + std::string(doubt), event);
     verdict.m_finding = std::move(how);
@@ -49,7 +49,7 @@ Verdict Verdict::notChecked(std::string why, EventId event)
     return {VerdictStatus::NotChecked, std::move(why), event};
 }
 
-Verdict Verdict::on(std::string_view name) &&
+Verdict Verdict::forRule(std::string_view name) &&
 {
     rule = name;
     return std::move(*this);

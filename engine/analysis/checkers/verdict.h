@@ -16,7 +16,7 @@ enum class VerdictStatus : std::uint8_t {
     NotChecked,
     Holds,
     Suspect, ///< the evidence contradicts it, but something that was not seen could explain that
-    Broken,
+    Violated,
 };
 
 /// "not judged", "holds", "suspect", "broken".
@@ -33,20 +33,20 @@ public:
     /// examined: how many steps, operations or facts were put to the test. With none it is not
     /// judged, and `lacking` says why.
     static Verdict holds(std::uint64_t examined, std::string lacking = "nothing was examined");
-    static Verdict broken(std::string how, EventId event = {});
+    static Verdict violated(std::string how, EventId event = {});
     static Verdict suspect(std::string how, EventId event = {});
 
     /// Suspect: it would be broken in that way, but for the doubt.
-    static Verdict doubted(std::string how, std::string_view doubt, EventId event = {});
+    static Verdict suspectWithDoubt(std::string how, std::string_view doubt, EventId event = {});
 
     /// There was something to examine, but the judge could not.
     static Verdict notChecked(std::string why, EventId event = {});
 
     /// The same verdict about the rule with that name.
-    [[nodiscard]] Verdict on(std::string_view name) &&;
+    [[nodiscard]] Verdict forRule(std::string_view name) &&;
 
     [[nodiscard]] VerdictStatus status() const { return m_status; }
-    [[nodiscard]] bool isBroken() const { return m_status == VerdictStatus::Broken; }
+    [[nodiscard]] bool isViolated() const { return m_status == VerdictStatus::Violated; }
 
     /// For one that holds; otherwise 0.
     [[nodiscard]] std::uint64_t examined() const { return m_examined; }

@@ -33,7 +33,7 @@ std::size_t History::invoke(Operation operation)
 {
     operation.invoked = m_positionCount++;
     operation.closed = Operation::never;
-    operation.ending = Ending::Unknown;
+    operation.ending = OperationStatus::Unknown;
     operation.until = operation.at;
     m_operations.push_back(std::move(operation));
     return m_operations.size() - 1;
@@ -43,12 +43,12 @@ std::size_t History::invokeBefore(Operation operation)
 {
     operation.invoked = 0;
     operation.closed = Operation::never;
-    operation.ending = Ending::Unknown;
+    operation.ending = OperationStatus::Unknown;
     m_operations.push_back(std::move(operation));
     return m_operations.size() - 1;
 }
 
-void History::end(std::size_t place, Ending ending, Instant at, Datum value)
+void History::end(std::size_t place, OperationStatus ending, Instant at, Datum value)
 {
     check(place < m_operations.size(), "an operation of this history");
     auto& operation = m_operations[place];
@@ -57,22 +57,22 @@ void History::end(std::size_t place, Ending ending, Instant at, Datum value)
     operation.until = at;
     const bool reads =
         operation.action == Action::Read || (operation.action == Action::Transaction && value);
-    if (ending == Ending::Ok && reads) {
+    if (ending == OperationStatus::Ok && reads) {
         operation.value = std::move(value);
     }
     operation.closed = m_positionCount++;
 }
 
-void History::miss(std::size_t place, Instant at, Datum found)
+void History::endMismatched(std::size_t place, Instant at, Datum found)
 {
-    end(place, Ending::Ok, at);
+    end(place, OperationStatus::Ok, at);
     m_operations[place].missed = true;
     m_operations[place].found = std::move(found);
 }
 
-void History::mark(Instant at, std::string text)
+void History::addNemesisEvent(Instant at, std::string text)
 {
-    m_marks.push_back({m_positionCount++, at, std::move(text)});
+    m_nemesisEvents.push_back({m_positionCount++, at, std::move(text)});
 }
 
 const Datum& History::initialOf(std::string_view key) const
@@ -97,7 +97,7 @@ std::string History::nameOf(std::uint64_t process) const
     return found != m_processNames.end() ? found->second : std::to_string(process);
 }
 
-std::string datum(std::string_view text)
+std::string toDatum(std::string_view text)
 {
     const bool negative = text.starts_with('-');
     const auto digits = text.substr(negative ? 1 : 0);
@@ -107,7 +107,7 @@ std::string datum(std::string_view text)
     return number ? std::string(text) : edn::quoted(text);
 }
 
-std::string plain(std::string_view datum)
+std::string plainTextOf(std::string_view datum)
 {
     if (!datum.starts_with('"')) {
         return std::string(datum);
@@ -116,14 +116,14 @@ std::string plain(std::string_view datum)
     return value && *value ? (*value)->text : std::string(datum);
 }
 
-std::string shown(const Datum& datum)
+std::string displayText(const Datum& datum)
 {
     constexpr std::size_t maximum = 100;
     constexpr std::size_t part = 40;
     if (!datum) {
         return "nothing";
     }
-    auto text = plain(*datum);
+    auto text = plainTextOf(*datum);
     if (datum->view().starts_with('"') && needsQuotes(text)) {
         text = datum->str();
     }
@@ -141,21 +141,21 @@ std::string describe(const Operation& operation)
 {
     auto text = operation.name.str();
     if (!operation.key.empty()) {
-        text += " " + shown(operation.key);
+        text += " " + displayText(operation.key);
     }
     switch (operation.action) {
     case Action::Read:
-        if (operation.ending == Ending::Ok) {
-            text += " gave " + shown(operation.value);
+        if (operation.ending == OperationStatus::Ok) {
+            text += " gave " + displayText(operation.value);
         }
         break;
     case Action::Write:
     case Action::Append:
     case Action::Transaction:
-        text += " " + shown(operation.value);
+        text += " " + displayText(operation.value);
         break;
     case Action::Cas:
-        text += " " + shown(operation.expected) + " " + shown(operation.value);
+        text += " " + displayText(operation.expected) + " " + displayText(operation.value);
         break;
     case Action::Delete:
     case Action::Acquire:
@@ -164,7 +164,7 @@ std::string describe(const Operation& operation)
         break;
     }
     if (operation.missed) {
-        text += " found " + shown(operation.found);
+        text += " found " + displayText(operation.found);
     }
     return text;
 }

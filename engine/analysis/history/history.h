@@ -32,7 +32,7 @@ enum class Action : std::uint8_t {
 
 /// How an operation ended for its client. Unknown: it may have happened at any later time, or
 /// never. An operation that has not ended is unknown too.
-enum class Ending : std::uint8_t { Ok, Failed, Unknown };
+enum class OperationStatus : std::uint8_t { Ok, Failed, Unknown };
 
 /// Keys and values are EDN texts (`1`, `"a"`, `:a`) in a canonical form, so equal values are equal
 /// texts. No value means absence: nil.
@@ -43,7 +43,7 @@ struct Operation
 {
     std::uint64_t process = 0; ///< the client, which runs one operation at a time
     Action action = Action::Read;
-    Ending ending = Ending::Unknown;
+    OperationStatus ending = OperationStatus::Unknown;
     /// An ok Cas or Delete that found another value (`found`) or none, and changed nothing.
     bool missed = false;
     /// A Delete that certainly found a value.
@@ -63,7 +63,7 @@ struct Operation
                                   ///< up
 
     /// The position before which it must have happened.
-    [[nodiscard]] std::uint64_t ended() const { return ending == Ending::Unknown ? never : closed; }
+    [[nodiscard]] std::uint64_t ended() const { return ending == OperationStatus::Unknown ? never : closed; }
     Instant at{};
     Instant until{}; ///< the instant of `closed`
     EventId request{}; ///< in a trace
@@ -73,7 +73,7 @@ struct Operation
 };
 
 /// Another event between the operations: a line of the nemesis.
-struct Mark
+struct NemesisEvent
 {
     std::uint64_t position = 0;
     Instant at{};
@@ -97,24 +97,24 @@ public:
 
     /// Ends an operation. A Read has the value that it returned. The result is final, except
     /// Unknown, after which the process must not continue.
-    void end(std::size_t operation, Ending, Instant, Datum value = {});
+    void end(std::size_t operation, OperationStatus, Instant, Datum value = {});
 
     /// The same for a Cas or Delete that found another value and changed nothing.
-    void miss(std::size_t operation, Instant, Datum found);
+    void endMismatched(std::size_t operation, Instant, Datum found);
 
-    void mark(Instant, std::string text);
+    void addNemesisEvent(Instant, std::string text);
 
     [[nodiscard]] const Operations& operations() const { return m_operations; }
     [[nodiscard]] Operation& operation(std::size_t place) { return m_operations[place]; }
-    [[nodiscard]] const std::vector<Mark>& marks() const { return m_marks; }
+    [[nodiscard]] const std::vector<NemesisEvent>& nemesisEvents() const { return m_nemesisEvents; }
 
     /// Whether operations name a key; a history of a single register does not.
     [[nodiscard]] bool keyed() const { return m_keyed; }
     void setKeyed(bool keyed) { m_keyed = keyed; }
 
     /// The initial values are unknown, because clients were already active.
-    [[nodiscard]] bool beganBefore() const { return m_beganBefore; }
-    void setBeganBefore(bool began) { m_beganBefore = began; }
+    [[nodiscard]] bool hasUnknownStart() const { return m_hasUnknownStart; }
+    void setUnknownStart(bool began) { m_hasUnknownStart = began; }
 
     /// The initial value of a key: none by default.
     [[nodiscard]] const Datum& initialOf(std::string_view key) const;
@@ -137,24 +137,24 @@ public:
 
 private:
     Operations m_operations;
-    std::vector<Mark> m_marks;
+    std::vector<NemesisEvent> m_nemesisEvents;
     std::map<std::uint64_t, std::string> m_processNames;
     Datum m_initial;
     std::map<std::string, Datum, std::less<>> m_initialByKey;
     std::uint64_t m_positionCount = 1; ///< 0 is before all others
     bool m_keyed = true;
-    bool m_beganBefore = false;
+    bool m_hasUnknownStart = false;
     bool m_incomplete = false;
 };
 
 /// A canonical number stays as it is; any other text becomes an EDN string.
-std::string datum(std::string_view text);
+std::string toDatum(std::string_view text);
 
 /// The text that datum() was made from: `"a b"` is a b.
-std::string plain(std::string_view datum);
+std::string plainTextOf(std::string_view datum);
 
 /// The same for a value that may be absent. Long values are shortened in the middle.
-std::string shown(const Datum&);
+std::string displayText(const Datum&);
 
 /// "put x 1", "read x gave 2", "cas x 1 2 found 3".
 std::string describe(const Operation&);

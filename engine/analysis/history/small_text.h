@@ -44,14 +44,14 @@ public:
     }
     ~SmallText()
     {
-        if (isOutside()) {
+        if (isOnHeap()) {
             delete[] address();
         }
     }
 
     [[nodiscard]] std::string_view view() const
     {
-        if (!isOutside()) {
+        if (!isOnHeap()) {
             return {m_bytes.data(), static_cast<std::size_t>(m_bytes.back())};
         }
         std::size_t size = 0;
@@ -79,9 +79,9 @@ public:
 
 private:
     static constexpr std::size_t maxInlineSize = 15;
-    static constexpr char outside = 16; ///< the last byte in this case; otherwise it is the size
+    static constexpr char heapMarker = 16; ///< the last byte in this case; otherwise it is the size
 
-    [[nodiscard]] bool isOutside() const { return m_bytes.back() == outside; }
+    [[nodiscard]] bool isOnHeap() const { return m_bytes.back() == heapMarker; }
 
     /// The address of the size and the characters on the heap.
     [[nodiscard]] char* address() const
@@ -103,7 +103,7 @@ private:
         std::memcpy(address, &size, sizeof(size));
         text.copy(address + sizeof(size), size);
         std::memcpy(m_bytes.data(), static_cast<const void*>(&address), sizeof(address));
-        m_bytes.back() = outside;
+        m_bytes.back() = heapMarker;
     }
 
     alignas(char*) std::array<char, maxInlineSize + 1> m_bytes{};

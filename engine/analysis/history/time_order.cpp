@@ -54,32 +54,32 @@ struct LatestTime
 class OrderComparison
 {
 public:
-    void begin(const Operation& operation, WrittenTimes times)
+    void begin(const Operation& operation, FileTimestamps times)
     {
         auto& key = m_keys[operation.key.view()];
         if (times.began < key.ended.time) {
-            found(Gravity::OnlyByLines, *key.ended.of, operation);
+            found(Severity::OnlyByLines, *key.ended.of, operation);
         }
         key.began.raise(times.began, operation);
         m_before[operation.process] = key.beganAndEnded;
     }
 
-    void end(const Operation& operation, WrittenTimes times)
+    void end(const Operation& operation, FileTimestamps times)
     {
         auto& key = m_keys[operation.key.view()];
         if (const auto& before = m_before[operation.process]; times.ended < before.time) {
-            found(Gravity::Opposite, operation, *before.of);
+            found(Severity::Opposite, operation, *before.of);
         } else if (times.ended < key.began.time) {
-            found(Gravity::OnlyByTime, operation, *key.began.of);
+            found(Severity::OnlyByTime, operation, *key.began.of);
         }
         key.ended.raise(times.ended, operation);
         key.beganAndEnded.raise(times.began, operation);
     }
 
-    [[nodiscard]] const std::optional<Disagreement>& gravest() const { return m_gravest; }
+    [[nodiscard]] const std::optional<OrderDisagreement>& gravest() const { return m_gravest; }
 
 private:
-    using Gravity = Disagreement::Kind;
+    using Severity = OrderDisagreement::Kind;
 
     struct KeyTimes
     {
@@ -89,30 +89,30 @@ private:
     };
 
     /// In one of the orders, `first` ends before `second` begins.
-    void found(Gravity gravity, const Operation& first, const Operation& second)
+    void found(Severity gravity, const Operation& first, const Operation& second)
     {
         if (m_gravest && gravity <= m_gravest->kind) {
             return;
         }
-        const bool byLines = gravity == Gravity::OnlyByLines;
-        m_gravest = Disagreement{
+        const bool byLines = gravity == Severity::OnlyByLines;
+        m_gravest = OrderDisagreement{
             gravity,
             fmt::format("timestamps and line order disagree: by {}, {} (line {}) ends before {} "
                         "(line {}) begins, but by {} {}",
                         byLines ? "line order" : ":time", describe(first), first.lineEnded,
                         &first == &second ? "it" : describe(second), second.line,
                         byLines ? ":time" : "line order",
-                        gravity == Gravity::Opposite ? "the order is reversed" : "it does not"),
+                        gravity == Severity::Opposite ? "the order is reversed" : "it does not"),
             byLines ? second.line : first.lineEnded};
     }
 
     std::map<std::string_view, KeyTimes> m_keys;
     std::map<std::uint64_t, LatestTime> m_before; ///< by process: `beganAndEnded` at its invocation
-    std::optional<Disagreement> m_gravest;
+    std::optional<OrderDisagreement> m_gravest;
 };
 
 /// Fills in missing times, and raises those that go back within a process.
-void completeTimes(const History& history, std::vector<WrittenTimes>& times)
+void completeTimes(const History& history, std::vector<FileTimestamps>& times)
 {
     const auto& operations = history.operations();
     std::map<std::uint64_t, double> last;
@@ -133,25 +133,25 @@ void completeTimes(const History& history, std::vector<WrittenTimes>& times)
 
 } // namespace
 
-std::optional<Disagreement> disagreementOf(const History& history,
-                                           const std::vector<WrittenTimes>& times)
+std::optional<OrderDisagreement> disagreementOf(const History& history,
+                                           const std::vector<FileTimestamps>& times)
 {
-    if (std::ranges::all_of(times, [](WrittenTimes each) { return std::isnan(each.ended); })) {
+    if (std::ranges::all_of(times, [](FileTimestamps each) { return std::isnan(each.ended); })) {
         return std::nullopt;
     }
     OrderComparison comparison;
     for (const auto edge : edgesByLine(history)) {
         const auto& operation = history.operations()[edge.operation];
-        if (edge.begins && operation.ending != Ending::Failed) {
+        if (edge.begins && operation.ending != OperationStatus::Failed) {
             comparison.begin(operation, times[edge.operation]);
-        } else if (operation.ending == Ending::Ok) {
+        } else if (operation.ending == OperationStatus::Ok) {
             comparison.end(operation, times[edge.operation]);
         }
     }
     return comparison.gravest();
 }
 
-History inTimeOrder(const History& history, std::vector<WrittenTimes> times)
+History inTimeOrder(const History& history, std::vector<FileTimestamps> times)
 {
     completeTimes(history, times);
     auto edges = edgesByLine(history);
@@ -170,8 +170,8 @@ History inTimeOrder(const History& history, std::vector<WrittenTimes> times)
             ordered.end(places[edge.operation], operation.ending, operation.until, operation.value);
         }
     }
-    for (const auto& mark : history.marks()) {
-        ordered.mark(mark.at, mark.text);
+    for (const auto& mark : history.nemesisEvents()) {
+        ordered.addNemesisEvent(mark.at, mark.text);
     }
     return ordered;
 }

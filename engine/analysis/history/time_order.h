@@ -11,14 +11,14 @@
 namespace lightcone::analysis::history {
 
 /// The times of an operation as its file has them, in any unit. NaN where it has none.
-struct WrittenTimes
+struct FileTimestamps
 {
     double began = std::numeric_limits<double>::quiet_NaN();
     double ended = std::numeric_limits<double>::quiet_NaN();
 };
 
 /// Two operations on one key, of which one ends before the other begins in only one of the orders.
-struct Disagreement
+struct OrderDisagreement
 {
     /// From the least grave one. A recorder that takes the time shortly before it writes the line
     /// causes the first two, but never opposite orders.
@@ -30,11 +30,11 @@ struct Disagreement
 };
 
 /// The first of the gravest disagreements. `times` has an entry for each operation.
-std::optional<Disagreement> disagreementOf(const History&, const std::vector<WrittenTimes>& times);
+std::optional<OrderDisagreement> disagreementOf(const History&, const std::vector<FileTimestamps>& times);
 
 /// The same operations in the order of their times, then the marks; no initial values. Equal times
 /// keep the order of the lines, and so do the operations of one process. A missing time is as
 /// early, or as late, as its process allows.
-History inTimeOrder(const History&, std::vector<WrittenTimes> times);
+History inTimeOrder(const History&, std::vector<FileTimestamps> times);
 
 } // namespace lightcone::analysis::history

@@ -38,7 +38,7 @@ bool extends(const describe::ShapePtr& shape)
 std::string textOf(const describe::Value& record, std::string_view field)
 {
     const auto* value = record.find(field);
-    return value != nullptr ? datum(value->held().asText()) : std::string();
+    return value != nullptr ? toDatum(value->held().asText()) : std::string();
 }
 
 Datum optionalOf(const describe::Value& record, std::string_view field)
@@ -47,7 +47,7 @@ Datum optionalOf(const describe::Value& record, std::string_view field)
     if (value == nullptr || value->isEmptyOptional()) {
         return std::nullopt;
     }
-    return datum(value->held().asText());
+    return toDatum(value->held().asText());
 }
 
 bool isOfKeyValue(const describe::Shape& shape)
@@ -87,7 +87,7 @@ std::optional<Operation> operationOf(const describe::Value& request)
     return operation;
 }
 
-void endAnswered(History& history, std::size_t place, Instant at, const describe::Value& reply)
+void completeFromReply(History& history, std::size_t place, Instant at, const describe::Value& reply)
 {
     const auto& result = reply.held();
     // An answer with a list may hold several concurrent values.
@@ -102,16 +102,16 @@ void endAnswered(History& history, std::size_t place, Instant at, const describe
     auto value = outcome != nullptr ? optionalOf(result, "value") : Datum();
     const auto action = history.operations()[place].action;
     if (action == Action::Read && (word == "found" || word == "notFound")) {
-        history.end(place, Ending::Ok, at, std::move(value));
+        history.end(place, OperationStatus::Ok, at, std::move(value));
     } else if (word == "done") {
         history.operation(place).deleted = action == Action::Delete;
-        history.end(place, Ending::Ok, at);
+        history.end(place, OperationStatus::Ok, at);
     } else if (word == "notFound" || word == "mismatch") {
-        history.miss(place, at, std::move(value));
+        history.endMismatched(place, at, std::move(value));
     } else {
         // Stale and expired sessions: an earlier attempt may have been executed anyway.
         history.operation(place).error = ":" + std::string(word.empty() ? "other" : word);
-        history.end(place, Ending::Unknown, at);
+        history.end(place, OperationStatus::Unknown, at);
     }
 }
 
@@ -123,17 +123,17 @@ bool hasHistory(const trace::About& about)
 TraceHistory::TraceHistory(trace::TracePtr trace)
     : m_trace(std::move(trace))
 {
-    m_history.setBeganBefore(!trace::capabilitiesOf(m_trace->about()).seesStart);
+    m_history.setUnknownStart(!trace::capabilitiesOf(m_trace->about()).seesStart);
 }
 
-bool TraceHistory::grow(EventId last)
+bool TraceHistory::readEvents(EventId last)
 {
     const auto places = m_history.positionCount();
     trace::forEach(*m_trace, EventId(m_size.value + 1), last, [&](EventId id, const Event& event) {
         if (event.kind == trace::Kind::Request) {
-            request(id, event);
+            handleRequest(id, event);
         } else if (event.kind == trace::Kind::Reply) {
-            reply(id, event);
+            handleReply(id, event);
         } else if (event.kind == trace::Kind::Gap) {
             m_history.setIncomplete();
         } else if (event.kind == trace::Kind::Send && isClient(event.node)) {
@@ -146,7 +146,7 @@ bool TraceHistory::grow(EventId last)
     return m_history.positionCount() != places;
 }
 
-void TraceHistory::request(EventId id, const Event& event)
+void TraceHistory::handleRequest(EventId id, const Event& event)
 {
     if (!event.payload) {
         return;
@@ -161,7 +161,7 @@ void TraceHistory::request(EventId id, const Event& event)
     m_open[event.request] = {m_history.invoke(std::move(*operation)), 0};
 }
 
-void TraceHistory::reply(EventId id, const Event& event)
+void TraceHistory::handleReply(EventId id, const Event& event)
 {
     const auto open = m_open.find(event.request);
     if (open == m_open.end()) {
@@ -172,7 +172,7 @@ void TraceHistory::reply(EventId id, const Event& event)
     m_history.operation(known.index).reply = id;
     const auto ending = static_cast<node::Answer>(event.detail);
     if (ending == node::Answer::Done && event.payload) {
-        endAnswered(m_history, known.index, event.at, event.payload->describe());
+        completeFromReply(m_history, known.index, event.at, event.payload->describe());
         return;
     }
     // The node that refused did nothing, but an earlier attempt of the same operation may have
@@ -180,14 +180,14 @@ void TraceHistory::reply(EventId id, const Event& event)
     const bool refused = ending == node::Answer::Refused || ending == node::Answer::Redirected;
     m_history.operation(known.index).error = refused ? ":refused" : ":timeout";
     const bool failed = ending == node::Answer::Refused && known.sent <= 1;
-    m_history.end(known.index, failed ? Ending::Failed : Ending::Unknown, event.at);
+    m_history.end(known.index, failed ? OperationStatus::Failed : OperationStatus::Unknown, event.at);
 }
 
 History TraceHistory::history() const
 {
     std::map<SmallText, std::set<SmallText>> foreign;
     for (const auto& operation : m_history.operations()) {
-        if (operation.ending != Ending::Ok) {
+        if (operation.ending != OperationStatus::Ok) {
             continue;
         }
         const auto saw = [&](const Datum& value) {
@@ -213,7 +213,7 @@ History TraceHistory::history() const
     for (const auto& [key, values] : foreign) {
         for (const auto& value : values) {
             Operation was;
-            was.process = before;
+            was.process = priorWritesProcess;
             was.action = Action::Write;
             was.name = "was";
             was.key = key;

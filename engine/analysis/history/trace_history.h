@@ -22,7 +22,7 @@ bool hasHistory(const trace::About&);
 std::optional<Operation> operationOf(const describe::Value& request);
 
 /// Ends a key-value operation as the reply says.
-void endAnswered(History&, std::size_t place, Instant, const describe::Value& reply);
+void completeFromReply(History&, std::size_t place, Instant, const describe::Value& reply);
 
 /// Builds the history of a growing trace: the clients' key-value requests and their answers. Other
 /// requests are ignored.
@@ -32,7 +32,7 @@ public:
     explicit TraceHistory(trace::TracePtr);
 
     /// Adds the events up to that one. Returns whether the history has changed.
-    bool grow(EventId last);
+    bool readEvents(EventId last);
 
     [[nodiscard]] EventId size() const { return m_size; }
 
@@ -41,22 +41,22 @@ public:
     [[nodiscard]] History history() const;
 
     /// The process of the writes from before the trace.
-    static constexpr std::uint64_t before = 0;
+    static constexpr std::uint64_t priorWritesProcess = 0;
 
 private:
-    struct Known
+    struct PendingOperation
     {
         std::size_t index = 0;
         std::uint32_t sent = 0; ///< how often the client sent it
     };
 
-    void request(EventId, const trace::Event&);
-    void reply(EventId, const trace::Event&);
+    void handleRequest(EventId, const trace::Event&);
+    void handleReply(EventId, const trace::Event&);
 
     trace::TracePtr m_trace;
     EventId m_size{};
     History m_history;
-    std::map<RequestId, Known> m_open;
+    std::map<RequestId, PendingOperation> m_open;
 };
 
 } // namespace lightcone::analysis::history

@@ -12,13 +12,13 @@ bool isOfStates(Measure measure)
 }
 
 /// With a zero for each failure that only the other run has.
-std::vector<Reading> readingsBeside(Totals totals, const Totals& other)
+std::vector<Measurement> readingsBeside(RunTotals totals, const RunTotals& other)
 {
     for (const auto& failure : other.failures) {
         totals.failures.try_emplace(failure.first);
     }
-    auto rows = readingsOf(totals);
-    std::erase_if(rows, [&](const Reading& row) {
+    auto rows = measurementsOf(totals);
+    std::erase_if(rows, [&](const Measurement& row) {
         return (row.measure == Measure::Succeeded && totals.failures.empty())
             || (row.measure == Measure::StaleReads && totals.staleReads + other.staleReads == 0);
     });
@@ -27,13 +27,13 @@ std::vector<Reading> readingsBeside(Totals totals, const Totals& other)
 
 } // namespace
 
-std::vector<ComparedRow> compareTotals(const Totals& left, const Totals& right)
+std::vector<ComparedRow> compareTotals(const RunTotals& left, const RunTotals& right)
 {
     std::vector<ComparedRow> rows;
     auto mine = readingsBeside(left, right);
     const auto others = readingsBeside(right, left);
-    const auto same = [](const Reading& a) {
-        return [&a](const Reading& b) { return a.measure == b.measure && a.of == b.of; };
+    const auto same = [](const Measurement& a) {
+        return [&a](const Measurement& b) { return a.measure == b.measure && a.qualifier == b.qualifier; };
     };
     for (auto& reading : mine) {
         const auto found = std::ranges::find_if(others, same(reading));

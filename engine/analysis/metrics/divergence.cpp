@@ -12,14 +12,14 @@ namespace lightcone::analysis::metrics {
 namespace {
 
 /// The events of one run that are compared.
-struct Outcomes
+struct RunOutcomes
 {
-    Outcomes(const trace::Trace& whole, Expectations checked)
+    RunOutcomes(const trace::Trace& whole, Expectations checked)
         : trace(whole)
         , expectations(checked)
         , last(whole.size())
     {
-        for (const auto& request : requests::Model(trace, last).requests()) {
+        for (const auto& request : requests::RequestModel(trace, last).requests()) {
             calls[trace[request.begin].node].push_back(request);
         }
         forEach(trace, EventId(1), last,
@@ -132,7 +132,7 @@ private:
             offer(Kind::Outcome, left.end, right.end);
         } else if (m_sameKind && left.isDone()
                    && m_left.content(left.end) != m_right.content(right.end)) {
-            offer(Kind::Answer, left.end, right.end);
+            offer(Kind::Response, left.end, right.end);
         }
     }
 
@@ -162,18 +162,18 @@ private:
     {
         for (const auto& [what, event] : m_left.failures) {
             if (!m_right.failures.contains(what)) {
-                offer(Kind::Promise, event, {});
+                offer(Kind::FailedCheck, event, {});
             }
         }
         for (const auto& [what, event] : m_right.failures) {
             if (!m_left.failures.contains(what)) {
-                offer(Kind::Promise, {}, event);
+                offer(Kind::FailedCheck, {}, event);
             }
         }
     }
 
-    Outcomes m_left;
-    Outcomes m_right;
+    RunOutcomes m_left;
+    RunOutcomes m_right;
     bool m_sameKind;
     std::vector<Divergence> m_found;
 };

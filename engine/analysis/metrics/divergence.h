@@ -14,9 +14,9 @@ struct Divergence
 {
     enum class Kind : std::uint8_t {
         Leader, ///< another node takes a leading role
-        Answer, ///< the same request is done in both, with different results
+        Response, ///< the same request is done in both, with different results
         Outcome, ///< it is done in one, and refused, unknown or left waiting in the other
-        Promise, ///< an invariant or an expectation fails in only one
+        FailedCheck, ///< an invariant or an expectation fails in only one
     };
     Kind kind = Kind::Leader;
     std::array<EventId, 2> events{}; ///< in the left and the right run; none: it does not happen

@@ -51,12 +51,12 @@ void collect(const Shape& record, const std::string& before, std::vector<Gauge>&
         } else if (isNumber(shape.kind) && field.facet != Facet::None
                    && field.facet != Facet::Detail) {
             const bool time = shape.kind == ShapeKind::Duration;
-            all.push_back({path, field.facet, Gauge::Of::Value, time});
+            all.push_back({path, field.facet, Gauge::Kind::Value, time});
             if (field.facet == Facet::Committed || field.facet == Facet::Applied) {
-                all.push_back({path, field.facet, Gauge::Of::Lag, time});
+                all.push_back({path, field.facet, Gauge::Kind::Lag, time});
             }
         } else if (isContainer(shape.kind) && countsElements(field.facet)) {
-            all.push_back({path, field.facet, Gauge::Of::Size});
+            all.push_back({path, field.facet, Gauge::Kind::Size});
         }
     }
 }
@@ -75,7 +75,7 @@ double valueOf(const Gauge& gauge, const Value& state)
         return unknown;
     }
     const auto& value = found->held();
-    if (gauge.of == Gauge::Of::Size) {
+    if (gauge.kind == Gauge::Kind::Size) {
         const auto size = value.children().size();
         return static_cast<double>(value.kind() == ShapeKind::Map ? size / 2 : size);
     }
@@ -89,20 +89,20 @@ std::vector<Gauge> gaugesOf(const describe::ShapePtr& state)
     if (state && state->kind == ShapeKind::Record) {
         collect(*state, "", all);
         if (auto path = trace::shareIn(state); !path.empty()) {
-            all.push_back({std::move(path), Facet::Share, Gauge::Of::Share});
+            all.push_back({std::move(path), Facet::Share, Gauge::Kind::Share});
         }
     }
     return all;
 }
 
-Readings::Readings(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states)
+GaugeSampler::GaugeSampler(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states)
     : m_trace(std::move(trace))
     , m_states(std::move(states))
     , m_gauges(gaugesOf(m_trace->about().card.state))
 {
 }
 
-std::optional<EventId> Readings::eventOf(const Cut& cut, std::size_t bucket, EventId last) const
+std::optional<EventId> GaugeSampler::eventOf(const TimeBuckets& cut, std::size_t bucket, EventId last) const
 {
     if (!last || cut.begin(bucket) > (*m_trace)[last].at) {
         return std::nullopt;
@@ -111,12 +111,12 @@ std::optional<EventId> Readings::eventOf(const Cut& cut, std::size_t bucket, Eve
     return event ? std::optional(event) : std::nullopt;
 }
 
-void Readings::keep(EventId event, const trace::ClusterState& state)
+void GaugeSampler::storeSample(EventId event, const trace::ClusterState& state)
 {
     const auto& members = m_trace->about().members;
-    Row row;
+    SampleRow row;
     for (const auto& gauge : m_gauges) {
-        if (gauge.of == Gauge::Of::Share) {
+        if (gauge.kind == Gauge::Kind::Share) {
             const auto shares = trace::sharesOf(state);
             for (const auto& member : members) {
                 const auto share = shares.find(member.id);
@@ -132,7 +132,7 @@ void Readings::keep(EventId event, const trace::ClusterState& state)
             row.push_back(up ? valueOf(gauge, node->state) : unknown);
             farthest = std::fmax(farthest, row.back());
         }
-        for (auto i = begin; gauge.of == Gauge::Of::Lag && i < row.size(); ++i) {
+        for (auto i = begin; gauge.kind == Gauge::Kind::Lag && i < row.size(); ++i) {
             row[i] = farthest - row[i];
         }
     }
@@ -142,7 +142,7 @@ void Readings::keep(EventId event, const trace::ClusterState& state)
     m_rows[event] = std::move(row);
 }
 
-bool Readings::read(const Cut& cut, EventId last, const std::function<bool()>& stop)
+bool GaugeSampler::read(const TimeBuckets& cut, EventId last, const std::function<bool()>& stop)
 {
     if (!m_states || m_gauges.empty()) {
         return true;
@@ -160,7 +160,7 @@ bool Readings::read(const Cut& cut, EventId last, const std::function<bool()>& s
         }
         bool stopped = false;
         m_states->visit(expected, [&](EventId event, const trace::ClusterState& state) {
-            keep(event, state);
+            storeSample(event, state);
             stopped = stop();
             return !stopped;
         });
@@ -172,7 +172,7 @@ bool Readings::read(const Cut& cut, EventId last, const std::function<bool()>& s
 }
 
 /// A node whose role never has such a log, such as a monitor, is not behind.
-std::set<std::string> Readings::rolesThatGetOn(std::size_t gauge) const
+std::set<std::string> GaugeSampler::rolesWithProgress(std::size_t gauge) const
 {
     const auto& members = m_trace->about().members;
     std::set<std::string> roles;
@@ -186,10 +186,10 @@ std::set<std::string> Readings::rolesThatGetOn(std::size_t gauge) const
     return roles;
 }
 
-std::vector<Line> Readings::linesOf(std::size_t gauge, const Cut& cut, EventId last) const
+std::vector<PlotSeries> GaugeSampler::linesOf(std::size_t gauge, const TimeBuckets& cut, EventId last) const
 {
     const auto& members = m_trace->about().members;
-    std::vector<Line> lines;
+    std::vector<PlotSeries> lines;
     for (const auto& member : members) {
         lines.push_back({member.name, std::vector<double>(cut.count, unknown)});
     }
@@ -200,8 +200,8 @@ std::vector<Line> Readings::linesOf(std::size_t gauge, const Cut& cut, EventId l
             lines[i].values[bucket] = row->second[gauge * members.size() + i];
         }
     }
-    if (m_gauges[gauge].of == Gauge::Of::Lag) {
-        const auto roles = rolesThatGetOn(gauge - 1);
+    if (m_gauges[gauge].kind == Gauge::Kind::Lag) {
+        const auto roles = rolesWithProgress(gauge - 1);
         for (std::size_t i = 0; i < members.size(); ++i) {
             if (!roles.empty() && !roles.contains(members[i].role)) {
                 lines[i].values.assign(cut.count, unknown);

@@ -19,7 +19,7 @@ namespace lightcone::analysis::metrics {
 /// A number in a protocol's state, found by its facet: a level, an epoch, the progress of a log.
 struct Gauge
 {
-    enum class Of : std::uint8_t {
+    enum class Kind : std::uint8_t {
         Value,
         Size, ///< the number of its elements
         Lag, ///< how far it is behind the highest of the members that are up
@@ -27,8 +27,8 @@ struct Gauge
     };
     std::string path; ///< "commitIndex", "queue.depth"
     describe::Facet facet = describe::Facet::None;
-    Of of = Of::Value;
-    bool time = false; ///< a duration, in nanoseconds
+    Kind kind = Kind::Value;
+    bool isDuration = false; ///< a duration, in nanoseconds
     friend bool operator==(const Gauge&, const Gauge&) = default;
 };
 
@@ -39,18 +39,18 @@ std::vector<Gauge> gaugesOf(const describe::ShapePtr& state);
 double valueOf(const Gauge&, const describe::Value& state);
 
 /// The gauges' values of each member at some events. States are computed once and kept.
-class Readings
+class GaugeSampler
 {
 public:
     /// The card of the trace defines the gauges.
-    Readings(trace::TracePtr, std::shared_ptr<const trace::StateSource>);
+    GaugeSampler(trace::TracePtr, std::shared_ptr<const trace::StateSource>);
 
     [[nodiscard]] const std::vector<Gauge>& gauges() const { return m_gauges; }
 
     /// Reads the values at the end of each bucket of the cut, as far as the run has progressed. It
     /// starts with a coarse selection, so that partial results make a picture. Returns false if
     /// stop() ended it early.
-    bool read(const Cut&, EventId last, const std::function<bool()>& stop);
+    bool read(const TimeBuckets&, EventId last, const std::function<bool()>& stop);
 
     /// Sets a source that knows more of the same run.
     void setStates(std::shared_ptr<const trace::StateSource> states)
@@ -60,20 +60,20 @@ public:
 
     /// One line for each member. Buckets that were not read yet, and members that were not up, have
     /// no value. A lag has none either for members whose role (in the plan) never makes progress.
-    [[nodiscard]] std::vector<Line> linesOf(std::size_t gauge, const Cut&, EventId last) const;
+    [[nodiscard]] std::vector<PlotSeries> linesOf(std::size_t gauge, const TimeBuckets&, EventId last) const;
 
 private:
-    using Row = std::vector<double>; ///< by gauge, then by member
+    using SampleRow = std::vector<double>; ///< by gauge, then by member
 
-    [[nodiscard]] std::optional<EventId> eventOf(const Cut&, std::size_t bucket,
+    [[nodiscard]] std::optional<EventId> eventOf(const TimeBuckets&, std::size_t bucket,
                                                  EventId last) const;
-    void keep(EventId, const trace::ClusterState&);
-    [[nodiscard]] std::set<std::string> rolesThatGetOn(std::size_t gauge) const;
+    void storeSample(EventId, const trace::ClusterState&);
+    [[nodiscard]] std::set<std::string> rolesWithProgress(std::size_t gauge) const;
 
     trace::TracePtr m_trace;
     std::shared_ptr<const trace::StateSource> m_states;
     std::vector<Gauge> m_gauges;
-    std::map<EventId, Row> m_rows;
+    std::map<EventId, SampleRow> m_rows;
 };
 
 } // namespace lightcone::analysis::metrics

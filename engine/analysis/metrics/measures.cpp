@@ -23,27 +23,27 @@ Figure ratioOf(std::uint64_t sum, std::uint64_t times)
 }
 
 template <auto Member>
-Figure figureOf(const Totals& totals)
+Figure figureOf(const RunTotals& totals)
 {
     return static_cast<double>(std::invoke(Member, totals));
 }
 
 template <auto Member>
-Figure perAnswer(const Totals& totals)
+Figure perAnswer(const RunTotals& totals)
 {
     return ratioOf(totals.*Member, totals.done);
 }
 
 /// Of the answered requests.
 template <int PerMille>
-Figure latencyAt(const Totals& totals)
+Figure latencyAt(const RunTotals& totals)
 {
     return totals.latency.empty()
         ? std::nullopt
         : Figure(nanosecondsIn(totals.latency.quantile(PerMille / 1000.0)));
 }
 
-Histogram waitsOf(const Totals& totals)
+Histogram waitsOf(const RunTotals& totals)
 {
     auto waits = totals.latency;
     waits.merge(totals.hanging);
@@ -51,12 +51,12 @@ Histogram waitsOf(const Totals& totals)
 }
 
 template <int Percent>
-Figure waitAt(const Totals& totals)
+Figure waitAt(const RunTotals& totals)
 {
     return waitAtPercentile(totals, Percent);
 }
 
-Figure meanWait(const Totals& totals)
+Figure meanWait(const RunTotals& totals)
 {
     const auto waits = waitsOf(totals);
     return totals.decided() > waits.count() ? Figure(forever)
@@ -64,7 +64,7 @@ Figure meanWait(const Totals& totals)
                                             : Figure(nanosecondsIn(waits.mean()));
 }
 
-Figure successRate(const Totals& totals)
+Figure successRate(const RunTotals& totals)
 {
     return totals.time > Duration::zero()
         ? Figure(static_cast<double>(totals.succeeded()) * 1e9 / nanosecondsIn(totals.time))
@@ -73,51 +73,51 @@ Figure successRate(const Totals& totals)
 
 } // namespace
 
-std::span<const Definition> definitions()
+std::span<const MeasureDefinition> measureDefinitions()
 {
     using enum Measure;
     using enum Better;
-    static constexpr Definition table[]{
-        {Operations, "requests submitted", Unit::Count, Neither, figureOf<&Totals::submitted>},
-        {Done, "completed requests", Unit::Count, More, figureOf<&Totals::done>},
-        {Succeeded, "of these, succeeded", Unit::Count, More, figureOf<&Totals::succeeded>},
+    static constexpr MeasureDefinition table[]{
+        {Operations, "requests submitted", Unit::Count, Neither, figureOf<&RunTotals::submitted>},
+        {Done, "completed requests", Unit::Count, More, figureOf<&RunTotals::done>},
+        {Succeeded, "of these, succeeded", Unit::Count, More, figureOf<&RunTotals::succeeded>},
         {Failed, "of these, {failure}", Unit::Count, Less},
-        {StaleReads, "stale reads", Unit::Count, Less, figureOf<&Totals::staleReads>},
-        {Refused, "refused requests", Unit::Count, Less, figureOf<&Totals::refused>},
-        {Unknown, "timed-out requests", Unit::Count, Less, figureOf<&Totals::unknown>},
-        {Open, "pending at the end", Unit::Count, Less, figureOf<&Totals::open>},
-        {Retries, "client retries", Unit::Count, Less, figureOf<&Totals::retries>},
-        {Throughput, "responses per second", Unit::PerSecond, More, figureOf<&Totals::throughput>},
+        {StaleReads, "stale reads", Unit::Count, Less, figureOf<&RunTotals::staleReads>},
+        {Refused, "refused requests", Unit::Count, Less, figureOf<&RunTotals::refused>},
+        {Unknown, "timed-out requests", Unit::Count, Less, figureOf<&RunTotals::unknown>},
+        {Open, "pending at the end", Unit::Count, Less, figureOf<&RunTotals::open>},
+        {Retries, "client retries", Unit::Count, Less, figureOf<&RunTotals::retries>},
+        {Throughput, "responses per second", Unit::PerSecond, More, figureOf<&RunTotals::throughput>},
         {Errors, "error rate", Unit::Share, Less,
-         [](const Totals& totals) { return ratioOf(totals.unsuccessful(), totals.ended()); }},
+         [](const RunTotals& totals) { return ratioOf(totals.unsuccessful(), totals.ended()); }},
         {P50, "p50 response time", Unit::Time, Less, latencyAt<500>},
         {P90, "p90 response time", Unit::Time, Less, latencyAt<900>},
         {P99, "p99 response time", Unit::Time, Less, latencyAt<990>},
         {P999, "p99.9 response time", Unit::Time, Less, latencyAt<999>},
         {Most, "max response time", Unit::Time, Less, latencyAt<1000>},
         {RoundTrips, "round trips per request", Unit::Ratio, Less,
-         [](const Totals& totals) {
+         [](const RunTotals& totals) {
              return totals.roundTrips > 0 ? Figure(totals.roundTrips) : std::nullopt;
          }},
         {Unavailable, "outage", Unit::Time, Less,
-         [](const Totals& totals) { return Figure(nanosecondsIn(totals.unavailableTime)); }},
-        {Messages, "messages sent", Unit::Count, Less, figureOf<&Totals::messages>},
+         [](const RunTotals& totals) { return Figure(nanosecondsIn(totals.outageTime)); }},
+        {Messages, "messages sent", Unit::Count, Less, figureOf<&RunTotals::messages>},
         {MessagesOfKind, "{type} messages", Unit::Count, Neither},
         {MessagesPerOperation, "messages per request", Unit::Ratio, Less,
-         perAnswer<&Totals::messages>},
-        {Measure::Bytes, "bytes sent", Unit::Bytes, Less, figureOf<&Totals::bytes>},
-        {BytesPerOperation, "bytes per request", Unit::Bytes, Less, perAnswer<&Totals::bytes>},
-        {Dropped, "lost messages", Unit::Count, Neither, figureOf<&Totals::dropped>},
-        {Forced, "forced writes", Unit::Count, Less, figureOf<&Totals::forced>},
+         perAnswer<&RunTotals::messages>},
+        {Measure::Bytes, "bytes sent", Unit::Bytes, Less, figureOf<&RunTotals::bytes>},
+        {BytesPerOperation, "bytes per request", Unit::Bytes, Less, perAnswer<&RunTotals::bytes>},
+        {Dropped, "lost messages", Unit::Count, Neither, figureOf<&RunTotals::dropped>},
+        {Forced, "forced writes", Unit::Count, Less, figureOf<&RunTotals::forcedWrites>},
         {ForcedPerOperation, "forced writes per request", Unit::Ratio, Less,
-         perAnswer<&Totals::forced>},
-        {Lazy, "lazy writes", Unit::Count, Neither, figureOf<&Totals::lazy>},
+         perAnswer<&RunTotals::forcedWrites>},
+        {Lazy, "lazy writes", Unit::Count, Neither, figureOf<&RunTotals::lazyWrites>},
         {Measure::Highest, "max {level}", Unit::Count, Less},
         {Standing, "time in {list}", Unit::Time, Less},
-        {Unsuccessful, "failed requests", Unit::Count, Less, figureOf<&Totals::unsuccessful>},
+        {Unsuccessful, "failed requests", Unit::Count, Less, figureOf<&RunTotals::unsuccessful>},
         {SuccessRate, "successful requests per second", Unit::PerSecond, More, successRate},
         {FailedShare, "share of failed requests", Unit::Share, Less,
-         [](const Totals& totals) {
+         [](const RunTotals& totals) {
              return ratioOf(totals.decided() - totals.succeeded(), totals.decided());
          }},
         {WaitP50, "p50 latency", Unit::Time, Less, waitAt<50>},
@@ -128,7 +128,7 @@ std::span<const Definition> definitions()
     return table;
 }
 
-std::optional<double> waitAtPercentile(const Totals& totals, int percent)
+std::optional<double> waitAtPercentile(const RunTotals& totals, int percent)
 {
     const auto waits = waitsOf(totals);
     const auto rank = std::ceil(static_cast<double>(totals.decided()) * percent / 100);
@@ -138,9 +138,9 @@ std::optional<double> waitAtPercentile(const Totals& totals, int percent)
                        : nanosecondsIn(waits.quantile((rank - 0.5) / known));
 }
 
-const Definition& definitionOf(Measure measure)
+const MeasureDefinition& definitionOf(Measure measure)
 {
-    return definitions()[static_cast<std::size_t>(measure)];
+    return measureDefinitions()[static_cast<std::size_t>(measure)];
 }
 
 std::string labelOf(std::string label, std::string_view of)
@@ -150,10 +150,10 @@ std::string labelOf(std::string label, std::string_view of)
                                      : label.replace(open, label.find('}', open) - open + 1, of);
 }
 
-std::vector<Reading> readingsOf(const Totals& totals)
+std::vector<Measurement> measurementsOf(const RunTotals& totals)
 {
-    std::vector<Reading> rows;
-    for (const auto& row : definitions().first(static_cast<std::size_t>(Measure::Standing) + 1)) {
+    std::vector<Measurement> rows;
+    for (const auto& row : measureDefinitions().first(static_cast<std::size_t>(Measure::Standing) + 1)) {
         const auto add = [&](const std::string& of, Figure value) {
             rows.push_back({row.measure, of, row.unit, row.better, value});
         };
@@ -168,13 +168,13 @@ std::vector<Reading> readingsOf(const Totals& totals)
                 add(kind.name, static_cast<double>(kind.sent.total));
             }
         } else if (row.measure == Measure::Highest) {
-            for (const auto& level : totals.ofStates.levels) {
+            for (const auto& level : totals.stateMetrics.levels) {
                 add(level.path, level.peak);
                 const bool isWhole = level.peak == std::floor(level.peak);
-                rows.back().unit = level.time ? Unit::Time : isWhole ? Unit::Count : Unit::Ratio;
+                rows.back().unit = level.isDuration ? Unit::Time : isWhole ? Unit::Count : Unit::Ratio;
             }
         } else {
-            for (const auto& list : totals.ofStates.timesInLists) {
+            for (const auto& list : totals.stateMetrics.timesInLists) {
                 add(list.path, nanosecondsIn(list.time));
             }
         }

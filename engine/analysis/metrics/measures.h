@@ -24,39 +24,39 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(Measure, std::uint8_t, Operations, Done, Succeeded
                               MeanWait)
 
 /// Whether a lower or a higher number is better.
-enum class Better : std::uint8_t { Neither, Less, More };
+enum class BetterDirection : std::uint8_t { Neither, Less, More };
 
 /// A row of the one table of measures.
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the order in which a row is read
-struct Definition
+struct MeasureDefinition
 {
     Measure measure;
     std::string_view label; ///< no other has it; see labelOf()
     Unit unit;
-    Better better;
+    BetterDirection better;
     /// Nothing if the run has no such number, as a latency without answers. nullptr for a measure
     /// with a number for each failure, type of message, level or list.
-    std::optional<double> (*read)(const Totals&) = nullptr;
+    std::optional<double> (*read)(const RunTotals&) = nullptr;
 };
 
 /// In the order of Measure.
-std::span<const Definition> definitions();
-const Definition& definitionOf(Measure);
+std::span<const MeasureDefinition> measureDefinitions();
+const MeasureDefinition& definitionOf(Measure);
 
 /// A label or its translation, with `of` in the place of its braces: "time in {list}".
 std::string labelOf(std::string label, std::string_view of);
 
 /// One number of a run.
-struct Reading
+struct Measurement
 {
     Measure measure = Measure::Operations;
-    std::string of{}; ///< the failure, message type, list or level
+    std::string qualifier{}; ///< the failure, message type, list or level
     Unit unit = Unit::Count;
-    Better better = Better::Neither;
+    BetterDirection better = BetterDirection::Neither;
     std::optional<double> value{};
 };
 
 /// The rows of a comparison.
-std::vector<Reading> readingsOf(const Totals&);
+std::vector<Measurement> measurementsOf(const RunTotals&);
 
 } // namespace lightcone::analysis::metrics

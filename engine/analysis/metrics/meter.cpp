@@ -75,62 +75,62 @@ std::uint32_t hopsBetween(const trace::Trace& trace, EventId request, EventId an
 
 } // namespace
 
-Meter::Meter(trace::TracePtr trace, std::optional<Duration> timeout, EventId after)
+MetricsCollector::MetricsCollector(trace::TracePtr trace, std::optional<Duration> timeout, EventId after)
     : m_trace(std::move(trace))
     , m_model(*m_trace, after, timeout)
 {
 }
 
-void Meter::grow(EventId last)
+void MetricsCollector::readEvents(EventId last)
 {
     const auto known = size();
     if (last <= known) {
         return;
     }
     if (!m_now) {
-        m_traffic = Traffic((*m_trace)[EventId(known.value + 1)].at);
+        m_traffic = TrafficCounter((*m_trace)[EventId(known.value + 1)].at);
     }
-    m_model.grow(last);
+    m_model.readEvents(last);
     for (const auto& request : m_model.endedAfter(known)) {
         const auto hops = hopsBetween(*m_trace, request.begin, request.delivery);
         m_hops += hops;
-        m_answers += hops > 0 ? 1 : 0;
+        m_responses += hops > 0 ? 1 : 0;
     }
     trace::forEach(*m_trace, EventId(known.value + 1), last, [&](EventId id, const Event& event) {
         m_traffic.add(event);
         if (isFault(event.kind)) {
-            mark(id, event);
+            addMarker(id, event);
         }
     });
     m_now = (*m_trace)[last].at;
 }
 
-double Meter::roundTrips() const
+double MetricsCollector::roundTrips() const
 {
-    return m_answers > 0 ? static_cast<double>(m_hops) / 2 / static_cast<double>(m_answers) : 0;
+    return m_responses > 0 ? static_cast<double>(m_hops) / 2 / static_cast<double>(m_responses) : 0;
 }
 
 /// One mark for everything that an act causes.
-void Meter::mark(EventId id, const Event& event)
+void MetricsCollector::addMarker(EventId id, const Event& event)
 {
     const auto* act = event.cause ? &(*m_trace)[event.cause] : nullptr;
     if (act != nullptr && act->kind == Kind::Act) {
         if (m_markedAct != event.cause) {
             m_markedAct = event.cause;
-            m_marks.push_back({event.cause, act->at, textOf(*act)});
+            m_markers.push_back({event.cause, act->at, textOf(*act)});
         }
-        m_marks.back().weight = std::max(m_marks.back().weight, weightOf(event.kind));
+        m_markers.back().weight = std::max(m_markers.back().weight, weightOf(event.kind));
         return;
     }
     auto text = event.kind == Kind::Violation
         ? textOf(event)
         : trace::formats::kindName(event.kind) + " " + m_trace->about().nameOf(event.node);
-    m_marks.push_back({id, event.at, std::move(text), weightOf(event.kind)});
+    m_markers.push_back({id, event.at, std::move(text), weightOf(event.kind)});
 }
 
-void Totals::add(const requests::Request& request)
+void RunTotals::add(const requests::Request& request)
 {
-    ++(request.isDone() ? done : request.isAnswered() ? refused : unknown);
+    ++(request.isDone() ? done : request.hasResponse() ? refused : unknown);
     failed += request.outcome == requests::Outcome::Failed ? 1 : 0;
     retries += request.tries > 1 ? request.tries - 1U : 0;
     if (request.isDone()) {
@@ -138,38 +138,38 @@ void Totals::add(const requests::Request& request)
     }
 }
 
-double Totals::throughput() const
+double RunTotals::throughput() const
 {
     const auto seconds = std::chrono::duration<double>(time).count();
     return seconds > 0 ? static_cast<double>(done) / seconds : 0;
 }
 
-double Totals::errors() const
+double RunTotals::errorRate() const
 {
     return ended() > 0 ? static_cast<double>(unsuccessful()) / static_cast<double>(ended()) : 0;
 }
 
-std::uint64_t Totals::answeredBy(NodeId node) const
+std::uint64_t RunTotals::responsesBy(NodeId node) const
 {
-    const auto found = std::ranges::find(answers, node, &std::pair<NodeId, std::uint64_t>::first);
-    return found == answers.end() ? 0 : found->second;
+    const auto found = std::ranges::find(responses, node, &std::pair<NodeId, std::uint64_t>::first);
+    return found == responses.end() ? 0 : found->second;
 }
 
 namespace {
 
 void countEnded(std::span<const requests::EndedRequest> ended, const trace::About& about,
-                Totals& totals)
+                RunTotals& totals)
 {
-    std::map<std::uint16_t, KindTotals> kinds;
+    std::map<std::uint16_t, RequestTypeTotals> kinds;
     std::map<NodeId, std::uint64_t> answers;
     for (const auto& request : ended) {
         totals.add(request);
         auto& kind = kinds[request.kind];
-        ++kind.asked;
+        ++kind.submitted;
         if (request.isDone()) {
             ++kind.done;
             kind.latency.record(request.latency());
-            ++answers[request.by];
+            ++answers[request.responder];
         }
         if (request.outcome == requests::Outcome::Failed) {
             ++kind.failed;
@@ -180,10 +180,10 @@ void countEnded(std::span<const requests::EndedRequest> ended, const trace::Abou
         kind.name = requestName(about, tag);
         totals.kinds.push_back(std::move(kind));
     }
-    totals.answers.assign(answers.begin(), answers.end());
+    totals.responses.assign(answers.begin(), answers.end());
 }
 
-void countTraffic(const Meter& meter, Totals& totals)
+void countTraffic(const MetricsCollector& meter, RunTotals& totals)
 {
     const auto& traffic = meter.traffic();
     totals.roundTrips = meter.roundTrips();
@@ -198,18 +198,18 @@ void countTraffic(const Meter& meter, Totals& totals)
         totals.bytes += kind.bytes.total;
     }
     for (const auto& node : totals.nodes) {
-        totals.forced += node.forced.total;
-        totals.lazy += node.lazy;
+        totals.forcedWrites += node.forced.total;
+        totals.lazyWrites += node.lazy;
         totals.syncs += node.syncs;
     }
 }
 
 } // namespace
 
-Totals requestTotalsOf(const requests::Model& model, EventId after, Instant from, Instant to,
+RunTotals requestTotalsOf(const requests::RequestModel& model, EventId after, Instant from, Instant to,
                        Instant end)
 {
-    Totals totals{.time = to - from, .events = model.size().value - after.value};
+    RunTotals totals{.time = to - from, .events = model.size().value - after.value};
     countEnded(model.endedAfter(after), model.trace().about(), totals);
     totals.outageThreshold = model.outageThreshold();
     for (const auto& request : model.open()) {
@@ -220,17 +220,17 @@ Totals requestTotalsOf(const requests::Model& model, EventId after, Instant from
     }
     totals.submitted = totals.ended() + totals.open;
     for (const auto& outage : model.outages(std::max(to, end))) {
-        const Window part{std::max(outage.from, from), std::min(outage.to, to)};
+        const TimeWindow part{std::max(outage.from, from), std::min(outage.to, to)};
         // In a log without times, an outage has no length.
-        if (part.from < part.to || part == Window{outage.from, outage.to}) {
-            totals.unavailable.push_back(part);
-            totals.unavailableTime += part.to - part.from;
+        if (part.from < part.to || part == TimeWindow{outage.from, outage.to}) {
+            totals.outages.push_back(part);
+            totals.outageTime += part.to - part.from;
         }
     }
     return totals;
 }
 
-Totals totalsOf(const Meter& meter, Instant end)
+RunTotals totalsOf(const MetricsCollector& meter, Instant end)
 {
     const auto begin = meter.size() ? (*meter.trace())[EventId(1)].at : Instant{};
     auto totals = requestTotalsOf(meter.model(), {}, begin, std::max(end, meter.now()));
@@ -239,11 +239,11 @@ Totals totalsOf(const Meter& meter, Instant end)
     return totals;
 }
 
-Totals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, Instant to,
+RunTotals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, Instant to,
                      std::optional<Duration> timeout, Instant end)
 {
-    Meter meter(trace, timeout, after);
-    meter.grow(trace::eventAt(*trace, to));
+    MetricsCollector meter(trace, timeout, after);
+    meter.readEvents(trace::eventAt(*trace, to));
     auto totals = requestTotalsOf(meter.model(), after, from, to, end);
     countTraffic(meter, totals);
     return totals;
@@ -251,7 +251,7 @@ Totals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, 
 
 std::uint64_t countStaleReads(const trace::Trace& trace, EventId after, EventId last)
 {
-    const auto stale = requests::Model(trace, last).staleReads();
+    const auto stale = requests::RequestModel(trace, last).staleReads();
     return static_cast<std::uint64_t>(stale.end() - std::ranges::upper_bound(stale, after));
 }
 

@@ -15,15 +15,15 @@
 
 namespace lightcone::analysis::metrics {
 
-struct Window
+struct TimeWindow
 {
     Instant from{};
     Instant to{};
-    friend bool operator==(const Window&, const Window&) = default;
+    friend bool operator==(const TimeWindow&, const TimeWindow&) = default;
 };
 
 /// An intervention or failure that charts mark.
-struct Mark
+struct ChartMarker
 {
     EventId event{};
     Instant at{};
@@ -33,14 +33,14 @@ struct Mark
 
 /// Computes numbers from a growing trace, for any interval of it. Use it on one thread; the trace
 /// may grow on another.
-class Meter
+class MetricsCollector
 {
 public:
     /// `patience`: see requests::Availability. It leaves out the events up to `after`.
-    explicit Meter(trace::TracePtr, std::optional<Duration> timeout = {}, EventId after = {});
+    explicit MetricsCollector(trace::TracePtr, std::optional<Duration> timeout = {}, EventId after = {});
 
     /// Adds the events up to that one.
-    void grow(EventId last);
+    void readEvents(EventId last);
 
     [[nodiscard]] const trace::TracePtr& trace() const { return m_trace; }
     [[nodiscard]] EventId size() const { return m_model.size(); }
@@ -48,38 +48,38 @@ public:
     /// The time of the newest added event.
     [[nodiscard]] Instant now() const { return m_now.value_or(Instant{}); }
 
-    [[nodiscard]] const requests::Model& model() const { return m_model; }
-    [[nodiscard]] const Traffic& traffic() const { return m_traffic; }
-    [[nodiscard]] const std::vector<Mark>& marks() const { return m_marks; }
+    [[nodiscard]] const requests::RequestModel& model() const { return m_model; }
+    [[nodiscard]] const TrafficCounter& traffic() const { return m_traffic; }
+    [[nodiscard]] const std::vector<ChartMarker>& markers() const { return m_markers; }
 
     /// The mean over answered requests. A round trip is two messages in sequence.
     [[nodiscard]] double roundTrips() const;
 
 private:
-    void mark(EventId, const trace::Event&);
+    void addMarker(EventId, const trace::Event&);
 
     trace::TracePtr m_trace;
     std::optional<Instant> m_now;
-    requests::Model m_model;
+    requests::RequestModel m_model;
     std::uint64_t m_hops = 0;
-    std::uint64_t m_answers = 0; ///< that have hops
-    Traffic m_traffic;
-    std::vector<Mark> m_marks;
+    std::uint64_t m_responses = 0; ///< that have hops
+    TrafficCounter m_traffic;
+    std::vector<ChartMarker> m_markers;
     EventId m_markedAct{};
 };
 
 /// A type of requests and their results.
-struct KindTotals
+struct RequestTypeTotals
 {
     std::string name; ///< "put"
-    std::uint64_t asked = 0;
+    std::uint64_t submitted = 0;
     std::uint64_t done = 0;
     std::uint64_t failed = 0;
     Histogram latency{}; ///< of those that are done
 };
 
 /// What a run, or a range of its time, adds up to. measures.h defines the measures on this.
-struct Totals
+struct RunTotals
 {
     Duration time{}; ///< from the first to the newest event
     std::uint64_t events = 0;
@@ -96,22 +96,22 @@ struct Totals
     Histogram latency{}; ///< of those that are done
     Histogram hanging{}; ///< the waits of open ones that are longer than the patience
     double roundTrips = 0;
-    std::vector<KindTotals> kinds{}; ///< in the order of the card
-    std::vector<Window> unavailable{};
-    Duration unavailableTime{};
+    std::vector<RequestTypeTotals> kinds{}; ///< in the order of the card
+    std::vector<TimeWindow> outages{};
+    Duration outageTime{};
     Duration outageThreshold{}; ///< at the end
 
     std::uint64_t messages = 0; ///< of all types
     std::uint64_t bytes = 0;
     std::uint64_t dropped = 0;
-    std::uint64_t forced = 0; ///< writes
-    std::uint64_t lazy = 0;
+    std::uint64_t forcedWrites = 0; ///< writes
+    std::uint64_t lazyWrites = 0;
     std::uint64_t syncs = 0;
-    std::vector<MessageKind> messageKinds{}; ///< by channel, then by frequency
+    std::vector<MessageTypeTraffic> messageKinds{}; ///< by channel, then by frequency
     std::vector<NodeWork> nodes{};
 
     /// From the nodes' states, which are expensive: empty until requested.
-    OfStates ofStates{};
+    StateMetrics stateMetrics{};
 
     /// Counts a request that has ended, by its outcome.
     void add(const requests::Request&);
@@ -126,23 +126,23 @@ struct Totals
     [[nodiscard]] double throughput() const;
 
     /// The share of the ended ones that did not succeed, from 0 to 1.
-    [[nodiscard]] double errors() const;
+    [[nodiscard]] double errorRate() const;
 
     /// How many of those that are done a node answered.
-    [[nodiscard]] std::uint64_t answeredBy(NodeId) const;
-    std::vector<std::pair<NodeId, std::uint64_t>> answers{}; ///< by node
+    [[nodiscard]] std::uint64_t responsesBy(NodeId) const;
+    std::vector<std::pair<NodeId, std::uint64_t>> responses{}; ///< by node
 };
 
 /// `end`: of the run, if that is after its newest event. An open outage lasts until then.
-Totals totalsOf(const Meter&, Instant end = {});
+RunTotals totalsOf(const MetricsCollector&, Instant end = {});
 
 /// The totals of the events after `after`, over the time from `from` to `to`. An operation counts
 /// if it had not ended by then.
-Totals totalsBetween(const trace::TracePtr&, EventId after, Instant from, Instant to,
+RunTotals totalsBetween(const trace::TracePtr&, EventId after, Instant from, Instant to,
                      std::optional<Duration> timeout = {}, Instant end = {});
 
 /// The same for a model that ends at `to`, without traffic and round trips. It reads no events.
-Totals requestTotalsOf(const requests::Model&, EventId after, Instant from, Instant to,
+RunTotals requestTotalsOf(const requests::RequestModel&, EventId after, Instant from, Instant to,
                        Instant end = {});
 
 /// Those that ended after `after`, up to `last`. It reads the values of all requests.

@@ -22,22 +22,22 @@ std::int64_t countOf(Instant at)
 }
 
 /// The bucket of a time; nothing outside of the cut.
-std::optional<std::size_t> bucketOf(const Cut& cut, Instant at)
+std::optional<std::size_t> bucketOf(const TimeBuckets& cut, Instant at)
 {
-    const auto bucket = (countOf(at) >> cut.k) - cut.first;
+    const auto bucket = (countOf(at) >> cut.log2Width) - cut.first;
     return bucket >= 0 && bucket < static_cast<std::int64_t>(cut.count)
         ? std::optional(static_cast<std::size_t>(bucket))
         : std::nullopt;
 }
 
-Window windowOf(const Cut& cut)
+TimeWindow windowOf(const TimeBuckets& cut)
 {
     return {cut.begin(0), cut.begin(cut.count)};
 }
 
 /// The part of each bucket that the run has covered so far, in seconds. Less than a quarter of a
 /// bucket counts as nothing.
-std::vector<double> secondsOf(const Meter& meter, const Cut& cut)
+std::vector<double> secondsOf(const MetricsCollector& meter, const TimeBuckets& cut)
 {
     const auto begin = meter.size() ? (*meter.trace())[EventId(1)].at : Instant{};
     std::vector<double> seconds(cut.count, 0);
@@ -60,10 +60,10 @@ std::vector<double> perSecond(std::vector<double> counts, const std::vector<doub
 }
 
 /// Combines narrow buckets to wide ones.
-std::vector<double> gathered(const Counts& counts, const Traffic& traffic, const Cut& cut)
+std::vector<double> gathered(const BucketCounts& counts, const TrafficCounter& traffic, const TimeBuckets& cut)
 {
     std::vector<double> sums(cut.count, 0);
-    const auto shift = cut.k - traffic.width();
+    const auto shift = cut.log2Width - traffic.log2Width();
     for (std::size_t i = 0; i < cut.count; ++i) {
         const auto from =
             ((cut.first + static_cast<std::int64_t>(i)) << shift) - traffic.firstBucket();
@@ -78,17 +78,17 @@ std::vector<double> gathered(const Counts& counts, const Traffic& traffic, const
 
 /// Traffic with buckets that are narrow enough for the cut: the run's own or, if these are too
 /// wide, computed from the window's events.
-class Narrow
+class FineTraffic
 {
 public:
-    Narrow(const Meter& meter, const Cut& cut)
+    FineTraffic(const MetricsCollector& meter, const TimeBuckets& cut)
         : m_traffic(&meter.traffic())
     {
-        if (m_traffic->width() <= cut.k) {
+        if (m_traffic->log2Width() <= cut.log2Width) {
             return;
         }
         const auto window = windowOf(cut);
-        m_own.emplace(window.from, cut.k);
+        m_own.emplace(window.from, cut.log2Width);
         const auto& trace = *meter.trace();
         const auto before = eventAt(trace, window.from - Duration(1));
         const auto last = std::min(eventAt(trace, window.to - Duration(1)), meter.size());
@@ -97,11 +97,11 @@ public:
         m_traffic = &*m_own;
     }
 
-    [[nodiscard]] const Traffic& get() const { return *m_traffic; }
+    [[nodiscard]] const TrafficCounter& get() const { return *m_traffic; }
 
 private:
-    std::optional<Traffic> m_own;
-    const Traffic* m_traffic;
+    std::optional<TrafficCounter> m_own;
+    const TrafficCounter* m_traffic;
 };
 
 double quantileOf(std::vector<std::int64_t>& values, double share)
@@ -112,7 +112,7 @@ double quantileOf(std::vector<std::int64_t>& values, double share)
     return static_cast<double>(values[static_cast<std::size_t>(index)]);
 }
 
-std::vector<Line> latencies(const Meter& meter, const Cut& cut)
+std::vector<PlotSeries> latencies(const MetricsCollector& meter, const TimeBuckets& cut)
 {
     struct Quantile
     {
@@ -121,7 +121,7 @@ std::vector<Line> latencies(const Meter& meter, const Cut& cut)
     };
     static constexpr std::array<Quantile, 5> quantiles{
         {{"p50", 0.5}, {"p90", 0.9}, {"p99", 0.99}, {"p99.9", 0.999}, {"most", 1}}};
-    std::vector<Line> lines;
+    std::vector<PlotSeries> lines;
     for (const auto& each : quantiles) {
         lines.push_back({each.name, std::vector<double>(cut.count, nothing)});
     }
@@ -148,12 +148,12 @@ std::vector<Line> latencies(const Meter& meter, const Cut& cut)
     return lines;
 }
 
-std::vector<Line> throughput(const Meter& meter, const Cut& cut)
+std::vector<PlotSeries> throughput(const MetricsCollector& meter, const TimeBuckets& cut)
 {
-    std::vector<Line> lines;
+    std::vector<PlotSeries> lines;
     const auto placeOf = [&](const std::string& name) {
         const auto place =
-            static_cast<std::size_t>(std::ranges::find(lines, name, &Line::name) - lines.begin());
+            static_cast<std::size_t>(std::ranges::find(lines, name, &PlotSeries::name) - lines.begin());
         if (place == lines.size()) {
             lines.push_back({name, std::vector<double>(cut.count, 0)});
         }
@@ -173,7 +173,7 @@ std::vector<Line> throughput(const Meter& meter, const Cut& cut)
         if (!bucket) {
             continue;
         }
-        ++lines[request.isDone() ? done : request.isAnswered() ? refused : unknown].values[*bucket];
+        ++lines[request.isDone() ? done : request.hasResponse() ? refused : unknown].values[*bucket];
         if (request.isDone() && !rows.empty()) {
             const bool hasFailed = request.outcome == requests::Outcome::Failed;
             ++lines[hasFailed ? failed[request.failure] : succeeded].values[*bucket];
@@ -186,11 +186,11 @@ std::vector<Line> throughput(const Meter& meter, const Cut& cut)
     return lines;
 }
 
-std::vector<Line> waiting(const Meter& meter, const Cut& cut)
+std::vector<PlotSeries> waiting(const MetricsCollector& meter, const TimeBuckets& cut)
 {
     const auto& model = meter.model();
-    Line open{runningOperations, std::vector<double>(cut.count, nothing)};
-    Line inLine{queuedOperations, std::vector<double>(cut.count, nothing)};
+    PlotSeries open{runningOperations, std::vector<double>(cut.count, nothing)};
+    PlotSeries inLine{queuedOperations, std::vector<double>(cut.count, nothing)};
     for (std::size_t i = 0; i < cut.count; ++i) {
         const auto end = cut.begin(i + 1);
         if (cut.begin(i) > meter.now()) {
@@ -207,11 +207,11 @@ std::vector<Line> waiting(const Meter& meter, const Cut& cut)
     return {std::move(open), std::move(inLine)};
 }
 
-std::vector<Line> byKind(const Meter& meter, const Cut& cut, Counts MessageKind::*which)
+std::vector<PlotSeries> byKind(const MetricsCollector& meter, const TimeBuckets& cut, BucketCounts MessageTypeTraffic::*which)
 {
-    const Narrow narrow(meter, cut);
+    const FineTraffic narrow(meter, cut);
     const auto& traffic = narrow.get();
-    std::vector<std::pair<double, Line>> lines;
+    std::vector<std::pair<double, PlotSeries>> lines;
     const auto seconds = secondsOf(meter, cut);
     for (const auto& kind : traffic.kinds()) {
         auto counts = gathered(kind.*which, traffic, cut);
@@ -220,12 +220,12 @@ std::vector<Line> byKind(const Meter& meter, const Cut& cut, Counts MessageKind:
             sum += each;
         }
         if (sum > 0) {
-            lines.emplace_back(sum, Line{kind.name, std::move(counts)});
+            lines.emplace_back(sum, PlotSeries{kind.name, std::move(counts)});
         }
     }
     std::ranges::stable_sort(lines, [](const auto& a, const auto& b) { return a.first > b.first; });
-    std::vector<Line> result;
-    Line others{otherKinds, std::vector<double>(cut.count, 0)};
+    std::vector<PlotSeries> result;
+    PlotSeries others{otherKinds, std::vector<double>(cut.count, 0)};
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (i < maxPlottedKinds) {
             result.push_back(std::move(lines[i].second));
@@ -246,12 +246,12 @@ std::vector<Line> byKind(const Meter& meter, const Cut& cut, Counts MessageKind:
 
 /// Each member's counts, including members without any.
 template <class Sum>
-std::vector<Line> byNode(const Meter& meter, const Cut& cut, Sum sum)
+std::vector<PlotSeries> byNode(const MetricsCollector& meter, const TimeBuckets& cut, Sum sum)
 {
-    const Narrow narrow(meter, cut);
+    const FineTraffic narrow(meter, cut);
     const auto& traffic = narrow.get();
     const auto seconds = secondsOf(meter, cut);
-    std::vector<Line> lines;
+    std::vector<PlotSeries> lines;
     for (const auto& member : meter.trace()->about().members) {
         const auto found = std::ranges::find(traffic.nodes(), member.id, &NodeWork::node);
         auto counts = found == traffic.nodes().end() ? std::vector<double>(cut.count, 0)
@@ -261,40 +261,40 @@ std::vector<Line> byNode(const Meter& meter, const Cut& cut, Sum sum)
     return lines;
 }
 
-std::vector<Line> byNode(const Meter& meter, const Cut& cut, Counts NodeWork::*which)
+std::vector<PlotSeries> byNode(const MetricsCollector& meter, const TimeBuckets& cut, BucketCounts NodeWork::*which)
 {
-    return byNode(meter, cut, [&](const NodeWork& work, const Traffic& traffic) {
+    return byNode(meter, cut, [&](const NodeWork& work, const TrafficCounter& traffic) {
         return gathered(work.*which, traffic, cut);
     });
 }
 
 } // namespace
 
-Cut Cut::of(const Window& window, std::size_t maximum)
+TimeBuckets TimeBuckets::covering(const TimeWindow& window, std::size_t maximum)
 {
     const auto from = countOf(window.from);
     const auto to = std::max(countOf(window.to), from + 1);
-    Cut cut;
-    const auto buckets = [&] { return ((to - 1) >> cut.k) - (from >> cut.k) + 1; };
-    while (buckets() > static_cast<std::int64_t>(std::max<std::size_t>(maximum, 1)) && cut.k < 62) {
-        ++cut.k;
+    TimeBuckets cut;
+    const auto buckets = [&] { return ((to - 1) >> cut.log2Width) - (from >> cut.log2Width) + 1; };
+    while (buckets() > static_cast<std::int64_t>(std::max<std::size_t>(maximum, 1)) && cut.log2Width < 62) {
+        ++cut.log2Width;
     }
-    cut.first = from >> cut.k;
+    cut.first = from >> cut.log2Width;
     cut.count = static_cast<std::size_t>(buckets());
     return cut;
 }
 
-Instant Cut::begin(std::size_t bucket) const
+Instant TimeBuckets::begin(std::size_t bucket) const
 {
-    return Instant(Duration((first + static_cast<std::int64_t>(bucket)) << k));
+    return Instant(Duration((first + static_cast<std::int64_t>(bucket)) << log2Width));
 }
 
-Instant Cut::middle(std::size_t bucket) const
+Instant TimeBuckets::middle(std::size_t bucket) const
 {
     return begin(bucket) + width() / 2;
 }
 
-Plot plotOf(const Meter& meter, Chart chart, const Cut& cut)
+Plot plotOf(const MetricsCollector& meter, Chart chart, const TimeBuckets& cut)
 {
     switch (chart) {
     case Chart::Latency:
@@ -304,9 +304,9 @@ Plot plotOf(const Meter& meter, Chart chart, const Cut& cut)
     case Chart::Waiting:
         return {chart, cut, waiting(meter, cut)};
     case Chart::Messages:
-        return {chart, cut, byKind(meter, cut, &MessageKind::sent)};
+        return {chart, cut, byKind(meter, cut, &MessageTypeTraffic::sent)};
     case Chart::Bytes:
-        return {chart, cut, byKind(meter, cut, &MessageKind::bytes)};
+        return {chart, cut, byKind(meter, cut, &MessageTypeTraffic::bytes)};
     case Chart::Work:
         return {chart, cut, byNode(meter, cut, &NodeWork::steps)};
     case Chart::Writes:
@@ -314,7 +314,7 @@ Plot plotOf(const Meter& meter, Chart chart, const Cut& cut)
     case Chart::Load:
         break;
     }
-    const auto taken = [&](const NodeWork& work, const Traffic& traffic) {
+    const auto taken = [&](const NodeWork& work, const TrafficCounter& traffic) {
         auto sums = gathered(work.messages, traffic, cut);
         const auto requests = gathered(work.requests, traffic, cut);
         for (std::size_t i = 0; i < sums.size(); ++i) {
@@ -325,7 +325,7 @@ Plot plotOf(const Meter& meter, Chart chart, const Cut& cut)
     return {chart, cut, byNode(meter, cut, taken)};
 }
 
-Histogram latencyIn(const Meter& meter, const Window& window)
+Histogram latencyIn(const MetricsCollector& meter, const TimeWindow& window)
 {
     Histogram latency;
     for (const auto& request : meter.model().endedIn(window.from, window.to)) {
@@ -336,13 +336,13 @@ Histogram latencyIn(const Meter& meter, const Window& window)
     return latency;
 }
 
-std::vector<Share> sharesIn(const Meter& meter, const Window& window)
+std::vector<NodeWorkShare> workSharesIn(const MetricsCollector& meter, const TimeWindow& window)
 {
     // Finer than a bar can show, but as cheap as a chart.
-    const auto cut = Cut::of(window, 1024);
-    const Narrow narrow(meter, cut);
+    const auto cut = TimeBuckets::covering(window, 1024);
+    const FineTraffic narrow(meter, cut);
     const auto& traffic = narrow.get();
-    const auto sum = [&](const Counts& counts) {
+    const auto sum = [&](const BucketCounts& counts) {
         double all = 0;
         for (const auto each : gathered(counts, traffic, cut)) {
             all += each;
@@ -351,14 +351,14 @@ std::vector<Share> sharesIn(const Meter& meter, const Window& window)
     };
     std::map<NodeId, std::uint64_t> answered;
     for (const auto& request : meter.model().endedIn(window.from, window.to)) {
-        answered[request.by] += request.isDone() ? 1 : 0;
+        answered[request.responder] += request.isDone() ? 1 : 0;
     }
-    std::vector<Share> shares;
+    std::vector<NodeWorkShare> shares;
     for (const auto& member : meter.trace()->about().members) {
-        Share share{member.id};
+        NodeWorkShare share{member.id};
         const auto found = std::ranges::find(traffic.nodes(), member.id, &NodeWork::node);
         if (found != traffic.nodes().end()) {
-            share.taken = sum(found->messages) + sum(found->requests);
+            share.received = sum(found->messages) + sum(found->requests);
             share.steps = sum(found->steps);
         }
         share.answered = answered[member.id];

@@ -13,19 +13,19 @@ namespace lightcone::analysis::metrics {
 
 /// A window divided into buckets: bucket i covers the times from (first + i) · 2^k nanoseconds to
 /// the start of the next one.
-struct Cut
+struct TimeBuckets
 {
-    unsigned k = 0;
+    unsigned log2Width = 0;
     std::int64_t first = 0;
     std::size_t count = 0;
 
     /// The widest buckets that give at most `most` of them, at least one.
-    static Cut of(const Window&, std::size_t maximum);
+    static TimeBuckets covering(const TimeWindow&, std::size_t maximum);
 
     [[nodiscard]] Instant begin(std::size_t bucket) const;
     [[nodiscard]] Instant middle(std::size_t bucket) const;
-    [[nodiscard]] Duration width() const { return Duration(std::int64_t{1} << k); }
-    friend bool operator==(const Cut&, const Cut&) = default;
+    [[nodiscard]] Duration width() const { return Duration(std::int64_t{1} << log2Width); }
+    friend bool operator==(const TimeBuckets&, const TimeBuckets&) = default;
 };
 
 /// The charts over time.
@@ -52,7 +52,7 @@ constexpr const char* queuedOperations = "in line";
 
 /// Lines of a protocol (message types, nodes) have the protocol's names; others have the words in
 /// Chart's comments.
-struct Line
+struct PlotSeries
 {
     std::string name;
     std::vector<double> values{}; ///< one for each bucket; NaN if there is none
@@ -61,27 +61,27 @@ struct Line
 struct Plot
 {
     Chart chart = Chart::Latency;
-    Cut cut{};
-    std::vector<Line> lines{};
+    TimeBuckets buckets{};
+    std::vector<PlotSeries> lines{};
 };
 
 /// Takes time proportional to the number of buckets, or to the number of events if the window is a
 /// small part of the run.
-Plot plotOf(const Meter&, Chart, const Cut&);
+Plot plotOf(const MetricsCollector&, Chart, const TimeBuckets&);
 
 /// Latencies of the operations that were done in the window.
-Histogram latencyIn(const Meter&, const Window&);
+Histogram latencyIn(const MetricsCollector&, const TimeWindow&);
 
 /// Each member's share of the work.
-struct Share
+struct NodeWorkShare
 {
     NodeId node;
-    std::uint64_t taken = 0; ///< messages and requests
+    std::uint64_t received = 0; ///< messages and requests
     std::uint64_t answered = 0; ///< clients' operations that it completed
     std::uint64_t steps = 0;
 };
 
 /// For the window, in the order of the cluster's members.
-std::vector<Share> sharesIn(const Meter&, const Window&);
+std::vector<NodeWorkShare> workSharesIn(const MetricsCollector&, const TimeWindow&);
 
 } // namespace lightcone::analysis::metrics

@@ -11,7 +11,7 @@ RequestTable::RequestTable(const trace::Trace& trace)
 {
 }
 
-void RequestTable::grow(EventId last, Instant now)
+void RequestTable::readEvents(EventId last, Instant now)
 {
     if (!last || last < size()) {
         return;
@@ -19,22 +19,22 @@ void RequestTable::grow(EventId last, Instant now)
     // Later events add to the evidence, so each request is summed up at its end.
     trace::forEach(m_analysis.trace(), EventId(size().value + 1), last,
                    [this](EventId id, const trace::Event& event) {
-                       if (const auto* request = m_analysis.see(id, event)) {
+                       if (const auto* request = m_analysis.observe(id, event)) {
                            m_breakdowns.resize(m_analysis.requests().all().size());
                            if (request->end == id) {
-                               m_breakdowns[request->number] = sumUp(*request);
+                               m_breakdowns[request->number] = computeBreakdown(*request);
                            }
                        }
                    });
     m_now = std::max(now, m_analysis.trace()[last].at);
 }
 
-requests::Path RequestTable::pathOf(const requests::Request& request) const
+requests::CriticalPath RequestTable::pathOf(const requests::Request& request) const
 {
     return m_analysis.pathOf(request, m_now);
 }
 
-LatencyBreakdown RequestTable::sumUp(const requests::Request& request)
+LatencyBreakdown RequestTable::computeBreakdown(const requests::Request& request)
 {
     return latencyBreakdownOf(m_analysis.trace(), request, pathOf(request), m_lost[request.id.client]);
 }
@@ -50,7 +50,7 @@ std::vector<RequestRow> RequestTable::rows()
             rows.push_back({request, request.latency(m_now), {.lost = request.latency(m_now)}, {}});
         } else if (request.begin) {
             rows.push_back({request, request.latency(m_now),
-                            request.isOpen() ? sumUp(request) : m_breakdowns[request.number],
+                            request.isOpen() ? computeBreakdown(request) : m_breakdowns[request.number],
                             m_analysis.impactOf(request, m_now)});
         }
     }
@@ -58,7 +58,7 @@ std::vector<RequestRow> RequestTable::rows()
     return rows;
 }
 
-void RequestTable::keepFitting(std::vector<RequestRow>& rows,
+void RequestTable::keepMatching(std::vector<RequestRow>& rows,
                                const std::function<bool(EventId, const trace::Event&)>& fits)
 {
     const auto& trace = m_analysis.trace();
@@ -77,7 +77,7 @@ void keepSlowest(std::vector<RequestRow>& rows, double percentile)
 {
     std::vector<Duration> latencies;
     for (const auto& row : rows) {
-        if (row.request.isAnswered()) {
+        if (row.request.hasResponse()) {
             latencies.push_back(row.latency);
         }
     }

@@ -18,10 +18,10 @@ struct RequestRow
     requests::RequestImpact impact{};
 
     /// Who answered; none if nobody did.
-    [[nodiscard]] NodeId node() const { return request.isAnswered() ? request.by : NodeId{}; }
+    [[nodiscard]] NodeId node() const { return request.hasResponse() ? request.responder : NodeId{}; }
 
     /// Whether it ended without success, or with a stale value.
-    [[nodiscard]] bool wentWrong() const
+    [[nodiscard]] bool isFailedOrStale() const
     {
         return impact.isStale
             || (!request.isOpen() && request.outcome != requests::Outcome::Succeeded);
@@ -36,19 +36,19 @@ public:
     explicit RequestTable(const trace::Trace&);
 
     /// Reads the events up to that one. Now is its time, or `now` if that is later.
-    void grow(EventId last, Instant now = {});
+    void readEvents(EventId last, Instant now = {});
     [[nodiscard]] EventId size() const { return m_analysis.size(); }
 
     /// In the order in which they began.
     [[nodiscard]] std::vector<RequestRow> rows();
-    [[nodiscard]] requests::Path pathOf(const requests::Request&) const;
+    [[nodiscard]] requests::CriticalPath pathOf(const requests::Request&) const;
 
     /// Keeps the requests for which a matching event was made. `fits` sees all events in order.
-    void keepFitting(std::vector<RequestRow>&,
+    void keepMatching(std::vector<RequestRow>&,
                      const std::function<bool(EventId, const trace::Event&)>& fits);
 
 private:
-    LatencyBreakdown sumUp(const requests::Request&);
+    LatencyBreakdown computeBreakdown(const requests::Request&);
 
     requests::Analysis m_analysis;
     trace::RequestIndex m_index; ///< read only for a filter

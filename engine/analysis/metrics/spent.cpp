@@ -24,7 +24,7 @@ struct SegmentClassifier
 {
     const trace::Trace& trace;
     RequestId request;
-    const requests::Path& path;
+    const requests::CriticalPath& path;
 
     [[nodiscard]] std::vector<LatencyPart> parts() const
     {
@@ -36,7 +36,7 @@ struct SegmentClassifier
             const bool isLost =
                 segment.isOfFailedTry || (hasFailed && part == &LatencyBreakdown::others);
             all[i] = isLost ? &LatencyBreakdown::lost : part;
-            hasFailed = segment.node == path.home ? segment.kind == PathSegment::Kind::Retry : hasFailed;
+            hasFailed = segment.node == path.lastTarget ? segment.kind == PathSegment::Kind::Retry : hasFailed;
         }
         return all;
     }
@@ -45,9 +45,9 @@ struct SegmentClassifier
     {
         const auto& segment = path.segments[place];
         const auto atHome = [&](LatencyPart part) {
-            return segment.node == path.home ? part : &LatencyBreakdown::others;
+            return segment.node == path.lastTarget ? part : &LatencyBreakdown::others;
         };
-        if (segment.kind == PathSegment::Kind::Line) {
+        if (segment.kind == PathSegment::Kind::ClientQueue) {
             return &LatencyBreakdown::queue;
         }
         if (segment.kind == PathSegment::Kind::Travel && (isClient(segment.node) || isClient(segment.peer))) {
@@ -81,7 +81,7 @@ struct SegmentClassifier
     {
         const auto later = std::span(path.segments).subspan(place);
         const auto next = std::ranges::find(later, PathSegment::Kind::Travel, &PathSegment::kind);
-        const auto step = next != later.end() && next->node == path.home && next->event
+        const auto step = next != later.end() && next->node == path.lastTarget && next->event
             ? trace[next->event].cause
             : EventId{};
         return step && trace[step].kind == trace::Kind::Timer;
@@ -99,7 +99,7 @@ struct SegmentClassifier
             const auto& event = trace[id];
             const bool isDrop = trace::isLostMessage(event) && !isClient(event.node);
             const bool asks = !hasAsked && event.kind == trace::Kind::Send
-                && event.node == path.home && event.peer != path.home;
+                && event.node == path.lastTarget && event.peer != path.lastTarget;
             if ((isDrop || asks) && !isClient(event.peer) && wasMadeFor(trace, id, request)) {
                 if (isDrop || endsInTimeOut(place)) {
                     return &LatencyBreakdown::lost;
@@ -132,7 +132,7 @@ Duration LostTime::upTo(Instant at) const
 }
 
 LatencyBreakdown latencyBreakdownOf(const trace::Trace& trace, const requests::Request& request,
-                         const requests::Path& path, LostTime& ofClient)
+                         const requests::CriticalPath& path, LostTime& ofClient)
 {
     const auto lostInLine = ofClient.upTo(request.begun) - ofClient.upTo(request.submittedAt);
     LatencyBreakdown spent{.queue = -lostInLine, .lost = lostInLine};

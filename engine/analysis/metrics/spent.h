@@ -56,7 +56,7 @@ private:
 };
 
 /// Pass the requests of a client in order. One that has ended adds to `ofClient`.
-LatencyBreakdown latencyBreakdownOf(const trace::Trace&, const requests::Request&, const requests::Path&,
+LatencyBreakdown latencyBreakdownOf(const trace::Trace&, const requests::Request&, const requests::CriticalPath&,
                          LostTime& ofClient);
 
 } // namespace lightcone::analysis::metrics

@@ -20,7 +20,7 @@ std::vector<Gauge> listsOf(const describe::ShapePtr& state)
 {
     auto gauges = gaugesOf(state);
     std::erase_if(gauges, [](const Gauge& gauge) {
-        return gauge.of != Gauge::Of::Size
+        return gauge.kind != Gauge::Kind::Size
             || (gauge.facet != Facet::Badge && gauge.facet != Facet::WaitingFor);
     });
     return gauges;
@@ -42,32 +42,32 @@ std::vector<Gauge> levelsOf(const describe::ShapePtr& state)
 {
     auto gauges = gaugesOf(state);
     std::erase_if(gauges, [](const Gauge& gauge) {
-        const bool counts = gauge.facet == Facet::Badge && gauge.of == Gauge::Of::Value;
+        const bool counts = gauge.facet == Facet::Badge && gauge.kind == Gauge::Kind::Value;
         return gauge.facet != Facet::Level && !counts;
     });
     return gauges;
 }
 
 /// A number in the states, with the top-level field that contains it.
-struct Found
+struct StateGauge
 {
     std::string field; ///< "watch"
     Gauge gauge; ///< the rest of the path: "lagTime"
 };
 
-Found foundIn(Gauge gauge)
+StateGauge foundIn(Gauge gauge)
 {
     const auto dot = gauge.path.find('.');
-    Found found{gauge.path.substr(0, dot), std::move(gauge)};
+    StateGauge found{gauge.path.substr(0, dot), std::move(gauge)};
     found.gauge.path = dot == std::string::npos ? std::string() : found.gauge.path.substr(dot + 1);
     return found;
 }
 
 /// Follows the members' gauges from moment to moment, and reads only those that changed.
-class Watching
+class GaugeTracker
 {
 public:
-    Watching(const std::vector<Gauge>& lists, const std::vector<Gauge>& levels)
+    GaugeTracker(const std::vector<Gauge>& lists, const std::vector<Gauge>& levels)
     {
         for (const auto& list : lists) {
             m_lists.push_back({foundIn(list)});
@@ -77,7 +77,7 @@ public:
         }
     }
 
-    void sample(const trace::MemberFields& members, Instant now, OfStates& all)
+    void sample(const trace::MemberFields& members, Instant now, StateMetrics& all)
     {
         for (std::size_t i = 0; i < m_lists.size(); ++i) {
             all.timesInLists[i].time +=
@@ -103,15 +103,15 @@ public:
     }
 
 private:
-    struct List
+    struct TrackedList
     {
-        Found found;
+        StateGauge found;
         std::uint64_t elements = 0; ///< of all members
         std::map<NodeId, std::uint64_t> byMember{};
     };
 
     /// NaN if the member has no value.
-    double valueOf(const Found& found, NodeId member, const trace::MemberFields& members)
+    double valueOf(const StateGauge& found, NodeId member, const trace::MemberFields& members)
     {
         auto field = m_fields.find(found.field);
         if (field == m_fields.end()) {
@@ -120,30 +120,30 @@ private:
         return metrics::valueOf(found.gauge, field->second);
     }
 
-    std::vector<List> m_lists;
-    std::vector<Found> m_levels;
+    std::vector<TrackedList> m_lists;
+    std::vector<StateGauge> m_levels;
     std::map<std::string, describe::Value> m_fields; ///< of the current member
     Instant m_since{};
 };
 
 } // namespace
 
-OfStates ofStates(const trace::Trace& trace, const trace::StateSource& states, EventId last,
+StateMetrics stateMetricsOf(const trace::Trace& trace, const trace::StateSource& states, EventId last,
                   EventId first, const Progress& progress)
 {
     const auto lists = listsOf(trace.about().card.state);
     const auto levels = levelsOf(trace.about().card.state);
-    OfStates all;
+    StateMetrics all;
     for (const auto& list : lists) {
         all.timesInLists.push_back({list.path});
     }
     for (const auto& level : levels) {
-        all.levels.push_back({level.path, level.time});
+        all.levels.push_back({level.path, level.isDuration});
     }
     if ((lists.empty() && levels.empty()) || !last) {
         return all;
     }
-    Watching watching(lists, levels);
+    GaugeTracker watching(lists, levels);
     states.visitFields(momentsBetween(first, last),
                        [&](EventId event, const trace::MemberFields& members) {
                            watching.sample(members, trace[event].at, all);

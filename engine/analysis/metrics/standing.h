@@ -20,26 +20,26 @@ struct TimeInList
 
 /// The maximum of a level or a badge's number in the nodes' states (lag, queue, retries, losses,
 /// time without service), and the node that had it.
-struct Highest
+struct PeakLevel
 {
     std::string path; ///< "lagTime"
-    bool time = false; ///< in nanoseconds
+    bool isDuration = false; ///< in nanoseconds
     double peak = 0;
     NodeId node{}; ///< none: it was always zero
-    friend bool operator==(const Highest&, const Highest&) = default;
+    friend bool operator==(const PeakLevel&, const PeakLevel&) = default;
 };
 
 /// Measures from the nodes' states.
-struct OfStates
+struct StateMetrics
 {
     std::vector<TimeInList> timesInLists{};
-    std::vector<Highest> levels{};
+    std::vector<PeakLevel> levels{};
 };
 
 /// The standings of all lists that are shown as badges or as nodes waited for, and all levels, for
 /// members that were up. In a long run, some thousand moments represent the time between them.
 /// The time before the event `first` is left out. If it is cancelled, the result is incomplete.
-OfStates ofStates(const trace::Trace&, const trace::StateSource&, EventId last, EventId first = {},
+StateMetrics stateMetricsOf(const trace::Trace&, const trace::StateSource&, EventId last, EventId first = {},
                   const Progress& = {});
 
 } // namespace lightcone::analysis::metrics

@@ -4,7 +4,7 @@
 
 namespace lightcone::analysis::metrics {
 
-std::span<const std::uint32_t> endedBetween(const requests::Requests& requests, Instant from,
+std::span<const std::uint32_t> endedBetween(const requests::RequestTracker& requests, Instant from,
                                             Instant to)
 {
     const auto endOf = [&](std::uint32_t index) { return requests.all()[index].ended; };
@@ -12,16 +12,16 @@ std::span<const std::uint32_t> endedBetween(const requests::Requests& requests, 
     return {first, std::ranges::upper_bound(first, requests.ended().end(), to, {}, endOf)};
 }
 
-Tally tallyOf(const requests::Requests& requests, Instant from, Instant to, Instant now)
+OutcomeCounts countOutcomes(const requests::RequestTracker& requests, Instant from, Instant to, Instant now)
 {
     using requests::Outcome;
-    Tally tally;
+    OutcomeCounts tally;
     for (const auto index : endedBetween(requests, from, to)) {
         const auto outcome = requests.all()[index].outcome;
         ++(outcome == Outcome::Succeeded     ? tally.succeeded
                : outcome == Outcome::Failed  ? tally.failed
                : outcome == Outcome::Refused ? tally.refused
-                                             : tally.unanswered);
+                                             : tally.timedOut);
     }
     for (const auto& outage : requests.outages(now)) {
         if (outage.from < to && outage.to > from) {

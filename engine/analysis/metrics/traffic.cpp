@@ -13,7 +13,7 @@ using trace::Kind;
 
 namespace {
 
-void halve(Counts& counts)
+void halve(BucketCounts& counts)
 {
     auto& buckets = counts.byBucket;
     for (std::size_t i = 0; i < buckets.size(); ++i) {
@@ -26,29 +26,29 @@ void halve(Counts& counts)
 
 } // namespace
 
-Traffic::Traffic(Instant origin, unsigned k)
-    : m_width(k)
+TrafficCounter::TrafficCounter(Instant origin, unsigned k)
+    : m_log2Width(k)
     , m_first(origin.time_since_epoch().count() >> k)
 {
 }
 
 /// Finds the bucket of that time; returns false if it lies before all buckets.
-bool Traffic::selectBucket(Instant at)
+bool TrafficCounter::selectBucket(Instant at)
 {
-    auto bucket = (at.time_since_epoch().count() >> m_width) - m_first;
+    auto bucket = (at.time_since_epoch().count() >> m_log2Width) - m_first;
     while (bucket >= static_cast<std::int64_t>(maxBuckets)) {
         widen();
-        bucket = (at.time_since_epoch().count() >> m_width) - m_first;
+        bucket = (at.time_since_epoch().count() >> m_log2Width) - m_first;
     }
     m_bucket = static_cast<std::size_t>(std::max<std::int64_t>(bucket, 0));
     return bucket >= 0;
 }
 
-void Traffic::widen()
+void TrafficCounter::widen()
 {
     // A first bucket with an odd number is the second half of its wider bucket.
     const bool odd = (m_first & 1) != 0;
-    const auto each = [&](Counts& counts) {
+    const auto each = [&](BucketCounts& counts) {
         if (odd) {
             counts.byBucket.insert(counts.byBucket.begin(), 0);
         }
@@ -65,11 +65,11 @@ void Traffic::widen()
         each(node.sent);
         each(node.forced);
     }
-    ++m_width;
+    ++m_log2Width;
     m_first >>= 1;
 }
 
-void Traffic::count(Counts& counts, std::uint64_t times) const
+void TrafficCounter::count(BucketCounts& counts, std::uint64_t times) const
 {
     if (counts.byBucket.size() <= m_bucket) {
         counts.byBucket.resize(m_bucket + 1);
@@ -78,7 +78,7 @@ void Traffic::count(Counts& counts, std::uint64_t times) const
     counts.total += times;
 }
 
-void Traffic::add(const Event& event)
+void TrafficCounter::add(const Event& event)
 {
     if (!selectBucket(event.at)) {
         return;
@@ -89,10 +89,10 @@ void Traffic::add(const Event& event)
     switch (event.kind) {
     case Kind::Send:
     case Kind::Duplicate:
-        sent(event);
+        countSend(event);
         break;
     case Kind::Deliver:
-        delivered(event);
+        countDelivery(event);
         break;
     case Kind::Drop:
         m_dropped += trace::isLostMessage(event) ? 1 : 0;
@@ -112,7 +112,7 @@ void Traffic::add(const Event& event)
     }
 }
 
-void Traffic::sent(const Event& event)
+void TrafficCounter::countSend(const Event& event)
 {
     if (!event.payload) {
         return;
@@ -125,7 +125,7 @@ void Traffic::sent(const Event& event)
     }
 }
 
-void Traffic::delivered(const Event& event)
+void TrafficCounter::countDelivery(const Event& event)
 {
     if (isClient(event.node)) {
         return;
@@ -134,34 +134,34 @@ void Traffic::delivered(const Event& event)
     count(static_cast<Channel>(event.detail) == Channel::Request ? work.requests : work.messages);
 }
 
-MessageKind& Traffic::kindOf(const Event& event, Channel channel)
+MessageTypeTraffic& TrafficCounter::kindOf(const Event& event, Channel channel)
 {
     const auto* shape = event.payload->shape().get();
-    for (const auto& known : m_known) {
+    for (const auto& known : m_kindCache) {
         if (known.shape == shape && known.tag == event.tag && known.channel == channel) {
             return m_kinds[known.kind];
         }
     }
     const auto name = event.payload->name();
-    auto found = std::ranges::find_if(m_kinds, [&](const MessageKind& kind) {
+    auto found = std::ranges::find_if(m_kinds, [&](const MessageTypeTraffic& kind) {
         return kind.channel == channel && kind.name == name;
     });
     if (found == m_kinds.end()) {
-        found = m_kinds.insert(found, MessageKind{channel, std::string(name)});
+        found = m_kinds.insert(found, MessageTypeTraffic{channel, std::string(name)});
     }
-    m_known.push_back(
+    m_kindCache.push_back(
         {shape, channel, event.tag, static_cast<std::size_t>(found - m_kinds.begin())});
     return *found;
 }
 
-NodeWork& Traffic::workOf(NodeId node)
+NodeWork& TrafficCounter::workOf(NodeId node)
 {
     const auto found = std::ranges::lower_bound(m_nodes, node, {}, &NodeWork::node);
     return found != m_nodes.end() && found->node == node ? *found
                                                          : *m_nodes.insert(found, NodeWork{node});
 }
 
-std::uint64_t Traffic::sizeOf(const node::PayloadPtr& payload)
+std::uint64_t TrafficCounter::sizeOf(const node::PayloadPtr& payload)
 {
     // The slot depends on an address, but the result never does.
     auto& known = m_sizes[(reinterpret_cast<std::uintptr_t>(payload.get()) >> 4) % m_sizes.size()];

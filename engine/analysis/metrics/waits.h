@@ -8,6 +8,6 @@ namespace lightcone::analysis::metrics {
 
 /// A percentile of all requests' latencies, in nanoseconds. One that is refused or given up takes
 /// forever, and one that hangs has waited until the end.
-std::optional<double> waitAtPercentile(const Totals&, int percent);
+std::optional<double> waitAtPercentile(const RunTotals&, int percent);
 
 } // namespace lightcone::analysis::metrics

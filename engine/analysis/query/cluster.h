@@ -16,13 +16,13 @@
 namespace lightcone::analysis::query {
 
 /// The nodes of a cluster at one moment, for queries. Clients are not included.
-class Cluster
+class ClusterView
 {
 public:
-    Cluster() = default;
-    Cluster(const Cluster&) = delete;
-    Cluster& operator=(const Cluster&) = delete;
-    virtual ~Cluster() = default;
+    ClusterView() = default;
+    ClusterView(const ClusterView&) = delete;
+    ClusterView& operator=(const ClusterView&) = delete;
+    virtual ~ClusterView() = default;
 
     [[nodiscard]] virtual std::size_t size() const = 0;
     [[nodiscard]] virtual NodeId id(std::size_t index) const = 0;
@@ -36,7 +36,7 @@ public:
 };
 
 /// The cluster of a recorded or computed state.
-class RecordedCluster final : public Cluster
+class RecordedCluster final : public ClusterView
 {
 public:
     explicit RecordedCluster(const trace::ClusterState& state);
@@ -58,7 +58,7 @@ private:
 
 /// The cluster of a running simulation. Fields are described on demand and cached until their node
 /// makes a step, so that a query after every step costs only what has changed.
-class RunningCluster final : public Cluster
+class RunningCluster final : public ClusterView
 {
 public:
     /// Updates the nodes. Only `stepped` has changed since the last call (NodeId{}: any node may
@@ -74,14 +74,14 @@ public:
     [[nodiscard]] Instant now() const override { return m_now; }
 
 private:
-    struct Row
+    struct NodeEntry
     {
         node::Sight sight;
         bool paused = false;
         mutable std::map<std::string, describe::Value, std::less<>> fields;
     };
 
-    std::vector<Row> m_rows;
+    std::vector<NodeEntry> m_rows;
     Instant m_now{};
 };
 

@@ -19,7 +19,7 @@ using Unit = Datum::Unit;
 
 bool isText(const Datum& datum)
 {
-    return datum.kept.exists() && datum.kept.kind() == ShapeKind::Text;
+    return datum.stored.exists() && datum.stored.kind() == ShapeKind::Text;
 }
 
 /// As people write it: "5", not "5.0" or "1e6".
@@ -52,7 +52,7 @@ std::string_view textOf(const Datum& datum, const describe::NodeNames& names, st
         return datum.word;
     }
     switch (datum.kind) {
-    case DatumKind::Truth:
+    case DatumKind::Boolean:
         return datum.truth ? "true" : "false";
     case DatumKind::Number:
         room = numberText(datum);
@@ -61,7 +61,7 @@ std::string_view textOf(const Datum& datum, const describe::NodeNames& names, st
         room = names.name(datum.node);
         break;
     default:
-        room = describe::toText(datum.kept, names);
+        room = describe::toText(datum.stored, names);
         break;
     }
     return room;
@@ -115,7 +115,7 @@ bool isWhole(const describe::ShapePtr& element)
 Datum truthDatum(bool truth)
 {
     Datum datum;
-    datum.kind = DatumKind::Truth;
+    datum.kind = DatumKind::Boolean;
     datum.truth = truth;
     return datum;
 }
@@ -179,14 +179,14 @@ Datum datumOf(const Value& given)
         return wordDatum(value.name());
     default:
         datum.kind = value.kind() == ShapeKind::Text ? DatumKind::Word : DatumKind::Compound;
-        datum.kept = value;
+        datum.stored = value;
         return datum;
     }
 }
 
 std::string_view wordOf(const Datum& datum)
 {
-    return isText(datum) ? std::string_view(datum.kept.asText()) : datum.word;
+    return isText(datum) ? std::string_view(datum.stored.asText()) : datum.word;
 }
 
 std::optional<double> decimalOf(std::string_view text)
@@ -211,7 +211,7 @@ bool equal(const Datum& a, const Datum& b, const describe::NodeNames& names)
         return false;
     }
     if (a.kind == DatumKind::Compound && b.kind == DatumKind::Compound) {
-        return a.kept == b.kept;
+        return a.stored == b.stored;
     }
     if (isWritten(a) || isWritten(b) || a.kind == DatumKind::Compound
         || b.kind == DatumKind::Compound) {
@@ -221,7 +221,7 @@ bool equal(const Datum& a, const Datum& b, const describe::NodeNames& names)
         return false;
     }
     switch (a.kind) {
-    case DatumKind::Truth:
+    case DatumKind::Boolean:
         return a.truth == b.truth;
     case DatumKind::Number:
         return a.number == b.number;
@@ -243,7 +243,7 @@ bool contains(const Datum& whole, const Datum& part, const describe::NodeNames& 
     if (whole.kind != DatumKind::Compound) {
         return whole.kind == DatumKind::Word && containsText(wordOf(whole), sought);
     }
-    const auto& asked = contentsOf(whole.kept);
+    const auto& asked = contentsOf(whole.stored);
     const auto& children = asked.children();
     const bool isMap = asked.kind() == ShapeKind::Map;
     for (std::size_t i = 0; i < children.size(); i += isMap ? 2 : 1) {
@@ -256,7 +256,7 @@ bool contains(const Datum& whole, const Datum& part, const describe::NodeNames& 
         && containsText(describe::toText(asked, names), sought);
 }
 
-std::string shown(const Datum& datum, const describe::NodeNames& names)
+std::string displayText(const Datum& datum, const describe::NodeNames& names)
 {
     constexpr std::size_t longest = 60;
     if (datum.kind == DatumKind::Missing) {
@@ -265,7 +265,7 @@ std::string shown(const Datum& datum, const describe::NodeNames& names)
     std::string room;
     // A stored number stands without quotes, as in a query.
     const auto text = isText(datum) && !decimalOf(wordOf(datum))
-        ? describe::toText(datum.kept, names)
+        ? describe::toText(datum.stored, names)
         : std::string(textOf(datum, names, room));
     const auto prefix = describe::utf8Prefix(text, longest);
     return std::string(prefix) + (prefix.size() < text.size() ? "…" : "");
@@ -285,7 +285,7 @@ Datum sizeOf(const Datum& datum)
     if (datum.kind != DatumKind::Compound) {
         return {};
     }
-    const auto& value = contentsOf(datum.kept);
+    const auto& value = contentsOf(datum.stored);
     return count(value.children().size() / (value.kind() == ShapeKind::Map ? 2 : 1));
 }
 

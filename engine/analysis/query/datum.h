@@ -17,7 +17,7 @@ struct Datum
     enum class Kind : std::uint8_t {
         Missing, ///< absent: equal to nothing, not even to itself
         None, ///< an empty optional, or node 0: equal to the word none
-        Truth,
+        Boolean,
         Number,
         Word, ///< a text or an enumerator
         Node,
@@ -33,7 +33,7 @@ struct Datum
     double number = 0; ///< a time in nanoseconds
     std::string_view word{}; ///< a word of the query, as written
     NodeId node{};
-    describe::Value kept{}; ///< for a Compound, and for a stored text
+    describe::Value stored{}; ///< for a Compound, and for a stored text
 };
 
 Datum truthDatum(bool truth);
@@ -46,7 +46,7 @@ Datum datumOf(const describe::Value&);
 std::string_view wordOf(const Datum&);
 
 /// A value for a message: 5, 20ms, leader, "two words", missing. Long ones are shortened.
-std::string shown(const Datum&, const describe::NodeNames&);
+std::string displayText(const Datum&, const describe::NodeNames&);
 
 /// Reads a decimal number: "5", "-2.50". Returns nothing for other texts.
 std::optional<double> decimalOf(std::string_view text);

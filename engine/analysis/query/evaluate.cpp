@@ -45,7 +45,7 @@ std::string whereIs(const Expression& expression, const EvaluationTarget& place)
 {
     switch (expression.operation) {
     case Operator::NodeField:
-        return place.names->name(place.cluster->id(*place.node)) + "." + expression.written;
+        return place.names->name(place.cluster->id(*place.node)) + "." + expression.sourceText;
     case Operator::Message:
         return fmt::format("msg.{} of event {}", expression.text, place.event.value);
     default:
@@ -71,29 +71,29 @@ void complain(Operator wantedFor, const Expression& expression, const Datum& fou
 }
 
 /// Whether some values of these types are numbers without parsing.
-bool hasNumbers(Types given)
+bool hasNumbers(TypeMask given)
 {
     return (given & (types::number | types::time)) != 0;
 }
 
-struct Figure
+struct NumericValue
 {
     double value = 0;
     Datum::Unit unit = Datum::Unit::Plain;
 };
 
 /// A value as a number. A stored text that is a decimal number counts as one.
-std::optional<Figure> figureOf(Operator wantedFor, const Expression& expression, const Datum& datum,
+std::optional<NumericValue> numericValueOf(Operator wantedFor, const Expression& expression, const Datum& datum,
                                const EvaluationTarget& place)
 {
     if (datum.kind == Datum::Kind::Number) {
-        return Figure{datum.number, datum.unit};
+        return NumericValue{datum.number, datum.unit};
     }
     if (datum.kind != Datum::Kind::Word) {
         return std::nullopt;
     }
     if (const auto number = decimalOf(wordOf(datum))) {
-        return Figure{*number, Datum::Unit::Number};
+        return NumericValue{*number, Datum::Unit::Number};
     }
     // If the field is a number in other message types, the query refers to those. This message then
     // has no value.
@@ -116,8 +116,8 @@ void withFigures(const Expression& expression, const EvaluationTarget& place,
     if (ofLeft.kind == Datum::Kind::Missing || ofRight.kind == Datum::Kind::Missing) {
         return;
     }
-    const auto a = figureOf(expression.operation, left, ofLeft, place);
-    const auto b = figureOf(expression.operation, right, ofRight, place);
+    const auto a = numericValueOf(expression.operation, left, ofLeft, place);
+    const auto b = numericValueOf(expression.operation, right, ofRight, place);
     if (a && b
         && (a->unit == b->unit || a->unit == Datum::Unit::Plain || b->unit == Datum::Unit::Plain)) {
         function(a->value, b->value, std::max(a->unit, b->unit));
@@ -211,10 +211,10 @@ std::size_t countNodes(const Expression& condition, EvaluationTarget at)
 Datum takenOverNodes(const Expression& expression, EvaluationTarget at)
 {
     const auto& argument = expression.children.front();
-    std::optional<Figure> taken;
+    std::optional<NumericValue> taken;
     for (std::size_t i = 0; i < at.cluster->size(); ++i) {
         at.node = i;
-        const auto figure = figureOf(expression.operation, argument, evaluate(argument, at), at);
+        const auto figure = numericValueOf(expression.operation, argument, evaluate(argument, at), at);
         if (!figure) {
             continue;
         }
@@ -229,7 +229,7 @@ Datum takenOverNodes(const Expression& expression, EvaluationTarget at)
         }
     }
     if (!taken && expression.operation == Operator::Sum) {
-        taken = Figure{};
+        taken = NumericValue{};
     }
     return taken ? numberDatum(taken->value, taken->unit) : Datum{};
 }
@@ -281,17 +281,17 @@ Datum ofNode(const Expression& expression, const EvaluationTarget& place)
 Datum literal(const Expression& expression)
 {
     Datum datum;
-    switch (expression.sort) {
-    case Sort::Number:
+    switch (expression.staticType) {
+    case StaticType::Number:
         datum = numberDatum(expression.number, Datum::Unit::Plain);
         break;
-    case Sort::Time:
+    case StaticType::Time:
         datum = numberDatum(expression.number, Datum::Unit::Time);
         break;
-    case Sort::Truth:
+    case StaticType::Boolean:
         datum = truthDatum(expression.truth);
         break;
-    case Sort::Node:
+    case StaticType::Node:
         datum = nodeDatum(expression.node);
         break;
     default:
@@ -304,7 +304,7 @@ Datum literal(const Expression& expression)
 void collectPasts(const Expression& expression, std::vector<const Expression*>& out)
 {
     if (expression.operation == Operator::PrecededBy) {
-        out[expression.past] = &expression.children[1];
+        out[expression.precededByIndex] = &expression.children[1];
     }
     for (const auto& child : expression.children) {
         collectPasts(child, out);
@@ -425,7 +425,7 @@ Datum evaluate(const Expression& expression, const EvaluationTarget& place)
     case Operator::Size:
         return sizeOf(evaluate(children[0], place));
     case Operator::PrecededBy:
-        return truthDatum(place.pasts != nullptr && (*place.pasts)[expression.past]
+        return truthDatum(place.pasts != nullptr && (*place.pasts)[expression.precededByIndex]
                           && isTrue(children[0], place));
     case Operator::Less:
     case Operator::LessEqual:
@@ -440,15 +440,15 @@ Datum evaluate(const Expression& expression, const EvaluationTarget& place)
 bool isTrue(const Expression& expression, const EvaluationTarget& place)
 {
     const auto datum = evaluate(expression, place);
-    return datum.kind == Datum::Kind::Truth && datum.truth;
+    return datum.kind == Datum::Kind::Boolean && datum.truth;
 }
 
-const describe::NodeNames& namesOf(const std::shared_ptr<const Names>& kept)
+const describe::NodeNames& namesOf(const std::shared_ptr<const OwnedNodeNames>& kept)
 {
     return kept ? kept->names : describe::plainNames();
 }
 
-Names::Names(const trace::About& given)
+OwnedNodeNames::OwnedNodeNames(const trace::About& given)
 {
     about.members = given.members;
     about.clients = given.clients;
@@ -456,9 +456,9 @@ Names::Names(const trace::About& given)
     names = about.names();
 }
 
-Context Context::of(const trace::About& about, Scope scope)
+QueryContext QueryContext::forRun(const trace::About& about, Scope scope)
 {
-    auto kept = std::make_shared<const Names>(about);
+    auto kept = std::make_shared<const OwnedNodeNames>(about);
     return {scope, &about.card, kept->names, kept};
 }
 
@@ -469,7 +469,7 @@ std::vector<std::string> Query::stateFields() const
     return fields;
 }
 
-bool Query::names(std::string_view word) const
+bool Query::mentions(std::string_view word) const
 {
     for (std::vector<const Expression*> open{m_root.get()}; !open.empty();) {
         const auto& part = *open.back();
@@ -490,42 +490,42 @@ bool Query::mayFail() const
     return readsNumbers(*m_root);
 }
 
-Result<bool> Query::answer(const Cluster& cluster) const
+Result<bool> Query::evaluateOn(const ClusterView& cluster) const
 {
     return answerAt(*m_root, EvaluationTarget{.names = &namesOf(m_names), .cluster = &cluster});
 }
 
-Result<bool> Query::answerFor(const Cluster& cluster, std::size_t index) const
+Result<bool> Query::evaluateOnNode(const ClusterView& cluster, std::size_t index) const
 {
     return answerAt(
         *m_root, EvaluationTarget{.names = &namesOf(m_names), .cluster = &cluster, .node = index});
 }
 
-bool Query::holds(const Cluster& cluster) const
+bool Query::holds(const ClusterView& cluster) const
 {
-    const auto given = answer(cluster);
+    const auto given = evaluateOn(cluster);
     return given && *given;
 }
 
-bool Query::holdsFor(const Cluster& cluster, std::size_t index) const
+bool Query::holdsFor(const ClusterView& cluster, std::size_t index) const
 {
-    const auto given = answerFor(cluster, index);
+    const auto given = evaluateOnNode(cluster, index);
     return given && *given;
 }
 
 EventFilter::EventFilter(Query query, trace::TracePtr trace)
     : m_query(std::move(query))
     , m_trace(std::move(trace))
-    , m_sought(m_query.m_pasts)
-    , m_before(m_query.m_pasts, false)
-    , m_after(m_query.m_pasts, {false}) // of no event
+    , m_sought(m_query.m_precededByCount)
+    , m_before(m_query.m_precededByCount, false)
+    , m_after(m_query.m_precededByCount, {false}) // of no event
 {
-    if (m_query.m_pasts != 0) {
+    if (m_query.m_precededByCount != 0) {
         collectPasts(*m_query.m_root, m_sought);
     }
 }
 
-EvaluationTarget EventFilter::targetAt(EventId id, const Cluster* cluster)
+EvaluationTarget EventFilter::targetAt(EventId id, const ClusterView* cluster)
 {
     return {.names = &namesOf(m_query.m_names),
             .problem = &m_problem,
@@ -538,7 +538,7 @@ EvaluationTarget EventFilter::targetAt(EventId id, const Cluster* cluster)
 }
 
 /// The past of an event: its cause, the previous event on its lane, and everything before them.
-void EventFilter::learn(EventId id, const Cluster* cluster)
+void EventFilter::updateCausalPast(EventId id, const ClusterView* cluster)
 {
     const auto& event = (*m_trace)[id];
     const auto place = targetAt(id, cluster);
@@ -550,24 +550,24 @@ void EventFilter::learn(EventId id, const Cluster* cluster)
     last = id;
 }
 
-bool EventFilter::next(const Cluster* cluster)
+bool EventFilter::matchNext(const ClusterView* cluster)
 {
     const EventId id(++m_processed);
     m_problem.now = false;
     if (!m_sought.empty()) {
-        learn(id, cluster);
+        updateCausalPast(id, cluster);
     }
     const bool holds = isTrue(*m_query.m_root, targetAt(id, cluster));
     return holds && !m_problem.now;
 }
 
-void EventFilter::pass(EventId last, const Cluster* cluster)
+void EventFilter::skipTo(EventId last, const ClusterView* cluster)
 {
     if (m_sought.empty()) {
         m_processed = std::max(m_processed, last.value);
     }
     while (m_processed < last.value) {
-        learn(EventId(++m_processed), cluster);
+        updateCausalPast(EventId(++m_processed), cluster);
     }
 }
 

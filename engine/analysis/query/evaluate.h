@@ -20,7 +20,7 @@ struct EvaluationTarget
 {
     const describe::NodeNames* names = nullptr;
     EvaluationProblem* problem = nullptr;
-    const Cluster* cluster = nullptr;
+    const ClusterView* cluster = nullptr;
     std::optional<std::size_t> node{};
     const trace::Trace* trace = nullptr;
     EventId event{};
@@ -32,6 +32,6 @@ struct EvaluationTarget
 Datum evaluate(const Expression&, const EvaluationTarget&);
 bool isTrue(const Expression&, const EvaluationTarget&);
 
-const describe::NodeNames& namesOf(const std::shared_ptr<const Names>&);
+const describe::NodeNames& namesOf(const std::shared_ptr<const OwnedNodeNames>&);
 
 } // namespace lightcone::analysis::query

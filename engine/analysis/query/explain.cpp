@@ -126,7 +126,7 @@ private:
     {
         const bool isInner = place.node.has_value();
         const bool counts = aggregate.operation == Operator::Count;
-        const bool decides = aggregate.sort == Sort::Truth;
+        const bool decides = aggregate.staticType == StaticType::Boolean;
         if (!decides || isInner) {
             add(sourceOf(aggregate, m_query), aggregate, place);
         }
@@ -169,7 +169,7 @@ private:
 
     void add(std::string_view name, const Expression& expression, const EvaluationTarget& place)
     {
-        auto text = fmt::format("{} is {}", name, shown(evaluate(expression, place), *place.names));
+        auto text = fmt::format("{} is {}", name, displayText(evaluate(expression, place), *place.names));
         if (std::ranges::find(m_values, text) == m_values.end()) {
             m_values.push_back(std::move(text));
         }
@@ -220,7 +220,7 @@ std::string falseStatesOf(const Expression& root, std::string_view query,
 {
     std::vector<std::string> texts;
     for (const auto& part : root.children) {
-        if (readsStates(part) && part.sort == Sort::Truth && !readsEvents(part)
+        if (readsStates(part) && part.staticType == StaticType::Boolean && !readsEvents(part)
             && !isTrue(part, place)) {
             texts.push_back(explained(part, query, place));
         }
@@ -230,18 +230,18 @@ std::string falseStatesOf(const Expression& root, std::string_view query,
 
 } // namespace
 
-std::string Query::explain(const Cluster& cluster) const
+std::string Query::explain(const ClusterView& cluster) const
 {
     return explained(*m_root, m_text, {.names = &namesOf(m_names), .cluster = &cluster});
 }
 
-std::string EventFilter::explain(const Cluster* cluster)
+std::string EventFilter::explain(const ClusterView* cluster)
 {
     return explained(*m_query.m_root, m_query.m_text, targetAt(EventId(m_processed), cluster));
 }
 
 std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, EventId last,
-                                  const Cluster& cluster) const
+                                  const ClusterView& cluster) const
 {
     if (after >= last) {
         return "there was no event";
@@ -253,7 +253,7 @@ std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, E
     std::vector<bool> itsPast;
     EventFilter filter(*this, trace);
     for (EventId id(after.value + 1); id <= last; ++id.value) {
-        filter.pass(id);
+        filter.skipTo(id);
         const auto place = filter.targetAt(id, nullptr);
         const auto fulfilled = static_cast<std::size_t>(
             std::ranges::find_if(parts, [&](const auto* part) { return !isTrue(*part, place); })

@@ -44,24 +44,24 @@ enum class Operator : std::uint8_t {
 };
 
 /// The kind of an expression's result, as far as it is known before evaluation.
-enum class Sort : std::uint8_t { Anything, Truth, Number, Time, Word, Node };
+enum class StaticType : std::uint8_t { Anything, Boolean, Number, Time, Word, Node };
 
 /// The possible types of an expression's value, one bit each (namespace types). There are several
 /// if a field has different types in different messages.
-using Types = std::uint32_t;
+using TypeMask = std::uint32_t;
 
 namespace types {
 
-constexpr Types truth = 1;
-constexpr Types number = 2;
-constexpr Types time = 4;
-constexpr Types text = 8; ///< any text; a stored one may be a number
-constexpr Types word = 16; ///< one of several names: an enumerator
-constexpr Types node = 32;
-constexpr Types list = 64; ///< or a set
-constexpr Types map = 128; ///< or a record with a single map
-constexpr Types record = 256;
-constexpr Types any = 511;
+constexpr TypeMask truth = 1;
+constexpr TypeMask number = 2;
+constexpr TypeMask time = 4;
+constexpr TypeMask text = 8; ///< any text; a stored one may be a number
+constexpr TypeMask word = 16; ///< one of several names: an enumerator
+constexpr TypeMask node = 32;
+constexpr TypeMask list = 64; ///< or a set
+constexpr TypeMask map = 128; ///< or a record with a single map
+constexpr TypeMask record = 256;
+constexpr TypeMask any = 511;
 
 } // namespace types
 
@@ -71,15 +71,15 @@ struct Expression
     std::size_t column = 0;
     std::size_t begin = 0; ///< the offset of its first byte in the query
     std::size_t end = 0; ///< the offset of the token after it
-    Sort sort = Sort::Anything;
+    StaticType staticType = StaticType::Anything;
     std::string text{}; ///< a literal word, a path, or the source text
     double number = 0;
     bool truth = false;
     NodeId node{};
-    std::uint32_t past = 0; ///< for PrecededBy: its index among them
+    std::uint32_t precededByIndex = 0; ///< for PrecededBy: its index among them
     describe::ShapePtr shape{}; ///< for a field, if known
-    Types types = types::any;
-    std::string written{}; ///< for a field: as the query writes it; `text` has node numbers
+    TypeMask types = types::any;
+    std::string sourceText{}; ///< for a field: as the query writes it; `text` has node numbers
     std::vector<Expression> children{};
 };
 

@@ -179,7 +179,7 @@ Result<std::vector<Token>> tokenize(std::string_view text)
     return Lexer(text).run();
 }
 
-std::string shown(const Token& token)
+std::string displayText(const Token& token)
 {
     switch (token.kind) {
     case Token::Kind::End:

@@ -23,6 +23,6 @@ struct Token
 Result<std::vector<Token>> tokenize(std::string_view text);
 
 /// How errors name a token: "'leader'", "the end".
-std::string shown(const Token&);
+std::string displayText(const Token&);
 
 } // namespace lightcone::analysis::query

@@ -14,7 +14,7 @@ namespace lightcone::analysis::query {
 namespace {
 
 /// The nodes' states as a StateSource reports them. Only requested fields are decoded.
-class ReplayedCluster final : public Cluster
+class ReplayedCluster final : public ClusterView
 {
 public:
     explicit ReplayedCluster(std::vector<std::string> expected)
@@ -22,7 +22,7 @@ public:
     {
     }
 
-    void tell(const trace::NodeState& node, const describe::ShapePtr& shape, BytesView state,
+    void updateNode(const trace::NodeState& node, const describe::ShapePtr& shape, BytesView state,
               describe::Pieces pieces)
     {
         auto& row = rowOf(node, shape);
@@ -33,7 +33,7 @@ public:
         }
     }
 
-    void tell(const trace::NodeState& node, const describe::ShapePtr& shape, describe::Object state)
+    void updateNode(const trace::NodeState& node, const describe::ShapePtr& shape, describe::Object state)
     {
         state.layout->places(state.address, m_fieldAddresses.data());
         for (auto& field : rowOf(node, shape).fields) {
@@ -101,7 +101,7 @@ private:
         }
     };
 
-    struct Row
+    struct NodeEntry
     {
         NodeId id;
         trace::Life life = trace::Life::NotStarted;
@@ -110,16 +110,16 @@ private:
         std::vector<Field> fields{}; ///< those that are wanted, in order
     };
 
-    Row& rowOf(const trace::NodeState& node, const describe::ShapePtr& shape)
+    NodeEntry& rowOf(const trace::NodeState& node, const describe::ShapePtr& shape)
     {
-        auto row = std::ranges::find(m_rows, node.id, &Row::id);
+        auto row = std::ranges::find(m_rows, node.id, &NodeEntry::id);
         if (row == m_rows.end()) {
-            row = m_rows.insert(row, Row{node.id});
+            row = m_rows.insert(row, NodeEntry{node.id});
         }
         m_changed |= row->life != node.life || row->shape != shape || !shape;
         row->life = node.life;
         if (row->shape != shape) {
-            *row = Row{node.id, node.life, shape};
+            *row = NodeEntry{node.id, node.life, shape};
             const bool isRecord = shape && shape->kind == describe::ShapeKind::Record;
             for (std::size_t i = 0; isRecord && i < shape->fields.size(); ++i) {
                 if (wants(shape->fields[i])) {
@@ -136,7 +136,7 @@ private:
     mutable bool m_readsTime = false;
     std::array<const void*, describe::Layout::mostMembers> m_fieldAddresses{};
     Bytes m_bytes;
-    std::vector<Row> m_rows;
+    std::vector<NodeEntry> m_rows;
     Instant m_now{};
 };
 
@@ -159,7 +159,7 @@ public:
                  describe::Object state) override
     {
         reach(event);
-        m_cluster.tell(node, shape, state);
+        m_cluster.updateNode(node, shape, state);
         m_reported = true;
     }
 
@@ -168,7 +168,7 @@ public:
     {
         reach(event);
         if (!isClient(node.id)) {
-            m_cluster.tell(node, shape, state, pieces);
+            m_cluster.updateNode(node, shape, state, pieces);
             m_reported = true;
         }
     }
@@ -197,9 +197,9 @@ private:
 class EventWalk final : public ClusterRecorder
 {
 public:
-    using See = std::function<bool(EventId, const Cluster&, bool)>;
+    using Visitor = std::function<bool(EventId, const ClusterView&, bool)>;
 
-    EventWalk(const Query& query, const Past& past, const See& see)
+    EventWalk(const Query& query, const RecordedRun& past, const Visitor& see)
         : ClusterRecorder(query)
         , m_past(past)
         , m_see(see)
@@ -218,8 +218,8 @@ public:
     }
 
 private:
-    const Past& m_past;
-    const See& m_see;
+    const RecordedRun& m_past;
+    const Visitor& m_see;
     EventId m_next{1};
     bool m_goesOn = true;
 };
@@ -228,14 +228,14 @@ private:
 class RangeScanner final : public ClusterRecorder
 {
 public:
-    RangeScanner(const Query& query, const Past& past, EventId first, EventId last)
+    RangeScanner(const Query& query, const RecordedRun& past, EventId first, EventId last)
         : ClusterRecorder(query)
         , m_query(query)
         , m_past(past)
         , m_first(first)
         , m_last(last)
     {
-        if (query.asksEvents()) {
+        if (query.usesEvents()) {
             m_filter.emplace(query, past.trace);
         }
     }
@@ -243,17 +243,17 @@ public:
     /// The source reports no states if the query does not use them.
     void scan()
     {
-        if (m_filter && !m_query.asksPastStates()) {
-            m_filter->pass(EventId(m_first.value - 1));
+        if (m_filter && !m_query.usesPastStates()) {
+            m_filter->skipTo(EventId(m_first.value - 1));
         }
-        if (m_query.asksCluster() && m_past.states != nullptr) {
+        if (m_query.usesStates() && m_past.states != nullptr) {
             m_past.states->tell(m_first, m_last, *this);
         }
         reach(EventId(m_last.value + 1));
     }
 
     [[nodiscard]] const std::vector<EventId>& moments() const { return m_moments; }
-    [[nodiscard]] const std::vector<Period>& periods() const { return m_periods; }
+    [[nodiscard]] const std::vector<MatchInterval>& periods() const { return m_periods; }
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
 
 private:
@@ -274,7 +274,7 @@ private:
     void matchEvents(EventId last)
     {
         while (m_filter->processedCount() < last.value) {
-            const bool fits = m_filter->next(&cluster());
+            const bool fits = m_filter->matchNext(&cluster());
             const EventId id(m_filter->processedCount());
             if (fits && id >= m_first) {
                 m_moments.push_back(id);
@@ -286,7 +286,7 @@ private:
 
     void matchStates()
     {
-        const auto answer = m_query.answer(cluster());
+        const auto answer = m_query.evaluateOn(cluster());
         if (!answer) {
             m_problem = m_problem ? m_problem : std::optional(answer.error());
             return;
@@ -305,21 +305,21 @@ private:
     }
 
     const Query& m_query;
-    const Past& m_past;
+    const RecordedRun& m_past;
     EventId m_first;
     EventId m_last;
     EventId m_now{};
     bool m_held = false;
     std::optional<EventFilter> m_filter;
     std::vector<EventId> m_moments;
-    std::vector<Period> m_periods;
+    std::vector<MatchInterval> m_periods;
     std::optional<Error> m_problem;
 };
 
 constexpr std::uint64_t firstRangeSize = 1 << 14;
 constexpr std::uint64_t maxRangeSize = 1 << 20;
 
-Result<std::vector<EventId>> momentsIn(const Query& query, const Past& past, EventId first,
+Result<std::vector<EventId>> momentsIn(const Query& query, const RecordedRun& past, EventId first,
                                        EventId last, const Progress& progress)
 {
     if (progress.cancelled()) {
@@ -334,9 +334,9 @@ Result<std::vector<EventId>> momentsIn(const Query& query, const Past& past, Eve
 }
 
 /// Why the query cannot be evaluated on the recorded run; nothing if it can.
-std::optional<Error> whyNotAsked(const Query& query, const Past& past)
+std::optional<Error> whyNotAsked(const Query& query, const RecordedRun& past)
 {
-    return query.asksCluster() && past.states == nullptr
+    return query.usesStates() && past.states == nullptr
         ? std::optional(fail("this run has no node states to query"))
         : std::nullopt;
 }
@@ -344,12 +344,12 @@ std::optional<Error> whyNotAsked(const Query& query, const Past& past)
 /// A query about past states must be evaluated from the first event of the run.
 EventId beginningOf(const Query& query, EventId first)
 {
-    return query.asksPastStates() ? EventId(1) : first;
+    return query.usesPastStates() ? EventId(1) : first;
 }
 
 } // namespace
 
-Result<std::optional<EventId>> momentAfter(const Query& query, const Past& past, EventId after,
+Result<std::optional<EventId>> findNextMatch(const Query& query, const RecordedRun& past, EventId after,
                                            const Progress& progress)
 {
     if (auto why = whyNotAsked(query, past)) {
@@ -373,14 +373,14 @@ Result<std::optional<EventId>> momentAfter(const Query& query, const Past& past,
     return std::optional<EventId>{};
 }
 
-void forEachEvent(const Query& query, const Past& past,
-                  const std::function<bool(EventId, const Cluster&, bool)>& see)
+void forEachEvent(const Query& query, const RecordedRun& past,
+                  const std::function<bool(EventId, const ClusterView&, bool)>& see)
 {
     EventWalk walk(query, past, see);
     auto length = firstRangeSize;
     for (std::uint64_t first = 1; first <= past.last.value && walk.goesOn();) {
         const EventId last(std::min(first + length - 1, past.last.value));
-        if (query.asksCluster() && past.states != nullptr) {
+        if (query.usesStates() && past.states != nullptr) {
             past.states->tell(EventId(first), last, walk);
         }
         first = last.value + 1;
@@ -389,7 +389,7 @@ void forEachEvent(const Query& query, const Past& past,
     }
 }
 
-Result<std::optional<EventId>> momentBefore(const Query& query, const Past& past, EventId before,
+Result<std::optional<EventId>> findPreviousMatch(const Query& query, const RecordedRun& past, EventId before,
                                             const Progress& progress)
 {
     if (auto why = whyNotAsked(query, past)) {
@@ -407,14 +407,14 @@ Result<std::optional<EventId>> momentBefore(const Query& query, const Past& past
         if (!moments->empty()) {
             return std::optional(moments->back());
         }
-        last = query.asksPastStates() ? 0 : first.value - 1;
+        last = query.usesPastStates() ? 0 : first.value - 1;
         length = std::min(length * 2, maxRangeSize);
     }
     return std::optional<EventId>{};
 }
 
-Result<void> addPeriods(const Query& query, const Past& past, EventId after,
-                        std::vector<Period>& periods)
+Result<void> extendMatchIntervals(const Query& query, const RecordedRun& past, EventId after,
+                        std::vector<MatchInterval>& periods)
 {
     if (auto why = whyNotAsked(query, past)) {
         return std::move(*why);

@@ -7,20 +7,20 @@ namespace lightcone::analysis::query {
 
 namespace {
 
-constexpr Types countable = types::list | types::map;
-constexpr Types searchable = types::text | types::word | countable | types::record;
+constexpr TypeMask countable = types::list | types::map;
+constexpr TypeMask searchable = types::text | types::word | countable | types::record;
 
 /// They are compared as text, so they can be equal to anything.
-constexpr Types readable = types::text | countable | types::record;
+constexpr TypeMask readable = types::text | countable | types::record;
 
-bool isSettled(Sort sort)
+bool isSettled(StaticType sort)
 {
-    return sort != Sort::Anything;
+    return sort != StaticType::Anything;
 }
 
 const std::string& written(const Expression& expression)
 {
-    return expression.written.empty() ? expression.text : expression.written;
+    return expression.sourceText.empty() ? expression.text : expression.sourceText;
 }
 
 bool isNone(const Expression& expression)
@@ -28,7 +28,7 @@ bool isNone(const Expression& expression)
     return expression.operation == Operator::Literal && expression.text == "none";
 }
 
-std::string expectedTypeMessage(Types type, const Expression& left, const std::string& found)
+std::string expectedTypeMessage(TypeMask type, const Expression& left, const std::string& found)
 {
     return "expected " + std::string(nameOf(type)) + " to compare " + quote(left) + " with, found "
         + found;
@@ -38,20 +38,20 @@ std::string expectedTypeMessage(Types type, const Expression& left, const std::s
 std::string notANumber(const Expression& expression, std::string_view where)
 {
     const bool counts = (typesOf(expression) & ~countable) == 0;
-    return quote(expression) + " is " + whatIs(expression) + ": expected a number"
+    return quote(expression) + " is " + describeType(expression) + ": expected a number"
         + (counts ? " such as size(" + written(expression) + ")" : "") + " " + std::string(where);
 }
 
 std::optional<std::string> whyNotOrdered(const Expression& left, const Expression& right,
                                          std::string_view symbol, const std::string& found)
 {
-    const auto mine = numbersOf(typesOf(left));
-    const auto other = numbersOf(typesOf(right));
+    const auto mine = numericTypesOf(typesOf(left));
+    const auto other = numericTypesOf(typesOf(right));
     if ((mine & other) != 0) {
         return std::nullopt;
     }
-    if (mine == 0 && isSettled(left.sort)) {
-        return quote(left) + " is " + whatIs(left) + ": it can only be compared with == or !=";
+    if (mine == 0 && isSettled(left.staticType)) {
+        return quote(left) + " is " + describeType(left) + ": it can only be compared with == or !=";
     }
     return mine == 0 ? notANumber(left, "before '" + std::string(symbol) + "'")
                      : expectedTypeMessage(mine, left, found);
@@ -61,7 +61,7 @@ std::optional<std::string> whyNotSearched(const Expression& whole, const Express
                                           const std::string& found)
 {
     if ((typesOf(whole) & searchable) == 0) {
-        return quote(whole) + " is " + whatIs(whole)
+        return quote(whole) + " is " + describeType(whole)
             + ": '~' searches only in a string, a list or a map";
     }
     if ((typesOf(part) & ~countable) == 0) {
@@ -72,25 +72,25 @@ std::optional<std::string> whyNotSearched(const Expression& whole, const Express
 
 } // namespace
 
-Types typesOf(const Expression& expression)
+TypeMask typesOf(const Expression& expression)
 {
     if (expression.operation != Operator::Literal) {
         return expression.types;
     }
-    switch (expression.sort) {
-    case Sort::Number:
+    switch (expression.staticType) {
+    case StaticType::Number:
         return types::number | types::time; // compared with a time, it means nanoseconds
-    case Sort::Word:
-    case Sort::Anything:
+    case StaticType::Word:
+    case StaticType::Anything:
         return decimalOf(expression.text) ? types::text : types::word;
     default:
-        return typesOf(expression.sort);
+        return typesOf(expression.staticType);
     }
 }
 
-std::string whatIs(const Expression& expression)
+std::string describeType(const Expression& expression)
 {
-    return std::string(isSettled(expression.sort) ? nameOf(expression.sort)
+    return std::string(isSettled(expression.staticType) ? nameOf(expression.staticType)
                                                   : nameOf(typesOf(expression)));
 }
 
@@ -99,15 +99,15 @@ std::string quote(const Expression& expression)
     return "'" + written(expression) + "'";
 }
 
-std::optional<std::string> whyNotCompared(const Expression& left, const Expression& right,
+std::optional<std::string> comparisonTypeError(const Expression& left, const Expression& right,
                                           Operator operation, std::string_view symbol,
                                           const std::string& found)
 {
     if (operation == Operator::Contains) {
         return whyNotSearched(left, right, found);
     }
-    if (isSettled(left.sort) && isSettled(right.sort) && left.sort != right.sort) {
-        return expectedTypeMessage(typesOf(left.sort), left, found);
+    if (isSettled(left.staticType) && isSettled(right.staticType) && left.staticType != right.staticType) {
+        return expectedTypeMessage(typesOf(left.staticType), left, found);
     }
     if (operation != Operator::Equal && operation != Operator::Unequal) {
         return whyNotOrdered(left, right, symbol, found);
@@ -119,11 +119,11 @@ std::optional<std::string> whyNotCompared(const Expression& left, const Expressi
                                                 : std::optional(expectedTypeMessage(mine, left, found));
 }
 
-std::optional<std::string> whyNotAdded(const Expression& left, const Expression& right,
+std::optional<std::string> arithmeticTypeError(const Expression& left, const Expression& right,
                                        std::string_view symbol)
 {
-    const auto mine = numbersOf(typesOf(left));
-    const auto other = numbersOf(typesOf(right));
+    const auto mine = numericTypesOf(typesOf(left));
+    const auto other = numericTypesOf(typesOf(right));
     if ((mine & other) != 0) {
         return std::nullopt;
     }
@@ -131,17 +131,17 @@ std::optional<std::string> whyNotAdded(const Expression& left, const Expression&
     return mine == 0 || other == 0 ? sides : sides + ", or times on both";
 }
 
-std::optional<std::string> whyNotTaken(Operator function, std::string_view name,
+std::optional<std::string> argumentTypeError(Operator function, std::string_view name,
                                        const Expression& argument)
 {
     const auto given = typesOf(argument);
     if (function == Operator::Size) {
         return (given & (countable | types::text | types::word)) != 0
             ? std::nullopt
-            : std::optional(quote(argument) + " is " + whatIs(argument)
+            : std::optional(quote(argument) + " is " + describeType(argument)
                             + ": size() expects a list, a map or a string");
     }
-    if (numbersOf(given) != 0) {
+    if (numericTypesOf(given) != 0) {
         return std::nullopt;
     }
     return function == Operator::Sum

@@ -10,24 +10,24 @@
 namespace lightcone::analysis::query {
 
 /// The possible types of an expression's value.
-Types typesOf(const Expression&);
+TypeMask typesOf(const Expression&);
 
 /// Why two sides cannot be compared, for an error message; nothing if they can. `found` is the
 /// start of the right side.
-std::optional<std::string> whyNotCompared(const Expression& left, const Expression& right,
+std::optional<std::string> comparisonTypeError(const Expression& left, const Expression& right,
                                           Operator operation, std::string_view symbol,
                                           const std::string& found);
 
 /// The same for + and -.
-std::optional<std::string> whyNotAdded(const Expression& left, const Expression& right,
+std::optional<std::string> arithmeticTypeError(const Expression& left, const Expression& right,
                                        std::string_view symbol);
 
 /// Why max, min, sum or size cannot be taken of something.
-std::optional<std::string> whyNotTaken(Operator function, std::string_view name,
+std::optional<std::string> argumentTypeError(Operator function, std::string_view name,
                                        const Expression& argument);
 
 /// "a list": what an expression is, for an error message.
-std::string whatIs(const Expression&);
+std::string describeType(const Expression&);
 
 /// "'n1.log'", as the query writes it.
 std::string quote(const Expression&);

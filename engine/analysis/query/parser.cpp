@@ -19,17 +19,17 @@ struct Function
 {
     std::string_view name;
     Operator operation;
-    Sort sort;
+    StaticType sort;
 };
 
 constexpr std::array functions{
-    Function{"count", Operator::Count, Sort::Number},
-    Function{"any", Operator::Any, Sort::Truth},
-    Function{"all", Operator::All, Sort::Truth},
-    Function{"max", Operator::Max, Sort::Anything},
-    Function{"min", Operator::Min, Sort::Anything},
-    Function{"sum", Operator::Sum, Sort::Number},
-    Function{"size", Operator::Size, Sort::Number},
+    Function{"count", Operator::Count, StaticType::Number},
+    Function{"any", Operator::Any, StaticType::Boolean},
+    Function{"all", Operator::All, StaticType::Boolean},
+    Function{"max", Operator::Max, StaticType::Anything},
+    Function{"min", Operator::Min, StaticType::Anything},
+    Function{"sum", Operator::Sum, StaticType::Number},
+    Function{"size", Operator::Size, StaticType::Number},
 };
 
 struct Comparison
@@ -57,45 +57,45 @@ bool isTotal(const Expression& expression)
 }
 
 /// The sort of max(…), min(…) and sum(…) is the sort of their argument.
-Sort sortOfTaken(const Function& function, const Expression& argument)
+StaticType sortOfTaken(const Function& function, const Expression& argument)
 {
     if (function.operation == Operator::Max || function.operation == Operator::Min) {
-        return argument.sort;
+        return argument.staticType;
     }
     // A sum of times can be compared with times and with nanoseconds.
-    const bool isTime = numbersOf(typesOf(argument)) == types::time;
-    return function.operation == Operator::Sum && isTime ? Sort::Anything : function.sort;
+    const bool isTime = numericTypesOf(typesOf(argument)) == types::time;
+    return function.operation == Operator::Sum && isTime ? StaticType::Anything : function.sort;
 }
 
 } // namespace
 
-Parser::Parser(std::vector<Token> tokens, const Context& context)
+Parser::Parser(std::vector<Token> tokens, const QueryContext& context)
     : m_tokens(std::move(tokens))
     , m_context(context)
     , m_atNode(context.scope == Scope::Node)
 {
 }
 
-Expression Parser::whole()
+Expression Parser::parseQuery()
 {
-    auto root = condition();
-    needTruth(root);
+    auto root = parseCondition();
+    requireBoolean(root);
     if (peek().kind != Token::Kind::End) {
-        stop(peek().column, "expected 'and', 'or' or the end, found " + shown(peek()));
+        throwError(peek().column, "expected 'and', 'or' or the end, found " + displayText(peek()));
     }
     return root;
 }
 
-Expression Parser::wholeValue()
+Expression Parser::parseValueQuery()
 {
-    auto root = condition();
+    auto root = parseCondition();
     if (peek().kind != Token::Kind::End) {
-        stop(peek().column, "expected the end, found " + shown(peek()));
+        throwError(peek().column, "expected the end, found " + displayText(peek()));
     }
     return root;
 }
 
-void Parser::stop(std::size_t column, std::string message)
+void Parser::throwError(std::size_t column, std::string message)
 {
     throw fail(std::move(message), 0, column);
 }
@@ -120,9 +120,9 @@ bool Parser::accept(std::string_view word, std::string_view symbol)
 void Parser::expectSymbol(std::string_view symbol, const Token& opened)
 {
     if (!isSymbol(symbol)) {
-        stop(peek().column,
+        throwError(peek().column,
              "expected '" + std::string(symbol) + "' to close the '(' at column "
-                 + std::to_string(opened.column) + ", found " + shown(peek()));
+                 + std::to_string(opened.column) + ", found " + displayText(peek()));
     }
     ++m_at;
 }
@@ -130,37 +130,37 @@ void Parser::expectSymbol(std::string_view symbol, const Token& opened)
 void Parser::descend(std::size_t column)
 {
     if (++m_depth > deepest) {
-        stop(column, "the query is nested more than 100 levels deep");
+        throwError(column, "the query is nested more than 100 levels deep");
     }
 }
 
 /// Fails if the expression before this place can be neither true nor false.
-void Parser::needTruth(const Expression& expression) const
+void Parser::requireBoolean(const Expression& expression) const
 {
-    const bool may = expression.sort == Sort::Truth
-        || (expression.sort == Sort::Anything && (typesOf(expression) & types::truth) != 0);
+    const bool may = expression.staticType == StaticType::Boolean
+        || (expression.staticType == StaticType::Anything && (typesOf(expression) & types::truth) != 0);
     if (!may) {
-        stop(peek().column,
-             "expected a comparison after " + quote(expression) + " (it is " + whatIs(expression)
-                 + "), found " + shown(peek()));
+        throwError(peek().column,
+             "expected a comparison after " + quote(expression) + " (it is " + describeType(expression)
+                 + "), found " + displayText(peek()));
     }
 }
 
 /// Marks an expression as the text from that token up to the next one.
-Expression Parser::since(std::size_t token, Expression expression) const
+Expression Parser::withSourceRange(std::size_t token, Expression expression) const
 {
     expression.begin = m_tokens[token].column - 1;
     expression.end = peek().column - 1;
     return expression;
 }
 
-Expression Parser::make(Operator operation, std::size_t column, Sort sort,
+Expression Parser::make(Operator operation, std::size_t column, StaticType sort,
                         std::vector<Expression> children)
 {
     Expression expression;
     expression.operation = operation;
     expression.column = column;
-    expression.sort = sort;
+    expression.staticType = sort;
     expression.types = typesOf(sort);
     expression.children = std::move(children);
     return expression;
@@ -175,21 +175,21 @@ std::vector<Expression> Parser::pair(Expression left, Expression right)
 }
 
 /// "and", "or" and "not" of conditions, or a single value of any kind.
-Expression Parser::condition()
+Expression Parser::parseCondition()
 {
     descend(peek().column);
-    auto left = chain(Operator::Or, "or", "||", &Parser::conjunction);
+    auto left = parseChain(Operator::Or, "or", "||", &Parser::parseConjunction);
     --m_depth;
     return left;
 }
 
-Expression Parser::conjunction()
+Expression Parser::parseConjunction()
 {
-    return chain(Operator::And, "and", "&&", &Parser::negation);
+    return parseChain(Operator::And, "and", "&&", &Parser::parseNegation);
 }
 
 /// One operand, or a flat list of them, however long.
-Expression Parser::chain(Operator operation, std::string_view word, std::string_view symbol,
+Expression Parser::parseChain(Operator operation, std::string_view word, std::string_view symbol,
                          Expression (Parser::*operand)())
 {
     const auto begin = m_at;
@@ -197,60 +197,60 @@ Expression Parser::chain(Operator operation, std::string_view word, std::string_
     if (!isWord(word) && !isSymbol(symbol)) {
         return first;
     }
-    needTruth(first);
-    auto all = make(operation, peek().column, Sort::Truth);
+    requireBoolean(first);
+    auto all = make(operation, peek().column, StaticType::Boolean);
     all.children.push_back(std::move(first));
     while (accept(word, symbol)) {
         all.children.push_back((this->*operand)());
-        needTruth(all.children.back());
+        requireBoolean(all.children.back());
     }
-    return since(begin, std::move(all));
+    return withSourceRange(begin, std::move(all));
 }
 
-Expression Parser::negation()
+Expression Parser::parseNegation()
 {
     const auto begin = m_at;
     const auto column = peek().column;
     if (accept("not", "!")) {
         descend(column);
-        auto denied = negation();
-        needTruth(denied);
+        auto denied = parseNegation();
+        requireBoolean(denied);
         --m_depth;
-        return since(begin, make(Operator::Not, column, Sort::Truth, {std::move(denied)}));
+        return withSourceRange(begin, make(Operator::Not, column, StaticType::Boolean, {std::move(denied)}));
     }
-    auto left = comparison();
-    return isWord("preceded") ? since(begin, precededBy(std::move(left))) : left;
+    auto left = parseComparison();
+    return isWord("preceded") ? withSourceRange(begin, parsePrecededBy(std::move(left))) : left;
 }
 
-Expression Parser::precededBy(Expression left)
+Expression Parser::parsePrecededBy(Expression left)
 {
-    needTruth(left);
+    requireBoolean(left);
     const auto where = peek().column;
     ++m_at;
     if (!accept("by", "by")) {
-        stop(peek().column, "expected 'by' after 'preceded', found " + shown(peek()));
+        throwError(peek().column, "expected 'by' after 'preceded', found " + displayText(peek()));
     }
     if (m_context.scope == Scope::Cluster || m_context.scope == Scope::Node || m_atNode) {
-        stop(where, "'preceded by' refers to events, but this query can only refer to node states");
+        throwError(where, "'preceded by' refers to events, but this query can only refer to node states");
     }
-    asksEvents = true;
-    const bool before = std::exchange(asksCluster, false);
-    auto right = comparison();
-    needTruth(right);
-    asksPastStates = asksPastStates || asksCluster;
-    asksCluster = asksCluster || before;
+    usesEvents = true;
+    const bool before = std::exchange(usesStates, false);
+    auto right = parseComparison();
+    requireBoolean(right);
+    usesPastStates = usesPastStates || usesStates;
+    usesStates = usesStates || before;
     auto both =
-        make(Operator::PrecededBy, where, Sort::Truth, pair(std::move(left), std::move(right)));
-    both.past = pasts++;
+        make(Operator::PrecededBy, where, StaticType::Boolean, pair(std::move(left), std::move(right)));
+    both.precededByIndex = precededByCount++;
     return both;
 }
 
 /// A comparison, or a value by itself.
-Expression Parser::comparison()
+Expression Parser::parseComparison()
 {
     const auto begin = m_at;
     const bool before = std::exchange(m_tookKey, false);
-    auto left = total();
+    auto left = parseSum();
     const bool leftIsKey = std::exchange(m_tookKey, before);
     const auto& token = peek();
     const auto found =
@@ -258,39 +258,39 @@ Expression Parser::comparison()
             return known.symbol == "is" ? isWord("is") : isSymbol(known.symbol);
         });
     if (found == comparisons.end()) {
-        return isUnknown(left) ? since(begin, bareWord(m_tokens[begin])) : left;
+        return isUnknown(left) ? withSourceRange(begin, bareWord(m_tokens[begin])) : left;
     }
     ++m_at;
-    if (auto several = oneOfSeveral(left, found->operation, token)) {
-        return since(begin, std::move(*several));
+    if (auto several = parseMembershipTest(left, found->operation, token)) {
+        return withSourceRange(begin, std::move(*several));
     }
     const auto& rightToken = peek();
-    auto right = isUnknown(left) ? total() : operandFor(left, leftIsKey, found->operation);
+    auto right = isUnknown(left) ? parseSum() : parseRightOperand(left, leftIsKey, found->operation);
     if (isUnknown(left)) {
-        left = wordFor(right, std::move(left), m_tokens[begin], found->operation);
+        left = resolveComparedWord(right, std::move(left), m_tokens[begin], found->operation);
     } else if (isUnknown(right)) {
-        right = wordFor(left, std::move(right), rightToken, found->operation);
+        right = resolveComparedWord(left, std::move(right), rightToken, found->operation);
     }
     if (const auto why =
-            whyNotCompared(left, right, found->operation, found->symbol, shown(rightToken))) {
-        stop(rightToken.column, *why);
+            comparisonTypeError(left, right, found->operation, found->symbol, displayText(rightToken))) {
+        throwError(rightToken.column, *why);
     }
     auto text = left.text + " " + token.text + " " + right.text;
     auto compared =
-        make(found->operation, token.column, Sort::Truth, pair(std::move(left), std::move(right)));
+        make(found->operation, token.column, StaticType::Boolean, pair(std::move(left), std::move(right)));
     compared.text = std::move(text);
-    return since(begin, std::move(compared));
+    return withSourceRange(begin, std::move(compared));
 }
 
 /// If a word is a possible value of the left side, it means that value, even if it is also the name
 /// of something else.
-Expression Parser::operandFor(const Expression& left, bool leftIsKey, Operator operation)
+Expression Parser::parseRightOperand(const Expression& left, bool leftIsKey, Operator operation)
 {
     if (isWordInText(left)) {
         return unknown(m_tokens[m_at++]);
     }
     if (operation == Operator::Contains || peek().kind != Token::Kind::Word) {
-        return total();
+        return parseSum();
     }
     const auto words = possibleValuesOf(left);
     if (std::find(words.begin(), words.end(), peek().text) != words.end()) {
@@ -299,35 +299,35 @@ Expression Parser::operandFor(const Expression& left, bool leftIsKey, Operator o
     // A misspelt value is an error, not a key. Both sides cannot be keys, or two misspelt words
     // would be a valid query.
     const bool before = std::exchange(m_takesKeys, words.empty() && !leftIsKey);
-    auto operand = total();
+    auto operand = parseSum();
     m_takesKeys = before;
     return operand;
 }
 
-Expression Parser::total()
+Expression Parser::parseSum()
 {
     const auto begin = m_at;
-    auto left = primary();
+    auto left = parsePrimary();
     while (isSymbol("+") || isSymbol("-")) {
         const auto& token = peek();
         ++m_at;
-        auto right = primary();
-        if (const auto why = whyNotAdded(left, right, token.text)) {
-            stop(token.column, *why);
+        auto right = parsePrimary();
+        if (const auto why = arithmeticTypeError(left, right, token.text)) {
+            throwError(token.column, *why);
         }
-        left = since(begin, joined(token, std::move(left), std::move(right)));
+        left = withSourceRange(begin, makeArithmetic(token, std::move(left), std::move(right)));
     }
     return left;
 }
 
 /// left + right, or left - right.
-Expression Parser::joined(const Token& symbol, Expression left, Expression right)
+Expression Parser::makeArithmetic(const Token& symbol, Expression left, Expression right)
 {
-    const auto isNumber = [](Sort sort) { return sort == Sort::Number || sort == Sort::Time; };
-    const auto sort = isNumber(left.sort) ? left.sort
-        : isNumber(right.sort)            ? right.sort
-                                          : Sort::Anything;
-    const Types both = numbersOf(typesOf(left)) & numbersOf(typesOf(right));
+    const auto isNumber = [](StaticType sort) { return sort == StaticType::Number || sort == StaticType::Time; };
+    const auto sort = isNumber(left.staticType) ? left.staticType
+        : isNumber(right.staticType)            ? right.staticType
+                                          : StaticType::Anything;
+    const TypeMask both = numericTypesOf(typesOf(left)) & numericTypesOf(typesOf(right));
     // For a long total, only the outermost expression keeps its text.
     auto text = isTotal(left) ? std::move(left.text) : left.text;
     text += " " + symbol.text + " " + right.text;
@@ -340,36 +340,36 @@ Expression Parser::joined(const Token& symbol, Expression left, Expression right
 
 Expression Parser::negated(const Token& minus, Expression positive)
 {
-    if (numbersOf(typesOf(positive)) == 0) {
-        stop(minus.column, "expected a number after '-'");
+    if (numericTypesOf(typesOf(positive)) == 0) {
+        throwError(minus.column, "expected a number after '-'");
     }
     const auto text = "-" + positive.text;
-    const bool isNumber = positive.sort == Sort::Number || positive.sort == Sort::Time;
+    const bool isNumber = positive.staticType == StaticType::Number || positive.staticType == StaticType::Time;
     if (positive.operation == Operator::Literal && isNumber && !positive.text.starts_with('-')) {
         positive.number = -positive.number;
         positive.text = text; // a stored text equals a value that is written the same way
         return positive;
     }
     auto result =
-        joined(minus, make(Operator::Literal, minus.column, Sort::Number), std::move(positive));
+        makeArithmetic(minus, make(Operator::Literal, minus.column, StaticType::Number), std::move(positive));
     result.text = text;
     return result;
 }
 
 /// A value, or a condition in parentheses.
-Expression Parser::primary()
+Expression Parser::parsePrimary()
 {
     const auto begin = m_at;
     if (!isSymbol("(")) {
-        return since(begin, value());
+        return withSourceRange(begin, parseValue());
     }
     ++m_at;
-    auto inner = condition();
+    auto inner = parseCondition();
     expectSymbol(")", m_tokens[begin]);
     return inner;
 }
 
-Expression Parser::value()
+Expression Parser::parseValue()
 {
     const auto token = peek();
     Expression literal;
@@ -380,35 +380,35 @@ Expression Parser::value()
     case Token::Kind::Duration:
         ++m_at;
         literal.number = token.number;
-        literal.sort = token.kind == Token::Kind::Number ? Sort::Number : Sort::Time;
+        literal.staticType = token.kind == Token::Kind::Number ? StaticType::Number : StaticType::Time;
         return literal;
     case Token::Kind::Text:
         ++m_at;
-        literal.sort = Sort::Word;
+        literal.staticType = StaticType::Word;
         literal.truth = true; // a quoted word is always a plain text
         return literal;
     case Token::Kind::Word:
-        return word();
+        return parseWord();
     default:
         break;
     }
     if (isSymbol("-")) {
         ++m_at;
         descend(token.column);
-        auto positive = primary();
+        auto positive = parsePrimary();
         --m_depth;
         return negated(token, std::move(positive));
     }
-    stop(token.column,
-         "expected a field, an attribute, a node, a value or '(', found " + shown(token));
+    throwError(token.column,
+         "expected a field, an attribute, a node, a value or '(', found " + displayText(token));
 }
 
-Expression Parser::call(const Token& name)
+Expression Parser::parseCall(const Token& name)
 {
     const auto found = std::find_if(functions.begin(), functions.end(),
                                     [&](const Function& known) { return known.name == name.text; });
     if (found == functions.end()) {
-        stop(name.column,
+        throwError(name.column,
              "expected a function (count, any, all, max, min, sum or size), found '" + name.text
                  + "'");
     }
@@ -416,15 +416,15 @@ Expression Parser::call(const Token& name)
     ++m_at;
     const bool overNodes = found->operation != Operator::Size;
     if (overNodes && m_context.scope == Scope::Events) {
-        stop(name.column,
+        throwError(name.column,
              "'" + name.text + "' refers to node states, but this query can only refer to events");
     }
     const bool before = std::exchange(m_atNode, m_atNode || overNodes);
-    asksCluster = asksCluster || overNodes;
+    usesStates = usesStates || overNodes;
     descend(name.column);
     const auto& first = peek();
     const bool keysBefore = std::exchange(m_takesKeys, true);
-    auto argument = takesCondition(found->operation) ? condition() : total();
+    auto argument = takesCondition(found->operation) ? parseCondition() : parseSum();
     m_takesKeys = keysBefore;
     --m_depth;
     if (isUnknown(argument)) {
@@ -433,12 +433,12 @@ Expression Parser::call(const Token& name)
     m_atNode = before;
     auto result = make(found->operation, name.column, found->sort);
     if (takesCondition(found->operation)) {
-        needTruth(argument);
-    } else if (const auto why = whyNotTaken(found->operation, found->name, argument)) {
-        stop(first.column, *why);
+        requireBoolean(argument);
+    } else if (const auto why = argumentTypeError(found->operation, found->name, argument)) {
+        throwError(first.column, *why);
     } else {
-        result.sort = sortOfTaken(*found, argument);
-        result.types = overNodes ? numbersOf(typesOf(argument)) : types::number;
+        result.staticType = sortOfTaken(*found, argument);
+        result.types = overNodes ? numericTypesOf(typesOf(argument)) : types::number;
     }
     expectSymbol(")", opened);
     result.text = name.text + "(…)";
@@ -446,7 +446,7 @@ Expression Parser::call(const Token& name)
     return result;
 }
 
-Result<Query> Query::parse(std::string_view text, const Context& context)
+Result<Query> Query::parse(std::string_view text, const QueryContext& context)
 {
     check(context.card != nullptr, "a context that knows its protocol");
     auto tokens = tokenize(text);
@@ -456,28 +456,28 @@ Result<Query> Query::parse(std::string_view text, const Context& context)
     Parser parser(std::move(*tokens), context);
     try {
         Query query;
-        query.m_root = std::make_shared<const Expression>(parser.whole());
+        query.m_root = std::make_shared<const Expression>(parser.parseQuery());
         query.m_text = text;
-        query.m_asksEvents = parser.asksEvents;
-        query.m_asksCluster = parser.asksCluster;
-        query.m_asksPastStates = parser.asksPastStates;
-        query.m_pasts = parser.pasts;
-        query.m_names = context.kept;
+        query.m_usesEvents = parser.usesEvents;
+        query.m_usesStates = parser.usesStates;
+        query.m_usesPastStates = parser.usesPastStates;
+        query.m_precededByCount = parser.precededByCount;
+        query.m_names = context.namesOwner;
         return query;
     } catch (Error& error) {
         return std::move(error);
     }
 }
 
-Result<Amount> Query::amountOf(std::string_view text, const Context& context,
-                               const Cluster& cluster)
+Result<NumericResult> Query::evaluateNumber(std::string_view text, const QueryContext& context,
+                               const ClusterView& cluster)
 {
     auto tokens = tokenize(text);
     if (!tokens) {
         return tokens.error();
     }
     try {
-        const auto root = Parser(std::move(*tokens), context).wholeValue();
+        const auto root = Parser(std::move(*tokens), context).parseValueQuery();
         EvaluationProblem problem;
         const auto value =
             evaluate(root, {.names = &context.names, .problem = &problem, .cluster = &cluster});
@@ -485,14 +485,14 @@ Result<Amount> Query::amountOf(std::string_view text, const Context& context,
             return std::move(*problem.first);
         }
         if (value.kind == Datum::Kind::Number) {
-            return Amount{value.number, value.unit == Datum::Unit::Time};
+            return NumericResult{value.number, value.unit == Datum::Unit::Time};
         }
         const auto stored =
             value.kind == Datum::Kind::Word ? decimalOf(wordOf(value)) : std::nullopt;
         if (!stored) {
-            return fail("expected a number or a duration, found " + shown(value, context.names));
+            return fail("expected a number or a duration, found " + displayText(value, context.names));
         }
-        return Amount{*stored};
+        return NumericResult{*stored};
     } catch (Error& error) {
         return std::move(error);
     }

@@ -44,25 +44,25 @@ std::optional<RequestId> requestNamed(std::string_view text, const describe::Nod
 
 } // namespace
 
-Expression Parser::word()
+Expression Parser::parseWord()
 {
     const auto& token = m_tokens[m_at++];
     if (isSymbol("(")) {
-        return call(token);
+        return parseCall(token);
     }
     if (token.text.find_first_of("#/") != std::string::npos) {
-        stop(token.column,
+        throwError(token.column,
              "'" + token.text + "' is a client request: write operation == " + token.text);
     }
     if (token.text == "true" || token.text == "false") {
-        auto literal = make(Operator::Literal, token.column, Sort::Truth);
+        auto literal = make(Operator::Literal, token.column, StaticType::Boolean);
         literal.text = token.text;
         literal.truth = token.text == "true";
         return literal;
     }
     if (token.text == "now") {
-        asksCluster = asksCluster || m_context.scope != Scope::Events;
-        auto now = make(Operator::Now, token.column, Sort::Time);
+        usesStates = usesStates || m_context.scope != Scope::Events;
+        auto now = make(Operator::Now, token.column, StaticType::Time);
         now.text = token.text;
         return now;
     }
@@ -77,7 +77,7 @@ Expression Parser::word()
         return *found;
     }
     const auto head = token.text.substr(0, token.text.find('.'));
-    if (!m_atNode && takesEvents() && isMessageField(*m_context.card, head)) {
+    if (!m_atNode && allowsEvents() && isMessageField(*m_context.card, head)) {
         return messageField(token, token.text);
     }
     if (m_atNode && m_takesKeys) {
@@ -106,29 +106,29 @@ std::vector<std::string> Parser::possibleValuesOf(const Expression& expression) 
 
 bool Parser::isUnknown(const Expression& expression)
 {
-    return expression.operation == Operator::Literal && expression.sort == Sort::Word
+    return expression.operation == Operator::Literal && expression.staticType == StaticType::Word
         && !expression.truth;
 }
 
 /// A word without a meaning of its own: a value, if the other side of a comparison accepts it.
 Expression Parser::unknown(const Token& token)
 {
-    auto word = make(Operator::Literal, token.column, Sort::Word);
+    auto word = make(Operator::Literal, token.column, StaticType::Word);
     word.text = token.text;
     return word;
 }
 
-Expression Parser::wordFor(const Expression& other, Expression word, const Token& token,
+Expression Parser::resolveComparedWord(const Expression& other, Expression word, const Token& token,
                            Operator operation) const
 {
     const auto words = possibleValuesOf(other);
     const bool listed = std::find(words.begin(), words.end(), word.text) != words.end();
     const bool isNone = word.text == "none";
     if (operation != Operator::Contains && !words.empty() && !listed && !isNone) {
-        stop(token.column, "expected " + oneOf(words, word.text) + ", found '" + word.text + "'");
+        throwError(token.column, "expected " + alternativesText(words, word.text) + ", found '" + word.text + "'");
     }
-    if (other.sort == Sort::Node && !isNone) {
-        stop(token.column,
+    if (other.staticType == StaticType::Node && !isNone) {
+        throwError(token.column,
              "expected a node such as " + m_context.names.name(NodeId(1)) + ", found '" + word.text
                  + "'");
     }
@@ -136,8 +136,8 @@ Expression Parser::wordFor(const Expression& other, Expression word, const Token
         unknownWord(token);
     }
     word.truth = true; // resolved
-    if (isNone && other.sort != Sort::Word) {
-        word.sort = Sort::Anything;
+    if (isNone && other.staticType != StaticType::Word) {
+        word.staticType = StaticType::Anything;
     }
     return word;
 }
@@ -152,7 +152,7 @@ std::optional<Expression> Parser::contentWord(const Token& token, std::string_vi
     }
     const auto& field = m_context.card->state->fields[*contents];
     const bool numbers = field.shape->key && field.shape->key->kind == ShapeKind::Text
-        && sortOf(field.shape->of) == Sort::Number;
+        && staticTypeOf(field.shape->of) == StaticType::Number;
     if (!numbers) {
         return std::nullopt;
     }
@@ -161,7 +161,7 @@ std::optional<Expression> Parser::contentWord(const Token& token, std::string_vi
     return found;
 }
 
-bool Parser::takesEvents() const
+bool Parser::allowsEvents() const
 {
     return m_context.scope == Scope::Events || m_context.scope == Scope::Both;
 }
@@ -171,40 +171,40 @@ std::optional<Expression> Parser::eventWord(const Token& token)
     const auto dot = token.text.find('.');
     const auto head = std::string_view(token.text).substr(0, dot);
     const auto* attribute = dot == std::string::npos ? find(eventAttributes(), head) : nullptr;
-    if (attribute != nullptr && attribute->yields && yieldsToField(token)) {
+    if (attribute != nullptr && attribute->yieldsToField && yieldsToField(token)) {
         return std::nullopt;
     }
     if (token.text == "topic" && hasTopics(*m_context.card) && !yieldsToField(token)) {
-        static constexpr Attribute topic{"topic", Sort::Word, "the topic of a log line"};
+        static constexpr Attribute topic{"topic", StaticType::Word, "the topic of a log line"};
         attribute = &topic;
     }
     // Anywhere else it stays a plain word, as in `note ~ applies`.
     if (token.text == "applies"
         && (isSymbol("==") || isSymbol("=") || isSymbol("!=") || peek().text == "is")
         && !yieldsToField(token)) {
-        static constexpr Attribute applies{"applies", Sort::Word, "a rule that the step followed"};
+        static constexpr Attribute applies{"applies", StaticType::Word, "a rule that the step followed"};
         attribute = &applies;
     }
     if (attribute == nullptr && head != "msg") {
         return std::nullopt;
     }
-    if (!takesEvents()) {
-        stop(token.column,
+    if (!allowsEvents()) {
+        throwError(token.column,
              "'" + token.text
                  + "' refers to an event, but this query can only refer to node states");
     }
-    asksEvents = true;
+    usesEvents = true;
     if (attribute != nullptr) {
-        auto expression = make(Operator::EventAttribute, token.column, attribute->sort);
+        auto expression = make(Operator::EventAttribute, token.column, attribute->staticType);
         expression.text = token.text;
         return expression;
     }
     if (dot == std::string::npos) {
-        return make(Operator::Message, token.column, Sort::Word);
+        return make(Operator::Message, token.column, StaticType::Word);
     }
     const auto field = token.text.substr(dot + 1, token.text.find('.', dot + 1) - dot - 1);
     if (!isMessageField(*m_context.card, field)) {
-        stop(token.column + 4, "no message has a field '" + field + "'");
+        throwError(token.column + 4, "no message has a field '" + field + "'");
     }
     return messageField(token, std::string_view(token.text).substr(dot + 1));
 }
@@ -235,7 +235,7 @@ bool Parser::isWordInText(const Expression& left) const
 
 /// An event can be made for several requests, a message can have several keys, and a step several
 /// rules: == holds if one of them is the given one.
-std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operator operation,
+std::optional<Expression> Parser::parseMembershipTest(const Expression& left, Operator operation,
                                                const Token& symbol)
 {
     const bool isAttribute = left.operation == Operator::EventAttribute;
@@ -245,47 +245,47 @@ std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operator 
         return std::nullopt;
     }
     if (operation != Operator::Equal && operation != Operator::Unequal) {
-        stop(symbol.column, "'" + left.text + "' can only be compared with == or !=");
+        throwError(symbol.column, "'" + left.text + "' can only be compared with == or !=");
     }
     const auto& token = peek();
-    auto asked = make(isRequest ? Operator::MadeFor : Operator::HasKey, symbol.column, Sort::Truth);
+    auto asked = make(isRequest ? Operator::MadeFor : Operator::HasKey, symbol.column, StaticType::Boolean);
     asked.text = token.text;
     if (isRequest) {
         const auto request = requestNamed(token.text, m_context.names);
         if (!request) {
-            stop(token.column,
+            throwError(token.column,
                  "expected a client request such as " + m_context.names.name(clientId(1))
-                     + "#1, found " + shown(token));
+                     + "#1, found " + displayText(token));
         }
         asked.node = request->client;
         asked.number = request->sequence;
     } else if (isRule) {
         asked.operation = Operator::Applies;
         if (const auto rules = possibleValuesOf(left); !isAmong(token.text, rules)) {
-            stop(token.column,
+            throwError(token.column,
                  rules.empty()
                      ? "this run does not record the rules of its algorithm"
-                     : "expected " + oneOf(rules, token.text) + ", found " + shown(token));
+                     : "expected " + alternativesText(rules, token.text) + ", found " + displayText(token));
         }
     } else if (token.kind == Token::Kind::Symbol || token.kind == Token::Kind::End) {
-        stop(token.column, "expected a key, found " + shown(token));
+        throwError(token.column, "expected a key, found " + displayText(token));
     }
     ++m_at;
     return operation == Operator::Equal
         ? std::move(asked)
-        : make(Operator::Not, symbol.column, Sort::Truth, {std::move(asked)});
+        : make(Operator::Not, symbol.column, StaticType::Boolean, {std::move(asked)});
 }
 
 /// A path into the message of the event.
 Expression Parser::messageField(const Token& token, std::string_view path)
 {
-    asksEvents = true;
-    auto message = make(Operator::Message, token.column, Sort::Anything);
+    usesEvents = true;
+    auto message = make(Operator::Message, token.column, StaticType::Anything);
     message.text = path;
-    message.written = token.text;
-    message.types = messageTypes(*m_context.card, path);
+    message.sourceText = token.text;
+    message.types = messageFieldTypes(*m_context.card, path);
     if (message.types == 0) {
-        stop(token.column + token.text.size() - path.size(),
+        throwError(token.column + token.text.size() - path.size(),
              "no message has '" + message.text + "'");
     }
     return message;
@@ -296,25 +296,25 @@ std::optional<Expression> Parser::nodeWord(const Token& token, std::string_view 
 {
     const auto head = path.substr(0, path.find('.'));
     if (const auto* attribute = find(nodeAttributes(), path)) {
-        auto expression = make(Operator::NodeAttribute, token.column, attribute->sort);
+        auto expression = make(Operator::NodeAttribute, token.column, attribute->staticType);
         expression.text = path;
-        asksCluster = true;
+        usesStates = true;
         return expression;
     }
     const auto& state = m_context.card->state;
     if (!state || !state->fieldIndex(head)) {
         return std::nullopt;
     }
-    asksCluster = true;
-    auto expression = make(Operator::NodeField, token.column, Sort::Anything);
-    expression.text = withNumbers(state, path, m_context.names);
-    expression.written = path;
+    usesStates = true;
+    auto expression = make(Operator::NodeField, token.column, StaticType::Anything);
+    expression.text = withNodeNumbers(state, path, m_context.names);
+    expression.sourceText = path;
     expression.shape = shapeAt(state, path);
-    expression.sort = sortOf(expression.shape);
+    expression.staticType = staticTypeOf(expression.shape);
     expression.types = typesAt(state, path);
     if (expression.types == 0) {
-        const auto wrong = wrongStepOf(state, path);
-        stop(token.column + token.text.size() - (path.size() - wrong.offset), wrong.message);
+        const auto wrong = pathErrorOf(state, path);
+        throwError(token.column + token.text.size() - (path.size() - wrong.offset), wrong.message);
     }
     return expression;
 }
@@ -328,13 +328,13 @@ std::optional<Expression> Parser::nodePath(const Token& token)
         return std::nullopt;
     }
     if (dot == std::string::npos) {
-        auto literal = make(Operator::Literal, token.column, Sort::Node);
+        auto literal = make(Operator::Literal, token.column, StaticType::Node);
         literal.text = token.text;
         literal.node = *node;
         return literal;
     }
     if (m_context.scope == Scope::Events) {
-        stop(token.column,
+        throwError(token.column,
              "'" + token.text
                  + "' refers to a node's state, but this query can only refer to events");
     }
@@ -344,11 +344,11 @@ std::optional<Expression> Parser::nodePath(const Token& token)
         inner = contentWord(token, path);
     }
     if (!inner) {
-        stop(token.column + dot + 1,
-             "expected a field of a node (" + oneOf(fieldNames(), path) + "), found '"
+        throwError(token.column + dot + 1,
+             "expected a field of a node (" + alternativesText(fieldNames(), path) + "), found '"
                  + std::string(path) + "'");
     }
-    auto expression = make(Operator::OfNode, token.column, inner->sort);
+    auto expression = make(Operator::OfNode, token.column, inner->staticType);
     expression.text = token.text;
     expression.node = *node;
     expression.shape = inner->shape;
@@ -374,21 +374,21 @@ std::vector<std::string> Parser::fieldNames() const
 /// A word that stands alone and is no field. A message's name means `msg is NAME`.
 Expression Parser::bareWord(const Token& token)
 {
-    if (m_atNode || !takesEvents() || !isAmong(token.text, messageNames(*m_context.card))) {
+    if (m_atNode || !allowsEvents() || !isAmong(token.text, messageNames(*m_context.card))) {
         unknownWord(token);
     }
-    asksEvents = true;
+    usesEvents = true;
     auto name = unknown(token);
     name.truth = true; // resolved
-    auto type = make(Operator::Message, token.column, Sort::Word);
+    auto type = make(Operator::Message, token.column, StaticType::Word);
     auto compared =
-        make(Operator::Equal, token.column, Sort::Truth, pair(std::move(type), std::move(name)));
+        make(Operator::Equal, token.column, StaticType::Boolean, pair(std::move(type), std::move(name)));
     compared.text = token.text;
     return compared;
 }
 
 /// The question that somebody probably means who writes only a value: "kind == reply".
-std::optional<std::string> Parser::comparisonWith(const std::string& word) const
+std::optional<std::string> Parser::suggestComparison(const std::string& word) const
 {
     const auto& card = *m_context.card;
     if (m_context.scope != Scope::Events && card.state) {
@@ -402,11 +402,11 @@ std::optional<std::string> Parser::comparisonWith(const std::string& word) const
             }
         }
     }
-    if (takesEvents() && !m_atNode && isAmong(word, query::attributeValues("applies", card))) {
+    if (allowsEvents() && !m_atNode && isAmong(word, query::attributeValues("applies", card))) {
         return "applies == " + word;
     }
     for (const auto& attribute : eventAttributes()) {
-        if (takesEvents() && !m_atNode && isAmong(word, query::attributeValues(attribute.name, card))) {
+        if (allowsEvents() && !m_atNode && isAmong(word, query::attributeValues(attribute.name, card))) {
             return std::string(attribute.name) + " == " + word;
         }
     }
@@ -418,23 +418,23 @@ void Parser::unknownWord(const Token& token) const
     const auto names = fieldNames();
     const bool isField = std::find(names.begin(), names.end(), token.text) != names.end();
     if (isField && !m_atNode && m_context.scope != Scope::Events) {
-        stop(token.column,
+        throwError(token.column,
              "'" + token.text + "' belongs to a node: put a node before it, as in "
                  + m_context.names.name(NodeId(1)) + "." + token.text
                  + ", or aggregate over all nodes, as in count(" + token.text + " …)");
     }
-    if (const auto meant = comparisonWith(token.text)) {
-        stop(token.column, shown(token) + " is a value: did you mean '" + *meant + "'?");
+    if (const auto meant = suggestComparison(token.text)) {
+        throwError(token.column, displayText(token) + " is a value: did you mean '" + *meant + "'?");
     }
-    if ((m_atNode || !takesEvents()) && isAmong(token.text, messageNames(*m_context.card))) {
-        stop(token.column,
-             shown(token) + " is a message, but this query can only refer to node states");
+    if ((m_atNode || !allowsEvents()) && isAmong(token.text, messageNames(*m_context.card))) {
+        throwError(token.column,
+             displayText(token) + " is a message, but this query can only refer to node states");
     }
     auto known = vocabulary(m_context);
     std::erase(known, token.text); // "and" and its like are words, but not here
-    stop(token.column,
-         "expected a field, an attribute or a node (" + oneOf(known, token.text) + "), found "
-             + shown(token));
+    throwError(token.column,
+         "expected a field, an attribute or a node (" + alternativesText(known, token.text) + "), found "
+             + displayText(token));
 }
 
 } // namespace lightcone::analysis::query

@@ -24,12 +24,12 @@ struct EvaluationTarget;
 struct Expression;
 
 /// The names of nodes and clients, kept as long as queries need them.
-struct Names
+struct OwnedNodeNames
 {
-    explicit Names(const trace::About&);
-    Names(const Names&) = delete;
-    Names& operator=(const Names&) = delete;
-    ~Names() = default;
+    explicit OwnedNodeNames(const trace::About&);
+    OwnedNodeNames(const OwnedNodeNames&) = delete;
+    OwnedNodeNames& operator=(const OwnedNodeNames&) = delete;
+    ~OwnedNodeNames() = default;
 
     trace::About about; ///< only members and clients
     describe::NodeNames names;
@@ -44,18 +44,18 @@ enum class Scope : std::uint8_t {
 };
 
 /// The available words: the protocol's fields and messages, and the names of nodes.
-struct Context
+struct QueryContext
 {
     Scope scope = Scope::Both;
     const node::Card* card = nullptr; ///< must not be null while parsing
     describe::NodeNames names = describe::plainNames();
-    std::shared_ptr<const Names> kept{}; ///< the data behind `names`, if any
+    std::shared_ptr<const OwnedNodeNames> namesOwner{}; ///< the data behind `names`, if any
 
-    static Context of(const trace::About&, Scope);
+    static QueryContext forRun(const trace::About&, Scope);
 };
 
 /// A number that a query has read from the nodes' states.
-struct Amount
+struct NumericResult
 {
     double number = 0; ///< a time in nanoseconds
     bool isTime = false;
@@ -66,60 +66,60 @@ class Query
 {
 public:
     /// The error gives the column (from 1) and what was expected there.
-    static Result<Query> parse(std::string_view text, const Context&);
+    static Result<Query> parse(std::string_view text, const QueryContext&);
 
     /// The value of an expression such as `max(queue)` or `n1.term - 1`. The error says why it is
     /// no number and no duration. The context's scope must be Scope::Cluster.
-    static Result<Amount> amountOf(std::string_view text, const Context&, const Cluster&);
+    static Result<NumericResult> evaluateNumber(std::string_view text, const QueryContext&, const ClusterView&);
 
     [[nodiscard]] const std::string& text() const { return m_text; }
 
     /// Whether it uses events (kind, msg, …) or the nodes' states. Neither for "true".
-    [[nodiscard]] bool asksEvents() const { return m_asksEvents; }
-    [[nodiscard]] bool asksCluster() const { return m_asksCluster; }
+    [[nodiscard]] bool usesEvents() const { return m_usesEvents; }
+    [[nodiscard]] bool usesStates() const { return m_usesStates; }
 
     /// Whether it uses "preceded by" with a state of the nodes, which is only known at that moment.
-    [[nodiscard]] bool asksPastStates() const { return m_asksPastStates; }
+    [[nodiscard]] bool usesPastStates() const { return m_usesPastStates; }
 
     /// The fields of the nodes' states that it reads: "role", "log".
     [[nodiscard]] std::vector<std::string> stateFields() const;
 
     /// Whether it has that word as a value ("crash") or as an attribute of a node ("crashed").
-    [[nodiscard]] bool names(std::string_view word) const;
+    [[nodiscard]] bool mentions(std::string_view word) const;
     /// Whether evaluation can fail for some values: if it uses texts as numbers.
     [[nodiscard]] bool mayFail() const;
 
     /// For Scope::Cluster, and for Scope::Both without events. The error says why it cannot be
     /// evaluated: "expected a number for '<', found "hello" in n1.store.x".
-    [[nodiscard]] Result<bool> answer(const Cluster&) const;
+    [[nodiscard]] Result<bool> evaluateOn(const ClusterView&) const;
 
     /// The same for Scope::Node.
-    [[nodiscard]] Result<bool> answerFor(const Cluster&, std::size_t index) const;
+    [[nodiscard]] Result<bool> evaluateOnNode(const ClusterView&, std::size_t index) const;
 
     /// Whether the answer is yes. A query that cannot be evaluated does not hold; answer() says
     /// why.
-    [[nodiscard]] bool holds(const Cluster&) const;
-    [[nodiscard]] bool holdsFor(const Cluster&, std::size_t index) const;
+    [[nodiscard]] bool holds(const ClusterView&) const;
+    [[nodiscard]] bool holdsFor(const ClusterView&, std::size_t index) const;
 
     /// Why answer() is what it is: the parts that decide it, and the values that they read.
     /// "'n1.term == 3' is false (n1.term is 2)".
-    [[nodiscard]] std::string explain(const Cluster&) const;
+    [[nodiscard]] std::string explain(const ClusterView&) const;
 
     /// Why no event after `after` and up to `last` fits: the event that comes nearest, and the part
     /// that is false there. Parts about states are judged on the cluster.
     [[nodiscard]] std::string explainAbsence(const trace::TracePtr&, EventId after, EventId last,
-                                             const Cluster&) const;
+                                             const ClusterView&) const;
 
 private:
     friend class EventFilter;
 
     std::string m_text;
     std::shared_ptr<const Expression> m_root;
-    bool m_asksEvents = false;
-    bool m_asksCluster = false;
-    bool m_asksPastStates = false;
-    std::uint32_t m_pasts = 0; ///< the number of "preceded by" operators
-    std::shared_ptr<const Names> m_names;
+    bool m_usesEvents = false;
+    bool m_usesStates = false;
+    bool m_usesPastStates = false;
+    std::uint32_t m_precededByCount = 0; ///< the number of "preceded by" operators
+    std::shared_ptr<const OwnedNodeNames> m_names;
 };
 
 /// An evaluation error.
@@ -138,13 +138,13 @@ public:
 
     /// Evaluates the next event, which must exist. `cluster` has the states after its step, if the
     /// query needs them. If the query cannot be evaluated for an event, it does not hold there.
-    bool next(const Cluster* cluster = nullptr);
+    bool matchNext(const ClusterView* cluster = nullptr);
 
     /// Why next() gave its answer for the newest event, as in Query::explain().
-    [[nodiscard]] std::string explain(const Cluster* cluster = nullptr);
+    [[nodiscard]] std::string explain(const ClusterView* cluster = nullptr);
 
     /// Skips the events up to that one; they belong to the past of later ones.
-    void pass(EventId last, const Cluster* cluster = nullptr);
+    void skipTo(EventId last, const ClusterView* cluster = nullptr);
 
     /// How many events were evaluated or skipped so far.
     [[nodiscard]] std::uint64_t processedCount() const { return m_processed; }
@@ -153,13 +153,13 @@ public:
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem.first; }
 
     /// Continues in another trace that begins with the same events.
-    void readFrom(trace::TracePtr trace) { m_trace = std::move(trace); }
+    void setTrace(trace::TracePtr trace) { m_trace = std::move(trace); }
 
 private:
     friend class Query;
 
-    EvaluationTarget targetAt(EventId, const Cluster*);
-    void learn(EventId, const Cluster*);
+    EvaluationTarget targetAt(EventId, const ClusterView*);
+    void updateCausalPast(EventId, const ClusterView*);
 
     Query m_query;
     trace::TracePtr m_trace;
@@ -174,6 +174,6 @@ private:
 
 /// The words that can begin or continue a query here, for completion: fields, attributes, nodes,
 /// functions, message types.
-std::vector<std::string> vocabulary(const Context&);
+std::vector<std::string> vocabulary(const QueryContext&);
 
 } // namespace lightcone::analysis::query

@@ -13,29 +13,29 @@ using describe::Shape;
 using describe::ShapeKind;
 using describe::ShapePtr;
 
-Sort sortOf(const ShapePtr& shape)
+StaticType staticTypeOf(const ShapePtr& shape)
 {
     if (!shape) {
-        return Sort::Anything;
+        return StaticType::Anything;
     }
     switch (shape->kind) {
     case ShapeKind::Bool:
-        return Sort::Truth;
+        return StaticType::Boolean;
     case ShapeKind::Int:
     case ShapeKind::UInt:
     case ShapeKind::Real:
-        return Sort::Number;
+        return StaticType::Number;
     case ShapeKind::Duration:
     case ShapeKind::Instant:
-        return Sort::Time;
+        return StaticType::Time;
     case ShapeKind::Enum:
-        return Sort::Word;
+        return StaticType::Word;
     case ShapeKind::Node:
-        return Sort::Node;
+        return StaticType::Node;
     case ShapeKind::Optional:
-        return sortOf(shape->of);
+        return staticTypeOf(shape->of);
     default:
-        return Sort::Anything;
+        return StaticType::Anything;
     }
 }
 
@@ -66,22 +66,22 @@ namespace {
 
 struct TypeName
 {
-    Types type;
-    Sort sort;
+    TypeMask type;
+    StaticType sort;
     std::string_view name;
 };
 
 constexpr std::array typeNames{
-    TypeName{types::truth, Sort::Truth, "a condition"},
-    TypeName{types::number, Sort::Number, "a number"},
-    TypeName{types::time, Sort::Time, "a time such as 20ms"},
-    TypeName{types::word, Sort::Word, "a word"},
-    TypeName{types::node, Sort::Node, "a node"},
-    TypeName{types::text, Sort::Anything, "a string"},
-    TypeName{types::list, Sort::Anything, "a list"},
-    TypeName{types::map, Sort::Anything, "a map"},
-    TypeName{types::record, Sort::Anything, "a record"},
-    TypeName{types::number | types::time, Sort::Anything, "a number or a time"},
+    TypeName{types::truth, StaticType::Boolean, "a condition"},
+    TypeName{types::number, StaticType::Number, "a number"},
+    TypeName{types::time, StaticType::Time, "a time such as 20ms"},
+    TypeName{types::word, StaticType::Word, "a word"},
+    TypeName{types::node, StaticType::Node, "a node"},
+    TypeName{types::text, StaticType::Anything, "a string"},
+    TypeName{types::list, StaticType::Anything, "a list"},
+    TypeName{types::map, StaticType::Anything, "a map"},
+    TypeName{types::record, StaticType::Anything, "a record"},
+    TypeName{types::number | types::time, StaticType::Anything, "a number or a time"},
 };
 
 /// Splits a path into its first step and the rest.
@@ -159,7 +159,7 @@ void forEachAt(const ShapePtr& shape, std::string_view path, const Function& fun
 
 } // namespace
 
-Types typesOf(const ShapePtr& shape)
+TypeMask typesOf(const ShapePtr& shape)
 {
     if (!shape) {
         return types::any;
@@ -179,37 +179,37 @@ Types typesOf(const ShapePtr& shape)
     case ShapeKind::Optional:
         return typesOf(shape->of);
     case ShapeKind::Variant: {
-        Types all = 0;
+        TypeMask all = 0;
         for (const auto& alternative : shape->fields) {
             all |= typesOf(alternative.shape);
         }
         return all;
     }
     default:
-        return typesOf(sortOf(shape));
+        return typesOf(staticTypeOf(shape));
     }
 }
 
-Types typesAt(const ShapePtr& shape, std::string_view path)
+TypeMask typesAt(const ShapePtr& shape, std::string_view path)
 {
-    Types all = 0;
+    TypeMask all = 0;
     forEachAt(shape, path, [&](const ShapePtr& found) { all |= typesOf(found); });
     return all;
 }
 
-Types typesOf(Sort sort)
+TypeMask typesOf(StaticType sort)
 {
     const auto found = std::ranges::find(typeNames, sort, &TypeName::sort);
-    return sort == Sort::Anything || found == typeNames.end() ? types::any : found->type;
+    return sort == StaticType::Anything || found == typeNames.end() ? types::any : found->type;
 }
 
-Types numbersOf(Types given)
+TypeMask numericTypesOf(TypeMask given)
 {
-    const Types own = given & (types::number | types::time);
+    const TypeMask own = given & (types::number | types::time);
     return (given & types::text) != 0 ? own | types::number : own;
 }
 
-std::string withNumbers(const ShapePtr& state, std::string_view path,
+std::string withNodeNumbers(const ShapePtr& state, std::string_view path,
                         const describe::NodeNames& names)
 {
     std::string numbered;
@@ -230,7 +230,7 @@ std::string withNumbers(const ShapePtr& state, std::string_view path,
     return numbered;
 }
 
-WrongStep wrongStepOf(const ShapePtr& shape, std::string_view path)
+PathError pathErrorOf(const ShapePtr& shape, std::string_view path)
 {
     std::size_t end = 0;
     auto next = std::min(path.find('.'), path.size());
@@ -248,7 +248,7 @@ WrongStep wrongStepOf(const ShapePtr& shape, std::string_view path)
                     + ": it has no '" + step + "'"};
     }
     return {end + 1,
-            "expected " + oneOf(names, step) + " of '" + before + "', found '" + step + "'"};
+            "expected " + alternativesText(names, step) + " of '" + before + "', found '" + step + "'"};
 }
 
 const Shape* enumOf(const ShapePtr& shape)
@@ -260,12 +260,12 @@ const Shape* enumOf(const ShapePtr& shape)
     return found != nullptr && found->kind == ShapeKind::Enum ? found : nullptr;
 }
 
-std::string_view nameOf(Sort sort)
+std::string_view nameOf(StaticType sort)
 {
     return nameOf(typesOf(sort));
 }
 
-std::string_view nameOf(Types given)
+std::string_view nameOf(TypeMask given)
 {
     const auto found = std::ranges::find(typeNames, given, &TypeName::type);
     return found != typeNames.end() ? found->name : "a value";

@@ -15,35 +15,35 @@ namespace lightcone::analysis::query {
 namespace {
 
 constexpr std::array theEventAttributes{
-    Attribute{"kind", Sort::Word, "what happened: send, deliver, drop, timer, crash, note, …"},
-    Attribute{"node", Sort::Node, "the node where the event happened"},
-    Attribute{"peer", Sort::Node, "the other end of a message, or the node that responded"},
-    Attribute{"from", Sort::Node, "a message's sender"},
-    Attribute{"to", Sort::Node, "a message's receiver"},
-    Attribute{"client", Sort::Node, "the client whose operation the event belongs to"},
-    Attribute{"reason", Sort::Word, "why a message was dropped or a node crashed"},
-    Attribute{"channel", Sort::Word, "message, request or reply"},
-    Attribute{"answer", Sort::Word, "how an operation ended: done, refused, redirected, unknown"},
-    Attribute{"note", Sort::Word, "the text of a node's note; use with ~"},
-    Attribute{"text", Sort::Word, "the whole payload as text; use with ~"},
-    Attribute{"event", Sort::Number, "the event number"},
-    Attribute{"cause", Sort::Number, "the number of the event that caused this event"},
-    Attribute{"time", Sort::Time, "the time of the event, such as 412ms"},
-    Attribute{"operation", Sort::Word, "the client request that the event belongs to, such as c4#3",
+    Attribute{"kind", StaticType::Word, "what happened: send, deliver, drop, timer, crash, note, …"},
+    Attribute{"node", StaticType::Node, "the node where the event happened"},
+    Attribute{"peer", StaticType::Node, "the other end of a message, or the node that responded"},
+    Attribute{"from", StaticType::Node, "a message's sender"},
+    Attribute{"to", StaticType::Node, "a message's receiver"},
+    Attribute{"client", StaticType::Node, "the client whose operation the event belongs to"},
+    Attribute{"reason", StaticType::Word, "why a message was dropped or a node crashed"},
+    Attribute{"channel", StaticType::Word, "message, request or reply"},
+    Attribute{"answer", StaticType::Word, "how an operation ended: done, refused, redirected, unknown"},
+    Attribute{"note", StaticType::Word, "the text of a node's note; use with ~"},
+    Attribute{"text", StaticType::Word, "the whole payload as text; use with ~"},
+    Attribute{"event", StaticType::Number, "the event number"},
+    Attribute{"cause", StaticType::Number, "the number of the event that caused this event"},
+    Attribute{"time", StaticType::Time, "the time of the event, such as 412ms"},
+    Attribute{"operation", StaticType::Word, "the client request that the event belongs to, such as c4#3",
               true},
-    Attribute{"anyKey", Sort::Word, "any key in the event's message, including batches", true},
-    Attribute{"latency", Sort::Time, "the duration of an operation, on the event that ends it",
+    Attribute{"anyKey", StaticType::Word, "any key in the event's message, including batches", true},
+    Attribute{"latency", StaticType::Time, "the duration of an operation, on the event that ends it",
               true},
-    Attribute{"underway", Sort::Time, "a message's time in flight, on the event that ends it",
+    Attribute{"underway", StaticType::Time, "a message's time in flight, on the event that ends it",
               true},
 };
 
 constexpr std::array theNodeAttributes{
-    Attribute{"up", Sort::Truth, "started and neither crashed nor paused"},
-    Attribute{"crashed", Sort::Truth, "crashed and not restarted"},
-    Attribute{"paused", Sort::Truth, "paused and not resumed"},
-    Attribute{"started", Sort::Truth, "started at least once, unlike an unused spare"},
-    Attribute{"id", Sort::Node, "the node itself"},
+    Attribute{"up", StaticType::Boolean, "started and neither crashed nor paused"},
+    Attribute{"crashed", StaticType::Boolean, "crashed and not restarted"},
+    Attribute{"paused", StaticType::Boolean, "paused and not resumed"},
+    Attribute{"started", StaticType::Boolean, "started at least once, unlike an unused spare"},
+    Attribute{"id", StaticType::Node, "the node itself"},
 };
 
 template <class Enum>
@@ -190,11 +190,11 @@ std::vector<std::string> messageFieldValues(const node::Card& card, std::string_
     return onlyWords ? words : std::vector<std::string>{};
 }
 
-Types messageTypes(const node::Card& card, std::string_view path)
+TypeMask messageFieldTypes(const node::Card& card, std::string_view path)
 {
-    Types all = 0;
+    TypeMask all = 0;
     const auto add = [&](const describe::ShapePtr& shape) {
-        all |= shape ? typesAt(shape, path) : Types{0};
+        all |= shape ? typesAt(shape, path) : TypeMask{0};
     };
     for (const auto& shape : {card.message, card.request, card.reply, card.write}) {
         add(shape);
@@ -205,7 +205,7 @@ Types messageTypes(const node::Card& card, std::string_view path)
     return all;
 }
 
-std::string oneOf(const std::vector<std::string>& words, std::string_view found)
+std::string alternativesText(const std::vector<std::string>& words, std::string_view found)
 {
     constexpr std::size_t maximum = 8;
     auto nearest = words;
@@ -224,7 +224,7 @@ std::string oneOf(const std::vector<std::string>& words, std::string_view found)
     return words.size() > maximum ? text + ", …" : text;
 }
 
-std::vector<std::string> vocabulary(const Context& context)
+std::vector<std::string> vocabulary(const QueryContext& context)
 {
     std::vector<std::string> words{"and",  "or",   "not",  "preceded by", "is",    "count(", "any(",
                                    "all(", "max(", "min(", "sum(",        "size(", "now"};

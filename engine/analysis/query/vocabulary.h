@@ -15,9 +15,9 @@ namespace lightcone::analysis::query {
 struct Attribute
 {
     std::string_view name;
-    Sort sort;
+    StaticType staticType;
     std::string_view text; ///< for the documentation and completion
-    bool yields = false; ///< a message's field of the same name is meant instead
+    bool yieldsToField = false; ///< a message's field of the same name is meant instead
 };
 
 /// Of an event: kind, node, from, …
@@ -46,9 +46,9 @@ bool isMessageField(const node::Card&, std::string_view field);
 std::vector<std::string> messageFieldValues(const node::Card&, std::string_view path);
 
 /// The types at the end of a path into messages, in any message; 0: no message has it.
-Types messageTypes(const node::Card&, std::string_view path);
+TypeMask messageFieldTypes(const node::Card&, std::string_view path);
 
 /// "role is one of follower, candidate or leader": the most similar ones if there are many.
-std::string oneOf(const std::vector<std::string>& words, std::string_view found);
+std::string alternativesText(const std::vector<std::string>& words, std::string_view found);
 
 } // namespace lightcone::analysis::query

@@ -5,7 +5,7 @@
 namespace lightcone::analysis::requests {
 namespace {
 
-Duration sumOf(const std::vector<Share>& shares)
+Duration sumOf(const std::vector<DelayShare>& shares)
 {
     Duration sum{};
     for (const auto& share : shares) {
@@ -14,11 +14,11 @@ Duration sumOf(const std::vector<Share>& shares)
     return sum;
 }
 
-void addOwnShares(std::vector<Share>& shares, const Path& path)
+void addOwnShares(std::vector<DelayShare>& shares, const CriticalPath& path)
 {
     constexpr std::size_t maximum = 8;
     for (const auto& segment : path.segments) {
-        if (segment.kind != PathSegment::Kind::Line && hasRootCauses(segment.cause)) {
+        if (segment.kind != PathSegment::Kind::ClientQueue && hasRootCauses(segment.cause)) {
             addShare(shares, segment.share());
         }
     }
@@ -38,63 +38,63 @@ Analysis::Analysis(const trace::Trace& trace)
 {
 }
 
-void Analysis::grow(EventId last)
+void Analysis::readEvents(EventId last)
 {
     trace::forEach(*m_trace, EventId(size().value + 1), last,
-                   [this](EventId id, const trace::Event& event) { see(id, event); });
+                   [this](EventId id, const trace::Event& event) { observe(id, event); });
 }
 
-const Request* Analysis::see(EventId id, const trace::Event& event)
+const Request* Analysis::observe(EventId id, const trace::Event& event)
 {
-    m_conditions.see(id, event);
-    m_disruptions.see(id, event);
-    m_stale.see(id, event);
-    const auto* request = m_requests.see(id, event);
+    m_conditions.observe(id, event);
+    m_disruptions.observe(id, event);
+    m_stale.observe(id, event);
+    const auto* request = m_requests.observe(id, event);
     if (request == nullptr) {
         return nullptr;
     }
     if (request->end == id) {
-        end(*request);
+        handleEnd(*request);
     } else if (request->begin == id) {
-        begin(*request);
+        handleBegin(*request);
     } else if (!m_backlog.isOn) {
         m_backlog = {.readAt = event.at, .isOn = true};
     }
     return request;
 }
 
-void Analysis::begin(const Request& request)
+void Analysis::handleBegin(const Request& request)
 {
     m_stale.begin(request);
     const auto wait = request.begun - request.submittedAt;
     if (request.first == request.begin) {
-        m_backlog.isOn = !m_requests.inLine().empty();
+        m_backlog.isOn = !m_requests.queuedRequests().empty();
         return;
     }
-    if (request.begun - m_backlog.readAt > std::max(wait, Availability::minOutageThreshold) / 4) {
+    if (request.begun - m_backlog.readAt > std::max(wait, OutageDetector::minOutageThreshold) / 4) {
         m_backlog.running = sharesOfRunning(request.begun);
         m_backlog.readAt = request.begun;
     }
-    if (auto cause = whyInLine(request.submittedAt, request.begun, m_backlog.running)) {
-        m_lines.emplace_hint(m_lines.end(), request.number, std::move(cause));
+    if (auto cause = whyQueued(request.submittedAt, request.begun, m_backlog.running)) {
+        m_queueCauses.emplace_hint(m_queueCauses.end(), request.number, std::move(cause));
     }
 }
 
-void Analysis::end(const Request& request)
+void Analysis::handleEnd(const Request& request)
 {
     const auto replacedBy = m_stale.end(request);
     const bool succeeded = request.outcome == Outcome::Succeeded;
-    if (!succeeded || replacedBy || request.latency() > slowAfter()) {
-        auto walker = walk();
+    if (!succeeded || replacedBy || request.latency() > slowThreshold()) {
+        auto walker = makePathBuilder();
         const auto path = pathOf(request, {}, walker);
-        m_reasonCache.merge(walker.found);
+        m_reasonCache.merge(walker.newReasons);
         auto harm = impactOf(request, {}, path);
         harm.mayBeStale = replacedBy && !replacedBy->isCertain;
         if (replacedBy && replacedBy->isCertain) {
             ++m_staleCount;
             harm.isStale = true;
             harm.failure =
-                whyUnreplicated(m_requests.all()[replacedBy->write], request.by, request.ended);
+                whyUnreplicated(m_requests.all()[replacedBy->write], request.responder, request.ended);
         }
         if (m_backlog.isOn) {
             addOwnShares(m_backlog.ended, path);
@@ -104,38 +104,38 @@ void Analysis::end(const Request& request)
         }
     }
     if (succeeded) {
-        learnUsual(request);
+        updateBaseline(request);
     }
 }
 
 /// The samples come from one stretch without faults, and then stay. So neither an overload nor the
 /// aftermath of a fault becomes usual.
-void Analysis::learnUsual(const Request& success)
+void Analysis::updateBaseline(const Request& success)
 {
     m_firstSuccess = m_firstSuccess.value_or(success.ended);
-    auto& samples = success.submittedAt >= *m_firstSuccess ? m_usual : m_early;
-    if (!samples.isFull() && m_conditions.isCalmSince(m_firstUsual.value_or(success.begun))) {
-        m_firstUsual = m_firstUsual.value_or(success.begun);
+    auto& samples = success.submittedAt >= *m_firstSuccess ? m_baseline : m_early;
+    if (!samples.isFull() && m_conditions.isFaultFreeSince(m_firstBaselineAt.value_or(success.begun))) {
+        m_firstBaselineAt = m_firstBaselineAt.value_or(success.begun);
         samples.add(success.ended - success.triedAt);
     }
 }
 
 /// Early requests may have waited for the cluster to start, so they count only if a fault has come
 /// before any other.
-Duration Analysis::usualLatency() const
+Duration Analysis::baselineLatency() const
 {
-    return m_usual.value() > Duration::zero() || m_conditions.empty() ? m_usual.value()
+    return m_baseline.value() > Duration::zero() || m_conditions.empty() ? m_baseline.value()
                                                                       : m_early.value();
 }
 
-Duration Analysis::slowAfter() const
+Duration Analysis::slowThreshold() const
 {
-    const auto usual = usualLatency();
+    const auto usual = baselineLatency();
     if (!m_source.seesTimes) {
         return Duration::max();
     }
     // A client and the node that it needs may both be far away, with nothing wrong.
-    auto margin = Availability::minOutageThreshold;
+    auto margin = OutageDetector::minOutageThreshold;
     for (const auto& region : m_trace->about().regions) {
         for (const auto latency : region.latencies) {
             margin =
@@ -145,27 +145,27 @@ Duration Analysis::slowAfter() const
     if (usual > Duration::zero()) {
         return usual + std::max(usual, margin);
     }
-    return m_conditions.empty() ? 10 * m_requests.availability().outageThreshold() : 2 * margin;
+    return m_conditions.empty() ? 10 * m_requests.outageDetector().outageThreshold() : 2 * margin;
 }
 
-Walk Analysis::walk() const
+PathBuilder Analysis::makePathBuilder() const
 {
-    m_marks.grow(size());
+    m_marks.readEvents(size());
     return {
         {*m_trace, m_requests, m_conditions, m_disruptions, m_marks, m_source.seesCauses, hasMarks()},
         m_reasonCache};
 }
 
 /// Of many requests, the oldest few stand for all that are slow.
-std::vector<Share> Analysis::sharesOfRunning(Instant now) const
+std::vector<DelayShare> Analysis::sharesOfRunning(Instant now) const
 {
     constexpr std::int64_t maximum = 16;
-    std::vector<Share> shares;
+    std::vector<DelayShare> shares;
     std::int64_t slow = 0;
     for (const auto number : m_requests.running()) {
         const auto& request = m_requests.all()[number];
-        if (now - request.begun > slowAfter() / 2 && slow++ < maximum) {
-            addOwnShares(shares, walk().pathOf(request, now));
+        if (now - request.begun > slowThreshold() / 2 && slow++ < maximum) {
+            addOwnShares(shares, makePathBuilder().pathOf(request, now));
         }
     }
     for (auto& share : shares) {
@@ -176,32 +176,32 @@ std::vector<Share> Analysis::sharesOfRunning(Instant now) const
 
 /// What has held up the clients during this wait, or else last. They work side by side, and a wait
 /// far beyond the time that each has lost is overload.
-CausePtr Analysis::whyInLine(Instant from, Instant to, const std::vector<Share>& running) const
+CausePtr Analysis::whyQueued(Instant from, Instant to, const std::vector<DelayShare>& running) const
 {
     auto shares = m_backlog.ended;
     for (const auto& share : running) {
         addShare(shares, share);
     }
     const auto clients = std::max<std::int64_t>(std::ssize(m_requests.running()), 1);
-    std::erase_if(shares, [&](const Share& each) { return each.time / clients < (to - from) / 6; });
+    std::erase_if(shares, [&](const DelayShare& each) { return each.time / clients < (to - from) / 6; });
     const auto last = std::ranges::max_element(
-        shares, {}, [&](const Share& each) { return std::min(each.to, from); });
+        shares, {}, [&](const DelayShare& each) { return std::min(each.to, from); });
     return last != shares.end() ? last->cause : nullptr;
 }
 
-Path Analysis::pathOf(const Request& request, Instant now) const
+CriticalPath Analysis::pathOf(const Request& request, Instant now) const
 {
-    auto walker = walk();
+    auto walker = makePathBuilder();
     return pathOf(request, now, walker);
 }
 
-Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
+CriticalPath Analysis::pathOf(const Request& request, Instant now, PathBuilder& walker) const
 {
-    if (auto stated = m_source.readsLines ? statedPathOf(*m_trace, request) : std::nullopt) {
+    if (auto stated = m_source.readsLines ? importedPathOf(*m_trace, request) : std::nullopt) {
         return std::move(*stated);
     }
-    auto path = request.begin ? walker.pathOf(request, now) : Path{};
-    PathSegment line{PathSegment::Kind::Line,
+    auto path = request.begin ? walker.pathOf(request, now) : CriticalPath{};
+    PathSegment line{PathSegment::Kind::ClientQueue,
              request.id.client,
              {},
              request.first,
@@ -216,19 +216,19 @@ Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
         if (event != size() || at != now) {
             m_runningNow = {size(), now, sharesOfRunning(now)};
         }
-        line.cause = whyInLine(request.submittedAt, now, running);
-    } else if (const auto known = m_lines.find(request.number); known != m_lines.end()) {
+        line.cause = whyQueued(request.submittedAt, now, running);
+    } else if (const auto known = m_queueCauses.find(request.number); known != m_queueCauses.end()) {
         line.cause = known->second;
     }
     path.segments.insert(path.segments.begin(), std::move(line));
     return path;
 }
 
-RequestImpact Analysis::impactOf(const Request& request, Instant now, const Path& path) const
+RequestImpact Analysis::impactOf(const Request& request, Instant now, const CriticalPath& path) const
 {
-    RequestImpact impact{.usual = usualLatency(), .shares = sharesOf(path.segments), .failure = path.failure};
-    if (request.latency(now) > slowAfter()) {
-        impact.lost = request.latency(now) - impact.usual;
+    RequestImpact impact{.baseline = baselineLatency(), .shares = sharesOf(path.segments), .failure = path.failure};
+    if (request.latency(now) > slowThreshold()) {
+        impact.lost = request.latency(now) - impact.baseline;
         impact.delay =
             sumOf(impact.shares) > impact.lost / 3 ? impact.shares.front().cause : mainCauseOf(path.segments);
     }
@@ -238,45 +238,45 @@ RequestImpact Analysis::impactOf(const Request& request, Instant now, const Path
 RequestImpact Analysis::impactOf(const Request& request, Instant now) const
 {
     if (request.isOpen()) {
-        return request.latency(now) > slowAfter() ? impactOf(request, now, pathOf(request, now))
+        return request.latency(now) > slowThreshold() ? impactOf(request, now, pathOf(request, now))
                                                   : RequestImpact{};
     }
     const auto found = m_impacts.find(request.number);
     return found != m_impacts.end() ? found->second : RequestImpact{};
 }
 
-CausePtr Analysis::why(NodeId node, node::Subject subject, EventId event, Instant now) const
+CausePtr Analysis::causeAfter(NodeId node, node::Subject subject, EventId event, Instant now) const
 {
-    auto walker = walk();
+    auto walker = makePathBuilder();
     const auto topic = m_marks.find(node, subject);
-    return topic ? walker.why(*topic, event, now) : nullptr;
+    return topic ? walker.findCause(*topic, event, now) : nullptr;
 }
 
-CausePtr Analysis::whyBefore(EventId step, node::Subject subject) const
+CausePtr Analysis::causeBefore(EventId step, node::Subject subject) const
 {
-    auto walker = walk();
+    auto walker = makePathBuilder();
     const auto& event = (*m_trace)[step];
     const auto topic = m_marks.find(event.node, subject);
     const auto entries = topic ? m_marks.before(*topic, step) : std::span<const MarkIndex::Entry>();
     return entries.empty() || (entries.back().wait == 0 && entries.back().reason == 0)
         ? nullptr
-        : walker.why(*topic, EventId(step.value - 1), event.at);
+        : walker.findCause(*topic, EventId(step.value - 1), event.at);
 }
 
 CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
                              Instant to) const
 {
     const auto pauses =
-        m_conditions.during(from + (to - from) / 2, to, Condition::Kind::Paused, receiver);
+        m_conditions.during(from + (to - from) / 2, to, FaultCondition::Kind::Paused, receiver);
     const Wait wait{node::MarkKind::Misses, receiver, 0, 1, std::move(senders)};
     for (const auto& pause : pauses) {
         if (2 * (std::min(pause.to, to) - std::max(pause.from, from)) >= to - from) {
-            return within(
+            return prependWait(
                 wait, causeOf({RootCause::Kind::Paused, receiver, {}, pause.fault, pause.event}));
         }
     }
     PartialPath partial{from, to};
-    walk().explain(partial, {wait, from, {}, {}, true});
+    makePathBuilder().attributeStall(partial, {wait, from, {}, {}, true});
     const auto cause = mainCauseOf(partial.segments);
     return hasRootCauses(cause) ? cause : nullptr;
 }
@@ -284,11 +284,11 @@ CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Insta
 CausePtr Analysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const
 {
     // A write that nothing stops reaches its replicas soon. Later faults are not why it is missing.
-    const auto to = std::min(until, write.ended + 2 * Availability::minOutageThreshold);
-    if (node == write.by) {
+    const auto to = std::min(until, write.ended + 2 * OutageDetector::minOutageThreshold);
+    if (node == write.responder) {
         return nullptr;
     }
-    return withoutWaits(whySilent(node, {write.by}, write.triedAt, to));
+    return withoutWaits(whySilent(node, {write.responder}, write.triedAt, to));
 }
 
 } // namespace lightcone::analysis::requests

@@ -8,9 +8,9 @@ namespace lightcone::analysis::requests {
 /// What a request has cost its client, and why.
 struct RequestImpact
 {
-    Duration usual{}; ///< the usual latency at its end; zero: not known
+    Duration baseline{}; ///< the usual latency at its end; zero: not known
     Duration lost{}; ///< its latency beyond that, if it is slow; otherwise zero
-    std::vector<Share> shares{}; ///< of its latency, the largest first
+    std::vector<DelayShare> shares{}; ///< of its latency, the largest first
     CausePtr delay{}; ///< why it is slow: the largest share, if obstacles took a third of `lost`
     CausePtr failure{}; ///< why it did not succeed, or why its value was stale
     bool isStale = false;
@@ -19,9 +19,9 @@ struct RequestImpact
     [[nodiscard]] bool isSlow() const { return lost > Duration::zero(); }
 
     /// The faults that it met on its path.
-    [[nodiscard]] Faults faults() const
+    [[nodiscard]] FaultIds faults() const
     {
-        Faults all = failure ? failure->faults : Faults{};
+        FaultIds all = failure ? failure->faults : FaultIds{};
         for (const auto& share : std::span(shares).first(isSlow() ? shares.size() : 0)) {
             addFaults(all, share.cause->faults);
         }
@@ -40,14 +40,14 @@ public:
     Analysis& operator=(const Analysis&) = delete;
 
     /// As Requests::see() and Requests::grow().
-    const Request* see(EventId, const trace::Event&);
-    void grow(EventId last);
+    const Request* observe(EventId, const trace::Event&);
+    void readEvents(EventId last);
     [[nodiscard]] EventId size() const { return m_requests.size(); }
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
-    [[nodiscard]] const Requests& requests() const { return m_requests; }
-    [[nodiscard]] const Conditions& conditions() const { return m_conditions; }
-    [[nodiscard]] Conditions& conditions() { return m_conditions; }
+    [[nodiscard]] const RequestTracker& requests() const { return m_requests; }
+    [[nodiscard]] const FaultConditions& conditions() const { return m_conditions; }
+    [[nodiscard]] FaultConditions& conditions() { return m_conditions; }
     [[nodiscard]] const DisruptionLog& disruptions() const { return m_disruptions; }
     [[nodiscard]] std::uint64_t staleReads() const { return m_staleCount; }
 
@@ -56,20 +56,20 @@ public:
 
     /// The median last try of the first successes without a fault; README.md has the definition.
     /// Zero: not known.
-    [[nodiscard]] Duration usualLatency() const;
+    [[nodiscard]] Duration baselineLatency() const;
 
     /// A request that takes longer than this is slow.
-    [[nodiscard]] Duration slowAfter() const;
+    [[nodiscard]] Duration slowThreshold() const;
 
     /// `now` matters only for a request that is under way.
-    [[nodiscard]] Path pathOf(const Request&, Instant now) const;
+    [[nodiscard]] CriticalPath pathOf(const Request&, Instant now) const;
     [[nodiscard]] RequestImpact impactOf(const Request&, Instant now) const;
 
     /// Why a subject of that node waits, has failed or is believed after that event.
-    [[nodiscard]] CausePtr why(NodeId, node::Subject, EventId, Instant now) const;
+    [[nodiscard]] CausePtr causeAfter(NodeId, node::Subject, EventId, Instant now) const;
 
     /// The same just before a step; nullptr if the subject had no wait and no ground then.
-    [[nodiscard]] CausePtr whyBefore(EventId step, node::Subject) const;
+    [[nodiscard]] CausePtr causeBefore(EventId step, node::Subject) const;
 
     /// What kept the messages of all these senders from the receiver, for most of that time.
     [[nodiscard]] CausePtr whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
@@ -82,39 +82,39 @@ private:
     /// What has held up the clients since the line was last empty. All of it delays those in line.
     struct Backlog
     {
-        std::vector<Share> ended{};
-        std::vector<Share> running{};
+        std::vector<DelayShare> ended{};
+        std::vector<DelayShare> running{};
         Instant readAt{}; ///< when `running` was
         bool isOn = false;
     };
 
-    [[nodiscard]] Walk walk() const;
-    [[nodiscard]] Path pathOf(const Request&, Instant now, Walk&) const;
-    [[nodiscard]] RequestImpact impactOf(const Request&, Instant now, const Path&) const;
-    [[nodiscard]] std::vector<Share> sharesOfRunning(Instant now) const;
-    [[nodiscard]] CausePtr whyInLine(Instant from, Instant to,
-                                     const std::vector<Share>& running) const;
-    void begin(const Request&);
-    void end(const Request&);
-    void learnUsual(const Request& success);
+    [[nodiscard]] PathBuilder makePathBuilder() const;
+    [[nodiscard]] CriticalPath pathOf(const Request&, Instant now, PathBuilder&) const;
+    [[nodiscard]] RequestImpact impactOf(const Request&, Instant now, const CriticalPath&) const;
+    [[nodiscard]] std::vector<DelayShare> sharesOfRunning(Instant now) const;
+    [[nodiscard]] CausePtr whyQueued(Instant from, Instant to,
+                                     const std::vector<DelayShare>& running) const;
+    void handleBegin(const Request&);
+    void handleEnd(const Request&);
+    void updateBaseline(const Request& success);
 
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
-    Requests m_requests;
-    Conditions m_conditions;
+    RequestTracker m_requests;
+    FaultConditions m_conditions;
     DisruptionLog m_disruptions;
-    StaleReads m_stale;
+    StaleReadDetector m_stale;
     std::uint64_t m_staleCount = 0;
     mutable MarkIndex m_marks; ///< read only when a path is needed
     ReasonCache m_reasonCache;
-    RecentMedian<25> m_usual;
+    RecentMedian<25> m_baseline;
     RecentMedian<25> m_early; ///< of requests that were wanted before the first success
     std::optional<Instant> m_firstSuccess;
-    std::optional<Instant> m_firstUsual; ///< when the request of the first sample began
+    std::optional<Instant> m_firstBaselineAt; ///< when the request of the first sample began
     Backlog m_backlog;
-    mutable std::tuple<EventId, Instant, std::vector<Share>> m_runningNow; ///< for those in line
+    mutable std::tuple<EventId, Instant, std::vector<DelayShare>> m_runningNow; ///< for those in line
     // By the request's number.
-    std::map<std::uint32_t, CausePtr> m_lines;
+    std::map<std::uint32_t, CausePtr> m_queueCauses;
     std::map<std::uint32_t, RequestImpact> m_impacts; ///< of those that have ended with any
 };
 

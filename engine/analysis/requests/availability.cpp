@@ -2,34 +2,34 @@
 
 namespace lightcone::analysis::requests {
 
-Availability::Availability(const trace::Capabilities& source, std::optional<Duration> timeout)
+OutageDetector::OutageDetector(const trace::Capabilities& source, std::optional<Duration> timeout)
     : m_source(source)
     , m_fixedThreshold(timeout)
 {
 }
 
-Duration Availability::outageThreshold() const
+Duration OutageDetector::outageThreshold() const
 {
     constexpr Duration longest = std::chrono::hours(1);
     return m_fixedThreshold.value_or(std::max({minOutageThreshold, 4 * std::min(m_firstTries.value(), longest),
                                          2 * std::min(m_lastTries.shortest(), longest)}));
 }
 
-void Availability::seeFault(Instant at)
+void OutageDetector::observeFault(Instant at)
 {
     m_faultAt = m_faultAt.value_or(at);
     m_hadFault = true;
     m_repairedAt.reset();
 }
 
-void Availability::seeRecovery(Instant at)
+void OutageDetector::observeRecovery(Instant at)
 {
     if (m_hadFault) {
         m_repairedAt = at;
     }
 }
 
-void Availability::seeUnrecordedNode(Instant at)
+void OutageDetector::observeUnrecordedNode(Instant at)
 {
     m_knownSince = at;
     if (m_open == 0) {
@@ -39,7 +39,7 @@ void Availability::seeUnrecordedNode(Instant at)
     }
 }
 
-void Availability::seeOpenWait(Instant from, Instant to)
+void OutageDetector::observeOpenWait(Instant from, Instant to)
 {
     if (!m_candidate) {
         return;
@@ -52,7 +52,7 @@ void Availability::seeOpenWait(Instant from, Instant to)
     m_candidate->longest = std::max(m_candidate->longest, to - from);
 }
 
-void Availability::seePastWait(Outage wait, Instant now)
+void OutageDetector::observePastWait(Outage wait, Instant now)
 {
     if (!m_ended.empty() && m_ended.back().to == wait.to && now - wait.to < settlesAfter) {
         const auto floor = m_ended.size() > 1 ? m_ended[m_ended.size() - 2].to : wait.from;
@@ -67,10 +67,10 @@ void Availability::seePastWait(Outage wait, Instant now)
     }
 }
 
-void Availability::want(const Request& request)
+void OutageDetector::observeSubmit(const Request& request)
 {
-    if (m_candidate && m_open == 0 && request.submittedAt - m_candidate->outage.to > longestBreak) {
-        close();
+    if (m_candidate && m_open == 0 && request.submittedAt - m_candidate->outage.to > maxIdleTime) {
+        closeCandidate();
     }
     if (!m_candidate) {
         m_candidate = CandidateOutage{{request.submittedAt, request.submittedAt, false, request.first}};
@@ -80,7 +80,7 @@ void Availability::want(const Request& request)
     ++m_open;
 }
 
-void Availability::seeWaiting(Instant now, Instant oldest)
+void OutageDetector::observeWaiting(Instant now, Instant oldest)
 {
     if (m_candidate) {
         m_candidate->longest =
@@ -88,7 +88,7 @@ void Availability::seeWaiting(Instant now, Instant oldest)
     }
 }
 
-void Availability::end(const Request& request)
+void OutageDetector::observeEnd(const Request& request)
 {
     if (!m_candidate || m_open == 0) {
         return;
@@ -98,7 +98,7 @@ void Availability::end(const Request& request)
     outage.to = request.ended;
     if (request.outcome != Outcome::Succeeded) {
         ++m_candidate->failures;
-        outage.answers += request.isAnswered() ? 1 : 0;
+        outage.errorResponses += request.hasResponse() ? 1 : 0;
         return;
     }
     outage.last = request.end;
@@ -107,7 +107,7 @@ void Availability::end(const Request& request)
         && request.ended - m_candidate->askedAt <= outageThreshold()) {
         m_candidate.reset();
     }
-    close();
+    closeCandidate();
     if (!m_firstTries.isFull()) {
         m_firstTries.add(request.ended - request.triedAt);
     }
@@ -125,14 +125,14 @@ void Availability::end(const Request& request)
     }
 }
 
-void Availability::abandon()
+void OutageDetector::abandon()
 {
     if (m_open > 0 && --m_open == 0) {
-        close();
+        closeCandidate();
     }
 }
 
-bool Availability::isOutage(const CandidateOutage& candidateOutage) const
+bool OutageDetector::isOutage(const CandidateOutage& candidateOutage) const
 {
     const auto& outage = candidateOutage.outage;
     const auto minimum = outageThreshold();
@@ -143,7 +143,7 @@ bool Availability::isOutage(const CandidateOutage& candidateOutage) const
         && (candidateOutage.longest > minimum || candidateOutage.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
 }
 
-void Availability::close()
+void OutageDetector::closeCandidate()
 {
     if (m_candidate && isOutage(*m_candidate)) {
         m_ended.push_back(m_candidate->outage);
@@ -151,7 +151,7 @@ void Availability::close()
     m_candidate.reset();
 }
 
-std::optional<Outage> Availability::current(Instant now, Instant oldest) const
+std::optional<Outage> OutageDetector::current(Instant now, Instant oldest) const
 {
     if (!m_candidate) {
         return std::nullopt;
@@ -162,7 +162,7 @@ std::optional<Outage> Availability::current(Instant now, Instant oldest) const
         outage.to = std::max(now, outage.to);
         interval.longest = std::max(interval.longest, outage.to - std::max(oldest, outage.from));
     }
-    outage.open = m_open > 0 || (interval.failures > 1 && now - outage.to <= longestBreak);
+    outage.open = m_open > 0 || (interval.failures > 1 && now - outage.to <= maxIdleTime);
     return isOutage(interval) ? std::optional(outage) : std::nullopt;
 }
 

@@ -18,7 +18,7 @@ struct Outage
     bool open = false;
     EventId first{};
     EventId last{}; ///< the success that ended it, if one did
-    std::uint64_t answers = 0; ///< refusals and failures in it
+    std::uint64_t errorResponses = 0; ///< refusals and failures in it
 
     friend bool operator==(const Outage&, const Outage&) = default;
 };
@@ -55,25 +55,25 @@ private:
 };
 
 /// Finds outages. Tell it what happens in order.
-class Availability
+class OutageDetector
 {
 public:
     /// Without a `patience`, that follows the latency.
-    Availability(const trace::Capabilities&, std::optional<Duration> timeout);
+    OutageDetector(const trace::Capabilities&, std::optional<Duration> timeout);
 
-    void want(const Request&);
-    void end(const Request&);
+    void observeSubmit(const Request&);
+    void observeEnd(const Request&);
     /// Nobody knows whether a client of real nodes still waits.
     void abandon();
     /// An open request of such a client is known to have waited for that time. Call this only if no
     /// request has succeeded since `from`.
-    void seeOpenWait(Instant from, Instant to);
+    void observeOpenWait(Instant from, Instant to);
     /// Only `now` a request is known to have waited from its beginning until the next success.
-    void seePastWait(Outage, Instant now);
-    void seeFault(Instant);
-    void seeRecovery(Instant);
+    void observePastWait(Outage, Instant now);
+    void observeFault(Instant);
+    void observeRecovery(Instant);
     /// A real node runs without a record, so it may have served clients up to now.
-    void seeUnrecordedNode(Instant);
+    void observeUnrecordedNode(Instant);
 
     /// A wait that is longer than this is no routine.
     [[nodiscard]] Duration outageThreshold() const;
@@ -83,11 +83,11 @@ public:
     [[nodiscard]] std::optional<Outage> current(Instant now, Instant oldest) const;
 
     /// Call this before end(). `oldest`: as above.
-    void seeWaiting(Instant now, Instant oldest);
+    void observeWaiting(Instant now, Instant oldest);
 
     static constexpr Duration minOutageThreshold = std::chrono::milliseconds(100);
     /// An outage ends with its last failure if nobody asks for longer than this.
-    static constexpr Duration longestBreak = std::chrono::seconds(1);
+    static constexpr Duration maxIdleTime = std::chrono::seconds(1);
     /// Clients of real nodes can vanish without a Reply.
     static constexpr Duration abandonedAfter = std::chrono::seconds(10);
     /// For so long, a request that is read late can move the beginning of the newest outage.
@@ -104,7 +104,7 @@ private:
     };
 
     [[nodiscard]] bool isOutage(const CandidateOutage&) const;
-    void close();
+    void closeCandidate();
 
     trace::Capabilities m_source;
     std::optional<Duration> m_fixedThreshold;

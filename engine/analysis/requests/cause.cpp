@@ -6,12 +6,12 @@
 namespace lightcone::analysis::requests {
 namespace {
 
-void addDeeds(Cause& into, const Cause& from)
+void addDeeds(CauseChain& into, const CauseChain& from)
 {
-    for (const auto* waits : {&from.waits, &from.beside}) {
+    for (const auto* waits : {&from.waits, &from.beliefs}) {
         for (const auto& wait : *waits) {
-            if (from.isDeed(wait) && std::ranges::count(into.beside, wait) == 0) {
-                into.beside.push_back(wait);
+            if (from.isOperatorAction(wait) && std::ranges::count(into.beliefs, wait) == 0) {
+                into.beliefs.push_back(wait);
             }
         }
     }
@@ -33,7 +33,7 @@ void addBelief(std::vector<Wait>& all, Wait belief)
 
 } // namespace
 
-void addFaults(Faults& into, const Faults& faults)
+void addFaults(FaultIds& into, const FaultIds& faults)
 {
     for (const auto fault : faults) {
         const auto place = std::ranges::lower_bound(into, fault);
@@ -51,15 +51,15 @@ std::string_view toText(RootCause::Kind kind)
     return names.at(static_cast<std::size_t>(kind));
 }
 
-void Cause::add(const RootCause& rootCause)
+void CauseChain::add(const RootCause& rootCause)
 {
-    if (std::ranges::none_of(rootCauses, [&](const auto& each) { return each.isLike(rootCause); })) {
+    if (std::ranges::none_of(rootCauses, [&](const auto& each) { return each.hasSameSource(rootCause); })) {
         rootCauses.push_back(rootCause);
         addFaults(faults, {rootCause.fault});
     }
 }
 
-bool Cause::isDeed(const Wait& wait) const
+bool CauseChain::isOperatorAction(const Wait& wait) const
 {
     return wait.kind == node::MarkKind::Learns
         && std::ranges::any_of(rootCauses, [&](const RootCause& each) {
@@ -69,15 +69,15 @@ bool Cause::isDeed(const Wait& wait) const
 
 CausePtr causeOf(const RootCause& rootCause)
 {
-    auto cause = std::make_shared<Cause>();
+    auto cause = std::make_shared<CauseChain>();
     cause->add(rootCause);
     return cause;
 }
 
-CausePtr within(const Wait& wait, const CausePtr& inner)
+CausePtr prependWait(const Wait& wait, const CausePtr& inner)
 {
     constexpr std::size_t maxWaits = 4;
-    auto cause = inner ? std::make_shared<Cause>(*inner) : std::make_shared<Cause>();
+    auto cause = inner ? std::make_shared<CauseChain>(*inner) : std::make_shared<CauseChain>();
     auto& waits = cause->waits;
     if (waits.size() == maxWaits) {
         waits.erase(waits.begin() + 1);
@@ -86,9 +86,9 @@ CausePtr within(const Wait& wait, const CausePtr& inner)
     return cause;
 }
 
-CausePtr believing(const Wait& belief, const CausePtr& inner)
+CausePtr withBelief(const Wait& belief, const CausePtr& inner)
 {
-    auto cause = std::make_shared<Cause>(Cause{.beside = {belief}});
+    auto cause = std::make_shared<CauseChain>(CauseChain{.beliefs = {belief}});
     if (inner) {
         cause->rootCauses = inner->rootCauses;
         cause->faults = inner->faults;
@@ -97,20 +97,20 @@ CausePtr believing(const Wait& belief, const CausePtr& inner)
     return cause;
 }
 
-CausePtr joined(const CausePtr& one, const CausePtr& other)
+CausePtr mergeCauses(const CausePtr& one, const CausePtr& other)
 {
-    const bool haveBeliefs = one && other && !one->beside.empty() && !other->beside.empty();
+    const bool haveBeliefs = one && other && !one->beliefs.empty() && !other->beliefs.empty();
     if (!haveBeliefs && (!hasRootCauses(one) || !hasRootCauses(other))) {
         return hasRootCauses(other) || !one ? other : one;
     }
-    auto cause = std::make_shared<Cause>(*one);
+    auto cause = std::make_shared<CauseChain>(*one);
     for (const auto& rootCause : other->rootCauses) {
         cause->add(rootCause);
     }
     addDeeds(*cause, *other);
-    for (const auto& belief : other->beside) {
-        if (!one->beside.empty() || one->waits.empty()) {
-            addBelief(cause->beside, belief);
+    for (const auto& belief : other->beliefs) {
+        if (!one->beliefs.empty() || one->waits.empty()) {
+            addBelief(cause->beliefs, belief);
         }
     }
     if (!one->waits.empty() && !other->waits.empty()) {
@@ -126,14 +126,14 @@ CausePtr joined(const CausePtr& one, const CausePtr& other)
     return cause;
 }
 
-CausePtr besides(const CausePtr& cause, const CausePtr& other)
+CausePtr withIncidentalFaults(const CausePtr& cause, const CausePtr& other)
 {
     if (!hasRootCauses(cause) || !hasRootCauses(other)) {
         return cause;
     }
-    auto both = std::make_shared<Cause>(*cause);
+    auto both = std::make_shared<CauseChain>(*cause);
     for (auto rootCause : other->rootCauses) {
-        rootCause.isAside = true;
+        rootCause.isIncidental = true;
         if (rootCause.fault && std::ranges::count(cause->faults, rootCause.fault) == 0) {
             both->add(rootCause);
         }
@@ -145,14 +145,14 @@ CausePtr besides(const CausePtr& cause, const CausePtr& other)
 CausePtr withoutWaits(const CausePtr& cause)
 {
     return hasRootCauses(cause)
-        ? std::make_shared<const Cause>(Cause{{}, cause->rootCauses, cause->faults})
+        ? std::make_shared<const CauseChain>(CauseChain{{}, cause->rootCauses, cause->faults})
         : nullptr;
 }
 
-void addShare(std::vector<Share>& shares, const Share& part)
+void addShare(std::vector<DelayShare>& shares, const DelayShare& part)
 {
     auto share = std::ranges::find_if(
-        shares, [&](const Share& each) { return each.cause->faults == part.cause->faults; });
+        shares, [&](const DelayShare& each) { return each.cause->faults == part.cause->faults; });
     if (share == shares.end()) {
         share = shares.insert(share, {part.cause});
     }

@@ -10,9 +10,9 @@
 namespace lightcone::analysis::requests {
 
 /// Faults, in order. A fault is known by its Act event, or by its own event if no act made it.
-using Faults = std::vector<EventId>;
+using FaultIds = std::vector<EventId>;
 
-void addFaults(Faults& into, const Faults&);
+void addFaults(FaultIds& into, const FaultIds&);
 
 /// Why something did not come, or came late.
 struct RootCause
@@ -40,15 +40,15 @@ struct RootCause
     NodeId peer{};
     EventId fault{}; ///< none if the run's own settings did it, or nobody knows
     EventId evidence{}; ///< the crash, the dropped message
-    bool isAside = false; ///< it was met too, but did not hold up the waits of its cause
+    bool isIncidental = false; ///< it was met too, but did not hold up the waits of its cause
 
     /// Whether it makes things late, and loses nothing.
-    [[nodiscard]] bool delays() const
+    [[nodiscard]] bool onlyDelays() const
     {
         return kind == Kind::Late || kind == Kind::SlowDisk || kind == Kind::SlowCpu;
     }
 
-    [[nodiscard]] bool isLike(const RootCause& other) const
+    [[nodiscard]] bool hasSameSource(const RootCause& other) const
     {
         return kind == other.kind && node == other.node && peer == other.peer
             && fault == other.fault;
@@ -78,37 +78,37 @@ struct Wait
 };
 
 /// A chain of waits, and the obstacles at its end. Several obstacles are a joint cause.
-struct Cause
+struct CauseChain
 {
     std::vector<Wait> waits{}; ///< the outermost first; the middle of a long chain is left out
     std::vector<RootCause> rootCauses{}; ///< none: nothing is known to have gone wrong
-    Faults faults{}; ///< those of the obstacles
+    FaultIds faults{}; ///< those of the obstacles
     /// What was believed of other nodes at the end of the chain, one entry for each row. Also the
     /// words for what operators did in chains that are left out.
-    std::vector<Wait> beside{};
+    std::vector<Wait> beliefs{};
 
     void add(const RootCause&);
     /// Whether it is the card's word for what an operator did.
-    [[nodiscard]] bool isDeed(const Wait&) const;
-    friend bool operator==(const Cause&, const Cause&) = default;
+    [[nodiscard]] bool isOperatorAction(const Wait&) const;
+    friend bool operator==(const CauseChain&, const CauseChain&) = default;
 };
 
 /// nullptr: not known.
-using CausePtr = std::shared_ptr<const Cause>;
+using CausePtr = std::shared_ptr<const CauseChain>;
 
 CausePtr causeOf(const RootCause&);
 
 /// The inner cause, which may be nullptr, with one more wait in front.
-CausePtr within(const Wait&, const CausePtr& inner);
+CausePtr prependWait(const Wait&, const CausePtr& inner);
 
 /// A belief about other nodes takes the place of the chain that led to it.
-CausePtr believing(const Wait& belief, const CausePtr& inner);
+CausePtr withBelief(const Wait& belief, const CausePtr& inner);
 
 /// Both together, with the waits of the first that has obstacles.
-CausePtr joined(const CausePtr&, const CausePtr&);
+CausePtr mergeCauses(const CausePtr&, const CausePtr&);
 
 /// With the other one's further faults, as obstacles that stand aside.
-CausePtr besides(const CausePtr&, const CausePtr& other);
+CausePtr withIncidentalFaults(const CausePtr&, const CausePtr& other);
 
 /// Only its obstacles; nullptr if it has none.
 CausePtr withoutWaits(const CausePtr&);
@@ -119,7 +119,7 @@ inline bool hasRootCauses(const CausePtr& cause)
 }
 
 /// The time that one set of faults has taken.
-struct Share
+struct DelayShare
 {
     CausePtr cause{}; ///< of its longest part
     Duration time{};
@@ -128,6 +128,6 @@ struct Share
 };
 
 /// Adds to the share with the same faults, and keeps the largest first. Its cause has obstacles.
-void addShare(std::vector<Share>&, const Share&);
+void addShare(std::vector<DelayShare>&, const DelayShare&);
 
 } // namespace lightcone::analysis::requests

@@ -15,7 +15,7 @@
 namespace lightcone::analysis::requests {
 namespace {
 
-using Wrong = Condition::Kind;
+using ConditionKind = FaultCondition::Kind;
 
 /// Older rules are no longer searched.
 constexpr std::size_t maxRules = 256;
@@ -54,7 +54,7 @@ std::vector<std::pair<NodeId, NodeId>> directionsOf(const trace::Event& event)
 
 } // namespace
 
-Conditions::Conditions(const trace::Trace& trace)
+FaultConditions::FaultConditions(const trace::Trace& trace)
     : m_trace(&trace)
     , m_source(trace::capabilitiesOf(trace.about()))
 {
@@ -68,7 +68,7 @@ Conditions::Conditions(const trace::Trace& trace)
     }
 }
 
-EventId Conditions::faultOf(EventId id) const
+EventId FaultConditions::faultOf(EventId id) const
 {
     const auto& trace = *m_trace;
     auto act = trace[id].cause;
@@ -78,7 +78,7 @@ EventId Conditions::faultOf(EventId id) const
     return act && !m_source.readsLines && trace[act].kind == trace::Kind::Act ? act : id;
 }
 
-void Conditions::begin(Condition condition)
+void FaultConditions::begin(FaultCondition condition)
 {
     end(condition.from, condition.kind, condition.node, condition.peer);
     m_kinds |= 1U << static_cast<unsigned>(condition.kind);
@@ -88,15 +88,15 @@ void Conditions::begin(Condition condition)
     list.push_back(std::move(condition));
 }
 
-void Conditions::begin(Wrong kind, EventId id, NodeId node, NodeId peer)
+void FaultConditions::begin(ConditionKind kind, EventId id, NodeId node, NodeId peer)
 {
     begin({kind, node, peer, faultOf(id), id, (*m_trace)[id].at});
 }
 
-void Conditions::end(Instant at, Wrong kind, NodeId node, NodeId peer)
+void FaultConditions::end(Instant at, ConditionKind kind, NodeId node, NodeId peer)
 {
     const auto found = m_all.find({kind, node, peer});
-    if (found != m_all.end() && found->second.back().lasts()) {
+    if (found != m_all.end() && found->second.back().isActive()) {
         auto& condition = found->second.back();
         m_present.erase(found->first);
         m_endedAt = condition.to = at;
@@ -107,96 +107,96 @@ void Conditions::end(Instant at, Wrong kind, NodeId node, NodeId peer)
     }
 }
 
-void Conditions::see(EventId id, const trace::Event& event)
+void FaultConditions::observe(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     if (m_replacement && event.cause == std::exchange(m_replacement, {})) {
-        begin(Wrong::Rejoining, id, event.node);
+        begin(ConditionKind::Rejoining, id, event.node);
     }
     switch (event.kind) {
     case Kind::Act:
-        return seeAct(id, event);
+        return observeAct(id, event);
     case Kind::Crash:
-        return seeCrash(id, event);
+        return observeCrash(id, event);
     case Kind::Restart:
-        end(event.at, Wrong::Paused, event.node);
-        return end(event.at, Wrong::Down, event.node);
+        end(event.at, ConditionKind::Paused, event.node);
+        return end(event.at, ConditionKind::Down, event.node);
     case Kind::Pause:
-        return begin(Wrong::Paused, id, event.node);
+        return begin(ConditionKind::Paused, id, event.node);
     case Kind::Resume:
-        return end(event.at, Wrong::Paused, event.node);
+        return end(event.at, ConditionKind::Paused, event.node);
     case Kind::Cut:
     case Kind::Heal:
-        return seeCut(id, event);
+        return observeCut(id, event);
     case Kind::Link:
-        return seeLink(id, event);
+        return observeLink(id, event);
     case Kind::Rule:
-        return seeRule(id, event);
+        return observeRule(id, event);
     case Kind::Disk:
-        return seeDisk(id, event);
+        return observeDisk(id, event);
     case Kind::Cpu:
         return settingOf<faults::network::CpuCondition>(event) == faults::network::CpuCondition{}
-            ? end(event.at, Wrong::SlowCpu, event.node)
-            : begin(Wrong::SlowCpu, id, event.node);
+            ? end(event.at, ConditionKind::SlowCpu, event.node)
+            : begin(ConditionKind::SlowCpu, id, event.node);
     case Kind::Clock:
-        return seeClock(id, event);
+        return observeClock(id, event);
     case Kind::Reply:
-        return seeReply(id, event);
+        return observeReply(id, event);
     case Kind::Note:
-        if (find(Wrong::Rejoining, event.node) != nullptr && trace::isCaughtUp(event)) {
-            end(event.at, Wrong::Rejoining, event.node);
+        if (find(ConditionKind::Rejoining, event.node) != nullptr && trace::isCaughtUp(event)) {
+            end(event.at, ConditionKind::Rejoining, event.node);
         }
         if (!m_source.seesStart && trace::isRemoval(m_trace->about(), event)) {
-            for (const auto& each : present()) {
-                if (each.kind != Wrong::Rule
+            for (const auto& each : activeConditions()) {
+                if (each.kind != ConditionKind::Rule
                     && (each.node == event.node || each.peer == event.node)) {
                     end(event.at, each.kind, each.node, each.peer);
                 }
             }
         }
-        return m_source.seesStart ? void() : seeSymptom(id, event);
+        return m_source.seesStart ? void() : observeSymptom(id, event);
     default:
         return;
     }
 }
 
 /// Acts that leave no event of their own.
-void Conditions::seeAct(EventId id, const trace::Event& event)
+void FaultConditions::observeAct(EventId id, const trace::Event& event)
 {
     const auto act = faults::actions::actOf(m_trace->about(), event);
     if (act.verb == faults::actions::Verb::Close) {
         const auto node = act.nodes.empty() ? NodeId{} : act.nodes.front();
-        begin(Wrong::Closed, id, node);
-        end(event.at + faults::network::Network::reconnect, Wrong::Closed, node);
+        begin(ConditionKind::Closed, id, node);
+        end(event.at + faults::network::Network::reconnect, ConditionKind::Closed, node);
     } else if (act.verb == faults::actions::Verb::ReplaceDisk && m_source.seesCauses) {
         // A line can name its node by a query. The next event is always that node's.
         m_replacement = id;
     }
 }
 
-void Conditions::seeCrash(EventId id, const trace::Event& event)
+void FaultConditions::observeCrash(EventId id, const trace::Event& event)
 {
-    for (const auto kind : {Wrong::Paused, Wrong::Silent, Wrong::OfCard}) {
+    for (const auto kind : {ConditionKind::Paused, ConditionKind::Silent, ConditionKind::ProtocolDefined}) {
         end(event.at, kind, event.node);
     }
     const auto* full = event.detail == static_cast<int>(trace::CrashReason::DiskFull)
-        ? find(Wrong::BadDisk, event.node)
+        ? find(ConditionKind::BadDisk, event.node)
         : nullptr;
-    begin({Wrong::Down, event.node, {}, full != nullptr ? full->fault : faultOf(id), id, event.at});
+    begin({ConditionKind::Down, event.node, {}, full != nullptr ? full->fault : faultOf(id), id, event.at});
 }
 
-void Conditions::seeCut(EventId id, const trace::Event& event)
+void FaultConditions::observeCut(EventId id, const trace::Event& event)
 {
     for (const auto& [from, to] : directionsOf(event)) {
         if (event.kind == trace::Kind::Heal) {
-            end(event.at, Wrong::Cut, from, to);
-        } else if (find(Wrong::Cut, from, to) == nullptr) {
-            begin(Wrong::Cut, id, from, to);
+            end(event.at, ConditionKind::Cut, from, to);
+        } else if (find(ConditionKind::Cut, from, to) == nullptr) {
+            begin(ConditionKind::Cut, id, from, to);
         }
     }
 }
 
-bool Conditions::restores(const trace::Event& event) const
+bool FaultConditions::restoresLinks(const trace::Event& event) const
 {
     const auto model = linkModelOf(event);
     return model
@@ -206,7 +206,7 @@ bool Conditions::restores(const trace::Event& event) const
 }
 
 /// The event has all settings of the link. Only the act says which of them it has changed.
-void Conditions::seeLink(EventId id, const trace::Event& event)
+void FaultConditions::observeLink(EventId id, const trace::Event& event)
 {
     const auto act = faults::actions::actOf(m_trace->about(), (*m_trace)[faultOf(id)]);
     const auto links = directionsOf(event);
@@ -216,9 +216,9 @@ void Conditions::seeLink(EventId id, const trace::Event& event)
     if (!event.node) {
         m_network = linkModelOf(event);
     }
-    if (resets || restores(event)) {
-        for (const auto& each : present()) {
-            if (each.kind >= Wrong::LossyLink && each.kind <= Wrong::OddLink
+    if (resets || restoresLinks(event)) {
+        for (const auto& each : activeConditions()) {
+            if (each.kind >= ConditionKind::LossyLink && each.kind <= ConditionKind::AlteredLink
                 && ((resets && !event.node)
                     || std::ranges::count(links, std::pair(each.node, each.peer)) > 0)) {
                 end(event.at, each.kind, each.node, each.peer);
@@ -228,64 +228,64 @@ void Conditions::seeLink(EventId id, const trace::Event& event)
     }
     const auto& set = act.link;
     for (const auto& [from, to] : links) {
-        const auto isSame = [&, link = std::pair(from, to)](Wrong kind) {
+        const auto isSame = [&, link = std::pair(from, to)](ConditionKind kind) {
             const auto* known = find(kind, link.first, link.second);
             return known != nullptr && !set.empty()
                 && faults::actions::actOf(m_trace->about(), (*m_trace)[known->fault]).link == set;
         };
-        if (isSame(Wrong::LossyLink) || isSame(Wrong::SlowLink)) {
+        if (isSame(ConditionKind::LossyLink) || isSame(ConditionKind::SlowLink)) {
             continue;
         }
         if (set.loss == 0.0) {
-            end(event.at, Wrong::LossyLink, from, to);
+            end(event.at, ConditionKind::LossyLink, from, to);
         } else if (set.loss || set.empty()) {
-            begin(Wrong::LossyLink, id, from, to);
+            begin(ConditionKind::LossyLink, id, from, to);
         }
         if (set.latency || set.bandwidth || set.reorder || set.reorderBy || set.empty()) {
-            begin(Wrong::SlowLink, id, from, to);
+            begin(ConditionKind::SlowLink, id, from, to);
         }
         if (set.duplicate) {
-            begin(Wrong::OddLink, id, from, to);
+            begin(ConditionKind::AlteredLink, id, from, to);
         }
     }
 }
 
-void Conditions::seeRule(EventId id, const trace::Event& event)
+void FaultConditions::observeRule(EventId id, const trace::Event& event)
 {
     const auto rule = settingOf<faults::network::Rule>(event);
     if (rule && event.detail != 0) {
-        begin(Wrong::Rule, id, NodeId(static_cast<std::uint32_t>(m_rules.size())));
+        begin(ConditionKind::Rule, id, NodeId(static_cast<std::uint32_t>(m_rules.size())));
         m_rules.push_back(*rule);
         return;
     }
     for (const auto& [kind, place, none] : m_present) {
-        if (kind == Wrong::Rule && m_rules[place.value] == rule) {
-            return end(event.at, Wrong::Rule, place);
+        if (kind == ConditionKind::Rule && m_rules[place.value] == rule) {
+            return end(event.at, ConditionKind::Rule, place);
         }
     }
 }
 
-void Conditions::seeDisk(EventId id, const trace::Event& event)
+void FaultConditions::observeDisk(EventId id, const trace::Event& event)
 {
-    end(event.at, Wrong::SlowDisk, event.node);
-    end(event.at, Wrong::BadDisk, event.node);
+    end(event.at, ConditionKind::SlowDisk, event.node);
+    end(event.at, ConditionKind::BadDisk, event.node);
     const auto disk = settingOf<faults::network::DiskCondition>(event);
     if (disk && disk->kind != faults::network::DiskKind::Healthy) {
-        begin(disk->kind == faults::network::DiskKind::Slow ? Wrong::SlowDisk : Wrong::BadDisk, id,
+        begin(disk->kind == faults::network::DiskKind::Slow ? ConditionKind::SlowDisk : ConditionKind::BadDisk, id,
               event.node);
     }
 }
 
-void Conditions::seeClock(EventId id, const trace::Event& event)
+void FaultConditions::observeClock(EventId id, const trace::Event& event)
 {
-    end(event.at, Wrong::Clock, event.node);
+    end(event.at, ConditionKind::Clock, event.node);
     const auto clock = settingOf<faults::network::ClockCondition>(event);
     if (clock && *clock != faults::network::ClockCondition{}) {
-        begin({Wrong::Clock, event.node, {}, faultOf(id), id, event.at, Instant::max(), *clock});
+        begin({ConditionKind::Clock, event.node, {}, faultOf(id), id, event.at, Instant::max(), *clock});
     }
 }
 
-void Conditions::seeReply(EventId id, const trace::Event& event)
+void FaultConditions::observeReply(EventId id, const trace::Event& event)
 {
     for (const auto& reply : m_replies) {
         if (!event.payload || event.payload->name() != reply.type) {
@@ -293,14 +293,14 @@ void Conditions::seeReply(EventId id, const trace::Event& event)
         }
         const auto value = event.payload->describe();
         if (trace::CardScope(m_trace->about(), &value, event.peer).holds(reply.condition)) {
-            return reply.isFault ? begin(Wrong::OfCard, id, event.peer)
-                                 : end(event.at, Wrong::OfCard, event.peer);
+            return reply.isFault ? begin(ConditionKind::ProtocolDefined, id, event.peer)
+                                 : end(event.at, ConditionKind::ProtocolDefined, event.peer);
         }
     }
 }
 
 /// A lost connection is a cut, unless an operator has made one there.
-void Conditions::seeSymptom(EventId id, const trace::Event& event)
+void FaultConditions::observeSymptom(EventId id, const trace::Event& event)
 {
     const auto note = trace::symptomNoteOf(m_trace->about(), event);
     if (!note) {
@@ -311,39 +311,39 @@ void Conditions::seeSymptom(EventId id, const trace::Event& event)
         m_symptoms, [&](const auto& each) { return each.second.isSame(symptom); });
     const auto from = trace::memberNamed(m_trace->about(), symptom.node);
     const auto to = trace::memberNamed(m_trace->about(), symptom.peer);
-    const auto* cut = find(Wrong::Cut, from, to);
+    const auto* cut = find(ConditionKind::Cut, from, to);
     const bool lasts = note->status == trace::SymptomNote::Status::Lasts;
     if (known != m_symptoms.end() && lasts) {
         known->second = symptom;
     } else if (known != m_symptoms.end()) {
         if (cut != nullptr && cut->event == known->first) {
-            end(event.at, Wrong::Cut, from, to);
+            end(event.at, ConditionKind::Cut, from, to);
         }
         m_symptoms.erase(known);
     } else if (lasts && m_symptoms.size() < 2 * trace::maxSymptoms) {
         m_symptoms.emplace(id, symptom);
         if (symptom.name == trace::disconnectedSymptom && from && to && cut == nullptr) {
-            begin(Wrong::Cut, id, from, to);
+            begin(ConditionKind::Cut, id, from, to);
         }
     }
 }
 
-std::vector<Condition> Conditions::present() const
+std::vector<FaultCondition> FaultConditions::activeConditions() const
 {
-    std::vector<Condition> found;
+    std::vector<FaultCondition> found;
     for (const auto& key : m_present) {
         found.push_back(m_all.at(key).back());
     }
     return found;
 }
 
-const Condition* Conditions::find(Wrong kind, NodeId node, NodeId peer) const
+const FaultCondition* FaultConditions::find(ConditionKind kind, NodeId node, NodeId peer) const
 {
     const auto found = hasHad(kind) ? m_all.find({kind, node, peer}) : m_all.end();
-    return found != m_all.end() && found->second.back().lasts() ? &found->second.back() : nullptr;
+    return found != m_all.end() && found->second.back().isActive() ? &found->second.back() : nullptr;
 }
 
-std::span<const Condition> Conditions::during(Instant from, Instant to, Wrong kind, NodeId node,
+std::span<const FaultCondition> FaultConditions::during(Instant from, Instant to, ConditionKind kind, NodeId node,
                                               NodeId peer) const
 {
     const auto found = hasHad(kind) ? m_all.find({kind, node, peer}) : m_all.end();
@@ -351,20 +351,20 @@ std::span<const Condition> Conditions::during(Instant from, Instant to, Wrong ki
         return {};
     }
     const auto& list = found->second;
-    const auto first = std::ranges::lower_bound(list, from, {}, &Condition::to);
-    return {first, std::max(first, std::ranges::upper_bound(list, to, {}, &Condition::from))};
+    const auto first = std::ranges::lower_bound(list, from, {}, &FaultCondition::to);
+    return {first, std::max(first, std::ranges::upper_bound(list, to, {}, &FaultCondition::from))};
 }
 
-const Condition* Conditions::ofLink(Instant at, Wrong kind, NodeId from, NodeId to) const
+const FaultCondition* FaultConditions::linkConditionAt(Instant at, ConditionKind kind, NodeId from, NodeId to) const
 {
     auto found = during(at, at, kind, from, to);
     found = found.empty() ? during(at, at, kind, {}) : found;
     return found.empty() ? nullptr : &found.back();
 }
 
-const Condition* Conditions::ruleFor(
+const FaultCondition* FaultConditions::ruleFor(
     const trace::Event& send,
-    const std::function<bool(const faults::network::Rule&, const Condition&)>& takes) const
+    const std::function<bool(const faults::network::Rule&, const FaultCondition&)>& takes) const
 {
     for (auto i = m_rules.size() - std::min(m_rules.size(), maxRules); i < m_rules.size(); ++i) {
         const auto& rule = m_rules[i];
@@ -373,7 +373,7 @@ const Condition* Conditions::ruleFor(
             continue;
         }
         const auto found =
-            during(send.at, send.at, Wrong::Rule, NodeId(static_cast<std::uint32_t>(i)));
+            during(send.at, send.at, ConditionKind::Rule, NodeId(static_cast<std::uint32_t>(i)));
         if (!found.empty() && takes(rule, found.front())) {
             return &found.front();
         }

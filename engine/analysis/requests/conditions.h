@@ -15,7 +15,7 @@
 namespace lightcone::analysis::requests {
 
 /// Something that is wrong for a time.
-struct Condition
+struct FaultCondition
 {
     enum class Kind : std::uint8_t {
         // Of `node`.
@@ -26,12 +26,12 @@ struct Condition
         SlowDisk,
         BadDisk, ///< full or forgetful
         Clock,
-        OfCard, ///< a request has set it, as for a backend that is slowed
+        ProtocolDefined, ///< a request has set it, as for a backend that is slowed
         // Of the link from `node` to `peer`; without them, of all links.
         Cut,
         LossyLink,
         SlowLink,
-        OddLink, ///< another setting is changed
+        AlteredLink, ///< another setting is changed
         Closed, ///< of all links of `node`, for a moment
         Rule,
         SlowCpu, ///< of `node`
@@ -46,93 +46,93 @@ struct Condition
     Instant to = Instant::max();
     faults::network::ClockCondition clock{};
 
-    [[nodiscard]] bool lasts() const { return to == Instant::max(); }
+    [[nodiscard]] bool isActive() const { return to == Instant::max(); }
 };
 
 /// The one list of what is wrong with nodes and links, now and earlier.
-class Conditions
+class FaultConditions
 {
 public:
-    explicit Conditions(const trace::Trace&);
+    explicit FaultConditions(const trace::Trace&);
 
-    void see(EventId, const trace::Event&);
+    void observe(EventId, const trace::Event&);
 
     /// For what only an observer knows. A new one ends the one before it.
-    void begin(Condition);
-    void end(Instant, Condition::Kind, NodeId node, NodeId peer = {});
+    void begin(FaultCondition);
+    void end(Instant, FaultCondition::Kind, NodeId node, NodeId peer = {});
 
     /// Whether nothing has been wrong so far.
     [[nodiscard]] bool empty() const { return m_all.empty(); }
     /// Whether nothing has been wrong since then.
-    [[nodiscard]] bool isCalmSince(Instant at) const
+    [[nodiscard]] bool isFaultFreeSince(Instant at) const
     {
         return m_lasting.empty() && m_endedAt <= at;
     }
-    [[nodiscard]] bool hasHad(Condition::Kind kind) const
+    [[nodiscard]] bool hasHad(FaultCondition::Kind kind) const
     {
         return (m_kinds >> static_cast<unsigned>(kind) & 1) != 0;
     }
 
     [[nodiscard]] bool hasRules() const
     {
-        const auto first = m_present.lower_bound({Condition::Kind::Rule, {}, {}});
-        return first != m_present.end() && std::get<0>(*first) == Condition::Kind::Rule;
+        const auto first = m_present.lower_bound({FaultCondition::Kind::Rule, {}, {}});
+        return first != m_present.end() && std::get<0>(*first) == FaultCondition::Kind::Rule;
     }
 
     /// Those that last, by kind and node.
-    [[nodiscard]] std::vector<Condition> present() const;
-    [[nodiscard]] bool lasts(EventId fault) const { return m_lasting.contains(fault); }
-    [[nodiscard]] bool lastsAt(EventId fault, Instant at) const
+    [[nodiscard]] std::vector<FaultCondition> activeConditions() const;
+    [[nodiscard]] bool isActive(EventId fault) const { return m_lasting.contains(fault); }
+    [[nodiscard]] bool isActiveAt(EventId fault, Instant at) const
     {
-        return lasts(fault) || (m_ends.contains(fault) && m_ends.at(fault) > at);
+        return isActive(fault) || (m_ends.contains(fault) && m_ends.at(fault) > at);
     }
 
     /// When the last of its conditions ended; never, while one lasts or if it had none.
     [[nodiscard]] Instant endOf(EventId fault) const
     {
-        return lasts(fault) || !m_ends.contains(fault) ? Instant::max() : m_ends.at(fault);
+        return isActive(fault) || !m_ends.contains(fault) ? Instant::max() : m_ends.at(fault);
     }
 
     /// The symptoms that last, by the note with which each began.
     [[nodiscard]] const std::map<EventId, trace::Symptom>& symptoms() const { return m_symptoms; }
 
     /// nullptr if none lasts.
-    [[nodiscard]] const Condition* find(Condition::Kind, NodeId node, NodeId peer = {}) const;
+    [[nodiscard]] const FaultCondition* find(FaultCondition::Kind, NodeId node, NodeId peer = {}) const;
 
     /// Those that touch this time, in order.
-    [[nodiscard]] std::span<const Condition> during(Instant from, Instant to, Condition::Kind,
+    [[nodiscard]] std::span<const FaultCondition> during(Instant from, Instant to, FaultCondition::Kind,
                                                     NodeId node, NodeId peer = {}) const;
 
     /// The link's own one at that instant, or else that of all links; nullptr if there is none.
-    [[nodiscard]] const Condition* ofLink(Instant, Condition::Kind, NodeId from, NodeId to) const;
+    [[nodiscard]] const FaultCondition* linkConditionAt(Instant, FaultCondition::Kind, NodeId from, NodeId to) const;
 
     /// The first rule that fitted a message when it was sent, and that `takes` accepts.
-    [[nodiscard]] const Condition*
+    [[nodiscard]] const FaultCondition*
     ruleFor(const trace::Event& send,
-            const std::function<bool(const faults::network::Rule&, const Condition&)>& takes) const;
+            const std::function<bool(const faults::network::Rule&, const FaultCondition&)>& takes) const;
 
     /// Whether a Link event gives the links their settings from before any fault.
-    [[nodiscard]] bool restores(const trace::Event&) const;
+    [[nodiscard]] bool restoresLinks(const trace::Event&) const;
 
     /// The act that made this event, or else the event itself.
     [[nodiscard]] EventId faultOf(EventId) const;
 
 private:
-    using Key = std::tuple<Condition::Kind, NodeId, NodeId>;
+    using Key = std::tuple<FaultCondition::Kind, NodeId, NodeId>;
 
-    void begin(Condition::Kind, EventId, NodeId node, NodeId peer = {});
-    void seeAct(EventId, const trace::Event&);
-    void seeCrash(EventId, const trace::Event&);
-    void seeCut(EventId, const trace::Event&);
-    void seeLink(EventId, const trace::Event&);
-    void seeRule(EventId, const trace::Event&);
-    void seeDisk(EventId, const trace::Event&);
-    void seeClock(EventId, const trace::Event&);
-    void seeReply(EventId, const trace::Event&);
-    void seeSymptom(EventId, const trace::Event&);
+    void begin(FaultCondition::Kind, EventId, NodeId node, NodeId peer = {});
+    void observeAct(EventId, const trace::Event&);
+    void observeCrash(EventId, const trace::Event&);
+    void observeCut(EventId, const trace::Event&);
+    void observeLink(EventId, const trace::Event&);
+    void observeRule(EventId, const trace::Event&);
+    void observeDisk(EventId, const trace::Event&);
+    void observeClock(EventId, const trace::Event&);
+    void observeReply(EventId, const trace::Event&);
+    void observeSymptom(EventId, const trace::Event&);
 
     /// A reply by which the card knows a fault or a recovery.
-    struct Reply
+    struct FaultReply
     {
         std::string_view type;
         std::string_view condition;
@@ -141,10 +141,10 @@ private:
 
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
-    std::map<Key, std::vector<Condition>> m_all;
+    std::map<Key, std::vector<FaultCondition>> m_all;
     std::set<Key> m_present;
     std::vector<faults::network::Rule> m_rules; ///< `node` of a rule's condition is its place here
-    std::vector<Reply> m_replies;
+    std::vector<FaultReply> m_replies;
     std::map<EventId, trace::Symptom> m_symptoms;
     std::map<EventId, std::size_t> m_lasting; ///< how many of each fault
     std::map<EventId, Instant> m_ends; ///< by fault

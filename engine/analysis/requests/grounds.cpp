@@ -16,35 +16,35 @@ bool isAboutNodes(const Wait& belief)
 
 bool hasBeliefsOfNodes(const CausePtr& cause)
 {
-    return cause && std::ranges::any_of(cause->beside, isAboutNodes);
+    return cause && std::ranges::any_of(cause->beliefs, isAboutNodes);
 }
 
-CausePtr withoutBeliefsOfNodes(Cause cause)
+CausePtr withoutBeliefsOfNodes(CauseChain cause)
 {
-    std::erase_if(cause.beside, isAboutNodes);
-    return std::make_shared<const Cause>(std::move(cause));
+    std::erase_if(cause.beliefs, isAboutNodes);
+    return std::make_shared<const CauseChain>(std::move(cause));
 }
 
 } // namespace
 
-CausePtr Walk::why(const Topic& topic, EventId event, Instant now)
+CausePtr PathBuilder::findCause(const NodeSubject& topic, EventId event, Instant now)
 {
-    auto entries = m_in.marks.before(topic, EventId(event.value + 1));
+    auto entries = m_inputs.marks.before(topic, EventId(event.value + 1));
     // A node can act on what has just ended.
     if (!entries.empty() && markOf(entries.back()).kind == MarkKind::Ends) {
         now = timeOf(markOf(entries.back()));
         entries = entries.first(entries.size() - 1);
     }
-    return why(topic, entries, now);
+    return findCause(topic, entries, now);
 }
 
 /// The newest wait or ground that has an obstacle. A new campaign is too young to have met one.
-CausePtr Walk::why(const Topic& topic, Entries entries, Instant now)
+CausePtr PathBuilder::findCause(const NodeSubject& topic, Entries entries, Instant now)
 {
     constexpr int maxWaits = 4;
     constexpr int maxMarks = 8;
     CausePtr plain;
-    for (int read = 0; read < maxMarks && !entries.empty() && mayGoOn(); ++read) {
+    for (int read = 0; read < maxMarks && !entries.empty() && takeStep(); ++read) {
         const auto& newest = entries.back();
         const bool isWait = newest.wait > newest.reason && read < maxWaits;
         const auto place = isWait ? newest.wait : newest.reason;
@@ -55,7 +55,7 @@ CausePtr Walk::why(const Topic& topic, Entries entries, Instant now)
         auto cause =
             isWait ? whyWaiting(topic, entries, now, false) : causeOfReason(topic, entries.first(place));
         const bool isDecision =
-            mark.kind == MarkKind::Infers && m_in.marks.otherOf(topic, mark) == topic;
+            mark.kind == MarkKind::Infers && m_inputs.marks.otherOf(topic, mark) == topic;
         if (hasRootCauses(cause) || isDecision) {
             return cause;
         }
@@ -67,7 +67,7 @@ CausePtr Walk::why(const Topic& topic, Entries entries, Instant now)
 }
 
 /// The main cause of the wait that holds after these marks, apart from the topic's ground.
-CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool hasFailed)
+CausePtr PathBuilder::whyWaiting(const NodeSubject& topic, Entries entries, Instant now, bool hasFailed)
 {
     // What held up an old wait at first is no longer why it lasts.
     constexpr Duration recent = std::chrono::milliseconds(300);
@@ -76,14 +76,14 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
     if (mark == nullptr) {
         return nullptr;
     }
-    const Visit visit(*this, topic);
-    const auto other = m_in.marks.otherOf(topic, *mark);
+    const VisitGuard visit(*this, topic);
+    const auto other = m_inputs.marks.otherOf(topic, *mark);
     if (mark->kind == MarkKind::ContinuesAs && mark->needed == 0) {
-        return why(other, m_in.marks.before(other, now + Duration(1)), now);
+        return findCause(other, m_inputs.marks.before(other, now + Duration(1)), now);
     }
     PartialPath partial{hasFailed ? timeOf(*mark) : std::max(timeOf(*mark), now - recent), now};
     if (!hasFailed && now - partial.earliest < shortest) {
-        return within(waitOf(topic, *mark), {});
+        return prependWait(waitOf(topic, *mark), {});
     }
     if (mark->kind == MarkKind::ContinuesAs) {
         attributeAcrossNodes(partial, other, {});
@@ -92,7 +92,7 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
     if (mark->kind == MarkKind::Waits) {
         auto stall = stallOf(topic, entries);
         stall.hasFailed = hasFailed;
-        explain(partial, stall);
+        attributeStall(partial, stall);
     }
     attributeIdleWait(partial, topic, entries, {});
     addPauses(partial, topic.node);
@@ -103,23 +103,23 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
     });
     const bool wasStuck = hasFailed && partial.segments.end() - pause > 1 && hasRootCauses(pause[1].cause)
         && pause[1].length() >= shortest;
-    return wasStuck ? besides(pause[1].cause, cause) : cause;
+    return wasStuck ? withIncidentalFaults(pause[1].cause, cause) : cause;
 }
 
 /// The last of the marks is a ground.
-CausePtr Walk::causeOfReason(const Topic& topic, Entries entries)
+CausePtr PathBuilder::causeOfReason(const NodeSubject& topic, Entries entries)
 {
     const auto number = entries.back().mark;
-    for (const auto* grounds : {&m_known, &std::as_const(found)}) {
+    for (const auto* grounds : {&m_knownReasons, &std::as_const(newReasons)}) {
         if (const auto known = grounds->find(number); known != grounds->end()) {
             return known->second;
         }
     }
-    if (!mayGoOn()) {
+    if (!takeStep()) {
         return nullptr;
     }
     // A ground lies in the past, so the topics that are being explained may be part of it.
-    found[number] = nullptr;
+    newReasons[number] = nullptr;
     auto visiting = std::exchange(m_visiting, {});
     ++m_depth;
     auto cause = computeCauseOfReason(topic, entries);
@@ -129,87 +129,87 @@ CausePtr Walk::causeOfReason(const Topic& topic, Entries entries)
         const auto other = computeCauseOfReason(topic, rest);
         if (markOf(entries.back()).kind == MarkKind::Learns && hasBeliefsOfNodes(other)) {
             // The message brings the present beliefs. Those that the node has kept are older.
-            cause = joined(cause, withoutBeliefsOfNodes(*other));
+            cause = mergeCauses(cause, withoutBeliefsOfNodes(*other));
         } else if (hasBeliefsOfNodes(other) && !other->waits.empty() && hasBeliefsOfNodes(cause)) {
             // The beliefs are told with one wait. Those of another attempt held at another time.
-            cause = joined(other, withoutBeliefsOfNodes(*cause));
+            cause = mergeCauses(other, withoutBeliefsOfNodes(*cause));
         } else {
-            cause = joined(other, cause);
+            cause = mergeCauses(other, cause);
         }
     }
     --m_depth;
     m_visiting = std::move(visiting);
-    if (m_work <= 0) {
-        found.erase(number);
+    if (m_stepsLeft <= 0) {
+        newReasons.erase(number);
         return cause;
     }
-    return found[number] = cause;
+    return newReasons[number] = cause;
 }
 
-CausePtr Walk::computeCauseOfReason(const Topic& topic, Entries entries)
+CausePtr PathBuilder::computeCauseOfReason(const NodeSubject& topic, Entries entries)
 {
     const auto& mark = markOf(entries.back());
     const EventId step(mark.step);
     const auto at = timeOf(mark);
-    const auto other = m_in.marks.otherOf(topic, mark);
+    const auto other = m_inputs.marks.otherOf(topic, mark);
     const auto wait = waitOf(topic, mark);
     const auto earlier = entries.first(entries.size() - 1);
-    if (m_in.trace[step].kind == trace::Kind::Timer) {
+    if (m_inputs.trace[step].kind == trace::Kind::Timer) {
         if (auto fired = whyTriggered(other, step)) {
             return fired;
         }
     }
     if (mark.kind == MarkKind::GivesUp) {
         const auto cause = whyWaiting(topic, earlier, at, true);
-        return hasRootCauses(cause) ? cause : joined(cause, why(topic, earlier, at));
+        return hasRootCauses(cause) ? cause : mergeCauses(cause, findCause(topic, earlier, at));
     }
     if (mark.kind == MarkKind::Misses) {
-        const Visit visit(*this, topic);
+        const VisitGuard visit(*this, topic);
         const auto silence = std::clamp<Duration>(Duration(static_cast<std::int64_t>(mark.other)),
                                                   Duration(1), std::chrono::hours(24));
         PartialPath partial{at - silence, at};
-        explain(partial, {wait, partial.earliest, m_in.marks.meaningOf(mark).messages, topic, false, true});
+        attributeStall(partial, {wait, partial.earliest, m_inputs.marks.waitInfoOf(mark).messages, topic, false, true});
         addPauses(partial, topic.node);
         return mainCauseOf(partial.segments);
     }
-    if (mark.kind == MarkKind::Learns && m_in.trace[step].kind == trace::Kind::Timer) {
+    if (mark.kind == MarkKind::Learns && m_inputs.trace[step].kind == trace::Kind::Timer) {
         // A driver arms a timer when a connection closes. Its note has the act as its cause.
-        const auto note = m_in.trace[step].cause;
-        const auto fault = note ? m_in.conditions.faultOf(note) : note;
-        if (fault != note && m_in.trace[note].peer) {
-            return within(wait, causeOf({RootCause::Kind::Closed, topic.node, {}, fault, note}));
+        const auto note = m_inputs.trace[step].cause;
+        const auto fault = note ? m_inputs.conditions.faultOf(note) : note;
+        if (fault != note && m_inputs.trace[note].peer) {
+            return prependWait(wait, causeOf({RootCause::Kind::Closed, topic.node, {}, fault, note}));
         }
     }
     const auto inner = mark.kind == MarkKind::Learns ? whyTriggered(other, step)
         : other != topic                             ? whyInferred(other, step)
                                                      : nullptr;
-    return wait.row != 0 && !isBelief(mark) ? within(wait, inner) : inner;
+    return wait.row != 0 && !isBelief(mark) ? prependWait(wait, inner) : inner;
 }
 
 /// Whether it says what is believed of the node that its subject numbers.
-bool Walk::isBelief(const Mark& mark) const
+bool PathBuilder::isBelief(const Mark& mark) const
 {
-    return mark.kind == MarkKind::Infers && m_in.marks.meaningOf(mark).namesPeers;
+    return mark.kind == MarkKind::Infers && m_inputs.marks.waitInfoOf(mark).namesPeers;
 }
 
-CausePtr Walk::whyInferred(const Topic& from, EventId step)
+CausePtr PathBuilder::whyInferred(const NodeSubject& from, EventId step)
 {
-    auto cause = why(from, step, m_in.trace[step].at);
-    const auto entries = m_in.marks.before(from, EventId(step.value + 1));
+    auto cause = findCause(from, step, m_inputs.trace[step].at);
+    const auto entries = m_inputs.marks.before(from, EventId(step.value + 1));
     for (auto each = entries.rbegin(); each != entries.rend() && each->step == entries.back().step;
          ++each) {
         if (isBelief(markOf(*each))) {
             auto belief = waitOf(from, markOf(*each));
             belief.peers = {NodeId(static_cast<std::uint32_t>(from.number))};
-            return believing(belief, cause);
+            return withBelief(belief, cause);
         }
     }
     return cause;
 }
 
-CausePtr Walk::whyTriggered(const Topic& theirs, EventId step)
+CausePtr PathBuilder::whyTriggered(const NodeSubject& theirs, EventId step)
 {
-    const auto& trace = m_in.trace;
+    const auto& trace = m_inputs.trace;
     const auto& event = trace[step];
     const auto byAct = [&](EventId act, faults::actions::Verb verb) {
         const bool fits = act && trace[act].kind == trace::Kind::Act
@@ -218,7 +218,7 @@ CausePtr Walk::whyTriggered(const Topic& theirs, EventId step)
     };
     if (event.kind == trace::Kind::Restart) {
         const auto crashes =
-            m_in.conditions.during(event.at, event.at, Condition::Kind::Down, event.node);
+            m_inputs.conditions.during(event.at, event.at, FaultCondition::Kind::Down, event.node);
         return crashes.empty() ? nullptr
                                : causeOf({RootCause::Kind::Down,
                                           event.node,
@@ -229,27 +229,27 @@ CausePtr Walk::whyTriggered(const Topic& theirs, EventId step)
     if (event.kind == trace::Kind::Timer) {
         return byAct(EventId(step.value - 1), faults::actions::Verb::FireTimer);
     }
-    if (const auto* request = isClient(event.peer) ? m_in.requests.find(event.request) : nullptr) {
+    if (const auto* request = isClient(event.peer) ? m_inputs.requests.find(event.request) : nullptr) {
         return byAct(trace[request->begin].cause, faults::actions::Verb::Request);
     }
     const auto send = sendOf(trace, step);
     const auto sender = send ? trace[send].cause : EventId{};
-    return sender ? why(theirs.on(event.peer), sender, trace[sender].at) : nullptr;
+    return sender ? findCause(theirs.onNode(event.peer), sender, trace[sender].at) : nullptr;
 }
 
 /// The newest ground of a request or of the work that it has become. The node that answers knows
 /// it best. Nothing if no node has marked one.
-std::optional<CausePtr> Walk::whyFailed(Topic topic, EventId step)
+std::optional<CausePtr> PathBuilder::whyFailed(NodeSubject topic, EventId step)
 {
     constexpr std::size_t maxTopics = 256;
     const EventId after(step.value + 1);
-    std::vector<Topic> topics{topic};
-    std::optional<std::pair<Topic, Entries>> newest;
-    const auto search = [&](Topic each) {
-        auto entries = m_in.marks.before(each, after);
-        for (; !entries.empty() && mayGoOn(); entries = entries.first(entries.size() - 1)) {
+    std::vector<NodeSubject> topics{topic};
+    std::optional<std::pair<NodeSubject, Entries>> newest;
+    const auto search = [&](NodeSubject each) {
+        auto entries = m_inputs.marks.before(each, after);
+        for (; !entries.empty() && takeStep(); entries = entries.first(entries.size() - 1)) {
             const auto& mark = markOf(entries.back());
-            const auto other = m_in.marks.otherOf(each, mark).on(topic.node);
+            const auto other = m_inputs.marks.otherOf(each, mark).onNode(topic.node);
             if (isReason(mark.kind)
                 && (!newest || newest->second.back().mark < entries.back().mark)) {
                 newest = {each, entries};
@@ -263,8 +263,8 @@ std::optional<CausePtr> Walk::whyFailed(Topic topic, EventId step)
         search(topics[i]);
     }
     for (std::size_t i = 0; !newest && i < topics.size(); ++i) {
-        for (const auto& member : m_in.trace.about().members) {
-            search(topics[i].on(member.id));
+        for (const auto& member : m_inputs.trace.about().members) {
+            search(topics[i].onNode(member.id));
         }
     }
     return newest ? std::optional(causeOfReason(newest->first, newest->second)) : std::nullopt;

@@ -19,14 +19,14 @@ bool numbersWork(const trace::About& about, std::string_view name)
 bool numbersRequest(std::uint64_t subject, const Request& request, const trace::About& about)
 {
     return request.id
-        == shownId({NodeId(static_cast<std::uint32_t>(subject >> 32)),
+        == traceRequestId({NodeId(static_cast<std::uint32_t>(subject >> 32)),
                     static_cast<std::uint32_t>(subject)},
                    about);
 }
 
 /// Follows the request through the subjects as which it continues. Returns the name of its work.
 std::string readSubjects(const trace::Trace& trace, const Request& request, EventId last,
-                         Involvement& found)
+                         RequestActivity& found)
 {
     const auto& marks = trace.marks();
     std::set<std::pair<std::uint8_t, std::uint64_t>> subjects;
@@ -93,10 +93,10 @@ bool isLostByCrash(const Analysis& analysis, EventId step, const Request& reques
 
 } // namespace
 
-CausePtr stopOf(NodeId node, Instant at, const Conditions& conditions)
+CausePtr crashOrPauseOf(NodeId node, Instant at, const FaultConditions& conditions)
 {
-    for (const auto& [state, kind] : {std::pair(Condition::Kind::Down, RootCause::Kind::Down),
-                                      std::pair(Condition::Kind::Paused, RootCause::Kind::Paused)}) {
+    for (const auto& [state, kind] : {std::pair(FaultCondition::Kind::Down, RootCause::Kind::Down),
+                                      std::pair(FaultCondition::Kind::Paused, RootCause::Kind::Paused)}) {
         if (const auto stops = conditions.during(at, at, state, node); !stops.empty()) {
             return causeOf({kind, node, {}, stops.back().fault, stops.back().event});
         }
@@ -104,23 +104,23 @@ CausePtr stopOf(NodeId node, Instant at, const Conditions& conditions)
     return nullptr;
 }
 
-CausePtr withAllMet(const CausePtr& cause, Instant at, const Conditions& conditions)
+CausePtr withStoppedPeer(const CausePtr& cause, Instant at, const FaultConditions& conditions)
 {
     const bool waitsForOne = hasRootCauses(cause) && !cause->waits.empty()
         && cause->waits.back().peers.size() == 1
-        && conditions.lastsAt(cause->rootCauses.front().fault, at);
-    return waitsForOne ? besides(cause, stopOf(cause->waits.back().peers.front(), at, conditions))
+        && conditions.isActiveAt(cause->rootCauses.front().fault, at);
+    return waitsForOne ? withIncidentalFaults(cause, crashOrPauseOf(cause->waits.back().peers.front(), at, conditions))
                        : cause;
 }
 
-Involvement involvementOf(const Analysis& analysis, const Request& request, const Path& path)
+RequestActivity activityOf(const Analysis& analysis, const Request& request, const CriticalPath& path)
 {
     using trace::Kind;
     constexpr std::uint64_t farthest = 100'000; // events that are read at each end
     constexpr std::ptrdiff_t maximum = 1000; // that are kept at each end
     const auto& trace = analysis.trace();
     const auto last = request.isOpen() ? analysis.size() : request.end;
-    Involvement found;
+    RequestActivity found;
     const auto name = readSubjects(trace, request, last, found);
     std::set<EventId> onPath;
     for (const auto& segment : path.segments) {
@@ -144,7 +144,7 @@ Involvement involvementOf(const Analysis& analysis, const Request& request, cons
     for (auto id = request.begin; id <= last; id = EventId(id.value + 1)) {
         if (id.value == request.begin.value + farthest && last.value - id.value > farthest) {
             id = EventId(last.value - farthest);
-            found.isWhole = false;
+            found.isComplete = false;
         }
         if (isOwn(id, trace[id]) || id == request.begin || id == request.end) {
             events.push_back(id);
@@ -152,21 +152,21 @@ Involvement involvementOf(const Analysis& analysis, const Request& request, cons
     }
     if (std::ssize(events) > 2 * maximum) {
         events.erase(events.begin() + maximum, events.end() - maximum);
-        found.isWhole = false;
+        found.isComplete = false;
     }
     return found;
 }
 
-Sequel sequelOf(const Analysis& analysis, const Request& request)
+LateOutcome lateOutcomeOf(const Analysis& analysis, const Request& request)
 {
     using trace::Kind;
     const auto& trace = analysis.trace();
-    Sequel sequel;
+    LateOutcome sequel;
     std::uint32_t lost = 0;
     bool wasDelivered = false;
     const auto isAllLost = [&] { return !wasDelivered && lost > 0 && lost >= request.tries; };
     auto id = request.begin;
-    for (; id <= analysis.size() && !sequel.answer && !isAllLost(); ++id.value) {
+    for (; id <= analysis.size() && !sequel.response && !isAllLost(); ++id.value) {
         const auto& event = trace[id];
         if (event.request != request.id) {
             continue;
@@ -175,7 +175,7 @@ Sequel sequelOf(const Analysis& analysis, const Request& request)
         wasDelivered = wasDelivered || event.kind == Kind::Deliver || event.kind == Kind::Duplicate;
         if (event.kind == Kind::Send && isClient(event.peer) && event.payload
             && event.payload->name() != "Redirect" && event.payload->name() != "Refusal") {
-            sequel.answer = id;
+            sequel.response = id;
         }
     }
     sequel.hasArrived = !isAllLost();

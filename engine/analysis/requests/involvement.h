@@ -5,25 +5,25 @@
 namespace lightcone::analysis::requests {
 
 /// What the nodes did for one request.
-struct Involvement
+struct RequestActivity
 {
     /// Its beginning and end, messages, writes and notes, in order. Of very many, the first and the
     /// last ones.
     std::vector<EventId> events{};
-    bool isWhole = true; ///< none is left out
+    bool isComplete = true; ///< none is left out
     std::vector<std::uint64_t> work{}; ///< the transactions or sagas that it became, in order
     std::vector<EventId> abandonedWaits{}; ///< the steps in which a node gave up one of its waits
 };
 
 /// The crash or pause of that node at that instant; nullptr if it runs.
-CausePtr stopOf(NodeId, Instant, const Conditions&);
+CausePtr crashOrPauseOf(NodeId, Instant, const FaultConditions&);
 
 /// With the stop of the one node that it waits for.
-CausePtr withAllMet(const CausePtr&, Instant, const Conditions&);
+CausePtr withStoppedPeer(const CausePtr&, Instant, const FaultConditions&);
 
 /// An event is a request's if it names its work, was made for it, or lies on its path.
-Involvement involvementOf(const Analysis&, const Request&, const Path&);
+RequestActivity activityOf(const Analysis&, const Request&, const CriticalPath&);
 
-Sequel sequelOf(const Analysis&, const Request&);
+LateOutcome lateOutcomeOf(const Analysis&, const Request&);
 
 } // namespace lightcone::analysis::requests

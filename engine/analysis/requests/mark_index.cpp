@@ -7,7 +7,7 @@
 
 namespace lightcone::analysis::requests {
 
-RequestId shownId(RequestId id, const trace::About& about)
+RequestId traceRequestId(RequestId id, const trace::About& about)
 {
     const auto number = id.client.value - firstClient;
     if (isClient(id.client) && number > about.clients.size() && !trace::isDrawn(id.client)) {
@@ -21,15 +21,15 @@ MarkIndex::MarkIndex(const trace::Trace& trace)
 {
 }
 
-Topic MarkIndex::topicOf(NodeId node, std::uint8_t name, std::uint64_t number) const
+NodeSubject MarkIndex::topicOf(NodeId node, std::uint8_t name, std::uint64_t number) const
 {
     const RequestId request{NodeId(static_cast<std::uint32_t>(number >> 32)),
                             static_cast<std::uint32_t>(number)};
     return {node, name,
-            name != 0 ? number : node::Subject(shownId(request, m_trace->about())).number};
+            name != 0 ? number : node::Subject(traceRequestId(request, m_trace->about())).number};
 }
 
-Topic MarkIndex::otherOf(const Topic& topic, const trace::Marks::Entry& mark) const
+NodeSubject MarkIndex::otherOf(const NodeSubject& topic, const trace::Marks::Entry& mark) const
 {
     const bool hasNone =
         mark.kind == node::MarkKind::Misses || (mark.otherName == 0 && mark.other == 0);
@@ -40,8 +40,8 @@ void MarkIndex::readWord()
 {
     const auto& card = m_trace->about().card;
     const auto& rows = card.pictures.waits;
-    const auto& word = m_trace->marks().word(static_cast<std::uint8_t>(m_meanings.size()));
-    auto& meaning = m_meanings.emplace_back();
+    const auto& word = m_trace->marks().word(static_cast<std::uint8_t>(m_waitInfos.size()));
+    auto& meaning = m_waitInfos.emplace_back();
     const auto row = std::ranges::find(rows, word, &node::WaitCard::name);
     if (row == rows.end()) {
         return;
@@ -56,7 +56,7 @@ void MarkIndex::readWord()
     }
 }
 
-void MarkIndex::grow(EventId last)
+void MarkIndex::readEvents(EventId last)
 {
     using node::MarkKind;
     const auto& marks = m_trace->marks();
@@ -69,7 +69,7 @@ void MarkIndex::grow(EventId last)
         if (mark.kind == MarkKind::Works && isQueueMark(marks, mark)) {
             continue;
         }
-        while (m_meanings.size() <= std::max(mark.what, mark.subjectName)) {
+        while (m_waitInfos.size() <= std::max(mark.what, mark.subjectName)) {
             readWord();
         }
         auto& list =
@@ -90,7 +90,7 @@ void MarkIndex::grow(EventId last)
     }
 }
 
-std::span<const MarkIndex::Entry> MarkIndex::before(const Topic& topic, EventId event) const
+std::span<const MarkIndex::Entry> MarkIndex::before(const NodeSubject& topic, EventId event) const
 {
     const auto found = m_topics.find(topic);
     if (found == m_topics.end()) {
@@ -100,7 +100,7 @@ std::span<const MarkIndex::Entry> MarkIndex::before(const Topic& topic, EventId 
     return {all.begin(), std::ranges::lower_bound(all, event.value, {}, &Entry::step)};
 }
 
-std::span<const MarkIndex::Entry> MarkIndex::before(const Topic& topic, Instant at) const
+std::span<const MarkIndex::Entry> MarkIndex::before(const NodeSubject& topic, Instant at) const
 {
     const auto all = before(topic, EventId(trace::Trace::maxEvents + 1));
     return {all.begin(), std::ranges::partition_point(all, [&](const Entry& each) {
@@ -108,9 +108,9 @@ std::span<const MarkIndex::Entry> MarkIndex::before(const Topic& topic, Instant 
             })};
 }
 
-std::optional<Topic> MarkIndex::find(NodeId node, node::Subject subject) const
+std::optional<NodeSubject> MarkIndex::find(NodeId node, node::Subject subject) const
 {
-    for (std::size_t i = 0; i < m_meanings.size(); ++i) {
+    for (std::size_t i = 0; i < m_waitInfos.size(); ++i) {
         if (m_trace->marks().word(static_cast<std::uint8_t>(i)) == subject.name) {
             return topicOf(node, static_cast<std::uint8_t>(i), subject.number);
         }

@@ -9,14 +9,14 @@
 namespace lightcone::analysis::requests {
 
 /// A subject on one node.
-struct Topic
+struct NodeSubject
 {
     NodeId node{};
     std::uint8_t name = 0; ///< see trace::Marks::word()
     std::uint64_t number = 0;
 
-    [[nodiscard]] Topic on(NodeId other) const { return {other, name, number}; }
-    friend bool operator==(const Topic&, const Topic&) = default;
+    [[nodiscard]] NodeSubject onNode(NodeId other) const { return {other, name, number}; }
+    friend bool operator==(const NodeSubject&, const NodeSubject&) = default;
 };
 
 constexpr bool beginsWait(node::MarkKind kind)
@@ -30,7 +30,7 @@ constexpr bool isReason(node::MarkKind kind)
 }
 
 /// The id that a request has in the trace. Nodes know a client by a new one after each session.
-RequestId shownId(RequestId atNodes, const trace::About&);
+RequestId traceRequestId(RequestId atNodes, const trace::About&);
 
 /// The marks of a trace, by their topics.
 class MarkIndex
@@ -47,49 +47,49 @@ public:
 
     explicit MarkIndex(const trace::Trace&);
 
-    void grow(EventId last);
+    void readEvents(EventId last);
 
     /// Those whose step is before that event.
-    [[nodiscard]] std::span<const Entry> before(const Topic&, EventId) const;
-    [[nodiscard]] std::span<const Entry> before(const Topic&, Instant) const;
+    [[nodiscard]] std::span<const Entry> before(const NodeSubject&, EventId) const;
+    [[nodiscard]] std::span<const Entry> before(const NodeSubject&, Instant) const;
 
     /// Nothing if no mark has a subject of that name.
-    [[nodiscard]] std::optional<Topic> find(NodeId, node::Subject) const;
+    [[nodiscard]] std::optional<NodeSubject> find(NodeId, node::Subject) const;
 
     /// The mark's other subject; without one, its own.
-    [[nodiscard]] Topic otherOf(const Topic&, const trace::Marks::Entry&) const;
+    [[nodiscard]] NodeSubject otherOf(const NodeSubject&, const trace::Marks::Entry&) const;
 
     /// What the card says of a mark's `what`.
-    struct Meaning
+    struct WaitInfo
     {
         std::uint32_t row = 0; ///< as in Wait
         bool isLock = false;
         bool namesPeers = false; ///< its words have a place for them
         MessageTypes messages{};
     };
-    [[nodiscard]] const Meaning& meaningOf(const trace::Marks::Entry& mark) const
+    [[nodiscard]] const WaitInfo& waitInfoOf(const trace::Marks::Entry& mark) const
     {
-        return m_meanings[mark.what];
+        return m_waitInfos[mark.what];
     }
 
 private:
     struct Hash
     {
-        std::size_t operator()(const Topic& topic) const noexcept
+        std::size_t operator()(const NodeSubject& topic) const noexcept
         {
             return static_cast<std::size_t>((topic.number + (topic.number >> 32) * 1'000'003) * 31
                                             + topic.node.value + std::uint64_t{topic.name} * 7919);
         }
     };
 
-    [[nodiscard]] Topic topicOf(NodeId, std::uint8_t name, std::uint64_t number) const;
+    [[nodiscard]] NodeSubject topicOf(NodeId, std::uint8_t name, std::uint64_t number) const;
     void readWord();
 
     const trace::Trace* m_trace;
     std::uint32_t m_size = 0;
-    std::vector<Meaning> m_meanings; ///< by word
+    std::vector<WaitInfo> m_waitInfos; ///< by word
     /// Only for look-ups.
-    boost::unordered_flat_map<Topic, boost::container::small_vector<Entry, 2>, Hash> m_topics;
+    boost::unordered_flat_map<NodeSubject, boost::container::small_vector<Entry, 2>, Hash> m_topics;
 };
 
 } // namespace lightcone::analysis::requests

@@ -19,8 +19,8 @@ void addTouching(std::vector<Disruption>& found, const std::vector<Disruption>& 
                  Instant to)
 {
     constexpr std::ptrdiff_t few = 6;
-    auto first = std::ranges::lower_bound(all, from, {}, &Disruption::to);
-    const auto end = std::max(first, std::ranges::upper_bound(all, to, {}, &Disruption::from));
+    auto first = std::ranges::lower_bound(all, from, {}, &Disruption::recoveredAt);
+    const auto end = std::max(first, std::ranges::upper_bound(all, to, {}, &Disruption::firstSentAt));
     if (end - first > 2 * few) {
         found.insert(found.end(), first, first + few);
         first = end - few;
@@ -36,17 +36,17 @@ void addDisruption(std::vector<Disruption>& all, Disruption disruption)
         return;
     }
     auto& newest = all.back();
-    if (newest.rootCause.isLike(disruption.rootCause) && disruption.from < newest.to) {
-        newest.from = std::max(std::min(newest.from, disruption.from),
-                               all.size() > 1 ? all[all.size() - 2].from : Instant::min());
-        newest.last = std::max(newest.last, disruption.last);
-        newest.to = std::max(newest.to, disruption.to);
-        newest.delay = std::max(newest.delay, disruption.delay);
+    if (newest.rootCause.hasSameSource(disruption.rootCause) && disruption.firstSentAt < newest.recoveredAt) {
+        newest.firstSentAt = std::max(std::min(newest.firstSentAt, disruption.firstSentAt),
+                               all.size() > 1 ? all[all.size() - 2].firstSentAt : Instant::min());
+        newest.lastSentAt = std::max(newest.lastSentAt, disruption.lastSentAt);
+        newest.recoveredAt = std::max(newest.recoveredAt, disruption.recoveredAt);
+        newest.maxDelay = std::max(newest.maxDelay, disruption.maxDelay);
         return;
     }
-    disruption.from = std::max(disruption.from, newest.from);
-    newest.to = std::min(newest.to, std::max(disruption.from, newest.last + newest.delay));
-    disruption.to = std::max(disruption.to, newest.to);
+    disruption.firstSentAt = std::max(disruption.firstSentAt, newest.firstSentAt);
+    newest.recoveredAt = std::min(newest.recoveredAt, std::max(disruption.firstSentAt, newest.lastSentAt + newest.maxDelay));
+    disruption.recoveredAt = std::max(disruption.recoveredAt, newest.recoveredAt);
     all.push_back(disruption);
 }
 
@@ -61,27 +61,27 @@ EventId sendOf(const trace::Trace& trace, EventId arrival)
     return id && trace[id].kind == trace::Kind::Send ? id : EventId{};
 }
 
-DisruptionLog::DisruptionLog(const trace::Trace& trace, const Conditions& conditions)
+DisruptionLog::DisruptionLog(const trace::Trace& trace, const FaultConditions& conditions)
     : m_trace(&trace)
     , m_conditions(&conditions)
     , m_hasRealDisks(trace.about().origin == trace::realNodesOrigin)
 {
 }
 
-void DisruptionLog::see(EventId id, const trace::Event& event)
+void DisruptionLog::observe(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     if (m_hasRealDisks && !isClient(event.node)) {
-        seeRealDisk(id, event);
+        observeRealDisk(id, event);
     }
     if (event.kind == Kind::Send) {
-        seeSend(id, event);
+        observeSend(id, event);
     } else if (event.kind == Kind::Deliver && event.cause) {
-        seeDeliver(event);
+        observeDeliver(event);
     } else if (trace::isDeliveryUnknown(event)) {
         m_links[{event.node, event.peer}][event.tag].inFlight.erase(event.cause);
     } else if (event.kind == Kind::Drop && event.cause) {
-        seeDrop(id, event);
+        observeDrop(id, event);
     } else if (event.kind == Kind::Act) {
         const auto act = faults::actions::actOf(m_trace->about(), event);
         if (act.verb == faults::actions::Verb::DelayMessage && act.message && act.message < id) {
@@ -89,25 +89,25 @@ void DisruptionLog::see(EventId id, const trace::Event& event)
             m_delayed[act.message] = id;
             m_links[{send.node, send.peer}][send.tag].inFlight.insert(act.message);
         }
-    } else if (m_conditions->hasHad(Condition::Kind::SlowDisk)) {
-        seeDisk(id, event);
+    } else if (m_conditions->hasHad(FaultCondition::Kind::SlowDisk)) {
+        observeDisk(id, event);
     }
 }
 
 bool DisruptionLog::mayDelay(const trace::Event& send) const
 {
-    const auto delays = [](const faults::network::Rule& rule, const Condition&) {
+    const auto delays = [](const faults::network::Rule& rule, const FaultCondition&) {
         return rule.action == faults::network::RuleAction::Hold
             || rule.action == faults::network::RuleAction::Delay;
     };
-    return (m_conditions->hasHad(Condition::Kind::SlowLink)
-            && m_conditions->ofLink(send.at, Condition::Kind::SlowLink, send.node, send.peer)
+    return (m_conditions->hasHad(FaultCondition::Kind::SlowLink)
+            && m_conditions->linkConditionAt(send.at, FaultCondition::Kind::SlowLink, send.node, send.peer)
                 != nullptr)
-        || m_conditions->find(Condition::Kind::SlowCpu, send.peer) != nullptr
+        || m_conditions->find(FaultCondition::Kind::SlowCpu, send.peer) != nullptr
         || (m_conditions->hasRules() && m_conditions->ruleFor(send, delays) != nullptr);
 }
 
-void DisruptionLog::seeSend(EventId id, const trace::Event& event)
+void DisruptionLog::observeSend(EventId id, const trace::Event& event)
 {
     if (!m_conditions->empty() && mayDelay(event)) {
         auto& underWay = m_links[{event.node, event.peer}][event.tag].inFlight;
@@ -115,12 +115,12 @@ void DisruptionLog::seeSend(EventId id, const trace::Event& event)
     }
 }
 
-void DisruptionLog::seeDeliver(const trace::Event& event)
+void DisruptionLog::observeDeliver(const trace::Event& event)
 {
     constexpr std::int64_t enough = 1000;
     if (m_travels < enough && m_delayed.empty() && event.node != event.peer) {
         const auto& send = (*m_trace)[event.cause];
-        if (event.at > send.at && m_conditions->isCalmSince(send.at)) {
+        if (event.at > send.at && m_conditions->isFaultFreeSince(send.at)) {
             m_travel += std::min<Duration>(event.at - send.at, std::chrono::hours(1));
             ++m_travels;
         }
@@ -131,8 +131,8 @@ void DisruptionLog::seeDeliver(const trace::Event& event)
     }
     auto& [dropped, late, underWay] = link->second[event.tag];
     const auto sent = (*m_trace)[event.cause].at;
-    if (!dropped.empty() && sent >= dropped.back().last) {
-        dropped.back().to = std::min(dropped.back().to, sent);
+    if (!dropped.empty() && sent >= dropped.back().lastSentAt) {
+        dropped.back().recoveredAt = std::min(dropped.back().recoveredAt, sent);
     }
     if (underWay.erase(event.cause) > 0) {
         if (const auto rootCause = whyLate(event.cause, event.at)) {
@@ -142,7 +142,7 @@ void DisruptionLog::seeDeliver(const trace::Event& event)
     }
 }
 
-void DisruptionLog::seeDrop(EventId id, const trace::Event& event)
+void DisruptionLog::observeDrop(EventId id, const trace::Event& event)
 {
     const auto rootCause = whyDropped(id);
     m_hits[rootCause.fault].push_back(id);
@@ -153,17 +153,17 @@ void DisruptionLog::seeDrop(EventId id, const trace::Event& event)
         if (const auto late = wasHeld ? whyLate(event.cause, event.at) : std::nullopt) {
             addDisruption(ofType.late, {*late, sent, sent, event.at, event.at - sent});
         }
-        addDisruption(ofType.dropped, {rootCause, sent, sent, sent + reach});
+        addDisruption(ofType.dropped, {rootCause, sent, sent, sent + maxDropEffect});
     }
 }
 
 /// A mishap lasts from a forced write until all of them are durable.
-void DisruptionLog::seeDisk(EventId id, const trace::Event& event)
+void DisruptionLog::observeDisk(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     const auto forced = m_forced.find(event.node);
     if (event.kind == Kind::Write && event.detail == static_cast<int>(node::Sync::Forced)) {
-        if (const auto* slow = m_conditions->find(Condition::Kind::SlowDisk, event.node)) {
+        if (const auto* slow = m_conditions->find(FaultCondition::Kind::SlowDisk, event.node)) {
             if (forced == m_forced.end()) {
                 m_disks[event.node].push_back(
                     {{RootCause::Kind::SlowDisk, event.node, {}, slow->fault, id},
@@ -175,20 +175,20 @@ void DisruptionLog::seeDisk(EventId id, const trace::Event& event)
     } else if (forced != m_forced.end()
                && (event.kind == Kind::Sync || event.kind == Kind::Crash)) {
         auto& disruption = m_disks[event.node].back();
-        if (m_conditions->during(disruption.last, event.at, Condition::Kind::Paused, event.node)
+        if (m_conditions->during(disruption.lastSentAt, event.at, FaultCondition::Kind::Paused, event.node)
                 .empty()) {
-            disruption.delay = std::max(disruption.delay, event.at - disruption.last);
+            disruption.maxDelay = std::max(disruption.maxDelay, event.at - disruption.lastSentAt);
         }
-        disruption.last = event.at;
+        disruption.lastSentAt = event.at;
         if (event.kind == Kind::Crash || event.cause >= forced->second) {
-            disruption.to = event.at;
+            disruption.recoveredAt = event.at;
             m_forced.erase(forced);
         }
     }
 }
 
 /// The sync of a frozen process takes long too. So the longest time without a step does not count.
-void DisruptionLog::seeRealDisk(EventId id, const trace::Event& event)
+void DisruptionLog::observeRealDisk(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     constexpr Duration slowSync = std::chrono::milliseconds(100);
@@ -201,7 +201,7 @@ void DisruptionLog::seeRealDisk(EventId id, const trace::Event& event)
         && !std::exchange(disk.newest, id)) {
         begin();
     }
-    const auto isSlow = [&] { return !disk.slow.empty() && disk.slow.back().to == Instant::max(); };
+    const auto isSlow = [&] { return !disk.slow.empty() && disk.slow.back().recoveredAt == Instant::max(); };
     if (event.kind == Kind::Send && disk.newest && event.cause
         && (*m_trace)[event.cause].at > disk.since) {
         disk.overtaking[disk.since].emplace(event.peer, event.tag);
@@ -216,18 +216,18 @@ void DisruptionLog::seeRealDisk(EventId id, const trace::Event& event)
         disk.longestGap =
             std::max(disk.longestGap, event.at - std::exchange(disk.stepped, event.at));
     }
-    const auto wasInjected = [&](Condition::Kind kind) {
+    const auto wasInjected = [&](FaultCondition::Kind kind) {
         return !m_conditions->during(disk.since, event.at, kind, event.node).empty();
     };
     if (!isSlow() && disk.stepped - disk.since - disk.longestGap >= slowSync
-        && !wasInjected(Condition::Kind::SlowDisk) && !wasInjected(Condition::Kind::BadDisk)) {
+        && !wasInjected(FaultCondition::Kind::SlowDisk) && !wasInjected(FaultCondition::Kind::BadDisk)) {
         disk.slow.push_back(
             {{RootCause::Kind::SlowDisk, event.node, {}, {}, disk.newest}, disk.since, disk.since});
     }
     if (ends || breaksOff) {
         if (isSlow()) {
-            disk.slow.back().to = disk.stepped;
-            disk.slow.back().delay = disk.stepped - disk.since;
+            disk.slow.back().recoveredAt = disk.stepped;
+            disk.slow.back().maxDelay = disk.stepped - disk.since;
         } else {
             disk.overtaking.erase(disk.since);
         }
@@ -239,13 +239,13 @@ void DisruptionLog::seeRealDisk(EventId id, const trace::Event& event)
 EventId DisruptionLog::faultOfLoss(const trace::Event& send, Instant dropped) const
 {
     for (const auto node : {send.node, send.peer, NodeId{}}) {
-        const auto closed = m_conditions->during(send.at, dropped, Condition::Kind::Closed, node);
+        const auto closed = m_conditions->during(send.at, dropped, FaultCondition::Kind::Closed, node);
         if (!closed.empty()) {
             return closed.back().fault;
         }
     }
     const auto* lossy =
-        m_conditions->ofLink(send.at, Condition::Kind::LossyLink, send.node, send.peer);
+        m_conditions->linkConditionAt(send.at, FaultCondition::Kind::LossyLink, send.node, send.peer);
     return lossy != nullptr ? lossy->fault : EventId{};
 }
 
@@ -253,26 +253,26 @@ RootCause DisruptionLog::whyDropped(EventId id) const
 {
     const auto& drop = (*m_trace)[id];
     const auto& send = drop.cause ? (*m_trace)[drop.cause] : drop;
-    const auto faultOf = [&](Condition::Kind kind, NodeId node, NodeId peer = {}) {
+    const auto faultOf = [&](FaultCondition::Kind kind, NodeId node, NodeId peer = {}) {
         const auto found = m_conditions->during(send.at, drop.at, kind, node, peer);
         return found.empty() ? EventId{} : found.back().fault;
     };
     if (drop.detail == trace::droppedUnsent) {
-        return {RootCause::Kind::Down, drop.node, {}, faultOf(Condition::Kind::Down, drop.node), id};
+        return {RootCause::Kind::Down, drop.node, {}, faultOf(FaultCondition::Kind::Down, drop.node), id};
     }
     if (drop.detail == trace::droppedByOverflow) {
-        const auto pause = faultOf(Condition::Kind::Paused, drop.peer);
+        const auto pause = faultOf(FaultCondition::Kind::Paused, drop.peer);
         return {RootCause::Kind::FullQueue,
                 drop.peer,
                 {},
-                pause ? pause : faultOf(Condition::Kind::SlowCpu, drop.peer),
+                pause ? pause : faultOf(FaultCondition::Kind::SlowCpu, drop.peer),
                 id};
     }
     RootCause found{RootCause::Kind::Lost, drop.node, drop.peer, {}, id};
     // A message that chance drops would not have passed a cut, or reached a dead node. A proxy
     // reports a cut as a peer that is down.
-    const auto cut = faultOf(Condition::Kind::Cut, drop.node, drop.peer);
-    const auto crash = faultOf(Condition::Kind::Down, drop.peer);
+    const auto cut = faultOf(FaultCondition::Kind::Cut, drop.node, drop.peer);
+    const auto crash = faultOf(FaultCondition::Kind::Down, drop.peer);
     auto reason = static_cast<trace::DropReason>(drop.detail);
     if (reason == trace::DropReason::Loss || reason == trace::DropReason::Down) {
         reason = crash ? trace::DropReason::Down : cut ? trace::DropReason::Cut : reason;
@@ -287,20 +287,20 @@ RootCause DisruptionLog::whyDropped(EventId id) const
             return {RootCause::Kind::Down, drop.peer, {}, crash, id};
         }
         for (const auto node : {drop.peer, drop.node}) {
-            if (const auto fault = faultOf(Condition::Kind::Rejoining, node)) {
+            if (const auto fault = faultOf(FaultCondition::Kind::Rejoining, node)) {
                 return {RootCause::Kind::Rejoining, node, {}, fault, id};
             }
         }
         // A real node needs a moment to connect to one that is back.
         if (const auto crashes =
-                m_conditions->during(send.at - reach, drop.at, Condition::Kind::Down, drop.peer);
+                m_conditions->during(send.at - maxDropEffect, drop.at, FaultCondition::Kind::Down, drop.peer);
             !crashes.empty()) {
             return {RootCause::Kind::Down, drop.peer, {}, crashes.back().fault, id};
         }
         break;
     case trace::DropReason::Rule: {
-        const auto drops = [&](const faults::network::Rule& rule, const Condition& condition) {
-            const bool isUsedUp = rule.limit > 0 && hitsOf(condition.fault) >= rule.limit
+        const auto drops = [&](const faults::network::Rule& rule, const FaultCondition& condition) {
+            const bool isUsedUp = rule.limit > 0 && affectedMessageCount(condition.fault) >= rule.limit
                 && m_hits.at(condition.fault)[rule.limit - 1] < id;
             return rule.action == faults::network::RuleAction::Drop && !isUsedUp;
         };
@@ -328,7 +328,7 @@ std::optional<RootCause> DisruptionLog::whyLate(EventId id, Instant until) const
     }
     auto travel = until - send.at;
     for (const auto& pause :
-         m_conditions->during(send.at, until, Condition::Kind::Paused, send.peer)) {
+         m_conditions->during(send.at, until, FaultCondition::Kind::Paused, send.peer)) {
         travel -= std::min(pause.to, until) - std::max(pause.from, send.at);
     }
     if (travel <= 2 * m_travel / std::max<std::int64_t>(m_travels, 1)) {
@@ -340,7 +340,7 @@ std::optional<RootCause> DisruptionLog::whyLate(EventId id, Instant until) const
     if (const auto act = m_delayed.find(id); act != m_delayed.end()) {
         return by(act->second);
     }
-    const auto holdsUp = [&](const faults::network::Rule& rule, const Condition&) {
+    const auto holdsUp = [&](const faults::network::Rule& rule, const FaultCondition&) {
         return rule.action == faults::network::RuleAction::Hold
             || (rule.action == faults::network::RuleAction::Delay && rule.delay > travel / 2);
     };
@@ -348,10 +348,10 @@ std::optional<RootCause> DisruptionLog::whyLate(EventId id, Instant until) const
         return by(rule->fault);
     }
     if (const auto* slow =
-            m_conditions->ofLink(send.at, Condition::Kind::SlowLink, send.node, send.peer)) {
+            m_conditions->linkConditionAt(send.at, FaultCondition::Kind::SlowLink, send.node, send.peer)) {
         return by(slow->fault);
     }
-    if (const auto slow = m_conditions->during(send.at, until, Condition::Kind::SlowCpu, send.peer);
+    if (const auto slow = m_conditions->during(send.at, until, FaultCondition::Kind::SlowCpu, send.peer);
         !slow.empty()) {
         return RootCause{RootCause::Kind::SlowCpu, send.peer, {}, slow.back().fault, id};
     }
@@ -395,25 +395,25 @@ std::vector<Disruption> DisruptionLog::onDisk(NodeId node, Instant from, Instant
     if (const auto disk = m_realDisks.find(node); found.empty() && disk != m_realDisks.end()) {
         addTouching(found, disk->second.slow, from, to);
     }
-    if (!found.empty() && found.back().to == Instant::max()) {
-        found.back().delay = std::max(found.back().delay, to - found.back().last);
+    if (!found.empty() && found.back().recoveredAt == Instant::max()) {
+        found.back().maxDelay = std::max(found.back().maxDelay, to - found.back().lastSentAt);
     }
     return found;
 }
 
-bool DisruptionLog::haveOvertaken(const Disruption& sync, NodeId receiver, const MessageTypes& types) const
+bool DisruptionLog::sentDuringSync(const Disruption& sync, NodeId receiver, const MessageTypes& types) const
 {
     const auto disk = m_realDisks.find(sync.rootCause.node);
-    if (disk == m_realDisks.end() || !disk->second.overtaking.contains(sync.from)) {
+    if (disk == m_realDisks.end() || !disk->second.overtaking.contains(sync.firstSentAt)) {
         return false;
     }
-    return std::ranges::any_of(disk->second.overtaking.at(sync.from), [&](const auto& sent) {
+    return std::ranges::any_of(disk->second.overtaking.at(sync.firstSentAt), [&](const auto& sent) {
         return sent.first == receiver
             && (types.empty() || std::ranges::count(types, sent.second) > 0);
     });
 }
 
-std::uint64_t DisruptionLog::hitsOf(EventId fault) const
+std::uint64_t DisruptionLog::affectedMessageCount(EventId fault) const
 {
     const auto found = m_hits.find(fault);
     return found != m_hits.end() ? found->second.size() : 0;

@@ -11,10 +11,10 @@ namespace lightcone::analysis::requests {
 struct Disruption
 {
     RootCause rootCause{};
-    Instant from{}; ///< when the first was sent
-    Instant last{}; ///< when the last was sent
-    Instant to = Instant::max(); ///< when one arrived after that
-    Duration delay{}; ///< the longest; zero for those that were dropped
+    Instant firstSentAt{}; ///< when the first was sent
+    Instant lastSentAt{}; ///< when the last was sent
+    Instant recoveredAt = Instant::max(); ///< when one arrived after that
+    Duration maxDelay{}; ///< the longest; zero for those that were dropped
 };
 
 /// The types of messages that matter, by tag. Empty: all.
@@ -24,9 +24,9 @@ using MessageTypes = std::vector<std::uint16_t>;
 class DisruptionLog
 {
 public:
-    DisruptionLog(const trace::Trace&, const Conditions&);
+    DisruptionLog(const trace::Trace&, const FaultConditions&);
 
-    void see(EventId, const trace::Event&);
+    void observe(EventId, const trace::Event&);
 
     [[nodiscard]] RootCause whyDropped(EventId drop) const;
 
@@ -39,23 +39,23 @@ public:
     [[nodiscard]] std::vector<Disruption> onDisk(NodeId, Instant from, Instant to) const;
 
     /// Whether messages of these types have left a real node during that slow sync.
-    [[nodiscard]] bool haveOvertaken(const Disruption& sync, NodeId receiver,
+    [[nodiscard]] bool sentDuringSync(const Disruption& sync, NodeId receiver,
                                      const MessageTypes&) const;
 
     /// How many messages a fault has dropped or delayed.
-    [[nodiscard]] std::uint64_t hitsOf(EventId fault) const;
+    [[nodiscard]] std::uint64_t affectedMessageCount(EventId fault) const;
 
     /// A dropped message explains a silence for at most this long after it was sent.
-    static constexpr Duration reach = std::chrono::seconds(1);
+    static constexpr Duration maxDropEffect = std::chrono::seconds(1);
 
 private:
-    struct OfType
+    struct TypeDisruptions
     {
         std::vector<Disruption> dropped{};
         std::vector<Disruption> late{};
         std::set<EventId> inFlight{}; ///< that a fault may hold up
     };
-    using Link = std::map<std::uint16_t, OfType>;
+    using Link = std::map<std::uint16_t, TypeDisruptions>;
 
     /// The syncs of a real node, which can be slow without any act.
     struct RealDisk
@@ -70,16 +70,16 @@ private:
         std::map<Instant, std::set<std::pair<NodeId, std::uint16_t>>> overtaking{};
     };
 
-    void seeSend(EventId, const trace::Event&);
-    void seeDeliver(const trace::Event&);
-    void seeDrop(EventId, const trace::Event&);
-    void seeDisk(EventId, const trace::Event&);
-    void seeRealDisk(EventId, const trace::Event&);
+    void observeSend(EventId, const trace::Event&);
+    void observeDeliver(const trace::Event&);
+    void observeDrop(EventId, const trace::Event&);
+    void observeDisk(EventId, const trace::Event&);
+    void observeRealDisk(EventId, const trace::Event&);
     [[nodiscard]] EventId faultOfLoss(const trace::Event& send, Instant dropped) const;
     [[nodiscard]] bool mayDelay(const trace::Event& send) const;
 
     const trace::Trace* m_trace;
-    const Conditions* m_conditions;
+    const FaultConditions* m_conditions;
     bool m_hasRealDisks;
     std::map<std::pair<NodeId, NodeId>, Link> m_links;
     std::map<NodeId, std::vector<Disruption>> m_disks;

@@ -8,11 +8,11 @@
 namespace lightcone::analysis::requests {
 
 /// The one reading of a trace. Each use holds the mutex.
-struct Model::Shared
+struct RequestModel::SharedState
 {
     /// Elements never move: a full array is copied, and its readers keep the old one alive.
     template <class T>
-    struct Log
+    struct AppendOnlyList
     {
         std::shared_ptr<std::vector<T>> items = std::make_shared<std::vector<T>>();
 
@@ -34,7 +34,7 @@ struct Model::Shared
         }
     };
 
-    Shared(const trace::Trace& read, std::optional<Duration> timeout)
+    SharedState(const trace::Trace& read, std::optional<Duration> timeout)
         : trace(read)
         , requests(read, timeout)
     {
@@ -43,19 +43,19 @@ struct Model::Shared
     void catchUp()
     {
         trace::forEach(trace, EventId(requests.size().value + 1), EventId(trace.size()),
-                       [this](EventId id, const trace::Event& event) { see(id, event); });
+                       [this](EventId id, const trace::Event& event) { observe(id, event); });
     }
 
-    void see(EventId id, const trace::Event& event)
+    void observe(EventId id, const trace::Event& event)
     {
-        if (const auto* request = requests.see(id, event)) {
+        if (const auto* request = requests.observe(id, event)) {
             if (request->first == id) {
                 submitted.append(id);
             }
             if (request->begin == id) {
                 begun.append(id);
             } else if (request->end == id) {
-                ended.append({*request, requests.answerOf(*request)});
+                ended.append({*request, requests.responseOf(*request)});
             }
         } else if (event.kind == trace::Kind::Act) {
             acts.append({faults::actions::actOf(trace.about(), event), id});
@@ -68,27 +68,27 @@ struct Model::Shared
 
     std::mutex mutex;
     const trace::Trace& trace;
-    Requests requests;
+    RequestTracker requests;
     trace::Coverage coverage{trace.about()};
     EventId firstGap{};
-    Log<ParsedAct> acts;
-    Log<EventId> submitted;
-    Log<EventId> begun;
-    Log<EndedRequest> ended;
+    AppendOnlyList<ParsedAct> acts;
+    AppendOnlyList<EventId> submitted;
+    AppendOnlyList<EventId> begun;
+    AppendOnlyList<EndedRequest> ended;
 };
 
-Model::Model(const trace::Trace& trace, EventId last, std::optional<Duration> timeout)
+RequestModel::RequestModel(const trace::Trace& trace, EventId last, std::optional<Duration> timeout)
     : m_trace(&trace)
 {
     const auto make = [](const trace::Trace& owner) -> std::shared_ptr<void> {
-        return std::make_shared<Shared>(owner, std::nullopt);
+        return std::make_shared<SharedState>(owner, std::nullopt);
     };
-    m_shared = timeout ? std::make_shared<Shared>(trace, timeout)
-                        : std::static_pointer_cast<Shared>(trace.model(make));
-    grow(last);
+    m_shared = timeout ? std::make_shared<SharedState>(trace, timeout)
+                        : std::static_pointer_cast<SharedState>(trace.model(make));
+    readEvents(last);
 }
 
-void Model::grow(EventId last)
+void RequestModel::readEvents(EventId last)
 {
     last = std::min(last, EventId(m_trace->size()));
     if (last <= m_size) {
@@ -105,7 +105,7 @@ void Model::grow(EventId last)
     m_ended = m_shared->ended.upTo(last, &Request::end);
 }
 
-const faults::actions::StoredAct& Model::actAt(EventId id) const
+const faults::actions::StoredAct& RequestModel::actAt(EventId id) const
 {
     static const ParsedAct none{};
     const auto all = acts();
@@ -113,27 +113,27 @@ const faults::actions::StoredAct& Model::actAt(EventId id) const
     return found != all.end() && found->event == id ? *found : none;
 }
 
-std::span<const EventId> Model::begunSince(Instant since) const
+std::span<const EventId> RequestModel::begunSince(Instant since) const
 {
     const auto all = begun();
     return {std::ranges::lower_bound(all, since, {}, [this](EventId id) { return trace()[id].at; }),
             all.end()};
 }
 
-std::span<const EndedRequest> Model::endedAfter(EventId id) const
+std::span<const EndedRequest> RequestModel::endedAfter(EventId id) const
 {
     const auto all = ended();
     return {std::ranges::upper_bound(all, id, {}, &Request::end), all.end()};
 }
 
-std::span<const EndedRequest> Model::endedIn(Instant from, Instant to) const
+std::span<const EndedRequest> RequestModel::endedIn(Instant from, Instant to) const
 {
     const auto all = ended();
     return {std::ranges::lower_bound(all, from, {}, &Request::ended),
             std::ranges::lower_bound(all, std::max(from, to), {}, &Request::ended)};
 }
 
-std::vector<Request> Model::open() const
+std::vector<Request> RequestModel::open() const
 {
     std::vector<Request> found(submitted().size() - ended().size());
     const std::lock_guard lock(m_shared->mutex);
@@ -152,7 +152,7 @@ std::vector<Request> Model::open() const
     return found;
 }
 
-std::vector<Request> Model::requests() const
+std::vector<Request> RequestModel::requests() const
 {
     auto all = open();
     std::erase_if(all, [](const Request& request) { return !request.begin; });
@@ -161,9 +161,9 @@ std::vector<Request> Model::requests() const
     return all;
 }
 
-std::vector<EventId> Model::staleReads() const
+std::vector<EventId> RequestModel::staleReads() const
 {
-    StaleReads stale(*m_trace);
+    StaleReadDetector stale(*m_trace);
     std::vector<EventId> found;
     const auto all = requests();
     auto next = all.begin();
@@ -171,7 +171,7 @@ std::vector<EventId> Model::staleReads() const
     for (const auto& request : ended()) {
         if (m_firstGap) {
             trace::forEach(*m_trace, EventId(seen.value + 1), request.end,
-                           [&](EventId id, const trace::Event& event) { stale.see(id, event); });
+                           [&](EventId id, const trace::Event& event) { stale.observe(id, event); });
             seen = request.end;
         }
         for (; next != all.end() && next->begin < request.end; ++next) {
@@ -184,17 +184,17 @@ std::vector<EventId> Model::staleReads() const
     return found;
 }
 
-std::vector<Outage> Model::outages(Instant end) const
+std::vector<Outage> RequestModel::outages(Instant end) const
 {
     const std::lock_guard lock(m_shared->mutex);
     const auto& requests = m_shared->requests;
     return requests.outages(requests.size() ? std::max(end, trace()[requests.size()].at) : end);
 }
 
-Duration Model::outageThreshold() const
+Duration RequestModel::outageThreshold() const
 {
     const std::lock_guard lock(m_shared->mutex);
-    return m_shared->requests.availability().outageThreshold();
+    return m_shared->requests.outageDetector().outageThreshold();
 }
 
 } // namespace lightcone::analysis::requests

@@ -22,15 +22,15 @@ struct ParsedAct : faults::actions::StoredAct
 /// read, so one is cheap to make and to copy. Each thread uses its own.
 ///
 /// Spans and references stay valid until this model grows, whatever the others do.
-class Model
+class RequestModel
 {
 public:
     /// The trace must outlive it. With a `patience` (see Availability) it shares nothing.
-    explicit Model(const trace::Trace&, EventId last = trace::newestEvent,
+    explicit RequestModel(const trace::Trace&, EventId last = trace::newestEvent,
                    std::optional<Duration> timeout = {});
 
     /// Takes in the published events, at most up to `last`.
-    void grow(EventId last = trace::newestEvent);
+    void readEvents(EventId last = trace::newestEvent);
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
     [[nodiscard]] EventId size() const { return m_size; }
@@ -66,7 +66,7 @@ public:
     [[nodiscard]] Duration outageThreshold() const;
 
 private:
-    struct Shared;
+    struct SharedState;
 
     /// The beginning of an array to which another thread may append.
     template <class T>
@@ -77,7 +77,7 @@ private:
     };
 
     const trace::Trace* m_trace;
-    std::shared_ptr<Shared> m_shared;
+    std::shared_ptr<SharedState> m_shared;
     EventId m_size{};
     EventId m_firstGap{}; ///< from which on writes may be missing
     Prefix<ParsedAct> m_acts;

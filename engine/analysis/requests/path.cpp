@@ -14,7 +14,7 @@ std::string_view toText(PathSegment::Kind kind)
     return names.at(static_cast<std::size_t>(kind));
 }
 
-std::vector<NodeId> Path::nodes() const
+std::vector<NodeId> CriticalPath::nodes() const
 {
     std::set<NodeId> found;
     for (const auto& segment : segments) {
@@ -25,9 +25,9 @@ std::vector<NodeId> Path::nodes() const
     return {found.begin(), found.end()};
 }
 
-std::vector<Share> sharesOf(std::span<const PathSegment> segments)
+std::vector<DelayShare> sharesOf(std::span<const PathSegment> segments)
 {
-    std::vector<Share> shares;
+    std::vector<DelayShare> shares;
     for (const auto& segment : segments) {
         if (hasRootCauses(segment.cause)) {
             addShare(shares, segment.share());

@@ -12,7 +12,7 @@ namespace lightcone::analysis::requests {
 struct PathSegment
 {
     enum class Kind : std::uint8_t {
-        Line, ///< it waited for a free client
+        ClientQueue, ///< it waited for a free client
         Travel, ///< a message from `node` to `peer`
         Disk,
         Work,
@@ -37,17 +37,17 @@ struct PathSegment
     trace::Resource resource = trace::Resource::None;
 
     [[nodiscard]] Duration length() const { return to - from; }
-    [[nodiscard]] Share share() const { return {cause, length(), length(), to}; }
+    [[nodiscard]] DelayShare share() const { return {cause, length(), length(), to}; }
 };
 
 /// The words of JSON: "travel".
 std::string_view toText(PathSegment::Kind);
 
 /// Where the time of a request went.
-struct Path
+struct CriticalPath
 {
     std::vector<PathSegment> segments{}; ///< in order and without gaps, so they add up to its latency
-    NodeId home{}; ///< the node that received its last try
+    NodeId lastTarget{}; ///< the node that received its last try
     CausePtr failure{}; ///< why it did not succeed
 
     /// The nodes that worked for it, in the order of their ids.
@@ -55,15 +55,15 @@ struct Path
 };
 
 /// What the nodes made of a request whose client has given up.
-struct Sequel
+struct LateOutcome
 {
     bool hasArrived = true; ///< otherwise each of its tries was lost
     std::optional<Wait> effect{}; ///< the first mark of the subject "effect"
-    EventId answer{}; ///< the Send of the first result, which its client did not get in time
+    EventId response{}; ///< the Send of the first result, which its client did not get in time
 };
 
 /// The time of the legs that have obstacles.
-std::vector<Share> sharesOf(std::span<const PathSegment>);
+std::vector<DelayShare> sharesOf(std::span<const PathSegment>);
 
 /// What has taken most of that time. Without an obstacle that matters, the longest wait.
 CausePtr mainCauseOf(std::span<const PathSegment>);

@@ -32,7 +32,7 @@ struct Request
     Instant begun{};
     Instant triedAt{}; ///< when its newest try began
     Instant ended{};
-    NodeId by{}; ///< the node that its Reply event names
+    NodeId responder{}; ///< the node that its Reply event names
     std::uint32_t number = 0; ///< its place in Requests::all()
     std::uint32_t tries = 0;
     std::uint16_t kind = 0; ///< the index of its type
@@ -41,16 +41,16 @@ struct Request
     Outcome outcome = Outcome::Pending;
 
     [[nodiscard]] bool isOpen() const { return outcome == Outcome::Pending; }
-    [[nodiscard]] bool isAnswered() const { return answer != node::Answer::Unknown; }
+    [[nodiscard]] bool hasResponse() const { return answer != node::Answer::Unknown; }
     [[nodiscard]] bool isDone() const { return answer == node::Answer::Done; }
 
     /// Call this once `answer` is set. `row`: see failureOf().
-    void conclude(std::optional<std::uint16_t> row)
+    void setOutcome(std::optional<std::uint16_t> row)
     {
         failure = row.value_or(0);
         outcome = row      ? Outcome::Failed
             : isDone()     ? Outcome::Succeeded
-            : isAnswered() ? Outcome::Refused
+            : hasResponse() ? Outcome::Refused
                            : Outcome::Unknown;
     }
 

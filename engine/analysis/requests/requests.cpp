@@ -50,7 +50,7 @@ bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
 }
 
 /// The answer to a request that makes or mends a fault is no service, so it ends no outage.
-void tellEnd(Availability& availability, const Request& request, const trace::Trace& trace)
+void tellEnd(OutageDetector& availability, const Request& request, const trace::Trace& trace)
 {
     const auto cause = trace[request.begin].cause;
     const auto& payload = trace[request.end].payload;
@@ -62,14 +62,14 @@ void tellEnd(Availability& availability, const Request& request, const trace::Tr
             return false;
         }
         const auto value = payload->describe();
-        return trace::CardScope(trace.about(), &value, request.by).holds(reply);
+        return trace::CardScope(trace.about(), &value, request.responder).holds(reply);
     };
     if (payload && cause && trace[cause].kind == trace::Kind::Act
         && trace[cause].at == request.submittedAt
         && std::ranges::any_of(trace.about().card.pictures.episodes, isItsRow)) {
         availability.abandon();
     } else {
-        availability.end(request);
+        availability.observeEnd(request);
     }
 }
 
@@ -99,31 +99,31 @@ std::string nameOf(RequestId id, const trace::About& about)
     return fmt::format("{}#{}", about.nameOf(id.client), id.sequence);
 }
 
-Requests::Requests(const trace::Trace& trace, std::optional<Duration> timeout)
+RequestTracker::RequestTracker(const trace::Trace& trace, std::optional<Duration> timeout)
     : m_trace(&trace)
     , m_source(trace::capabilitiesOf(trace.about()))
-    , m_availability(m_source, timeout)
+    , m_outageDetector(m_source, timeout)
 {
 }
 
-void Requests::grow(EventId last)
+void RequestTracker::readEvents(EventId last)
 {
     trace::forEach(*m_trace, EventId(m_size.value + 1), last,
-                   [this](EventId id, const trace::Event& event) { see(id, event); });
+                   [this](EventId id, const trace::Event& event) { observe(id, event); });
 }
 
-const Request* Requests::see(EventId id, const trace::Event& event)
+const Request* RequestTracker::observe(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     m_size = id;
     if (!m_source.seesStart) {
-        seeContact(event);
+        observeContact(event);
     }
     if (!m_source.seesStart
-        && (event.at - m_sweptAt > Availability::minOutageThreshold || beginsLateRecord(event))) {
+        && (event.at - m_sweptAt > OutageDetector::minOutageThreshold || beginsLateRecord(event))) {
         abandonSilent(event.at);
     }
-    if ((mayBeFault(event.kind) || mayBeRepair(event.kind) || !m_source.seesStart) && tellChange(event)) {
+    if ((mayBeFault(event.kind) || mayBeRepair(event.kind) || !m_source.seesStart) && reportFaultChange(event)) {
         return nullptr;
     }
     const bool isOfClient = isClient(event.node);
@@ -132,11 +132,11 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         return nullptr;
     }
     if (isOfClient && event.kind == Kind::Request) {
-        return &begin(id, event);
+        return &beginRequest(id, event);
     }
     if (isOfClient && event.kind == Kind::Note && event.detail == trace::waitsInLine) {
-        auto& request = want(id, event);
-        m_inLine.emplace(id, request.number);
+        auto& request = submitRequest(id, event);
+        m_queued.emplace(id, request.number);
         return &request;
     }
     const auto found = m_numbers.find(requestKeyOf(event));
@@ -147,11 +147,11 @@ const Request* Requests::see(EventId id, const trace::Event& event)
     if (!m_source.seesStart && isOfClient) {
         // It was abandoned too early.
         if (request.isOpen() && m_running.insert(request.number).second) {
-            m_availability.want({.first = request.first, .submittedAt = event.at});
-            seeWait(request, request.submittedAt, event.at);
+            m_outageDetector.observeSubmit({.first = request.first, .submittedAt = event.at});
+            observeWait(request, request.submittedAt, event.at);
         }
         if (const auto begun = trace::requestStartOf(event)) {
-            seeAge(request, *begun, event.at);
+            observeAge(request, *begun, event.at);
             return nullptr;
         }
     }
@@ -159,14 +159,14 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         return nullptr;
     }
     if (isOfClient && event.kind == Kind::Reply) {
-        end(request, id, event);
+        endRequest(request, id, event);
         return &request;
     }
     if (isOfClient && event.kind == Kind::Send) {
         ++request.tries;
         request.triedAt = event.at;
         if (!m_source.seesStart && request.tries > 1) { // This much stays known if it is abandoned.
-            seeWait(request, request.submittedAt, event.at);
+            observeWait(request, request.submittedAt, event.at);
         }
     }
     m_exchanged.push_back({static_cast<std::uint32_t>(id.value), m_newest[request.number]});
@@ -175,7 +175,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
 }
 
 /// A copy that waited for a frozen node can be read after another node has answered.
-void Requests::seeAge(Request& request, Instant begun, Instant now)
+void RequestTracker::observeAge(Request& request, Instant begun, Instant now)
 {
     if (begun >= request.submittedAt) {
         return;
@@ -184,11 +184,11 @@ void Requests::seeAge(Request& request, Instant begun, Instant now)
         request.submittedAt = request.begun = begun;
         m_maxAge = std::max(m_maxAge, (*m_trace)[request.first].at - begun);
     }
-    seeWait(request, begun, now);
+    observeWait(request, begun, now);
 }
 
 /// Clients were not served from the beginning of this request until the next success.
-void Requests::seeWait(const Request& request, Instant from, Instant now)
+void RequestTracker::observeWait(const Request& request, Instant from, Instant now)
 {
     const auto later = std::ranges::upper_bound(
         m_ended, from, {}, [this](std::uint32_t number) { return m_all[number].ended; });
@@ -196,28 +196,28 @@ void Requests::seeWait(const Request& request, Instant from, Instant now)
         return m_all[number].outcome == Outcome::Succeeded || number == request.number;
     });
     if (next == m_ended.end()) {
-        m_availability.seeOpenWait(from, now);
+        m_outageDetector.observeOpenWait(from, now);
     } else if (const auto& success = m_all[*next]; success.outcome == Outcome::Succeeded) {
-        m_availability.seePastWait({from, success.ended, false, request.first, success.end}, now);
+        m_outageDetector.observePastWait({from, success.ended, false, request.first, success.end}, now);
     }
 }
 
 /// Returns whether the event begins or ends a fault, or hides the clients of real nodes.
-bool Requests::tellChange(const trace::Event& event)
+bool RequestTracker::reportFaultChange(const trace::Event& event)
 {
     if (mayBeRepair(event.kind)) {
-        m_availability.seeRecovery(event.at);
+        m_outageDetector.observeRecovery(event.at);
     } else if (mayBeFault(event.kind)) {
-        m_availability.seeFault(event.at);
+        m_outageDetector.observeFault(event.at);
     } else if (!m_source.seesStart && trace::isOfUnrecordedNode(event)) {
-        m_availability.seeUnrecordedNode(event.at);
+        m_outageDetector.observeUnrecordedNode(event.at);
     } else {
         return false;
     }
     return true;
 }
 
-Request& Requests::want(EventId id, const trace::Event& event)
+Request& RequestTracker::submitRequest(EventId id, const trace::Event& event)
 {
     m_all.push_back({.first = id,
                      .submittedAt = event.at,
@@ -225,50 +225,50 @@ Request& Requests::want(EventId id, const trace::Event& event)
                      .kind = event.tag});
     m_newest.push_back(0);
     if (!isOfOperator(*m_trace, event)) {
-        m_availability.want(m_all.back());
+        m_outageDetector.observeSubmit(m_all.back());
     }
     return m_all.back();
 }
 
-Request& Requests::begin(EventId id, const trace::Event& event)
+Request& RequestTracker::beginRequest(EventId id, const trace::Event& event)
 {
-    const auto queued = m_inLine.extract(event.cause);
-    auto& request = queued ? m_all[queued.mapped()] : want(id, event);
+    const auto queued = m_queued.extract(event.cause);
+    auto& request = queued ? m_all[queued.mapped()] : submitRequest(id, event);
     request.id = event.request ? event.request : RequestId{event.node, 0};
     request.kind = event.tag;
     request.begin = id;
     request.begun = request.triedAt = event.at;
     const auto [known, isNew] = m_numbers.try_emplace(requestKeyOf(event), request.number);
     if (!isNew && m_running.erase(std::exchange(known->second, request.number)) > 0) {
-        m_availability.abandon();
+        m_outageDetector.abandon();
     }
     m_running.insert(m_running.end(), request.number);
     return request;
 }
 
-void Requests::end(Request& request, EventId id, const trace::Event& event)
+void RequestTracker::endRequest(Request& request, EventId id, const trace::Event& event)
 {
     request.end = id;
     request.ended = event.at;
-    request.by = event.peer;
+    request.responder = event.peer;
     request.answer = std::min(static_cast<node::Answer>(event.detail), node::Answer::Unknown);
     const auto failure = request.isDone() && event.payload
         ? failureOf(m_trace->about(), *event.payload)
         : std::nullopt;
-    request.conclude(failure);
+    request.setOutcome(failure);
     m_ended.push_back(request.number);
     if (m_running.contains(request.number)) {
-        m_availability.seeWaiting(
+        m_outageDetector.observeWaiting(
             event.at, m_source.seesStart ? oldest() : std::min(oldest(), request.submittedAt));
         m_running.erase(request.number);
         if (!isOfOperator(*m_trace, (*m_trace)[request.first])) {
-            tellEnd(m_availability, request, *m_trace);
+            tellEnd(m_outageDetector, request, *m_trace);
         }
     }
 }
 
 /// A node that the observer does not hear may answer its requests, and those that others redirect.
-void Requests::seeContact(const trace::Event& event)
+void RequestTracker::observeContact(const trace::Event& event)
 {
     const auto contact = trace::contactOf(m_trace->about(), event);
     if (contact == trace::Contact::Heard || event.kind == trace::Kind::Crash) {
@@ -276,8 +276,8 @@ void Requests::seeContact(const trace::Event& event)
         return;
     }
     const auto sender = m_silentSince.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
-    if (sender != m_silentSince.end() && event.at - sender->second > Availability::minOutageThreshold) {
-        m_availability.seeUnrecordedNode(event.at); // it still runs
+    if (sender != m_silentSince.end() && event.at - sender->second > OutageDetector::minOutageThreshold) {
+        m_outageDetector.observeUnrecordedNode(event.at); // it still runs
     } else if (!contact || !m_silentSince.emplace(event.node, event.at).second) {
         return;
     }
@@ -287,11 +287,11 @@ void Requests::seeContact(const trace::Event& event)
         return isClient(holder) || m_silentSince.contains(holder);
     });
     for (; count > 0; --count) {
-        m_availability.abandon();
+        m_outageDetector.abandon();
     }
 }
 
-void Requests::abandonSilent(Instant now)
+void RequestTracker::abandonSilent(Instant now)
 {
     m_sweptAt = now;
     // A node may have served a redirected client before its own record begins.
@@ -304,30 +304,30 @@ void Requests::abandonSilent(Instant now)
         return newest.kind == trace::Kind::Deliver && isClient(newest.node);
     };
     auto count = std::erase_if(m_running, [&](std::uint32_t number) {
-        return now - m_all[number].triedAt > Availability::abandonedAfter
+        return now - m_all[number].triedAt > OutageDetector::abandonedAfter
             || (wasUnseen && hasLeft(number));
     });
     for (; count > 0; --count) {
-        m_availability.abandon();
+        m_outageDetector.abandon();
     }
 }
 
-Instant Requests::oldest() const
+Instant RequestTracker::oldest() const
 {
     const auto first = std::ranges::find_if(m_running, [this](std::uint32_t number) {
         return !isOfOperator(*m_trace, (*m_trace)[m_all[number].first]);
     });
     const auto running = first == m_running.end() ? Instant::max() : m_all[*first].submittedAt;
-    return m_inLine.empty() ? running : std::min(running, m_all[m_inLine.begin()->second].submittedAt);
+    return m_queued.empty() ? running : std::min(running, m_all[m_queued.begin()->second].submittedAt);
 }
 
-const Request* Requests::find(RequestId id) const
+const Request* RequestTracker::find(RequestId id) const
 {
     const auto found = m_numbers.find(node::Subject(id).number);
     return found != m_numbers.end() ? &m_all[found->second] : nullptr;
 }
 
-std::vector<EventId> Requests::exchangeOf(const Request& request) const
+std::vector<EventId> RequestTracker::exchangeOf(const Request& request) const
 {
     std::vector<EventId> events;
     events.reserve(4);
@@ -338,9 +338,9 @@ std::vector<EventId> Requests::exchangeOf(const Request& request) const
     return events;
 }
 
-EventId Requests::answerOf(const Request& request) const
+EventId RequestTracker::responseOf(const Request& request) const
 {
-    auto place = request.isAnswered() ? m_newest[request.number] : 0;
+    auto place = request.hasResponse() ? m_newest[request.number] : 0;
     for (; place != 0; place = m_exchanged[place].earlier) {
         const EventId id(m_exchanged[place].event);
         if ((*m_trace)[id].kind == trace::Kind::Deliver && isClient((*m_trace)[id].node)) {
@@ -350,14 +350,14 @@ EventId Requests::answerOf(const Request& request) const
     return {};
 }
 
-std::optional<Outage> Requests::currentOutage(Instant now) const
+std::optional<Outage> RequestTracker::currentOutage(Instant now) const
 {
-    return m_availability.current(now, oldest());
+    return m_outageDetector.current(now, oldest());
 }
 
-std::vector<Outage> Requests::outages(Instant now) const
+std::vector<Outage> RequestTracker::outages(Instant now) const
 {
-    auto found = m_availability.ended();
+    auto found = m_outageDetector.ended();
     if (const auto current = currentOutage(now)) {
         found.push_back(*current);
     }

@@ -22,14 +22,14 @@ std::uint64_t hashOfText(std::uint64_t hash, const describe::Value* value)
 
 } // namespace
 
-StaleReads::StaleReads(const trace::Trace& trace)
+StaleReadDetector::StaleReadDetector(const trace::Trace& trace)
     : m_trace(&trace)
     , m_isOn(history::hasHistory(trace.about()))
     , m_coverage(trace.about())
 {
 }
 
-void StaleReads::begin(const Request& request)
+void StaleReadDetector::begin(const Request& request)
 {
     const auto& payload = (*m_trace)[request.begin].payload;
     if (!m_isOn || !payload) {
@@ -42,7 +42,7 @@ void StaleReads::begin(const Request& request)
     if (key == nullptr) {
         return;
     }
-    Running running{hashOfText(0xcbf29ce484222325, key)};
+    PendingOperation running{hashOfText(0xcbf29ce484222325, key)};
     if (writes) {
         running.written = hashOfText(running.key, body.find(type == "Cas" ? "desired" : "value"));
         ++m_values[*running.written].undecided;
@@ -55,7 +55,7 @@ void StaleReads::begin(const Request& request)
     m_running.emplace(request.number, running);
 }
 
-std::optional<StaleReads::Miss> StaleReads::end(const Request& request)
+std::optional<StaleReadDetector::MissedWrite> StaleReadDetector::end(const Request& request)
 {
     const auto entry = m_running.extract(request.number);
     const auto& payload = (*m_trace)[request.end].payload;
@@ -77,7 +77,7 @@ std::optional<StaleReads::Miss> StaleReads::end(const Request& request)
         }
         if (outcome == "done" && (siblings == nullptr || running.written != running.key)) {
             auto& newest = m_keys[running.key];
-            newest = request.begin > newest.begun ? Newest{request.begin, request.number} : newest;
+            newest = request.begin > newest.begun ? NewestWrite{request.begin, request.number} : newest;
         }
         return std::nullopt;
     }
@@ -89,7 +89,7 @@ std::optional<StaleReads::Miss> StaleReads::end(const Request& request)
     const bool isReplaced = writes == m_values.end()
         ? outcome == "notFound"
         : writes->second.undecided == 0 && writes->second.ended <= running.before.begun;
-    const Miss miss{running.before.number, m_coverage.isCompleteSince(running.before.begun)};
+    const MissedWrite miss{running.before.number, m_coverage.isCompleteSince(running.before.begun)};
     return isReplaced ? std::optional(miss) : std::nullopt;
 }
 

@@ -6,7 +6,7 @@ namespace lightcone::analysis::requests {
 
 /// How directly something shows that a peer could not answer. Weaker evidence counts only where the
 /// stronger does not suffice.
-enum class Strength : std::uint8_t {
+enum class EvidenceStrength : std::uint8_t {
     Certain, ///< it was down, paused or cut off
     Waiting, ///< it waited itself
     Dropped,
@@ -32,15 +32,15 @@ bool isMeasuredDisk(const RootCause& rootCause)
 } // namespace
 
 /// A time in which one peer was kept from answering.
-struct Walk::Block
+struct PathBuilder::PeerBlockage
 {
     NodeId peer{};
-    Strength strength = Strength::Certain;
+    EvidenceStrength strength = EvidenceStrength::Certain;
     Instant from{};
     Instant to{};
     PathSegment segment{};
 
-    Block(NodeId whom, Strength how, PathSegment part)
+    PeerBlockage(NodeId whom, EvidenceStrength how, PathSegment part)
         : peer(whom)
         , strength(how)
         , from(part.from)
@@ -48,97 +48,97 @@ struct Walk::Block
         , segment(std::move(part))
     {
     }
-    Block(NodeId whom, Strength how, Instant begin, Instant end, const RootCause& rootCause)
-        : Block(whom, how, {PathSegment::Kind::Silence, {}, {}, {}, causeOf(rootCause), begin, end})
+    PeerBlockage(NodeId whom, EvidenceStrength how, Instant begin, Instant end, const RootCause& rootCause)
+        : PeerBlockage(whom, how, {PathSegment::Kind::Silence, {}, {}, {}, causeOf(rootCause), begin, end})
     {
     }
 
-    [[nodiscard]] Strength strengthAt(Instant at) const
+    [[nodiscard]] EvidenceStrength strengthAt(Instant at) const
     {
         if (at < from || (at >= to && !hasRootCauses(segment.cause))) {
-            return Strength::None;
+            return EvidenceStrength::None;
         }
-        return at < to ? strength : std::max(strength, Strength::Past);
+        return at < to ? strength : std::max(strength, EvidenceStrength::Past);
     }
 };
 
-void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeId peer,
+void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const Stall& stall, NodeId peer,
                            Instant to) const
 {
-    using Is = Condition::Kind;
+    using Is = FaultCondition::Kind;
     using By = RootCause::Kind;
     const auto self = stall.wait.node;
     const auto since = stall.since + Duration(1);
-    const auto add = [&](Is is, By by, Strength strength, NodeId node, NodeId other = {}) {
-        const auto all = m_in.conditions.during(since, to, is, node, other);
+    const auto add = [&](Is is, By by, EvidenceStrength strength, NodeId node, NodeId other = {}) {
+        const auto all = m_inputs.conditions.during(since, to, is, node, other);
         for (const auto& each : all.last(std::min<std::size_t>(all.size(), 8))) {
             blocks.emplace_back(peer, strength, each.from, each.to,
                                 RootCause{by, node, other, each.fault, each.event});
         }
     };
-    add(Is::Down, By::Down, Strength::Certain, peer);
-    add(Is::Paused, By::Paused, Strength::Certain, peer);
+    add(Is::Down, By::Down, EvidenceStrength::Certain, peer);
+    add(Is::Paused, By::Paused, EvidenceStrength::Certain, peer);
     // A cut need not drop anything: a proxy holds the bytes, or the peer has sent nothing yet.
-    if (stall.isPassive || !m_in.hasMarks) {
-        add(Is::Cut, By::Cut, m_in.hasMarks ? Strength::Earlier : Strength::Waiting, peer, self);
+    if (stall.isPassive || !m_inputs.hasMarks) {
+        add(Is::Cut, By::Cut, m_inputs.hasMarks ? EvidenceStrength::Earlier : EvidenceStrength::Waiting, peer, self);
     }
-    if (!stall.isPassive && !m_in.hasMarks) {
-        add(Is::Cut, By::Cut, Strength::Waiting, self, peer);
-        add(Is::OfCard, By::Operator, Strength::Delayed, peer);
+    if (!stall.isPassive && !m_inputs.hasMarks) {
+        add(Is::Cut, By::Cut, EvidenceStrength::Waiting, self, peer);
+        add(Is::ProtocolDefined, By::Operator, EvidenceStrength::Delayed, peer);
     }
-    add(Is::Rejoining, By::Rejoining, Strength::Dropped, peer);
+    add(Is::Rejoining, By::Rejoining, EvidenceStrength::Dropped, peer);
     if (!stall.hasFailed) {
         return;
     }
     for (const auto node : {self, peer}) {
-        for (const auto& each : m_in.conditions.during(since, to, Is::Clock, node)) {
+        for (const auto& each : m_inputs.conditions.during(since, to, Is::Clock, node)) {
             const auto rate = node == self ? each.clock.rate : 1 / each.clock.rate;
             const bool jumps = node == self && (each.from >= since || each.to <= to)
                 && std::chrono::abs(each.clock.offset) >= (to - since) / 4;
             if (rate >= 1.5 || jumps) {
-                blocks.emplace_back(peer, Strength::Clock, stall.since, to,
+                blocks.emplace_back(peer, EvidenceStrength::Clock, stall.since, to,
                                     RootCause{By::Clock, node, {}, each.fault, each.event});
             }
         }
     }
 }
 
-void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeId peer,
+void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const Stall& stall, NodeId peer,
                            Instant to) const
 {
     const auto self = stall.wait.node;
     const auto notable = std::min((to - stall.since) / 5, 2 * lead);
     const auto add = [&](const Disruption& disruption) {
         const auto& rootCause = disruption.rootCause;
-        if (rootCause.delays()) {
-            if (disruption.delay >= notable) {
-                const bool isEnough = (stall.hasFailed || disruption.delay > 10 * lead)
-                    && disruption.delay >= (to - stall.since) / 2;
-                blocks.emplace_back(peer, isEnough ? Strength::Waiting : Strength::Delayed,
-                                    disruption.from, disruption.to, rootCause);
+        if (rootCause.onlyDelays()) {
+            if (disruption.maxDelay >= notable) {
+                const bool isEnough = (stall.hasFailed || disruption.maxDelay > 10 * lead)
+                    && disruption.maxDelay >= (to - stall.since) / 2;
+                blocks.emplace_back(peer, isEnough ? EvidenceStrength::Waiting : EvidenceStrength::Delayed,
+                                    disruption.firstSentAt, disruption.recoveredAt, rootCause);
             }
             return;
         }
-        if (disruption.last >= stall.since) {
-            blocks.emplace_back(peer, Strength::Dropped, disruption.from, disruption.to, rootCause);
-        } else if (disruption.to > stall.since) {
-            blocks.emplace_back(peer, Strength::Earlier, disruption.from, disruption.to, rootCause);
+        if (disruption.lastSentAt >= stall.since) {
+            blocks.emplace_back(peer, EvidenceStrength::Dropped, disruption.firstSentAt, disruption.recoveredAt, rootCause);
+        } else if (disruption.recoveredAt > stall.since) {
+            blocks.emplace_back(peer, EvidenceStrength::Earlier, disruption.firstSentAt, disruption.recoveredAt, rootCause);
         }
-        for (const auto& cut : m_in.conditions.during(stall.since, to, Condition::Kind::Cut,
+        for (const auto& cut : m_inputs.conditions.during(stall.since, to, FaultCondition::Kind::Cut,
                                                       rootCause.node, rootCause.peer)) {
             if (cut.fault == rootCause.fault) {
-                blocks.emplace_back(peer, Strength::Certain, cut.from, cut.to, rootCause);
+                blocks.emplace_back(peer, EvidenceStrength::Certain, cut.from, cut.to, rootCause);
             }
         }
     };
     const auto addFrom = [&](NodeId sender, NodeId receiver) {
         std::ranges::for_each(
-            m_in.disruptions.onLink(sender, receiver, stall.messages, stall.since, to), add);
-        for (const auto& sync : m_in.disruptions.onDisk(sender, stall.since, to)) {
+            m_inputs.disruptions.onLink(sender, receiver, stall.messages, stall.since, to), add);
+        for (const auto& sync : m_inputs.disruptions.onDisk(sender, stall.since, to)) {
             // A node that waits for one peer, as for its leader, may have nothing to send.
             const bool mayOnlyListen = sender != peer && stall.wait.peers.size() == 1;
             if (!isMeasuredDisk(sync.rootCause)
-                || !(mayOnlyListen || m_in.disruptions.haveOvertaken(sync, receiver, stall.messages))) {
+                || !(mayOnlyListen || m_inputs.disruptions.sentDuringSync(sync, receiver, stall.messages))) {
                 add(sync);
             }
         }
@@ -149,14 +149,14 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
     addFrom(peer, self);
 }
 
-void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, NodeId peer,
+void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Stall& stall, NodeId peer,
                             const PartialPath& partial)
 {
-    const auto topic = stall.theirs->on(peer);
-    if (isVisiting(topic) || m_in.marks.before(topic, partial.reached).empty()) {
+    const auto topic = stall.peerTopic->onNode(peer);
+    if (isVisiting(topic) || m_inputs.marks.before(topic, partial.reached).empty()) {
         return;
     }
-    PartialPath theirs{std::max(stall.since, partial.earliest - DisruptionLog::reach), partial.reached};
+    PartialPath theirs{std::max(stall.since, partial.earliest - DisruptionLog::maxDropEffect), partial.reached};
     attributeTime(theirs, topic, {});
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
     // is not why it lacks a quorum.
@@ -170,24 +170,24 @@ void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, Node
         }
         const bool isBusy = segment.kind >= PathSegment::Kind::Work && segment.kind <= PathSegment::Kind::Lock;
         if (segment.cause && segment.kind != PathSegment::Kind::Stopped) {
-            const auto strength = isBusy                                ? Strength::Waiting
-                : !hasRootCauses(segment.cause)                              ? Strength::Routine
-                : segment.kind == PathSegment::Kind::Unknown || segment.length() < lead ? Strength::Earlier
-                                                                        : Strength::Waiting;
+            const auto strength = isBusy                                ? EvidenceStrength::Waiting
+                : !hasRootCauses(segment.cause)                              ? EvidenceStrength::Routine
+                : segment.kind == PathSegment::Kind::Unknown || segment.length() < lead ? EvidenceStrength::Earlier
+                                                                        : EvidenceStrength::Waiting;
             blocks.emplace_back(peer, strength, std::move(segment));
         }
     }
 }
 
 /// Without a cause if enough peers were free to answer.
-PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, Instant at)
+PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& blocks, const Stall& stall, Instant at)
 {
     const auto& wait = stall.wait;
     const auto tooMany =
         wait.peers.size() + 1 - std::clamp<std::size_t>(wait.needed, 1, wait.peers.size());
-    std::vector<const Block*> usable;
+    std::vector<const PeerBlockage*> usable;
     std::set<NodeId> blocked;
-    for (int strength = 0; strength < static_cast<int>(Strength::None) && blocked.size() < tooMany;
+    for (int strength = 0; strength < static_cast<int>(EvidenceStrength::None) && blocked.size() < tooMany;
          ++strength) {
         const auto first = std::ssize(usable);
         for (const auto& block : blocks) {
@@ -198,7 +198,7 @@ PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, 
         }
         // What still acts comes first, and of that the oldest: it was enough before the others.
         std::stable_sort(usable.begin() + first, usable.end(),
-                         [&](const Block* one, const Block* other) {
+                         [&](const PeerBlockage* one, const PeerBlockage* other) {
                              return std::pair(std::min(other->to, at), one->from)
                                  < std::pair(std::min(one->to, at), other->from);
                          });
@@ -214,11 +214,11 @@ PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, 
         }
     }
     for (blocked.clear(); blocked.size() < tooMany;) {
-        std::map<Faults, std::set<NodeId>> reach;
+        std::map<FaultIds, std::set<NodeId>> reach;
         for (const auto* block : usable) {
             reach[block->segment.cause->faults].insert(block->peer);
         }
-        const auto* best = *std::ranges::max_element(usable, {}, [&](const Block* block) {
+        const auto* best = *std::ranges::max_element(usable, {}, [&](const PeerBlockage* block) {
             return std::pair(
                 std::min(reach[block->segment.cause->faults].size(), tooMany - blocked.size()),
                 hasRootCauses(block->segment.cause));
@@ -229,10 +229,10 @@ PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, 
         for (const auto* block : usable) {
             if (block->segment.cause->faults == best->segment.cause->faults
                 && blocked.insert(block->peer).second) {
-                segment.cause = joined(segment.cause, block->segment.cause);
+                segment.cause = mergeCauses(segment.cause, block->segment.cause);
             }
         }
-        std::erase_if(usable, [&](const Block* block) { return blocked.contains(block->peer); });
+        std::erase_if(usable, [&](const PeerBlockage* block) { return blocked.contains(block->peer); });
     }
     // Real disks are often slow. If they stop too few peers, the cause is one that was not seen.
     if (hindered.size() < tooMany && hasRootCauses(segment.cause)
@@ -242,19 +242,19 @@ PathSegment Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, 
     return segment;
 }
 
-void Walk::explain(PartialPath& partial, const Stall& stall)
+void PathBuilder::attributeStall(PartialPath& partial, const Stall& stall)
 {
     constexpr std::size_t maxSlices = 24;
-    if (partial.isDone() || stall.wait.peers.empty() || !mayGoOn()) {
+    if (partial.isDone() || stall.wait.peers.empty() || !takeStep()) {
         partial.add(partial.earliest,
-                {PathSegment::Kind::Silence, stall.wait.node, {}, stall.wait.step, within(stall.wait, {})});
+                {PathSegment::Kind::Silence, stall.wait.node, {}, stall.wait.step, prependWait(stall.wait, {})});
         return;
     }
-    std::vector<Block> blocks;
+    std::vector<PeerBlockage> blocks;
     for (const auto peer : stall.wait.peers) {
         addBlocksOfNode(blocks, stall, peer, partial.reached);
         addBlocksOfLink(blocks, stall, peer, partial.reached);
-        if (stall.theirs) {
+        if (stall.peerTopic) {
             addBlocksOfWaits(blocks, stall, peer, partial);
         }
     }
@@ -274,12 +274,12 @@ void Walk::explain(PartialPath& partial, const Stall& stall)
         if (*edge > partial.earliest && slices.reached - *edge < shortest) {
             continue;
         }
-        auto pathSegment = coverOf(blocks, stall, *edge + (slices.reached - *edge) / 2);
+        auto pathSegment = blockingSegmentAt(blocks, stall, *edge + (slices.reached - *edge) / 2);
         auto* later = slices.segments.empty() ? nullptr : &slices.segments.back();
         const bool isSame = later != nullptr && later->kind == pathSegment.kind && later->node == pathSegment.node
             && (pathSegment.cause && later->cause
                     ? std::ranges::is_permutation(pathSegment.cause->rootCauses, later->cause->rootCauses,
-                                                  &RootCause::isLike)
+                                                  &RootCause::hasSameSource)
                     : !pathSegment.cause && (!later->cause || slices.reached - stall.since < lead));
         if (isSame) {
             slices.reached = later->from = *edge;
@@ -287,10 +287,10 @@ void Walk::explain(PartialPath& partial, const Stall& stall)
             slices.add(*edge, std::move(pathSegment));
         }
     }
-    const auto clock = std::ranges::find(blocks, Strength::Clock, &Block::strength);
+    const auto clock = std::ranges::find(blocks, EvidenceStrength::Clock, &PeerBlockage::strength);
     for (auto& segment : slices.segments) {
-        segment.cause = within(stall.wait,
-                           besides(segment.cause, clock != blocks.end() ? clock->segment.cause : nullptr));
+        segment.cause = prependWait(stall.wait,
+                           withIncidentalFaults(segment.cause, clock != blocks.end() ? clock->segment.cause : nullptr));
     }
     partial.add(std::move(slices));
 }

@@ -20,7 +20,7 @@ PathSegment::Kind segmentKindNamed(std::string_view name)
 
 } // namespace
 
-void statePath(trace::Marks& marks, EventId request, const StatedPath& path)
+void recordImportedPath(trace::Marks& marks, EventId request, const ImportedPath& path)
 {
     for (const auto& segment : path.segments) {
         const std::array nodes{segment.node, segment.peer};
@@ -41,7 +41,7 @@ void statePath(trace::Marks& marks, EventId request, const StatedPath& path)
     }
 }
 
-std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& request)
+std::optional<CriticalPath> importedPathOf(const trace::Trace& trace, const Request& request)
 {
     const auto& marks = trace.marks();
     const auto isOwn = [&](std::uint64_t i) {
@@ -52,7 +52,7 @@ std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& reque
     if (request.isOpen() || !isOwn(first)) {
         return std::nullopt;
     }
-    Path path{.home = trace[request.begin].peer};
+    CriticalPath path{.lastTarget = trace[request.begin].peer};
     auto reached = request.begun;
     for (auto i = first; isOwn(i); ++i) {
         const auto& mark = marks[i];
@@ -63,7 +63,7 @@ std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& reque
             break;
         }
         if (name == statedFailure) {
-            path.failure = within({.kind = mark.kind,
+            path.failure = prependWait({.kind = mark.kind,
                                    .node = nodes.front(),
                                    .row = static_cast<std::uint32_t>(mark.other),
                                    .peers = {nodes.begin() + 1, nodes.end()},
@@ -90,7 +90,7 @@ std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Reque
 {
     using Is = PathSegment::Kind;
     std::map<NodeId, Duration> spent;
-    const auto path = statedPathOf(trace, request).value_or(Path{});
+    const auto path = importedPathOf(trace, request).value_or(CriticalPath{});
     for (const auto& segment : path.segments) {
         if (segment.kind != Is::Unknown) {
             spent[segment.kind == Is::Travel ? NodeId{}

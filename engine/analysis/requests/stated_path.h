@@ -11,17 +11,17 @@
 /// path in marks of the Request event, so that a recording keeps it.
 namespace lightcone::analysis::requests {
 
-struct StatedPath
+struct ImportedPath
 {
     std::vector<PathSegment> segments{}; ///< in order and without causes; of their times only the length counts
     std::optional<Wait> failure{}; ///< its node, peers, row and step
 };
 
 /// Call it in the order of the events.
-void statePath(trace::Marks&, EventId request, const StatedPath&);
+void recordImportedPath(trace::Marks&, EventId request, const ImportedPath&);
 
 /// Nothing if none is stated, or the request is under way.
-std::optional<Path> statedPathOf(const trace::Trace&, const Request&);
+std::optional<CriticalPath> importedPathOf(const trace::Trace&, const Request&);
 
 /// The time on that path by service; travel has no node.
 std::map<NodeId, Duration> timeAtServices(const trace::Trace&, const Request&);

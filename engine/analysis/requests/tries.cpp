@@ -19,17 +19,17 @@ CausePtr whyUnanswered(std::span<const PathSegment> segments)
     });
     cause = ofNode != segments.end() ? ofNode->cause : cause;
     for (const auto& share : sharesOf(segments)) {
-        cause = besides(cause, share.cause);
+        cause = withIncidentalFaults(cause, share.cause);
     }
     return cause;
 }
 
 /// Without marks, a refusal has the cause of the wait that it ends, if that cause still lasts.
-CausePtr whyTimedOut(std::span<const PathSegment> segments, const Conditions& conditions)
+CausePtr whyTimedOut(std::span<const PathSegment> segments, const FaultConditions& conditions)
 {
     const auto last = std::find_if(segments.rbegin(), segments.rend(),
                                    [](const PathSegment& segment) { return segment.kind != PathSegment::Kind::Travel; });
-    const auto lasts = [&](EventId fault) { return conditions.lastsAt(fault, segments.back().to); };
+    const auto lasts = [&](EventId fault) { return conditions.isActiveAt(fault, segments.back().to); };
     return last != segments.rend() && hasRootCauses(last->cause)
             && std::ranges::all_of(last->cause->faults, lasts)
         ? last->cause
@@ -38,7 +38,7 @@ CausePtr whyTimedOut(std::span<const PathSegment> segments, const Conditions& co
 
 } // namespace
 
-struct Walk::Try
+struct PathBuilder::RequestAttempt
 {
     const trace::Trace& trace;
     const Request& request;
@@ -48,7 +48,7 @@ struct Walk::Try
     EventId answer{}; ///< the Deliver that ended it
 
     [[nodiscard]] NodeId asked() const { return trace[sent].peer; }
-    [[nodiscard]] Topic topicOn(NodeId node) const
+    [[nodiscard]] NodeSubject topicOn(NodeId node) const
     {
         return {node, 0, node::Subject(request.id).number};
     }
@@ -91,12 +91,12 @@ struct Walk::Try
     }
 };
 
-Path Walk::pathOf(const Request& request, Instant now)
+CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
 {
     constexpr std::size_t near = 48; // events of the exchange that can concern one try
-    const auto& trace = m_in.trace;
-    const auto exchange = m_in.requests.exchangeOf(request);
-    std::vector<Try> tries;
+    const auto& trace = m_inputs.trace;
+    const auto exchange = m_inputs.requests.exchangeOf(request);
+    std::vector<RequestAttempt> tries;
     for (std::size_t i = 0; i < exchange.size(); ++i) {
         if (trace[exchange[i]].kind == trace::Kind::Send && isClient(trace[exchange[i]].node)) {
             const auto around = std::span(exchange).first(std::min(i + near, exchange.size()));
@@ -106,38 +106,38 @@ Path Walk::pathOf(const Request& request, Instant now)
     if (tries.empty()) {
         tries.push_back({trace, request, exchange, request.begin});
     }
-    Path path;
+    CriticalPath path;
     NodeId holder; // has taken an earlier try, and has not answered it
     CausePtr cause; // of the newest try that has one
     const auto end = request.isOpen() ? std::max(now, request.triedAt) : request.ended;
     for (std::size_t i = 0; i < tries.size(); ++i) {
         auto& each = tries[i];
         const bool isLast = i + 1 == tries.size();
-        const bool isFinal = isLast && request.isAnswered();
+        const bool isFinal = isLast && request.hasResponse();
         each.next = isLast ? EventId(trace::Trace::maxEvents) : tries[i + 1].sent;
         const auto endsIt = [&](EventId id, const trace::Event& event) {
             return id < each.next && isClient(event.node) && event.peer == each.asked();
         };
         const auto timeOut = isFinal ? EventId{} : each.first(trace::Kind::Note, endsIt);
-        each.answer = isFinal ? m_in.requests.answerOf(request)
+        each.answer = isFinal ? m_inputs.requests.responseOf(request)
             : timeOut         ? EventId{}
                               : each.first(trace::Kind::Deliver, endsIt);
         const auto until = isLast ? end : trace[each.next].at;
         const auto over = isFinal ? EventId{} : std::max(timeOut, each.answer);
         PartialPath partial{i == 0 ? request.begun : trace[each.sent].at, over ? trace[over].at : until};
         const auto paused = partial.reached;
-        m_work = maxSteps;
-        followTry(partial, each, path);
+        m_stepsLeft = maxSteps;
+        followAttempt(partial, each, path);
         if (!isFinal && holder && holder != each.asked()) {
             followHolder(partial, each, holder);
         }
         if (!isFinal && !each.answer
-            && waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr) {
+            && waitAfter(m_inputs.marks.before(each.topicOn(each.asked()), paused)) != nullptr) {
             holder = each.asked();
         }
         for (auto& newSegment : partial.segments) {
             if (hasRootCauses(newSegment.cause) && newSegment.cause->waits.empty()) {
-                newSegment.cause = within({.node = request.id.client,
+                newSegment.cause = prependWait({.node = request.id.client,
                                     .needed = 1,
                                     .peers = {each.asked()},
                                     .step = each.sent},
@@ -145,7 +145,7 @@ Path Walk::pathOf(const Request& request, Instant now)
             }
         }
         if (over) {
-            const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(partial.segments);
+            const auto own = each.answer ? whyRejected(each, false) : mainCauseOf(partial.segments);
             cause = hasRootCauses(own) || !hasRootCauses(cause) ? own : cause;
             for (auto& segment : partial.segments) { // The way to a node that says no is wasted.
                 segment.cause =
@@ -161,50 +161,50 @@ Path Walk::pathOf(const Request& request, Instant now)
             path.segments.push_back(std::move(*pathSegment));
         }
     }
-    m_work = maxSteps;
+    m_stepsLeft = maxSteps;
     if (request.outcome == Outcome::Unknown) {
         path.failure = whyUnanswered(path.segments);
     }
     if (!request.isOpen() && request.outcome != Outcome::Succeeded && !path.failure) {
-        path.failure = whyAnswered(tries.back(), true);
-        if (!m_in.hasMarks && !hasRootCauses(path.failure) && request.outcome == Outcome::Refused) {
-            path.failure = whyTimedOut(path.segments, m_in.conditions);
+        path.failure = whyRejected(tries.back(), true);
+        if (!m_inputs.hasMarks && !hasRootCauses(path.failure) && request.outcome == Outcome::Refused) {
+            path.failure = whyTimedOut(path.segments, m_inputs.conditions);
         }
     }
     return path;
 }
 
-void Walk::followTry(PartialPath& partial, const Try& each, Path& path)
+void PathBuilder::followAttempt(PartialPath& partial, const RequestAttempt& each, CriticalPath& path)
 {
     using trace::Kind;
-    const auto& trace = m_in.trace;
+    const auto& trace = m_inputs.trace;
     const auto client = each.request.id.client;
     const auto silence = [&](EventId send, EventId drop) {
         partial.add(trace[send].at,
                 {PathSegment::Kind::Silence, client, each.asked(), send,
-                 causeOf(m_in.disruptions.whyDropped(drop))});
+                 causeOf(m_inputs.disruptions.whyDropped(drop))});
     };
     const auto arrival = each.deliveryOutcomeOf(each.sent, Kind::Deliver);
     const auto sent = each.answer ? sendOf(trace, each.answer)
         : !arrival                ? EventId{}
                    : each.first(Kind::Send, [&](EventId id, const trace::Event& event) {
-                         const auto step = m_in.seesCauses ? event.cause : id;
+                         const auto step = m_inputs.seesCauses ? event.cause : id;
                          return !isClient(event.node) && step >= arrival && step < each.next
                              && trace[step].at <= partial.reached;
                      });
-    path.home = each.asked();
+    path.lastTarget = each.asked();
     if (sent) {
         if (const auto drop = each.answer ? EventId{} : each.deliveryOutcomeOf(sent, Kind::Drop)) {
             silence(sent, drop);
         }
-        followAnswer(partial, each, sent, path);
+        followResponse(partial, each, sent, path);
     } else if (arrival) {
         followRequest(partial, each, arrival, {}, path);
     } else if (const auto drop = each.deliveryOutcomeOf(each.sent, Kind::Drop);
                drop && trace[drop].at <= partial.reached) {
         silence(each.sent, drop);
-    } else if (m_in.seesCauses && trace[each.sent].kind == Kind::Send) {
-        travel(partial, each.sent, {});
+    } else if (m_inputs.seesCauses && trace[each.sent].kind == Kind::Send) {
+        attributeTransit(partial, each.sent, {});
     } else {
         attributeTime(partial, each.topicOn(each.asked()), {});
     }
@@ -217,13 +217,13 @@ void Walk::followTry(PartialPath& partial, const Try& each, Path& path)
 }
 
 /// While its client tries a node that is gone, a request goes on waiting at the node that holds it.
-void Walk::followHolder(PartialPath& partial, const Try& each, NodeId holder)
+void PathBuilder::followHolder(PartialPath& partial, const RequestAttempt& each, NodeId holder)
 {
     const auto own = mainCauseOf(partial.segments);
     if (!hasRootCauses(own) || !own->waits.empty()) {
         return;
     }
-    const auto& trace = m_in.trace;
+    const auto& trace = m_inputs.trace;
     const auto end = partial.segments.front().to;
     const auto step = each.first(trace::Kind::Send,
                                  [&](EventId, const auto& event) { return event.node == holder; });
@@ -247,41 +247,41 @@ void Walk::followHolder(PartialPath& partial, const Try& each, NodeId holder)
     }
 }
 
-void Walk::followAnswer(PartialPath& partial, const Try& each, EventId sent, Path& path)
+void PathBuilder::followResponse(PartialPath& partial, const RequestAttempt& each, EventId sent, CriticalPath& path)
 {
-    const auto& send = m_in.trace[sent];
-    travel(partial, sent, each.deliveryOutcomeOf(sent, trace::Kind::Deliver));
-    const auto step = m_in.seesCauses ? send.cause : EventId{};
+    const auto& send = m_inputs.trace[sent];
+    attributeTransit(partial, sent, each.deliveryOutcomeOf(sent, trace::Kind::Deliver));
+    const auto step = m_inputs.seesCauses ? send.cause : EventId{};
     if (step) {
-        waitForDisk(partial, sent);
+        attributeDiskWait(partial, sent);
     }
     if (const auto arrival = each.arrivalBefore(step ? step : sent, send.node)) {
         followRequest(partial, each, arrival, step, path);
     }
 }
 
-void Walk::followRequest(PartialPath& partial, const Try& each, EventId arrival, EventId closing, Path& path)
+void PathBuilder::followRequest(PartialPath& partial, const RequestAttempt& each, EventId arrival, EventId closing, CriticalPath& path)
 {
-    const auto& event = m_in.trace[arrival];
-    path.home = event.node;
+    const auto& event = m_inputs.trace[arrival];
+    path.lastTarget = event.node;
     auto part = partial.backTo(event.at);
     attributeTime(part, each.topicOn(event.node), closing);
-    if (!m_in.hasMarks && !m_in.conditions.empty()) {
+    if (!m_inputs.hasMarks && !m_inputs.conditions.empty()) {
         followUnmarked(part, each, arrival);
     }
     partial.add(std::move(part));
-    if (const auto send = sendOf(m_in.trace, arrival)) {
-        travel(partial, send, arrival);
+    if (const auto send = sendOf(m_inputs.trace, arrival)) {
+        attributeTransit(partial, send, arrival);
     }
 }
 
 /// Without marks, nobody knows which peers a node needs. So a time has a cause only if something
 /// held up all that it had asked for this request and not heard from, or else all members.
-void Walk::followUnmarked(PartialPath& partial, const Try& each, EventId arrival)
+void PathBuilder::followUnmarked(PartialPath& partial, const RequestAttempt& each, EventId arrival)
 {
     constexpr std::uint64_t near = 256; // events
     constexpr Duration shortest = std::chrono::milliseconds(20);
-    const auto& trace = m_in.trace;
+    const auto& trace = m_inputs.trace;
     const auto home = trace[arrival].node;
     const auto silent = each.silentPeer();
     for (auto& segment : partial.segments) {
@@ -289,7 +289,7 @@ void Walk::followUnmarked(PartialPath& partial, const Try& each, EventId arrival
             continue;
         }
         std::set<NodeId> asked;
-        const auto last = std::min(EventId(arrival.value + near), m_in.requests.size());
+        const auto last = std::min(EventId(arrival.value + near), m_inputs.requests.size());
         trace::forEach(trace, arrival, last, [&](EventId id, const trace::Event& event) {
             if (event.node != home || !event.peer || isClient(event.peer) || event.peer == home
                 || event.at > segment.from + segment.length() / 2
@@ -313,7 +313,7 @@ void Walk::followUnmarked(PartialPath& partial, const Try& each, EventId arrival
             }
         }
         PartialPath part{segment.from, segment.to};
-        explain(part, stall);
+        attributeStall(part, stall);
         if (const auto cause = mainCauseOf(part.segments); hasRootCauses(cause)) {
             segment.kind = PathSegment::Kind::Silence;
             segment.cause = asked.empty() ? withoutWaits(cause) : cause;
@@ -322,18 +322,18 @@ void Walk::followUnmarked(PartialPath& partial, const Try& each, EventId arrival
 }
 
 /// Why a node said no. What only delayed a request is not why it failed, so that needs a ground.
-CausePtr Walk::whyAnswered(const Try& each, bool needsGround)
+CausePtr PathBuilder::whyRejected(const RequestAttempt& each, bool needsGround)
 {
-    const auto& trace = m_in.trace;
+    const auto& trace = m_inputs.trace;
     const auto sent = each.answer ? sendOf(trace, each.answer) : EventId{};
-    const auto step = sent && m_in.seesCauses ? trace[sent].cause : EventId{};
+    const auto step = sent && m_inputs.seesCauses ? trace[sent].cause : EventId{};
     const auto node = sent ? trace[sent].node : each.asked();
     const auto at = step ? trace[step].at
         : each.answer    ? trace[each.answer].at
                          : each.request.ended;
     // A real client hears at once that nobody listens.
-    const auto absent = m_in.conditions.during(
-        at, at, step ? Condition::Kind::Rejoining : Condition::Kind::Down, node);
+    const auto absent = m_inputs.conditions.during(
+        at, at, step ? FaultCondition::Kind::Rejoining : FaultCondition::Kind::Down, node);
     if (!absent.empty()) {
         return causeOf({step ? RootCause::Kind::Rejoining : RootCause::Kind::Down,
                         node,
@@ -345,7 +345,7 @@ CausePtr Walk::whyAnswered(const Try& each, bool needsGround)
         return nullptr;
     }
     return needsGround ? whyFailed(each.topicOn(node), step).value_or(nullptr)
-                       : why(each.topicOn(node), step, at);
+                       : findCause(each.topicOn(node), step, at);
 }
 
 } // namespace lightcone::analysis::requests

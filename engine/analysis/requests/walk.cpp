@@ -24,27 +24,27 @@ void PartialPath::add(PartialPath part)
     }
 }
 
-Wait Walk::waitOf(const Topic& topic, const Mark& mark) const
+Wait PathBuilder::waitOf(const NodeSubject& topic, const Mark& mark) const
 {
     return {mark.kind,
             topic.node,
-            m_in.marks.meaningOf(mark).row,
+            m_inputs.marks.waitInfoOf(mark).row,
             mark.needed,
-            m_in.trace.marks().peersOf(mark),
+            m_inputs.trace.marks().peersOf(mark),
             mark.subject,
             mark.other,
             EventId(mark.step)};
 }
 
-Stall Walk::stallOf(const Topic& topic, Entries entries) const
+Stall PathBuilder::stallOf(const NodeSubject& topic, Entries entries) const
 {
     const auto& mark = markOf(entries[entries.back().wait - 1]);
-    Stall stall{waitOf(topic, mark), timeOf(mark), m_in.marks.meaningOf(mark).messages,
-                m_in.marks.otherOf(topic, mark)};
+    Stall stall{waitOf(topic, mark), timeOf(mark), m_inputs.marks.waitInfoOf(mark).messages,
+                m_inputs.marks.otherOf(topic, mark)};
     constexpr std::size_t maximum = 1024;
     const auto later = entries.subspan(entries.back().wait);
     for (const auto& entry : later.first(std::min(later.size(), maximum))) {
-        const auto& heard = m_in.trace.marks().peersOf(markOf(entry));
+        const auto& heard = m_inputs.trace.marks().peersOf(markOf(entry));
         if (markOf(entry).kind == MarkKind::Hears && !heard.empty()
             && std::erase(stall.wait.peers, heard.front()) > 0 && stall.wait.needed > 1) {
             --stall.wait.needed;
@@ -54,29 +54,29 @@ Stall Walk::stallOf(const Topic& topic, Entries entries) const
 }
 
 /// A participant waits for the coordinator that waits for it. That explains nothing.
-bool Walk::waitsForVisitor(const Topic& topic, Entries entries) const
+bool PathBuilder::isCircularWait(const NodeSubject& topic, Entries entries) const
 {
     const auto* mark = waitAfter(entries);
     if (mark == nullptr || mark->kind != MarkKind::Waits) {
         return false;
     }
-    const auto theirs = m_in.marks.otherOf(topic, *mark);
-    const auto& peers = m_in.trace.marks().peersOf(*mark);
+    const auto theirs = m_inputs.marks.otherOf(topic, *mark);
+    const auto& peers = m_inputs.trace.marks().peersOf(*mark);
     const auto visitors = std::ranges::count_if(
-        peers, [&](NodeId peer) { return peer != topic.node && isVisiting(theirs.on(peer)); });
+        peers, [&](NodeId peer) { return peer != topic.node && isVisiting(theirs.onNode(peer)); });
     return visitors > 0 && (visitors == std::ssize(peers) || mark->needed < peers.size());
 }
 
 /// `closing` is the step at which the way stands, if it stands at one. A nested call explains only
 /// the waits that lead up to it, and returns the step that began them.
-EventId Walk::attributeTime(PartialPath& partial, const Topic& topic, EventId closing, bool isNested)
+EventId PathBuilder::attributeTime(PartialPath& partial, const NodeSubject& topic, EventId closing, bool isNested)
 {
-    const Visit visit(*this, topic);
+    const VisitGuard visit(*this, topic);
     auto entries =
-        closing ? m_in.marks.before(topic, closing) : m_in.marks.before(topic, partial.reached);
-    while (!partial.isDone() && mayGoOn()) {
+        closing ? m_inputs.marks.before(topic, closing) : m_inputs.marks.before(topic, partial.reached);
+    while (!partial.isDone() && takeStep()) {
         const auto* wait = waitAfter(entries);
-        const bool isCircle = waitsForVisitor(topic, entries);
+        const bool isCircle = isCircularWait(topic, entries);
         if (isNested && (wait == nullptr || isCircle)) {
             break;
         }
@@ -92,7 +92,7 @@ EventId Walk::attributeTime(PartialPath& partial, const Topic& topic, EventId cl
             break;
         }
         closing = EventId(first->step);
-        entries = m_in.marks.before(topic, closing);
+        entries = m_inputs.marks.before(topic, closing);
     }
     if (!isNested) {
         partial.add(partial.earliest, {PathSegment::Kind::Unknown, topic.node});
@@ -101,18 +101,18 @@ EventId Walk::attributeTime(PartialPath& partial, const Topic& topic, EventId cl
 }
 
 /// Fills the way with the one wait that holds after these marks, or with the lack of one.
-void Walk::attributeWait(PartialPath& partial, const Topic& topic, Entries entries, EventId closing)
+void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
 {
     const auto* mark = waitAfter(entries);
     const bool isForPeers = mark != nullptr && mark->kind == MarkKind::Waits;
     if (mark == nullptr || isForPeers) {
-        followTriggers(partial, isForPeers ? m_in.marks.otherOf(topic, *mark) : topic, closing);
+        followTriggers(partial, isForPeers ? m_inputs.marks.otherOf(topic, *mark) : topic, closing);
     }
     if (isForPeers && std::ranges::any_of(partial.segments, hasRootCauses, &PathSegment::cause)) {
         addJointCauses(partial, stallOf(topic, entries));
     }
     if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
-        const auto other = m_in.marks.otherOf(topic, *mark);
+        const auto other = m_inputs.marks.otherOf(topic, *mark);
         if (mark->needed > 0) {
             attributeAcrossNodes(partial, other, closing);
         } else if (!isVisiting(other)) {
@@ -133,7 +133,7 @@ void Walk::attributeWait(PartialPath& partial, const Topic& topic, Entries entri
     const auto namesNodes = [](const Wait& wait) { return !wait.peers.empty(); };
     const auto isDated = [&](const PathSegment& segment) {
         return mark != nullptr && mark->kind == MarkKind::WaitsBehind && segment.cause
-            && std::ranges::any_of(segment.cause->beside, namesNodes);
+            && std::ranges::any_of(segment.cause->beliefs, namesNodes);
     };
     const auto needsGround = [&](const PathSegment& pathSegment) {
         return !hasRootCauses(pathSegment.cause) || isDated(pathSegment);
@@ -147,14 +147,14 @@ void Walk::attributeWait(PartialPath& partial, const Topic& topic, Entries entri
             newSegment.cause = cause;
         } else if (isDated(newSegment)) {
             auto plain = *newSegment.cause;
-            std::erase_if(plain.beside, namesNodes);
-            newSegment.cause = std::make_shared<const Cause>(std::move(plain));
+            std::erase_if(plain.beliefs, namesNodes);
+            newSegment.cause = std::make_shared<const CauseChain>(std::move(plain));
         }
     }
 }
 
 /// The part of a wait in which nothing was on its way.
-void Walk::attributeIdleWait(PartialPath& partial, const Topic& topic, Entries entries, EventId closing)
+void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
 {
     const auto* mark = waitAfter(entries);
     if (partial.isDone()) {
@@ -162,15 +162,15 @@ void Walk::attributeIdleWait(PartialPath& partial, const Topic& topic, Entries e
     }
     if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
         // Its answer may wait for the disk.
-        const auto syncs = m_in.disruptions.onDisk(topic.node, partial.earliest, partial.reached);
-        if (!syncs.empty() && syncs.back().from <= partial.earliest && syncs.back().to >= partial.reached
-            && 4 * syncs.back().delay >= partial.reached - partial.earliest) {
+        const auto syncs = m_inputs.disruptions.onDisk(topic.node, partial.earliest, partial.reached);
+        if (!syncs.empty() && syncs.back().firstSentAt <= partial.earliest && syncs.back().recoveredAt >= partial.reached
+            && 4 * syncs.back().maxDelay >= partial.reached - partial.earliest) {
             partial.add(partial.earliest,
                     {PathSegment::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().rootCause)});
         }
         partial.add(partial.earliest, {PathSegment::Kind::Unknown, topic.node});
     } else if (mark->kind == MarkKind::Waits) {
-        explain(partial, stallOf(topic, entries));
+        attributeStall(partial, stallOf(topic, entries));
     } else if (mark->kind == MarkKind::WaitsBehind) {
         attributeWaitBehind(partial, topic, entries, closing);
     } else {
@@ -180,31 +180,31 @@ void Walk::attributeIdleWait(PartialPath& partial, const Topic& topic, Entries e
                 EventId(mark->step)};
         if (mark->kind == MarkKind::BacksOff) {
             segment.kind = PathSegment::Kind::Retry;
-            segment.cause = why(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
+            segment.cause = findCause(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
         }
         const auto clocks =
-            m_in.conditions.during(partial.earliest, partial.earliest, Condition::Kind::Clock, topic.node);
+            m_inputs.conditions.during(partial.earliest, partial.earliest, FaultCondition::Kind::Clock, topic.node);
         if (!hasRootCauses(segment.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
             segment.cause = causeOf(
                 {RootCause::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
         }
         if (segment.kind != PathSegment::Kind::Retry || !segment.cause) {
-            segment.cause = within(waitOf(topic, *mark), segment.cause);
+            segment.cause = prependWait(waitOf(topic, *mark), segment.cause);
         }
         partial.add(partial.earliest, std::move(segment));
     }
 }
 
-void Walk::attributeWaitBehind(PartialPath& partial, const Topic& topic, Entries entries, EventId closing)
+void PathBuilder::attributeWaitBehind(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
 {
     const auto& mark = markOf(entries[entries.back().wait - 1]);
-    const auto other = m_in.marks.otherOf(topic, mark);
+    const auto other = m_inputs.marks.otherOf(topic, mark);
     const auto wait = waitOf(topic, mark);
-    PathSegment own{m_in.marks.meaningOf(mark).isLock ? PathSegment::Kind::Lock : PathSegment::Kind::Queue,
+    PathSegment own{m_inputs.marks.waitInfoOf(mark).isLock ? PathSegment::Kind::Lock : PathSegment::Kind::Queue,
             topic.node,
             {},
             wait.step,
-            within(wait, {})};
+            prependWait(wait, {})};
     auto theirs = partial.backTo(partial.earliest);
     if (!isVisiting(other)) {
         attributeTime(theirs, other, closing);
@@ -212,22 +212,22 @@ void Walk::attributeWaitBehind(PartialPath& partial, const Topic& topic, Entries
     for (const auto& segment : theirs.segments) {
         if (hasRootCauses(segment.cause)) {
             partial.add(segment.to, own);
-            partial.add(segment.from, {own.kind, own.node, {}, own.event, within(wait, segment.cause)});
+            partial.add(segment.from, {own.kind, own.node, {}, own.event, prependWait(wait, segment.cause)});
         }
     }
     partial.add(partial.earliest, std::move(own));
 }
 
 /// Work that is handed on no longer depends on the nodes that it has left.
-void Walk::attributeAcrossNodes(PartialPath& partial, const Topic& topic, EventId closing)
+void PathBuilder::attributeAcrossNodes(PartialPath& partial, const NodeSubject& topic, EventId closing)
 {
-    while (!partial.isDone() && mayGoOn()) {
+    while (!partial.isDone() && takeStep()) {
         const Mark* newest = nullptr;
         Entries entries;
-        for (const auto& member : m_in.trace.about().members) {
-            const auto there = topic.on(member.id);
+        for (const auto& member : m_inputs.trace.about().members) {
+            const auto there = topic.onNode(member.id);
             const auto all =
-                closing ? m_in.marks.before(there, closing) : m_in.marks.before(there, partial.reached);
+                closing ? m_inputs.marks.before(there, closing) : m_inputs.marks.before(there, partial.reached);
             const auto* wait = waitAfter(all);
             if (wait != nullptr && (newest == nullptr || wait->step > newest->step)) {
                 newest = wait;
@@ -237,8 +237,8 @@ void Walk::attributeAcrossNodes(PartialPath& partial, const Topic& topic, EventI
         if (newest == nullptr) {
             return;
         }
-        const auto there = topic.on(m_in.trace[EventId(newest->step)].node);
-        const Visit visit(*this, there);
+        const auto there = topic.onNode(m_inputs.trace[EventId(newest->step)].node);
+        const VisitGuard visit(*this, there);
         auto part = partial.backTo(timeOf(*newest));
         attributeWait(part, there, entries, closing);
         partial.add(std::move(part));
@@ -247,11 +247,11 @@ void Walk::attributeAcrossNodes(PartialPath& partial, const Topic& topic, EventI
 }
 
 /// Goes back along the messages that led to a step, until a timer or a client began them.
-void Walk::followTriggers(PartialPath& partial, const Topic& topic, EventId step)
+void PathBuilder::followTriggers(PartialPath& partial, const NodeSubject& topic, EventId step)
 {
-    const auto& trace = m_in.trace;
-    while (step && m_in.seesCauses && !partial.isDone() && mayGoOn()) {
-        if (const auto here = topic.on(trace[step].node); !isVisiting(here)) {
+    const auto& trace = m_inputs.trace;
+    while (step && m_inputs.seesCauses && !partial.isDone() && takeStep()) {
+        if (const auto here = topic.onNode(trace[step].node); !isVisiting(here)) {
             step = attributeTime(partial, here, step, true);
         }
         const auto& event = trace[step];
@@ -260,18 +260,18 @@ void Walk::followTriggers(PartialPath& partial, const Topic& topic, EventId step
             : EventId{};
         if (!send) {
             if (event.kind == trace::Kind::Timer) {
-                waitForCpu(partial, event.node, step);
+                attributeCpuWait(partial, event.node, step);
             }
             return;
         }
-        travel(partial, send, step);
-        waitForDisk(partial, send);
+        attributeTransit(partial, send, step);
+        attributeDiskWait(partial, send);
         step = trace[send].cause;
     }
 }
 
 /// The peer that answered late mattered only because others did not answer at all.
-void Walk::addJointCauses(PartialPath& partial, const Stall& stall)
+void PathBuilder::addJointCauses(PartialPath& partial, const Stall& stall)
 {
     for (auto& segment : partial.segments) {
         if (!hasRootCauses(segment.cause)) {
@@ -281,26 +281,26 @@ void Walk::addJointCauses(PartialPath& partial, const Stall& stall)
         const auto& rootCause = segment.cause->rootCauses.front();
         const bool isOwn = rootCause.node == stall.wait.node && !rootCause.peer;
         if (!isOwn && stall.wait.peers.size() > stall.wait.needed) {
-            explain(others, stall);
+            attributeStall(others, stall);
         }
         const auto joint = mainCauseOf(others.segments);
         segment.cause = hasRootCauses(joint) && std::ranges::includes(joint->faults, segment.cause->faults)
             ? joint
-            : within(stall.wait, segment.cause);
+            : prependWait(stall.wait, segment.cause);
     }
 }
 
 /// The time from the arrival at a node until its step. `marked` has the waits.
-void Walk::waitForCpu(PartialPath& partial, NodeId node, EventId marked)
+void PathBuilder::attributeCpuWait(PartialPath& partial, NodeId node, EventId marked)
 {
-    for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
+    for (const auto& wait : trace::queueWaitsOf(m_inputs.trace, marked)) {
         auto part = partial.backTo(wait.from);
         if (wait.resource != trace::Resource::Cpu || part.isDone()) {
             continue;
         }
         PathSegment segment{.kind = PathSegment::Kind::Work, .node = node, .event = marked, .resource = wait.resource};
         const auto slow =
-            m_in.conditions.during(wait.from, part.reached, Condition::Kind::SlowCpu, node);
+            m_inputs.conditions.during(wait.from, part.reached, FaultCondition::Kind::SlowCpu, node);
         if (!slow.empty()) {
             segment.cause =
                 causeOf({RootCause::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event});
@@ -314,21 +314,21 @@ void Walk::waitForCpu(PartialPath& partial, NodeId node, EventId marked)
 }
 
 /// `delivery` is none if the message is still under way.
-void Walk::travel(PartialPath& partial, EventId id, EventId delivery)
+void PathBuilder::attributeTransit(PartialPath& partial, EventId id, EventId delivery)
 {
-    const auto& send = m_in.trace[id];
+    const auto& send = m_inputs.trace[id];
     const auto lateOnLink = [&] {
-        const auto why = m_in.disruptions.whyLate(id, partial.reached);
+        const auto why = m_inputs.disruptions.whyLate(id, partial.reached);
         return why && why->kind == RootCause::Kind::Late ? why : std::nullopt;
     };
     const auto marked = delivery ? delivery : id;
     if (delivery || !lateOnLink()) { // A late message may not have arrived when it was expected.
-        waitForCpu(partial, send.peer, marked);
+        attributeCpuWait(partial, send.peer, marked);
     }
     const auto late = lateOnLink();
     PathSegment segment{PathSegment::Kind::Travel, send.node, send.peer, id, late ? causeOf(*late) : nullptr};
     const auto pauses =
-        m_in.conditions.during(partial.reached, partial.reached, Condition::Kind::Paused, send.peer);
+        m_inputs.conditions.during(partial.reached, partial.reached, FaultCondition::Kind::Paused, send.peer);
     for (const auto& pause : pauses) {
         partial.add(std::max(send.at, pause.from),
                 {PathSegment::Kind::Stopped,
@@ -337,7 +337,7 @@ void Walk::travel(PartialPath& partial, EventId id, EventId delivery)
                  id,
                  causeOf({RootCause::Kind::Paused, send.peer, {}, pause.fault, pause.event})});
     }
-    for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
+    for (const auto& wait : trace::queueWaitsOf(m_inputs.trace, marked)) {
         if (wait.resource != trace::Resource::Cpu) {
             partial.add(wait.to, segment);
             segment.resource = wait.resource;
@@ -347,14 +347,14 @@ void Walk::travel(PartialPath& partial, EventId id, EventId delivery)
 }
 
 /// Between a step and its message, the node's writes become durable.
-void Walk::waitForDisk(PartialPath& partial, EventId id)
+void PathBuilder::attributeDiskWait(PartialPath& partial, EventId id)
 {
-    const auto& send = m_in.trace[id];
-    auto part = partial.backTo(send.cause ? m_in.trace[send.cause].at : send.at);
+    const auto& send = m_inputs.trace[id];
+    auto part = partial.backTo(send.cause ? m_inputs.trace[send.cause].at : send.at);
     if (part.isDone()) {
         return;
     }
-    const auto syncs = m_in.disruptions.onDisk(send.node, part.earliest, part.reached);
+    const auto syncs = m_inputs.disruptions.onDisk(send.node, part.earliest, part.reached);
     part.add(part.earliest,
              {PathSegment::Kind::Disk,
               send.node,
@@ -366,13 +366,13 @@ void Walk::waitForDisk(PartialPath& partial, EventId id)
 }
 
 /// Replaces the times in which the node was paused.
-void Walk::addPauses(PartialPath& partial, NodeId node) const
+void PathBuilder::addPauses(PartialPath& partial, NodeId node) const
 {
     if (partial.segments.empty()) {
         return;
     }
     const auto end = partial.segments.front().to;
-    const auto pauses = m_in.conditions.during(partial.reached, end, Condition::Kind::Paused, node);
+    const auto pauses = m_inputs.conditions.during(partial.reached, end, FaultCondition::Kind::Paused, node);
     if (pauses.empty()) {
         return;
     }
@@ -394,9 +394,9 @@ void Walk::addPauses(PartialPath& partial, NodeId node) const
 }
 
 /// A crash ends what the node was doing, so it also explains the time after its restart.
-void Walk::addCrash(PartialPath& partial, NodeId node, Instant since, EventId after) const
+void PathBuilder::addCrash(PartialPath& partial, NodeId node, Instant since, EventId after) const
 {
-    const auto crashes = m_in.conditions.during(since, partial.reached, Condition::Kind::Down, node);
+    const auto crashes = m_inputs.conditions.during(since, partial.reached, FaultCondition::Kind::Down, node);
     for (auto crash = crashes.rbegin(); crash != crashes.rend() && !partial.isDone(); ++crash) {
         if (crash->event > after && (crash->to > since || crash->from == since)) {
             partial.add(crash->from,

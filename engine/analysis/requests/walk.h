@@ -23,11 +23,11 @@ struct PartialPath
 };
 
 /// What a walk reads.
-struct Evidence
+struct PathInputs
 {
     const trace::Trace& trace;
-    const Requests& requests;
-    const Conditions& conditions;
+    const RequestTracker& requests;
+    const FaultConditions& conditions;
     const DisruptionLog& disruptions;
     const MarkIndex& marks;
     bool seesCauses = true;
@@ -43,84 +43,84 @@ struct Stall
     Wait wait{};
     Instant since{};
     MessageTypes messages{};
-    std::optional<Topic> theirs{}; ///< under which the peers mark their own waits
+    std::optional<NodeSubject> peerTopic{}; ///< under which the peers mark their own waits
     bool isPassive = false; ///< it has asked nothing
     bool hasFailed = false; ///< a timer has ended it, so a wrong clock can be the cause
 };
 
 /// Follows time backwards through messages and marks. One walk answers one question, with a bounded
 /// amount of work.
-class Walk
+class PathBuilder
 {
 public:
-    Walk(const Evidence& evidence, const ReasonCache& known)
-        : m_in(evidence)
-        , m_known(known)
+    PathBuilder(const PathInputs& evidence, const ReasonCache& known)
+        : m_inputs(evidence)
+        , m_knownReasons(known)
     {
     }
 
     /// From when a client began it. tries.cpp
-    Path pathOf(const Request&, Instant now);
+    CriticalPath pathOf(const Request&, Instant now);
 
     /// Why a topic waits, has failed or is believed after that event. grounds.cpp
-    CausePtr why(const Topic&, EventId, Instant now);
+    CausePtr findCause(const NodeSubject&, EventId, Instant now);
 
     /// Fills the way with what kept the peers from answering. stalls.cpp
-    void explain(PartialPath&, const Stall&);
+    void attributeStall(PartialPath&, const Stall&);
 
-    ReasonCache found; ///< by this walk
+    ReasonCache newReasons; ///< by this walk
 
 private:
     using Entries = std::span<const MarkIndex::Entry>;
     using Mark = trace::Marks::Entry;
-    struct Try;
-    struct Block;
-    class Visit;
+    struct RequestAttempt;
+    struct PeerBlockage;
+    class VisitGuard;
 
     // tries.cpp
-    void followTry(PartialPath&, const Try&, Path&);
-    void followHolder(PartialPath&, const Try&, NodeId holder);
-    void followAnswer(PartialPath&, const Try&, EventId sent, Path&);
-    void followRequest(PartialPath&, const Try&, EventId arrival, EventId closing, Path&);
-    void followUnmarked(PartialPath&, const Try&, EventId arrival);
-    CausePtr whyAnswered(const Try&, bool needsGround);
+    void followAttempt(PartialPath&, const RequestAttempt&, CriticalPath&);
+    void followHolder(PartialPath&, const RequestAttempt&, NodeId holder);
+    void followResponse(PartialPath&, const RequestAttempt&, EventId sent, CriticalPath&);
+    void followRequest(PartialPath&, const RequestAttempt&, EventId arrival, EventId closing, CriticalPath&);
+    void followUnmarked(PartialPath&, const RequestAttempt&, EventId arrival);
+    CausePtr whyRejected(const RequestAttempt&, bool needsGround);
 
     // walk.cpp
-    EventId attributeTime(PartialPath&, const Topic&, EventId closing, bool isNested = false);
-    void attributeWait(PartialPath&, const Topic&, Entries, EventId closing);
-    void attributeIdleWait(PartialPath&, const Topic&, Entries, EventId closing);
-    void attributeWaitBehind(PartialPath&, const Topic&, Entries, EventId closing);
-    void attributeAcrossNodes(PartialPath&, const Topic&, EventId closing);
-    void followTriggers(PartialPath&, const Topic&, EventId step);
+    EventId attributeTime(PartialPath&, const NodeSubject&, EventId closing, bool isNested = false);
+    void attributeWait(PartialPath&, const NodeSubject&, Entries, EventId closing);
+    void attributeIdleWait(PartialPath&, const NodeSubject&, Entries, EventId closing);
+    void attributeWaitBehind(PartialPath&, const NodeSubject&, Entries, EventId closing);
+    void attributeAcrossNodes(PartialPath&, const NodeSubject&, EventId closing);
+    void followTriggers(PartialPath&, const NodeSubject&, EventId step);
     void addJointCauses(PartialPath&, const Stall&);
-    void travel(PartialPath&, EventId send, EventId delivery);
-    void waitForCpu(PartialPath&, NodeId, EventId marked);
-    void waitForDisk(PartialPath&, EventId send);
+    void attributeTransit(PartialPath&, EventId send, EventId delivery);
+    void attributeCpuWait(PartialPath&, NodeId, EventId marked);
+    void attributeDiskWait(PartialPath&, EventId send);
     void addPauses(PartialPath&, NodeId) const;
     void addCrash(PartialPath&, NodeId, Instant since, EventId after) const;
-    [[nodiscard]] Wait waitOf(const Topic&, const Mark&) const;
-    [[nodiscard]] Stall stallOf(const Topic&, Entries) const;
-    [[nodiscard]] bool waitsForVisitor(const Topic&, Entries) const;
+    [[nodiscard]] Wait waitOf(const NodeSubject&, const Mark&) const;
+    [[nodiscard]] Stall stallOf(const NodeSubject&, Entries) const;
+    [[nodiscard]] bool isCircularWait(const NodeSubject&, Entries) const;
 
     // grounds.cpp
-    CausePtr why(const Topic&, Entries, Instant now);
-    CausePtr whyWaiting(const Topic&, Entries, Instant now, bool hasFailed);
-    CausePtr causeOfReason(const Topic&, Entries);
-    CausePtr computeCauseOfReason(const Topic&, Entries);
+    CausePtr findCause(const NodeSubject&, Entries, Instant now);
+    CausePtr whyWaiting(const NodeSubject&, Entries, Instant now, bool hasFailed);
+    CausePtr causeOfReason(const NodeSubject&, Entries);
+    CausePtr computeCauseOfReason(const NodeSubject&, Entries);
     [[nodiscard]] bool isBelief(const Mark&) const;
-    CausePtr whyInferred(const Topic& from, EventId step);
-    CausePtr whyTriggered(const Topic& theirs, EventId step);
-    std::optional<CausePtr> whyFailed(Topic, EventId step);
+    CausePtr whyInferred(const NodeSubject& from, EventId step);
+    CausePtr whyTriggered(const NodeSubject& theirs, EventId step);
+    std::optional<CausePtr> whyFailed(NodeSubject, EventId step);
 
     // stalls.cpp
-    void addBlocksOfNode(std::vector<Block>&, const Stall&, NodeId peer, Instant to) const;
-    void addBlocksOfLink(std::vector<Block>&, const Stall&, NodeId peer, Instant to) const;
-    void addBlocksOfWaits(std::vector<Block>&, const Stall&, NodeId peer, const PartialPath&);
-    static PathSegment coverOf(const std::vector<Block>&, const Stall&, Instant at);
+    void addBlocksOfNode(std::vector<PeerBlockage>&, const Stall&, NodeId peer, Instant to) const;
+    void addBlocksOfLink(std::vector<PeerBlockage>&, const Stall&, NodeId peer, Instant to) const;
+    void addBlocksOfWaits(std::vector<PeerBlockage>&, const Stall&, NodeId peer, const PartialPath&);
+    static PathSegment blockingSegmentAt(const std::vector<PeerBlockage>&, const Stall&, Instant at);
 
     [[nodiscard]] const Mark& markOf(const MarkIndex::Entry& entry) const
     {
-        return m_in.trace.marks()[entry.mark];
+        return m_inputs.trace.marks()[entry.mark];
     }
     /// The mark that began the wait that holds after these; nullptr if none does.
     [[nodiscard]] const Mark* waitAfter(Entries entries) const
@@ -130,44 +130,44 @@ private:
     }
     [[nodiscard]] Instant timeOf(const Mark& mark) const
     {
-        return m_in.trace[EventId(mark.step)].at;
+        return m_inputs.trace[EventId(mark.step)].at;
     }
-    [[nodiscard]] bool isVisiting(const Topic& topic) const
+    [[nodiscard]] bool isVisiting(const NodeSubject& topic) const
     {
         return std::ranges::count(m_visiting, topic) > 0;
     }
-    bool mayGoOn() { return m_depth < deepest && --m_work > 0; }
+    bool takeStep() { return m_depth < maxDepth && --m_stepsLeft > 0; }
 
-    static constexpr int deepest = 32;
+    static constexpr int maxDepth = 32;
     static constexpr int maxSteps = 4000; ///< for each try
 
-    Evidence m_in;
-    const ReasonCache& m_known;
-    std::vector<Topic> m_visiting;
+    PathInputs m_inputs;
+    const ReasonCache& m_knownReasons;
+    std::vector<NodeSubject> m_visiting;
     int m_depth = 0;
-    int m_work = maxSteps;
+    int m_stepsLeft = maxSteps;
 };
 
 /// Keeps a walk from going in circles while it explains a topic.
-class Walk::Visit
+class PathBuilder::VisitGuard
 {
 public:
-    Visit(Walk& walk, const Topic& topic)
+    VisitGuard(PathBuilder& walk, const NodeSubject& topic)
         : m_walk(walk)
     {
         walk.m_visiting.push_back(topic);
         ++walk.m_depth;
     }
-    Visit(const Visit&) = delete;
-    Visit& operator=(const Visit&) = delete;
-    ~Visit()
+    VisitGuard(const VisitGuard&) = delete;
+    VisitGuard& operator=(const VisitGuard&) = delete;
+    ~VisitGuard()
     {
         m_walk.m_visiting.pop_back();
         --m_walk.m_depth;
     }
 
 private:
-    Walk& m_walk;
+    PathBuilder& m_walk;
 };
 
 } // namespace lightcone::analysis::requests

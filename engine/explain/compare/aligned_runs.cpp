@@ -132,13 +132,13 @@ std::vector<std::string> settingsThatDiffer(const trace::About& one, const trace
     return names;
 }
 
-analysis::metrics::OfStates measureStates(const AlignedRuns& aligned, std::size_t side,
+analysis::metrics::StateMetrics measureStates(const AlignedRuns& aligned, std::size_t side,
                                           const Progress& progress)
 {
     const auto& run = aligned.runs.at(side);
-    return run.recording.states ? analysis::metrics::ofStates(
+    return run.recording.states ? analysis::metrics::stateMetricsOf(
                run.trace(), *run.recording.states, run.last(), aligned.before(side), progress)
-                                : analysis::metrics::OfStates{};
+                                : analysis::metrics::StateMetrics{};
 }
 
 } // namespace lightcone::explain::compare

@@ -43,7 +43,7 @@ Result<AlignedRuns> alignRuns(session::RunSoFar left, session::RunSoFar right,
 std::vector<std::string> settingsThatDiffer(const trace::About&, const trace::About&);
 
 /// The figures that need the nodes' states. Slow, because a simulation is repeated for them.
-analysis::metrics::OfStates measureStates(const AlignedRuns&, std::size_t side,
+analysis::metrics::StateMetrics measureStates(const AlignedRuns&, std::size_t side,
                                           const Progress& = {});
 
 } // namespace lightcone::explain::compare

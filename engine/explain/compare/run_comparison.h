@@ -22,7 +22,7 @@ struct RunComparison
         std::vector<analysis::checkers::Check> checks{}; ///< at its end
 
         // From AlignedRuns::from on:
-        analysis::metrics::Totals totals{}; ///< without `ofStates`, see measureStates()
+        analysis::metrics::RunTotals totals{}; ///< without `ofStates`, see measureStates()
         std::uint64_t elections = 0; ///< that were won, and failovers
     };
 

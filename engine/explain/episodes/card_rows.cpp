@@ -265,7 +265,7 @@ void RowTracker::explain(Running& running, NodeId node, Instant now) const
     } else if (!facts.hasMarks() || (running.subject.name.empty() && running.subject.number == 0)) {
         m_cluster->silence(running.awaited, node, now).explain(running.episode);
     } else {
-        blame(running.episode, facts.why(node, running.subject, facts.size(), now));
+        blame(running.episode, facts.causeAfter(node, running.subject, facts.size(), now));
     }
 }
 
@@ -320,7 +320,7 @@ std::optional<Episode> RowTracker::match(const Row& row, EventId id, const trace
         event.kind == trace::Kind::Deliver ? analysis::requests::sendOf(trace, id) : id;
     const auto step = made && event.kind != trace::Kind::Reply ? trace[made].cause : EventId{};
     if (const auto subject = subjectOf(row, &value, 0); step && !subject.name.empty()) {
-        blame(episode, m_cluster->facts().why(trace[step].node, subject, step, trace[step].at));
+        blame(episode, m_cluster->facts().causeAfter(trace[step].node, subject, step, trace[step].at));
     }
     return episode;
 }
@@ -504,7 +504,7 @@ void RowTracker::sample(EventId id, Instant at, const trace::MemberFields& field
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         if (!meaningOf(*m_rows[i].card, "state").empty()) {
             for (const auto& member : m_cluster->members()) {
-                if (!m_cluster->has(analysis::requests::Condition::Kind::Down,
+                if (!m_cluster->has(analysis::requests::FaultCondition::Kind::Down,
                                     member.id)) { // its disk may bring the state back
                     sampleRow(i, member.id, id, at, fields);
                 }

@@ -150,7 +150,7 @@ void Cluster::see(EventId id, const trace::Event& event)
     }
     member->inGap = member->inGap || event.kind == Kind::Gap;
     if (event.kind <= Kind::Resume) {
-        using Wrong = analysis::requests::Condition::Kind;
+        using Wrong = analysis::requests::FaultCondition::Kind;
         member->isStopped = has(Wrong::Down, member->id) || has(Wrong::Paused, member->id);
     } else if (const auto link =
                    event.kind == Kind::Deliver ? linkOf(event.peer, event.node) : std::nullopt) {
@@ -160,7 +160,7 @@ void Cluster::see(EventId id, const trace::Event& event)
 
 bool Cluster::isCut(NodeId from, NodeId to) const
 {
-    return m_facts->conditions().find(analysis::requests::Condition::Kind::Cut, from, to)
+    return m_facts->conditions().find(analysis::requests::FaultCondition::Kind::Cut, from, to)
         != nullptr;
 }
 
@@ -168,15 +168,15 @@ bool Cluster::isHealedAt(NodeId from, NodeId to, Instant at) const
 {
     return !isCut(from, to)
         && !m_facts->conditions()
-                .during(at, at, analysis::requests::Condition::Kind::Cut, from, to)
+                .during(at, at, analysis::requests::FaultCondition::Kind::Cut, from, to)
                 .empty();
 }
 
-std::vector<analysis::requests::Condition> Cluster::cuts() const
+std::vector<analysis::requests::FaultCondition> Cluster::cuts() const
 {
-    auto all = m_facts->conditions().present();
+    auto all = m_facts->conditions().activeConditions();
     std::erase_if(all, [](const auto& each) {
-        return each.kind != analysis::requests::Condition::Kind::Cut;
+        return each.kind != analysis::requests::FaultCondition::Kind::Cut;
     });
     return all;
 }
@@ -198,7 +198,7 @@ std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
             left.push_back(member.id);
         }
     }
-    if (!m_facts->conditions().hasHad(analysis::requests::Condition::Kind::Cut)
+    if (!m_facts->conditions().hasHad(analysis::requests::FaultCondition::Kind::Cut)
         || left.size() > maxPairedMembers) {
         return {left};
     }
@@ -300,14 +300,14 @@ analysis::requests::CausePtr Cluster::whyAlone(NodeId node, Instant now) const
 analysis::requests::CausePtr Cluster::whyLeaderless(NodeId node, EventId event, Instant now) const
 {
     const auto cause = m_facts->hasMarks() && (leader || !m_facts->conditions().empty())
-        ? m_facts->why(node, {"leader", 0}, event, now)
+        ? m_facts->causeAfter(node, {"leader", 0}, event, now)
         : nullptr;
     return analysis::requests::hasRootCauses(cause) ? cause : nullptr;
 }
 
 Explained Cluster::presentShortage() const
 {
-    using Wrong = analysis::requests::Condition::Kind;
+    using Wrong = analysis::requests::FaultCondition::Kind;
     using By = analysis::requests::RootCause::Kind;
     const auto groups = quorum > 0 ? components(true) : std::vector<std::vector<NodeId>>();
     const auto largest = groups.empty() ? std::vector<NodeId>() : groups.back();
@@ -316,8 +316,8 @@ Explained Cluster::presentShortage() const
         return {};
     }
     const auto isInLargest = [&](NodeId node) { return std::ranges::count(largest, node) > 0; };
-    analysis::requests::Cause cause;
-    for (const auto& each : m_facts->conditions().present()) {
+    analysis::requests::CauseChain cause;
+    for (const auto& each : m_facts->conditions().activeConditions()) {
         const auto* member = find(each.node);
         if (member == nullptr || (lacksQuorum ? isInLargest(each.node) : each.node != leader)) {
             continue;
@@ -335,7 +335,7 @@ Explained Cluster::presentShortage() const
     }
     return {{.kind = lacksQuorum ? Trigger::Kind::NoQuorum : Trigger::Kind::NoLeader,
              .count = lacksQuorum ? quorum : 0},
-            std::make_shared<const analysis::requests::Cause>(std::move(cause))};
+            std::make_shared<const analysis::requests::CauseChain>(std::move(cause))};
 }
 
 void Cluster::review(Instant now)

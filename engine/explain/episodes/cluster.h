@@ -53,7 +53,7 @@ public:
     explicit Cluster(const analysis::requests::Analysis&);
 
     [[nodiscard]] const analysis::requests::Analysis& facts() const { return *m_facts; }
-    [[nodiscard]] bool has(analysis::requests::Condition::Kind kind, NodeId node) const
+    [[nodiscard]] bool has(analysis::requests::FaultCondition::Kind kind, NodeId node) const
     {
         return m_facts->conditions().find(kind, node) != nullptr;
     }
@@ -112,7 +112,7 @@ public:
 private:
     [[nodiscard]] std::optional<std::size_t> linkOf(NodeId from, NodeId to) const;
     [[nodiscard]] std::vector<std::vector<NodeId>> components(bool onlyUp) const;
-    [[nodiscard]] std::vector<analysis::requests::Condition> cuts() const;
+    [[nodiscard]] std::vector<analysis::requests::FaultCondition> cuts() const;
     [[nodiscard]] Explained presentShortage() const;
 
     const analysis::requests::Analysis* m_facts;

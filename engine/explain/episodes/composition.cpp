@@ -65,7 +65,7 @@ void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
             : rows.end();
         if (row != rows.end()) {
             blame(loss,
-                  std::make_shared<const analysis::requests::Cause>((*row)->reasons.front().cause));
+                  std::make_shared<const analysis::requests::CauseChain>((*row)->reasons.front().cause));
         }
     }
 }
@@ -273,7 +273,7 @@ private:
                 met.push_back(&m_changes[found->second]);
             }
         }
-        cost.parts = met.size() > 1 ? cost.faults : analysis::requests::Faults{};
+        cost.parts = met.size() > 1 ? cost.faults : analysis::requests::FaultIds{};
         for (auto* fault : met) {
             addRequestsOf(*fault, cost);
             if (met.size() > 1) {
@@ -385,7 +385,7 @@ private:
     {
         // Between continents, one ordinary conflict can take a second.
         const auto striking = std::max<Duration>(
-            1s, m_cluster.about().regions.empty() ? 0s : 4 * m_cluster.facts().usualLatency());
+            1s, m_cluster.about().regions.empty() ? 0s : 4 * m_cluster.facts().baselineLatency());
         std::erase_if(list, [&](const Episode& each) {
             const auto longest = each.is(Type::Hanging) ? each.to - each.from : each.cost.latency;
             std::uint64_t minimum = each.is(Type::Slow, Type::Hanging) && longest < striking ? 10 : 1;

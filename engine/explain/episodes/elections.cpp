@@ -225,7 +225,7 @@ Explained ElectionTracker::whySilent(NodeId receiver, Instant now) const
                   .to = now,
                   .evidence = m_stepDown->event},
                  m_stepDown->reasons.empty() ? nullptr
-                                             : std::make_shared<const analysis::requests::Cause>(
+                                             : std::make_shared<const analysis::requests::CauseChain>(
                                                  m_stepDown->reasons.front().cause)};
     }
     return found;
@@ -246,7 +246,7 @@ void ElectionTracker::stepDown(const trace::LaneChange& lane, Instant at)
     std::size_t silent = 0;
     for (const auto& peer : m_cluster->members()) {
         const auto why = m_cluster->silence(peer.id, lane.node, at).cause;
-        cause = analysis::requests::joined(cause, why);
+        cause = analysis::requests::mergeCauses(cause, why);
         silent += why ? 1 : 0;
     }
     blame(*m_stepDown, 2 * silent >= m_cluster->members().size() ? cause : nullptr);

@@ -133,7 +133,7 @@ struct Trigger
 /// One cause of an episode, and how much of it that explains.
 struct Reason
 {
-    analysis::requests::Cause cause{};
+    analysis::requests::CauseChain cause{};
     Duration weight{};
 
     friend bool operator==(const Reason&, const Reason&) = default;
@@ -173,12 +173,12 @@ struct Episode
     std::vector<Episode> first{}; ///< of a card's row with repeats: the first one alone
     std::string label{}; ///< of Type::Labelled: "inDoubt"
     faults::actions::Verb verb{}; ///< of `act`
-    analysis::requests::Faults
+    analysis::requests::FaultIds
         parts{}; ///< of a fault: all ids by which the analysis knows it; of a
                  ///< catch-up: the faults before it; of a joint effect: its faults
     Trigger trigger{};
     std::vector<Reason> reasons{}; ///< the largest first
-    analysis::requests::Faults
+    analysis::requests::FaultIds
         faults{}; ///< all that its evidence leads to; of a change, those that it ends
     Cost cost{}; ///< with that of its consequences; of a fault, that of the requests that met it
     EventId

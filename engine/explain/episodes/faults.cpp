@@ -18,7 +18,7 @@ namespace {
 /// Rules that are never removed would otherwise pile up.
 constexpr std::size_t maxOpenFaults = 256;
 
-using Wrong = analysis::requests::Condition::Kind;
+using Wrong = analysis::requests::FaultCondition::Kind;
 
 std::vector<std::pair<std::string, std::string>> valuesOfRule(const trace::Event& event,
                                                               const trace::About& about)
@@ -47,7 +47,7 @@ bool isDisturbance(const Episode& episode)
                       Type::Labelled);
 }
 
-FaultTracker::FaultTracker(Cluster& cluster, analysis::requests::Conditions& conditions,
+FaultTracker::FaultTracker(Cluster& cluster, analysis::requests::FaultConditions& conditions,
                            Findings& findings, std::function<void(const Episode&)> changed)
     : m_cluster(&cluster)
     , m_conditions(&conditions)
@@ -284,7 +284,7 @@ void FaultTracker::seeCondition(EventId id, const trace::Event& event)
         type = event.node ? Type::Link : Type::Network;
         repairs = act.verb == faults::actions::Verb::ResetLink
             || act.verb == faults::actions::Verb::ResetNetwork
-            || act.verb == faults::actions::Verb::Heal || m_conditions->restores(event);
+            || act.verb == faults::actions::Verb::Heal || m_conditions->restoresLinks(event);
         text = act.settings.empty() ? text : act.settings;
     } else if (event.kind != trace::Kind::Rule) {
         type = event.kind == trace::Kind::Clock ? Type::Clock
@@ -464,11 +464,11 @@ bool FaultTracker::lasts(const Episode& fault) const
 {
     // The crash at a full disk counts as part of the disk's fault, but each is mended by itself.
     if (fault.is(Type::DiskFull, Type::Disk)) {
-        return std::ranges::count(m_conditions->present(), fault.event,
-                                  &analysis::requests::Condition::event)
+        return std::ranges::count(m_conditions->activeConditions(), fault.event,
+                                  &analysis::requests::FaultCondition::event)
             > 0;
     }
-    return std::ranges::any_of(fault.parts, [&](EventId id) { return m_conditions->lasts(id); });
+    return std::ranges::any_of(fault.parts, [&](EventId id) { return m_conditions->isActive(id); });
 }
 
 void FaultTracker::closeRepairedFaults(Episode& change)
@@ -479,7 +479,7 @@ void FaultTracker::closeRepairedFaults(Episode& change)
             fault.open = false;
             fault.to = change.from;
             analysis::requests::addFaults(change.faults,
-                                          fault.follows ? analysis::requests::Faults{fault.follows}
+                                          fault.follows ? analysis::requests::FaultIds{fault.follows}
                                                         : fault.parts);
             m_findings->add(std::move(fault));
         } else {
@@ -487,7 +487,7 @@ void FaultTracker::closeRepairedFaults(Episode& change)
             const bool isEased = change.is(Type::Heal) && fault.is(Type::Partition)
                 && std::ranges::find_first_of(fault.nodes, change.nodes) != fault.nodes.end();
             analysis::requests::addFaults(change.faults,
-                                          isEased ? fault.parts : analysis::requests::Faults{});
+                                          isEased ? fault.parts : analysis::requests::FaultIds{});
             left.push_back(std::move(fault));
         }
     }

@@ -16,7 +16,7 @@ class FaultTracker
 {
 public:
     /// `changed` hears of each fault and recovery when all its events are known.
-    FaultTracker(Cluster&, analysis::requests::Conditions&, Findings&,
+    FaultTracker(Cluster&, analysis::requests::FaultConditions&, Findings&,
                  std::function<void(const Episode&)> changed);
 
     void see(EventId, const trace::Event&);
@@ -52,7 +52,7 @@ private:
     [[nodiscard]] bool lasts(const Episode& fault) const;
 
     Cluster* m_cluster;
-    analysis::requests::Conditions* m_conditions;
+    analysis::requests::FaultConditions* m_conditions;
     Findings* m_findings;
     std::function<void(const Episode&)> m_changed;
     std::optional<Episode> m_current; ///< more of its events may follow

@@ -263,7 +263,7 @@ private:
             m_nextTick = m_now + tickInterval;
             m_elections.tick(m_now);
             m_rows.tick(m_now,
-                        std::max(m_analysis.requests().availability().outageThreshold(),
+                        std::max(m_analysis.requests().outageDetector().outageThreshold(),
                                  m_cluster.seesSilenceLate() ? longestHiccup : Duration::zero()));
         }
         if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask) {
@@ -272,7 +272,7 @@ private:
             }
         }
         m_faults.see(id, event);
-        const auto* request = m_analysis.see(id, event);
+        const auto* request = m_analysis.observe(id, event);
         m_cluster.see(id, event);
         m_service.see(id, event, request, m_rows.see(id, event, states.get()));
         if (event.kind == trace::Kind::Timer) {

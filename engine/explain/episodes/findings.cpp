@@ -5,10 +5,10 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-void addReason(Episode& episode, const analysis::requests::Cause& cause, Duration weight)
+void addReason(Episode& episode, const analysis::requests::CauseChain& cause, Duration weight)
 {
     constexpr std::size_t maximum = 6;
-    const auto rowOf = [](const analysis::requests::Cause& each) {
+    const auto rowOf = [](const analysis::requests::CauseChain& each) {
         return each.waits.empty() ? 0 : each.waits.back().row;
     };
     auto& all = episode.reasons;
@@ -212,7 +212,7 @@ void Findings::add(Episode episode)
 void Findings::addRepeat(Episode episode)
 {
     const std::tuple key(episode.type, episode.label, episode.follows,
-                         isCost(episode) ? episode.faults : analysis::requests::Faults{});
+                         isCost(episode) ? episode.faults : analysis::requests::FaultIds{});
     if (const auto known = m_repeats.find(key); known != m_repeats.end()) {
         auto& previous = m_all[known->second];
         if (episode.from - previous.to <= repeatGap) {

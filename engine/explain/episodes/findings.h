@@ -75,7 +75,7 @@ private:
     std::vector<Episode> m_all;
     std::deque<Episode> m_spells;
     /// Indices of m_all, by name, by what they follow, and by the faults that a cost has met.
-    std::map<std::tuple<Type, std::string, EventId, analysis::requests::Faults>, std::size_t>
+    std::map<std::tuple<Type, std::string, EventId, analysis::requests::FaultIds>, std::size_t>
         m_repeats;
 };
 

@@ -10,16 +10,16 @@ namespace {
 analysis::requests::CausePtr whyGone(const Cluster& cluster,
                                      const analysis::requests::Request& write, EventId step)
 {
-    using Wrong = analysis::requests::Condition::Kind;
+    using Wrong = analysis::requests::FaultCondition::Kind;
     const auto& event = cluster.trace()[step];
     const auto& conditions = cluster.facts().conditions();
     for (const auto kind : {Wrong::Rejoining, Wrong::Down}) {
-        for (const auto& each : conditions.during(write.triedAt, event.at, kind, write.by)) {
+        for (const auto& each : conditions.during(write.triedAt, event.at, kind, write.responder)) {
             if (each.from >= write.triedAt && (kind == Wrong::Rejoining || each.to >= event.at)) {
                 return analysis::requests::causeOf(
                     {kind == Wrong::Down ? analysis::requests::RootCause::Kind::Down
                                          : analysis::requests::RootCause::Kind::Rejoining,
-                     write.by,
+                     write.responder,
                      {},
                      each.fault,
                      each.event});
@@ -42,7 +42,7 @@ Episode episodeOfLoss(const Cluster& cluster, const trace::Loss& loss)
     addNode(episode.nodes, event.node);
     const analysis::requests::Request* first = nullptr;
     for (const auto id : loss.writes) {
-        const auto* write = facts.requests().find(analysis::requests::shownId(id, about));
+        const auto* write = facts.requests().find(analysis::requests::traceRequestId(id, about));
         if (write != nullptr && write->end && (first == nullptr || write->end < first->end)) {
             first = write;
         }
@@ -50,21 +50,21 @@ Episode episodeOfLoss(const Cluster& cluster, const trace::Loss& loss)
     if (first == nullptr || !cluster.trace()[first->begin].payload) {
         return episode;
     }
-    episode.former = first->by;
+    episode.former = first->responder;
     episode.text =
         render::entryText(cluster.trace()[first->begin].payload->describe(), about.names());
     analysis::requests::CausePtr cause;
-    const auto self = std::ranges::find(about.members, first->by, &node::Member::id);
+    const auto self = std::ranges::find(about.members, first->responder, &node::Member::id);
     const auto isPeer = [&](const node::Member& each) {
         return self != about.members.end() && each.id != self->id && each.role == self->role;
     };
     for (const auto& member : about.members) {
         if (isPeer(member)) {
-            cause = analysis::requests::joined(
+            cause = analysis::requests::mergeCauses(
                 cause, facts.whyUnreplicated(*first, member.id, std::max(event.at, first->ended)));
         }
     }
-    blame(episode, analysis::requests::joined(cause, whyGone(cluster, *first, loss.at)));
+    blame(episode, analysis::requests::mergeCauses(cause, whyGone(cluster, *first, loss.at)));
     return episode;
 }
 

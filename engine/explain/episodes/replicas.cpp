@@ -381,7 +381,7 @@ void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSo
         const auto isIt = [&](const auto& each) { return requestOfEntry(each) == request; };
         const auto* asked = cluster.facts().requests().find(request);
         if (index >= end && index <= applied && asked != nullptr && asked->isDone()
-            && asked->by == former && std::ranges::none_of(kept, isIt)) {
+            && asked->responder == former && std::ranges::none_of(kept, isIt)) {
             loss.writes.push_back(request);
         }
         ++index;

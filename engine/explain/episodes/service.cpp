@@ -15,7 +15,7 @@ using analysis::requests::Request;
 using namespace std::chrono_literals;
 
 /// A client's try in vain, until its next one. Unknown for another event.
-Trigger triggerOfTry(const analysis::requests::Requests& requests, const trace::Trace& trace,
+Trigger triggerOfTry(const analysis::requests::RequestTracker& requests, const trace::Trace& trace,
                      EventId id, Instant until)
 {
     const auto isTry = [&](EventId each) {
@@ -71,12 +71,12 @@ void ServiceTracker::see(EventId id, const trace::Event& event, const Request* r
         || event.kind == trace::Kind::Cut) {
         m_untestedFault = id; // seeChange() hears of it only once another event has followed
     }
-    for (const auto& outages = m_requests->availability().ended(); m_outages < outages.size();
+    for (const auto& outages = m_requests->outageDetector().ended(); m_outages < outages.size();
          ++m_outages) {
         const auto& outage = outages[m_outages];
         m_failedAt = outage.last && m_failedAt <= outage.to ? std::nullopt : m_failedAt;
         if (m_cluster->seesSilenceLate()
-            && event.at - outage.to < analysis::requests::Availability::settlesAfter) {
+            && event.at - outage.to < analysis::requests::OutageDetector::settlesAfter) {
             break;
         }
         m_findings->add(episodeOf(outage));
@@ -97,7 +97,7 @@ void ServiceTracker::noteOwner(const Request& request)
         return;
     }
     const auto& trace = m_cluster->trace();
-    auto id = request.outcome == Outcome::Succeeded ? m_requests->answerOf(request) : EventId{};
+    auto id = request.outcome == Outcome::Succeeded ? m_requests->responseOf(request) : EventId{};
     while (id > request.begin && !m_owners.contains(trace[id].node)) {
         id = trace[id].cause;
     }
@@ -125,12 +125,12 @@ void ServiceTracker::queue(EventId id, const Request& request)
                   request.number};
     }
     auto& episode = m_line->episode;
-    episode.amount = std::max<std::uint64_t>(episode.amount, m_requests->inLine().size());
+    episode.amount = std::max<std::uint64_t>(episode.amount, m_requests->queuedRequests().size());
     if (request.begin && request.begun - request.submittedAt > episode.cost.latency) {
         episode.cost.latency = request.begun - request.submittedAt;
         m_line->longest = request.number;
     }
-    if (m_requests->inLine().empty()) {
+    if (m_requests->queuedRequests().empty()) {
         if (auto line = episodeOfLine(request.begun)) {
             m_findings->addRepeat(std::move(*line));
         }
@@ -145,9 +145,9 @@ std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
     }
     auto [episode, longest] = *m_line;
     episode.to = now;
-    episode.open = !m_requests->inLine().empty();
+    episode.open = !m_requests->queuedRequests().empty();
     if (episode.open) {
-        const auto& first = m_requests->all()[m_requests->inLine().begin()->second];
+        const auto& first = m_requests->all()[m_requests->queuedRequests().begin()->second];
         longest = first.latency(now) > episode.cost.latency ? first.number : longest;
         episode.cost.latency = std::max(episode.cost.latency, first.latency(now));
     }
@@ -157,13 +157,13 @@ std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
     const auto& request = m_requests->all()[longest];
     auto segments = m_cluster->facts().pathOf(request, now).segments;
     std::erase_if(segments,
-                  [](const auto& segment) { return segment.kind != analysis::requests::PathSegment::Kind::Line; });
+                  [](const auto& segment) { return segment.kind != analysis::requests::PathSegment::Kind::ClientQueue; });
     const auto cause = analysis::requests::mainCauseOf(segments);
     blame(episode,
           cause
               ? cause
               : whyUnmarked(nullptr, request.submittedAt, request.submittedAt + episode.cost.latency).cause);
-    const auto& outages = m_requests->availability().ended();
+    const auto& outages = m_requests->outageDetector().ended();
     if (!episode.reasons.empty() || m_requests->currentOutage(now) || !m_servedAt
         || (!outages.empty() && outages.back().to > episode.from
             && outages.back().to - outages.back().from > episode.cost.latency / 3)) {
@@ -185,14 +185,14 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
     }
     const auto asked = cluster.trace()[request->begin].peer;
     // A follower passes a request on to the leader that it knows. The next leader never gets it.
-    if (!request->isAnswered() && request->tries <= 1) {
+    if (!request->hasResponse() && request->tries <= 1) {
         auto atArrival = cluster.shortage(request->begun, request->begun).cause;
         // The leader may also have gone while the request was on its way there.
         const auto soon =
-            std::min(to, request->begun + analysis::requests::Availability::minOutageThreshold);
+            std::min(to, request->begun + analysis::requests::OutageDetector::minOutageThreshold);
         atArrival = atArrival ? atArrival : cluster.shortage(soon, soon).cause;
         if (analysis::requests::hasRootCauses(atArrival)) {
-            found.cause = analysis::requests::within(
+            found.cause = analysis::requests::prependWait(
                 {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
                 atArrival);
             return found;
@@ -200,8 +200,8 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
     }
     for (const auto& cut : cluster.facts().conditions().during(
              from + (to - from) / 2, from + (to - from) / 2,
-             analysis::requests::Condition::Kind::Cut, asked, cluster.leader)) {
-        found.cause = analysis::requests::within(
+             analysis::requests::FaultCondition::Kind::Cut, asked, cluster.leader)) {
+        found.cause = analysis::requests::prependWait(
             {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
             analysis::requests::causeOf({analysis::requests::RootCause::Kind::Cut, asked,
                                          cluster.leader, cut.fault, cut.event}));
@@ -223,7 +223,7 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request,
     // A request that only waited in line says nothing of its own key or client.
     const bool isHit = request.begin
         && (!episode.is(Type::Slow, Type::Hanging)
-            || episode.to - request.begun > m_cluster->facts().slowAfter());
+            || episode.to - request.begun > m_cluster->facts().slowThreshold());
     blame(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
     analysis::requests::addFaults(episode.faults, impact.faults());
     addNode(episode.clients, request.id.client);
@@ -256,7 +256,7 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
     if (harm.mayBeStale) {
         auto missed = episodeAt(Kind::OfProtocol, Type::MissedWrite, request.end, request.ended,
                                 request.ended);
-        addNode(missed.nodes, request.by);
+        addNode(missed.nodes, request.responder);
         m_findings->addRepeat(std::move(missed));
     }
     const bool isFine = !failure
@@ -279,11 +279,11 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
         episode.from = request.submittedAt;
         episode.event = request.begin;
         episode.evidence = {request.begin, request.end};
-        episode.cost = {.slow = 1, .latency = request.latency(), .usualLatency = harm.usual};
+        episode.cost = {.slow = 1, .latency = request.latency(), .usualLatency = harm.baseline};
     } else if (type == Type::Stale) {
         m_stale.push_back(request.ended);
         episode.cost.stale = 1;
-        addNode(episode.nodes, request.by);
+        addNode(episode.nodes, request.responder);
     } else {
         // A conflict between healthy transactions is routine.
         m_failedAt = type != Type::Failed || analysis::requests::hasRootCauses(harm.failure)
@@ -293,9 +293,9 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
         ++(type == Type::Unanswered    ? episode.cost.unanswered
                : type == Type::Refused ? episode.cost.refused
                                        : episode.cost.failed);
-        if (request.isAnswered() && harm.isSlow()) {
+        if (request.hasResponse() && harm.isSlow()) {
             episode.cost.latency = request.latency();
-            episode.cost.usualLatency = harm.usual;
+            episode.cost.usualLatency = harm.baseline;
         }
         episode.text =
             type == Type::Refused ? reasonOfRefusal(m_cluster->trace()[request.end]) : "";
@@ -315,7 +315,7 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
     constexpr std::size_t maxRunning = 3;
     const auto& all = m_requests->all();
     const auto& ended = m_requests->ended();
-    std::map<std::uint32_t, analysis::requests::Path> paths;
+    std::map<std::uint32_t, analysis::requests::CriticalPath> paths;
     const auto causeAt = [&](const Request& request, Instant at) {
         auto [known, isNew] = paths.try_emplace(request.number);
         if (isNew) {
@@ -324,7 +324,7 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
         const auto& path = known->second;
         const auto segment = std::ranges::upper_bound(path.segments, at, {}, &analysis::requests::PathSegment::to);
         auto cause = segment != path.segments.end() && at >= request.begun ? segment->cause : nullptr;
-        if (!analysis::requests::hasRootCauses(cause) && request.isAnswered()
+        if (!analysis::requests::hasRootCauses(cause) && request.hasResponse()
             && request.outcome != Outcome::Succeeded) {
             cause = path.failure;
         }
@@ -357,7 +357,7 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
             const bool isTooLate = !m_cluster->source().seesStart && all[number].begun > at + 1s;
             cause = analysis::requests::hasRootCauses(cause) || isTooLate
                 ? cause
-                : analysis::requests::joined(cause, causeAt(all[number], at));
+                : analysis::requests::mergeCauses(cause, causeAt(all[number], at));
         }
         // A try that no real node has read leaves no path.
         cause =
@@ -372,7 +372,7 @@ Episode ServiceTracker::episodeOf(const Outage& outage) const
     auto episode = episodeAt(Kind::Outage, Type::Outage, outage.first, outage.from, outage.to);
     episode.open = outage.open;
     episode.cost.unserved = outage.to - outage.from;
-    episode.amount = outage.answers;
+    episode.amount = outage.errorResponses;
     if (outage.last) {
         episode.evidence.push_back(outage.last);
     }
@@ -399,7 +399,7 @@ Episode ServiceTracker::episodeOf(const Outage& outage) const
 
 void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
 {
-    for (const auto& outage : std::span(m_requests->availability().ended()).subspan(m_outages)) {
+    for (const auto& outage : std::span(m_requests->outageDetector().ended()).subspan(m_outages)) {
         episodes.push_back(episodeOf(outage));
     }
     if (const auto outage = m_requests->currentOutage(now)) {
@@ -411,7 +411,7 @@ void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
     Findings hanging;
     for (const auto number : m_requests->running()) {
         const auto& request = m_requests->all()[number];
-        if (now - request.begun > m_cluster->facts().slowAfter()) {
+        if (now - request.begun > m_cluster->facts().slowThreshold()) {
             const auto harm = m_cluster->facts().impactOf(request, now);
             auto episode =
                 episodeAt(Kind::Outage, Type::Hanging, request.begin, request.submittedAt, now);
@@ -445,7 +445,7 @@ void ServiceTracker::describe(Instant now, EpisodeLog& episodeLog) const
     // The clients of real nodes may just ask seldom.
     const bool isBrief = !source.seesStart && isRecent(m_servedAt);
     if (outage && !isBrief && (outage->open || now - outage->to <= outageTimeout())) {
-        present.service = source.seesStart || !running.empty() || outage->answers > 0
+        present.service = source.seesStart || !running.empty() || outage->errorResponses > 0
             ? Service::Unserved
             : Service::NoneSeen;
         // An outage counts only the time in which clients ask.

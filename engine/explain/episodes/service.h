@@ -45,12 +45,12 @@ private:
     [[nodiscard]] Episode episodeOf(const Outage&) const;
     [[nodiscard]] std::vector<analysis::requests::PathSegment> segmentsIn(const Outage&) const;
     [[nodiscard]] std::optional<Episode> episodeOfLine(Instant now) const;
-    [[nodiscard]] Duration outageTimeout() const { return m_requests->availability().outageThreshold(); }
+    [[nodiscard]] Duration outageTimeout() const { return m_requests->outageDetector().outageThreshold(); }
 
     static constexpr std::size_t maxKeys = 1000;
 
     const Cluster* m_cluster;
-    const analysis::requests::Requests* m_requests;
+    const analysis::requests::RequestTracker* m_requests;
     Findings* m_findings;
     std::set<NodeId> m_owners; ///< of keys
     std::size_t m_outages = 0; ///< that are told

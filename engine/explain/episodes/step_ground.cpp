@@ -32,7 +32,7 @@ render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, Event
     };
     // A mere list of beliefs is about other nodes than those of this step too.
     const auto rankOf = [&](const analysis::requests::CausePtr& cause) {
-        return cause->waits.empty() && !cause->beside.empty() ? EventId() : faultOf(cause);
+        return cause->waits.empty() && !cause->beliefs.empty() ? EventId() : faultOf(cause);
     };
     analysis::requests::CausePtr newest;
     for (const bool ofGrounds : {true, false}) {
@@ -41,10 +41,10 @@ render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, Event
         }
         for (const auto& subject : subjectsOfStep(run.marks(), step, ofGrounds)) {
             if (known.size() < last) {
-                known.grow(last);
+                known.readEvents(last);
             }
-            auto cause = ofGrounds ? known.why(run[step].node, subject, step, run[step].at)
-                                   : known.whyBefore(step, subject);
+            auto cause = ofGrounds ? known.causeAfter(run[step].node, subject, step, run[step].at)
+                                   : known.causeBefore(step, subject);
             if (analysis::requests::hasRootCauses(cause) && faultOf(cause) < step
                 && cause->rootCauses.front().evidence != step
                 && (!newest || rankOf(cause) > rankOf(newest))) {
@@ -55,9 +55,9 @@ render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, Event
     if (!newest) {
         return {};
     }
-    newest = withAllMet(newest, run[step].at - Duration(1), known.conditions());
+    newest = withStoppedPeer(newest, run[step].at - Duration(1), known.conditions());
     // Beliefs hold at the step itself, however old their faults are.
-    const bool isPast = (newest->beside.empty() || newest->waits.empty())
+    const bool isPast = (newest->beliefs.empty() || newest->waits.empty())
         && std::ranges::any_of(newest->faults, [&](EventId fault) {
                             return known.conditions().endOf(fault) < run[step].at;
                         });

@@ -121,7 +121,7 @@ bool mayStillLead(Cluster& cluster)
 /// How long the node was neither paused nor down.
 Duration runningTimeOf(const Cluster& cluster, NodeId node, Instant from, Instant to)
 {
-    using Condition = analysis::requests::Condition::Kind;
+    using Condition = analysis::requests::FaultCondition::Kind;
     auto ran = to - from;
     for (const auto kind : {Condition::Paused, Condition::Down}) {
         for (const auto& each : cluster.facts().conditions().during(from, to, kind, node)) {

@@ -22,7 +22,7 @@ struct EpisodeText
 EpisodeText formatEpisode(const Episode&, const trace::About&, const render::Vocabulary&);
 
 /// "n1 waited for a backup, but n2 was paused". Empty if there are no words for it.
-std::string causeText(const analysis::requests::Cause&, const trace::About&, const render::Vocabulary&);
+std::string causeText(const analysis::requests::CauseChain&, const trace::About&, const render::Vocabulary&);
 
 /// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
 std::vector<std::string> presentOf(const EpisodeLog&, const trace::About&, const render::Vocabulary&);

@@ -16,16 +16,16 @@ std::int64_t Impact::of(Column column) const
     return static_cast<std::int64_t>(values.at(static_cast<std::size_t>(column)));
 }
 
-bool isAwaited(const analysis::requests::Requests& requests,
+bool isAwaited(const analysis::requests::RequestTracker& requests,
                const analysis::requests::Request& request)
 {
     return request.isOpen() && (!request.begin || requests.running().contains(request.number));
 }
 
-Impact impactOf(const trace::Trace& trace, const analysis::requests::Requests& requests,
+Impact impactOf(const trace::Trace& trace, const analysis::requests::RequestTracker& requests,
                 std::span<const Instant> stale, const Range& range, Instant now)
 {
-    Impact impact{analysis::metrics::tallyOf(requests, range.from, range.to, now)};
+    Impact impact{analysis::metrics::countOutcomes(requests, range.from, range.to, now)};
     const auto& all = requests.all();
     for (const auto index : analysis::metrics::endedBetween(requests, range.from, range.to)) {
         const auto& request = all[index];
@@ -58,12 +58,12 @@ Impact impactOf(const trace::Trace& trace, const analysis::requests::Requests& r
 
 Impact impactOf(const trace::Trace& trace, const Range& range, Instant now)
 {
-    analysis::requests::Requests requests(trace);
-    analysis::requests::StaleReads reads(trace);
+    analysis::requests::RequestTracker requests(trace);
+    analysis::requests::StaleReadDetector reads(trace);
     std::vector<Instant> stale;
     trace::forEach(trace, EventId(1), EventId(trace.size()),
                    [&](EventId id, const trace::Event& event) {
-                       const auto* request = requests.see(id, event);
+                       const auto* request = requests.observe(id, event);
                        if (request != nullptr && request->begin == id) {
                            reads.begin(*request);
                        } else if (request != nullptr && request->end == id && reads.end(*request)) {

@@ -32,7 +32,7 @@ struct Range
 /// What clients met in a range.
 struct Impact
 {
-    analysis::metrics::Tally tally{};
+    analysis::metrics::OutcomeCounts tally{};
     std::uint64_t slow = 0; ///< of those that succeeded
     std::uint64_t waiting = 0; ///< slow, and not ended at the range's end
     std::uint64_t staleReads = 0;
@@ -44,10 +44,10 @@ struct Impact
 };
 
 /// Whether a client may still wait for a request. Clients of real nodes can vanish.
-bool isAwaited(const analysis::requests::Requests&, const analysis::requests::Request&);
+bool isAwaited(const analysis::requests::RequestTracker&, const analysis::requests::Request&);
 
 /// `stale` has the instants of stale reads, in order. The run ends at `now`.
-Impact impactOf(const trace::Trace&, const analysis::requests::Requests&,
+Impact impactOf(const trace::Trace&, const analysis::requests::RequestTracker&,
                 std::span<const Instant> stale, const Range&, Instant now);
 
 /// The same for a run that has not been read.

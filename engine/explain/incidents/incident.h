@@ -42,7 +42,7 @@ struct TypicalRequest
     Duration latency{};
     bool isStale = false;
     bool waitedInLine = false; ///< for most of its time
-    std::optional<analysis::requests::Cause> cause{};
+    std::optional<analysis::requests::CauseChain> cause{};
     bool hasOtherWaits = false; ///< that of `cause` took at most half of its time
     friend bool operator==(const TypicalRequest& one, const TypicalRequest& other)
     {
@@ -69,7 +69,7 @@ struct Incident
 
     Impact impact{};
     std::vector<analysis::requests::Outage> outages{};
-    analysis::metrics::Tally
+    analysis::metrics::OutcomeCounts
         before{}; ///< up to the run's first fault, if that is not after `begins`
     bool areFailuresUsual = false; ///< their share is no larger than `before`
     bool outageLeads = false; ///< it is graver than the errors

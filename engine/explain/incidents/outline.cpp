@@ -25,7 +25,7 @@ const Request* middleOf(std::vector<const Request*> all, Instant now)
 }
 
 /// The time of the legs that end in the same kind of wait as the cause, and for the same nodes.
-Duration timeOfWait(const analysis::requests::Cause& cause, const analysis::requests::Path& path)
+Duration timeOfWait(const analysis::requests::CauseChain& cause, const analysis::requests::CriticalPath& path)
 {
     Duration time{};
     for (const auto& segment : path.segments) {
@@ -154,7 +154,7 @@ private:
             endedIn(range, [](const Request& each) { return each.outcome == Outcome::Succeeded; }),
             {});
         incident.median = middle != nullptr ? middle->latency() : Duration::zero();
-        incident.usual = m_facts.usualLatency();
+        incident.usual = m_facts.baselineLatency();
         incident.keysAsked = m_episodeLog.keysAsked;
     }
 
@@ -178,7 +178,7 @@ private:
         if (impact.tally.failed > 0 && fault != m_episodeLog.findings.end()
             && fault->from <= incident.begins) {
             incident.before =
-                analysis::metrics::tallyOf(m_requests, {}, fault->from - Duration(1), m_episodeLog.now);
+                analysis::metrics::countOutcomes(m_requests, {}, fault->from - Duration(1), m_episodeLog.now);
         }
         const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
             / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
@@ -283,7 +283,7 @@ private:
     }
 
     const analysis::requests::Analysis& m_facts;
-    const analysis::requests::Requests& m_requests;
+    const analysis::requests::RequestTracker& m_requests;
     const episodes::EpisodeLog& m_episodeLog;
     trace::Capabilities m_source;
     std::optional<std::vector<LoadChange>> m_loads; ///< read for the first incident

@@ -13,7 +13,7 @@ namespace {
 std::string labelOfSegment(const analysis::requests::PathSegment& segment, const episodes::Narrator& narrator)
 {
     using Kind = analysis::requests::PathSegment::Kind;
-    if (segment.kind == Kind::Line) { // its cause is that of other requests
+    if (segment.kind == Kind::ClientQueue) { // its cause is that of other requests
         return narrator.say("the request waited for a free client");
     }
     const auto who = segment.node ? narrator.names(std::span(&segment.node, 1)) : "";
@@ -54,13 +54,13 @@ analysis::requests::PathSegment anonymousSegment(analysis::requests::PathSegment
             }
             wait.subject = wait.other = 0;
         }
-        segment.cause = std::make_shared<const analysis::requests::Cause>(std::move(cause));
+        segment.cause = std::make_shared<const analysis::requests::CauseChain>(std::move(cause));
     }
     return segment;
 }
 
 /// The key of the wait that took the most time within the range, and one of its legs.
-std::pair<std::string, analysis::requests::PathSegment> longestWaitIn(const analysis::requests::Path& path,
+std::pair<std::string, analysis::requests::PathSegment> longestWaitIn(const analysis::requests::CriticalPath& path,
                                                               const Range& range,
                                                               const episodes::Narrator& narrator)
 {
@@ -106,9 +106,9 @@ RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, I
 {
     constexpr std::uint64_t slice = 20'000;
     while (facts.size() < last && !progress.cancelled()) {
-        facts.grow(std::min(last, EventId(facts.size().value + slice)));
+        facts.readEvents(std::min(last, EventId(facts.size().value + slice)));
     }
-    const Range range{from, to, facts.slowAfter()};
+    const Range range{from, to, facts.slowThreshold()};
     const auto& requests = facts.requests();
     const episodes::Episode none;
     const episodes::Narrator narrator(none, facts.trace().about(), vocabulary);
@@ -149,11 +149,11 @@ RunCost runCostOf(const trace::Trace& trace, Instant now, std::optional<Duration
     const EventId last(trace.size());
     if (!slowAfter) {
         analysis::requests::Analysis facts(trace);
-        facts.grow(last);
-        slowAfter = facts.slowAfter();
+        facts.readEvents(last);
+        slowAfter = facts.slowThreshold();
     }
-    analysis::requests::Requests requests(trace);
-    requests.grow(last);
+    analysis::requests::RequestTracker requests(trace);
+    requests.readEvents(last);
     episodes::EpisodeLog episodeLog{.last = last, .now = now, .outages = requests.outages(now)};
     for (const auto index : requests.ended()) {
         const auto& request = requests.all()[index];
@@ -161,7 +161,7 @@ RunCost runCostOf(const trace::Trace& trace, Instant now, std::optional<Duration
             episodeLog.slow.push_back(request.ended);
         }
     }
-    for (const auto reply : analysis::requests::Model(trace, last).staleReads()) {
+    for (const auto reply : analysis::requests::RequestModel(trace, last).staleReads()) {
         episodeLog.stale.push_back(trace[reply].at);
     }
     const auto impact = impactOf(trace, requests, episodeLog.stale, {{}, now, *slowAfter}, now);

@@ -11,11 +11,11 @@ using analysis::requests::Outcome;
 using episodes::Episode;
 using episodes::Type;
 
-IncidentInterval intervalOfFault(const Episode& fault, const analysis::requests::Conditions& conditions,
+IncidentInterval intervalOfFault(const Episode& fault, const analysis::requests::FaultConditions& conditions,
                        Instant now)
 {
     // A replaced disk acts until its node has caught up.
-    const bool rejoins = fault.is(Type::DiskReplaced) && conditions.lasts(fault.id());
+    const bool rejoins = fault.is(Type::DiskReplaced) && conditions.isActive(fault.id());
     const auto rejoined =
         fault.is(Type::DiskReplaced) ? conditions.endOf(fault.id()) : Instant::max();
     const auto to = rejoins ? now : rejoined != Instant::max() ? rejoined : fault.to;
@@ -73,7 +73,7 @@ void join(IncidentInterval& into, const IncidentInterval& later)
 
 Duration slowAfterOf(const analysis::requests::Analysis& facts)
 {
-    const auto limit = std::min<Duration>(facts.slowAfter(), 24h);
+    const auto limit = std::min<Duration>(facts.slowThreshold(), 24h);
     const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
     return (limit + unit - 1ns) / unit * unit;
 }
@@ -107,7 +107,7 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Anal
             continue;
         }
         const auto shows =
-            std::min(outage.to, outage.from + analysis::requests::Availability::minOutageThreshold);
+            std::min(outage.to, outage.from + analysis::requests::OutageDetector::minOutageThreshold);
         all.push_back({.from = shows,
                        .to = outage.to,
                        .event = outage.first,

@@ -103,7 +103,7 @@ private:
             return {};
         }
         const bool hasAnswers =
-            std::ranges::any_of(all, [](const auto& each) { return each.answers > 0; });
+            std::ranges::any_of(all, [](const auto& each) { return each.errorResponses > 0; });
         const auto text = timed(!m_seesClients ? (hasAnswers ? "No success was seen for {time}"
                                                              : "No responses were seen for {time}")
                                                : "Outage of {time}",
@@ -149,8 +149,8 @@ private:
         const auto& impact = m_incident.impact;
         const auto& tally = impact.tally;
         const auto failures = this->failures();
-        std::array errors{std::pair(tally.unanswered,
-                                    counted(tally.unanswered, "A request timed out",
+        std::array errors{std::pair(tally.timedOut,
+                                    counted(tally.timedOut, "A request timed out",
                                             "{number} requests timed out")),
                           std::pair(tally.refused,
                                     counted(tally.refused, "A request was refused",

@@ -11,7 +11,7 @@ namespace lightcone::lessons {
 
 /// The members at one moment after the other. Describing whole states after each step is slow, so
 /// running members are asked for single fields. The rest comes from `setup`, an older state.
-class FollowedMembers final : public analysis::query::Cluster
+class FollowedMembers final : public analysis::query::ClusterView
 {
 public:
     explicit FollowedMembers(const trace::ClusterState& setup)

@@ -22,11 +22,11 @@ Result<TaskCondition> TaskCondition::of(const scenario::parser::Condition& writt
 
 bool TaskCondition::asksStates() const
 {
-    return m_is == Is::Connected || (m_query && (m_query->asksCluster() || !asksEvents()));
+    return m_is == Is::Connected || (m_query && (m_query->usesStates() || !asksEvents()));
 }
 
 bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState& state,
-                            const analysis::query::Cluster& cluster)
+                            const analysis::query::ClusterView& cluster)
 {
     if (m_is == Is::Confirmed) {
         return isConfirmation((*m_trace)[id], cluster);
@@ -36,8 +36,8 @@ bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState
         return m_inFlight.empty();
     }
     if (m_filter) {
-        m_filter->pass(EventId(id.value - 1));
-        return m_filter->next(&cluster);
+        m_filter->skipTo(EventId(id.value - 1));
+        return m_filter->matchNext(&cluster);
     }
     if (const auto& event = (*m_trace)[id]; m_is == Is::Broken
         && event.kind == trace::Kind::Violation && m_invariant.value_or(event.tag) == event.tag) {
@@ -47,7 +47,7 @@ bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState
 }
 
 bool TaskCondition::holdsIn(const trace::ClusterState& state,
-                            const analysis::query::Cluster& cluster) const
+                            const analysis::query::ClusterView& cluster) const
 {
     if (m_is == Is::Arrived) {
         return state.flights.empty();
@@ -85,20 +85,20 @@ Result<void> TaskCondition::bind()
                                        : m_is == Is::Arrived ? arrival.size()
                                                              : 0);
     auto query = analysis::query::Query::parse(
-        asked, analysis::query::Context::of(m_trace->about(), analysis::query::Scope::Both));
+        asked, analysis::query::QueryContext::forRun(m_trace->about(), analysis::query::Scope::Both));
     if (!query) {
         return query.error();
     }
-    if (query->asksPastStates()) {
+    if (query->usesPastStates()) {
         return fail("expected a goal without state conditions after 'preceded by'");
     }
-    if (m_is == Is::Confirmed && !query->asksEvents()) {
+    if (m_is == Is::Confirmed && !query->usesEvents()) {
         return fail("expected a query about a request after 'confirmation of'");
     }
-    if (m_is == Is::Arrived && !query->asksEvents()) {
+    if (m_is == Is::Arrived && !query->usesEvents()) {
         return fail("expected a query about a message after 'arrival of'");
     }
-    if (query->asksEvents()) {
+    if (query->usesEvents()) {
         (m_is == Is::Arrived ? m_sends : m_filter).emplace(*query, m_trace);
     }
     m_query = std::move(*query);
@@ -135,7 +135,7 @@ Result<void> TaskCondition::bindNodes(const std::vector<std::string>& names)
 }
 
 bool TaskCondition::isConfirmation(const trace::Event& event,
-                                   const analysis::query::Cluster& cluster) const
+                                   const analysis::query::ClusterView& cluster) const
 {
     if (event.kind != trace::Kind::Reply || !event.cause
         || event.detail != static_cast<std::uint8_t>(node::Answer::Done)) {
@@ -143,8 +143,8 @@ bool TaskCondition::isConfirmation(const trace::Event& event,
     }
     // Answers come in another order than their requests, and a filter only goes forward.
     analysis::query::EventFilter request(m_query.value(), m_trace);
-    request.pass(EventId(event.cause.value - 1));
-    return request.next(&cluster);
+    request.skipTo(EventId(event.cause.value - 1));
+    return request.matchNext(&cluster);
 }
 
 bool TaskCondition::isConnected(const trace::ClusterState& state) const
@@ -167,13 +167,13 @@ bool TaskCondition::isConnected(const trace::ClusterState& state) const
         && std::ranges::none_of(state.rules, touchesOurs);
 }
 
-void TaskCondition::followMessages(EventId last, const analysis::query::Cluster& cluster)
+void TaskCondition::followMessages(EventId last, const analysis::query::ClusterView& cluster)
 {
     using trace::Kind;
     while (m_followed < last) {
         ++m_followed.value;
         const auto& event = (*m_trace)[m_followed];
-        const bool fits = m_sends.value().next(&cluster);
+        const bool fits = m_sends.value().matchNext(&cluster);
         if ((event.kind == Kind::Send && fits)
             || (event.kind == Kind::Duplicate && m_inFlight.contains(event.cause))) {
             m_inFlight.insert(m_followed);

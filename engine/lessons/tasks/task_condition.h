@@ -30,10 +30,10 @@ public:
     /// Ask it for the events in order. The cluster and the network of the state are those after the
     /// event's step. What is broken stays broken, if that happened after `since`.
     [[nodiscard]] bool holdsAt(EventId, EventId since, const trace::ClusterState&,
-                               const analysis::query::Cluster&);
+                               const analysis::query::ClusterView&);
 
     /// False for a condition that is not about states alone.
-    [[nodiscard]] bool holdsIn(const trace::ClusterState&, const analysis::query::Cluster&) const;
+    [[nodiscard]] bool holdsIn(const trace::ClusterState&, const analysis::query::ClusterView&) const;
 
 private:
     enum class Is : std::uint8_t {
@@ -49,8 +49,8 @@ private:
     Result<void> bind();
     Result<void> bindInvariant(std::string name);
     Result<void> bindNodes(const std::vector<std::string>& names);
-    [[nodiscard]] bool isConfirmation(const trace::Event&, const analysis::query::Cluster&) const;
-    void followMessages(EventId last, const analysis::query::Cluster&);
+    [[nodiscard]] bool isConfirmation(const trace::Event&, const analysis::query::ClusterView&) const;
+    void followMessages(EventId last, const analysis::query::ClusterView&);
     [[nodiscard]] bool isConnected(const trace::ClusterState&) const;
 
     scenario::parser::Condition m_written;

@@ -192,7 +192,7 @@ private:
             asksStates = asksStates || condition.asksStates();
             if (condition.asksHistory()) {
                 history = history ? history : session::linearizabilityOf(m_trace, last).verdict;
-                condition.setImpossibleAnswer(history->isBroken() ? history->event : EventId{});
+                condition.setImpossibleAnswer(history->isViolated() ? history->event : EventId{});
             }
         };
         std::ranges::for_each(m_forbidden, prepare);
@@ -218,7 +218,7 @@ private:
         }
     }
 
-    void checkMoment(EventId end, const analysis::query::Cluster& cluster)
+    void checkMoment(EventId end, const analysis::query::ClusterView& cluster)
     {
         passTime(timeOf(end));
         while (isOpen() && m_checkedUpTo < end) {
@@ -236,7 +236,7 @@ private:
         }
     }
 
-    void checkForbidden(bool endsMoment, const analysis::query::Cluster& cluster)
+    void checkForbidden(bool endsMoment, const analysis::query::ClusterView& cluster)
     {
         for (auto& each : m_forbidden) {
             if ((endsMoment || each.asksEvents() || !each.asksStates())
@@ -271,7 +271,7 @@ private:
     }
 
     /// A missing state is named before a missing event: the event only counts in that state.
-    void checkStep(bool endsMoment, const analysis::query::Cluster& cluster)
+    void checkStep(bool endsMoment, const analysis::query::ClusterView& cluster)
     {
         if (!endsMoment && asksOnlyStates()) {
             return;

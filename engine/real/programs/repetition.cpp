@@ -20,7 +20,7 @@ Message messageOrEmpty(const std::string& line)
 
 std::string bodyText(const Message& message)
 {
-    return briefly(jsonText(message.body), 200);
+    return truncatedText(jsonText(message.body), 200);
 }
 
 /// Whether one message stands in the place of the other, whatever its content.

@@ -315,7 +315,7 @@ trace::About aboutOf(const Settings& settings)
     card.invariants = settings.workload->makeChecker(settings.terms)->rules();
     card.invariants.push_back(WorkloadChecker::formCard());
     card.invariants.push_back(
-        {std::string(WorkloadChecker::answerRule),
+        {std::string(WorkloadChecker::responseRule),
          "At least one request of each type succeeds, and all nodes eventually respond.",
          {}});
     if (settings.load.availability) {

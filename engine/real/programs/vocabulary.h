@@ -17,12 +17,12 @@ using support::hosting::Journal;
 
 using support::hosting::longestTime;
 
-using analysis::checkers::briefly;
-using analysis::checkers::identityOf;
+using analysis::checkers::truncatedText;
+using analysis::checkers::canonicalJsonText;
 using analysis::checkers::isWideNumber;
 using analysis::checkers::jsonText;
 using analysis::checkers::memberOf;
-using analysis::checkers::Names;
+using analysis::checkers::ProgramNames;
 using analysis::checkers::parseExactly;
 using analysis::checkers::quoteLine;
 using analysis::checkers::Remark;

@@ -48,7 +48,7 @@ struct PlaceholderResolver
         for (std::size_t i = 0; i < values.size(); ++i) {
             if (root == std::to_string(i + 1)) {
                 const NodeId id(static_cast<std::uint32_t>(values[i].number));
-                return values[i].isNode ? nameOf(analysis::requests::shownId({id, 0}, about).client)
+                return values[i].isNode ? nameOf(analysis::requests::traceRequestId({id, 0}, about).client)
                                         : std::to_string(values[i].number);
             }
         }

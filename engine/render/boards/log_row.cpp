@@ -46,7 +46,7 @@ void findUnwritten(const BoardContext& context, LogRow& row)
 bool namesShownRequest(const BoardContext& context, const describe::Value& value)
 {
     if (value.exists() && value.kind() == describe::ShapeKind::Request) {
-        return analysis::requests::shownId(value.asRequest(), context.about)
+        return analysis::requests::traceRequestId(value.asRequest(), context.about)
             == context.options.request->id;
     }
     return value.exists() && std::ranges::any_of(value.children(), [&](const auto& part) {

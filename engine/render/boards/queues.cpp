@@ -417,7 +417,7 @@ std::optional<std::int64_t> recentRate(const BoardContext& context, trace::Kind 
     if (context.trace == nullptr) {
         return std::nullopt;
     }
-    const analysis::requests::Model model(*context.trace, context.state.event);
+    const analysis::requests::RequestModel model(*context.trace, context.state.event);
     const auto since = context.state.now - std::chrono::milliseconds(500);
     std::vector<Instant> times;
     if (kind == trace::Kind::Request) {

@@ -8,7 +8,7 @@ namespace lightcone::render {
 std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
 {
     std::set<NodeId> slowed;
-    const analysis::requests::Model model(trace, last);
+    const analysis::requests::RequestModel model(trace, last);
     for (const auto& act : model.acts()) {
         if (act.verb != faults::actions::Verb::SetCpu || act.event >= model.size()) {
             continue;

@@ -14,7 +14,7 @@ constexpr double margin = 4;
 constexpr double minimapStep = 7;
 constexpr double rowHeight = 20;
 
-bool beginsTrouble(const analysis::requests::Model& model, const trace::Event& event)
+bool beginsTrouble(const analysis::requests::RequestModel& model, const trace::Event& event)
 {
     using trace::Kind;
     switch (event.kind) {

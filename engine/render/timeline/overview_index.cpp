@@ -69,7 +69,7 @@ OverviewIndex::OverviewIndex(trace::TracePtr trace)
 void OverviewIndex::grow(EventId last)
 {
     last = std::max(m_size, std::min(last, EventId(m_trace->size())));
-    m_model.grow(last);
+    m_model.readEvents(last);
     for (const auto& request : m_model.endedAfter(m_size)) {
         takeRequest(request);
     }
@@ -167,7 +167,7 @@ void OverviewIndex::takeRequest(const analysis::requests::Request& request)
     auto& ends = request.outcome == analysis::requests::Outcome::Failed
         ? m_failures[about().card.pictures.failures[request.failure].words]
         : request.isDone()     ? m_answers
-        : request.isAnswered() ? m_refusals
+        : request.hasResponse() ? m_refusals
                                : m_unanswered;
     ends.push_back(request.ended);
 }

@@ -65,7 +65,7 @@ public:
     void grow(EventId last = trace::newestEvent);
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
-    [[nodiscard]] const analysis::requests::Model& model() const { return m_model; }
+    [[nodiscard]] const analysis::requests::RequestModel& model() const { return m_model; }
     [[nodiscard]] EventId size() const { return m_size; }
 
     /// The trace's, with short names for long ones.
@@ -123,7 +123,7 @@ private:
     std::vector<CutLinks> m_cuts;
     std::set<std::pair<NodeId, NodeId>> m_cutLinks;
     EventId m_unsettledCut{}; ///< the first of the cuts and heals of one instant
-    analysis::requests::Model m_model{*m_trace, EventId{}};
+    analysis::requests::RequestModel m_model{*m_trace, EventId{}};
     std::vector<Instant> m_answers;
     std::vector<Instant> m_refusals;
     std::map<std::string, std::vector<Instant>> m_failures;

@@ -45,19 +45,19 @@ void RunStripIndex::grow(EventId last)
     m_overview.grow(last);
     forEach(trace, first, m_overview.size(), [&](EventId id, const trace::Event& event) {
         if (event.kind == trace::Kind::Heal) {
-            if (const auto* cut = m_conditions.find(analysis::requests::Condition::Kind::Cut,
+            if (const auto* cut = m_conditions.find(analysis::requests::FaultCondition::Kind::Cut,
                                                     event.node, event.peer)) {
                 m_firstHeals.try_emplace(cut->fault, event.at);
             }
         }
-        m_conditions.see(id, event);
+        m_conditions.observe(id, event);
         if (event.kind != trace::Kind::Cut) {
             return;
         }
         const auto act = m_conditions.faultOf(id);
         if (act == id) {
             m_hasOtherCuts = true;
-        } else if (m_conditions.lasts(act) && (m_cutActs.empty() || m_cutActs.back() < act)) {
+        } else if (m_conditions.isActive(act) && (m_cutActs.empty() || m_cutActs.back() < act)) {
             m_cutActs.push_back(act);
         }
     });

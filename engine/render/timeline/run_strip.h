@@ -15,7 +15,7 @@ public:
     void grow(EventId last);
 
     [[nodiscard]] const OverviewIndex& overview() const { return m_overview; }
-    [[nodiscard]] const analysis::requests::Conditions& conditions() const { return m_conditions; }
+    [[nodiscard]] const analysis::requests::FaultConditions& conditions() const { return m_conditions; }
 
     /// The acts that have cut links, in order. Empty if anything else has cut one.
     [[nodiscard]] std::span<const EventId> cutActs() const;
@@ -25,7 +25,7 @@ public:
 
 private:
     OverviewIndex m_overview;
-    analysis::requests::Conditions m_conditions;
+    analysis::requests::FaultConditions m_conditions;
     std::vector<EventId> m_cutActs;
     std::map<EventId, Instant> m_firstHeals; ///< by the act that has cut the link
     bool m_hasOtherCuts = false;

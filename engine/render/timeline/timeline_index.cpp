@@ -68,7 +68,7 @@ void TimelineIndex::grow(EventId last)
 {
     m_index.grow(last);
     const auto end = m_index.size();
-    m_model.grow(EventId(end));
+    m_model.readEvents(EventId(end));
     m_blockEnd.resize(end / blockSize + 1);
     for (auto number = m_size + 1; number <= end; ++number) {
         const auto& event = trace()[EventId(number)];

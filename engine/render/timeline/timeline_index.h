@@ -57,7 +57,7 @@ public:
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_index.trace(); }
     [[nodiscard]] const trace::Index& index() const { return m_index; }
-    [[nodiscard]] const analysis::requests::Model& model() const { return m_model; }
+    [[nodiscard]] const analysis::requests::RequestModel& model() const { return m_model; }
 
     /// The trace's, with short names for long ones.
     [[nodiscard]] const trace::About& about() const
@@ -147,7 +147,7 @@ private:
     std::map<Route, std::vector<std::uint32_t>> m_routes;
     std::vector<std::uint32_t> m_landmarks;
     std::vector<std::uint32_t> m_notes;
-    analysis::requests::Model m_model{trace(), EventId{}};
+    analysis::requests::RequestModel m_model{trace(), EventId{}};
     std::map<NodeId, std::vector<std::uint32_t>> m_requestsByClient;
     std::vector<std::uint32_t> m_requests;
     std::vector<std::uint32_t> m_ends; ///< for each of them: its index in Model::ended(), from 1

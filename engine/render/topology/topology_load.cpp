@@ -107,7 +107,7 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
 bool RequestStatuses::isUnderLoad() const
 {
     return m_trace != nullptr
-        && analysis::requests::Model(*m_trace, m_event).begunSince(m_now - lately).size()
+        && analysis::requests::RequestModel(*m_trace, m_event).begunSince(m_now - lately).size()
         >= manyRequests;
 }
 

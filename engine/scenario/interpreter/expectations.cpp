@@ -139,7 +139,7 @@ void Script::conclude(std::size_t line, bool held, const Reason& reason, Port& p
         return;
     }
     auto verdict = reason.problem.empty()
-        ? Verdict::broken(fmt::format("'{}' {}{}", planned.text, reason.what, port.when()))
+        ? Verdict::violated(fmt::format("'{}' {}{}", planned.text, reason.what, port.when()))
         : Verdict::notChecked(
             fmt::format("'{}' cannot be judged{}: {}", planned.text, port.when(), reason.problem));
     verdict.values = reason.problem.empty() ? reason.values : "";
@@ -154,7 +154,7 @@ void Script::conclude(std::size_t line, bool held, const Reason& reason, Port& p
 /// examine, fail nothing.
 void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
 {
-    if (verdict.isBroken()) {
+    if (verdict.isViolated()) {
         conclude(line, false, {"does not hold (" + verdict.text + ")"}, port);
         return;
     }
@@ -216,7 +216,7 @@ void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& po
     auto text = fmt::format("nothing decides the question \"{}\": '{}' {}", question.text,
                             question.when->text,
                             problem.empty() ? why + port.when() : "cannot be judged: " + problem);
-    auto verdict = problem.empty() ? Verdict::broken(std::move(text), event)
+    auto verdict = problem.empty() ? Verdict::violated(std::move(text), event)
                                    : Verdict::notChecked(std::move(text), event);
     verdict.values = values;
     fail(m_lines[line], std::move(verdict));

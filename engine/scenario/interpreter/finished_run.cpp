@@ -13,13 +13,13 @@ namespace {
 class FinishedRun final : public Port
 {
 public:
-    explicit FinishedRun(const analysis::query::Past& past)
+    explicit FinishedRun(const analysis::query::RecordedRun& past)
         : m_past(past)
     {
     }
 
     /// nodes: nullptr to look them up when they are needed.
-    void moveTo(EventId event, Instant now, const analysis::query::Cluster* nodes = nullptr)
+    void moveTo(EventId event, Instant now, const analysis::query::ClusterView* nodes = nullptr)
     {
         m_last = event;
         m_now = now;
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] EventId last() const override { return m_last; }
     trace::TracePtr trace() override { return m_past.trace; }
 
-    const analysis::query::Cluster& nodes() override
+    const analysis::query::ClusterView& nodes() override
     {
         if (m_nodes == nullptr) {
             m_state = m_past.states != nullptr ? m_past.states->at(m_last) : trace::ClusterState();
@@ -45,10 +45,10 @@ public:
     }
 
 private:
-    const analysis::query::Past& m_past;
+    const analysis::query::RecordedRun& m_past;
     EventId m_last{};
     Instant m_now{};
-    const analysis::query::Cluster* m_nodes = nullptr;
+    const analysis::query::ClusterView* m_nodes = nullptr;
     trace::ClusterState m_state;
     std::optional<analysis::query::RecordedCluster> m_recorded;
 };
@@ -56,7 +56,7 @@ private:
 /// A log need not mention a fault, so its silence shows nothing. Returns the first kind of fault
 /// that the query asks about and the log never mentions; empty if there is none.
 std::string_view unloggedFault(const analysis::query::Query& query,
-                               const analysis::query::Past& past)
+                               const analysis::query::RecordedRun& past)
 {
     using trace::Kind;
     struct Fault
@@ -75,7 +75,7 @@ std::string_view unloggedFault(const analysis::query::Query& query,
         return {};
     }
     for (const auto& fault : faults) {
-        bool lacks = query.names(fault.name) || (!fault.state.empty() && query.names(fault.state));
+        bool lacks = query.mentions(fault.name) || (!fault.state.empty() && query.mentions(fault.state));
         for (EventId id(1); lacks && id <= past.last; ++id.value) {
             lacks = (*past.trace)[id].kind != fault.kind;
         }
@@ -88,18 +88,18 @@ std::string_view unloggedFault(const analysis::query::Query& query,
 
 } // namespace
 
-Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query::Past& past)
+Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query::RecordedRun& past)
 {
     using When = parser::Expect::When;
     const auto& trace = *past.trace;
     auto query = analysis::query::Query::parse(
         expect.query.text,
-        analysis::query::Context::of(trace.about(), analysis::query::Scope::Both));
+        analysis::query::QueryContext::forRun(trace.about(), analysis::query::Scope::Both));
     if (!query) {
         return query.error();
     }
     auto text = toText(parser::Statement(expect));
-    expect.when = expect.when == When::Now && query->asksEvents() ? When::Eventually : expect.when;
+    expect.when = expect.when == When::Now && query->usesEvents() ? When::Eventually : expect.when;
     const std::array lines{parser::PlannedLine{{.statement = expect}, std::move(text), *query}};
     Script script(lines, {.longestWait = Duration::max()});
     FinishedRun run(past);
@@ -111,7 +111,7 @@ Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query
     script.performLine(run);
     if (isOpen()) {
         analysis::query::forEachEvent(
-            *query, past, [&](EventId id, const analysis::query::Cluster& nodes, bool changed) {
+            *query, past, [&](EventId id, const analysis::query::ClusterView& nodes, bool changed) {
                 if (const auto deadline = script.deadline(run.now());
                     deadline && deadline->at < trace[id].at) {
                     run.moveTo(run.last(), deadline->at);
@@ -119,7 +119,7 @@ Result<LineReport> checkFinishedRun(parser::Expect expect, const analysis::query
                     return false;
                 }
                 run.moveTo(id, trace[id].at, &nodes);
-                if (changed || query->asksEvents()) {
+                if (changed || query->usesEvents()) {
                     script.observe(run);
                 }
                 return isOpen();

@@ -37,7 +37,7 @@ analysis::query::Query withNamedNodes(const analysis::query::Query& planned, con
 LineQuery::LineQuery(const LineQuery& other)
     : m_line(other.m_line)
     , m_read(m_line->query ? other.m_read : std::nullopt)
-    , m_filter(m_line->query && m_line->query->asksPastStates() ? other.m_filter : std::nullopt)
+    , m_filter(m_line->query && m_line->query->usesPastStates() ? other.m_filter : std::nullopt)
     , m_lastChecked(other.m_lastChecked)
     , m_examined(other.m_examined)
     , m_problem(other.m_problem)
@@ -56,7 +56,7 @@ const analysis::query::Query* LineQuery::bound(Port& port)
     if (auto trace = port.trace(); trace != m_readFor) {
         const auto parsed = analysis::query::Query::parse(
             queryTextOf(*m_line),
-            analysis::query::Context::of(trace->about(), analysis::query::Scope::Both));
+            analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Both));
         m_readFor = std::move(trace);
         m_read = parsed ? std::optional(*parsed) : std::nullopt;
         m_problem = parsed ? "" : parsed.error().message;
@@ -72,13 +72,13 @@ analysis::query::EventFilter& LineQuery::filter(const analysis::query::Query& qu
     if (!m_filter) {
         return m_filter.emplace(query, std::move(trace));
     }
-    m_filter->readFrom(std::move(trace)); // a copy continues in its own trace
+    m_filter->setTrace(std::move(trace)); // a copy continues in its own trace
     return *m_filter;
 }
 
 void LineQuery::remember(Port& port)
 {
-    filter(*m_line->query, port).pass(port.last(), &port.nodes());
+    filter(*m_line->query, port).skipTo(port.last(), &port.nodes());
 }
 
 QueryResult LineQuery::ask(Port& port, std::optional<bool> explained)
@@ -87,9 +87,9 @@ QueryResult LineQuery::ask(Port& port, std::optional<bool> explained)
     if (query == nullptr) {
         return {.problem = m_problem};
     }
-    if (!query->asksEvents()) {
+    if (!query->usesEvents()) {
         const auto& nodes = port.nodes();
-        const auto holds = query->answer(nodes);
+        const auto holds = query->evaluateOn(nodes);
         if (!holds) {
             m_problem = holds.error().message;
             return {.problem = m_problem};
@@ -102,11 +102,11 @@ QueryResult LineQuery::ask(Port& port, std::optional<bool> explained)
         return {};
     }
     auto& events = filter(*query, port);
-    const auto* nodes = query->asksCluster() ? &port.nodes() : nullptr;
-    events.pass(m_lastChecked, nodes);
+    const auto* nodes = query->usesStates() ? &port.nodes() : nullptr;
+    events.skipTo(m_lastChecked, nodes);
     QueryResult truth;
     while (events.processedCount() < last.value) {
-        const bool holds = events.next(nodes);
+        const bool holds = events.matchNext(nodes);
         ++m_examined;
         truth.first = holds && !truth.any ? EventId(events.processedCount()) : truth.first;
         truth.any = truth.any || holds;
@@ -128,7 +128,7 @@ std::string LineQuery::whyNotYet(EventId since, Port& port)
     if (query == nullptr) {
         return {};
     }
-    return query->asksEvents()
+    return query->usesEvents()
         ? query->explainAbsence(port.trace(), since, port.last(), port.nodes())
         : query->explain(port.nodes());
 }

@@ -49,7 +49,7 @@ public:
     /// Why it has not become true since that event.
     std::string whyNotYet(EventId since, Port&);
 
-    bool asksEvents(Port& port) { return bound(port) != nullptr && bound(port)->asksEvents(); }
+    bool asksEvents(Port& port) { return bound(port) != nullptr && bound(port)->usesEvents(); }
     [[nodiscard]] std::uint64_t examined() const { return m_examined; }
 
     /// Why it could not be evaluated at some moment; empty if it always could.

@@ -33,7 +33,7 @@ public:
     virtual trace::TracePtr trace() = 0;
 
     /// The nodes after the last event. Valid until the run goes on.
-    virtual const analysis::query::Cluster& nodes() = 0;
+    virtual const analysis::query::ClusterView& nodes() = 0;
 
     /// For sentences: " at 1.2 s".
     [[nodiscard]] virtual std::string when() const { return " at " + toText(now()); }

@@ -75,7 +75,7 @@ Script::Script(std::span<const parser::PlannedLine> lines, Options options)
     , m_states(lines.size())
 {
     for (std::size_t line = 0; line < lines.size(); ++line) {
-        if (const auto& query = lines[line].query; query && query->asksPastStates()) {
+        if (const auto& query = lines[line].query; query && query->usesPastStates()) {
             m_askPastStates.push_back(line);
         }
     }
@@ -281,7 +281,7 @@ bool Script::performLine(Port& port)
         auto why = "cannot " + line.text + ": " + done.error().message;
         const auto at = m_options.realTime ? port.record(trace::Kind::Expect, why, 0, {}) : before;
         m_states[index] = {LineState::Is::Failed, at};
-        fail(line, analysis::checkers::Verdict::broken(std::move(why), at));
+        fail(line, analysis::checkers::Verdict::violated(std::move(why), at));
         skipRest();
     }
     remarkIfLate(index, expected, earliest, began, std::min(EventId(before.value + 1), port.last()));
@@ -322,13 +322,13 @@ Instant Script::due(Instant now) const
 void Script::fail(const parser::PlannedLine& line, analysis::checkers::Verdict verdict)
 {
     verdict.line = line.line.position.line;
-    m_failures.push_back(std::move(verdict).on(line.text));
+    m_failures.push_back(std::move(verdict).forRule(line.text));
 }
 
 bool Script::canAdopt(std::span<const parser::PlannedLine> lines, Instant now) const
 {
     const auto looksBack = [](const auto& line) {
-        return line.query && line.query->asksPastStates();
+        return line.query && line.query->usesPastStates();
     };
     const auto same = static_cast<std::size_t>(std::ranges::mismatch(m_lines, lines, {},
                                                                      &parser::PlannedLine::line,

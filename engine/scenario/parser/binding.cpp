@@ -318,7 +318,7 @@ private:
     {
         const auto query = analysis::query::Query::parse(
             who.source.text,
-            analysis::query::Context::of(m_plan.about, analysis::query::Scope::Node));
+            analysis::query::QueryContext::forRun(m_plan.about, analysis::query::Scope::Node));
         if (!query) {
             const auto column = query.error().column;
             wrong(who.source.positionAt(column == 0 ? 0 : column - 1), query.error().message);
@@ -330,7 +330,7 @@ private:
             if (!isEligible(i, fit)) {
                 continue;
             }
-            const auto chosen = query->answerFor(*m_cluster, i);
+            const auto chosen = query->evaluateOnNode(*m_cluster, i);
             if (!chosen) {
                 wrong(who.source.position(), chosen.error().message);
             }
@@ -471,7 +471,7 @@ private:
     const Plan& m_plan;
     const node::Card& m_card;
     const std::vector<node::Member>& m_members;
-    const analysis::query::Cluster* m_cluster;
+    const analysis::query::ClusterView* m_cluster;
     const sim::World* m_world;
     std::span<const NodeId> m_except;
 };

@@ -19,7 +19,7 @@ namespace lightcone::scenario::parser {
 struct BindingContext
 {
     const Plan* plan = nullptr;
-    const analysis::query::Cluster* cluster = nullptr;
+    const analysis::query::ClusterView* cluster = nullptr;
     const sim::World* world = nullptr; ///< for messages that are named by their type
     std::span<const NodeId> except{}; ///< no role or query selects these
 };

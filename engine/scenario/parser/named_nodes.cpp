@@ -16,7 +16,7 @@ template <class Form>
 concept NamesTwoEnds = std::is_same_v<decltype(Form::from), std::optional<NodeReference>>;
 
 /// Without the names that a query takes for something else.
-NamedNodes usableIn(const analysis::query::Context& context, NamedNodes named)
+NamedNodes usableIn(const analysis::query::QueryContext& context, NamedNodes named)
 {
     const auto words = analysis::query::vocabulary(context);
     std::erase_if(named, [&](const auto& each) {
@@ -71,7 +71,7 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
                                               const trace::About& about,
                                               analysis::query::Scope scope)
 {
-    auto context = analysis::query::Context::of(about, scope);
+    auto context = analysis::query::QueryContext::forRun(about, scope);
     auto plain = analysis::query::Query::parse(text, context);
     if (plain || named.empty()) {
         return plain;
@@ -88,7 +88,7 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
         return find(found != usable.end() ? std::string_view(found->second) : word);
     };
     auto read = analysis::query::Query::parse(text, context);
-    if (read && read->asksPastStates()) {
+    if (read && read->usesPastStates()) {
         // Those states are judged from the start of the run, when no node has a name yet.
         return fail("a name defined by 'let' cannot be used in a state query after 'preceded by'",
                     0, 1);
@@ -104,7 +104,7 @@ NodeReference withNode(NodeReference who, const NamedNodes& named, const trace::
         text = found != named.end() ? found->second : text;
         return who;
     }
-    const auto context = analysis::query::Context::of(about, analysis::query::Scope::Node);
+    const auto context = analysis::query::QueryContext::forRun(about, analysis::query::Scope::Node);
     const auto tokens = analysis::query::tokenize(text);
     if (!tokens || analysis::query::Query::parse(text, context)) {
         return who;

@@ -16,7 +16,7 @@ std::string untranslated(const std::string& text)
 }
 
 /// Recorded states at a later instant, so that a bar runs out between two events.
-class ClusterAtInstant final : public analysis::query::Cluster
+class ClusterAtInstant final : public analysis::query::ClusterView
 {
 public:
     ClusterAtInstant(const trace::ClusterState& state, Instant now)

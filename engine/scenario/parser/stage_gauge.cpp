@@ -96,7 +96,7 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
     : m_blank{.kind = draw.kind, .key = draw.key ? draw.key->text : "", .line = line.position.line}
     , m_moment(line.moment)
     , m_translate(std::move(translate))
-    , m_context(analysis::query::Context::of(about, analysis::query::Scope::Node))
+    , m_context(analysis::query::QueryContext::forRun(about, analysis::query::Scope::Node))
     , m_text(TextWithValues::of(draw.text))
     , m_translation(m_translate(m_text.pattern))
     , m_measuresTime(draw.since.has_value())
@@ -113,7 +113,7 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
     m_bad = formulaOf(draw.bad, true);
     if (const auto& events = draw.since ? draw.since : draw.events) {
         auto parsed = analysis::query::Query::parse(
-            events->text, analysis::query::Context::of(about, analysis::query::Scope::Events));
+            events->text, analysis::query::QueryContext::forRun(about, analysis::query::Scope::Events));
         if (!parsed) {
             throw placedIn(*events, parsed.error());
         }
@@ -174,7 +174,7 @@ BoundGauge::Formula BoundGauge::formulaOf(const std::optional<SourceText>& sourc
     }
     try {
         analysis::query::Parser parser(std::move(*tokens), m_context);
-        return isCondition ? parser.whole() : parser.wholeValue();
+        return isCondition ? parser.parseQuery() : parser.parseValueQuery();
     } catch (const Error& error) {
         throw placedIn(*source, error);
     }
@@ -185,7 +185,7 @@ bool BoundGauge::mayBeOn(const node::Member& member) const
     return m_onMembers && (m_members.empty() || std::ranges::count(m_members, member.id) > 0);
 }
 
-Datum BoundGauge::valueOf(const Formula& formula, const analysis::query::Cluster& cluster,
+Datum BoundGauge::valueOf(const Formula& formula, const analysis::query::ClusterView& cluster,
                           std::optional<std::size_t> node) const
 {
     if (!formula) {
@@ -198,7 +198,7 @@ Datum BoundGauge::valueOf(const Formula& formula, const analysis::query::Cluster
     return problem.first ? Datum{} : value;
 }
 
-bool BoundGauge::isOn(const analysis::query::Cluster& cluster, std::size_t index) const
+bool BoundGauge::isOn(const analysis::query::ClusterView& cluster, std::size_t index) const
 {
     return (m_members.empty() || std::ranges::count(m_members, cluster.id(index)) > 0)
         && (!m_chosen || valueOf(m_chosen, cluster, index).truth);
@@ -238,13 +238,13 @@ std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeMom
             : fmt::format("{}", std::round(datum.number * 100) / 100 + 0.0);
     case Datum::Kind::Word: {
         const std::string word(analysis::query::wordOf(datum));
-        const bool isStored = datum.kept.exists() && datum.kept.kind() == describe::ShapeKind::Text;
+        const bool isStored = datum.stored.exists() && datum.stored.kind() == describe::ShapeKind::Text;
         return isStored ? word : m_translate(word);
     }
     case Datum::Kind::Compound:
-        return render::shownText(datum.kept, moment.shown, {});
+        return render::shownText(datum.stored, moment.shown, {});
     default:
-        return analysis::query::shown(datum, moment.shown.names());
+        return analysis::query::displayText(datum, moment.shown.names());
     }
 }
 
@@ -294,7 +294,7 @@ std::vector<Gauge> BoundGauge::read(const GaugeMoment& moment)
         m_filter.emplace(*m_events, moment.trace);
     }
     while (m_filter && m_filter->processedCount() < moment.event.value) {
-        if (m_filter->next()) {
+        if (m_filter->matchNext()) {
             m_matches.emplace_back(m_filter->processedCount());
         }
     }

@@ -24,7 +24,7 @@ std::vector<std::string> roleNamesOf(const trace::About&);
 struct GaugeMoment
 {
     const trace::TracePtr& trace;
-    const analysis::query::Cluster& cluster;
+    const analysis::query::ClusterView& cluster;
     EventId event;
     EventId begun; ///< the text with or after which the line took effect
     const trace::About& shown; ///< with the lesson's names
@@ -52,8 +52,8 @@ private:
 
     void bindNodes(const NodeReference&, const trace::About&);
     [[nodiscard]] Formula formulaOf(const std::optional<SourceText>&, bool isCondition) const;
-    [[nodiscard]] bool isOn(const analysis::query::Cluster&, std::size_t index) const;
-    [[nodiscard]] analysis::query::Datum valueOf(const Formula&, const analysis::query::Cluster&,
+    [[nodiscard]] bool isOn(const analysis::query::ClusterView&, std::size_t index) const;
+    [[nodiscard]] analysis::query::Datum valueOf(const Formula&, const analysis::query::ClusterView&,
                                                  std::optional<std::size_t> node) const;
     [[nodiscard]] analysis::query::Datum fromEvents(const GaugeMoment&, NodeId) const;
     [[nodiscard]] std::optional<std::string> textOf(const analysis::query::Datum&,
@@ -64,7 +64,7 @@ private:
     render::Gauge m_blank;
     std::size_t m_moment;
     StageDirector::Translate m_translate;
-    analysis::query::Context m_context;
+    analysis::query::QueryContext m_context;
     TextWithValues m_text;
     std::string m_translation;
     std::vector<Formula> m_textValues; ///< nothing for {value}, {of} and {needs}

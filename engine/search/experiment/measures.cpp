@@ -42,9 +42,9 @@ EventId eventBefore(const MeasuredRun& run)
 }
 
 /// Nothing if no request has been decided.
-std::optional<analysis::metrics::Totals> requestsOf(const MeasuredRun& run)
+std::optional<analysis::metrics::RunTotals> requestsOf(const MeasuredRun& run)
 {
-    auto totals = analysis::metrics::requestTotalsOf(analysis::requests::Model(*run.trace),
+    auto totals = analysis::metrics::requestTotalsOf(analysis::requests::RequestModel(*run.trace),
                                                      eventBefore(run), run.from, run.runner.now());
     return totals.decided() > 0 && totals.time > Duration::zero() ? std::optional(std::move(totals))
                                                                   : std::nullopt;
@@ -85,7 +85,7 @@ MeasureCard cardOfRow(std::string_view name, MeasureCard::Needs needs,
             needs,
             Read,
             incidence,
-            row.better == analysis::metrics::Better::More};
+            row.better == analysis::metrics::BetterDirection::More};
 }
 
 Figure lostWriteCount(const MeasuredRun& run)
@@ -103,7 +103,7 @@ Figure lostWriteCount(const MeasuredRun& run)
 
 Figure staleReadCount(const MeasuredRun& run)
 {
-    const analysis::requests::Model model(*run.trace);
+    const analysis::requests::RequestModel model(*run.trace);
     const auto count =
         analysis::metrics::countStaleReads(*run.trace, eventBefore(run), model.size());
     const auto isRead = [&](const analysis::requests::Request& request) {
@@ -148,7 +148,7 @@ public:
     Result<void> update()
     {
         const auto now = m_run.runner.now();
-        const auto* nodes = m_query.asksCluster() ? &m_run.runner.cluster() : nullptr;
+        const auto* nodes = m_query.usesStates() ? &m_run.runner.cluster() : nullptr;
         std::uint64_t matches = 0;
         while (m_seen < m_run.runner.last()) {
             ++m_seen.value;
@@ -157,14 +157,14 @@ public:
                 m_faultAt = now;
                 m_run.heldAfter.reset();
             }
-            matches += m_events && m_query.asksEvents() && m_events->next(nodes) ? 1 : 0;
+            matches += m_events && m_query.usesEvents() && m_events->matchNext(nodes) ? 1 : 0;
         }
         followNames();
         if (now < m_run.from || !m_events) {
             return {};
         }
-        const auto holds = m_query.asksEvents() ? Result<bool>(matches > 0)
-                                                : m_query.answer(m_run.runner.cluster());
+        const auto holds = m_query.usesEvents() ? Result<bool>(matches > 0)
+                                                : m_query.evaluateOn(m_run.runner.cluster());
         if (const auto& problem = m_events->problem(); problem || !holds) {
             return problem ? *problem : holds.error();
         }
@@ -202,7 +202,7 @@ private:
         if (const auto read = scenario::parser::queryWithNames(
                 m_query.text(), m_named, m_run.runner.plan().about, analysis::query::Scope::Both)) {
             m_query = *read;
-            m_events.emplace(m_query, m_run.trace).pass(m_seen);
+            m_events.emplace(m_query, m_run.trace).skipTo(m_seen);
         }
     }
 
@@ -295,7 +295,7 @@ std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
 
 bool majorityWaitedForClients(const MeasuredRun& run)
 {
-    const analysis::requests::Model model(*run.trace);
+    const analysis::requests::RequestModel model(*run.trace);
     const auto prompt = std::ranges::count_if(model.submitted(), [&](EventId first) {
         return (*run.trace)[first].kind == trace::Kind::Request;
     });

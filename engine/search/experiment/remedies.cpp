@@ -127,7 +127,7 @@ std::set<std::string> otherValuesOf(const Variable& variable, const scenario::pa
 
 Instant firstSuccessIn(const trace::Trace& events)
 {
-    const analysis::requests::Model model(events);
+    const analysis::requests::RequestModel model(events);
     for (const analysis::requests::Request& request : model.endedAfter(EventId())) {
         if (request.outcome == analysis::requests::Outcome::Succeeded) {
             return request.ended;

@@ -236,7 +236,7 @@ private:
             // The `let` lines are not kept.
             const bool needsLet = until->query
                 && !analysis::query::Query::parse(until->query->text,
-                                                  analysis::query::Context::of(
+                                                  analysis::query::QueryContext::forRun(
                                                       m_plan.about, analysis::query::Scope::Both));
             if (needsLet
                 || (!m_keepsNames && !changingRoles(m_past.end()).empty()

@@ -20,7 +20,7 @@ Result<void> checkJudgeable(Anomaly anomaly, const scenario::parser::Plan& plan)
 }
 
 analysis::checkers::Verdict checkAnomaly(Anomaly anomaly, const sim::World& world,
-                                         const analysis::checkers::Monitor& monitor,
+                                         const analysis::checkers::InvariantMonitor& monitor,
                                          const trace::TracePtr& trace)
 {
     if (anomaly == Anomaly::LostWrite) {

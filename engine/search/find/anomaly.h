@@ -33,7 +33,7 @@ Result<void> checkJudgeable(Anomaly, const scenario::parser::Plan&);
 
 /// Broken if the run so far has the anomaly. Only NotLinearizable needs the trace.
 analysis::checkers::Verdict checkAnomaly(Anomaly, const sim::World&,
-                                         const analysis::checkers::Monitor&,
+                                         const analysis::checkers::InvariantMonitor&,
                                          const trace::TracePtr&);
 
 } // namespace lightcone::search::find

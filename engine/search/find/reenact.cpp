@@ -54,12 +54,12 @@ Result<RecordedSymptom> failureOf(const trace::TracePtr& trace, EventId last, co
     }
     if (analysis::history::hasHistory(trace->about())) {
         analysis::history::TraceHistory seen(trace);
-        seen.grow(last);
+        seen.readEvents(last);
         const auto history = seen.history();
         const auto checked = analysis::checkers::checkLinearizability(
-            history, analysis::checkers::modelFor(history),
+            history, analysis::checkers::simplestModelFor(history),
             {.stop = work.cancelled, .memory = std::size_t{512} << 20});
-        if (const auto* key = checked ? checked->worst(history) : nullptr) {
+        if (const auto* key = checked ? checked->worstKey(history) : nullptr) {
             const auto& culprit = history.operations()[key->culprit.value()];
             return RecordedSymptom{{std::string(expectsLinearizable), false},
                                    culprit.reply ? culprit.reply : last};

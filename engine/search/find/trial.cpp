@@ -20,7 +20,7 @@ bool needsHistory(const scenario::parser::Plan& plan)
                return (expect != nullptr
                        && (expect->when == When::Linearizable
                            || expect->when == When::NoWriteErased))
-                   || !line.about.empty() || (line.query && line.query->asksEvents());
+                   || !line.about.empty() || (line.query && line.query->usesEvents());
            });
 }
 
@@ -28,7 +28,7 @@ std::optional<Symptom> brokenInvariant(const session::Runner& run, const Symptom
 {
     const auto verdicts = run.monitor().checks();
     const auto isBroken = [](const analysis::checkers::Check& each) {
-        return each.verdict.isBroken();
+        return each.verdict.isViolated();
     };
     auto found = std::ranges::find_if(verdicts, [&](const analysis::checkers::Check& each) {
         return isBroken(each) && (requested == nullptr || each.card.name == requested->what);
@@ -94,7 +94,7 @@ private:
         const auto number = run.plan().lines[line].line.position.line;
         return std::ranges::none_of(run.failures(),
                                     [number](const analysis::checkers::Verdict& failure) {
-                                        return failure.line == number && !failure.isBroken();
+                                        return failure.line == number && !failure.isViolated();
                                     });
     }
 
@@ -168,7 +168,7 @@ AttemptResult tryOut(const scenario::parser::PlanPtr& plan, const Symptom* reque
     LineWatch watch(requested);
     bool ends = false;
     while (!ends && !run.over() && run.last().value < maxAttemptEvents && run.advance(output)) {
-        if (checksInvariants && run.monitor().anyBroken()) {
+        if (checksInvariants && run.monitor().anyViolated()) {
             result.violation = brokenInvariant(run, requested);
         }
         ends = result.violation || watch.seesFailure(run, result);

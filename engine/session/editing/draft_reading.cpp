@@ -227,21 +227,21 @@ Result<void> Draft::readTargets(const SimulationView& view, const Progress& prog
 
 void Draft::readFaults()
 {
-    analysis::requests::Conditions conditions(*m_trace);
+    analysis::requests::FaultConditions conditions(*m_trace);
     std::set<EventId> all;
     std::set<EventId> lasting;
     forEach(*m_trace, EventId(1), EventId(m_trace->size()),
             [&](EventId id, const trace::Event& event) {
-                conditions.see(id, event);
+                conditions.observe(id, event);
                 const auto act = conditions.faultOf(id);
                 std::erase_if(lasting, [&](EventId fault) {
-                    const bool hasEnded = !conditions.lasts(fault);
+                    const bool hasEnded = !conditions.isActive(fault);
                     if (hasEnded && act != id) {
                         m_repairs[fault] = act;
                     }
                     return hasEnded;
                 });
-                if (act != id && conditions.lasts(act)) {
+                if (act != id && conditions.isActive(act)) {
                     all.insert(act);
                     lasting.insert(act);
                     m_repairs.erase(act); // a full disk can crash its node again

@@ -62,7 +62,7 @@ public:
     {
         const auto query =
             ask.when ? parse(ask.when->text, analysis::query::Scope::Both) : std::nullopt;
-        if (!query || (query->asksCluster() && !m_states)) {
+        if (!query || (query->usesStates() && !m_states)) {
             return;
         }
         line.covered = query->stateFields();
@@ -74,16 +74,16 @@ public:
             events.emplace_back(id);
         }
         analysis::query::EventFilter filter(*query, m_trace);
-        if (query->asksEvents()) {
-            filter.pass(line.at);
+        if (query->usesEvents()) {
+            filter.skipTo(line.at);
         }
         const auto goesOn = [&](EventId id, const trace::ClusterState& state) {
             const analysis::query::RecordedCluster nodes(state);
-            const bool holds = query->asksEvents() ? filter.next(&nodes) : query->holds(nodes);
+            const bool holds = query->usesEvents() ? filter.matchNext(&nodes) : query->holds(nodes);
             line.decidedAt = holds ? id : EventId();
             return !holds;
         };
-        if (query->asksCluster()) {
+        if (query->usesStates()) {
             m_states->visit(events, goesOn);
         } else {
             (void)std::ranges::all_of(events, [&](EventId id) { return goesOn(id, {}); });
@@ -100,7 +100,7 @@ private:
                                                               analysis::query::Scope scope) const
     {
         auto query = analysis::query::Query::parse(
-            text, analysis::query::Context::of(m_trace->about(), scope));
+            text, analysis::query::QueryContext::forRun(m_trace->about(), scope));
         return query ? std::optional(std::move(*query)) : std::nullopt;
     }
 

@@ -158,7 +158,7 @@ Result<void> BranchingSession::runUntil(std::string_view query)
 {
     const auto view = published()->current();
     auto parsed = analysis::query::Query::parse(
-        query, analysis::query::Context::of(view->trace->about(), analysis::query::Scope::Both));
+        query, analysis::query::QueryContext::forRun(view->trace->about(), analysis::query::Scope::Both));
     if (!parsed) {
         return parsed.error();
     }

@@ -9,30 +9,30 @@ namespace lightcone::session {
 Breakpoint::Breakpoint(analysis::query::Query query, const trace::TracePtr& trace)
     : m_query(std::move(query))
 {
-    if (m_query.asksEvents()) {
+    if (m_query.usesEvents()) {
         m_filter.emplace(m_query, trace);
     }
 }
 
-void Breakpoint::pass(EventId last, const analysis::query::Cluster* states)
+void Breakpoint::pass(EventId last, const analysis::query::ClusterView* states)
 {
     if (m_filter) {
-        m_filter->pass(last, states);
+        m_filter->skipTo(last, states);
     }
 }
 
-Result<bool> Breakpoint::reached(EventId last, const analysis::query::Cluster* states)
+Result<bool> Breakpoint::reached(EventId last, const analysis::query::ClusterView* states)
 {
     bool holds = false;
     std::optional<Error> problem;
     if (m_filter) {
         while (m_filter->processedCount() < last.value) {
-            holds = m_filter->next(states) || holds;
+            holds = m_filter->matchNext(states) || holds;
         }
         problem = m_filter->problem();
     } else {
         check(states != nullptr, "a question about states is shown them");
-        const auto answer = m_query.answer(*states);
+        const auto answer = m_query.evaluateOn(*states);
         holds = answer && *answer;
         problem = answer ? std::nullopt : std::optional(answer.error());
     }

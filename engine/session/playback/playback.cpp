@@ -95,7 +95,7 @@ void Playback::countStep()
 }
 
 void Playback::checkBreakpoint(const trace::TracePtr& trace, EventId last,
-                     const analysis::query::Cluster* states)
+                     const analysis::query::ClusterView* states)
 {
     if (!m_running || !m_goal.query) {
         return;
@@ -112,12 +112,12 @@ void Playback::checkBreakpoint(const trace::TracePtr& trace, EventId last,
 
 bool Playback::asksStates() const
 {
-    return m_goal.query && (m_goal.query->asksCluster() || !m_goal.query->asksEvents());
+    return m_goal.query && (m_goal.query->usesStates() || !m_goal.query->usesEvents());
 }
 
 Breakpoint* Playback::needsPastStates(const trace::TracePtr& trace)
 {
-    if (!m_goal.query || !m_goal.query->asksPastStates()) {
+    if (!m_goal.query || !m_goal.query->usesPastStates()) {
         return nullptr;
     }
     m_trace = trace;

@@ -74,7 +74,7 @@ public:
 
     /// Stops if the goal's query holds after `last`, or cannot be judged. `states` may be nullptr
     /// unless asksStates(). The trace may be a new one with the same events.
-    void checkBreakpoint(const trace::TracePtr&, EventId last, const analysis::query::Cluster* states);
+    void checkBreakpoint(const trace::TracePtr&, EventId last, const analysis::query::ClusterView* states);
     [[nodiscard]] bool asksStates() const;
 
     /// The breakpoint, if it must be shown the states at earlier events before it can judge.

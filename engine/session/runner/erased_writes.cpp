@@ -50,8 +50,8 @@ private:
         const auto [known, isNew] = m_values.try_emplace(&disk);
         if (const auto contents = isNew ? m_rescue->contents(disk) : std::nullopt) {
             for (const auto& [key, value] : *contents) {
-                known->second.emplace(analysis::history::datum(key),
-                                      analysis::history::datum(value));
+                known->second.emplace(analysis::history::toDatum(key),
+                                      analysis::history::toDatum(value));
             }
         }
         return known->second;
@@ -90,8 +90,8 @@ bool wentWithADisk(const analysis::history::Operation& write, const sim::Backups
 bool isAmongDiscarded(const analysis::history::Operation& write, const sim::World& world)
 {
     const auto isSame = [&](const std::string& key, const std::string& value) {
-        return analysis::history::SmallText(analysis::history::datum(key)) == write.key
-            && analysis::history::SmallText(analysis::history::datum(value)) == *write.value;
+        return analysis::history::SmallText(analysis::history::toDatum(key)) == write.key
+            && analysis::history::SmallText(analysis::history::toDatum(value)) == *write.value;
     };
     for (sim::Slot member = 0; member < world.sights().size(); ++member) {
         for (const auto& each : world.recovery().backups()->discardedBy(member)) {
@@ -114,12 +114,12 @@ analysis::history::History withAcknowledgedSiblings(analysis::history::History h
     for (std::size_t i = 0; i < history.operations().size(); ++i) {
         auto& write = history.operation(i);
         if (write.action == analysis::history::Action::Write
-            && write.ending == analysis::history::Ending::Unknown && write.reply
+            && write.ending == analysis::history::OperationStatus::Unknown && write.reply
             && trace[write.reply].payload) {
             const auto answer = trace[write.reply].payload->describe();
             const auto* outcome = answer.held().find("outcome");
             const bool isDone = outcome != nullptr && outcome->name() == "done";
-            write.ending = isDone ? analysis::history::Ending::Ok : write.ending;
+            write.ending = isDone ? analysis::history::OperationStatus::Ok : write.ending;
         }
     }
     return history;
@@ -137,7 +137,7 @@ std::set<analysis::history::SmallText> keysOfOtherRequests(const trace::Trace& t
         const auto* key = request.held().find("key");
         if (key != nullptr && key->held().kind() == describe::ShapeKind::Text
             && !analysis::history::operationOf(request)) {
-            keys.emplace(analysis::history::datum(key->held().asText()));
+            keys.emplace(analysis::history::toDatum(key->held().asText()));
         }
     });
     return keys;
@@ -160,14 +160,14 @@ analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace, 
         return Verdict::notChecked("the requests of this protocol are not about keys and values");
     }
     analysis::history::TraceHistory gathered(trace);
-    gathered.grow(world.last());
+    gathered.readEvents(world.last());
     const auto history = withAcknowledgedSiblings(gathered.history(), *trace);
     const auto unknown = keysOfOtherRequests(*trace, world.last());
     WriteFinder finder(history, rescue);
     std::uint64_t examined = 0;
     for (const auto& write : history.operations()) {
         if (write.action == analysis::history::Action::Read || !write.value || write.missed
-            || write.ending != analysis::history::Ending::Ok || unknown.contains(write.key)) {
+            || write.ending != analysis::history::OperationStatus::Ok || unknown.contains(write.key)) {
             continue;
         }
         ++examined;
@@ -178,7 +178,7 @@ analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace, 
         }
         const bool isKept = isAmongDiscarded(write, world);
         if (!isKept || !world.recovery().backups()->wouldRaiseAlarm(world)) {
-            return Verdict::broken(
+            return Verdict::violated(
                 fmt::format("the write of {} to {} was acknowledged at {}, and {}",
                             std::string_view(*write.value), std::string_view(write.key),
                             toText(write.until),

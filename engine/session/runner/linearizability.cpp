@@ -24,11 +24,11 @@ linearizationPointsOf(const analysis::history::History& history, const analysis:
         for (std::size_t i = 0; i < key.order.size(); ++i) {
             // Initial values have no operation in the picture.
             if (const auto request = operations[key.order[i]].request) {
-                places->points.push_back({request, key.points[i], before});
+                places->points.push_back({request, key.linearizationPoints[i], before});
                 before = request;
             }
         }
-        if (key.status == analysis::checkers::VerdictStatus::Broken) {
+        if (key.status == analysis::checkers::VerdictStatus::Violated) {
             const auto& culprit = operations[*key.culprit];
             places->impossible.push_back({culprit.request, culprit.reply});
         }
@@ -45,12 +45,12 @@ Linearizability checkOperationHistory(const analysis::history::History& history,
     using analysis::checkers::Verdict;
     Linearizability found{.applies = true, .operations = history.operations().size()};
     auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, limits);
+        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, limits);
     if (!result) {
         found.verdict = Verdict::notChecked(result.error().message);
         return found;
     }
-    analysis::checkers::weighOutsideWrites(*result, history, trace, last);
+    analysis::checkers::adjustForOutsideWrites(*result, history, trace, last);
     if (history.incomplete() && result->status == analysis::checkers::VerdictStatus::NotChecked) {
         found.verdict =
             Verdict::notChecked("events of the run were lost, so operations may be missing");
@@ -66,7 +66,7 @@ Linearizability checkOperationHistory(const analysis::history::History& history,
             Verdict::notChecked("some answers are not single values, so they cannot be judged");
     } else if (result->status == analysis::checkers::VerdictStatus::NotChecked) {
         found.verdict.text =
-            std::ranges::any_of(result->keys, &analysis::checkers::KeyResult::lackedMemory)
+            std::ranges::any_of(result->keys, &analysis::checkers::KeyResult::hitMemoryLimit)
             ? "the check needs too much memory for the window; use lightcone-cli check with "
               "--memory"
             : "the check takes too long for the window; use lightcone-cli check with --timeout";
@@ -98,7 +98,7 @@ Linearizability linearizabilityOf(const trace::TracePtr& trace, EventId last,
         return *initial;
     }
     analysis::history::TraceHistory gathered(trace);
-    gathered.grow(last);
+    gathered.readEvents(last);
     analysis::checkers::SearchLimits limits;
     limits.steps = maxSteps;
     limits.memory = LinearizabilityLimits{}.memory;
@@ -172,12 +172,12 @@ void LinearizabilityChecker::run()
         }
         const auto events = m_events;
         const bool isFirst = m_newest->pending;
-        const bool wasBroken = m_newest->verdict.isBroken();
+        const bool wasBroken = m_newest->verdict.isViolated();
         const auto trace = m_trace;
         const auto begun = Clock::now();
         lock.unlock();
         const auto before = gathered->size();
-        const bool news = gathered->grow(EventId(events))
+        const bool news = gathered->readEvents(EventId(events))
             || (wasBroken && analysis::checkers::hasOutsideWrite(*trace, before, EventId(events)));
         const auto deadline = begun + m_limits.longest;
         analysis::checkers::SearchLimits limits;

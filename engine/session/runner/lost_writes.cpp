@@ -41,7 +41,7 @@ void addIfAcknowledged(const node::Loss& loss, const std::function<bool(RequestI
     }
 }
 
-LostWrites lostWritesOf(const analysis::checkers::Monitor& monitor, const sim::World& world)
+LostWrites lostWritesOf(const analysis::checkers::InvariantMonitor& monitor, const sim::World& world)
 {
     const auto wasDone = [&](RequestId request) { return world.clients().wasDone(request); };
     LostWrites found{{},
@@ -57,7 +57,7 @@ LostWrites lostWritesOf(const analysis::checkers::Monitor& monitor, const sim::W
         const auto verdict = monitor.checkAt(i).verdict;
         const bool isSuspended =
             verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous();
-        auto why = verdict.isBroken() ? "'" + verdict.rule + "' is violated"
+        auto why = verdict.isViolated() ? "'" + verdict.rule + "' is violated"
             : isSuspended             ? verdict.text
                                       : witness->whyBlind();
         if (!why.empty()) {
@@ -66,7 +66,7 @@ LostWrites lostWritesOf(const analysis::checkers::Monitor& monitor, const sim::W
     }
     if (!found.losses.empty()) {
         found.verdict =
-            analysis::checkers::Verdict::broken(found.losses.front().text, found.losses.front().at);
+            analysis::checkers::Verdict::violated(found.losses.front().text, found.losses.front().at);
     }
     return found;
 }

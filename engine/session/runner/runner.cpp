@@ -89,7 +89,7 @@ Runner::Runner(scenario::parser::PlanPtr plan)
 }
 
 Runner::Runner(scenario::parser::PlanPtr plan, sim::World world,
-               analysis::checkers::Monitor monitor)
+               analysis::checkers::InvariantMonitor monitor)
     : m_plan(std::move(plan))
     , m_world(std::move(world))
     , m_monitor(std::move(monitor))
@@ -240,7 +240,7 @@ void Runner::moved(const RunOutput& output)
             violation.tag = static_cast<std::uint16_t>(place);
             const bool done = m_world.apply(violation, {}, output.sink).has_value();
             check(done, "an annotation can always be made");
-            m_monitor.recorded(place, last());
+            m_monitor.setRecordedEvent(place, last());
         }
     }
     WorldPort port(*this, output);
@@ -248,7 +248,7 @@ void Runner::moved(const RunOutput& output)
     m_moved = last();
 }
 
-const analysis::query::Cluster& Runner::cluster() const
+const analysis::query::ClusterView& Runner::cluster() const
 {
     if (!m_cluster) {
         m_cluster = std::make_unique<analysis::query::RunningCluster>();
@@ -282,7 +282,7 @@ void Runner::performIntervention(const RunOutput& output)
 {
     const auto& line = (*m_interventions)[m_nextIntervention++];
     const auto failed = [&](std::string why) {
-        m_script.fail(line, analysis::checkers::Verdict::broken(std::move(why), last()));
+        m_script.fail(line, analysis::checkers::Verdict::violated(std::move(why), last()));
     };
     WorldPort port(*this, output);
     if (line.line.when->event != last()) {
@@ -342,12 +342,12 @@ std::vector<analysis::checkers::Verdict> Runner::failures() const
 {
     auto all = m_script.failures();
     for (const auto& each :
-         m_monitor.anyBroken() ? m_monitor.checks() : std::vector<analysis::checkers::Check>()) {
-        if (each.verdict.isBroken() && !m_script.expectsBroken(each.card.name)) {
+         m_monitor.anyViolated() ? m_monitor.checks() : std::vector<analysis::checkers::Check>()) {
+        if (each.verdict.isViolated() && !m_script.expectsBroken(each.card.name)) {
             all.push_back(
-                analysis::checkers::Verdict::broken(
+                analysis::checkers::Verdict::violated(
                     "'" + each.card.name + "' was violated: " + each.verdict.text, each.recorded)
-                    .on(each.card.name));
+                    .forRule(each.card.name));
         }
     }
     return all;

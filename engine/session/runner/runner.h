@@ -43,7 +43,7 @@ public:
 
     /// Continues in an existing world, with invariants that have seen its past. The plan has no
     /// lines.
-    Runner(scenario::parser::PlanPtr plan, sim::World world, analysis::checkers::Monitor monitor);
+    Runner(scenario::parser::PlanPtr plan, sim::World world, analysis::checkers::InvariantMonitor monitor);
     ~Runner() = default;
 
     /// A copy that continues with another plan for the same cluster; nullptr unless that plan is
@@ -56,10 +56,10 @@ public:
     [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
     [[nodiscard]] const scenario::parser::PlanPtr& planPtr() const { return m_plan; }
     [[nodiscard]] const sim::World& world() const { return m_world; }
-    [[nodiscard]] const analysis::checkers::Monitor& monitor() const { return m_monitor; }
+    [[nodiscard]] const analysis::checkers::InvariantMonitor& monitor() const { return m_monitor; }
 
     /// The current nodes, for queries. Valid until the run continues.
-    [[nodiscard]] const analysis::query::Cluster& cluster() const;
+    [[nodiscard]] const analysis::query::ClusterView& cluster() const;
 
     /// Whether members have yet to make their first step, at the very beginning of the run.
     [[nodiscard]] bool booting() const;
@@ -155,7 +155,7 @@ private:
 
     scenario::parser::PlanPtr m_plan;
     sim::World m_world;
-    analysis::checkers::Monitor m_monitor;
+    analysis::checkers::InvariantMonitor m_monitor;
 
     scenario::interpreter::Script m_script;
     scenario::parser::NamedNodes m_named;

@@ -46,7 +46,7 @@ public:
     /// Whether a column's question holds now.
     bool holds(const SweepColumn& column, const Runner& run)
     {
-        const auto answer = column.query.answer(run.cluster());
+        const auto answer = column.query.evaluateOn(run.cluster());
         if (!answer && !m_problem) {
             m_problem = fail(fmt::format("'{}' cannot be evaluated at {}: {}", column.query.text(),
                                          toText(run.now()), answer.error().message));
@@ -70,7 +70,7 @@ private:
 void count(const trace::Trace& trace, SweepRow& row)
 {
     const describe::NodeNames names = trace.about().names();
-    for (const auto& request : analysis::requests::Model(trace).requests()) {
+    for (const auto& request : analysis::requests::RequestModel(trace).requests()) {
         if (request.isDone() && trace[request.end].payload) {
             row.answers.push_back(describe::brief(trace[request.end].payload->describe(), names));
         } else {
@@ -288,7 +288,7 @@ Result<SweepColumn> sweepColumn(const scenario::parser::Plan& plan, std::string_
     const auto colon = text.find(": ");
     const auto question = colon == std::string_view::npos ? text : text.substr(colon + 2);
     auto query = analysis::query::Query::parse(
-        question, analysis::query::Context::of(plan.about, analysis::query::Scope::Cluster));
+        question, analysis::query::QueryContext::forRun(plan.about, analysis::query::Scope::Cluster));
     if (!query) {
         return query.error();
     }

@@ -8,7 +8,7 @@ namespace lightcone::session {
 
 scenario::pacing::Focus focusOfSubjects(
     const scenario::parser::Plan& plan, const scenario::parser::PlannedLine& line,
-    const std::vector<scenario::parser::Subject>& subjects, const analysis::query::Cluster& cluster,
+    const std::vector<scenario::parser::Subject>& subjects, const analysis::query::ClusterView& cluster,
     const std::function<scenario::pacing::Focus(const analysis::query::Query&)>& ofEvents)
 {
     scenario::pacing::Focus focus;
@@ -16,7 +16,7 @@ scenario::pacing::Focus focusOfSubjects(
     for (std::size_t i = 0; i < subjects.size(); ++i) {
         const auto& subject = subjects[i];
         const auto& query = line.about[i];
-        if (query && query->asksEvents()) {
+        if (query && query->usesEvents()) {
             focus.add(ofEvents(*query));
         } else if (query) {
             for (std::size_t node = 0; node < cluster.size(); ++node) {
@@ -38,9 +38,9 @@ std::vector<EventId> newestMatches(const analysis::query::Query& query,
 {
     std::vector<EventId> found;
     analysis::query::EventFilter filter(query, trace);
-    filter.pass(after);
+    filter.skipTo(after);
     while (filter.processedCount() < last.value) {
-        if (filter.next()) {
+        if (filter.matchNext()) {
             found.emplace_back(filter.processedCount());
         }
     }

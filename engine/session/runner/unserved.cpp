@@ -46,7 +46,7 @@ public:
 
     std::vector<Unserved> find()
     {
-        const analysis::requests::Model model(*m_trace);
+        const analysis::requests::RequestModel model(*m_trace);
         for (const auto& request : model.ended()) {
             see(request);
         }
@@ -110,9 +110,9 @@ private:
             Unserved unserved;
             unserved.how = request.isDone()               ? Unserved::How::Failed
                 : request.answer == node::Answer::Refused ? Unserved::How::Refused
-                : request.isAnswered()                    ? Unserved::How::Redirected
+                : request.hasResponse()                    ? Unserved::How::Redirected
                                                           : Unserved::How::Unknown;
-            unserved.by = request.by ? m_trace->about().nameOf(request.by) : std::string();
+            unserved.by = request.responder ? m_trace->about().nameOf(request.responder) : std::string();
             auto why = whyOf(request.answer, (*m_trace)[request.end]);
             if (request.isDone()) {
                 unserved.failure = m_trace->about().card.pictures.failures[request.failure].words;

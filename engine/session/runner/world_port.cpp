@@ -56,7 +56,7 @@ Runner::WorldPort::focusOf(const scenario::parser::PlannedLine& line, EventId af
         auto& [what, to] = subjects[i];
         if (auto& query = meant.about[i]) {
             const auto scope =
-                query->asksEvents() ? analysis::query::Scope::Events : analysis::query::Scope::Node;
+                query->usesEvents() ? analysis::query::Scope::Events : analysis::query::Scope::Node;
             const auto read =
                 scenario::parser::queryWithNames(query->text(), namedNodes(), about(), scope);
             query = read ? *read : query;
@@ -140,8 +140,8 @@ Result<void> Runner::WorldPort::perform(const scenario::parser::PlannedLine& lin
 bool Runner::WorldPort::isBroken(const scenario::parser::PlannedLine& line)
 {
     const auto& monitor = m_runner.m_monitor;
-    return monitor.anyBroken()
-        && (!line.invariant || monitor.checkAt(*line.invariant).verdict.isBroken());
+    return monitor.anyViolated()
+        && (!line.invariant || monitor.checkAt(*line.invariant).verdict.isViolated());
 }
 
 std::optional<analysis::checkers::Verdict> Runner::WorldPort::checkLinearizability(EventId end)

@@ -18,7 +18,7 @@ public:
     [[nodiscard]] Instant now() const override { return m_runner.now(); }
     [[nodiscard]] EventId last() const override { return m_runner.last(); }
     trace::TracePtr trace() override { return m_output.history; }
-    const analysis::query::Cluster& nodes() override { return m_runner.cluster(); }
+    const analysis::query::ClusterView& nodes() override { return m_runner.cluster(); }
     [[nodiscard]] EventId newestChange() const override;
     [[nodiscard]] std::size_t openRequests() const override
     {

@@ -29,7 +29,7 @@ void CaptureManager::rewind(trace::TracePtr trace)
         m_capture->trigger = std::min(m_capture->trigger, EventId(trace->size()));
     }
     follow(std::move(trace));
-    m_held = m_query && !m_query->asksEvents(); // a state that lasts does not begin here
+    m_held = m_query && !m_query->usesEvents(); // a state that lasts does not begin here
 }
 
 void CaptureManager::finishRebuild()
@@ -92,7 +92,7 @@ void CaptureManager::arm()
     }
 }
 
-void CaptureManager::checkTrigger(const analysis::query::Cluster* states)
+void CaptureManager::checkTrigger(const analysis::query::ClusterView* states)
 {
     if (!m_trigger) {
         return;

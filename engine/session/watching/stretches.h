@@ -47,7 +47,7 @@ public:
     void setTrigger(Trigger, std::optional<analysis::query::Query> query);
 
     /// Call this after each step. `states` may be nullptr unless asksStates().
-    void checkTrigger(const analysis::query::Cluster* states);
+    void checkTrigger(const analysis::query::ClusterView* states);
     [[nodiscard]] bool asksStates() const { return m_trigger && m_trigger->asksStates(); }
 
     void keep(EventId, std::string why);

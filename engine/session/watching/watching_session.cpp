@@ -33,11 +33,11 @@ public:
             const auto trace = m_live->reportedTrace();
             auto parsed = analysis::query::Query::parse(
                 trigger.query,
-                analysis::query::Context::of(trace->about(), analysis::query::Scope::Both));
+                analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Both));
             if (!parsed) {
                 return parsed.error();
             }
-            if (parsed->asksPastStates()) {
+            if (parsed->usesPastStates()) {
                 return fail("a trigger can refer to events and current states, but not to states "
                             "at earlier events");
             }

@@ -103,12 +103,12 @@ protected:
         analysis::checkers::SearchLimits timeout;
         timeout.stop = [&] { return std::chrono::steady_clock::now() - begun > 20s; };
         const auto result = analysis::checkers::checkLinearizability(
-            history.history(), analysis::checkers::Model::Kv, timeout);
+            history.history(), analysis::checkers::ObjectModel::Kv, timeout);
         ASSERT_TRUE(result) << result.error().text();
         ASSERT_NE(result->status, analysis::checkers::VerdictStatus::NotChecked);
-        const auto* worst = result->worst(history.history());
+        const auto* worst = result->worstKey(history.history());
         if (worst != nullptr) {
-            FAIL() << analysis::checkers::sentence(history.history(), *worst) << "\n"
+            FAIL() << analysis::checkers::violationText(history.history(), *worst) << "\n"
                    << cluster->shownText();
         }
         EXPECT_GT(history.history().operations().size(), 100U);

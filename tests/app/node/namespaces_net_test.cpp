@@ -246,7 +246,7 @@ TEST_F(Namespaces, ALinkThatTheKernelCutsIsSeenInTheTrace)
         }));
     })) << shownText();
     for (const auto& check : watched->snapshot().checks) {
-        EXPECT_FALSE(check.verdict.isBroken()) << check.card.name << ": " << check.verdict.text;
+        EXPECT_FALSE(check.verdict.isViolated()) << check.card.name << ": " << check.verdict.text;
     }
 }
 

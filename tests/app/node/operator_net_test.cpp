@@ -153,7 +153,7 @@ TEST_F(Operator, AWatcherFollowsANewMember)
     EXPECT_EQ(count(trace::Kind::Gap, {}), 0);
     EXPECT_TRUE(watched->liveWatch()->setTrigger({"n4.term > 1000"}));
     for (const auto& check : watched->snapshot().checks) {
-        EXPECT_FALSE(check.verdict.isBroken()) << check.card.name << ": " << check.verdict.text;
+        EXPECT_FALSE(check.verdict.isViolated()) << check.card.name << ": " << check.verdict.text;
     }
 }
 

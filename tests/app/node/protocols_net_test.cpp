@@ -63,7 +63,7 @@ protected:
     void expectNothingBroken() const
     {
         for (const auto& check : watched->snapshot().checks) {
-            EXPECT_FALSE(check.verdict.isBroken()) << check.card.name << ": " << check.verdict.text;
+            EXPECT_FALSE(check.verdict.isViolated()) << check.card.name << ": " << check.verdict.text;
             EXPECT_TRUE(check.card.needsWholeRun || !check.recorded)
                 << check.card.name << ": " << check.verdict.text;
         }

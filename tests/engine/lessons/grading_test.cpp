@@ -182,7 +182,7 @@ TEST(Grading, KeepsAnActBetweenTheEventsOfOneInstant)
     while (!run.over() && simulation.advance()) { }
     simulation.intervene(readAct(*plan, "request transfer a b 1").value()).value();
     const auto query = analysis::query::Query::parse(
-        "p1.inDoubt", analysis::query::Context::of(plan->about, analysis::query::Scope::Cluster));
+        "p1.inDoubt", analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Cluster));
     while (!query.value().holds(run.cluster()) && simulation.advance()) { }
     ASSERT_EQ(simulation.nextAt(), run.now());
     simulation.intervene(readAct(*plan, "crash p2").value()).value();

@@ -140,7 +140,7 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
         EXPECT_EQ(run.run->now(), lesson.run->now() + Duration(1));
         EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);
         std::vector<Instant> expected;
-        const analysis::requests::Model model(*run.trace);
+        const analysis::requests::RequestModel model(*run.trace);
         for (const auto first : model.submitted()) {
             expected.push_back((*run.trace)[first].at);
         }

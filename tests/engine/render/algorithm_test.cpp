@@ -75,14 +75,14 @@ protected:
     Result<std::vector<EventId>> found(std::string_view text) const
     {
         const auto asked = analysis::query::Query::parse(
-            text, analysis::query::Context::of(run.trace->about(), analysis::query::Scope::Events));
+            text, analysis::query::QueryContext::forRun(run.trace->about(), analysis::query::Scope::Events));
         if (!asked) {
             return asked.error();
         }
         std::vector<EventId> events;
         for (analysis::query::EventFilter filter(*asked, run.trace);
              filter.processedCount() < run.trace->size();) {
-            if (filter.next()) {
+            if (filter.matchNext()) {
                 events.emplace_back(filter.processedCount());
             }
         }

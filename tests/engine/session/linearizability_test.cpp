@@ -63,7 +63,7 @@ TEST(Linearizability, FindsTheStaleReadOfADeposedLeader)
     const auto trace = staleRead("mistake=readsFromDeposedLeader");
     LinearizabilityChecker desk({.longest = 2s, .rest = 1ms});
     const auto found = checkedBy(desk, trace, trace->size());
-    ASSERT_EQ(found->verdict.status(), VerdictStatus::Broken);
+    ASSERT_EQ(found->verdict.status(), VerdictStatus::Violated);
     EXPECT_EQ(found->verdict.text, "get x gave 1, where x could only have held 2");
     EXPECT_EQ(found->operations, 3U);
     EXPECT_EQ((*trace)[found->verdict.earlier].kind, trace::Kind::Request);
@@ -89,7 +89,7 @@ TEST(Linearizability, FollowsAGrowingRun)
     EXPECT_EQ(before->verdict.text, analysis::checkers::nothingWasRead)
         << "fewer events: undone, start over";
     EXPECT_EQ(checkedBy(desk, trace, broken->verdict.event.value)->verdict.status(),
-              VerdictStatus::Broken);
+              VerdictStatus::Violated);
     EXPECT_EQ(checkedBy(desk, trace, 5)->verdict.status(), VerdictStatus::NotChecked)
         << "nobody has asked for anything";
     const auto healthy = healthyRun();

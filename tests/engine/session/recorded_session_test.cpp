@@ -102,7 +102,7 @@ TEST(RecordedSession, ShowsUnjudgedInvariants)
     ASSERT_TRUE(trace::formats::saveLightcone(file.path(), live, EventId(live.size()), {}));
     const auto snapshot = reopen(file.path())->snapshot();
     ASSERT_EQ(snapshot.checks.size(), 1U);
-    EXPECT_FALSE(snapshot.checks[0].verdict.isBroken());
+    EXPECT_FALSE(snapshot.checks[0].verdict.isViolated());
     EXPECT_EQ(snapshot.checks[0].recorded, EventId(2));
     EXPECT_EQ(snapshot.checks[0].verdict.text, "n2 was killed");
 }

@@ -32,13 +32,13 @@ Recording realignedRun(const std::string& text,
 analysis::query::Query queryFor(const trace::Trace& trace, const std::string& text)
 {
     return analysis::query::Query::parse(
-               text, analysis::query::Context::of(trace.about(), analysis::query::Scope::Both))
+               text, analysis::query::QueryContext::forRun(trace.about(), analysis::query::Scope::Both))
         .value();
 }
 
 EventId firstWhere(const trace::TracePtr& trace, const std::string& text)
 {
-    return momentAfter(queryFor(*trace, text), {trace, nullptr, EventId(trace->size())}, {})
+    return findNextMatch(queryFor(*trace, text), {trace, nullptr, EventId(trace->size())}, {})
         .value()
         .value_or(EventId{});
 }
@@ -168,12 +168,12 @@ TEST_P(LongLog, HasTheSameStatesAndAnswersInAFileAndInItsCopy)
         }
     }
     const auto question = queryFor(*run.trace, "n1.logStart > 0 or n2.crashed");
-    std::vector<analysis::query::Period> whole;
-    ASSERT_TRUE(addPeriods(question, {run.trace, run.states.get(), last}, {}, whole));
+    std::vector<analysis::query::MatchInterval> whole;
+    ASSERT_TRUE(extendMatchIntervals(question, {run.trace, run.states.get(), last}, {}, whole));
     ASSERT_FALSE(whole.empty());
-    std::vector<analysis::query::Period> inParts;
+    std::vector<analysis::query::MatchInterval> inParts;
     for (std::uint64_t part = 0; part < 7; ++part) {
-        ASSERT_TRUE(addPeriods(
+        ASSERT_TRUE(extendMatchIntervals(
             question, {file.trace, file.states.get(), EventId(last.value * (part + 1) / 7)},
             EventId(last.value * part / 7), inParts));
     }
@@ -202,11 +202,11 @@ TEST(Divergences, AreWhatUsersWouldNotice)
     };
     EXPECT_THAT(kinds(story("n1", "request put x 1", "false")), testing::IsEmpty());
     EXPECT_THAT(kinds(story("n2", "request put x 2")),
-                testing::ElementsAre(Kind::Leader, Kind::Answer));
+                testing::ElementsAre(Kind::Leader, Kind::Response));
     EXPECT_THAT(kinds(story("n1", "crash n2\ncrash n3\nrequest put x 1")),
                 testing::ElementsAre(Kind::Outcome));
     EXPECT_THAT(kinds(story("n1", "request put x 1\nexpect n2.role == leader")),
-                testing::ElementsAre(Kind::Promise));
+                testing::ElementsAre(Kind::FailedCheck));
 }
 
 } // namespace

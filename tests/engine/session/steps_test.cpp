@@ -23,10 +23,10 @@ const std::string askedToTell = "request add " + std::to_string(KeepsSteps::repo
 void expectEachOnce(Simulation& simulation, const std::string& about)
 {
     const auto verdict = [&] { return simulation.run().monitor().checkAt(0); };
-    ASSERT_FALSE(verdict().verdict.isBroken()) << about << ": " << verdict().verdict.text;
+    ASSERT_FALSE(verdict().verdict.isViolated()) << about << ": " << verdict().verdict.text;
     ASSERT_TRUE(simulation.intervene(readAct(simulation.run().plan(), askedToTell).value()))
         << about;
-    while (!verdict().verdict.isBroken() && simulation.advance()) { }
+    while (!verdict().verdict.isViolated() && simulation.advance()) { }
     EXPECT_EQ(verdict().verdict.text, KeepsSteps::all(*simulation.trace(), verdict().verdict.event))
         << about;
 }
@@ -154,13 +154,13 @@ TEST_P(VainClicks, ShowEachStepOnce)
     }
     for (const auto& branch : watched.rest().branches) {
         watched.session->switchTo(branch.id);
-        ASSERT_FALSE(watched.rest().checks.front().verdict.isBroken())
+        ASSERT_FALSE(watched.rest().checks.front().verdict.isViolated())
             << watched.rest().checks.front().verdict.text;
         ASSERT_TRUE(watched.act(askedToTell));
         watched.session->runFor(std::chrono::seconds(1));
         const auto snapshot = watched.rest();
         const auto& check = snapshot.checks.front();
-        ASSERT_TRUE(check.verdict.isBroken());
+        ASSERT_TRUE(check.verdict.isViolated());
         const auto& trace = *snapshot.branch().trace;
         EXPECT_EQ(check.verdict.text, KeepsSteps::all(trace, trace[check.recorded].cause));
     }

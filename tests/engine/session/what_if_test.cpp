@@ -333,9 +333,9 @@ TEST(RunComparison, MeasuresFromTheForkAndListsWhatDiffers)
     EXPECT_EQ(comparison.aligned.from, Instant(4s));
     const auto& [asItWas, whatIf] = comparison.sides;
     EXPECT_NEAR(static_cast<double>(whatIf.totals.done), 8 * 50, 40) << "not 12 × 50";
-    EXPECT_GT(asItWas.totals.unavailableTime, 4s);
-    EXPECT_LT(asItWas.totals.unavailableTime, 6s);
-    EXPECT_EQ(whatIf.totals.unavailableTime, 0s);
+    EXPECT_GT(asItWas.totals.outageTime, 4s);
+    EXPECT_LT(asItWas.totals.outageTime, 6s);
+    EXPECT_EQ(whatIf.totals.outageTime, 0s);
     EXPECT_EQ(asItWas.elections, 1U) << "those that nobody won do not count";
     EXPECT_EQ(whatIf.elections, 0U) << "the first one came before the fork";
     const auto& only = comparison.episodes.only;
@@ -354,7 +354,7 @@ TEST(RunComparison, AWhatIfIsNotBlamedForExpectationsThatItLeavesOut)
     const auto run = ranToItsEnd(servingRaft + "at 1s crash n5\nrun 1s\nexpect n1.term == 9\n");
     const auto aligned = explain::compare::alignRuns(run, without(run, "crash n5").run).value();
     const auto isPromise = testing::Field(&analysis::metrics::Divergence::kind,
-                                          analysis::metrics::Divergence::Kind::Promise);
+                                          analysis::metrics::Divergence::Kind::FailedCheck);
     EXPECT_THAT(explain::compare::compareRuns(aligned)->divergences, testing::Contains(isPromise));
     EXPECT_THAT(explain::compare::compareRuns(
                     aligned, {.expectations = analysis::metrics::Expectations::Ignored})

@@ -19,7 +19,7 @@
 namespace lightcone::window {
 namespace {
 
-using analysis::metrics::Better;
+using analysis::metrics::BetterDirection;
 using analysis::metrics::ComparedRow;
 using analysis::metrics::Measure;
 using analysis::metrics::Unit;
@@ -285,9 +285,9 @@ TEST_F(CompareTest, TheModelIsSound)
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::Fatal);
     model.setTitles("one", "other");
-    model.show({{{Measure::Done, {}, Unit::Count, Better::More, 4.0}, 5.0},
-                {{Measure::Open, {}, Unit::Count, Better::Less, 4.0}, 4.0},
-                {{Measure::P99, {}, Unit::Time, Better::Less, 1e6}, 21e6}},
+    model.show({{{Measure::Done, {}, Unit::Count, BetterDirection::More, 4.0}, 5.0},
+                {{Measure::Open, {}, Unit::Count, BetterDirection::Less, 4.0}, 4.0},
+                {{Measure::P99, {}, Unit::Time, BetterDirection::Less, 1e6}, 21e6}},
                {{"n1 term", "3", "4", {}, 0}});
     ASSERT_EQ(model.rowCount(), 3) << "what is alike is left out";
     EXPECT_EQ(model.index(0, 3).data(), QStringLiteral("+1"));
@@ -373,7 +373,7 @@ TEST(MeasureWordsTest, SayDifferences)
 {
     using panels::charts::MetricFormatter;
     const auto compared = [](Unit unit, std::optional<double> a, std::optional<double> b) {
-        return ComparedRow{{Measure::P99, {}, unit, Better::Less, a}, b};
+        return ComparedRow{{Measure::P99, {}, unit, BetterDirection::Less, a}, b};
     };
     EXPECT_EQ(MetricFormatter::difference(compared(Unit::Time, 42e6, 2e6)), QStringLiteral("÷ 21"));
     EXPECT_EQ(MetricFormatter::difference(compared(Unit::Count, 10, 3)), QStringLiteral("−7"));

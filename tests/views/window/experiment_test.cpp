@@ -77,7 +77,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
     EXPECT_EQ(run().events(), sample.events);
     EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now())
-                  .unavailableTime.count(),
+                  .outageTime.count(),
               std::llround(sample.figure));
 
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));

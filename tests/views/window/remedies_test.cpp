@@ -63,7 +63,7 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
     QTest::mouseClick(button("open"), Qt::LeftButton);
     ASSERT_TRUE(
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
-    EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now()).unavailableTime,
+    EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now()).outageTime,
               found.winner()->impact.tally.outage);
     EXPECT_TRUE(canvas.showsOverview());
 

@@ -169,7 +169,7 @@ TEST_F(OneSelection, ARangeRulesNodesTimelineChartsAndExport)
     window().reveal(PanelId::Charts);
     settle();
     EXPECT_EQ(the<panels::charts::Charts>().survey()->window,
-              (analysis::metrics::Window{Instant(800ms), Instant(1600ms)}));
+              (analysis::metrics::TimeWindow{Instant(800ms), Instant(1600ms)}));
 
     window().actions()["export"]->trigger();
     auto& dialog = the<dialogs::exports::ExportDialog>();

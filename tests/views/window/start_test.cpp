@@ -226,7 +226,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
             run.session().play({session::Pace::Kind::Unbounded, 1});
         }
         return std::ranges::any_of(run.snapshot().checks,
-                                   [](const auto& each) { return each.verdict.isBroken(); });
+                                   [](const auto& each) { return each.verdict.isViolated(); });
     }));
     const auto first = run.snapshot().branches.front();
     run.session().switchTo(first.id);

@@ -394,7 +394,7 @@ TEST_F(Opened, TitleCountsUnjudgedInvariantsSeparately)
     session->change([](session::Snapshot& now) {
         now.checks[0] = {now.checks[0].card,
                          analysis::checkers::Verdict::notChecked("n2 was killed"), EventId(9)};
-        now.checks[1] = {now.checks[1].card, analysis::checkers::Verdict::broken("two leaders"),
+        now.checks[1] = {now.checks[1].card, analysis::checkers::Verdict::violated("two leaders"),
                          EventId(9)};
     });
     settle();

@@ -20,7 +20,7 @@ WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, analysis::que
         QStringList words;
         if (run.trace()) {
             for (const auto& word : analysis::query::vocabulary(
-                     analysis::query::Context::of(run.trace()->about(), scope))) {
+                     analysis::query::QueryContext::forRun(run.trace()->about(), scope))) {
                 words << QString::fromStdString(word);
             }
         }

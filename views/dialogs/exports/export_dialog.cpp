@@ -254,7 +254,7 @@ Result<Choice> ExportDialog::choice() const
     choice.filter = chosen().takesFilter ? m_filter->text().trimmed().toStdString() : "";
     if (!choice.filter.empty()) {
         const auto context =
-            analysis::query::Context::of(trace->about(), analysis::query::Scope::Events);
+            analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Events);
         if (const auto parsed = analysis::query::Query::parse(choice.filter, context); !parsed) {
             return fail(tr("Filter, column %1: %2")
                             .arg(parsed.error().column)

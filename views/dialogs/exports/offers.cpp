@@ -22,7 +22,7 @@ Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
         return Where();
     }
     const auto context =
-        analysis::query::Context::of(trace->about(), analysis::query::Scope::Events);
+        analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Events);
     const auto question = analysis::query::Query::parse(text, context);
     if (!question) {
         return question.error();
@@ -37,14 +37,14 @@ Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
     auto checked =
         std::make_shared<FilterResults>(FilterResults{analysis::query::EventFilter(*question, trace), {}});
     while (question->mayFail() && checked->answers.size() < trace->size()) {
-        checked->answers.push_back(checked->filter.next()); // find errors before writing the file
+        checked->answers.push_back(checked->filter.matchNext()); // find errors before writing the file
     }
     if (const auto& problem = checked->filter.problem()) {
         return *problem;
     }
     return Where([checked](EventId id, const trace::Event&) {
         while (checked->answers.size() < id.value) {
-            checked->answers.push_back(checked->filter.next());
+            checked->answers.push_back(checked->filter.matchNext());
         }
         return static_cast<bool>(checked->answers[id.value - 1]);
     });

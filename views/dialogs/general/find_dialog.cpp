@@ -313,7 +313,7 @@ void FindDialog::finish()
             common::run::errorMessage(m_findings.error(), m_trace->about().card.id);
         const auto query = m_question->text().trimmed().toStdString();
         const auto context =
-            analysis::query::Context::of(m_trace->about(), analysis::query::Scope::Both);
+            analysis::query::QueryContext::forRun(m_trace->about(), analysis::query::Scope::Both);
         const bool isInQuery = m_question->isEnabled() && !query.empty()
             && !analysis::query::Query::parse(query, context);
         m_outcome->setText(isInQuery ? QString() : message);

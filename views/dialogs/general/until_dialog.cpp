@@ -116,18 +116,18 @@ Result<std::optional<EventId>> UntilDialog::moment(Search which, EventId from)
 {
     const auto question = analysis::query::Query::parse(
         m_field->currentText().trimmed().toStdString(),
-        analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Both));
+        analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Both));
     if (!question) {
         return question.error();
     }
     const auto states = m_run.states();
-    const analysis::query::Past past{m_run.trace(), states.get(), EventId(m_run.events())};
+    const analysis::query::RecordedRun past{m_run.trace(), states.get(), EventId(m_run.events())};
     Result<std::optional<EventId>> found;
     const QScopedValueRollback searching(m_searching, true);
     ProgressTask(this, tr("Searching the trace…")).run([&](const Progress& progress) {
         found = which == Search::Previous
-            ? momentBefore(*question, past, from, progress)
-            : momentAfter(*question, past, which == Search::First ? EventId{} : from, progress);
+            ? findPreviousMatch(*question, past, from, progress)
+            : findNextMatch(*question, past, which == Search::First ? EventId{} : from, progress);
     });
     return found;
 }
@@ -163,7 +163,7 @@ void UntilDialog::watch()
     const auto question = m_field->currentText().trimmed();
     const auto parsed = analysis::query::Query::parse(
         question.toStdString(),
-        analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Both));
+        analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Both));
     if (!parsed) {
         mark(parsed.error());
         return;

@@ -164,7 +164,7 @@ void CompareCharts::startMeasuring()
             {.trace = run.recording.trace,
              .events = run.last().value,
              .states = run.recording.states,
-             .window = analysis::metrics::Window{aligned.from, aligned.to + Duration(1)},
+             .window = analysis::metrics::TimeWindow{aligned.from, aligned.to + Duration(1)},
              .topics = topics()});
     }
     m_stateWorker.order(m_compared);
@@ -223,7 +223,7 @@ void CompareCharts::showDifferences()
     addNodes(others);
     std::array totals{runs.sides[0].totals, runs.sides[1].totals};
     for (std::size_t i = 0; i < 2 && m_ofStates; ++i) {
-        totals.at(i).ofStates = m_ofStates->at(i);
+        totals.at(i).stateMetrics = m_ofStates->at(i);
     }
     m_model->show(analysis::metrics::compareTotals(totals[0], totals[1]), std::move(others),
                   m_compared->run(0).trace().about().card.id);

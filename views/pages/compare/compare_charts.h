@@ -49,7 +49,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    using StateFigures = std::array<analysis::metrics::OfStates, 2>;
+    using StateFigures = std::array<analysis::metrics::StateMetrics, 2>;
 
     [[nodiscard]] std::vector<panels::charts::Topic> topics() const;
     void addPanel(const panels::charts::Topic& topic);

@@ -37,13 +37,13 @@ QLabel* columnLabel(const QString& text, const char* kind, QWidget* parent)
 }
 
 /// 1 if the second value is clearly better, -1 if it is clearly worse.
-int rating(double first, double second, analysis::metrics::Better better)
+int rating(double first, double second, analysis::metrics::BetterDirection better)
 {
     constexpr double clearly = 0.1;
     if (std::abs(first - second) <= clearly * std::max(first, second)) {
         return 0;
     }
-    return (second < first) == (better == analysis::metrics::Better::Less) ? 1 : -1;
+    return (second < first) == (better == analysis::metrics::BetterDirection::Less) ? 1 : -1;
 }
 
 } // namespace
@@ -134,7 +134,7 @@ void CompareColumn::addSection(const QString& title)
 
 void CompareColumn::addFigures()
 {
-    using analysis::metrics::Better;
+    using analysis::metrics::BetterDirection;
     using panels::charts::MetricFormatter;
     const auto& aligned = m_compared->runs.aligned;
     const auto& [left, right] = m_compared->runs.sides;
@@ -150,9 +150,9 @@ void CompareColumn::addFigures()
     m_list->addLayout(grid);
     addFigure(*grid, {}, m_compared->names, 0);
     const auto count = [&](const QString& name, std::uint64_t one, std::uint64_t other,
-                           Better good) {
+                           BetterDirection good) {
         addFigure(*grid, name, {EventFormatter::count(one), EventFormatter::count(other)},
-                  good == Better::Neither
+                  good == BetterDirection::Neither
                       ? 0
                       : rating(static_cast<double>(one), static_cast<double>(other), good));
     };
@@ -162,19 +162,19 @@ void CompareColumn::addFigures()
         }
         addFigure(*grid, name, {timeText(one, 0), timeText(other, 1)},
                   rating(static_cast<double>(one.count()), static_cast<double>(other.count()),
-                         Better::Less));
+                         BetterDirection::Less));
     };
     if (left.totals.submitted + right.totals.submitted > 0) {
-        time(tr("outage"), left.totals.unavailableTime, right.totals.unavailableTime);
-        count(tr("succeeded"), left.totals.succeeded(), right.totals.succeeded(), Better::More);
+        time(tr("outage"), left.totals.outageTime, right.totals.outageTime);
+        count(tr("succeeded"), left.totals.succeeded(), right.totals.succeeded(), BetterDirection::More);
     }
     for (const auto& [own, other] : analysis::metrics::compareTotals(left.totals, right.totals)) {
         if (own.measure >= analysis::metrics::Measure::Failed
             && own.measure <= analysis::metrics::Measure::Unknown && (own.value > 0 || other > 0)) {
-            count(own.of.empty() ? panels::charts::MetricFormatter::name(own)
-                                 : q(m_vocabularies.at(own.value > 0 ? 0 : 1).translate(own.of)),
+            count(own.qualifier.empty() ? panels::charts::MetricFormatter::name(own)
+                                 : q(m_vocabularies.at(own.value > 0 ? 0 : 1).translate(own.qualifier)),
                   static_cast<std::uint64_t>(own.value.value_or(0)),
-                  static_cast<std::uint64_t>(other.value_or(0)), Better::Less);
+                  static_cast<std::uint64_t>(other.value_or(0)), BetterDirection::Less);
         }
     }
     if (!left.totals.latency.empty() && !right.totals.latency.empty()) {
@@ -183,7 +183,7 @@ void CompareColumn::addFigures()
              right.totals.latency.quantile(slowest));
     }
     if (left.elections + right.elections > 0) {
-        count(tr("elections won"), left.elections, right.elections, Better::Neither);
+        count(tr("elections won"), left.elections, right.elections, BetterDirection::Neither);
     }
     addFigure(*grid, tr("checks"), {}, 0);
     for (const int side : {0, 1}) {
@@ -238,7 +238,7 @@ void CompareColumn::setLinearizability(std::size_t side, const session::Lineariz
     if (checked && checked->applies && !checked->pending) {
         all.push_back(checked->verdict.status());
     }
-    const auto broken = std::ranges::count(all, analysis::checkers::VerdictStatus::Broken);
+    const auto broken = std::ranges::count(all, analysis::checkers::VerdictStatus::Violated);
     const auto suspect = std::ranges::count(all, analysis::checkers::VerdictStatus::Suspect);
     const auto held = std::ranges::count(all, analysis::checkers::VerdictStatus::Holds);
     auto& cell = *m_checks.at(side);

@@ -59,8 +59,8 @@ private:
     std::shared_ptr<const render::OverviewIndex> m_peer;
     trace::TracePtr m_widest; ///< the run whose names need more room
     render::OverviewOptions m_options;
-    analysis::metrics::Window m_whole;
-    analysis::metrics::Window m_span;
+    analysis::metrics::TimeWindow m_whole;
+    analysis::metrics::TimeWindow m_span;
     Instant m_moment{};
     std::optional<render::Drawing> m_drawing; ///< nothing: it must be made again
     std::vector<std::string> m_tips;

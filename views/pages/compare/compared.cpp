@@ -35,7 +35,7 @@ std::vector<analysis::checkers::Check> Compared::broken(std::size_t side) const
 {
     auto checks = runs.sides.at(side).checks;
     std::erase_if(checks,
-                  [](const analysis::checkers::Check& each) { return !each.verdict.isBroken(); });
+                  [](const analysis::checkers::Check& each) { return !each.verdict.isViolated(); });
     std::ranges::stable_sort(checks, {}, &analysis::checkers::Check::recorded);
     return checks;
 }

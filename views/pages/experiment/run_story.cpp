@@ -16,7 +16,7 @@ namespace {
 Instant timeOfReseed(const trace::Trace& trace)
 {
     Instant time{};
-    const analysis::requests::Model model(trace);
+    const analysis::requests::RequestModel model(trace);
     for (const auto& act : model.acts()) {
         time = act.verb == faults::actions::Verb::Reseed ? trace[act.event].at : time;
     }

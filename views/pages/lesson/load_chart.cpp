@@ -23,9 +23,9 @@ constexpr Duration captionSpan = std::chrono::seconds(1);
 constexpr std::size_t buckets = 48;
 constexpr std::ptrdiff_t manyRequests = 100; ///< in the window
 
-const analysis::metrics::Line* lineOf(const analysis::metrics::Plot& plot, const char* name)
+const analysis::metrics::PlotSeries* lineOf(const analysis::metrics::Plot& plot, const char* name)
 {
-    const auto found = std::ranges::find(plot.lines, name, &analysis::metrics::Line::name);
+    const auto found = std::ranges::find(plot.lines, name, &analysis::metrics::PlotSeries::name);
     return found == plot.lines.end() ? nullptr : &*found;
 }
 
@@ -51,7 +51,7 @@ LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& ru
 }
 
 /// The time range from the previous text to the displayed moment.
-analysis::metrics::Window LoadChart::window() const
+analysis::metrics::TimeWindow LoadChart::window() const
 {
     const auto& stops = m_player.outline().stops();
     const bool moves = m_player.phase() == Player::Phase::Moving;
@@ -71,10 +71,10 @@ void LoadChart::refresh()
         return;
     }
     if (!m_meter || m_meter->trace() != m_run.trace()) {
-        m_meter = std::make_unique<analysis::metrics::Meter>(m_run.trace());
+        m_meter = std::make_unique<analysis::metrics::MetricsCollector>(m_run.trace());
     }
     if (m_meter->size().value < m_run.events()) {
-        m_meter->grow(EventId(m_run.events()));
+        m_meter->readEvents(EventId(m_run.events()));
     }
     const auto seen = window();
     const auto end = seen.to + Duration(1);
@@ -86,7 +86,7 @@ void LoadChart::refresh()
     const auto span = std::min(captionSpan, seen.to - seen.from);
     const auto answers = analysis::metrics::latencyIn(*m_meter, {end - span, end});
     m_span = tr("Measured over the last %1").arg(EventFormatter::time(rounded(span)));
-    const auto cut = analysis::metrics::Cut::of(seen, buckets);
+    const auto cut = analysis::metrics::TimeBuckets::covering(seen, buckets);
     const auto latency =
         analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Latency, cut);
     if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {

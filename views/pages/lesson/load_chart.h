@@ -38,13 +38,13 @@ private:
     };
 
     void refresh();
-    [[nodiscard]] analysis::metrics::Window window() const;
+    [[nodiscard]] analysis::metrics::TimeWindow window() const;
     void draw(QPainter& painter, const Curve& curve, const QRectF& place) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
     Player& m_player;
-    std::unique_ptr<analysis::metrics::Meter> m_meter;
+    std::unique_ptr<analysis::metrics::MetricsCollector> m_meter;
     std::vector<Curve> m_curves;
     QString m_span; ///< says over which time the curves' words are measured
     QElapsedTimer m_drawn;

@@ -328,7 +328,7 @@ void Charts::order()
     if (m_window->isChecked()) {
         order.window = m_timeline;
     } else if (const auto range = m_run.selection().range(); range && range->from < range->to) {
-        order.window = analysis::metrics::Window{range->from, range->to};
+        order.window = analysis::metrics::TimeWindow{range->from, range->to};
     }
     m_surveyor.order(std::move(order));
 }
@@ -354,7 +354,7 @@ void Charts::refreshCursor()
     const auto& selection = m_run.selection();
     auto band = m_window->isChecked() || selection.range() ? std::nullopt : m_timeline;
     if (selection.request() || selection.episode()) {
-        band = analysis::metrics::Window{selection.innerRange()->from, selection.innerRange()->to};
+        band = analysis::metrics::TimeWindow{selection.innerRange()->from, selection.innerRange()->to};
     }
     for (auto* panel : m_panels) {
         panel->setMoment(m_cursor.instant());
@@ -364,7 +364,7 @@ void Charts::refreshCursor()
 
 void Charts::setTimeline(Instant first, Instant last)
 {
-    const analysis::metrics::Window window{first, last};
+    const analysis::metrics::TimeWindow window{first, last};
     if (m_timeline == window) {
         return;
     }

@@ -90,7 +90,7 @@ private:
     QStringList m_selectedKeys; ///< the user's choice; empty: none
     std::vector<Panel*> m_panels;
     MeasurementsPtr m_survey;
-    std::optional<analysis::metrics::Window> m_timeline;
+    std::optional<analysis::metrics::TimeWindow> m_timeline;
     std::uint64_t m_version = 1;
     std::uint64_t m_serial = 0;
     bool m_log = false;

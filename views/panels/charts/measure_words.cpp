@@ -10,12 +10,12 @@ namespace lightcone::panels::charts {
 using analysis::metrics::Measure;
 using analysis::metrics::Unit;
 
-QString MetricFormatter::name(const analysis::metrics::Reading& reading, const std::string& protocol)
+QString MetricFormatter::name(const analysis::metrics::Measurement& reading, const std::string& protocol)
 {
     const auto label = analysis::metrics::definitionOf(reading.measure).label;
-    const auto of = reading.measure == Measure::MessagesOfKind ? QString::fromStdString(reading.of)
-        : reading.measure == Measure::Failed ? common::run::Glossary::text(protocol, reading.of)
-                                             : common::run::Glossary::field(protocol, reading.of);
+    const auto of = reading.measure == Measure::MessagesOfKind ? QString::fromStdString(reading.qualifier)
+        : reading.measure == Measure::Failed ? common::run::Glossary::text(protocol, reading.qualifier)
+                                             : common::run::Glossary::field(protocol, reading.qualifier);
     return QString::fromStdString(analysis::metrics::labelOf(
         common::run::Glossary::text(protocol, std::string(label)).toStdString(), of.toStdString()));
 }
@@ -61,11 +61,11 @@ QString MetricFormatter::difference(const analysis::metrics::ComparedRow& row)
 int MetricFormatter::improvementSign(const analysis::metrics::ComparedRow& row)
 {
     if (!row.left.value || !row.right || *row.left.value == *row.right
-        || row.left.better == analysis::metrics::Better::Neither) {
+        || row.left.better == analysis::metrics::BetterDirection::Neither) {
         return 0;
     }
     const bool more = *row.right > *row.left.value;
-    return more == (row.left.better == analysis::metrics::Better::More) ? 1 : -1;
+    return more == (row.left.better == analysis::metrics::BetterDirection::More) ? 1 : -1;
 }
 
 } // namespace lightcone::panels::charts

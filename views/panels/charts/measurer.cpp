@@ -30,12 +30,12 @@ public:
     MeasurementsPtr make(const MeasureRequest& order, Stale stale)
     {
         if (!m_meter || m_version != order.version || m_meter->trace() != order.trace) {
-            m_meter = std::make_unique<analysis::metrics::Meter>(order.trace);
-            m_readings = std::make_unique<analysis::metrics::Readings>(order.trace, order.states);
+            m_meter = std::make_unique<analysis::metrics::MetricsCollector>(order.trace);
+            m_readings = std::make_unique<analysis::metrics::GaugeSampler>(order.trace, order.states);
             m_version = order.version;
         }
         m_readings->setStates(order.states);
-        m_meter->grow(EventId(std::min(order.events, m_meter->size().value + eventsPerBatch)));
+        m_meter->readEvents(EventId(std::min(order.events, m_meter->size().value + eventsPerBatch)));
         auto made = std::make_shared<Measurements>();
         made->trace = order.trace;
         made->protocol = order.trace->about().card.id;
@@ -44,10 +44,10 @@ public:
         made->events = m_meter->size().value;
         made->now = m_meter->now();
         made->begin = made->events > 0 ? (*order.trace)[EventId(1)].at : Instant{};
-        made->window = order.window.value_or(analysis::metrics::Window{made->begin, endOf(*made)});
-        made->cut = analysis::metrics::Cut::of(made->window, order.buckets);
+        made->window = order.window.value_or(analysis::metrics::TimeWindow{made->begin, endOf(*made)});
+        made->cut = analysis::metrics::TimeBuckets::covering(made->window, order.buckets);
         made->totals = analysis::metrics::totalsOf(*m_meter);
-        for (const auto& mark : m_meter->marks()) {
+        for (const auto& mark : m_meter->markers()) {
             if (mark.at >= made->window.from && mark.at <= made->window.to) {
                 made->marks.push_back(mark);
             }
@@ -68,7 +68,7 @@ private:
 
     /// Reading states is slow, so results are updated in between.
     template <class Stale>
-    bool read(const MeasureRequest& order, const analysis::metrics::Cut& cut, Stale stale)
+    bool read(const MeasureRequest& order, const analysis::metrics::TimeBuckets& cut, Stale stale)
     {
         const bool any = std::ranges::any_of(
             order.topics, [](const Topic& topic) { return topic.kind == Topic::Kind::Gauge; });
@@ -88,7 +88,7 @@ private:
             figure.latency = analysis::metrics::latencyIn(*m_meter, survey.window);
             break;
         case Topic::Kind::Share:
-            figure.shares = analysis::metrics::sharesIn(*m_meter, survey.window);
+            figure.shares = analysis::metrics::workSharesIn(*m_meter, survey.window);
             break;
         case Topic::Kind::Gauge: {
             const auto& gauges = m_readings->gauges();
@@ -103,8 +103,8 @@ private:
         return figure;
     }
 
-    std::unique_ptr<analysis::metrics::Meter> m_meter;
-    std::unique_ptr<analysis::metrics::Readings> m_readings;
+    std::unique_ptr<analysis::metrics::MetricsCollector> m_meter;
+    std::unique_ptr<analysis::metrics::GaugeSampler> m_readings;
     std::uint64_t m_version = 0;
 };
 

@@ -22,7 +22,7 @@ struct MeasureRequest
     std::uint64_t version = 0; ///< changes with the trace
     std::uint64_t events = 0; ///< how many may be read
     std::shared_ptr<const trace::StateSource> states{}; ///< nullptr: no gauges
-    std::optional<analysis::metrics::Window> window{}; ///< nothing: the whole run
+    std::optional<analysis::metrics::TimeWindow> window{}; ///< nothing: the whole run
     std::size_t buckets = 128; ///< the largest number
     std::vector<Topic> topics{};
     std::uint64_t serial = 0;
@@ -32,24 +32,24 @@ struct MeasureRequest
 struct Figure
 {
     Topic topic{};
-    std::vector<analysis::metrics::Line> lines{}; ///< one value for each time bucket
+    std::vector<analysis::metrics::PlotSeries> lines{}; ///< one value for each time bucket
     Histogram latency{}; ///< for Distribution
-    std::vector<analysis::metrics::Share> shares{}; ///< for Share
+    std::vector<analysis::metrics::NodeWorkShare> shares{}; ///< for Share
 };
 
 /// The numbers of a run or of part of it.
 struct Measurements
 {
-    analysis::metrics::Window window{};
-    analysis::metrics::Cut cut{};
+    analysis::metrics::TimeWindow window{};
+    analysis::metrics::TimeBuckets cut{};
     Instant begin{}; ///< of the run
     Instant now{}; ///< how far the run has been measured
     std::uint64_t events = 0;
     bool complete = false; ///< everything that was requested has been measured
     std::vector<Figure> figures{};
-    std::vector<analysis::metrics::Mark> marks{}; ///< within the window
+    std::vector<analysis::metrics::ChartMarker> marks{}; ///< within the window
     std::string protocol{}; ///< whose words name some lines
-    analysis::metrics::Totals totals{}; ///< of the measured part of the run
+    analysis::metrics::RunTotals totals{}; ///< of the measured part of the run
     trace::TracePtr trace{};
     std::uint64_t version = 0;
     std::uint64_t serial = 0;

@@ -127,7 +127,7 @@ void Panel::setMoment(Instant moment)
     }
 }
 
-void Panel::setBand(std::optional<analysis::metrics::Window> band)
+void Panel::setBand(std::optional<analysis::metrics::TimeWindow> band)
 {
     if (m_plot != nullptr) {
         m_plot->setBand(band);

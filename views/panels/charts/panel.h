@@ -25,7 +25,7 @@ public:
     void show(const MeasurementsPtr& left, const MeasurementsPtr& right = {});
     void setLog(bool log);
     void setMoment(Instant moment);
-    void setBand(std::optional<analysis::metrics::Window> band);
+    void setBand(std::optional<analysis::metrics::TimeWindow> band);
 
     /// Writes the chart. The file's extension decides: png, svg, pdf or csv.
     Result<void> write(const QString& path);

@@ -97,7 +97,7 @@ void PlotModel::addShares(const Figure& figure, const trace::About& about, const
     Column steps{tr("steps") + side};
     for (const auto& share : figure.shares) {
         names.cells.emplace_back(QString::fromStdString(about.nameOf(share.node)));
-        taken.cells.emplace_back(static_cast<double>(share.taken));
+        taken.cells.emplace_back(static_cast<double>(share.received));
         answered.cells.emplace_back(static_cast<double>(share.answered));
         steps.cells.emplace_back(static_cast<double>(share.steps));
     }

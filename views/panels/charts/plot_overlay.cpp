@@ -136,7 +136,7 @@ std::vector<PlotView::ShownMark> PlotView::marksIn(const QRectF& area) const
         for (std::size_t i = 0; survey && i < survey->marks.size(); ++i) {
             const auto& mark = survey->marks[i];
             const auto x = xOf(mark.at);
-            const auto same = [&](const analysis::metrics::Mark& other) {
+            const auto same = [&](const analysis::metrics::ChartMarker& other) {
                 return other.at == mark.at && other.text == mark.text;
             };
             const bool known =

@@ -124,7 +124,7 @@ void PlotView::setMoment(Instant moment)
     viewport()->update();
 }
 
-void PlotView::setBand(std::optional<analysis::metrics::Window> band)
+void PlotView::setBand(std::optional<analysis::metrics::TimeWindow> band)
 {
     m_band = band;
     viewport()->update();
@@ -169,7 +169,7 @@ render::ColorRole PlotView::colorRoleOf(const std::string& line)
 
 void PlotView::collect(const Measurements& survey, const Figure& figure, bool dashed)
 {
-    const auto isZero = [](const analysis::metrics::Line& line) {
+    const auto isZero = [](const analysis::metrics::PlotSeries& line) {
         return std::ranges::none_of(line.values, [](double each) { return each > 0; });
     };
     const bool anything = !std::ranges::all_of(figure.lines, isZero);
@@ -177,7 +177,7 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
     const bool hasParts = m_topic.kind == Topic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput
         && std::ranges::count(figure.lines, std::string(analysis::metrics::succeededRequests),
-                              &analysis::metrics::Line::name)
+                              &analysis::metrics::PlotSeries::name)
             > 0;
     for (std::size_t place = hasParts ? 1 : 0; place < figure.lines.size(); ++place) {
         const auto& line = figure.lines[place];
@@ -286,7 +286,7 @@ void PlotView::layAxes(double maximum, double minimum, bool whole)
         return;
     }
     const auto window =
-        m_left ? m_left->window : analysis::metrics::Window{{}, Instant(Duration(1'000'000))};
+        m_left ? m_left->window : analysis::metrics::TimeWindow{{}, Instant(Duration(1'000'000))};
     const auto from = countOf(window.from);
     const auto to = std::max(countOf(window.to), from + 1);
     m_x->setRange(from, to);
@@ -393,7 +393,7 @@ QString PlotView::whyNothing() const
     const auto* figure = m_left->figure(m_topic);
     const bool zeros =
         m_log && figure != nullptr
-        && std::ranges::any_of(figure->lines, [](const analysis::metrics::Line& line) {
+        && std::ranges::any_of(figure->lines, [](const analysis::metrics::PlotSeries& line) {
                return std::ranges::any_of(line.values, [](double each) { return each == 0; });
            });
     if (zeros) {
@@ -452,7 +452,7 @@ QStringList PlotView::readout(double x) const
         if (!survey || survey->cut.count == 0) {
             continue;
         }
-        const auto bucket = (at.time_since_epoch().count() >> survey->cut.k) - survey->cut.first;
+        const auto bucket = (at.time_since_epoch().count() >> survey->cut.log2Width) - survey->cut.first;
         if (bucket >= 0) {
             const auto side = !m_right ? QString() : survey == m_left ? tr(" left") : tr(" right");
             lines += valuesAt(*survey, static_cast<std::size_t>(bucket), side);

@@ -45,7 +45,7 @@ public:
     void setMoment(Instant moment);
 
     /// Marks the range that the timeline shows; nothing: no mark.
-    void setBand(std::optional<analysis::metrics::Window> band);
+    void setBand(std::optional<analysis::metrics::TimeWindow> band);
 
     /// The unit of the vertical axis: "ms".
     [[nodiscard]] QString unit() const { return m_unit.name; }
@@ -127,7 +127,7 @@ private:
     ChartFormatter::Unit m_unit;
     Duration m_timeStep{1}; ///< the distance between two time labels
     std::optional<Instant> m_moment;
-    std::optional<analysis::metrics::Window> m_band;
+    std::optional<analysis::metrics::TimeWindow> m_band;
     QValueAxis* m_x;
     QValueAxis* m_y;
     QLogValueAxis* m_logY;

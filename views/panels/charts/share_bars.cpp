@@ -52,7 +52,7 @@ void ShareBars::take(const MeasurementsPtr& survey, std::optional<double> Row::*
     }
     double all = 0;
     for (const auto& share : figure->shares) {
-        all += static_cast<double>(share.taken);
+        all += static_cast<double>(share.received);
     }
     for (const auto& share : figure->shares) {
         const auto name = QString::fromStdString(survey->trace->about().nameOf(share.node));
@@ -60,7 +60,7 @@ void ShareBars::take(const MeasurementsPtr& survey, std::optional<double> Row::*
         if (found == m_rows.end()) {
             found = m_rows.insert(m_rows.end(), Row{name, {}, {}});
         }
-        (*found).*side = all > 0 ? static_cast<double>(share.taken) / all : 0;
+        (*found).*side = all > 0 ? static_cast<double>(share.received) / all : 0;
     }
 }
 

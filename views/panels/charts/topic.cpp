@@ -51,7 +51,7 @@ QString Topic::key() const
     }
     static constexpr std::array ends{"", "/size", "/lag", ""};
     return QStringLiteral("gauge/") + q(gauge.path)
-        + QLatin1String(ends.at(static_cast<std::size_t>(gauge.of)));
+        + QLatin1String(ends.at(static_cast<std::size_t>(gauge.kind)));
 }
 
 QString ChartFormatter::title(const Topic& topic)
@@ -62,13 +62,13 @@ QString ChartFormatter::title(const Topic& topic)
     case Topic::Kind::Share:
         return tr("Share per node");
     case Topic::Kind::Gauge:
-        switch (topic.gauge.of) {
-        case Gauge::Of::Size:
+        switch (topic.gauge.kind) {
+        case Gauge::Kind::Size:
             return tr("%1: count").arg(topic.field);
-        case Gauge::Of::Lag:
+        case Gauge::Kind::Lag:
             return tr("%1: lag").arg(topic.field);
-        case Gauge::Of::Value:
-        case Gauge::Of::Share:
+        case Gauge::Kind::Value:
+        case Gauge::Kind::Share:
             return topic.field;
         }
         break;
@@ -104,13 +104,13 @@ QString ChartFormatter::hint(const Topic& topic)
     case Topic::Kind::Share:
         return tr("Each node's share of messages and requests");
     case Topic::Kind::Gauge:
-        switch (topic.gauge.of) {
-        case Gauge::Of::Lag:
+        switch (topic.gauge.kind) {
+        case Gauge::Kind::Lag:
             return tr("How far each node is behind the most advanced one");
-        case Gauge::Of::Share:
+        case Gauge::Kind::Share:
             return tr("Each node's share, according to the other nodes' states");
-        case Gauge::Of::Value:
-        case Gauge::Of::Size:
+        case Gauge::Kind::Value:
+        case Gauge::Kind::Size:
             break;
         }
         return tr("According to each node's state");
@@ -185,8 +185,8 @@ Scale ChartFormatter::scale(const Topic& topic)
     case Topic::Kind::Share:
         return Scale::Count;
     case Topic::Kind::Gauge:
-        return topic.gauge.of == Gauge::Of::Share ? Scale::Part
-            : topic.gauge.time                    ? Scale::Time
+        return topic.gauge.kind == Gauge::Kind::Share ? Scale::Part
+            : topic.gauge.isDuration                    ? Scale::Time
                                                   : Scale::Count;
     case Topic::Kind::Plot:
         break;
@@ -290,9 +290,9 @@ std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::strin
     take([](const Gauge& gauge) {
         return gauge.facet == describe::Facet::Level && gauge.path.find('.') == std::string::npos;
     });
-    take([](const Gauge& gauge) { return gauge.of == Gauge::Of::Lag; });
+    take([](const Gauge& gauge) { return gauge.kind == Gauge::Kind::Lag; });
     std::ranges::copy_if(all, std::back_inserter(topics), [](const Topic& topic) {
-        return topic.kind == Topic::Kind::Gauge && topic.gauge.of == Gauge::Of::Share;
+        return topic.kind == Topic::Kind::Gauge && topic.gauge.kind == Gauge::Kind::Share;
     });
     topics.push_back({Topic::Kind::Share, Chart::Latency, {}});
     return topics;
@@ -309,7 +309,7 @@ std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::stri
         });
     };
     take([](const Gauge& gauge) { return gauge.facet == Facet::Epoch; });
-    take([](const Gauge& gauge) { return gauge.of == Gauge::Of::Lag; });
+    take([](const Gauge& gauge) { return gauge.kind == Gauge::Kind::Lag; });
     take([](const Gauge& gauge) { return gauge.facet == Facet::Level; });
     return topics;
 }

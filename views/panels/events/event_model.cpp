@@ -82,7 +82,7 @@ Result<void> EventModel::setFilter(const QString& question)
     std::optional<analysis::query::Query> parsed;
     if (!text.isEmpty() && m_run.trace()) {
         const auto context =
-            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events);
+            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events);
         auto result = analysis::query::Query::parse(text.toStdString(), context);
         if (!result) {
             return result.error();
@@ -103,7 +103,7 @@ void EventModel::restart()
     *m_rows = {.all = std::min(m_run.events(), maxRows)};
     if (!m_filter.isEmpty() && m_run.trace()) {
         const auto context =
-            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events);
+            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events);
         auto parsed = analysis::query::Query::parse(m_filter.toStdString(), context);
         if (parsed) {
             m_question = *parsed;

@@ -94,7 +94,7 @@ void Search::work(analysis::query::Query question, trace::TracePtr trace)
             until = std::min(m_targetCount, filter.processedCount() + chunk);
         }
         while (filter.processedCount() < until) {
-            if (filter.next()) {
+            if (filter.matchNext()) {
                 found.push_back(filter.processedCount());
             }
         }

@@ -50,7 +50,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         row.examined = check.verdict.examined();
         row.how = EventFormatter::protocolText(about, check.verdict.text);
         rows.push_back(std::move(row));
-        addFindings(rows, check.verdict.isBroken() ? check.recorded : EventId());
+        addFindings(rows, check.verdict.isViolated() ? check.recorded : EventId());
     }
     const bool hasItsOwn =
         std::ranges::any_of(m_run.snapshot().checks, [](const analysis::checkers::Check& check) {
@@ -176,7 +176,7 @@ CheckModel::State CheckModel::stateOf(const analysis::checkers::Check& check)
     }
     using analysis::checkers::VerdictStatus;
     const auto status = check.verdict.status();
-    return status == VerdictStatus::Broken ? State::Broken
+    return status == VerdictStatus::Violated ? State::Broken
         : status == VerdictStatus::Suspect ? State::Suspect
         : status == VerdictStatus::Holds   ? State::Holds
                                         : State::NotChecked;

@@ -27,7 +27,7 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
         }
         return;
     }
-    if (const auto verdict = analysis::checkers::verdictIn(event)) {
+    if (const auto verdict = analysis::checkers::recordedVerdictOf(event)) {
         const auto culprit =
             event.cause ? trace::loggedOf((*digest.trace)[event.cause]) : std::nullopt;
         if (culprit && verdict->status() >= analysis::checkers::VerdictStatus::Suspect) {

@@ -25,7 +25,7 @@ constexpr std::size_t maxClocksListed = 30;
 
 ColorRole colorRoleOfStatus(VerdictStatus status)
 {
-    return status == VerdictStatus::Broken ? ColorRole::Bad
+    return status == VerdictStatus::Violated ? ColorRole::Bad
         : status == VerdictStatus::Suspect ? ColorRole::Cursor
         : status == VerdictStatus::Holds   ? ColorRole::Good
                                         : ColorRole::Muted;
@@ -89,7 +89,7 @@ void Findings::offer(bool mapping, std::size_t runs)
 
 QString Findings::nameOf(VerdictStatus status)
 {
-    return status == VerdictStatus::Broken ? tr("violated")
+    return status == VerdictStatus::Violated ? tr("violated")
         : status == VerdictStatus::Suspect ? tr("suspect")
         : status == VerdictStatus::Holds   ? tr("holds")
                                         : tr("not checked");
@@ -102,7 +102,7 @@ EventId Findings::firstSight() const
         return {};
     }
     const auto& checks = m_run.snapshot().checks;
-    const auto worst = analysis::checkers::worstOf(checks);
+    const auto worst = analysis::checkers::worstStatusOf(checks);
     EventId first{};
     for (const auto& check : checks) {
         if (worst >= VerdictStatus::Suspect && check.verdict.status() == worst) {
@@ -212,7 +212,7 @@ QString Findings::verdict() const
 {
     const auto& checks = m_run.snapshot().checks;
     auto html = section(tr("CHECKS"));
-    if (analysis::checkers::worstOf(checks) == VerdictStatus::NotChecked) {
+    if (analysis::checkers::worstStatusOf(checks) == VerdictStatus::NotChecked) {
         html += findingsParagraph(
             inked(ColorRole::Text,
                   m_offersMapping ? tr("No invariants were checked. If this is a Raft log, mark "
@@ -220,7 +220,7 @@ QString Findings::verdict() const
                                   : tr("No invariants were checked in these files.")));
     }
     for (const auto status :
-         {VerdictStatus::Broken, VerdictStatus::Suspect, VerdictStatus::Holds, VerdictStatus::NotChecked}) {
+         {VerdictStatus::Violated, VerdictStatus::Suspect, VerdictStatus::Holds, VerdictStatus::NotChecked}) {
         QStringList names;
         for (const auto& check : checks) {
             if (check.verdict.status() != status) {

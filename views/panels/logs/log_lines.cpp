@@ -273,7 +273,7 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
         const auto culprit = file.culprits.find(number);
         if (culprit != file.culprits.end()) {
             write(QString::number(number) + QStringLiteral("! ") + text,
-                  culprit->second == analysis::checkers::VerdictStatus::Broken ? ColorRole::Bad : ColorRole::Cursor);
+                  culprit->second == analysis::checkers::VerdictStatus::Violated ? ColorRole::Bad : ColorRole::Cursor);
             continue;
         }
         write(QString::number(number) + QLatin1String(unread ? "? " : "  "), ColorRole::Calm);

@@ -34,7 +34,7 @@ std::int64_t sortKey(const RequestRow& row, int column)
             : 2 * static_cast<int>(row.request.outcome) + (row.impact.isStale ? 1 : 0);
     case OperationModel::Cause: {
         const auto faults = row.impact.faults();
-        return faults.empty() ? (row.wentWrong() || row.impact.isSlow() ? 0 : -1)
+        return faults.empty() ? (row.isFailedOrStale() || row.impact.isSlow() ? 0 : -1)
                               : static_cast<std::int64_t>(faults.front().value);
     }
     case OperationModel::Node:
@@ -105,16 +105,16 @@ OperationModel::Table OperationModel::find(const Order& order)
     if (!m_requests) {
         m_requests = std::make_shared<analysis::metrics::RequestTable>(*requested.trace);
     }
-    m_requests->grow(requested.last, Instant{});
+    m_requests->readEvents(requested.last, Instant{});
     auto& rows = table.rows = m_requests->rows();
     table.total = rows.size();
     if (requested.where) {
         analysis::query::EventFilter filter(*requested.where, requested.trace);
-        m_requests->keepFitting(rows, [&](EventId, const trace::Event&) { return filter.next(); });
+        m_requests->keepMatching(rows, [&](EventId, const trace::Event&) { return filter.matchNext(); });
         table.problem = filter.problem() ? filter.problem()->message : "";
     }
     if (requested.unanswered) {
-        std::erase_if(rows, [](const RequestRow& row) { return row.request.isAnswered(); });
+        std::erase_if(rows, [](const RequestRow& row) { return row.request.hasResponse(); });
     }
     analysis::metrics::keepSlowest(rows, requested.percentile);
     const int sign = requested.order == Qt::AscendingOrder ? 1 : -1;
@@ -150,10 +150,10 @@ QString OperationModel::outcomeOf(const RequestRow& row) const
 
 QString OperationModel::causeOf(const RequestRow& row) const
 {
-    if (!row.wentWrong() && !row.impact.isSlow()) {
+    if (!row.isFailedOrStale() && !row.impact.isSlow()) {
         return {};
     }
-    const auto& cause = row.wentWrong() ? row.impact.failure : row.impact.delay;
+    const auto& cause = row.isFailedOrStale() ? row.impact.failure : row.impact.delay;
     const auto text = cause
         ? q(explain::episodes::causeText(*cause, m_table->trace->about(), m_vocabulary))
         : QString();
@@ -196,13 +196,13 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
     if (role == Qt::DisplayRole) {
         return textOf(row, column);
     }
-    if (role == Qt::ToolTipRole && (row.wentWrong() || row.impact.isSlow())) {
+    if (role == Qt::ToolTipRole && (row.isFailedOrStale() || row.impact.isSlow())) {
         return plainTip(causeOf(row));
     }
     if (role == Qt::TextAlignmentRole) {
         return alignmentOf(column);
     }
-    if (role == Qt::ForegroundRole && column == Outcome && row.wentWrong()) {
+    if (role == Qt::ForegroundRole && column == Outcome && row.isFailedOrStale()) {
         return m_theme.colour(render::ColorRole::Bad);
     }
     // A part that took most of the time stands out.

@@ -137,7 +137,7 @@ void Operations::order()
     if (!m_query.isEmpty() && m_run.trace()) {
         auto where = analysis::query::Query::parse(
             m_query.toStdString(),
-            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events));
+            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events));
         if (!where) {
             showError(common::run::errorText(where.error()));
             return;

@@ -441,7 +441,7 @@ Result<void> Timeline::watch(const std::string& condition)
     constexpr qsizetype maximum = 8;
     auto query = analysis::query::Query::parse(
         condition,
-        analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Both));
+        analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Both));
     if (!query) {
         return query.error();
     }
@@ -492,7 +492,7 @@ void Timeline::apply()
     } else {
         auto question = analysis::query::Query::parse(
             text.toStdString(),
-            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events));
+            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events));
         if (question) {
             m_canvas->ask(std::move(*question));
         } else {

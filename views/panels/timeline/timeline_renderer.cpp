@@ -151,7 +151,7 @@ private:
             matches = std::make_shared<std::vector<std::uint32_t>>(*m_matches);
         }
         while (m_filter->processedCount() < until) {
-            if (m_filter->next()) {
+            if (m_filter->matchNext()) {
                 matches->push_back(static_cast<std::uint32_t>(m_filter->processedCount()));
             }
         }

@@ -80,7 +80,7 @@ void WatchRow::order()
 bool WatchRow::evaluateChunk(Part& part)
 {
     const auto done =
-        addPeriods(m_query, {part.trace, part.states.get(), part.last}, part.after, part.periods);
+        extendMatchIntervals(m_query, {part.trace, part.states.get(), part.last}, part.after, part.periods);
     part.problem = done ? std::string() : done.error().message;
     QMetaObject::invokeMethod(
         this, [this, part] { receive(part); }, Qt::QueuedConnection);
@@ -123,7 +123,7 @@ void WatchRow::paintBars(QPainter& painter) const
     for (auto period = m_found->periods.begin(); painted < scale.width; ++period) {
         period = std::partition_point(
             period, m_found->periods.end(),
-            [&](const analysis::query::Period& each) { return xOf(each.end) < painted; });
+            [&](const analysis::query::MatchInterval& each) { return xOf(each.end) < painted; });
         if (period == m_found->periods.end() || xOf(period->begin) > scale.width) {
             break;
         }
@@ -161,7 +161,7 @@ void WatchRow::paintEvent(QPaintEvent*)
     painter.drawText(QRect(0, 0, removeWidth, height()), Qt::AlignCenter, QStringLiteral("×"));
 }
 
-void WatchRow::goTo(const analysis::query::Period& period)
+void WatchRow::goTo(const analysis::query::MatchInterval& period)
 {
     if (period.begin.value <= m_run.events()) {
         m_cursor.setEvent(period.begin, m_run.timeOf(period.begin));
@@ -177,7 +177,7 @@ void WatchRow::mousePressEvent(QMouseEvent* event)
         return;
     }
     const auto period =
-        std::ranges::partition_point(m_found->periods, [&](const analysis::query::Period& each) {
+        std::ranges::partition_point(m_found->periods, [&](const analysis::query::MatchInterval& each) {
             return xOf(each.end) < x - slack;
         });
     if (period != m_found->periods.end()) {
@@ -188,9 +188,9 @@ void WatchRow::mousePressEvent(QMouseEvent* event)
 void WatchRow::keyPressEvent(QKeyEvent* event)
 {
     const auto here = std::ranges::lower_bound(m_found->periods, m_cursor.event(), {},
-                                               &analysis::query::Period::begin);
+                                               &analysis::query::MatchInterval::begin);
     const auto next = std::ranges::upper_bound(m_found->periods, m_cursor.event(), {},
-                                               &analysis::query::Period::begin);
+                                               &analysis::query::MatchInterval::begin);
     if (event->key() == Qt::Key_Delete) {
         deleteLater();
     } else if (event->key() == Qt::Key_Right && next != m_found->periods.end()) {

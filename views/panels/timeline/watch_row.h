@@ -23,7 +23,7 @@ public:
              common::run::RunView& run, const Canvas& canvas, analysis::query::Query query);
 
     [[nodiscard]] const std::string& text() const { return m_query.text(); }
-    [[nodiscard]] const std::vector<analysis::query::Period>& periods() const
+    [[nodiscard]] const std::vector<analysis::query::MatchInterval>& periods() const
     {
         return m_found->periods;
     }
@@ -45,13 +45,13 @@ private:
         EventId after;
         EventId last;
         std::uint64_t version = 0;
-        std::vector<analysis::query::Period> periods{}; ///< begins with the last known one
+        std::vector<analysis::query::MatchInterval> periods{}; ///< begins with the last known one
         std::string problem{};
     };
 
     struct Found
     {
-        std::vector<analysis::query::Period> periods{};
+        std::vector<analysis::query::MatchInterval> periods{};
         std::string problem{};
         EventId checked{};
     };
@@ -61,7 +61,7 @@ private:
     bool evaluateChunk(Part& part);
     void receive(const Part& part);
     void paintBars(QPainter& painter) const;
-    void goTo(const analysis::query::Period& period);
+    void goTo(const analysis::query::MatchInterval& period);
     [[nodiscard]] double xOf(EventId event) const;
 
     const common::theme::Theme& m_theme;

@@ -126,8 +126,8 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     const auto trace = m_shared.run.trace();
     const auto& checks = m_shared.run.snapshot().checks;
     const auto& linearizability = m_shared.run.linearizability();
-    if ((linearizability && linearizability->verdict.isBroken())
-        || std::ranges::any_of(checks, [](const auto& each) { return each.verdict.isBroken(); })) {
+    if ((linearizability && linearizability->verdict.isViolated())
+        || std::ranges::any_of(checks, [](const auto& each) { return each.verdict.isViolated(); })) {
         menu.addAction(m_actions["shrink"]);
         menu.addSeparator();
     }

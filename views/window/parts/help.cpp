@@ -193,7 +193,7 @@ QueryHelpDialog::QueryHelpDialog(const common::theme::Theme& theme, const common
         heading(theme, tr("Names in this run"), column);
         QStringList words;
         const auto context =
-            analysis::query::Context::of(run.trace()->about(), analysis::query::Scope::Both);
+            analysis::query::QueryContext::forRun(run.trace()->about(), analysis::query::Scope::Both);
         for (const auto& word : analysis::query::vocabulary(context)) {
             words << QString::fromStdString(word);
         }

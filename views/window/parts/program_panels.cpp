@@ -70,7 +70,7 @@ bool ProgramPanels::isBroken() const
 {
     return std::ranges::any_of(
         m_shared.run.snapshot().checks,
-        [](const analysis::checkers::Check& check) { return check.verdict.isBroken(); });
+        [](const analysis::checkers::Check& check) { return check.verdict.isViolated(); });
 }
 
 bool ProgramPanels::hasFailed() const
@@ -219,7 +219,7 @@ void ProgramPanels::handleVerdict()
 {
     const auto& run = m_shared.run;
     const auto& checks = run.snapshot().checks;
-    if (canFollow() && !checks.empty() && checks.front().verdict.isBroken()) {
+    if (canFollow() && !checks.empty() && checks.front().verdict.isViolated()) {
         m_follow->follow(std::nullopt);
     }
     // A run that the person has changed, or that a file has other settings for, solves nothing.

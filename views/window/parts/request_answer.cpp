@@ -53,7 +53,7 @@ void RequestAnswer::read()
         startOver();
     }
     const auto& trace = *m_run.trace();
-    const analysis::requests::Model model(trace, EventId(m_run.events()));
+    const analysis::requests::RequestModel model(trace, EventId(m_run.events()));
     while (!m_seen->reply && m_seen->read.value < m_run.events()) {
         m_seen->read = EventId(m_seen->read.value + 1);
         const auto& event = trace[m_seen->read];

@@ -122,7 +122,7 @@ void FilterBar::apply()
     const auto text = m_field->text().trimmed();
     if (!text.isEmpty() && m_run.trace()) {
         const auto context =
-            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events);
+            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events);
         if (const auto parsed =
                 analysis::query::Query::parse(m_field->text().toStdString(), context);
             !parsed) {

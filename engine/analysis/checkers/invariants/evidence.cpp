@@ -66,7 +66,7 @@ bool meetsCondition(const trace::About& about, const std::string& condition)
 
 } // namespace
 
-void Evidence::begin(const trace::About& about)
+void InvariantCoverage::reset(const trace::About& about)
 {
     const auto& card = about.card;
     for (const auto& invariant : card.invariants) {
@@ -88,12 +88,12 @@ void Evidence::begin(const trace::About& about)
     }
 }
 
-void Evidence::grow(const trace::Trace& trace, EventId last)
+void InvariantCoverage::readEvents(const trace::Trace& trace, EventId last)
 {
     if (&trace != m_trace || last < m_last) {
         *this = {};
         m_trace = &trace;
-        begin(trace.about());
+        reset(trace.about());
     }
     const auto first = EventId(std::exchange(m_last, last).value + 1);
     if (trace.about().card.pictures.evidence.empty()) {
@@ -111,7 +111,7 @@ void Evidence::grow(const trace::Trace& trace, EventId last)
     });
 }
 
-std::uint64_t Evidence::countOf(const std::string& name) const
+std::uint64_t InvariantCoverage::countOf(const std::string& name) const
 {
     for (const auto* counts : {&m_delivered, &m_done}) {
         for (const auto& [counted, count] : *counts) {
@@ -123,7 +123,7 @@ std::uint64_t Evidence::countOf(const std::string& name) const
     return 0;
 }
 
-std::vector<Check> Evidence::weigh(std::vector<Check> checks) const
+std::vector<Check> InvariantCoverage::markUntested(std::vector<Check> checks) const
 {
     for (std::size_t i = 0; i < std::min(checks.size(), m_rules.size()); ++i) {
         const auto& rule = m_rules[i];
@@ -139,7 +139,7 @@ std::vector<Check> Evidence::weigh(std::vector<Check> checks) const
         const auto lacking = rule.applies
             ? fmt::format("the run contains none of these events: {}", fmt::join(rule.events, ", "))
             : "the invariant does not apply with these settings";
-        check.verdict = Verdict::holds(examined, lacking).on(check.card.name);
+        check.verdict = Verdict::holds(examined, lacking).forRule(check.card.name);
     }
     return checks;
 }

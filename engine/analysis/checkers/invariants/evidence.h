@@ -12,14 +12,14 @@ struct Check;
 
 /// Counts the events of a run that put each invariant to the test, as the card's rows of evidence
 /// name them. An invariant that no event has tested does not hold: it is not judged.
-class Evidence
+class InvariantCoverage
 {
 public:
     /// Reads the events up to `last`. It starts over for another trace, or an earlier event.
-    void grow(const trace::Trace&, EventId last);
+    void readEvents(const trace::Trace&, EventId last);
 
     /// Corrects the verdicts that hold. The checks are in the order of the card.
-    [[nodiscard]] std::vector<Check> weigh(std::vector<Check>) const;
+    [[nodiscard]] std::vector<Check> markUntested(std::vector<Check>) const;
 
 private:
     struct Rule
@@ -30,7 +30,7 @@ private:
         std::vector<std::string> events{}; ///< empty: every step tests it
     };
 
-    void begin(const trace::About&);
+    void reset(const trace::About&);
     [[nodiscard]] std::uint64_t countOf(const std::string& name) const;
 
     const trace::Trace* m_trace = nullptr; ///< only to compare

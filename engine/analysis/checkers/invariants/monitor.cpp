@@ -8,16 +8,16 @@
 
 namespace lightcone::analysis::checkers {
 
-Monitor::Monitor(const node::Protocol& protocol, const node::SetupPtr& setup)
+InvariantMonitor::InvariantMonitor(const node::Protocol& protocol, const node::SetupPtr& setup)
     : m_invariants(protocol.invariants(setup))
-    , m_entries(new Entries)
+    , m_entries(new SharedChecks)
 {
     for (const auto& invariant : m_invariants) {
         m_entries->list.push_back({invariant->card()});
     }
 }
 
-Monitor::Monitor(const Monitor& other)
+InvariantMonitor::InvariantMonitor(const InvariantMonitor& other)
     : m_entries(other.m_entries)
     , m_steps(other.m_steps)
 {
@@ -27,23 +27,23 @@ Monitor::Monitor(const Monitor& other)
     }
 }
 
-Monitor& Monitor::operator=(const Monitor& other)
+InvariantMonitor& InvariantMonitor::operator=(const InvariantMonitor& other)
 {
-    return *this = Monitor(other);
+    return *this = InvariantMonitor(other);
 }
 
-Check Monitor::checkAt(std::size_t place, EventId shown) const
+Check InvariantMonitor::checkAt(std::size_t place, EventId shown) const
 {
     auto entry = m_entries->list[place];
     if (entry.verdict.isVacuous() || entry.recorded > shown) {
-        entry.verdict = Verdict::holds(m_steps, "no step was observed").on(entry.card.name);
+        entry.verdict = Verdict::holds(m_steps, "no step was observed").forRule(entry.card.name);
         entry.recorded = {};
         entry.pending = m_steps == 0;
     }
     return entry;
 }
 
-std::vector<Check> Monitor::checks(EventId shown) const
+std::vector<Check> InvariantMonitor::checks(EventId shown) const
 {
     std::vector<Check> all;
     for (std::size_t place = 0; place < m_invariants.size(); ++place) {
@@ -52,16 +52,16 @@ std::vector<Check> Monitor::checks(EventId shown) const
     return all;
 }
 
-Check& Monitor::toChange(std::size_t place)
+Check& InvariantMonitor::mutableCheck(std::size_t place)
 {
     if (m_entries->use_count() != 1) {
-        m_entries = new Entries(*m_entries);
+        m_entries = new SharedChecks(*m_entries);
     }
     m_entries->allActive = false;
     return m_entries->list[place];
 }
 
-std::vector<std::size_t> Monitor::observe(const node::Observation& observation)
+std::vector<std::size_t> InvariantMonitor::observe(const node::Observation& observation)
 {
     std::vector<std::size_t> broken;
     ++m_steps;
@@ -72,14 +72,14 @@ std::vector<std::size_t> Monitor::observe(const node::Observation& observation)
             continue;
         }
         if (auto how = invariants[i]->observe(observation)) {
-            setBroken(i, std::move(*how), observation.event);
+            setViolated(i, std::move(*how), observation.event);
             broken.push_back(i);
         }
     }
     return broken;
 }
 
-std::vector<std::size_t> Monitor::observeOneNode(const node::Observation& observation)
+std::vector<std::size_t> InvariantMonitor::observeOneNode(const node::Observation& observation)
 {
     std::vector<std::size_t> broken;
     for (std::size_t i = 0; i < m_invariants.size(); ++i) {
@@ -88,21 +88,21 @@ std::vector<std::size_t> Monitor::observeOneNode(const node::Observation& observ
             continue;
         }
         if (auto how = m_invariants[i]->observe(observation)) {
-            setBroken(i, std::move(*how), observation.event);
+            setViolated(i, std::move(*how), observation.event);
             broken.push_back(i);
         }
     }
     return broken;
 }
 
-void Monitor::setBroken(std::size_t place, std::string how, EventId step)
+void InvariantMonitor::setViolated(std::size_t place, std::string how, EventId step)
 {
-    auto& entry = toChange(place);
-    entry.verdict = Verdict::broken(std::move(how), step).on(entry.card.name);
-    m_entries->anyBroken = true;
+    auto& entry = mutableCheck(place);
+    entry.verdict = Verdict::violated(std::move(how), step).forRule(entry.card.name);
+    m_entries->anyViolated = true;
 }
 
-void Monitor::forget(const node::Protocol& protocol, const node::SetupPtr& setup)
+void InvariantMonitor::resumeAfterGap(const node::Protocol& protocol, const node::SetupPtr& setup)
 {
     auto fresh = protocol.invariants(setup);
     check(fresh.size() == m_invariants.size(), "the invariants of the same protocol");
@@ -115,23 +115,23 @@ void Monitor::forget(const node::Protocol& protocol, const node::SetupPtr& setup
     }
 }
 
-std::vector<std::size_t> Monitor::suspend(const std::string& why)
+std::vector<std::size_t> InvariantMonitor::suspend(const std::string& why)
 {
     std::vector<std::size_t> suspended;
     for (std::size_t i = 0; i < m_invariants.size(); ++i) {
         if (m_entries->list[i].card.needsWholeRun && m_entries->list[i].verdict.isVacuous()) {
-            auto& entry = toChange(i);
-            entry.verdict = Verdict::notChecked(why).on(entry.card.name);
+            auto& entry = mutableCheck(i);
+            entry.verdict = Verdict::notChecked(why).forRule(entry.card.name);
             suspended.push_back(i);
         }
     }
     return suspended;
 }
 
-void Monitor::recorded(std::size_t place, EventId event)
+void InvariantMonitor::setRecordedEvent(std::size_t place, EventId event)
 {
     check(place < m_invariants.size(), "an invariant of the protocol");
-    auto& entry = toChange(place);
+    auto& entry = mutableCheck(place);
     check(!entry.verdict.isVacuous(), "an invariant with something to tell");
     entry.recorded = event;
 }

@@ -11,16 +11,16 @@ namespace lightcone::analysis::checkers {
 
 /// The calls and returns of the operations that are not in the order yet, sorted by time: a linked
 /// list. An operation is removed in constant time, and restored in the opposite order (Lowe 2017).
-class Calls
+class CallList
 {
 public:
     /// Times of call and return.
     using Times = std::pair<std::uint64_t, std::uint64_t>;
 
-    Calls() = default;
+    CallList() = default;
 
     template <class Operations, class TimesOf>
-    Calls(const Operations& operations, TimesOf timesOf)
+    CallList(const Operations& operations, TimesOf timesOf)
     {
         std::vector<std::pair<std::uint64_t, std::uint32_t>> nodes;
         nodes.reserve(2 * operations.size() + 1);
@@ -50,7 +50,7 @@ public:
     /// For a call or a return.
     [[nodiscard]] static std::uint32_t operationOf(std::uint32_t node) { return (node - 1) / 2; }
 
-    void lift(std::uint32_t operation)
+    void remove(std::uint32_t operation)
     {
         for (const auto node : {callOf(operation), returnOf(operation)}) {
             m_next[m_previous[node]] = m_next[node];
@@ -58,7 +58,7 @@ public:
         }
     }
 
-    void putBack(std::uint32_t operation)
+    void restore(std::uint32_t operation)
     {
         for (const auto node : {returnOf(operation), callOf(operation)}) {
             m_next[m_previous[node]] = node;

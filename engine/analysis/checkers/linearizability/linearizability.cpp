@@ -25,29 +25,29 @@ struct HistoryPartition
 class ObjectChecker
 {
 public:
-    ObjectChecker(const History& history, const HistoryPartition& part, Subject& subject, Instant end)
+    ObjectChecker(const History& history, const HistoryPartition& part, ObjectHistory& objectHistory, Instant end)
         : m_history(history)
         , m_part(part)
-        , m_subject(subject)
+        , m_object(objectHistory)
         , m_end(end)
     {
         m_result.key = part.key;
         m_result.operations = part.indices.size();
-        m_result.answered = static_cast<std::size_t>(std::ranges::count_if(
-            part.indices, [&](std::uint32_t place) { return of(place).ending == Ending::Ok; }));
+        m_result.completed = static_cast<std::size_t>(std::ranges::count_if(
+            part.indices, [&](std::uint32_t place) { return of(place).ending == OperationStatus::Ok; }));
     }
 
     KeyResult run()
     {
-        switch (searchUpTo(Subject::everything)) {
-        case Found::Order:
+        switch (searchUpTo(ObjectHistory::everything)) {
+        case SearchOutcome::Order:
             m_result.status = VerdictStatus::Holds;
             break;
-        case Found::GaveUp:
+        case SearchOutcome::LimitReached:
             m_result.status = VerdictStatus::NotChecked;
             return std::move(m_result);
-        case Found::None:
-            m_result.status = VerdictStatus::Broken;
+        case SearchOutcome::None:
+            m_result.status = VerdictStatus::Violated;
             narrow();
             break;
         }
@@ -61,11 +61,11 @@ private:
         return m_history.operations()[place];
     }
 
-    Found searchUpTo(std::uint64_t place)
+    SearchOutcome searchUpTo(std::uint64_t place)
     {
-        const auto found = m_subject.findOrder(place);
-        if (found == Found::Order) {
-            m_result.order = m_subject.order();
+        const auto found = m_object.findOrder(place);
+        if (found == SearchOutcome::Order) {
+            m_result.order = m_object.order();
         }
         return found;
     }
@@ -76,17 +76,17 @@ private:
     {
         std::vector<std::uint32_t> ends;
         std::ranges::copy_if(m_part.indices, std::back_inserter(ends),
-                             [&](std::uint32_t place) { return of(place).ending == Ending::Ok; });
+                             [&](std::uint32_t place) { return of(place).ending == OperationStatus::Ok; });
         std::ranges::sort(ends, {}, [&](std::uint32_t place) { return of(place).closed; });
         std::size_t possible = 0; // the number of endings
         std::size_t impossible = ends.size();
         while (impossible - possible > 1) {
             const auto middle = possible + (impossible - possible) / 2;
             const auto found = searchUpTo(of(ends[middle - 1]).closed);
-            if (found == Found::GaveUp) {
+            if (found == SearchOutcome::LimitReached) {
                 break;
             }
-            (found == Found::Order ? possible : impossible) = middle;
+            (found == SearchOutcome::Order ? possible : impossible) = middle;
         }
         const auto culprit = ends[impossible - 1];
         m_result.culprit = culprit;
@@ -94,7 +94,7 @@ private:
         if (impossible - possible == 1) {
             (void)searchUpTo(of(culprit).closed - 1);
         }
-        m_result.couldHold = m_subject.couldHold(culprit);
+        m_result.possibleValues = m_object.possibleValuesAt(culprit);
     }
 
     /// Places the operations of the order in time: halfway between the earliest and the latest
@@ -108,55 +108,55 @@ private:
             bound = std::max(bound, of(order[i]).at);
             earliest[i] = bound;
         }
-        m_result.points.resize(order.size());
+        m_result.linearizationPoints.resize(order.size());
         bound = Instant::max();
         for (std::size_t i = order.size(); i-- > 0;) {
             const auto& operation = of(order[i]);
             const bool open = operation.closed == Operation::never;
             bound = std::min(bound, std::max(open ? m_end : operation.until, operation.at));
             const auto latest = std::max(bound, earliest[i]);
-            m_result.points[i] = earliest[i] + (latest - earliest[i]) / 2;
+            m_result.linearizationPoints[i] = earliest[i] + (latest - earliest[i]) / 2;
         }
     }
 
     const History& m_history;
     const HistoryPartition& m_part;
-    Subject& m_subject;
+    ObjectHistory& m_object;
     Instant m_end; ///< of the history
     KeyResult m_result;
 };
 
-Result<std::unique_ptr<Subject>> subjectOf(const History& history, Model model,
-                                           const HistoryPartition& part, Meter& meter)
+Result<std::unique_ptr<ObjectHistory>> subjectOf(const History& history, ObjectModel model,
+                                           const HistoryPartition& part, SearchBudget& meter)
 {
     switch (model) {
-    case Model::Append:
-        return textSubject(history, part.indices, meter);
-    case Model::MultiRegister:
-        return registersSubject(history, part.indices, meter);
-    case Model::Register:
-    case Model::CasRegister:
-    case Model::Kv:
-    case Model::Mutex:
+    case ObjectModel::Append:
+        return makeTextHistory(history, part.indices, meter);
+    case ObjectModel::MultiRegister:
+        return makeMultiRegisterHistory(history, part.indices, meter);
+    case ObjectModel::Register:
+    case ObjectModel::CasRegister:
+    case ObjectModel::Kv:
+    case ObjectModel::Mutex:
         break;
     }
-    return registerSubject(history, part.indices, meter);
+    return makeRegisterHistory(history, part.indices, meter);
 }
 
 /// The error names an operation that the model does not know.
-Result<std::vector<HistoryPartition>> partsOf(const History& history, Model model)
+Result<std::vector<HistoryPartition>> partsOf(const History& history, ObjectModel model)
 {
     std::map<std::string, OperationIndices, std::less<>> keys;
     for (std::size_t place = 0; place < history.operations().size(); ++place) {
         const auto& operation = history.operations()[place];
-        if (!knows(model, operation.action)) {
+        if (!supportsAction(model, operation.action)) {
             return fail("expected an operation that the model " + std::string(nameOf(model))
-                            + " supports (" + std::string(actionsOf(model)) + "), found "
+                            + " supports (" + std::string(supportedActionsText(model)) + "), found "
                             + operation.name.str(),
                         operation.line);
         }
-        const bool saysNothing = operation.ending == Ending::Failed
-            || (operation.ending == Ending::Unknown && operation.action == Action::Read);
+        const bool saysNothing = operation.ending == OperationStatus::Failed
+            || (operation.ending == OperationStatus::Unknown && operation.action == Action::Read);
         if (history.keyed() && operation.key.empty() && saysNothing) {
             continue;
         }
@@ -166,11 +166,11 @@ Result<std::vector<HistoryPartition>> partsOf(const History& history, Model mode
     }
     std::vector<HistoryPartition> parts;
     for (auto& [key, places] : keys) {
-        if (model != Model::MultiRegister) {
+        if (model != ObjectModel::MultiRegister) {
             parts.push_back({key, std::move(places)});
             continue;
         }
-        auto groups = groupsOf(history, places);
+        auto groups = independentGroupsOf(history, places);
         if (!groups) {
             return groups.error();
         }
@@ -187,7 +187,7 @@ bool tells(const Operation& operation)
     const bool changesBlindly = operation.action == Action::Write
         || operation.action == Action::Append
         || (operation.action == Action::Delete && !operation.deleted);
-    return operation.ending == Ending::Ok && (operation.missed || !changesBlindly);
+    return operation.ending == OperationStatus::Ok && (operation.missed || !changesBlindly);
 }
 
 /// A symbol looks like a text, and long values are shortened. This shows where such values differ.
@@ -197,7 +197,7 @@ std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>&
         : culprit.action == Action::Cas ? culprit.expected
                                         : culprit.value;
     for (const auto& value : couldHold) {
-        if (!seen || !value || value == seen || history::shown(value) != history::shown(seen)) {
+        if (!seen || !value || value == seen || history::displayText(value) != history::displayText(seen)) {
             continue;
         }
         const auto one = seen->view();
@@ -215,14 +215,14 @@ std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>&
 
 } // namespace
 
-void LinearizabilityResult::include(VerdictStatus other)
+void LinearizabilityResult::mergeStatus(VerdictStatus other)
 {
     constexpr std::array order{VerdictStatus::Holds, VerdictStatus::Suspect, VerdictStatus::NotChecked,
-                               VerdictStatus::Broken};
+                               VerdictStatus::Violated};
     status = *std::max(std::ranges::find(order, status), std::ranges::find(order, other));
 }
 
-const KeyResult* LinearizabilityResult::worst(const History& history) const
+const KeyResult* LinearizabilityResult::worstKey(const History& history) const
 {
     const KeyResult* worst = nullptr;
     const auto endOf = [&](const KeyResult& key) {
@@ -244,9 +244,9 @@ Verdict verdictOf(const History& history, const LinearizabilityResult& result)
     if (result.status == VerdictStatus::NotChecked) {
         return Verdict::notChecked("the search for an order gave up");
     }
-    const auto* key = result.worst(history);
+    const auto* key = result.worstKey(history);
     if (key == nullptr) {
-        const auto answered = std::ranges::count(operations, Ending::Ok, &Operation::ending);
+        const auto answered = std::ranges::count(operations, OperationStatus::Ok, &Operation::ending);
         if (answered > 0 && !observesAnyValue(history)) {
             return Verdict::holds(0, std::string(nothingWasRead));
         }
@@ -255,8 +255,8 @@ Verdict verdictOf(const History& history, const LinearizabilityResult& result)
     }
     const auto& culprit = operations[*key->culprit];
     auto verdict = key->status == VerdictStatus::Suspect
-        ? Verdict::suspect(sentence(history, *key), culprit.reply)
-        : Verdict::broken(sentence(history, *key), culprit.reply);
+        ? Verdict::suspect(violationText(history, *key), culprit.reply)
+        : Verdict::violated(violationText(history, *key), culprit.reply);
     verdict.earlier = culprit.request;
     return verdict;
 }
@@ -265,15 +265,15 @@ std::optional<std::string> whyNothingToCheck(const History& history)
 {
     const auto& operations = history.operations();
     if (operations.empty()) {
-        const auto others = history.marks().size();
+        const auto others = history.nemesisEvents().size();
         return "expected client operations, found "
             + (others == 0 ? std::string("none")
                            : "only " + std::to_string(others) + " from the nemesis");
     }
-    const auto count = [&](Ending ending) {
+    const auto count = [&](OperationStatus ending) {
         return std::ranges::count(operations, ending, &Operation::ending);
     };
-    if (count(Ending::Ok) > 0) {
+    if (count(OperationStatus::Ok) > 0) {
         return std::nullopt;
     }
     return "expected at least one completed operation, found " + std::to_string(operations.size())
@@ -285,7 +285,7 @@ bool observesAnyValue(const History& history)
     return std::ranges::any_of(history.operations(), tells);
 }
 
-Result<LinearizabilityResult> checkLinearizability(const History& history, Model model,
+Result<LinearizabilityResult> checkLinearizability(const History& history, ObjectModel model,
                                        const SearchLimits& limits)
 {
     const auto parts = partsOf(history, model);
@@ -297,10 +297,10 @@ Result<LinearizabilityResult> checkLinearizability(const History& history, Model
         end = std::max(end, operation.until);
     }
     LinearizabilityResult result;
-    Meter meter(limits.steps, limits.memory, limits.stop);
+    SearchBudget meter(limits.steps, limits.memory, limits.stop);
     for (const auto& part : *parts) {
         // Report errors before the search, which can take long.
-        if (model != Model::Append) {
+        if (model != ObjectModel::Append) {
             break;
         }
         if (const auto subject = subjectOf(history, model, part, meter); !subject) {
@@ -313,31 +313,31 @@ Result<LinearizabilityResult> checkLinearizability(const History& history, Model
             return subject.error();
         }
         result.keys.push_back(ObjectChecker(history, part, **subject, end).run());
-        result.keys.back().lackedMemory = meter.takeLackOfMemory();
-        result.include(result.keys.back().status);
+        result.keys.back().hitMemoryLimit = meter.takeOutOfMemory();
+        result.mergeStatus(result.keys.back().status);
     }
     result.steps = meter.steps();
     return result;
 }
 
-void findStarts(const History& history, Model model, const SearchLimits& limits,
+void findInitialValues(const History& history, ObjectModel model, const SearchLimits& limits,
                 LinearizabilityResult& result)
 {
     const auto parts = partsOf(history, model);
-    Meter meter(limits.steps, limits.memory, limits.stop);
+    SearchBudget meter(limits.steps, limits.memory, limits.stop);
     for (std::size_t i = 0; parts && i < parts->size(); ++i) {
         auto& key = result.keys[i];
-        if (key.status != VerdictStatus::Broken || key.outside != OutsideWrite::None
-            || history.beganBefore()) {
+        if (key.status != VerdictStatus::Violated || key.outside != OutsideWrite::None
+            || history.hasUnknownStart()) {
             continue;
         }
         if (const auto subject = subjectOf(history, model, (*parts)[i], meter)) {
-            key.couldStart = (*subject)->couldStart();
+            key.possibleInitialValues = (*subject)->findPossibleStarts();
         }
     }
 }
 
-std::string sentence(const History& history, const KeyResult& key)
+std::string violationText(const History& history, const KeyResult& key)
 {
     if (!key.culprit) {
         return {};
@@ -351,20 +351,20 @@ std::string sentence(const History& history, const KeyResult& key)
     const auto* doubt = key.outside == OutsideWrite::Before
         ? ", but another client may have changed the key before"
         : "";
-    const auto thing = !key.key.empty() ? history::shown(key.key)
+    const auto thing = !key.key.empty() ? history::displayText(key.key)
         : mutex                         ? std::string("the mutex")
                                         : std::string("the register");
     std::string could;
-    for (std::size_t i = 0; i < key.couldHold.size(); ++i) {
-        const auto& value = key.couldHold[i];
-        could += i == 0 ? "" : i + 1 == key.couldHold.size() ? " or " : ", ";
-        could += mutex ? (value ? "held" : "free") : history::shown(value);
+    for (std::size_t i = 0; i < key.possibleValues.size(); ++i) {
+        const auto& value = key.possibleValues[i];
+        could += i == 0 ? "" : i + 1 == key.possibleValues.size() ? " or " : ", ";
+        could += mutex ? (value ? "held" : "free") : history::displayText(value);
     }
     if (could.empty()) {
         return what + " has no place in any order of the operations on " + thing + doubt;
     }
     return what + ", where " + thing + " could only have " + (mutex ? "been " : "held ") + could
-        + hiddenDifference(culprit, key.couldHold) + doubt;
+        + hiddenDifference(culprit, key.possibleValues) + doubt;
 }
 
 } // namespace lightcone::analysis::checkers

@@ -19,7 +19,7 @@ namespace lightcone::analysis::checkers {
 
 /// The type of the objects. Linearizability is local (Herlihy and Wing 1990, theorem 1), so each
 /// key is judged alone. The same holds for registers that no transaction connects.
-enum class Model : std::uint8_t {
+enum class ObjectModel : std::uint8_t {
     Register, ///< read, write
     CasRegister, ///< also compare-and-set
     Kv, ///< also delete, with the value found by operations that missed
@@ -28,14 +28,14 @@ enum class Model : std::uint8_t {
     MultiRegister, ///< transactions that read and write several registers
 };
 
-std::optional<Model> modelOf(std::string_view name);
-std::string_view nameOf(Model);
+std::optional<ObjectModel> modelOf(std::string_view name);
+std::string_view nameOf(ObjectModel);
 
 /// The names of all models, for messages: "register, cas-register, …".
 std::string modelNames();
 
 /// The simplest model that knows every operation of the history.
-Model modelFor(const History&);
+ObjectModel simplestModelFor(const History&);
 
 /// When to stop the search. A step adds one operation to an order.
 struct SearchLimits
@@ -66,7 +66,7 @@ struct KeyResult
     std::vector<std::size_t> order;
 
     /// When order[i] may have happened; never decreases, and is within the operation's own time.
-    std::vector<Instant> points;
+    std::vector<Instant> linearizationPoints;
 
     /// The operation whose end makes the history impossible. The history before this end has a
     /// valid order. Operations that were running then may or may not have taken effect, unless they
@@ -76,14 +76,14 @@ struct KeyResult
 
     /// For an Impossible key: the values that the key could have had instead at the culprit, as far
     /// as they were searched.
-    std::vector<Datum> couldHold;
+    std::vector<Datum> possibleValues;
 
     /// For an Impossible key, after findStarts(): initial values of keys that would explain
     /// everything.
-    std::vector<std::pair<std::string, Datum>> couldStart;
+    std::vector<std::pair<std::string, Datum>> possibleInitialValues;
     std::size_t operations = 0;
-    std::size_t answered = 0; ///< how many of them certainly happened
-    bool lackedMemory = false; ///< a search stopped at SearchLimits::memory
+    std::size_t completed = 0; ///< how many of them certainly happened
+    bool hitMemoryLimit = false; ///< a search stopped at SearchLimits::memory
 };
 
 struct LinearizabilityResult
@@ -94,11 +94,11 @@ struct LinearizabilityResult
 
     /// Makes `standing` that of a key, if that is worse. Here not judged is worse than suspect,
     /// because it may hide a breach.
-    void include(VerdictStatus);
+    void mergeStatus(VerdictStatus);
 
     /// The key to look at first: of the worst with a culprit, the one whose culprit ended first;
     /// nullptr if none has one.
-    [[nodiscard]] const KeyResult* worst(const History&) const;
+    [[nodiscard]] const KeyResult* worstKey(const History&) const;
 };
 
 /// The verdict on the key to look at first.
@@ -117,16 +117,16 @@ inline constexpr std::string_view nothingWasRead =
 
 /// Wing and Gong's search (1993) with Lowe's memoisation (2017), for each key alone. The error
 /// names the operation that the model does not know, with its line.
-Result<LinearizabilityResult> checkLinearizability(const History&, Model, const SearchLimits& = {});
+Result<LinearizabilityResult> checkLinearizability(const History&, ObjectModel, const SearchLimits& = {});
 
 /// Searches KeyJudgement::couldStart for the impossible keys.
-void findStarts(const History&, Model, const SearchLimits&, LinearizabilityResult&);
+void findInitialValues(const History&, ObjectModel, const SearchLimits&, LinearizabilityResult&);
 
 /// The keys of the operations, and the registers of transactions, as EDN texts.
 std::set<std::string> keysOf(const History&);
 
 /// Why the key's history is impossible, in one sentence: "get x gave 1, where x could only have
 /// held 2".
-std::string sentence(const History&, const KeyResult&);
+std::string violationText(const History&, const KeyResult&);
 
 } // namespace lightcone::analysis::checkers

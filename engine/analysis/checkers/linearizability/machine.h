@@ -9,7 +9,7 @@
 namespace lightcone::analysis::checkers {
 
 /// When an operation of a Machine happened.
-struct Span
+struct OperationSpan
 {
     static constexpr std::uint64_t never = std::numeric_limits<std::uint64_t>::max();
 
@@ -21,21 +21,21 @@ struct Span
 
 /// A sequential object. A search performs operations on it, and takes them back, to find an order
 /// that explains the answers. An operation is an index in spans().
-class Machine
+class SequentialMachine
 {
 public:
-    Machine() = default;
-    Machine(const Machine&) = delete;
-    Machine& operator=(const Machine&) = delete;
-    virtual ~Machine() = default;
+    SequentialMachine() = default;
+    SequentialMachine(const SequentialMachine&) = delete;
+    SequentialMachine& operator=(const SequentialMachine&) = delete;
+    virtual ~SequentialMachine() = default;
 
-    [[nodiscard]] virtual const std::vector<Span>& spans() const = 0;
+    [[nodiscard]] virtual const std::vector<OperationSpan>& spans() const = 0;
 
     /// Performs the operation. Returns false and changes nothing if its answer would differ.
     virtual bool perform(std::uint32_t operation) = 0;
 
     /// Takes back the last performed operation.
-    virtual void takeBack() = 0;
+    virtual void undo() = 0;
 
     /// The fingerprint of the object's state. Two states may have the same one if no remaining
     /// operation can tell them apart.
@@ -46,11 +46,11 @@ public:
 
     /// Whether no order of the remaining operations can explain their answers. It may return false
     /// if that is not known.
-    [[nodiscard]] virtual bool isHopeless() const = 0;
+    [[nodiscard]] virtual bool isDeadEnd() const = 0;
 
     /// Whether two operations concern the same part of the object. Others can be exchanged in the
     /// order.
-    [[nodiscard]] virtual bool doMeet(std::uint32_t one, std::uint32_t other) const = 0;
+    [[nodiscard]] virtual bool conflicts(std::uint32_t one, std::uint32_t other) const = 0;
 
     /// The effect of an operation without end. Operations with the same effect are interchangeable.
     [[nodiscard]] virtual Fingerprint effectOf(std::uint32_t operation) const = 0;

@@ -6,10 +6,10 @@
 
 namespace lightcone::analysis::checkers {
 
-MachineSearch::MachineSearch(Machine& machine, Meter& meter)
+MachineSearch::MachineSearch(SequentialMachine& machine, SearchBudget& meter)
     : m_machine(machine)
-    , m_meter(meter)
-    , m_visited(meter.memory())
+    , m_budget(meter)
+    , m_visited(meter.memoryLimit())
 {
     const auto& spans = machine.spans();
     m_indexInClosed.resize(spans.size());
@@ -20,14 +20,14 @@ MachineSearch::MachineSearch(Machine& machine, Meter& meter)
         (spans[i].isOpen() ? m_open : m_closed).push_back(i);
     }
     std::ranges::sort(m_open, {}, [&](std::uint32_t each) { return spans[each].invoked; });
-    findTwins();
-    m_calls = Calls(m_closed, [&](std::uint32_t each) {
-        return Calls::Times(spans[each].invoked, spans[each].ended);
+    findEquivalentOperations();
+    m_calls = CallList(m_closed, [&](std::uint32_t each) {
+        return CallList::Times(spans[each].invoked, spans[each].ended);
     });
     m_left = m_closed.size();
 }
 
-void MachineSearch::findTwins()
+void MachineSearch::findEquivalentOperations()
 {
     std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint32_t> last;
     for (const auto each : m_open) {
@@ -56,7 +56,7 @@ bool MachineSearch::canWait(std::uint32_t open, std::uint32_t next)
     Fingerprint without;
     Fingerprint later;
     bool canBeLater = false;
-    m_machine.takeBack();
+    m_machine.undo();
     const bool possible = m_machine.perform(next);
     if (possible) {
         without = m_machine.state();
@@ -64,16 +64,16 @@ bool MachineSearch::canWait(std::uint32_t open, std::uint32_t next)
         if ((!isOpen(next) || next < open) && m_machine.perform(open)) {
             canBeLater = true;
             later = m_machine.state();
-            m_machine.takeBack();
+            m_machine.undo();
         }
-        m_machine.takeBack();
+        m_machine.undo();
     }
     m_machine.perform(open);
     if (!possible || !m_machine.perform(next)) {
         return false;
     }
     const auto both = m_machine.state();
-    m_machine.takeBack();
+    m_machine.undo();
     return both == without || (canBeLater && both == later);
 }
 
@@ -89,51 +89,51 @@ bool MachineSearch::perform(std::uint32_t operation)
     m_isPerformed[operation] = true;
     m_set ^= Fingerprint::of(1, operation);
     if (!isOpen(operation)) {
-        m_calls.lift(m_indexInClosed[operation]);
+        m_calls.remove(m_indexInClosed[operation]);
         --m_left;
     }
-    m_meter.step();
+    m_budget.step();
     return true;
 }
 
-void MachineSearch::takeBack()
+void MachineSearch::undo()
 {
     const auto operation = last();
     m_performed.pop_back();
-    m_machine.takeBack();
+    m_machine.undo();
     m_isPerformed[operation] = false;
     m_set ^= Fingerprint::of(1, operation);
     if (!isOpen(operation)) {
-        m_calls.putBack(m_indexInClosed[operation]);
+        m_calls.restore(m_indexInClosed[operation]);
         ++m_left;
     }
 }
 
 /// Performs all operations that can happen now and change nothing. Returns whether an order is
 /// still possible.
-bool MachineSearch::settle()
+bool MachineSearch::performPureOperations()
 {
-    if (m_machine.isHopeless()) {
+    if (m_machine.isDeadEnd()) {
         return false;
     }
-    for (auto node = m_calls.first(); Calls::isCall(node);) {
-        const auto each = m_closed[Calls::operationOf(node)];
+    for (auto node = m_calls.first(); CallList::isCall(node);) {
+        const auto each = m_closed[CallList::operationOf(node)];
         const bool done = m_machine.isPure(each) && perform(each);
         node = done ? m_calls.first() : m_calls.after(node);
     }
-    return !m_machine.isHopeless();
+    return !m_machine.isDeadEnd();
 }
 
 /// Whether `open`, an operation without end, can affect one of the `next` operations. The
 /// operations without end that were performed right before must affect the same one.
-bool MachineSearch::isOfUse(std::uint32_t open, const std::vector<std::uint32_t>& next) const
+bool MachineSearch::canAffectNext(std::uint32_t open, const std::vector<std::uint32_t>& next) const
 {
     return std::ranges::any_of(next, [&](std::uint32_t each) {
-        if (!m_machine.doMeet(open, each)) {
+        if (!m_machine.conflicts(open, each)) {
             return false;
         }
         for (auto i = m_performed.size(); i-- > 0 && isOpen(m_performed[i]);) {
-            if (!m_machine.doMeet(m_performed[i], each)) {
+            if (!m_machine.conflicts(m_performed[i], each)) {
                 return false;
             }
         }
@@ -143,19 +143,19 @@ bool MachineSearch::isOfUse(std::uint32_t open, const std::vector<std::uint32_t>
 
 /// Lists the possible next operations, the most likely last, because choices are taken from the
 /// end.
-void MachineSearch::choose()
+void MachineSearch::collectChoices()
 {
     const auto& spans = m_machine.spans();
     std::vector<std::uint32_t> next;
     auto node = m_calls.first();
-    for (; Calls::isCall(node); node = m_calls.after(node)) {
-        next.push_back(m_closed[Calls::operationOf(node)]);
+    for (; CallList::isCall(node); node = m_calls.after(node)) {
+        next.push_back(m_closed[CallList::operationOf(node)]);
     }
-    const auto firstEnd = spans[m_closed[Calls::operationOf(node)]].ended;
+    const auto firstEnd = spans[m_closed[CallList::operationOf(node)]].ended;
     for (auto open = m_open.rbegin(); open != m_open.rend(); ++open) {
         const auto twin = m_twin[*open];
         if (!m_isPerformed[*open] && spans[*open].invoked < firstEnd
-            && (twin == none || m_isPerformed[twin]) && isOfUse(*open, next)) {
+            && (twin == none || m_isPerformed[twin]) && canAffectNext(*open, next)) {
             m_choices.push_back(*open);
         }
     }
@@ -166,32 +166,32 @@ void MachineSearch::choose()
 
 /// Whether this configuration is new. A configuration right after an operation without end is not
 /// remembered, because its successors depend on the preceding operations.
-bool MachineSearch::isNew()
+bool MachineSearch::markVisited()
 {
     if (isOpen(last())) {
         return true;
     }
     const auto answer = m_visited.add(m_set ^ m_machine.state());
-    m_full = answer == VisitedSet::Answer::Full
-        || m_choices.size() * sizeof(std::uint32_t) > m_meter.memory();
-    return answer != VisitedSet::Answer::Known;
+    m_full = answer == VisitedSet::AddResult::Full
+        || m_choices.size() * sizeof(std::uint32_t) > m_budget.memoryLimit();
+    return answer != VisitedSet::AddResult::Known;
 }
 
-Found MachineSearch::run()
+SearchOutcome MachineSearch::run()
 {
-    const bool possible = settle();
+    const bool possible = performPureOperations();
     if (m_left == 0) {
-        return Found::Order;
+        return SearchOutcome::Order;
     }
     if (!possible) {
-        return Found::None;
+        return SearchOutcome::None;
     }
     m_frames.push_back({m_performed.size(), 0});
-    choose();
+    collectChoices();
     while (!m_frames.empty()) {
         const auto frame = m_frames.back();
         while (m_performed.size() > frame.performed) {
-            takeBack();
+            undo();
         }
         if (m_choices.size() == frame.firstChoice) {
             m_frames.pop_back();
@@ -199,24 +199,24 @@ Found MachineSearch::run()
         }
         const auto choice = m_choices.back();
         m_choices.pop_back();
-        const bool goesOn = perform(choice) && settle();
-        if (m_meter.exhausted()) {
-            return Found::GaveUp;
+        const bool goesOn = perform(choice) && performPureOperations();
+        if (m_budget.exhausted()) {
+            return SearchOutcome::LimitReached;
         }
         if (goesOn && m_left == 0) {
-            return Found::Order;
+            return SearchOutcome::Order;
         }
-        const bool isFirst = goesOn && isNew();
+        const bool isFirst = goesOn && markVisited();
         if (m_full) {
-            m_meter.lackMemory();
-            return Found::GaveUp;
+            m_budget.setOutOfMemory();
+            return SearchOutcome::LimitReached;
         }
         if (isFirst) {
             m_frames.push_back({m_performed.size(), m_choices.size()});
-            choose();
+            collectChoices();
         }
     }
-    return Found::None;
+    return SearchOutcome::None;
 }
 
 std::vector<std::size_t> MachineSearch::order() const

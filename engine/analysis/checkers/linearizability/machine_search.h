@@ -21,9 +21,9 @@ namespace lightcone::analysis::checkers {
 class MachineSearch
 {
 public:
-    MachineSearch(Machine&, Meter&);
+    MachineSearch(SequentialMachine&, SearchBudget&);
 
-    Found run();
+    SearchOutcome run();
 
     /// The order that was found, as indexes in the history.
     [[nodiscard]] std::vector<std::size_t> order() const;
@@ -31,26 +31,26 @@ public:
 private:
     static constexpr std::uint32_t none = 0xFFFFFFFF;
 
-    struct Frame
+    struct SearchFrame
     {
         std::size_t performed; ///< the number of operations performed before
         std::size_t firstChoice; ///< its choices begin there in m_choices
     };
 
-    void findTwins();
+    void findEquivalentOperations();
     [[nodiscard]] bool isOpen(std::uint32_t operation) const;
     [[nodiscard]] std::uint32_t last() const;
     bool perform(std::uint32_t operation);
     bool canWait(std::uint32_t open, std::uint32_t next);
-    void takeBack();
-    bool settle();
-    void choose();
-    [[nodiscard]] bool isOfUse(std::uint32_t open, const std::vector<std::uint32_t>& next) const;
-    bool isNew();
+    void undo();
+    bool performPureOperations();
+    void collectChoices();
+    [[nodiscard]] bool canAffectNext(std::uint32_t open, const std::vector<std::uint32_t>& next) const;
+    bool markVisited();
 
-    Machine& m_machine;
-    Meter& m_meter;
-    Calls m_calls; ///< operations with an end, by their index in m_closed
+    SequentialMachine& m_machine;
+    SearchBudget& m_budget;
+    CallList m_calls; ///< operations with an end, by their index in m_closed
     std::vector<std::uint32_t> m_closed;
     std::vector<std::uint32_t> m_indexInClosed; ///< by operation
     std::vector<std::uint32_t> m_open; ///< by time
@@ -59,7 +59,7 @@ private:
     std::vector<std::uint32_t> m_performed;
     std::size_t m_left = 0; ///< operations with an end
     Fingerprint m_set; ///< of the performed operations
-    std::vector<Frame> m_frames;
+    std::vector<SearchFrame> m_frames;
     std::vector<std::uint32_t> m_choices;
     VisitedSet m_visited;
     bool m_full = false;

@@ -8,10 +8,10 @@
 namespace lightcone::analysis::checkers {
 
 /// Counts the steps of searches and ends them at the limit.
-class Meter
+class SearchBudget
 {
 public:
-    Meter(std::uint64_t steps, std::size_t memory, std::function<bool()> stop)
+    SearchBudget(std::uint64_t steps, std::size_t memory, std::function<bool()> stop)
         : m_maxSteps(steps)
         , m_memory(memory)
         , m_stop(std::move(stop))
@@ -23,7 +23,7 @@ public:
     {
         ++m_steps;
         m_exhausted =
-            m_exhausted || m_steps > m_maxSteps || (m_steps % betweenQuestions == 0 && m_stop());
+            m_exhausted || m_steps > m_maxSteps || (m_steps % stepsPerStopCheck == 0 && m_stop());
         return !m_exhausted;
     }
 
@@ -32,25 +32,25 @@ public:
     [[nodiscard]] std::uint64_t steps() const { return m_steps; }
 
     /// The memory limit of one search in bytes.
-    [[nodiscard]] std::size_t memory() const { return m_memory; }
+    [[nodiscard]] std::size_t memoryLimit() const { return m_memory; }
 
     /// A search needed more.
-    void lackMemory() { m_lackedMemory = true; }
+    void setOutOfMemory() { m_outOfMemory = true; }
 
     /// Whether a search lacked memory since the last call.
-    bool takeLackOfMemory() { return std::exchange(m_lackedMemory, false); }
+    bool takeOutOfMemory() { return std::exchange(m_outOfMemory, false); }
 
 private:
-    static constexpr std::uint64_t betweenQuestions = 1024;
+    static constexpr std::uint64_t stepsPerStopCheck = 1024;
 
     std::uint64_t m_maxSteps;
     std::size_t m_memory;
     std::function<bool()> m_stop;
     std::uint64_t m_steps = 0;
     bool m_exhausted = false;
-    bool m_lackedMemory = false;
+    bool m_outOfMemory = false;
 };
 
-enum class Found : std::uint8_t { Order, None, GaveUp };
+enum class SearchOutcome : std::uint8_t { Order, None, LimitReached };
 
 } // namespace lightcone::analysis::checkers

@@ -9,39 +9,39 @@ namespace {
 
 struct ModelEntry
 {
-    Model model;
+    ObjectModel model;
     std::string_view name;
     std::string_view actions;
 };
 
 constexpr std::array modelEntries{
-    ModelEntry{Model::Register, "register", "read and write"},
-    ModelEntry{Model::CasRegister, "cas-register", "read, write and cas"},
-    ModelEntry{Model::Kv, "kv", "read (get), write (put), cas and delete"},
-    ModelEntry{Model::Append, "append", "read (get), write (put) and append"},
-    ModelEntry{Model::Mutex, "mutex", "acquire and release"},
-    ModelEntry{Model::MultiRegister, "multi-register", "txn"},
+    ModelEntry{ObjectModel::Register, "register", "read and write"},
+    ModelEntry{ObjectModel::CasRegister, "cas-register", "read, write and cas"},
+    ModelEntry{ObjectModel::Kv, "kv", "read (get), write (put), cas and delete"},
+    ModelEntry{ObjectModel::Append, "append", "read (get), write (put) and append"},
+    ModelEntry{ObjectModel::Mutex, "mutex", "acquire and release"},
+    ModelEntry{ObjectModel::MultiRegister, "multi-register", "txn"},
 };
 
-const ModelEntry& entryOf(Model model)
+const ModelEntry& entryOf(ObjectModel model)
 {
     return *std::ranges::find(modelEntries, model, &ModelEntry::model);
 }
 
 } // namespace
 
-std::optional<Model> modelOf(std::string_view name)
+std::optional<ObjectModel> modelOf(std::string_view name)
 {
     const auto known = std::ranges::find(modelEntries, name, &ModelEntry::name);
     return known == modelEntries.end() ? std::nullopt : std::optional(known->model);
 }
 
-std::string_view nameOf(Model model)
+std::string_view nameOf(ObjectModel model)
 {
     return entryOf(model).name;
 }
 
-std::string_view actionsOf(Model model)
+std::string_view supportedActionsText(ObjectModel model)
 {
     return entryOf(model).actions;
 }
@@ -56,47 +56,47 @@ std::string modelNames()
     return names;
 }
 
-bool knows(Model model, Action action)
+bool supportsAction(ObjectModel model, Action action)
 {
     switch (action) {
     case Action::Read:
     case Action::Write:
-        return model != Model::Mutex && model != Model::MultiRegister;
+        return model != ObjectModel::Mutex && model != ObjectModel::MultiRegister;
     case Action::Cas:
-        return model == Model::CasRegister || model == Model::Kv;
+        return model == ObjectModel::CasRegister || model == ObjectModel::Kv;
     case Action::Delete:
-        return model == Model::Kv;
+        return model == ObjectModel::Kv;
     case Action::Append:
-        return model == Model::Append;
+        return model == ObjectModel::Append;
     case Action::Acquire:
     case Action::Release:
-        return model == Model::Mutex;
+        return model == ObjectModel::Mutex;
     case Action::Transaction:
-        return model == Model::MultiRegister;
+        return model == ObjectModel::MultiRegister;
     case Action::Other:
         break;
     }
     return false;
 }
 
-Model modelFor(const History& history)
+ObjectModel simplestModelFor(const History& history)
 {
-    auto model = Model::Register;
+    auto model = ObjectModel::Register;
     for (const auto& operation : history.operations()) {
         switch (operation.action) {
         case Action::Append:
-            return Model::Append;
+            return ObjectModel::Append;
         case Action::Acquire:
         case Action::Release:
-            return Model::Mutex;
+            return ObjectModel::Mutex;
         case Action::Transaction:
-            return Model::MultiRegister;
+            return ObjectModel::MultiRegister;
         case Action::Delete:
         case Action::Other:
-            model = Model::Kv;
+            model = ObjectModel::Kv;
             break;
         case Action::Cas:
-            model = std::max(model, Model::CasRegister);
+            model = std::max(model, ObjectModel::CasRegister);
             break;
         case Action::Read:
         case Action::Write:

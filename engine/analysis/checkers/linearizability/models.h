@@ -4,9 +4,9 @@
 
 namespace lightcone::analysis::checkers {
 
-bool knows(Model, Action);
+bool supportsAction(ObjectModel, Action);
 
 /// The operations that a model knows, in words.
-std::string_view actionsOf(Model);
+std::string_view supportedActionsText(ObjectModel);
 
 } // namespace lightcone::analysis::checkers

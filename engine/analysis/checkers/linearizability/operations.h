@@ -7,7 +7,7 @@ namespace lightcone::analysis::checkers {
 
 using history::Action;
 using history::Datum;
-using history::Ending;
+using history::OperationStatus;
 using history::History;
 using history::Operation;
 using history::SmallText;

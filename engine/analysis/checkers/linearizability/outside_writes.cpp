@@ -47,7 +47,7 @@ std::map<std::string, std::size_t> answersWithoutWriter(const History& history,
     std::set<std::pair<SmallText, SmallText>> values;
     for (const auto& each : operations) {
         if (each.invoked == 0 && each.value
-            && !isInParameters(about.parameters, history::plain(each.value->view()))) {
+            && !isInParameters(about.parameters, history::plainTextOf(each.value->view()))) {
             values.emplace(each.key, *each.value);
         }
     }
@@ -57,7 +57,7 @@ std::map<std::string, std::size_t> answersWithoutWriter(const History& history,
         const auto& seen = each.missed   ? each.found
             : each.action == Action::Cas ? each.expected
                                          : each.value;
-        if (each.ending == Ending::Ok && seen && values.contains({each.key, *seen})) {
+        if (each.ending == OperationStatus::Ok && seen && values.contains({each.key, *seen})) {
             auto& known = first.try_emplace(each.key.str(), place).first->second;
             known = each.closed < operations[known].closed ? place : known;
         }
@@ -94,7 +94,7 @@ struct OtherWriters
             const auto found = wroteAfter.find(tag);
             return found != wroteAfter.end() && found->second < answered.reply;
         };
-        return precedes(tagOfAnyKey) || precedes(tagOfKey(history::plain(answered.key.view())));
+        return precedes(tagOfAnyKey) || precedes(tagOfKey(history::plainTextOf(answered.key.view())));
     }
 };
 
@@ -150,7 +150,7 @@ bool hasOutsideWrite(const trace::Trace& trace, EventId after, EventId last)
     return found;
 }
 
-void weighOutsideWrites(LinearizabilityResult& result, const History& history, const trace::Trace& trace,
+void adjustForOutsideWrites(LinearizabilityResult& result, const History& history, const trace::Trace& trace,
                         EventId last)
 {
     if (history.incomplete()) {
@@ -163,7 +163,7 @@ void weighOutsideWrites(LinearizabilityResult& result, const History& history, c
         return;
     }
     const auto unwritten = answersWithoutWriter(history, about);
-    if (unwritten.empty() && !(can.othersMayWrite && result.status == VerdictStatus::Broken)) {
+    if (unwritten.empty() && !(can.othersMayWrite && result.status == VerdictStatus::Violated)) {
         return;
     }
     const OtherWriters others(history, trace, last);
@@ -176,17 +176,17 @@ void weighOutsideWrites(LinearizabilityResult& result, const History& history, c
                 || operations[answer->second].closed <= operations[*key.culprit].closed)) {
             // A breach stays one where the other writers are only requests of another kind.
             const bool stays = key.culprit && !can.othersMayWrite;
-            key.status = others.mayExist && !stays ? VerdictStatus::Suspect : VerdictStatus::Broken;
+            key.status = others.mayExist && !stays ? VerdictStatus::Suspect : VerdictStatus::Violated;
             if (!stays) {
                 key.culprit = answer->second;
                 key.outside = OutsideWrite::OfTheValue;
-                key.couldHold.clear();
+                key.possibleValues.clear();
             }
         } else if (key.culprit && others.mayExplain(operations[*key.culprit])) {
             key.status = VerdictStatus::Suspect;
             key.outside = OutsideWrite::Before;
         }
-        result.include(key.status);
+        result.mergeStatus(key.status);
     }
 }
 

@@ -17,7 +17,7 @@ public:
     int of(const Datum& datum)
     {
         if (!datum) {
-            return Move::nothing;
+            return RegisterMove::nothing;
         }
         const auto [place, added] = m_numbers.try_emplace(datum->view(), 0);
         if (added) {
@@ -29,7 +29,7 @@ public:
 
     [[nodiscard]] Datum text(int number) const
     {
-        return number == Move::nothing ? Datum() : m_texts[static_cast<std::size_t>(number)];
+        return number == RegisterMove::nothing ? Datum() : m_texts[static_cast<std::size_t>(number)];
     }
 
 private:
@@ -37,16 +37,16 @@ private:
     std::vector<std::string_view> m_texts{{}};
 };
 
-class RegisterSubject final : public Subject
+class RegisterHistory final : public ObjectHistory
 {
 public:
-    RegisterSubject(const History& history, const OperationIndices& places, Meter& meter)
+    RegisterHistory(const History& history, const OperationIndices& places, SearchBudget& meter)
         : m_history(history)
         , m_indices(places)
-        , m_meter(meter)
+        , m_budget(meter)
     {
-        if (history.beganBefore()) {
-            m_initial = Search::anything;
+        if (history.hasUnknownStart()) {
+            m_initial = RegisterSearch::anything;
         } else if (!places.empty()) {
             const auto& first = history.operations()[places.front()];
             const auto& initial = history.initialOf(first.key);
@@ -55,27 +55,27 @@ public:
         }
     }
 
-    Found findOrder(std::uint64_t place) override { return search(movesUpTo(place), m_initial); }
+    SearchOutcome findOrder(std::uint64_t place) override { return search(movesUpTo(place), m_initial); }
 
     /// Tries the values that were written recently.
-    std::vector<Datum> couldHold(std::size_t operation) override
+    std::vector<Datum> possibleValuesAt(std::size_t operation) override
     {
         const auto& culprit = m_history.operations()[operation];
         auto moves = movesUpTo(culprit.ended());
-        const auto own = std::ranges::find(moves, operation, &Move::operation);
-        if (own == moves.end() || own->guard != Move::Guard::Is) {
+        const auto own = std::ranges::find(moves, operation, &RegisterMove::operation);
+        if (own == moves.end() || own->guard != RegisterMove::Guard::Is) {
             return {};
         }
         auto asked = *own;
         const auto saw = asked.needs;
-        asked.sets = Move::keeps;
+        asked.sets = RegisterMove::keeps;
         moves.erase(own);
         std::vector<Datum> could;
         for (const auto value : latest(moves)) {
             asked.needs = value;
             auto with = moves;
             with.push_back(asked);
-            if (value != saw && search(std::move(with), m_initial) == Found::Order) {
+            if (value != saw && search(std::move(with), m_initial) == SearchOutcome::Order) {
                 could.push_back(m_values.text(value));
             }
         }
@@ -83,26 +83,26 @@ public:
         return could;
     }
 
-    std::vector<Start> couldStart() override
+    std::vector<InitialValue> findPossibleStarts() override
     {
-        Search search(movesUpTo(everything), Search::anything, m_meter);
-        if (search.run() != Found::Order || search.begins() == Move::nothing) {
+        RegisterSearch search(movesUpTo(everything), RegisterSearch::anything, m_budget);
+        if (search.run() != SearchOutcome::Order || search.requiredInitialValue() == RegisterMove::nothing) {
             return {};
         }
         const auto& key = m_history.operations()[m_indices.front()].key;
-        return {{key.str(), m_values.text(search.begins())}};
+        return {{key.str(), m_values.text(search.requiredInitialValue())}};
     }
 
 private:
-    Found search(std::vector<Move> moves, int initial)
+    SearchOutcome search(std::vector<RegisterMove> moves, int initial)
     {
-        Search search(std::move(moves), initial, m_meter);
-        return keepOrderOf(search);
+        RegisterSearch search(std::move(moves), initial, m_budget);
+        return runSearch(search);
     }
 
-    std::vector<Move> movesUpTo(std::uint64_t place)
+    std::vector<RegisterMove> movesUpTo(std::uint64_t place)
     {
-        std::vector<Move> moves;
+        std::vector<RegisterMove> moves;
         moves.reserve(m_indices.size());
         for (const auto each : m_indices) {
             const auto& operation = m_history.operations()[each];
@@ -112,8 +112,8 @@ private:
             }
             move->operation = each;
             if (move->ended > place) {
-                move->ended = Move::never;
-                if (move->sets == Move::keeps) {
+                move->ended = RegisterMove::never;
+                if (move->sets == RegisterMove::keeps) {
                     continue;
                 }
             }
@@ -123,16 +123,16 @@ private:
     }
 
     /// The effect of an operation on the register; nothing if it has none.
-    std::optional<Move> moveOf(const Operation& operation)
+    std::optional<RegisterMove> moveOf(const Operation& operation)
     {
-        Move move;
+        RegisterMove move;
         move.invoked = operation.invoked;
         move.ended = operation.ended();
         const auto needs = [&](int value) {
-            move.guard = Move::Guard::Is;
+            move.guard = RegisterMove::Guard::Is;
             move.needs = value;
         };
-        if (operation.ending == Ending::Failed) {
+        if (operation.ending == OperationStatus::Failed) {
             return std::nullopt;
         }
         if (operation.missed) {
@@ -142,7 +142,7 @@ private:
         switch (operation.action) {
         case Action::Read:
             needs(m_values.of(operation.value));
-            return operation.ending == Ending::Ok ? std::optional(move) : std::nullopt;
+            return operation.ending == OperationStatus::Ok ? std::optional(move) : std::nullopt;
         case Action::Write:
             move.sets = m_values.of(operation.value);
             return move;
@@ -151,16 +151,16 @@ private:
             move.sets = m_values.of(operation.value);
             return move;
         case Action::Delete:
-            move.guard = operation.deleted ? Move::Guard::IsSomething : Move::Guard::Any;
-            move.sets = Move::nothing;
+            move.guard = operation.deleted ? RegisterMove::Guard::IsSomething : RegisterMove::Guard::Any;
+            move.sets = RegisterMove::nothing;
             return move;
         case Action::Acquire:
-            needs(Move::nothing);
+            needs(RegisterMove::nothing);
             move.sets = m_values.of(m_locked);
             return move;
         case Action::Release:
             needs(m_values.of(m_locked));
-            move.sets = Move::nothing;
+            move.sets = RegisterMove::nothing;
             return move;
         case Action::Append:
         case Action::Transaction:
@@ -171,38 +171,38 @@ private:
     }
 
     /// The most recently written values, each once, and absence.
-    static std::vector<int> latest(std::vector<Move> moves)
+    static std::vector<int> latest(std::vector<RegisterMove> moves)
     {
         constexpr std::size_t maximum = 24;
-        std::ranges::sort(moves, std::ranges::greater{}, &Move::invoked);
+        std::ranges::sort(moves, std::ranges::greater{}, &RegisterMove::invoked);
         std::vector<int> values;
         for (const auto& move : moves) {
             if (values.size() == maximum) {
                 return values;
             }
-            if (move.sets != Move::keeps && std::ranges::find(values, move.sets) == values.end()) {
+            if (move.sets != RegisterMove::keeps && std::ranges::find(values, move.sets) == values.end()) {
                 values.push_back(move.sets);
             }
         }
-        if (values.size() < maximum && std::ranges::find(values, Move::nothing) == values.end()) {
-            values.push_back(Move::nothing);
+        if (values.size() < maximum && std::ranges::find(values, RegisterMove::nothing) == values.end()) {
+            values.push_back(RegisterMove::nothing);
         }
         return values;
     }
 
     const History& m_history;
     const OperationIndices& m_indices;
-    Meter& m_meter;
+    SearchBudget& m_budget;
     const Datum m_locked{"locked"}; ///< the value of a locked mutex
     RegisterValues m_values;
-    int m_initial = Move::nothing;
+    int m_initial = RegisterMove::nothing;
 };
 
 } // namespace
 
-std::unique_ptr<Subject> registerSubject(const History& history, const OperationIndices& places, Meter& meter)
+std::unique_ptr<ObjectHistory> makeRegisterHistory(const History& history, const OperationIndices& places, SearchBudget& meter)
 {
-    return std::make_unique<RegisterSubject>(history, places, meter);
+    return std::make_unique<RegisterHistory>(history, places, meter);
 }
 
 } // namespace lightcone::analysis::checkers

@@ -24,19 +24,19 @@ RegistersMachine::RegistersMachine(std::vector<RegistersStep> steps,
         }
         std::ranges::sort(registers);
         registers.erase(std::unique(registers.begin(), registers.end()), registers.end());
-        count(step, 1);
+        adjustCounts(step, 1);
     }
     for (std::uint32_t fact = 0; fact < m_registerOf.size(); ++fact) {
         const auto held = m_held[m_registerOf[fact]];
         m_lost += held != anything && held != fact && m_readers[fact] > 0 && m_writers[fact] == 0;
     }
     for (std::uint32_t reg = 0; reg < m_held.size(); ++reg) {
-        m_state ^= shown(reg);
+        m_state ^= visibleState(reg);
     }
 }
 
 /// The part of a register's state that an operation can still see.
-Fingerprint RegistersMachine::shown(std::uint32_t reg) const
+Fingerprint RegistersMachine::visibleState(std::uint32_t reg) const
 {
     constexpr auto beyondOtherKinds = std::uint64_t{1} << 48U;
     constexpr std::uint64_t unseen = std::uint64_t{1} << 40U;
@@ -46,14 +46,14 @@ Fingerprint RegistersMachine::shown(std::uint32_t reg) const
 }
 
 /// Adds the visible state of the step's registers to the fingerprint, or removes it.
-void RegistersMachine::showAll(const RegistersStep& step)
+void RegistersMachine::toggleVisibleState(const RegistersStep& step)
 {
     for (const auto reg : m_registers[static_cast<std::size_t>(&step - m_steps.data())]) {
-        m_state ^= shown(reg);
+        m_state ^= visibleState(reg);
     }
 }
 
-void RegistersMachine::count(const RegistersStep& step, std::uint32_t by)
+void RegistersMachine::adjustCounts(const RegistersStep& step, std::uint32_t by)
 {
     for (const auto fact : step.reads) {
         m_readers[fact] += by;
@@ -83,8 +83,8 @@ bool RegistersMachine::perform(std::uint32_t operation)
         return false;
     }
     m_performed.push_back({operation, m_changes.size(), m_lost, m_learnt.size()});
-    showAll(step);
-    count(step, static_cast<std::uint32_t>(-1));
+    toggleVisibleState(step);
+    adjustCounts(step, static_cast<std::uint32_t>(-1));
     for (const auto fact : step.reads) {
         if (m_held[m_registerOf[fact]] == anything) {
             m_learnt.push_back(fact);
@@ -94,22 +94,22 @@ bool RegistersMachine::perform(std::uint32_t operation)
     for (const auto fact : step.writes) {
         set(m_registerOf[fact], fact);
     }
-    showAll(step);
+    toggleVisibleState(step);
     return true;
 }
 
-void RegistersMachine::takeBack()
+void RegistersMachine::undo()
 {
     const auto last = m_performed.back();
     m_performed.pop_back();
     const auto& step = m_steps[last.operation];
-    showAll(step);
+    toggleVisibleState(step);
     while (m_changes.size() > last.firstChange) {
         m_held[m_changes.back().reg] = m_changes.back().before;
         m_changes.pop_back();
     }
-    count(step, 1);
-    showAll(step);
+    adjustCounts(step, 1);
+    toggleVisibleState(step);
     m_lost = last.lost;
     m_learnt.resize(last.learnt);
 }
@@ -126,7 +126,7 @@ bool RegistersMachine::isPure(std::uint32_t operation) const
            });
 }
 
-bool RegistersMachine::doMeet(std::uint32_t one, std::uint32_t other) const
+bool RegistersMachine::conflicts(std::uint32_t one, std::uint32_t other) const
 {
     return std::ranges::any_of(m_registers[one], [&](std::uint32_t reg) {
         return std::ranges::binary_search(m_registers[other], reg);

@@ -11,14 +11,14 @@ namespace lightcone::analysis::checkers {
 /// A transaction on several registers. A fact is a register with a value.
 struct RegistersStep
 {
-    Span span{};
+    OperationSpan span{};
     std::vector<std::uint32_t> reads{}; ///< the facts that it read, one for each register
     std::vector<std::uint32_t> writes{}; ///< the facts that it writes, one for each register
     bool contradictsItself = false; ///< no registers can give these answers
 };
 
 /// Several registers that transactions read and write at once.
-class RegistersMachine final : public Machine
+class RegistersMachine final : public SequentialMachine
 {
 public:
     static constexpr std::uint32_t anything = 0xFFFFFFFF; ///< the register's value is unknown
@@ -27,26 +27,26 @@ public:
     RegistersMachine(std::vector<RegistersStep> steps, std::vector<std::uint32_t> registerOfFact,
                      std::vector<std::uint32_t> initialFacts);
 
-    [[nodiscard]] const std::vector<Span>& spans() const override { return m_spans; }
+    [[nodiscard]] const std::vector<OperationSpan>& spans() const override { return m_spans; }
     bool perform(std::uint32_t operation) override;
-    void takeBack() override;
+    void undo() override;
     [[nodiscard]] Fingerprint state() const override { return m_state; }
     [[nodiscard]] bool isPure(std::uint32_t operation) const override;
-    [[nodiscard]] bool isHopeless() const override { return m_lost > 0; }
-    [[nodiscard]] bool doMeet(std::uint32_t one, std::uint32_t other) const override;
+    [[nodiscard]] bool isDeadEnd() const override { return m_lost > 0; }
+    [[nodiscard]] bool conflicts(std::uint32_t one, std::uint32_t other) const override;
     [[nodiscard]] Fingerprint effectOf(std::uint32_t operation) const override;
 
     /// The facts that performed operations read from registers of unknown value.
-    [[nodiscard]] const std::vector<std::uint32_t>& learnt() const { return m_learnt; }
+    [[nodiscard]] const std::vector<std::uint32_t>& learntFacts() const { return m_learnt; }
 
 private:
-    struct Change
+    struct RegisterChange
     {
         std::uint32_t reg;
         std::uint32_t before;
     };
 
-    struct Performed
+    struct UndoRecord
     {
         std::uint32_t operation;
         std::size_t firstChange;
@@ -54,13 +54,13 @@ private:
         std::size_t learnt;
     };
 
-    [[nodiscard]] Fingerprint shown(std::uint32_t reg) const;
-    void showAll(const RegistersStep&);
-    void count(const RegistersStep&, std::uint32_t by);
+    [[nodiscard]] Fingerprint visibleState(std::uint32_t reg) const;
+    void toggleVisibleState(const RegistersStep&);
+    void adjustCounts(const RegistersStep&, std::uint32_t by);
     void set(std::uint32_t reg, std::uint32_t fact);
 
     std::vector<RegistersStep> m_steps;
-    std::vector<Span> m_spans;
+    std::vector<OperationSpan> m_spans;
     std::vector<std::vector<std::uint32_t>> m_registers; ///< by step, sorted
     std::vector<std::uint32_t> m_registerOf; ///< by fact
     std::vector<std::uint32_t> m_held; ///< by register: its fact
@@ -68,8 +68,8 @@ private:
     std::vector<std::uint32_t> m_writers; ///< by fact: remaining steps that write it
     std::size_t m_lost = 0; ///< facts that are needed and can no longer be written
     Fingerprint m_state;
-    std::vector<Change> m_changes;
-    std::vector<Performed> m_performed;
+    std::vector<RegisterChange> m_changes;
+    std::vector<UndoRecord> m_performed;
     std::vector<std::uint32_t> m_learnt;
 };
 

@@ -18,14 +18,14 @@ using history::edn::Kind;
 using history::edn::Value;
 
 /// A step of a transaction: [:read x 1], [:write x 1].
-struct Access
+struct RegisterAccess
 {
     bool writes = false;
     std::string reg; ///< its name, an EDN text
     Datum value{};
 };
 
-Result<std::vector<Access>> accessesOf(const Operation& operation)
+Result<std::vector<RegisterAccess>> accessesOf(const Operation& operation)
 {
     const auto wrong = [&](const std::string& found) {
         return fail("expected a transaction like [[:read x nil] [:write y 1]], found " + found,
@@ -35,7 +35,7 @@ Result<std::vector<Access>> accessesOf(const Operation& operation)
         return wrong("nil");
     }
     const auto list = history::edn::Reader(*operation.value).next();
-    std::vector<Access> accesses;
+    std::vector<RegisterAccess> accesses;
     if (!list || !*list || (*list)->kind != Kind::Vector) {
         return wrong(operation.value->str());
     }
@@ -54,15 +54,15 @@ Result<std::vector<Access>> accessesOf(const Operation& operation)
     return accesses;
 }
 
-class RegistersSubject final : public Subject
+class MultiRegisterHistory final : public ObjectHistory
 {
 public:
-    RegistersSubject(const History& history, const OperationIndices& places, Meter& meter)
-        : m_meter(meter)
+    MultiRegisterHistory(const History& history, const OperationIndices& places, SearchBudget& meter)
+        : m_budget(meter)
     {
         for (const auto place : places) {
             const auto& operation = history.operations()[place];
-            if (operation.ending == Ending::Failed) {
+            if (operation.ending == OperationStatus::Failed) {
                 continue;
             }
             RegistersStep step;
@@ -72,20 +72,20 @@ public:
         }
         m_initial.resize(m_registers.size());
         for (const auto& [name, reg] : m_registers) {
-            m_initial[reg] = history.beganBefore() ? RegistersMachine::anything
+            m_initial[reg] = history.hasUnknownStart() ? RegistersMachine::anything
                                                    : factOf(name, history.initialOf(name));
         }
     }
 
-    Found findOrder(std::uint64_t place) override { return search(place, m_initial); }
+    SearchOutcome findOrder(std::uint64_t place) override { return search(place, m_initial); }
 
-    std::vector<Datum> couldHold(std::size_t) override { return {}; }
+    std::vector<Datum> possibleValuesAt(std::size_t) override { return {}; }
 
-    std::vector<Start> couldStart() override
+    std::vector<InitialValue> findPossibleStarts() override
     {
         const std::vector<std::uint32_t> unknown(m_registers.size(), RegistersMachine::anything);
-        std::vector<Start> starts;
-        if (search(everything, unknown) == Found::Order) {
+        std::vector<InitialValue> starts;
+        if (search(everything, unknown) == SearchOutcome::Order) {
             for (const auto fact : m_learnt) {
                 if (m_values[fact].second) {
                     starts.push_back(m_values[fact]);
@@ -111,7 +111,7 @@ private:
     }
 
     /// A transaction's reads of its own writes say nothing about the registers.
-    void add(const std::vector<Access>& accesses, RegistersStep& step)
+    void add(const std::vector<RegisterAccess>& accesses, RegistersStep& step)
     {
         std::map<std::string, Datum> reads;
         std::map<std::string, Datum> writes;
@@ -133,7 +133,7 @@ private:
         }
     }
 
-    Found search(std::uint64_t place, const std::vector<std::uint32_t>& initial)
+    SearchOutcome search(std::uint64_t place, const std::vector<std::uint32_t>& initial)
     {
         std::vector<RegistersStep> steps;
         for (const auto& step : m_steps) {
@@ -143,30 +143,30 @@ private:
             }
             steps.push_back(step);
             if (isOpen) {
-                steps.back().span.ended = Span::never;
+                steps.back().span.ended = OperationSpan::never;
                 steps.back().reads.clear();
                 steps.back().contradictsItself = false;
             }
         }
         RegistersMachine machine(std::move(steps), m_registerOf, initial);
-        MachineSearch search(machine, m_meter);
-        const auto found = keepOrderOf(search);
-        m_learnt = machine.learnt();
+        MachineSearch search(machine, m_budget);
+        const auto found = runSearch(search);
+        m_learnt = machine.learntFacts();
         return found;
     }
 
-    Meter& m_meter;
+    SearchBudget& m_budget;
     std::map<std::string, std::uint32_t> m_registers; ///< numbers by name
     std::map<std::pair<std::uint32_t, Datum>, std::uint32_t> m_facts;
     std::vector<std::uint32_t> m_registerOf; ///< by fact
-    std::vector<Start> m_values; ///< by fact: the register's name and value
+    std::vector<InitialValue> m_values; ///< by fact: the register's name and value
     std::vector<std::uint32_t> m_initial; ///< by register: its initial fact
     std::vector<RegistersStep> m_steps;
     std::vector<std::uint32_t> m_learnt;
 };
 
 /// Numbers that are joined into groups; one member represents each group.
-class Groups
+class UnionFind
 {
 public:
     std::size_t of(std::size_t number)
@@ -189,11 +189,11 @@ private:
 
 } // namespace
 
-Result<std::vector<std::pair<std::string, OperationIndices>>> groupsOf(const History& history,
+Result<std::vector<std::pair<std::string, OperationIndices>>> independentGroupsOf(const History& history,
                                                              const OperationIndices& places)
 {
     constexpr std::size_t maxNamed = 4;
-    Groups groups;
+    UnionFind groups;
     std::map<std::string, std::size_t> registers;
     std::vector<std::optional<std::size_t>> numberOf;
     for (const auto place : places) {
@@ -216,7 +216,7 @@ Result<std::vector<std::pair<std::string, OperationIndices>>> groupsOf(const His
         const auto count = ++named[groups.of(number)];
         text += count > maxNamed + 1 ? ""
                                       : (count == 1 ? "" : " ")
-                + (count > maxNamed ? std::string("…") : history::plain(name));
+                + (count > maxNamed ? std::string("…") : history::plainTextOf(name));
     }
     for (std::size_t i = 0; i < places.size(); ++i) {
         if (numberOf[i]) {
@@ -250,10 +250,10 @@ std::set<std::string> keysOf(const History& history)
     return keys;
 }
 
-std::unique_ptr<Subject> registersSubject(const History& history, const OperationIndices& places,
-                                          Meter& meter)
+std::unique_ptr<ObjectHistory> makeMultiRegisterHistory(const History& history, const OperationIndices& places,
+                                          SearchBudget& meter)
 {
-    return std::make_unique<RegistersSubject>(history, places, meter);
+    return std::make_unique<MultiRegisterHistory>(history, places, meter);
 }
 
 } // namespace lightcone::analysis::checkers

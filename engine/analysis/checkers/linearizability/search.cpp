@@ -14,22 +14,22 @@ enum ConfigurationPart : std::uint64_t { Closed, Held, Classes };
 
 } // namespace
 
-Search::Search(std::vector<Move> moves, int initial, Meter& meter)
+RegisterSearch::RegisterSearch(std::vector<RegisterMove> moves, int initial, SearchBudget& meter)
     : m_held(initial)
     , m_left(0)
-    , m_visited(meter.memory())
-    , m_meter(meter)
+    , m_visited(meter.memoryLimit())
+    , m_budget(meter)
 {
-    sort(std::move(moves));
+    classifyMoves(std::move(moves));
     m_calls =
-        Calls(m_closed, [](const Move& move) { return Calls::Times(move.invoked, move.ended); });
+        CallList(m_closed, [](const RegisterMove& move) { return CallList::Times(move.invoked, move.ended); });
     m_left = m_closed.size();
 }
 
-void Search::sort(std::vector<Move> moves)
+void RegisterSearch::classifyMoves(std::vector<RegisterMove> moves)
 {
     std::ranges::sort(moves, {},
-                      [](const Move& move) { return std::tuple(move.invoked, move.operation); });
+                      [](const RegisterMove& move) { return std::tuple(move.invoked, move.operation); });
     int maximum = std::max(0, m_held);
     for (const auto& move : moves) {
         maximum = std::max({maximum, move.needs, move.sets});
@@ -39,15 +39,15 @@ void Search::sort(std::vector<Move> moves)
     m_setters.resize(values);
     m_neededByOpen.resize(values);
     m_closed.reserve(static_cast<std::size_t>(
-        std::ranges::count_if(moves, [](const Move& move) { return move.ended != Move::never; })));
-    std::map<std::tuple<Move::Guard, int, int>, std::int32_t> known;
+        std::ranges::count_if(moves, [](const RegisterMove& move) { return move.ended != RegisterMove::never; })));
+    std::map<std::tuple<RegisterMove::Guard, int, int>, std::int32_t> known;
     for (const auto& move : moves) {
-        if (move.sets != Move::keeps) {
+        if (move.sets != RegisterMove::keeps) {
             ++m_setters[static_cast<std::size_t>(move.sets)];
         }
-        m_blindMatters = m_blindMatters || move.guard == Move::Guard::IsSomething;
-        const bool needs = move.guard == Move::Guard::Is;
-        if (move.ended != Move::never) {
+        m_blindMatters = m_blindMatters || move.guard == RegisterMove::Guard::IsSomething;
+        const bool needs = move.guard == RegisterMove::Guard::Is;
+        if (move.ended != RegisterMove::never) {
             m_readers[static_cast<std::size_t>(move.needs)] += needs ? 1 : 0;
             m_closed.push_back(move);
             continue;
@@ -66,62 +66,62 @@ void Search::sort(std::vector<Move> moves)
         m_open.push_back(move);
     }
     m_used.resize(m_classes.size());
-    m_minded.resize(m_classes.size());
+    m_fingerprinted.resize(m_classes.size());
 }
 
-const Move& Search::moveOf(Choice choice) const
+const RegisterMove& RegisterSearch::moveOf(Choice choice) const
 {
     return choice.ofClass < 0 ? m_closed[choice.move] : m_open[choice.move];
 }
 
-bool Search::legal(const Move& move, int held)
+bool RegisterSearch::legal(const RegisterMove& move, int held)
 {
     switch (move.guard) {
-    case Move::Guard::Any:
+    case RegisterMove::Guard::Any:
         return true;
-    case Move::Guard::Is:
+    case RegisterMove::Guard::Is:
         return held == move.needs || held == anything;
-    case Move::Guard::IsSomething:
-        return held != Move::nothing;
+    case RegisterMove::Guard::IsSomething:
+        return held != RegisterMove::nothing;
     }
     return false;
 }
 
 /// Whether no remaining move needs this value.
-bool Search::isUnseen(int value) const
+bool RegisterSearch::isNeverRead(int value) const
 {
     const auto place = static_cast<std::size_t>(value);
     return value >= 0 && !m_blindMatters && m_readers[place] == 0 && !m_neededByOpen[place];
 }
 
-bool Search::isBlind(const Move& move) const
+bool RegisterSearch::isUnreadWrite(const RegisterMove& move) const
 {
-    return move.guard == Move::Guard::Any && isUnseen(move.sets);
+    return move.guard == RegisterMove::Guard::Any && isNeverRead(move.sets);
 }
 
-std::uint32_t& Search::usedOf(std::int32_t ofClass)
+std::uint32_t& RegisterSearch::usedOf(std::int32_t ofClass)
 {
     return m_used[static_cast<std::size_t>(ofClass)];
 }
 
 /// Records how many moves of a class are in the order. The count is ignored once no remaining move
 /// needs their value.
-void Search::mind(std::int32_t ofClass)
+void RegisterSearch::fingerprintClass(std::int32_t ofClass)
 {
     const auto place = static_cast<std::size_t>(ofClass);
-    const auto used = isUnseen(m_classes[place].move.sets) ? 0 : m_used[place];
-    if (m_minded[place] != used) {
+    const auto used = isNeverRead(m_classes[place].move.sets) ? 0 : m_used[place];
+    if (m_fingerprinted[place] != used) {
         const auto part = [&](std::uint32_t count) {
             return count == 0 ? Fingerprint() : Fingerprint::of(Classes + place, count);
         };
-        m_configuration ^= part(m_minded[place]) ^ part(used);
-        m_minded[place] = used;
+        m_configuration ^= part(m_fingerprinted[place]) ^ part(used);
+        m_fingerprinted[place] = used;
     }
 }
 
-void Search::changeReaders(const Move& move, int by)
+void RegisterSearch::changeReaders(const RegisterMove& move, int by)
 {
-    if (move.guard != Move::Guard::Is) {
+    if (move.guard != RegisterMove::Guard::Is) {
         return;
     }
     auto& readers = m_readers[static_cast<std::size_t>(move.needs)];
@@ -130,12 +130,12 @@ void Search::changeReaders(const Move& move, int by)
     if (before == 0 || readers == 0) {
         const auto [from, to] = m_classesBySet.equal_range(move.needs);
         for (auto place = from; place != to; ++place) {
-            mind(place->second);
+            fingerprintClass(place->second);
         }
     }
 }
 
-bool Search::isAvailable(std::int32_t ofClass, std::uint64_t before) const
+bool RegisterSearch::isAvailable(std::int32_t ofClass, std::uint64_t before) const
 {
     const auto& moves = m_classes[static_cast<std::size_t>(ofClass)].moves;
     const auto used = m_used[static_cast<std::size_t>(ofClass)];
@@ -144,15 +144,15 @@ bool Search::isAvailable(std::int32_t ofClass, std::uint64_t before) const
 
 /// Before a write, also makes the writes whose values are never read. Their position does not
 /// matter, so the search need not branch on them.
-bool Search::make(Choice choice)
+bool RegisterSearch::applyChoice(Choice choice)
 {
     const auto& move = moveOf(choice);
     const auto before = m_held;
     const auto made = m_made.size();
-    if (move.guard != Move::Guard::Any || move.sets == Move::keeps || m_owed != none) {
-        return makeOne(choice);
+    if (move.guard != RegisterMove::Guard::Any || move.sets == RegisterMove::keeps || m_owed != none) {
+        return applyMove(choice);
     }
-    if (!bundleBlind(choice) || !makeOne(choice)) {
+    if (!applyUnreadWrites(choice) || !applyMove(choice)) {
         return false;
     }
     if (choice.ofClass >= 0) {
@@ -161,15 +161,15 @@ bool Search::make(Choice choice)
     return true;
 }
 
-bool Search::bundleBlind(Choice but)
+bool RegisterSearch::applyUnreadWrites(Choice but)
 {
-    for (auto node = m_calls.first(); Calls::isCall(node);) {
-        const auto each = Calls::operationOf(node);
-        if ((but.ofClass < 0 && each == but.move) || !isBlind(m_closed[each])) {
+    for (auto node = m_calls.first(); CallList::isCall(node);) {
+        const auto each = CallList::operationOf(node);
+        if ((but.ofClass < 0 && each == but.move) || !isUnreadWrite(m_closed[each])) {
             node = m_calls.after(node);
             continue;
         }
-        if (!makeOne({each, -1})) {
+        if (!applyMove({each, -1})) {
             return false;
         }
         node = m_calls.first();
@@ -179,7 +179,7 @@ bool Search::bundleBlind(Choice but)
 
 /// Adds one move to the order. Returns false if that cannot lead to an order; the move must be
 /// taken back in any case.
-bool Search::makeOne(Choice choice)
+bool RegisterSearch::applyMove(Choice choice)
 {
     const auto& move = moveOf(choice);
     if (!legal(move, m_held) || (m_owed != none && legal(move, m_owed))) {
@@ -187,44 +187,44 @@ bool Search::makeOne(Choice choice)
     }
     m_made.push_back({choice.move, choice.ofClass, m_held, m_owed});
     if (choice.ofClass < 0) {
-        m_calls.lift(choice.move);
+        m_calls.remove(choice.move);
         m_configuration ^= Fingerprint::of(Closed, choice.move);
         --m_left;
         changeReaders(move, -1);
     } else {
         ++usedOf(choice.ofClass);
-        mind(choice.ofClass);
+        fingerprintClass(choice.ofClass);
     }
     auto next = m_held;
-    if (move.sets != Move::keeps) {
+    if (move.sets != RegisterMove::keeps) {
         --m_setters[static_cast<std::size_t>(move.sets)];
         next = move.sets;
-    } else if (move.guard == Move::Guard::Is) {
+    } else if (move.guard == RegisterMove::Guard::Is) {
         next = move.needs;
     }
     const auto held = static_cast<std::size_t>(m_held);
     const bool loses = m_held >= 0 && next != m_held && m_readers[held] > 0 && m_setters[held] == 0;
     m_owed = choice.ofClass < 0 ? none : m_held;
     m_held = next;
-    return m_meter.step() && !loses;
+    return m_budget.step() && !loses;
 }
 
-void Search::takeBack(std::size_t made)
+void RegisterSearch::undoTo(std::size_t made)
 {
     while (m_made.size() > made) {
         const auto last = m_made.back();
         m_made.pop_back();
         const auto& move = moveOf({last.move, last.ofClass});
         if (last.ofClass < 0) {
-            m_calls.putBack(last.move);
+            m_calls.restore(last.move);
             m_configuration ^= Fingerprint::of(Closed, last.move);
             ++m_left;
             changeReaders(move, 1);
         } else {
             --usedOf(last.ofClass);
-            mind(last.ofClass);
+            fingerprintClass(last.ofClass);
         }
-        if (move.sets != Move::keeps) {
+        if (move.sets != RegisterMove::keeps) {
             ++m_setters[static_cast<std::size_t>(move.sets)];
         }
         m_held = last.held;
@@ -233,17 +233,17 @@ void Search::takeBack(std::size_t made)
 }
 
 /// Makes all moves that can happen now and change nothing. Returns false if the limit is reached.
-bool Search::settle()
+bool RegisterSearch::applyPureMoves()
 {
-    for (auto node = m_calls.first(); Calls::isCall(node);) {
-        const auto each = Calls::operationOf(node);
+    for (auto node = m_calls.first(); CallList::isCall(node);) {
+        const auto each = CallList::operationOf(node);
         const auto& move = m_closed[each];
-        const bool same = move.sets == Move::keeps || move.sets == move.needs;
-        if (move.guard != Move::Guard::Is || !same || m_held != move.needs) {
+        const bool same = move.sets == RegisterMove::keeps || move.sets == move.needs;
+        if (move.guard != RegisterMove::Guard::Is || !same || m_held != move.needs) {
             node = m_calls.after(node);
             continue;
         }
-        if (!makeOne({each, -1})) {
+        if (!applyMove({each, -1})) {
             return false;
         }
         node = m_calls.first();
@@ -252,25 +252,25 @@ bool Search::settle()
 }
 
 /// Lists the possible next moves, the most likely last, because choices are taken from the end.
-void Search::choose()
+void RegisterSearch::collectChoices()
 {
     std::vector<std::uint32_t> candidates;
     auto node = m_calls.first();
-    for (; Calls::isCall(node); node = m_calls.after(node)) {
-        candidates.push_back(Calls::operationOf(node));
+    for (; CallList::isCall(node); node = m_calls.after(node)) {
+        candidates.push_back(CallList::operationOf(node));
     }
-    const auto firstToEnd = Calls::operationOf(node);
+    const auto firstToEnd = CallList::operationOf(node);
     const auto& first = m_closed[firstToEnd];
     const auto begin = static_cast<std::ptrdiff_t>(m_choices.size());
     for (const auto each : candidates) {
         const auto& move = m_closed[each];
-        const bool mayWait = each != firstToEnd && isBlind(move);
+        const bool mayWait = each != firstToEnd && isUnreadWrite(move);
         if (!mayWait && legal(move, m_held) && (m_owed == none || !legal(move, m_owed))) {
             m_choices.push_back({each, -1});
         }
     }
-    chooseOpen(first, candidates);
-    const bool stuck = first.guard == Move::Guard::Is && !legal(first, m_held);
+    collectOpenChoices(first, candidates);
+    const bool stuck = first.guard == RegisterMove::Guard::Is && !legal(first, m_held);
     const auto rank = [&](const Choice& choice) {
         const auto& move = moveOf(choice);
         const bool helps = stuck && move.sets == first.needs;
@@ -282,7 +282,7 @@ void Search::choose()
 }
 
 /// The moves without end that lead to a value which a candidate needs, directly or through others.
-void Search::chooseOpen(const Move& first, const std::vector<std::uint32_t>& candidates)
+void RegisterSearch::collectOpenChoices(const RegisterMove& first, const std::vector<std::uint32_t>& candidates)
 {
     if (m_classes.empty() || m_held == anything) {
         return;
@@ -290,7 +290,7 @@ void Search::chooseOpen(const Move& first, const std::vector<std::uint32_t>& can
     std::vector<int> needed;
     std::set<int> seen;
     const bool hides = m_owed == none && std::ranges::any_of(candidates, [&](std::uint32_t each) {
-                           return isBlind(m_closed[each]);
+                           return isUnreadWrite(m_closed[each]);
                        });
     // Writing the current value again is only useful to hide another write.
     if (!hides) {
@@ -303,9 +303,9 @@ void Search::chooseOpen(const Move& first, const std::vector<std::uint32_t>& can
     };
     for (const auto each : candidates) {
         const auto& move = m_closed[each];
-        if (move.guard == Move::Guard::Is) {
+        if (move.guard == RegisterMove::Guard::Is) {
             need(move.needs);
-        } else if (move.guard == Move::Guard::IsSomething && m_held == Move::nothing) {
+        } else if (move.guard == RegisterMove::Guard::IsSomething && m_held == RegisterMove::nothing) {
             for (const auto& known : m_classes) {
                 need(known.move.sets);
             }
@@ -317,12 +317,12 @@ void Search::chooseOpen(const Move& first, const std::vector<std::uint32_t>& can
         const auto [from, to] = m_classesBySet.equal_range(value);
         for (auto place = from; place != to; ++place) {
             const auto& known = m_classes[static_cast<std::size_t>(place->second)];
-            const bool idle = value == m_held && known.move.guard != Move::Guard::Any;
+            const bool idle = value == m_held && known.move.guard != RegisterMove::Guard::Any;
             if (!isAvailable(place->second, first.ended)) {
                 continue;
             }
             const bool may = legal(known.move, m_held);
-            if (known.move.guard == Move::Guard::Is && (!may || hides)) {
+            if (known.move.guard == RegisterMove::Guard::Is && (!may || hides)) {
                 need(known.move.needs);
             }
             if (may && !idle && (m_owed == none || !legal(known.move, m_owed))) {
@@ -333,57 +333,57 @@ void Search::chooseOpen(const Move& first, const std::vector<std::uint32_t>& can
 }
 
 /// Whether this configuration is new.
-bool Search::isNew()
+bool RegisterSearch::markVisited()
 {
-    const auto held = static_cast<std::uint32_t>(isUnseen(m_held) ? unseen : m_held);
+    const auto held = static_cast<std::uint32_t>(isNeverRead(m_held) ? unseen : m_held);
     const auto owed = static_cast<std::uint32_t>(m_owed);
     const auto both = std::uint64_t{held} << 32U | owed;
     const auto answer = m_visited.add(m_configuration ^ Fingerprint::of(Held, both));
-    m_full = m_full || answer == VisitedSet::Answer::Full
-        || m_choices.size() * sizeof(Choice) > m_meter.memory();
-    return answer != VisitedSet::Answer::Known;
+    m_full = m_full || answer == VisitedSet::AddResult::Full
+        || m_choices.size() * sizeof(Choice) > m_budget.memoryLimit();
+    return answer != VisitedSet::AddResult::Known;
 }
 
-Found Search::run()
+SearchOutcome RegisterSearch::run()
 {
-    if (!settle()) {
-        return Found::GaveUp;
+    if (!applyPureMoves()) {
+        return SearchOutcome::LimitReached;
     }
     if (m_left == 0) {
-        return Found::Order;
+        return SearchOutcome::Order;
     }
     m_frames.push_back({m_made.size(), 0});
-    choose();
+    collectChoices();
     while (!m_frames.empty()) {
         const auto frame = m_frames.back();
-        takeBack(frame.made);
+        undoTo(frame.made);
         if (m_choices.size() == frame.firstChoice) {
             m_frames.pop_back();
             continue;
         }
         const auto choice = m_choices.back();
         m_choices.pop_back();
-        const bool goesOn = make(choice) && settle();
-        if (m_meter.exhausted()) {
-            return Found::GaveUp;
+        const bool goesOn = applyChoice(choice) && applyPureMoves();
+        if (m_budget.exhausted()) {
+            return SearchOutcome::LimitReached;
         }
         if (goesOn && m_left == 0) {
-            return Found::Order;
+            return SearchOutcome::Order;
         }
-        const bool isFirst = goesOn && isNew();
+        const bool isFirst = goesOn && markVisited();
         if (m_full) {
-            m_meter.lackMemory();
-            return Found::GaveUp;
+            m_budget.setOutOfMemory();
+            return SearchOutcome::LimitReached;
         }
         if (isFirst) {
             m_frames.push_back({m_made.size(), m_choices.size()});
-            choose();
+            collectChoices();
         }
     }
-    return Found::None;
+    return SearchOutcome::None;
 }
 
-std::vector<std::size_t> Search::order() const
+std::vector<std::size_t> RegisterSearch::order() const
 {
     std::vector<std::size_t> order;
     order.reserve(m_made.size());
@@ -393,18 +393,18 @@ std::vector<std::size_t> Search::order() const
     return order;
 }
 
-int Search::begins() const
+int RegisterSearch::requiredInitialValue() const
 {
     for (const auto& made : m_made) {
         const auto& move = moveOf({made.move, made.ofClass});
-        if (move.guard == Move::Guard::Is) {
+        if (move.guard == RegisterMove::Guard::Is) {
             return move.needs;
         }
-        if (move.sets != Move::keeps) {
+        if (move.sets != RegisterMove::keeps) {
             break;
         }
     }
-    return Move::nothing;
+    return RegisterMove::nothing;
 }
 
 } // namespace lightcone::analysis::checkers

@@ -15,7 +15,7 @@ namespace lightcone::analysis::checkers {
 
 /// One operation on one object, for the search: the value that it needs for its answer, and the
 /// value that it leaves.
-struct Move
+struct RegisterMove
 {
     enum class Guard : std::uint8_t { Any, Is, IsSomething };
     static constexpr int keeps = -1; ///< the value does not change
@@ -38,35 +38,35 @@ struct Move
 /// - a move without end only happens when the next move needs the value that it sets;
 /// - a value is not overwritten if a remaining move needs it and none can write it again;
 /// - writes that are never read happen just before another write, or when their time is up.
-class Search
+class RegisterSearch
 {
 public:
     static constexpr int anything = -2; ///< the value is unknown
 
-    Search(std::vector<Move> moves, int initial, Meter&);
+    RegisterSearch(std::vector<RegisterMove> moves, int initial, SearchBudget&);
 
-    Found run();
+    SearchOutcome run();
 
     /// The operations in the order that was found.
     [[nodiscard]] std::vector<std::size_t> order() const;
 
     /// For a search that began with `anything`: the first value that the order needs before a
     /// write; `nothing` if it needs none.
-    [[nodiscard]] int begins() const;
+    [[nodiscard]] int requiredInitialValue() const;
 
 private:
     static constexpr int none = -3;
     static constexpr int unseen = -4;
 
     /// Moves without end that differ only in their times: the earliest goes first.
-    struct Class
+    struct MoveClass
     {
-        Move move{};
+        RegisterMove move{};
         std::vector<std::uint32_t> moves{}; ///< by time
     };
 
     /// A move that was made, with the data to take it back.
-    struct Made
+    struct UndoRecord
     {
         std::uint32_t move;
         std::int32_t ofClass; ///< -1: a move with an end
@@ -80,34 +80,34 @@ private:
         std::int32_t ofClass;
     };
 
-    struct Frame
+    struct SearchFrame
     {
         std::size_t made; ///< the number of moves made before
         std::size_t firstChoice; ///< its choices begin there in m_choices
     };
 
-    void sort(std::vector<Move>);
-    [[nodiscard]] const Move& moveOf(Choice) const;
-    [[nodiscard]] static bool legal(const Move&, int held);
-    [[nodiscard]] bool isUnseen(int value) const;
-    [[nodiscard]] bool isBlind(const Move&) const;
+    void classifyMoves(std::vector<RegisterMove>);
+    [[nodiscard]] const RegisterMove& moveOf(Choice) const;
+    [[nodiscard]] static bool legal(const RegisterMove&, int held);
+    [[nodiscard]] bool isNeverRead(int value) const;
+    [[nodiscard]] bool isUnreadWrite(const RegisterMove&) const;
     [[nodiscard]] bool isAvailable(std::int32_t ofClass, std::uint64_t before) const;
     std::uint32_t& usedOf(std::int32_t ofClass);
-    void mind(std::int32_t ofClass);
-    void changeReaders(const Move&, int by);
-    bool make(Choice);
-    bool makeOne(Choice);
-    bool bundleBlind(Choice but);
-    void takeBack(std::size_t made);
-    bool settle();
-    void choose();
-    void chooseOpen(const Move& first, const std::vector<std::uint32_t>& candidates);
-    bool isNew();
+    void fingerprintClass(std::int32_t ofClass);
+    void changeReaders(const RegisterMove&, int by);
+    bool applyChoice(Choice);
+    bool applyMove(Choice);
+    bool applyUnreadWrites(Choice but);
+    void undoTo(std::size_t made);
+    bool applyPureMoves();
+    void collectChoices();
+    void collectOpenChoices(const RegisterMove& first, const std::vector<std::uint32_t>& candidates);
+    bool markVisited();
 
-    Calls m_calls; ///< of closed moves
-    std::vector<Move> m_closed; ///< by time of invocation
-    std::vector<Move> m_open;
-    std::vector<Class> m_classes;
+    CallList m_calls; ///< of closed moves
+    std::vector<RegisterMove> m_closed; ///< by time of invocation
+    std::vector<RegisterMove> m_open;
+    std::vector<MoveClass> m_classes;
     std::multimap<int, std::int32_t> m_classesBySet;
     std::vector<std::uint32_t> m_readers; ///< by value: remaining closed moves that need it
     std::vector<std::uint32_t> m_setters; ///< by value: remaining moves that set it
@@ -118,14 +118,14 @@ private:
     int m_owed = none; ///< the value before the last open move; none: the last move was closed
     std::size_t m_left; ///< closed moves
     Fingerprint m_configuration; ///< of the closed moves in the order, and of m_minded
-    std::vector<Made> m_made;
+    std::vector<UndoRecord> m_made;
     std::vector<std::uint32_t> m_used; ///< by class: how many are in the order
-    std::vector<std::uint32_t> m_minded; ///< by class: the same, but 0 if it makes no difference
-    std::vector<Frame> m_frames;
+    std::vector<std::uint32_t> m_fingerprinted; ///< by class: the same, but 0 if it makes no difference
+    std::vector<SearchFrame> m_frames;
     std::vector<Choice> m_choices;
     VisitedSet m_visited;
     bool m_full = false; ///< there is no memory for another configuration
-    Meter& m_meter;
+    SearchBudget& m_budget;
 };
 
 } // namespace lightcone::analysis::checkers

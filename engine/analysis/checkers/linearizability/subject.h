@@ -14,39 +14,39 @@
 namespace lightcone::analysis::checkers {
 
 /// An initial value: a key and its value.
-using Start = std::pair<std::string, Datum>;
+using InitialValue = std::pair<std::string, Datum>;
 
 /// The operations on one object that is judged alone, and the search for their order.
-class Subject
+class ObjectHistory
 {
 public:
-    Subject() = default;
-    Subject(const Subject&) = delete;
-    Subject& operator=(const Subject&) = delete;
-    virtual ~Subject() = default;
+    ObjectHistory() = default;
+    ObjectHistory(const ObjectHistory&) = delete;
+    ObjectHistory& operator=(const ObjectHistory&) = delete;
+    virtual ~ObjectHistory() = default;
 
     /// Searches an order that explains the answers up to that position of the history. Operations
     /// that were running there count as unknown, except those that failed later.
-    virtual Found findOrder(std::uint64_t place) = 0;
+    virtual SearchOutcome findOrder(std::uint64_t place) = 0;
 
     /// The result of look(), as indexes in the history's operations.
     [[nodiscard]] const std::vector<std::size_t>& order() const { return m_order; }
 
     /// The values that the object could have had at the end of that operation, as far as they were
     /// searched. Changes order().
-    virtual std::vector<Datum> couldHold(std::size_t operation) = 0;
+    virtual std::vector<Datum> possibleValuesAt(std::size_t operation) = 0;
 
     /// The initial value of the object that would explain everything; nothing if there is none.
-    virtual std::vector<Start> couldStart() = 0;
+    virtual std::vector<InitialValue> findPossibleStarts() = 0;
 
     static constexpr std::uint64_t everything = Operation::never;
 
 protected:
     /// Runs a search, and keeps the order that it has found.
-    Found keepOrderOf(auto& search)
+    SearchOutcome runSearch(auto& search)
     {
         const auto found = search.run();
-        m_order = found == Found::Order ? search.order() : std::vector<std::size_t>();
+        m_order = found == SearchOutcome::Order ? search.order() : std::vector<std::size_t>();
         return found;
     }
 
@@ -58,16 +58,16 @@ private:
 using OperationIndices = std::vector<std::uint32_t>;
 
 /// A register: read, write, compare-and-set, delete. A mutex is a register that is locked or empty.
-std::unique_ptr<Subject> registerSubject(const History&, const OperationIndices&, Meter&);
+std::unique_ptr<ObjectHistory> makeRegisterHistory(const History&, const OperationIndices&, SearchBudget&);
 
 /// A text or a list with append. The error names the operation whose value is neither.
-Result<std::unique_ptr<Subject>> textSubject(const History&, const OperationIndices&, Meter&);
+Result<std::unique_ptr<ObjectHistory>> makeTextHistory(const History&, const OperationIndices&, SearchBudget&);
 
 /// Transactions on registers.
-std::unique_ptr<Subject> registersSubject(const History&, const OperationIndices&, Meter&);
+std::unique_ptr<ObjectHistory> makeMultiRegisterHistory(const History&, const OperationIndices&, SearchBudget&);
 
 /// Splits transactions into groups without common registers. Each group comes with the names of its
 /// registers. The error names the invalid transaction.
-Result<std::vector<std::pair<std::string, OperationIndices>>> groupsOf(const History&, const OperationIndices&);
+Result<std::vector<std::pair<std::string, OperationIndices>>> independentGroupsOf(const History&, const OperationIndices&);
 
 } // namespace lightcone::analysis::checkers

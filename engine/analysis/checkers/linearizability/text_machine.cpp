@@ -15,17 +15,17 @@ TextMachine::TextMachine(std::vector<TextStep> steps, const std::string& initial
     findTexts();
     m_indexInList.resize(m_steps.size());
     for (std::uint32_t i = 0; i < m_steps.size(); ++i) {
-        if (m_steps[i].what != TextStep::What::Append) {
-            auto& list = m_steps[i].what == TextStep::What::Read ? m_reads : m_writes;
+        if (m_steps[i].kind != TextStep::Kind::Append) {
+            auto& list = m_steps[i].kind == TextStep::Kind::Read ? m_reads : m_writes;
             m_indexInList[i] = static_cast<std::uint32_t>(list.size());
             list.push_back(i);
         }
     }
-    m_readsLeft = Calls(m_reads, [&](std::uint32_t each) {
-        return Calls::Times(m_spans[each].ended, m_spans[each].ended);
+    m_readsLeft = CallList(m_reads, [&](std::uint32_t each) {
+        return CallList::Times(m_spans[each].ended, m_spans[each].ended);
     });
-    m_writesLeft = Calls(m_writes, [&](std::uint32_t each) {
-        return Calls::Times(m_spans[each].invoked, m_spans[each].invoked);
+    m_writesLeft = CallList(m_writes, [&](std::uint32_t each) {
+        return CallList::Times(m_spans[each].invoked, m_spans[each].invoked);
     });
     m_held = write(initial);
 }
@@ -33,7 +33,7 @@ TextMachine::TextMachine(std::vector<TextStep> steps, const std::string& initial
 void TextMachine::findTexts()
 {
     for (const auto& step : m_steps) {
-        if (step.what == TextStep::What::Read) {
+        if (step.kind == TextStep::Kind::Read) {
             m_texts.emplace_back(step.text);
         }
     }
@@ -47,7 +47,7 @@ void TextMachine::findTexts()
     }
     m_textOf.resize(m_steps.size(), none);
     for (std::size_t i = 0; i < m_steps.size(); ++i) {
-        if (m_steps[i].what == TextStep::What::Read) {
+        if (m_steps[i].kind == TextStep::Kind::Read) {
             m_textOf[i] = textAt(m_steps[i].text);
         }
     }
@@ -59,14 +59,14 @@ std::uint32_t TextMachine::textAt(std::string_view text) const
     return static_cast<std::uint32_t>(std::ranges::lower_bound(m_texts, text) - m_texts.begin());
 }
 
-TextMachine::Beginning TextMachine::write(std::string_view text) const
+TextMachine::Prefix TextMachine::write(std::string_view text) const
 {
     const auto place = textAt(text);
     const bool known = place < m_texts.size() && m_texts[place].starts_with(text);
-    return known ? Beginning{place, text.size()} : Beginning{};
+    return known ? Prefix{place, text.size()} : Prefix{};
 }
 
-TextMachine::Beginning TextMachine::append(Beginning held, std::string_view text) const
+TextMachine::Prefix TextMachine::append(Prefix held, std::string_view text) const
 {
     if (held.text == none) {
         return held;
@@ -89,7 +89,7 @@ TextMachine::Beginning TextMachine::append(Beginning held, std::string_view text
     return {};
 }
 
-bool TextMachine::isBeginningOf(Beginning held, std::uint32_t text) const
+bool TextMachine::isPrefixOf(Prefix held, std::uint32_t text) const
 {
     return held.text == text
         || (held.text < text
@@ -100,15 +100,15 @@ bool TextMachine::perform(std::uint32_t operation)
 {
     const auto& step = m_steps[operation];
     auto next = m_held;
-    if (step.what == TextStep::What::Read) {
+    if (step.kind == TextStep::Kind::Read) {
         const auto text = m_textOf[operation];
-        if (m_held != Beginning{text, m_texts[text].size()}) {
+        if (m_held != Prefix{text, m_texts[text].size()}) {
             return false;
         }
-        m_readsLeft.lift(m_indexInList[operation]);
-    } else if (step.what == TextStep::What::Write) {
+        m_readsLeft.remove(m_indexInList[operation]);
+    } else if (step.kind == TextStep::Kind::Write) {
         next = write(step.text);
-        m_writesLeft.lift(m_indexInList[operation]);
+        m_writesLeft.remove(m_indexInList[operation]);
     } else {
         next = append(m_held, step.text);
     }
@@ -117,16 +117,16 @@ bool TextMachine::perform(std::uint32_t operation)
     return true;
 }
 
-void TextMachine::takeBack()
+void TextMachine::undo()
 {
     const auto operation = m_performed.back();
     m_performed.pop_back();
     m_held = m_before.back();
     m_before.pop_back();
-    if (m_steps[operation].what == TextStep::What::Read) {
-        m_readsLeft.putBack(m_indexInList[operation]);
-    } else if (m_steps[operation].what == TextStep::What::Write) {
-        m_writesLeft.putBack(m_indexInList[operation]);
+    if (m_steps[operation].kind == TextStep::Kind::Read) {
+        m_readsLeft.restore(m_indexInList[operation]);
+    } else if (m_steps[operation].kind == TextStep::Kind::Write) {
+        m_writesLeft.restore(m_indexInList[operation]);
     }
 }
 
@@ -138,30 +138,30 @@ Fingerprint TextMachine::state() const
 
 bool TextMachine::isPure(std::uint32_t operation) const
 {
-    return m_steps[operation].what == TextStep::What::Read;
+    return m_steps[operation].kind == TextStep::Kind::Read;
 }
 
 /// The next read must see the current text with an appended part, unless a write can happen in
 /// between.
-bool TextMachine::isHopeless() const
+bool TextMachine::isDeadEnd() const
 {
     const auto node = m_readsLeft.first();
-    if (!Calls::isCall(node)) {
+    if (!CallList::isCall(node)) {
         return false;
     }
-    const auto read = m_reads[Calls::operationOf(node)];
-    if (isBeginningOf(m_held, m_textOf[read])) {
+    const auto read = m_reads[CallList::operationOf(node)];
+    if (isPrefixOf(m_held, m_textOf[read])) {
         return false;
     }
     const auto write = m_writesLeft.first();
-    return !Calls::isCall(write)
-        || m_spans[m_writes[Calls::operationOf(write)]].invoked > m_spans[read].ended;
+    return !CallList::isCall(write)
+        || m_spans[m_writes[CallList::operationOf(write)]].invoked > m_spans[read].ended;
 }
 
 Fingerprint TextMachine::effectOf(std::uint32_t operation) const
 {
     const auto& step = m_steps[operation];
-    Fingerprint effect = Fingerprint::of(static_cast<std::uint64_t>(step.what), step.text.size());
+    Fingerprint effect = Fingerprint::of(static_cast<std::uint64_t>(step.kind), step.text.size());
     for (std::size_t i = 0; i < step.text.size(); ++i) {
         effect ^= Fingerprint::of(i + 16, static_cast<unsigned char>(step.text[i]));
     }

@@ -14,49 +14,49 @@ namespace lightcone::analysis::checkers {
 /// The effect of an operation on a text.
 struct TextStep
 {
-    enum class What : std::uint8_t { Read, Write, Append };
-    Span span{};
-    What what = What::Read;
+    enum class Kind : std::uint8_t { Read, Write, Append };
+    OperationSpan span{};
+    Kind kind = Kind::Read;
     std::string text{}; ///< what was read or is written
 };
 
 /// A text that can be read, replaced and appended to. Only the part that a later read can show
 /// matters. So its states are the prefixes of all texts that were read, and one state for
 /// everything else.
-class TextMachine final : public Machine
+class TextMachine final : public SequentialMachine
 {
 public:
     /// Leave out reads without end, which say nothing.
     TextMachine(std::vector<TextStep> steps, const std::string& initial);
 
-    [[nodiscard]] const std::vector<Span>& spans() const override { return m_spans; }
+    [[nodiscard]] const std::vector<OperationSpan>& spans() const override { return m_spans; }
     bool perform(std::uint32_t operation) override;
-    void takeBack() override;
+    void undo() override;
     [[nodiscard]] Fingerprint state() const override;
     [[nodiscard]] bool isPure(std::uint32_t operation) const override;
-    [[nodiscard]] bool isHopeless() const override;
-    [[nodiscard]] bool doMeet(std::uint32_t, std::uint32_t) const override { return true; }
+    [[nodiscard]] bool isDeadEnd() const override;
+    [[nodiscard]] bool conflicts(std::uint32_t, std::uint32_t) const override { return true; }
     [[nodiscard]] Fingerprint effectOf(std::uint32_t operation) const override;
 
 private:
     static constexpr std::uint32_t none = 0xFFFFFFFF;
 
     /// A prefix of a text that was read; of several such texts the first one.
-    struct Beginning
+    struct Prefix
     {
         std::uint32_t text = none; ///< in m_texts; none: no read shows a text with this prefix
         std::size_t length = 0;
-        friend bool operator==(const Beginning&, const Beginning&) = default;
+        friend bool operator==(const Prefix&, const Prefix&) = default;
     };
 
     void findTexts();
     [[nodiscard]] std::uint32_t textAt(std::string_view text) const;
-    [[nodiscard]] Beginning write(std::string_view text) const;
-    [[nodiscard]] Beginning append(Beginning, std::string_view text) const;
-    [[nodiscard]] bool isBeginningOf(Beginning, std::uint32_t text) const;
+    [[nodiscard]] Prefix write(std::string_view text) const;
+    [[nodiscard]] Prefix append(Prefix, std::string_view text) const;
+    [[nodiscard]] bool isPrefixOf(Prefix, std::uint32_t text) const;
 
     std::vector<TextStep> m_steps;
-    std::vector<Span> m_spans;
+    std::vector<OperationSpan> m_spans;
     std::vector<std::string_view> m_texts; ///< the texts that were read, sorted and unique
     std::vector<std::size_t> m_shared; ///< by text: the length of the common prefix with the
                                        ///< previous one
@@ -64,10 +64,10 @@ private:
     std::vector<std::uint32_t> m_reads;
     std::vector<std::uint32_t> m_writes;
     std::vector<std::uint32_t> m_indexInList; ///< by step: its index in m_reads or m_writes
-    Calls m_readsLeft; ///< by end
-    Calls m_writesLeft; ///< by invocation
-    Beginning m_held;
-    std::vector<Beginning> m_before; ///< the text before each performed step
+    CallList m_readsLeft; ///< by end
+    CallList m_writesLeft; ///< by invocation
+    Prefix m_held;
+    std::vector<Prefix> m_before; ///< the text before each performed step
     std::vector<std::uint32_t> m_performed;
 };
 

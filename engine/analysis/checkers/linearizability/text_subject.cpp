@@ -26,7 +26,7 @@ bool isTextDatum(const Datum& value)
 std::string contentOf(const Datum& value)
 {
     if (!isListDatum(value)) {
-        return value ? history::plain(*value) : std::string();
+        return value ? history::plainTextOf(*value) : std::string();
     }
     std::string content;
     const auto list = history::edn::Reader(*value).next();
@@ -36,25 +36,25 @@ std::string contentOf(const Datum& value)
     return content;
 }
 
-class TextSubject final : public Subject
+class TextHistory final : public ObjectHistory
 {
 public:
-    TextSubject(const History& history, const OperationIndices& places, bool isList, Meter& meter)
+    TextHistory(const History& history, const OperationIndices& places, bool isList, SearchBudget& meter)
         : m_history(history)
-        , m_meter(meter)
+        , m_budget(meter)
     {
         for (const auto place : places) {
             const auto& operation = history.operations()[place];
-            const bool says = operation.ending == Ending::Ok || operation.action != Action::Read;
-            if (operation.ending == Ending::Failed || !says) {
+            const bool says = operation.ending == OperationStatus::Ok || operation.action != Action::Read;
+            if (operation.ending == OperationStatus::Failed || !says) {
                 continue;
             }
             TextStep step;
             step.span = {operation.invoked, operation.ended(), place};
-            step.what = operation.action == Action::Read ? TextStep::What::Read
-                : operation.action == Action::Write      ? TextStep::What::Write
-                                                         : TextStep::What::Append;
-            step.text = step.what != TextStep::What::Append ? contentOf(operation.value)
+            step.kind = operation.action == Action::Read ? TextStep::Kind::Read
+                : operation.action == Action::Write      ? TextStep::Kind::Write
+                                                         : TextStep::Kind::Append;
+            step.text = step.kind != TextStep::Kind::Append ? contentOf(operation.value)
                 : isList ? (operation.value ? operation.value->str() : "nil") + " "
                          : contentOf(operation.value);
             m_steps.push_back(std::move(step));
@@ -63,44 +63,44 @@ public:
         m_initial = contentOf(history.initialOf(m_key));
     }
 
-    Found findOrder(std::uint64_t place) override { return search(place, m_initial); }
+    SearchOutcome findOrder(std::uint64_t place) override { return search(place, m_initial); }
 
-    std::vector<Datum> couldHold(std::size_t) override { return {}; }
+    std::vector<Datum> possibleValuesAt(std::size_t) override { return {}; }
 
     /// The first read may have seen the initial value.
-    std::vector<Start> couldStart() override
+    std::vector<InitialValue> findPossibleStarts() override
     {
         const TextStep* first = nullptr;
         for (const auto& step : m_steps) {
-            if (step.what == TextStep::What::Read
+            if (step.kind == TextStep::Kind::Read
                 && (first == nullptr || step.span.ended < first->span.ended)) {
                 first = &step;
             }
         }
-        if (first == nullptr || search(everything, first->text) != Found::Order) {
+        if (first == nullptr || search(everything, first->text) != SearchOutcome::Order) {
             return {};
         }
         return {{m_key.str(), m_history.operations()[first->span.operation].value}};
     }
 
 private:
-    Found search(std::uint64_t place, const std::string& initial)
+    SearchOutcome search(std::uint64_t place, const std::string& initial)
     {
         std::vector<TextStep> steps;
         for (const auto& step : m_steps) {
             const bool isOpen = step.span.ended > place;
-            if (step.span.invoked <= place && !(isOpen && step.what == TextStep::What::Read)) {
+            if (step.span.invoked <= place && !(isOpen && step.kind == TextStep::Kind::Read)) {
                 steps.push_back(step);
-                steps.back().span.ended = isOpen ? Span::never : step.span.ended;
+                steps.back().span.ended = isOpen ? OperationSpan::never : step.span.ended;
             }
         }
         TextMachine machine(std::move(steps), initial);
-        MachineSearch search(machine, m_meter);
-        return keepOrderOf(search);
+        MachineSearch search(machine, m_budget);
+        return runSearch(search);
     }
 
     const History& m_history;
-    Meter& m_meter;
+    SearchBudget& m_budget;
     SmallText m_key;
     std::string m_initial;
     std::vector<TextStep> m_steps;
@@ -108,8 +108,8 @@ private:
 
 } // namespace
 
-Result<std::unique_ptr<Subject>> textSubject(const History& history, const OperationIndices& places,
-                                             Meter& meter)
+Result<std::unique_ptr<ObjectHistory>> makeTextHistory(const History& history, const OperationIndices& places,
+                                             SearchBudget& meter)
 {
     // The values that were written and read show whether it is a text or a list. A list may contain
     // texts.
@@ -133,7 +133,7 @@ Result<std::unique_ptr<Subject>> textSubject(const History& history, const Opera
         }
     }
     const bool isList = kind != nullptr && isListDatum(kind->value);
-    return std::unique_ptr<Subject>(std::make_unique<TextSubject>(history, places, isList, meter));
+    return std::unique_ptr<ObjectHistory>(std::make_unique<TextHistory>(history, places, isList, meter));
 }
 
 } // namespace lightcone::analysis::checkers

@@ -5,7 +5,7 @@
 namespace lightcone::analysis::checkers {
 
 /// The position of the fingerprint, or the empty slot for it.
-std::size_t VisitedSet::slotOf(const Part& part, const Fingerprint& fingerprint)
+std::size_t VisitedSet::slotOf(const Shard& part, const Fingerprint& fingerprint)
 {
     const auto mask = part.slots.size() - 1;
     auto place = static_cast<std::size_t>(fingerprint.low) & mask;
@@ -16,10 +16,10 @@ std::size_t VisitedSet::slotOf(const Part& part, const Fingerprint& fingerprint)
 }
 
 /// Returns false if that would take too much memory.
-bool VisitedSet::grow(Part& part)
+bool VisitedSet::grow(Shard& part)
 {
     constexpr std::size_t fewest = 8;
-    Part larger;
+    Shard larger;
     const auto size = part.slots.empty() ? fewest : 2 * part.slots.size();
     const auto bytes = size * sizeof(Fingerprint);
     if (m_bytes + bytes > m_maxBytes) {
@@ -37,28 +37,28 @@ bool VisitedSet::grow(Part& part)
     return true;
 }
 
-VisitedSet::Answer VisitedSet::add(Fingerprint fingerprint)
+VisitedSet::AddResult VisitedSet::add(Fingerprint fingerprint)
 {
     fingerprint.low |= fingerprint == Fingerprint{} ? 1U : 0U;
-    auto& part = m_parts[static_cast<std::size_t>(fingerprint.high >> 60U)];
+    auto& part = m_shards[static_cast<std::size_t>(fingerprint.high >> 60U)];
     if (part.slots.empty() && !grow(part)) {
-        return Answer::Full;
+        return AddResult::Full;
     }
     auto place = slotOf(part, fingerprint);
     if (part.slots[place] == fingerprint) {
-        return Answer::Known;
+        return AddResult::Known;
     }
     // The set is fast up to three quarters full, and slow above fifteen sixteenths.
     if (4 * (part.used + 1) > 3 * part.slots.size()) {
         if (grow(part)) {
             place = slotOf(part, fingerprint);
         } else if (16 * (part.used + 1) > 15 * part.slots.size()) {
-            return Answer::Full;
+            return AddResult::Full;
         }
     }
     part.slots[place] = fingerprint;
     ++part.used;
-    return Answer::New;
+    return AddResult::New;
 }
 
 } // namespace lightcone::analysis::checkers

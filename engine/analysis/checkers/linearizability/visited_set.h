@@ -18,30 +18,30 @@ public:
     {
     }
 
-    enum class Answer : std::uint8_t {
+    enum class AddResult : std::uint8_t {
         New,
         Known,
         Full, ///< the configuration is new, and there is no memory for it
     };
 
-    Answer add(Fingerprint);
+    AddResult add(Fingerprint);
 
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }
 
 private:
     /// A part of the set. Parts grow one at a time, so that growing needs little extra memory.
-    struct Part
+    struct Shard
     {
         std::vector<Fingerprint> slots{}; ///< the size is a power of two; zero is an empty slot
         std::size_t used = 0;
     };
 
-    [[nodiscard]] static std::size_t slotOf(const Part&, const Fingerprint&);
-    bool grow(Part&);
+    [[nodiscard]] static std::size_t slotOf(const Shard&, const Fingerprint&);
+    bool grow(Shard&);
 
     std::size_t m_maxBytes;
     std::size_t m_bytes = 0;
-    std::array<Part, 16> m_parts;
+    std::array<Shard, 16> m_shards;
 };
 
 } // namespace lightcone::analysis::checkers

@@ -25,18 +25,18 @@ enum class Action : std::uint8_t {
     Gap, ///< facts of the node may be missing before this one, among them a start
     Overlap, ///< like Gap, but the node's facts so far need not have come before this one
     Campaign, ///< it began an election
-    Ask, ///< it asked `peer` for a vote in `ballot`
+    RequestVote, ///< it asked `peer` for a vote in `ballot`
     Grant, ///< it gave `peer` its vote in `ballot`
     Refuse, ///< it refused or ignored the request of `peer`
-    HearGrant, ///< it received the vote of `peer` in `ballot`
-    HearRefusal, ///< it received the refusal of `peer`
+    ReceiveGrant, ///< it received the vote of `peer` in `ballot`
+    ReceiveRefusal, ///< it received the refusal of `peer`
 
 };
 
 /// One thing that is known about one node of a Raft cluster: a line of its log, or a message that
 /// it sent. A fact holds only what this line or message says. Nothing is carried over from earlier
 /// ones, because the judge trusts what is carried over less.
-struct Fact
+struct NodeFact
 {
     NodeId node{};
     std::uint64_t position = 0; ///< the caller's number for it, from 1; findings name it
@@ -59,7 +59,7 @@ struct Fact
 };
 
 /// What the source of the facts can show.
-struct Witness
+struct FactSource
 {
     /// Each start of a node is a Boot or lies in a Gap. If not, a node may have restarted anywhere.
     bool seesStarts = true;

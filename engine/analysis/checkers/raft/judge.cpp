@@ -31,14 +31,14 @@ constexpr std::string_view termIsGuessed = "the term is only inferred";
 void accuse(RuleTally& tally, NodeId node, std::uint64_t place, std::uint64_t earlier,
             const std::string& how, std::string_view doubt)
 {
-    const auto status = doubt.empty() ? VerdictStatus::Broken : VerdictStatus::Suspect;
+    const auto status = doubt.empty() ? VerdictStatus::Violated : VerdictStatus::Suspect;
     auto& verdict = tally.worst;
     if (status < verdict.status()
         || (status == verdict.status() && place >= verdict.event.value)) {
         return;
     }
-    verdict = doubt.empty() ? Verdict::broken(how, EventId(place))
-                            : Verdict::doubted(how, doubt, EventId(place));
+    verdict = doubt.empty() ? Verdict::violated(how, EventId(place))
+                            : Verdict::suspectWithDoubt(how, doubt, EventId(place));
     verdict.earlier = EventId(earlier);
     verdict.nodes = {node};
 }
@@ -86,13 +86,13 @@ const RuleCard& cardOf(Rule rule)
     return ruleCards.at(static_cast<std::size_t>(rule));
 }
 
-RaftRuleChecker::RaftRuleChecker(Witness witness, NameOf nameOf)
-    : m_witness(witness)
+RaftRuleChecker::RaftRuleChecker(FactSource witness, NameOf nameOf)
+    : m_source(witness)
     , m_nameOf(std::move(nameOf))
 {
 }
 
-void RaftRuleChecker::add(const Fact& fact)
+void RaftRuleChecker::add(const NodeFact& fact)
 {
     auto& member = m_members[fact.node];
     if (fact.action == Action::Boot || fact.action == Action::Gap
@@ -124,16 +124,16 @@ std::string_view RaftRuleChecker::restartBetween(std::uint32_t life, std::uint32
     if (life != later) {
         return "it may have restarted in between, before its disk had the first";
     }
-    return m_witness.seesStarts ? "" : "a restart in between would not show here";
+    return m_source.seesStarts ? "" : "a restart in between would not show here";
 }
 
-void RaftRuleChecker::addTerm(const Fact& fact, Member& member)
+void RaftRuleChecker::addTerm(const NodeFact& fact, MemberState& member)
 {
     if (!fact.term) {
         return;
     }
     auto& verdict = verdictOn(m_verdicts, Rule::TermNeverFalls);
-    const auto fell = [&](const Stated& before, std::string_view doubt) {
+    const auto fell = [&](const ReportedValue& before, std::string_view doubt) {
         accuse(verdict, fact.node, fact.position, before.position,
                fmt::format("the term of {} fell from {} to {}", m_nameOf(fact.node), before.value,
                            *fact.term),
@@ -153,13 +153,13 @@ void RaftRuleChecker::addTerm(const Fact& fact, Member& member)
             upTo = std::max(upTo, member.term->value);
         }
     }
-    member.term = Stated{*fact.term, fact.position, member.life};
+    member.term = ReportedValue{*fact.term, fact.position, member.life};
     if (fact.sent) {
         member.sentTerm = member.term;
     }
 }
 
-void RaftRuleChecker::addRole(const Fact& fact, Member& member, std::optional<std::uint64_t> termBefore)
+void RaftRuleChecker::addRole(const NodeFact& fact, MemberState& member, std::optional<std::uint64_t> termBefore)
 {
     const auto roleBefore = member.role;
     if (fact.role) {
@@ -176,18 +176,18 @@ void RaftRuleChecker::addRole(const Fact& fact, Member& member, std::optional<st
     // A leader that steps down may print its new term beside its old role.
     const bool deposed = roleBefore == Role::Leader && member.showsOtherRoles && !fact.sent;
     auto& claims = m_leaders[member.term->value];
-    const Claim claim{.node = fact.node,
+    const ElectionRecord record{.node = fact.node,
                       .position = fact.position,
-                      .firm = fact.term && !(deposed && termBefore != fact.term)};
-    const bool known = std::ranges::any_of(claims, [&](const Claim& other) {
-        return other.node == claim.node && (other.firm || !claim.firm || deposed);
+                      .isCertain = fact.term && !(deposed && termBefore != fact.term)};
+    const bool known = std::ranges::any_of(claims, [&](const ElectionRecord& other) {
+        return other.node == record.node && (other.isCertain || !record.isCertain || deposed);
     });
     if (!known && claims.size() < maxElectionRecords) {
-        claims.push_back(claim);
+        claims.push_back(record);
     }
 }
 
-void RaftRuleChecker::addCommit(const Fact& fact, Member& member)
+void RaftRuleChecker::addCommit(const NodeFact& fact, MemberState& member)
 {
     if (!fact.commit) {
         return;
@@ -196,38 +196,38 @@ void RaftRuleChecker::addCommit(const Fact& fact, Member& member)
     if (member.commit) {
         ++verdict.evidence;
         if (*fact.commit < member.commit->value) {
-            const bool ran = member.commit->life == member.life && m_witness.seesStarts;
+            const bool ran = member.commit->life == member.life && m_source.seesStarts;
             accuse(verdict, fact.node, fact.position, member.commit->position,
                    fmt::format("the commit index of {} fell from {} to {}", m_nameOf(fact.node),
                                member.commit->value, *fact.commit),
                    ran ? "" : "a restart in between would not show here");
         }
     }
-    member.commit = Stated{*fact.commit, fact.position, member.life};
+    member.commit = ReportedValue{*fact.commit, fact.position, member.life};
 }
 
 /// Returns whether it is the first that the node itself says of this vote.
-bool RaftRuleChecker::addVote(std::uint64_t term, const Claim& claim)
+bool RaftRuleChecker::addVote(std::uint64_t term, const ElectionRecord& record)
 {
-    auto& claims = m_votes[{claim.node, term}];
+    auto& claims = m_votes[{record.node, term}];
     bool first = true;
     bool known = false;
     for (const auto& other : claims) {
-        if (other.choice == claim.choice) {
+        if (other.choice == record.choice) {
             first = first && !other.life;
             known = known
-                || (other.life == claim.life && other.firm >= claim.firm
-                    && other.sent >= claim.sent);
+                || (other.life == record.life && other.isCertain >= record.isCertain
+                    && other.sent >= record.sent);
         }
     }
     // Repeats leave room for another choice.
     if (!known && claims.size() < (first ? 2 * maxElectionRecords : maxElectionRecords)) {
-        claims.push_back(claim);
+        claims.push_back(record);
     }
     return first && !known;
 }
 
-void RaftRuleChecker::addVotes(const Fact& fact, Member& member)
+void RaftRuleChecker::addVotes(const NodeFact& fact, MemberState& member)
 {
     const bool carries = member.term && member.term->life == member.life;
     const auto ownTerm = carries ? std::optional(member.term->value) : std::nullopt;
@@ -238,18 +238,18 @@ void RaftRuleChecker::addVotes(const Fact& fact, Member& member)
         // A log that seldom states the term says nothing by two votes between two statements.
         const auto earlier = certain ? m_votes.end() : m_votes.find({fact.node, term});
         if (earlier != m_votes.end()
-            && std::ranges::any_of(earlier->second, [&](const Claim& each) {
+            && std::ranges::any_of(earlier->second, [&](const ElectionRecord& each) {
                    return each.life && each.position >= member.term->position;
                })) {
             return;
         }
-        const Claim claim{fact.node, choice, fact.position, member.life, certain, fact.sent};
-        if (addVote(term, claim) && choice != fact.node) {
+        const ElectionRecord record{fact.node, choice, fact.position, member.life, certain, fact.sent};
+        if (addVote(term, record) && choice != fact.node) {
             // The log may have changed since an earlier line, or since an earlier vote.
             const bool stated = fact.log.term.has_value();
             m_comparisons.push_back(
-                {claim, term, stated ? fact.log : member.log, now ? fact.peerLog : LogEnd{}});
-            m_comparisons.back().vote.firm = certain && now && stated;
+                {record, term, stated ? fact.log : member.log, now ? fact.peerLog : LogEnd{}});
+            m_comparisons.back().vote.isCertain = certain && now && stated;
         }
     };
     if (binds && fact.action == Action::Grant && fact.peer) {
@@ -258,12 +258,12 @@ void RaftRuleChecker::addVotes(const Fact& fact, Member& member)
     if (fact.vote && ownTerm) {
         cast(*ownTerm, fact.vote, fact.term.has_value(), false);
     }
-    if (binds && fact.action == Action::HearGrant && fact.peer == fact.node) {
+    if (binds && fact.action == Action::ReceiveGrant && fact.peer == fact.node) {
         cast(*ballot, fact.node, firm, false);
-    } else if (binds && fact.action == Action::HearGrant && fact.peer) {
+    } else if (binds && fact.action == Action::ReceiveGrant && fact.peer) {
         addVote(*ballot, {fact.peer, fact.node, fact.position, std::nullopt, firm, true});
     }
-    const bool asks = fact.action == Action::Ask || fact.role == Role::Candidate;
+    const bool asks = fact.action == Action::RequestVote || fact.role == Role::Candidate;
     if (binds && firm && asks && fact.log.term) {
         const auto [request, isNew] = m_requests.try_emplace({fact.node, *ballot}, fact.log);
         if (!isNew && isOlder(request->second, fact.log).value_or(false)) {
@@ -281,16 +281,16 @@ bool RaftRuleChecker::lostTerm(NodeId node, std::uint64_t term) const
            });
 }
 
-void RaftRuleChecker::checkLeaders(Verdicts& verdicts) const
+void RaftRuleChecker::checkLeaders(RuleTallies& verdicts) const
 {
     auto& verdict = verdictOn(verdicts, Rule::OneLeader);
     verdict.evidence = m_leaders.size();
     for (const auto& led : m_leaders) {
-        eachTwoClaims(led.second, [&](const Claim& first, const Claim& second) {
+        eachTwoClaims(led.second, [&](const ElectionRecord& first, const ElectionRecord& second) {
             if (first.node == second.node) {
                 return;
             }
-            std::string_view doubt = first.firm && second.firm ? "" : termIsGuessed;
+            std::string_view doubt = first.isCertain && second.isCertain ? "" : termIsGuessed;
             if (lostTerm(first.node, led.first) || lostTerm(second.node, led.first)) {
                 doubt = "one of them started again below that term, as in a new cluster";
             }
@@ -302,18 +302,18 @@ void RaftRuleChecker::checkLeaders(Verdicts& verdicts) const
     }
 }
 
-void RaftRuleChecker::checkVotes(Verdicts& verdicts) const
+void RaftRuleChecker::checkVotes(RuleTallies& verdicts) const
 {
     auto& verdict = verdictOn(verdicts, Rule::OneVote);
     verdict.evidence = m_votes.size();
     for (const auto& voted : m_votes) {
         const auto term = voted.first.second;
-        eachTwoClaims(voted.second, [&](const Claim& first, const Claim& second) {
+        eachTwoClaims(voted.second, [&](const ElectionRecord& first, const ElectionRecord& second) {
             if (first.choice == second.choice) {
                 return;
             }
             std::string_view doubt;
-            if (!first.firm || !second.firm) {
+            if (!first.isCertain || !second.isCertain) {
                 doubt = termIsGuessed;
             } else if (first.sent && second.sent) {
                 doubt = lostTerm(first.node, term)
@@ -333,7 +333,7 @@ void RaftRuleChecker::checkVotes(Verdicts& verdicts) const
     }
 }
 
-void RaftRuleChecker::checkLogs(Verdicts& verdicts) const
+void RaftRuleChecker::checkLogs(RuleTallies& verdicts) const
 {
     auto& verdict = verdictOn(verdicts, Rule::NoOlderLog);
     for (const auto& [vote, term, own, stated] : m_comparisons) {
@@ -342,12 +342,12 @@ void RaftRuleChecker::checkLogs(Verdicts& verdicts) const
             stated.term || request == m_requests.end() ? stated : request->second;
         const auto older = isOlder(candidate, own);
         // An entry of the election's own term came after the vote.
-        if (!older || (!vote.firm && own.term >= term)) {
+        if (!older || (!vote.isCertain && own.term >= term)) {
             continue;
         }
         ++verdict.evidence;
         if (*older) {
-            const bool certain = vote.firm && (stated.term || !lostTerm(vote.choice, term));
+            const bool certain = vote.isCertain && (stated.term || !lostTerm(vote.choice, term));
             accuse(verdict, vote.node, vote.position, 0,
                    fmt::format("{} voted for {} in term {}, whose log ends at {}, while its own "
                                "ends at {}",
@@ -370,7 +370,7 @@ std::array<Verdict, ruleCount> RaftRuleChecker::verdicts() const
         auto& [evidence, worst] = verdicts.at(rule);
         all.at(rule) = (worst.isVacuous() ? Verdict::holds(evidence, std::string(card.needs))
                                           : std::move(worst))
-                           .on(card.name);
+                           .forRule(card.name);
     }
     return all;
 }

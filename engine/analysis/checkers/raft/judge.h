@@ -40,9 +40,9 @@ struct RuleTally
 class RaftRuleChecker
 {
 public:
-    RaftRuleChecker(Witness, NameOf);
+    RaftRuleChecker(FactSource, NameOf);
 
-    void add(const Fact&);
+    void add(const NodeFact&);
 
     /// The verdicts on the facts so far, in the order of Rule. Their events are the places of the
     /// first fact that gives this standing, and of the one that it contradicts.
@@ -50,19 +50,19 @@ public:
 
 private:
     /// A number that a node stated.
-    struct Stated
+    struct ReportedValue
     {
         std::uint64_t value = 0;
         std::uint64_t position = 0;
         std::uint32_t life = 0;
     };
 
-    struct Member
+    struct MemberState
     {
         std::uint32_t life = 0; ///< rises at each possible start
-        std::optional<Stated> term{};
-        std::optional<Stated> sentTerm{};
-        std::optional<Stated> commit{};
+        std::optional<ReportedValue> term{};
+        std::optional<ReportedValue> sentTerm{};
+        std::optional<ReportedValue> commit{};
         std::optional<Role> role{};
         bool showsOtherRoles = false; ///< than Leader
         bool termIsFresh = false; ///< it stated a term since it became a candidate
@@ -71,47 +71,47 @@ private:
     };
 
     /// That `node` led a term, or that `node` voted for `choice`.
-    struct Claim
+    struct ElectionRecord
     {
         NodeId node{};
         NodeId choice{};
         std::uint64_t position = 0;
         std::optional<std::uint32_t> life{}; ///< none: known from the candidate
-        bool firm = true; ///< its term is certain
+        bool isCertain = true; ///< its term is certain
         bool sent = false;
     };
 
     /// A vote, with the two logs as far as its fact knew them.
-    struct Comparison
+    struct LogComparison
     {
-        Claim vote{};
+        ElectionRecord vote{};
         std::uint64_t term = 0;
         LogEnd own{};
         LogEnd candidate{};
     };
 
     using Ballot = std::pair<NodeId, std::uint64_t>;
-    using Verdicts = std::array<RuleTally, ruleCount>;
+    using RuleTallies = std::array<RuleTally, ruleCount>;
 
-    void addTerm(const Fact&, Member&);
-    void addRole(const Fact&, Member&, std::optional<std::uint64_t> termBefore);
-    void addCommit(const Fact&, Member&);
-    void addVotes(const Fact&, Member&);
-    bool addVote(std::uint64_t term, const Claim&);
-    void checkLeaders(Verdicts&) const;
-    void checkVotes(Verdicts&) const;
-    void checkLogs(Verdicts&) const;
+    void addTerm(const NodeFact&, MemberState&);
+    void addRole(const NodeFact&, MemberState&, std::optional<std::uint64_t> termBefore);
+    void addCommit(const NodeFact&, MemberState&);
+    void addVotes(const NodeFact&, MemberState&);
+    bool addVote(std::uint64_t term, const ElectionRecord&);
+    void checkLeaders(RuleTallies&) const;
+    void checkVotes(RuleTallies&) const;
+    void checkLogs(RuleTallies&) const;
     [[nodiscard]] bool lostTerm(NodeId, std::uint64_t term) const;
     [[nodiscard]] std::string_view restartBetween(std::uint32_t life, std::uint32_t later) const;
 
-    Witness m_witness;
+    FactSource m_source;
     NameOf m_nameOf;
-    Verdicts m_verdicts; ///< with the findings that need only one node's order
-    std::map<NodeId, Member> m_members;
-    std::map<std::uint64_t, std::vector<Claim>> m_leaders;
-    std::map<Ballot, std::vector<Claim>> m_votes;
+    RuleTallies m_verdicts; ///< with the findings that need only one node's order
+    std::map<NodeId, MemberState> m_members;
+    std::map<std::uint64_t, std::vector<ElectionRecord>> m_leaders;
+    std::map<Ballot, std::vector<ElectionRecord>> m_votes;
     std::map<Ballot, LogEnd> m_requests;
-    std::vector<Comparison> m_comparisons;
+    std::vector<LogComparison> m_comparisons;
 };
 
 } // namespace lightcone::analysis::checkers::raft

@@ -8,13 +8,13 @@ namespace lightcone::analysis::checkers {
 
 namespace {
 
-std::string sentenceOf(const Analysis& analysis, const Edge& edge, const std::string& from,
+std::string sentenceOf(const IsolationAnalysis& analysis, const DependencyEdge& edge, const std::string& from,
                        const std::string& to)
 {
-    const bool lists = analysis.history.objects() == Objects::Lists;
-    const auto key = analysis.key(edge.earlier);
-    const auto earlier = analysis.value(edge.earlier);
-    const auto later = analysis.value(edge.later);
+    const bool lists = analysis.history.objects() == ObjectKind::Lists;
+    const auto key = analysis.keyText(edge.earlier);
+    const auto earlier = analysis.valueText(edge.earlier);
+    const auto later = analysis.valueText(edge.later);
     switch (edge.why) {
     case Dependency::WriteWrite:
         if (lists && analysis.unread[edge.later]) {
@@ -27,7 +27,7 @@ std::string sentenceOf(const Analysis& analysis, const Edge& edge, const std::st
                      : fmt::format("{} wrote {} to key {}, and {} replaced it with {}", from,
                                    earlier, key, to, later);
     case Dependency::WriteRead:
-        return fmt::format("{}, and {} read it", analysis.wrote(from, edge.earlier), to);
+        return fmt::format("{}, and {} read it", analysis.describeWrite(from, edge.earlier), to);
     case Dependency::ReadWrite:
         return lists
             ? fmt::format("{} read key {} without {}, which {} appended", from, key, later, to)
@@ -40,10 +40,10 @@ std::string sentenceOf(const Analysis& analysis, const Edge& edge, const std::st
     }
 }
 
-void reportCycle(Analysis& analysis, const Cycle& cycle)
+void reportCycle(IsolationAnalysis& analysis, const Cycle& cycle)
 {
     std::vector<std::uint32_t> involved;
-    std::vector<Step> steps;
+    std::vector<AnomalyStep> steps;
     for (const auto& edge : cycle.edges) {
         const auto from = involved.size();
         const auto to = (from + 1) % cycle.edges.size();
@@ -60,7 +60,7 @@ void reportCycle(Analysis& analysis, const Cycle& cycle)
 
 /// Returns the number of dependencies through data. An order of transactions can only contradict
 /// those.
-std::uint64_t countDependencies(Analysis& analysis)
+std::uint64_t countDependencies(IsolationAnalysis& analysis)
 {
     using enum Dependency;
     const auto& graph = analysis.graph;
@@ -69,17 +69,17 @@ std::uint64_t countDependencies(Analysis& analysis)
     examined["G1c"] = graph.count(WriteRead);
     examined["G-single"] = examined["G-nonadjacent"] = examined["G2"] = graph.count(ReadWrite);
     const auto data = graph.count(WriteWrite) + graph.count(WriteRead) + graph.count(ReadWrite);
-    examined[processEnding] = data > 0 ? graph.count(Process) : 0;
-    examined[realTimeEnding] = data > 0 ? graph.count(RealTime) : 0;
+    examined[processSuffix] = data > 0 ? graph.count(Process) : 0;
+    examined[realTimeSuffix] = data > 0 ? graph.count(RealTime) : 0;
     return data;
 }
 
 /// Where a cycle was found, the search leaves out the milder ones that it would cover.
-void forgetHiddenCycles(Findings& findings)
+void forgetHiddenCycles(AnomalyReport& findings)
 {
     const auto found = [&](std::string_view name) { return findings.counts.contains(name); };
-    findings.examined.erase(processEnding);
-    findings.examined.erase(realTimeEnding);
+    findings.examined.erase(processSuffix);
+    findings.examined.erase(realTimeSuffix);
     if (found("G0")) {
         findings.examined.erase("G1c");
     }
@@ -90,11 +90,11 @@ void forgetHiddenCycles(Findings& findings)
     }
 }
 
-void findHoldingModels(Analysis& analysis)
+void findHoldingModels(IsolationAnalysis& analysis)
 {
     using enum Isolation;
     auto& findings = analysis.findings;
-    findings.holding = withoutImplying(StrictSerializable, analysis.broken);
+    findings.holding = withoutImplying(StrictSerializable, analysis.violated);
     // A fractured read is a G-single, which the stronger models forbid.
     if (!implies(findings.holding, ReadAtomic)
         || implies(findings.holding, SnapshotIsolation | RepeatableRead)) {
@@ -110,22 +110,22 @@ void findHoldingModels(Analysis& analysis)
 
 } // namespace
 
-Analysis::Analysis(const Transactions& transactions, Isolation expected)
+IsolationAnalysis::IsolationAnalysis(const TransactionHistory& transactions, Isolation expected)
     : history(transactions)
     , isolation(expected)
     , graph(transactions.size())
 {
 }
 
-bool Analysis::counts(std::string_view name)
+bool IsolationAnalysis::countAnomaly(std::string_view name)
 {
     const auto from = kindOf(transactionAnomalies(), name).from;
-    broken = broken | from;
+    violated = violated | from;
     return implies(isolation, from) && findings.count(name);
 }
 
-void Analysis::report(std::string_view name, std::string text,
-                      const std::vector<std::uint32_t>& involved, std::vector<Step> steps)
+void IsolationAnalysis::report(std::string_view name, std::string text,
+                      const std::vector<std::uint32_t>& involved, std::vector<AnomalyStep> steps)
 {
     Anomaly anomaly{std::string(name), std::move(text), {}, std::move(steps)};
     for (const auto each : involved) {
@@ -135,40 +135,40 @@ void Analysis::report(std::string_view name, std::string text,
     findings.anomalies.push_back(std::move(anomaly));
 }
 
-bool Analysis::ended(std::uint32_t transaction, history::Ending ending) const
+bool IsolationAnalysis::endedAs(std::uint32_t transaction, history::OperationStatus ending) const
 {
-    return transaction != Transactions::nobody && history.intervals()[transaction].ending == ending;
+    return transaction != TransactionHistory::nobody && history.intervals()[transaction].ending == ending;
 }
 
-std::string Analysis::key(std::uint32_t version) const
+std::string IsolationAnalysis::keyText(std::uint32_t version) const
 {
-    return briefly(history.keys()[history.versions()[version].key].text);
+    return truncatedText(history.keys()[history.versions()[version].key].text);
 }
 
-std::string Analysis::value(std::uint32_t version) const
+std::string IsolationAnalysis::valueText(std::uint32_t version) const
 {
     const auto& text = history.versions()[version].text;
-    return text.empty() ? "nil" : briefly(text);
+    return text.empty() ? "nil" : truncatedText(text);
 }
 
-std::string Analysis::wrote(std::string_view who, std::uint32_t version) const
+std::string IsolationAnalysis::describeWrite(std::string_view who, std::uint32_t version) const
 {
     return fmt::format("{} {} {} to key {}", who,
-                       history.objects() == Objects::Lists ? "appended" : "wrote", value(version),
-                       key(version));
+                       history.objects() == ObjectKind::Lists ? "appended" : "wrote", valueText(version),
+                       keyText(version));
 }
 
-std::string Analysis::read(std::string_view who, const Transactions::Access& access) const
+std::string IsolationAnalysis::describeRead(std::string_view who, const TransactionHistory::Access& access) const
 {
     return fmt::format("{} read {} from key {}", who, history.textOf(history.valuesOf(access)),
-                       key(access.version));
+                       keyText(access.version));
 }
 
-Findings checkIsolation(const Transactions& history, Isolation isolation)
+AnomalyReport checkIsolation(const TransactionHistory& history, Isolation isolation)
 {
-    Analysis analysis(history, isolation);
+    IsolationAnalysis analysis(history, isolation);
     examineReads(analysis);
-    if (history.objects() == Objects::Lists) {
+    if (history.objects() == ObjectKind::Lists) {
         orderLists(analysis);
     } else {
         orderRegisters(analysis);
@@ -186,8 +186,8 @@ Findings checkIsolation(const Transactions& history, Isolation isolation)
         findings.undecided = "no transaction depends on another one";
     }
     const auto withoutCycle = std::ssize(findings.anomalies);
-    const auto cycles = std::move(graph).cycles(isolation);
-    analysis.broken = analysis.broken | cycles.broken;
+    const auto cycles = std::move(graph).findCycles(isolation);
+    analysis.violated = analysis.violated | cycles.violated;
     for (const auto& cycle : cycles.forbidden) {
         if (findings.count(cycle.name)) {
             reportCycle(analysis, cycle);

@@ -50,10 +50,10 @@ constexpr std::array theTransactionAnomalies{
     AnomalyKind{"G2", "no write skew (G2)",
                 "There is no dependency cycle with anti-dependencies (missed writes).",
                 RepeatableRead},
-    AnomalyKind{processEnding, "transactions keep the order of their process",
+    AnomalyKind{processSuffix, "transactions keep the order of their process",
                 "The transactions of one process take effect in the order in which it ran them.",
                 StrongSessionReadUncommitted},
-    AnomalyKind{realTimeEnding, "transactions keep real time",
+    AnomalyKind{realTimeSuffix, "transactions keep real time",
                 "A transaction that ended before another one began takes effect first.",
                 StrongReadUncommitted},
 };
@@ -80,13 +80,13 @@ constexpr std::array theKafkaAnomalies{
     AnomalyKind{"G1a", "no aborted read (G1a)", "No poll returns a message whose send failed."},
     AnomalyKind{"garbage-read", "no message is invented",
                 "A poll returns only messages that clients have sent."},
-    AnomalyKind{realTimeEnding, "no message is polled before it is sent",
+    AnomalyKind{realTimeSuffix, "no message is polled before it is sent",
                 "A poll returns no message whose send began after the poll ended."},
 };
 
 } // namespace
 
-bool Findings::count(std::string_view name)
+bool AnomalyReport::count(std::string_view name)
 {
     auto found = counts.find(name);
     if (found == counts.end()) {
@@ -114,7 +114,7 @@ const AnomalyKind& kindOf(std::span<const AnomalyKind> kinds, std::string_view n
     return *found;
 }
 
-std::string briefly(std::string_view text, std::size_t longest)
+std::string truncatedText(std::string_view text, std::size_t longest)
 {
     return text.size() <= longest ? std::string(text)
                                   : std::string(describe::utf8Prefix(text, longest)) + "…";

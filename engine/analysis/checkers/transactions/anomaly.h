@@ -14,16 +14,16 @@
 namespace lightcone::analysis::checkers {
 
 /// How an operation ended, and when: positions among all beginnings and ends of its history.
-struct Interval
+struct OperationInterval
 {
     std::uint64_t process = 0;
-    history::Ending ending = history::Ending::Unknown;
+    history::OperationStatus ending = history::OperationStatus::Unknown;
     std::uint64_t invoked = 0;
     std::uint64_t closed = 0;
 };
 
 /// An operation that takes part in an anomaly.
-struct Witness
+struct WitnessOperation
 {
     std::size_t operation = 0; ///< its place in the history
     std::string label; ///< what the sentences call it: "T1"
@@ -31,7 +31,7 @@ struct Witness
 };
 
 /// One sentence of an explanation. It leads from one witness to another, or is about only one.
-struct Step
+struct AnomalyStep
 {
     std::size_t from = 0; ///< a place in Anomaly::witnesses
     std::size_t to = 0;
@@ -42,12 +42,12 @@ struct Anomaly
 {
     std::string name; ///< as Jepsen and Elle call it: "G1c", "lost-write"
     std::string text{};
-    std::vector<Witness> witnesses{};
-    std::vector<Step> steps{};
+    std::vector<WitnessOperation> witnesses{};
+    std::vector<AnomalyStep> steps{};
 };
 
 /// What a history shows.
-struct Findings
+struct AnomalyReport
 {
     static constexpr std::size_t maxPerName = 10;
 
@@ -77,8 +77,8 @@ struct AnomalyKind
 };
 
 /// The names of the kinds for all cycles through the order of a process, and through real time.
-inline constexpr std::string_view processEnding = "-process";
-inline constexpr std::string_view realTimeEnding = "-realtime";
+inline constexpr std::string_view processSuffix = "-process";
+inline constexpr std::string_view realTimeSuffix = "-realtime";
 
 std::span<const AnomalyKind> transactionAnomalies();
 std::span<const AnomalyKind> kafkaAnomalies();
@@ -87,6 +87,6 @@ std::span<const AnomalyKind> kafkaAnomalies();
 const AnomalyKind& kindOf(std::span<const AnomalyKind>, std::string_view name);
 
 /// A key or value for a sentence: a long one is cut.
-std::string briefly(std::string_view text, std::size_t longest = 60);
+std::string truncatedText(std::string_view text, std::size_t longest = 60);
 
 } // namespace lightcone::analysis::checkers

@@ -20,7 +20,7 @@ constexpr std::uint32_t noNode = std::numeric_limits<std::uint32_t>::max();
 
 constexpr std::array<std::string_view, 6> cycleNames{"",  "G0", "G1c", "G-single", "G-nonadjacent",
                                                      "G2"};
-constexpr std::array<std::string_view, 3> cycleEndings{"", processEnding, realTimeEnding};
+constexpr std::array<std::string_view, 3> cycleEndings{"", processSuffix, realTimeSuffix};
 constexpr std::array cycleOrders{CycleOrder::Data, CycleOrder::Process, CycleOrder::RealTime};
 
 /// Which edges a cycle may have.
@@ -41,7 +41,7 @@ struct CycleForm
     }
 
     /// A state of a walk is twice its node, plus one after a missed write.
-    [[nodiscard]] std::uint32_t after(std::uint32_t state, const Edge& edge) const
+    [[nodiscard]] std::uint32_t after(std::uint32_t state, const DependencyEdge& edge) const
     {
         const bool missed = (state & 1U) != 0;
         switch (edge.why) {
@@ -72,7 +72,7 @@ struct CycleForm
 /// that of a process, which some cycles may take instead.
 struct Adjacency
 {
-    Adjacency(std::uint32_t nodes, const std::vector<Edge>& all)
+    Adjacency(std::uint32_t nodes, const std::vector<DependencyEdge>& all)
         : starts(nodes + 1)
         , edges(all.size())
     {
@@ -88,7 +88,7 @@ struct Adjacency
         for (std::uint32_t node = 0; node < nodes; ++node) {
             const auto begin = std::exchange(starts[node], kept);
             std::sort(edges.begin() + begin, edges.begin() + next[node],
-                      [](const Edge& a, const Edge& b) {
+                      [](const DependencyEdge& a, const DependencyEdge& b) {
                           return std::tie(a.to, a.why, a.earlier, a.later)
                               < std::tie(b.to, b.why, b.earlier, b.later);
                       });
@@ -109,7 +109,7 @@ struct Adjacency
     }
 
     std::vector<std::uint32_t> starts;
-    std::vector<Edge> edges;
+    std::vector<DependencyEdge> edges;
 };
 
 /// The strongly connected component of each state (Tarjan 1972), without recursion.
@@ -177,11 +177,11 @@ public:
 
     /// Every edge within a component lies on a cycle, so the first full search succeeds. Only
     /// G-single can be missed, when the work is used up; the next form then finds that cycle.
-    std::vector<Edge> run()
+    std::vector<DependencyEdge> run()
     {
         constexpr std::size_t glance = 64;
         constexpr std::size_t triesAfterSuccess = 200;
-        std::vector<const Edge*> firsts;
+        std::vector<const DependencyEdge*> firsts;
         for (const auto& edge : m_graph.edges) {
             if (edge.why == m_form.first()
                 && m_component[std::size_t{edge.from} * 2]
@@ -189,9 +189,9 @@ public:
                 firsts.push_back(&edge);
             }
         }
-        std::vector<Edge> best;
+        std::vector<DependencyEdge> best;
         std::size_t tries = 0;
-        const auto attempt = [&](const Edge& first, std::size_t work) {
+        const auto attempt = [&](const DependencyEdge& first, std::size_t work) {
             auto found = close(first, work);
             if (!found.empty() && (best.empty() || found.size() < best.size())) {
                 best = std::move(found);
@@ -211,15 +211,15 @@ public:
     }
 
 private:
-    struct Reached
+    struct VisitRecord
     {
         std::uint32_t search = 0;
         std::uint32_t before = 0;
-        const Edge* edge = nullptr;
+        const DependencyEdge* edge = nullptr;
     };
 
     /// The shortest way back to where the edge begins, by looking at no more than `work` edges.
-    std::vector<Edge> close(const Edge& first, std::size_t work)
+    std::vector<DependencyEdge> close(const DependencyEdge& first, std::size_t work)
     {
         const auto goal = first.from * 2;
         const auto start = m_form.after(goal, first);
@@ -256,13 +256,13 @@ private:
 
     /// The steps between transactions. If the way passes one twice, the loop between is a cycle
     /// too: it begins and ends without a missed write.
-    [[nodiscard]] std::vector<Edge> pathTo(std::uint32_t goal) const
+    [[nodiscard]] std::vector<DependencyEdge> pathTo(std::uint32_t goal) const
     {
-        std::vector<const Edge*> backwards;
+        std::vector<const DependencyEdge*> backwards;
         for (auto state = goal; state != noNode; state = m_reached[state].before) {
             backwards.push_back(m_reached[state].edge);
         }
-        std::vector<Edge> steps;
+        std::vector<DependencyEdge> steps;
         for (auto each = backwards.rbegin(); each != backwards.rend(); ++each) {
             if ((*each)->why == Onward) {
                 steps.back().to = (*each)->to;
@@ -284,15 +284,15 @@ private:
     const Adjacency& m_graph;
     CycleForm m_form;
     std::vector<std::uint32_t> m_component;
-    std::vector<Reached> m_reached;
+    std::vector<VisitRecord> m_reached;
     std::deque<std::uint32_t> m_queue;
     std::uint32_t m_search = 0;
     std::size_t m_work = 0;
 };
 
-CycleForm formOf(const std::vector<Edge>& cycle)
+CycleForm formOf(const std::vector<DependencyEdge>& cycle)
 {
-    const auto count = [&](Dependency why) { return std::ranges::count(cycle, why, &Edge::why); };
+    const auto count = [&](Dependency why) { return std::ranges::count(cycle, why, &DependencyEdge::why); };
     bool adjacent = false;
     for (std::size_t i = 0; i < cycle.size(); ++i) {
         adjacent |= cycle[i].why == ReadWrite && cycle[(i + 1) % cycle.size()].why == ReadWrite;
@@ -330,7 +330,7 @@ Isolation modelsBrokenBy(const Adjacency& graph)
     const auto* kind = kinds.begin();
     for (const auto order : cycleOrders) {
         for (; kind != kinds.end() && has({*kind, order}); ++kind) {
-            broken = broken | forbiddersOf(*kind, order);
+            broken = broken | modelsForbidding(*kind, order);
         }
     }
     return broken;
@@ -340,7 +340,7 @@ Isolation modelsBrokenBy(const Adjacency& graph)
 struct Component
 {
     std::vector<std::uint32_t> nodes;
-    std::vector<Edge> edges;
+    std::vector<DependencyEdge> edges;
 };
 
 /// The strongly connected parts that have a cycle of the form, which must not remember.
@@ -404,7 +404,7 @@ void addCyclesOf(const Component& component, std::span<const CycleForm> forms,
             edge.from = component.nodes[edge.from];
             edge.to = component.nodes[edge.to];
         }
-        std::rotate(edges.begin(), std::ranges::min_element(edges, {}, &Edge::from), edges.end());
+        std::rotate(edges.begin(), std::ranges::min_element(edges, {}, &DependencyEdge::from), edges.end());
         cycles.push_back({std::string(cycleNames[static_cast<std::size_t>(form.kind)])
                               + std::string(cycleEndings[static_cast<std::size_t>(form.order)]),
                           std::move(edges)});
@@ -419,7 +419,7 @@ DependencyGraph::DependencyGraph(std::size_t transactions)
 {
 }
 
-void DependencyGraph::add(const Edge& edge)
+void DependencyGraph::add(const DependencyEdge& edge)
 {
     if (edge.from != edge.to) {
         m_edges.push_back(edge);
@@ -427,7 +427,7 @@ void DependencyGraph::add(const Edge& edge)
     }
 }
 
-void DependencyGraph::addMissed(std::uint32_t version, std::span<const std::uint32_t> readers,
+void DependencyGraph::addAntiDependencies(std::uint32_t version, std::span<const std::uint32_t> readers,
                                 std::span<const Writer> writers)
 {
     if (readers.size() * writers.size() <= 4 * (readers.size() + writers.size())) {
@@ -464,14 +464,14 @@ void DependencyGraph::addMissed(std::uint32_t version, std::span<const std::uint
     }
 }
 
-void DependencyGraph::addRealTime(std::span<const Interval> intervals)
+void DependencyGraph::addRealTime(std::span<const OperationInterval> intervals)
 {
     std::vector<std::tuple<std::uint64_t, bool, std::uint32_t>> moments; // when, whether it ends
     for (std::uint32_t i = 0; i < m_transactions; ++i) {
-        if (intervals[i].ending != history::Ending::Failed) {
+        if (intervals[i].ending != history::OperationStatus::Failed) {
             moments.emplace_back(intervals[i].invoked, false, i);
         }
-        if (intervals[i].ending == history::Ending::Ok) {
+        if (intervals[i].ending == history::OperationStatus::Ok) {
             moments.emplace_back(intervals[i].closed, true, i);
         }
     }
@@ -499,11 +499,11 @@ void DependencyGraph::addRealTime(std::span<const Interval> intervals)
     }
 }
 
-void DependencyGraph::addProcessOrder(std::span<const Interval> intervals)
+void DependencyGraph::addProcessOrder(std::span<const OperationInterval> intervals)
 {
     std::map<std::uint64_t, std::uint32_t> latest; // by process
     for (std::uint32_t i = 0; i < m_transactions; ++i) {
-        if (intervals[i].ending == history::Ending::Ok) {
+        if (intervals[i].ending == history::OperationStatus::Ok) {
             const auto before =
                 std::exchange(latest.try_emplace(intervals[i].process, i).first->second, i);
             if (intervals[before].closed < intervals[i].invoked) {
@@ -513,11 +513,11 @@ void DependencyGraph::addProcessOrder(std::span<const Interval> intervals)
     }
 }
 
-DependencyGraph::Cycles DependencyGraph::cycles(Isolation models) &&
+DependencyGraph::Cycles DependencyGraph::findCycles(Isolation models) &&
 {
     const Adjacency graph(m_nodes, std::exchange(m_edges, {}));
     Cycles cycles{{}, modelsBrokenBy(graph)};
-    if (!implies(models, cycles.broken)) {
+    if (!implies(models, cycles.violated)) {
         return cycles;
     }
     const auto forms = formsForbiddenBy(models);

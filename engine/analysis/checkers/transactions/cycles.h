@@ -20,7 +20,7 @@ enum class Dependency : std::uint8_t {
     Onward, ///< from a junction: continues the edge that led there
 };
 
-struct Edge
+struct DependencyEdge
 {
     std::uint32_t from = 0;
     std::uint32_t to = 0;
@@ -32,7 +32,7 @@ struct Edge
 struct Cycle
 {
     std::string name; ///< "G0", "G-single-realtime"
-    std::vector<Edge> edges; ///< between transactions, each of which comes once
+    std::vector<DependencyEdge> edges; ///< between transactions, each of which comes once
 };
 
 /// The dependencies between transactions. Where many lead to many, they meet in junctions, so that
@@ -43,7 +43,7 @@ public:
     explicit DependencyGraph(std::size_t transactions);
 
     /// Ignores an edge from a transaction to itself.
-    void add(const Edge&);
+    void add(const DependencyEdge&);
 
     struct Writer
     {
@@ -53,14 +53,14 @@ public:
 
     /// Each reader of the version missed each of the writes, except its own. The writers are
     /// ordered by transaction, and none comes twice.
-    void addMissed(std::uint32_t version, std::span<const std::uint32_t> readers,
+    void addAntiDependencies(std::uint32_t version, std::span<const std::uint32_t> readers,
                    std::span<const Writer> writers);
 
     /// Orders the transactions that ended well before those that began later.
-    void addRealTime(std::span<const Interval>);
+    void addRealTime(std::span<const OperationInterval>);
 
     /// Orders the transactions of each process that ended well. Call addRealTime() too.
-    void addProcessOrder(std::span<const Interval>);
+    void addProcessOrder(std::span<const OperationInterval>);
 
     /// The number of edges of this kind.
     [[nodiscard]] std::uint64_t count(Dependency why) const
@@ -73,15 +73,15 @@ public:
         /// Short cycles that the models forbid: in each strongly connected component those of the
         /// gravest kinds. There is one whenever they forbid any cycle of the graph.
         std::vector<Cycle> forbidden;
-        Isolation broken = Isolation::None; ///< all models that forbid some cycle of the graph
+        Isolation violated = Isolation::None; ///< all models that forbid some cycle of the graph
     };
 
-    [[nodiscard]] Cycles cycles(Isolation) &&;
+    [[nodiscard]] Cycles findCycles(Isolation) &&;
 
 private:
     std::uint32_t m_transactions;
     std::uint32_t m_nodes; ///< the transactions, then the junctions
-    std::vector<Edge> m_edges;
+    std::vector<DependencyEdge> m_edges;
     std::array<std::uint64_t, static_cast<std::size_t>(Dependency::Onward) + 1> m_counts{};
 };
 

@@ -12,11 +12,11 @@ namespace {
 class FractureSearch
 {
 public:
-    explicit FractureSearch(const Analysis& analysis)
+    explicit FractureSearch(const IsolationAnalysis& analysis)
         : m_analysis(analysis)
         , m_history(analysis.history)
         , m_first(m_history.keys().size())
-        , m_comparedWith(m_history.size(), Transactions::nobody)
+        , m_comparedWith(m_history.size(), TransactionHistory::nobody)
     {
     }
 
@@ -33,7 +33,7 @@ public:
             }
             for (const auto& access : accesses) {
                 const auto writer = m_analysis.writerOf(access.version);
-                if (writer == Transactions::nobody || writer == reader
+                if (writer == TransactionHistory::nobody || writer == reader
                     || std::exchange(m_comparedWith[writer], reader) == reader) {
                     continue;
                 }
@@ -42,8 +42,8 @@ public:
                         "a fractured read, which Elle does not judge under read-atomic: a "
                         "transaction "
                         "read {} from key {}, and missed {} of key {} by the same writer",
-                        m_analysis.value(access.version), m_analysis.key(access.version),
-                        m_analysis.value(missed->version), m_analysis.key(missed->version));
+                        m_analysis.valueText(access.version), m_analysis.keyText(access.version),
+                        m_analysis.valueText(missed->version), m_analysis.keyText(missed->version));
                 }
                 if (m_work > allowed) {
                     return "the transactions are too long to look for fractured reads";
@@ -54,13 +54,13 @@ public:
     }
 
 private:
-    using Access = Transactions::Access;
+    using Access = TransactionHistory::Access;
 
     struct FirstAccess
     {
-        std::uint32_t transaction = Transactions::nobody;
+        std::uint32_t transaction = TransactionHistory::nobody;
         const Access* read = nullptr;
-        std::uint32_t alsoReadBy = Transactions::nobody; ///< a writer that read the same version
+        std::uint32_t alsoReadBy = TransactionHistory::nobody; ///< a writer that read the same version
     };
 
     const Access* missedWriteOf(std::uint32_t writer, std::uint32_t reader)
@@ -77,7 +77,7 @@ private:
                 const bool same = access.version == first.read->version
                     && m_analysis.writerOf(access.version) != writer;
                 first.alsoReadBy = same ? writer : first.alsoReadBy;
-            } else if (m_history.objects() == Objects::Lists
+            } else if (m_history.objects() == ObjectKind::Lists
                            ? std::ranges::find(seen, access.version) == seen.end()
                            : seen.empty() || first.alsoReadBy == writer) {
                 return &access;
@@ -86,8 +86,8 @@ private:
         return nullptr;
     }
 
-    const Analysis& m_analysis;
-    const Transactions& m_history;
+    const IsolationAnalysis& m_analysis;
+    const TransactionHistory& m_history;
     std::vector<FirstAccess> m_first; ///< by key
     std::vector<std::uint32_t> m_comparedWith; ///< by writer: the latest reader
     std::size_t m_work = 0;
@@ -95,7 +95,7 @@ private:
 
 } // namespace
 
-std::optional<std::string> doubtAboutAtomicReads(const Analysis& analysis)
+std::optional<std::string> doubtAboutAtomicReads(const IsolationAnalysis& analysis)
 {
     return FractureSearch(analysis).run();
 }

@@ -134,7 +134,7 @@ Result<Isolation> isolationOf(std::string_view names)
         if (named == None) {
             return fail(fmt::format("expected {}, found '{}'",
                                     namesOfModels(withoutImplying(StrictSerializable, None), ", "),
-                                    briefly(name)));
+                                    truncatedText(name)));
         }
         models = models | named;
         if (comma == std::string_view::npos) {
@@ -169,7 +169,7 @@ Isolation modelOfOrder(Isolation models, CycleOrder order)
     }));
 }
 
-Isolation forbiddersOf(CycleKind kind, CycleOrder order)
+Isolation modelsForbidding(CycleKind kind, CycleOrder order)
 {
     return modelsWhere(
         [&](const IsolationModel& each) { return each.cycle >= kind && each.order >= order; });

@@ -66,6 +66,6 @@ bool followsOrder(Isolation, CycleOrder);
 Isolation modelOfOrder(Isolation, CycleOrder);
 
 /// The models that forbid such a cycle.
-Isolation forbiddersOf(CycleKind, CycleOrder);
+Isolation modelsForbidding(CycleKind, CycleOrder);
 
 } // namespace lightcone::analysis::checkers

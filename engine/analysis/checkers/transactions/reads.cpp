@@ -12,10 +12,10 @@ namespace {
 class ReadExaminer
 {
 public:
-    explicit ReadExaminer(Analysis& analysis)
+    explicit ReadExaminer(IsolationAnalysis& analysis)
         : m_analysis(analysis)
         , m_history(analysis.history)
-        , m_lists(m_history.objects() == Objects::Lists)
+        , m_lists(m_history.objects() == ObjectKind::Lists)
         , m_own(m_history.keys().size())
         , m_seenBy(m_history.versions().size(), nullptr)
         , m_writtenYet(m_history.versions().size(), false)
@@ -56,29 +56,29 @@ public:
         auto& remarks = m_analysis.findings.remarks;
         // No model is said to hold for these, although Elle lets them pass.
         if (m_unwritten.count > 0) {
-            m_analysis.broken = m_analysis.broken | Isolation::ReadUncommitted;
+            m_analysis.violated = m_analysis.violated | Isolation::ReadUncommitted;
             remarks.push_back(fmt::format(
                 "reads of a value that nobody wrote, which Elle does not judge in registers: {}, "
                 "first {} from key {}",
-                m_unwritten.count, m_analysis.value(m_unwritten.first),
-                m_analysis.key(m_unwritten.first)));
+                m_unwritten.count, m_analysis.valueText(m_unwritten.first),
+                m_analysis.keyText(m_unwritten.first)));
         }
         if (m_early.count > 0) {
-            m_analysis.broken = m_analysis.broken | Isolation::ReadCommitted;
+            m_analysis.violated = m_analysis.violated | Isolation::ReadCommitted;
             remarks.push_back(fmt::format(
                 "reads of a transaction's own later write, which Elle does not judge in registers: "
                 "{}, first {} from key {}",
-                m_early.count, m_analysis.value(m_early.first), m_analysis.key(m_early.first)));
+                m_early.count, m_analysis.valueText(m_early.first), m_analysis.keyText(m_early.first)));
         }
     }
 
 private:
-    using Access = Transactions::Access;
+    using Access = TransactionHistory::Access;
 
     /// What the current transaction has done with a key.
-    struct Own
+    struct OwnAccesses
     {
-        std::uint32_t transaction = Transactions::nobody;
+        std::uint32_t transaction = TransactionHistory::nobody;
         const Access* read = nullptr; ///< the newest
         const Access* firstRead = nullptr; ///< if it came before any write
         std::vector<std::uint32_t> written{}; ///< since the newest read
@@ -88,7 +88,7 @@ private:
     /// The first transaction that read a version and then wrote the key.
     struct Updater
     {
-        std::uint32_t transaction = Transactions::nobody;
+        std::uint32_t transaction = TransactionHistory::nobody;
         std::uint32_t written = 0;
         bool counted = false;
     };
@@ -101,7 +101,7 @@ private:
         void add(std::uint32_t version) { first = count++ == 0 ? version : first; }
     };
 
-    void write(const Access& access, Own& own)
+    void write(const Access& access, OwnAccesses& own)
     {
         m_writtenYet[access.version] = true;
         own.written.push_back(access.version);
@@ -110,17 +110,17 @@ private:
         }
         ++m_updateCount;
         auto& other = m_updaters[own.firstRead->version];
-        if (other.transaction == Transactions::nobody) {
+        if (other.transaction == TransactionHistory::nobody) {
             other = {m_transaction, access.version};
-        } else if (!std::exchange(other.counted, true) && m_analysis.counts("lost-update")) {
+        } else if (!std::exchange(other.counted, true) && m_analysis.countAnomaly("lost-update")) {
             const auto reported = [&](std::string_view who, std::uint32_t written) {
-                return fmt::format("{}, and then {} {}", m_analysis.read(who, *own.firstRead),
-                                   m_lists ? "appended" : "wrote", m_analysis.value(written));
+                return fmt::format("{}, and then {} {}", m_analysis.describeRead(who, *own.firstRead),
+                                   m_lists ? "appended" : "wrote", m_analysis.valueText(written));
             };
             m_analysis.report(
                 "lost-update",
                 fmt::format("two transactions changed the same state of key {}",
-                            m_analysis.key(access.version)),
+                            m_analysis.keyText(access.version)),
                 {other.transaction, m_transaction},
                 {{0, 0, reported("T1", other.written)}, {1, 1, reported("T2", access.version)}});
         }
@@ -129,9 +129,9 @@ private:
     /// A read that is wrong on its own.
     void reportRead(std::string_view name, const Access& read, std::string text)
     {
-        if (m_analysis.counts(name)) {
+        if (m_analysis.countAnomaly(name)) {
             m_analysis.report(name, std::move(text), {m_transaction},
-                              {{0, 0, m_analysis.read("T1", read)}});
+                              {{0, 0, m_analysis.describeRead("T1", read)}});
         }
     }
 
@@ -141,14 +141,14 @@ private:
         for (const auto version : m_history.valuesOf(read)) {
             const auto writer = m_analysis.writerOf(version);
             const auto reported = [&](std::string_view form) {
-                return fmt::format(fmt::runtime(form), m_analysis.key(version),
-                                   m_analysis.value(version));
+                return fmt::format(fmt::runtime(form), m_analysis.keyText(version),
+                                   m_analysis.valueText(version));
             };
             if (std::exchange(m_seenBy[version], &read) == &read) {
                 if (!std::exchange(repeats, true)) {
                     reportRead("duplicate-elements", read, reported("key {} has {} twice"));
                 }
-            } else if (writer == Transactions::nobody) {
+            } else if (writer == TransactionHistory::nobody) {
                 if (m_lists) {
                     reportRead("garbage-read", read, reported("key {} has {}, which nobody appended"));
                 } else {
@@ -160,12 +160,12 @@ private:
                 } else {
                     m_early.add(version);
                 }
-            } else if (m_analysis.ended(writer, history::Ending::Failed)
-                       && m_analysis.counts("G1a")) {
+            } else if (m_analysis.endedAs(writer, history::OperationStatus::Failed)
+                       && m_analysis.countAnomaly("G1a")) {
                 m_analysis.report("G1a", reported("key {} shows {}, which a failed transaction wrote"),
                                   {writer, m_transaction},
-                                  {{0, 0, m_analysis.wrote("T1", version) + ", and failed"},
-                                   {0, 1, m_analysis.read("T2", read)}});
+                                  {{0, 0, m_analysis.describeWrite("T1", version) + ", and failed"},
+                                   {0, 1, m_analysis.describeRead("T2", read)}});
             }
         }
     }
@@ -173,7 +173,7 @@ private:
     void examineLast(const Access& read)
     {
         const auto& version = m_history.versions()[read.version];
-        if (!version.intermediate || version.writer == m_transaction || !m_analysis.counts("G1b")) {
+        if (!version.intermediate || version.writer == m_transaction || !m_analysis.countAnomaly("G1b")) {
             return;
         }
         auto last = read.version;
@@ -182,15 +182,15 @@ private:
         }
         m_analysis.report("G1b",
                           fmt::format("key {} was read in the middle of another transaction",
-                                      m_analysis.key(last)),
+                                      m_analysis.keyText(last)),
                           {version.writer, m_transaction},
                           {{0, 0,
-                            fmt::format("{}, and then {}", m_analysis.wrote("T1", read.version),
-                                        m_analysis.value(last))},
-                           {0, 1, m_analysis.read("T2", read)}});
+                            fmt::format("{}, and then {}", m_analysis.describeWrite("T1", read.version),
+                                        m_analysis.valueText(last))},
+                           {0, 1, m_analysis.describeRead("T2", read)}});
     }
 
-    void compareWithOwn(const Access& read, Own& own)
+    void compareWithOwn(const Access& read, OwnAccesses& own)
     {
         if (own.read == nullptr && !own.wrote) {
             own.firstRead = &read;
@@ -208,28 +208,28 @@ private:
                     || std::ranges::equal(values.first(values.size() - own.written.size()),
                                           m_history.valuesOf(*own.read)));
         }
-        if (agrees || !m_analysis.counts("internal")) {
+        if (agrees || !m_analysis.countAnomaly("internal")) {
             return;
         }
-        std::vector<Step> steps;
+        std::vector<AnomalyStep> steps;
         if (own.read != nullptr) {
-            steps.push_back({0, 0, m_analysis.read("T1", *own.read)});
+            steps.push_back({0, 0, m_analysis.describeRead("T1", *own.read)});
         }
         for (const auto version : own.written) {
-            steps.push_back({0, 0, m_analysis.wrote("T1", version)});
+            steps.push_back({0, 0, m_analysis.describeWrite("T1", version)});
         }
-        steps.push_back({0, 0, m_analysis.read("T1", read)});
+        steps.push_back({0, 0, m_analysis.describeRead("T1", read)});
         m_analysis.report("internal",
                           fmt::format("a read of key {} contradicts its own transaction",
-                                      m_analysis.key(read.version)),
+                                      m_analysis.keyText(read.version)),
                           {m_transaction}, std::move(steps));
     }
 
-    Analysis& m_analysis;
-    const Transactions& m_history;
+    IsolationAnalysis& m_analysis;
+    const TransactionHistory& m_history;
     bool m_lists;
     std::uint32_t m_transaction = 0;
-    std::vector<Own> m_own; ///< by key
+    std::vector<OwnAccesses> m_own; ///< by key
     std::vector<const Access*> m_seenBy; ///< by version: the newest read that had it
     std::vector<bool> m_writtenYet; ///< by version
     std::vector<Updater> m_updaters; ///< by version
@@ -242,11 +242,11 @@ private:
 
 } // namespace
 
-void examineReads(Analysis& analysis)
+void examineReads(IsolationAnalysis& analysis)
 {
     ReadExaminer examiner(analysis);
     for (std::uint32_t i = 0; i < analysis.history.size(); ++i) {
-        if (analysis.ended(i, history::Ending::Ok)) {
+        if (analysis.endedAs(i, history::OperationStatus::Ok)) {
             examiner.examine(i);
         }
     }

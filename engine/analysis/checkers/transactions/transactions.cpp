@@ -5,13 +5,13 @@
 
 namespace lightcone::analysis::checkers {
 
-void Transactions::begin(const Interval& interval)
+void TransactionHistory::begin(const OperationInterval& interval)
 {
     m_intervals.push_back(interval);
     m_starts.push_back(m_accesses.size());
 }
 
-std::uint32_t Transactions::keyOf(std::string_view text)
+std::uint32_t TransactionHistory::keyOf(std::string_view text)
 {
     if (const auto known = m_keyIndices.find(text); known != m_keyIndices.end()) {
         return known->second;
@@ -25,7 +25,7 @@ std::uint32_t Transactions::keyOf(std::string_view text)
     return key;
 }
 
-std::uint32_t Transactions::versionOf(std::uint32_t key, std::string_view value)
+std::uint32_t TransactionHistory::versionOf(std::uint32_t key, std::string_view value)
 {
     auto& versions = m_keys[key].versions;
     if (const auto known = versions.find(value); known != versions.end()) {
@@ -37,9 +37,9 @@ std::uint32_t Transactions::versionOf(std::uint32_t key, std::string_view value)
     return version;
 }
 
-void Transactions::read(std::string_view key, std::span<const std::string> values)
+void TransactionHistory::read(std::string_view key, std::span<const std::string> values)
 {
-    if (m_intervals.back().ending != history::Ending::Ok) {
+    if (m_intervals.back().ending != history::OperationStatus::Ok) {
         return;
     }
     Access access{false, keyOf(key), 0, static_cast<std::uint32_t>(values.size()), m_values.size()};
@@ -51,7 +51,7 @@ void Transactions::read(std::string_view key, std::span<const std::string> value
     m_accesses.push_back(access);
 }
 
-std::uint32_t Transactions::write(std::string_view key, std::string_view value)
+std::uint32_t TransactionHistory::write(std::string_view key, std::string_view value)
 {
     Access access{true, keyOf(key)};
     access.version = versionOf(access.key, value);
@@ -67,16 +67,16 @@ std::uint32_t Transactions::write(std::string_view key, std::string_view value)
     return nobody;
 }
 
-std::span<const Transactions::Access> Transactions::accessesOf(std::uint32_t transaction) const
+std::span<const TransactionHistory::Access> TransactionHistory::accessesOf(std::uint32_t transaction) const
 {
     const auto end = transaction + 1 < size() ? m_starts[transaction + 1] : m_accesses.size();
     return std::span(m_accesses).subspan(m_starts[transaction], end - m_starts[transaction]);
 }
 
-std::string Transactions::textOf(std::span<const std::uint32_t> values) const
+std::string TransactionHistory::textOf(std::span<const std::uint32_t> values) const
 {
-    if (m_objects == Objects::Registers) {
-        return values.empty() ? "nil" : briefly(m_versions[values.front()].text);
+    if (m_objects == ObjectKind::Registers) {
+        return values.empty() ? "nil" : truncatedText(m_versions[values.front()].text);
     }
     constexpr std::size_t head = 4;
     constexpr std::size_t tail = 12;
@@ -86,12 +86,12 @@ std::string Transactions::textOf(std::span<const std::uint32_t> values) const
             text += " …";
             i = values.size() - tail;
         }
-        text += (i == 0 ? "" : " ") + briefly(m_versions[values[i]].text);
+        text += (i == 0 ? "" : " ") + truncatedText(m_versions[values[i]].text);
     }
     return "[" + text + "]";
 }
 
-std::string Transactions::describe(std::uint32_t transaction) const
+std::string TransactionHistory::describe(std::uint32_t transaction) const
 {
     constexpr std::size_t maximum = 12;
     std::vector<std::string> parts;
@@ -101,10 +101,10 @@ std::string Transactions::describe(std::uint32_t transaction) const
             break;
         }
         const auto* const verb = !access.writes ? "r"
-            : m_objects == Objects::Lists       ? "append"
+            : m_objects == ObjectKind::Lists       ? "append"
                                                 : "w";
-        parts.push_back(fmt::format("{} {} {}", verb, briefly(m_keys[access.key].text),
-                                    access.writes ? briefly(m_versions[access.version].text)
+        parts.push_back(fmt::format("{} {} {}", verb, truncatedText(m_keys[access.key].text),
+                                    access.writes ? truncatedText(m_versions[access.version].text)
                                                   : textOf(valuesOf(access))));
     }
     return fmt::format("{}", fmt::join(parts, ", "));

@@ -12,14 +12,14 @@
 
 namespace lightcone::analysis::checkers {
 
-enum class Objects : std::uint8_t {
+enum class ObjectKind : std::uint8_t {
     Lists, ///< a write appends an element, and a read gives all of them
     Registers, ///< a write replaces the value
 };
 
 /// A history of transactions. Keys and values are texts that are equal if the values are. No value
 /// is written to a key twice, so a value names the write that made it.
-class Transactions
+class TransactionHistory
 {
 public:
     static constexpr std::uint32_t nobody = std::numeric_limits<std::uint32_t>::max();
@@ -49,13 +49,13 @@ public:
         std::size_t first = 0;
     };
 
-    explicit Transactions(Objects objects)
+    explicit TransactionHistory(ObjectKind objects)
         : m_objects(objects)
     {
     }
 
     /// Begins the next transaction, to which read() and write() add.
-    void begin(const Interval&);
+    void begin(const OperationInterval&);
 
     /// No value: the key held nothing. Only the reads of a transaction that ended well count.
     void read(std::string_view key, std::span<const std::string> values);
@@ -63,9 +63,9 @@ public:
     /// Returns the transaction that has written this value to the key before, or `nobody`.
     std::uint32_t write(std::string_view key, std::string_view value);
 
-    [[nodiscard]] Objects objects() const { return m_objects; }
+    [[nodiscard]] ObjectKind objects() const { return m_objects; }
     [[nodiscard]] std::uint32_t size() const { return static_cast<std::uint32_t>(m_starts.size()); }
-    [[nodiscard]] const std::vector<Interval>& intervals() const { return m_intervals; }
+    [[nodiscard]] const std::vector<OperationInterval>& intervals() const { return m_intervals; }
     [[nodiscard]] const std::vector<Key>& keys() const { return m_keys; }
     [[nodiscard]] const std::vector<Version>& versions() const { return m_versions; }
     [[nodiscard]] std::span<const Access> accessesOf(std::uint32_t transaction) const;
@@ -84,8 +84,8 @@ private:
     std::uint32_t keyOf(std::string_view);
     std::uint32_t versionOf(std::uint32_t key, std::string_view value);
 
-    Objects m_objects;
-    std::vector<Interval> m_intervals;
+    ObjectKind m_objects;
+    std::vector<OperationInterval> m_intervals;
     std::vector<std::size_t> m_starts; ///< of each transaction's accesses
     std::vector<Access> m_accesses;
     std::vector<std::uint32_t> m_values;
@@ -97,6 +97,6 @@ private:
 
 /// The anomalies that the models forbid, as far as the history proves them (Kingsbury and Alvaro
 /// 2020), from the simplest. The time is nearly linear.
-Findings checkIsolation(const Transactions&, Isolation);
+AnomalyReport checkIsolation(const TransactionHistory&, Isolation);
 
 } // namespace lightcone::analysis::checkers

@@ -10,14 +10,14 @@ namespace lightcone::analysis::checkers {
 namespace {
 
 using Writer = DependencyGraph::Writer;
-constexpr auto noVersion = Transactions::nobody;
+constexpr auto noVersion = TransactionHistory::nobody;
 
 /// Items by a small number, in the order in which they were added.
 template <class Item>
-class Grouped
+class GroupedItems
 {
 public:
-    Grouped(std::size_t groups, const std::vector<std::pair<std::uint32_t, Item>>& all)
+    GroupedItems(std::size_t groups, const std::vector<std::pair<std::uint32_t, Item>>& all)
         : m_starts(groups + 1)
         , m_items(all.size())
     {
@@ -54,11 +54,11 @@ struct VersionOrder
 
 /// `counts` says whether a version's writer is part of the graph.
 template <class Counts>
-void addDependencies(Analysis& analysis, const VersionOrder& order, Counts counts)
+void addDependencies(IsolationAnalysis& analysis, const VersionOrder& order, Counts counts)
 {
     const auto size = analysis.history.versions().size();
-    const Grouped readers(size, order.readers);
-    const Grouped successors(size, order.successors);
+    const GroupedItems readers(size, order.readers);
+    const GroupedItems successors(size, order.successors);
     std::vector<Writer> next;
     for (std::uint32_t version = 0; version < size; ++version) {
         next.clear();
@@ -67,7 +67,7 @@ void addDependencies(Analysis& analysis, const VersionOrder& order, Counts count
                 next.push_back(each);
             }
         }
-        analysis.graph.addMissed(version, readers[version], next);
+        analysis.graph.addAntiDependencies(version, readers[version], next);
         if (!counts(version)) {
             continue;
         }
@@ -95,12 +95,12 @@ void addDependencies(Analysis& analysis, const VersionOrder& order, Counts count
 struct ListRead
 {
     std::uint32_t transaction = 0;
-    const Transactions::Access* access = nullptr;
+    const TransactionHistory::Access* access = nullptr;
 };
 
 /// Adds the readers to the order, and reports the first read of each key that is not the beginning
 /// of the longest one. `places` has each version's first place in that, from 1.
-void compareLists(Analysis& analysis, const std::vector<ListRead>& longest,
+void compareLists(IsolationAnalysis& analysis, const std::vector<ListRead>& longest,
                   const std::vector<std::uint32_t>& places, VersionOrder& order)
 {
     const auto& history = analysis.history;
@@ -122,7 +122,7 @@ void compareLists(Analysis& analysis, const std::vector<ListRead>& longest,
                 continue;
             }
             order.disputed[access.key] = true;
-            if (!analysis.counts("incompatible-order")) {
+            if (!analysis.countAnomaly("incompatible-order")) {
                 continue;
             }
             const bool same = other.transaction == i;
@@ -130,30 +130,30 @@ void compareLists(Analysis& analysis, const std::vector<ListRead>& longest,
             analysis.report("incompatible-order",
                             fmt::format("at place {} of key {}, one read has {} and another has {}",
                                         differs.in1 - values.begin() + 1,
-                                        analysis.key(access.version), analysis.value(*differs.in1),
-                                        analysis.value(*differs.in2)),
+                                        analysis.keyText(access.version), analysis.valueText(*differs.in1),
+                                        analysis.valueText(*differs.in2)),
                             same ? std::vector{i} : std::vector{i, other.transaction},
-                            {{0, 0, analysis.read("T1", access)},
-                             {second, second, analysis.read(same ? "T1" : "T2", *other.access)}});
+                            {{0, 0, analysis.describeRead("T1", access)},
+                             {second, second, analysis.describeRead(same ? "T1" : "T2", *other.access)}});
         }
     }
 }
 
-void findDirtyUpdates(Analysis& analysis, const ListRead& read)
+void findDirtyUpdates(IsolationAnalysis& analysis, const ListRead& read)
 {
     auto aborted = noVersion;
     for (const auto version : analysis.history.valuesOf(*read.access)) {
         const auto writer = analysis.writerOf(version);
-        if (aborted == noVersion && analysis.ended(writer, history::Ending::Failed)) {
+        if (aborted == noVersion && analysis.endedAs(writer, history::OperationStatus::Failed)) {
             aborted = version;
-        } else if (aborted != noVersion && analysis.ended(writer, history::Ending::Ok)) {
-            if (analysis.counts("dirty-update")) {
+        } else if (aborted != noVersion && analysis.endedAs(writer, history::OperationStatus::Ok)) {
+            if (analysis.countAnomaly("dirty-update")) {
                 analysis.report("dirty-update",
                                 fmt::format("key {} grew on the write of a failed transaction",
-                                            analysis.key(version)),
+                                            analysis.keyText(version)),
                                 {analysis.writerOf(aborted), writer},
-                                {{0, 0, analysis.wrote("T1", aborted) + ", and failed"},
-                                 {0, 1, analysis.wrote("T2", version) + " after it"}});
+                                {{0, 0, analysis.describeWrite("T1", aborted) + ", and failed"},
+                                 {0, 1, analysis.describeWrite("T2", version) + " after it"}});
             }
             aborted = noVersion;
         }
@@ -161,7 +161,7 @@ void findDirtyUpdates(Analysis& analysis, const ListRead& read)
 }
 
 /// Reports where the versions that were replaced lead in a circle. Returns whether any do.
-bool findCyclicVersions(Analysis& analysis, const std::vector<std::uint32_t>& replaced)
+bool findCyclicVersions(IsolationAnalysis& analysis, const std::vector<std::uint32_t>& replaced)
 {
     bool found = false;
     std::vector<std::uint32_t> walkOf(replaced.size(), noVersion);
@@ -174,7 +174,7 @@ bool findCyclicVersions(Analysis& analysis, const std::vector<std::uint32_t>& re
             continue;
         }
         found = true;
-        if (!analysis.counts("cyclic-versions")) {
+        if (!analysis.countAnomaly("cyclic-versions")) {
             continue;
         }
         std::vector<std::uint32_t> circle{version};
@@ -183,18 +183,18 @@ bool findCyclicVersions(Analysis& analysis, const std::vector<std::uint32_t>& re
         }
         std::ranges::reverse(circle);
         std::vector<std::uint32_t> involved;
-        std::vector<Step> steps;
+        std::vector<AnomalyStep> steps;
         for (std::size_t i = 0; i < circle.size(); ++i) {
             const auto next = (i + 1) % circle.size();
             involved.push_back(analysis.writerOf(circle[i]));
             steps.push_back({i, next,
                              fmt::format("T{} wrote {} to key {}, and T{} replaced it with {}",
-                                         i + 1, analysis.value(circle[i]), analysis.key(version),
-                                         next + 1, analysis.value(circle[next]))});
+                                         i + 1, analysis.valueText(circle[i]), analysis.keyText(version),
+                                         next + 1, analysis.valueText(circle[next]))});
         }
         analysis.report("cyclic-versions",
                         fmt::format("the values of key {} replace each other in a circle",
-                                    analysis.key(version)),
+                                    analysis.keyText(version)),
                         involved, std::move(steps));
     }
     return found;
@@ -204,7 +204,7 @@ bool findCyclicVersions(Analysis& analysis, const std::vector<std::uint32_t>& re
 
 // The longest read of a key orders its elements. Those that it lacks come after all of them,
 // unless the reads disagree: then they may be on another branch, and were only missed.
-void orderLists(Analysis& analysis)
+void orderLists(IsolationAnalysis& analysis)
 {
     const auto& history = analysis.history;
     VersionOrder order;
@@ -243,7 +243,7 @@ void orderLists(Analysis& analysis)
     compareLists(analysis, longest, places, order);
     const auto mayHaveHappened = [&](std::uint32_t version) {
         const auto writer = analysis.writerOf(version);
-        return writer != Transactions::nobody && !analysis.ended(writer, history::Ending::Failed);
+        return writer != TransactionHistory::nobody && !analysis.endedAs(writer, history::OperationStatus::Failed);
     };
     for (std::uint32_t i = 0; i < history.size(); ++i) {
         for (const auto& access : history.accessesOf(i)) {
@@ -259,17 +259,17 @@ void orderLists(Analysis& analysis)
 
 // Nothing comes before every value, and what a transaction read comes before what it wrote. Only
 // what other transactions can see counts: a first read before any write, and the last write.
-void orderRegisters(Analysis& analysis)
+void orderRegisters(IsolationAnalysis& analysis)
 {
     const auto& history = analysis.history;
     const auto& versions = history.versions();
     VersionOrder order;
     std::vector<std::uint32_t> replaced(versions.size(), noVersion);
     std::vector<std::pair<std::uint32_t, std::uint32_t>> first( // by key: transaction, its read
-        history.keys().size(), {Transactions::nobody, noVersion});
+        history.keys().size(), {TransactionHistory::nobody, noVersion});
     std::vector<Writer> writes;
     for (std::uint32_t i = 0; i < history.size(); ++i) {
-        if (!analysis.ended(i, history::Ending::Ok)) {
+        if (!analysis.endedAs(i, history::OperationStatus::Ok)) {
             continue;
         }
         for (const auto& access : history.accessesOf(i)) {
@@ -298,7 +298,7 @@ void orderRegisters(Analysis& analysis)
         }
     }
     addDependencies(analysis, order, [&](std::uint32_t version) {
-        return analysis.ended(versions[version].writer, history::Ending::Ok)
+        return analysis.endedAs(versions[version].writer, history::OperationStatus::Ok)
             && !versions[version].intermediate;
     });
 }

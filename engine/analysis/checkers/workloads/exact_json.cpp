@@ -173,7 +173,7 @@ std::string jsonText(const json::object& object)
     return text;
 }
 
-std::string identityOf(const json::value& value)
+std::string canonicalJsonText(const json::value& value)
 {
     std::string text;
     writeJsonValue(value, true, text);

@@ -23,7 +23,7 @@ std::string jsonText(const boost::json::value&);
 std::string jsonText(const boost::json::object&);
 
 /// The same with the members of objects in the order of their names, so equal values have one text.
-std::string identityOf(const boost::json::value&);
+std::string canonicalJsonText(const boost::json::value&);
 
 /// A line as it is quoted in reports: on one line, not too long.
 std::string quoteLine(std::string_view line);

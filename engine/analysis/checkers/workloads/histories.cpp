@@ -14,7 +14,7 @@
 namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
-using history::Ending;
+using history::OperationStatus;
 
 namespace {
 
@@ -22,22 +22,22 @@ namespace {
 /// added after it began. Returns whether a final read was answered.
 bool findLastReads(std::vector<WorkloadOperation>& operations, bool ofEachNode)
 {
-    if (std::ranges::none_of(operations, &WorkloadOperation::last)) {
+    if (std::ranges::none_of(operations, &WorkloadOperation::isFinalRead)) {
         std::map<NodeId, WorkloadOperation*> newest;
         EventId added;
         for (auto& each : operations) {
-            if (each.asked.at("type") == "read") {
+            if (each.requestBody.at("type") == "read") {
                 newest[ofEachNode ? each.node : NodeId{}] = &each;
             } else {
                 added = std::max({added, each.request, each.reply});
             }
         }
         for (const auto& each : newest) {
-            each.second->last = each.second->request > added;
+            each.second->isFinalRead = each.second->request > added;
         }
     }
     return std::ranges::any_of(operations, [](const WorkloadOperation& each) {
-        return each.last && each.ending == Ending::Ok;
+        return each.isFinalRead && each.ending == OperationStatus::Ok;
     });
 }
 
@@ -55,17 +55,17 @@ void showInOrder(WorkloadChecker& checker, const std::vector<WorkloadOperation>&
     for (const auto* ended : ends) {
         for (; next != operations.end() && (!ended->reply || next->request < ended->reply);
              ++next) {
-            checker.begun(*next);
+            checker.onInvoked(*next);
         }
-        checker.ended(*ended);
+        checker.onCompleted(*ended);
     }
 }
 
 Result<CheckedHistory> checkOperations(const WorkloadDefinition& workload,
-                                      std::vector<WorkloadOperation>& operations, Names names,
+                                      std::vector<WorkloadOperation>& operations, ProgramNames names,
                                       std::optional<Isolation> isolation)
 {
-    const auto answered = std::ranges::count(operations, Ending::Ok, &WorkloadOperation::ending);
+    const auto answered = std::ranges::count(operations, OperationStatus::Ok, &WorkloadOperation::ending);
     if (answered == 0) {
         return fail(operations.empty()
                         ? "expected a history with operations, found none"
@@ -179,7 +179,7 @@ std::vector<Verdict> CheckedHistory::verdicts() const
         } else if (examined != verdict.examined.end()) {
             each = Verdict::holds(examined->second, "nothing in the history bears on it");
         }
-        all.push_back(std::move(each).on(rule.name));
+        all.push_back(std::move(each).forRule(rule.name));
     }
     return all;
 }
@@ -188,14 +188,14 @@ VerdictStatus CheckedHistory::status() const
 {
     auto worst = VerdictStatus::NotChecked;
     for (const auto& each : verdicts()) {
-        worst = each.isBroken() || each.rule != WorkloadChecker::formRule
+        worst = each.isViolated() || each.rule != WorkloadChecker::formRule
             ? std::max(worst, each.status())
             : worst;
     }
     return worst;
 }
 
-std::vector<std::string> CheckedHistory::sentencesOnModels() const
+std::vector<std::string> CheckedHistory::describeModels() const
 {
     std::vector<std::string> sentences;
     if (assumed) {
@@ -290,7 +290,7 @@ Result<CheckedHistory> checkWorkloadRun(const trace::Trace& trace, const History
     if (!hasWorkload(about) || (!options.workload.empty() && options.workload != about.card.id)) {
         return fail(fmt::format("expected a run of programs with the workload {}, found one of {}",
                                 options.workload.empty() ? "named" : options.workload,
-                                briefly(about.card.id)));
+                                truncatedText(about.card.id)));
     }
     std::vector<WorkloadOperation> operations;
     std::map<EventId, std::size_t> open;
@@ -301,10 +301,10 @@ Result<CheckedHistory> checkWorkloadRun(const trace::Trace& trace, const History
             auto& operation = operations.emplace_back();
             operation.process = id.value; // until it ends
             operation.node = event.peer;
-            operation.asked = recordedBody(event);
+            operation.requestBody = recordedBody(event);
             operation.request = id;
             operation.at = event.at;
-            if (!isSoundRequest(about.card.id, operation.asked)) {
+            if (!isSoundRequest(about.card.id, operation.requestBody)) {
                 return fail(fmt::format("expected a request of the workload {} at event #{}",
                                         about.card.id, id.value));
             }
@@ -316,10 +316,10 @@ Result<CheckedHistory> checkWorkloadRun(const trace::Trace& trace, const History
             operation.process = trace.size() + event.node.value;
             operation.reply = id;
             operation.until = event.at;
-            operation.ending = answer == node::Answer::Done ? Ending::Ok
-                : answer == node::Answer::Refused           ? Ending::Failed
-                                                            : Ending::Unknown;
-            operation.answer = recordedBody(event);
+            operation.ending = answer == node::Answer::Done ? OperationStatus::Ok
+                : answer == node::Answer::Refused           ? OperationStatus::Failed
+                                                            : OperationStatus::Unknown;
+            operation.responseBody = recordedBody(event);
         }
     }
     return checkOperations(*findWorkloadDefinition(about.card.id).value(), operations,

@@ -47,7 +47,7 @@ struct CheckedHistory
 
     /// For a history of transactions: says which model was assumed, and names the strongest that
     /// hold.
-    [[nodiscard]] std::vector<std::string> sentencesOnModels() const;
+    [[nodiscard]] std::vector<std::string> describeModels() const;
 };
 
 /// The error names the known workloads.

@@ -193,7 +193,7 @@ public:
     Result<bool> take(JepsenEntry& entry)
     {
         const auto paired =
-            entry.isOfNemesis() ? history::JepsenPairing::Paired() : m_pairing.take(entry);
+            entry.isOfNemesis() ? history::JepsenPairing::Paired() : m_pairing.addEntry(entry);
         if (!paired || *paired == nullptr) {
             return paired ? Result<bool>(true) : paired.error();
         }
@@ -213,20 +213,20 @@ private:
     {
         const auto& entry = paired.invocation;
         const auto* value = entry.map.find("value");
-        auto asked = requestOf(m_workload, entry.word("f"), jsonOfEdn(value));
+        auto asked = requestOf(m_workload, entry.fieldText("f"), jsonOfEdn(value));
         if (!asked) {
-            return entry.wrong(fmt::format(
+            return entry.errorHere(fmt::format(
                 "expected an operation of the workload {}, found :{} {}", m_workload,
-                briefly(entry.word("f")), value != nullptr ? briefly(edn::toText(*value)) : "nil"));
+                truncatedText(entry.fieldText("f")), value != nullptr ? truncatedText(edn::toText(*value)) : "nil"));
         }
         if (paired.process == file.names.custom.size()) {
-            file.names.custom.push_back("process " + briefly(history::plain(entry.process)));
+            file.names.custom.push_back("process " + truncatedText(history::plainTextOf(entry.process)));
         }
         auto& operation = file.operations.emplace_back();
         operation.process = paired.process + 1;
         operation.node = NodeId(static_cast<std::uint32_t>(operation.process));
-        operation.asked = std::move(*asked);
-        operation.last = entry.word("final?") == "true";
+        operation.requestBody = std::move(*asked);
+        operation.isFinalRead = entry.fieldText("final?") == "true";
         operation.request = EventId(m_pairing.position());
         operation.at = instantOf(entry);
         operation.line = entry.map.line;
@@ -244,10 +244,10 @@ private:
         if (entry.type != JepsenEntry::Type::Ok) {
             return true;
         }
-        const auto& type = operation.asked.at("type");
-        operation.answer = answerOf(m_workload, type, jsonOfEdn(entry.map.find("value")));
+        const auto& type = operation.requestBody.at("type");
+        operation.responseBody = answerOf(m_workload, type, jsonOfEdn(entry.map.find("value")));
         // Maelstrom records a transaction's steps as the node gave them, so they are the judge's.
-        const auto fits = type == "txn" ? Result<void>() : paired.checkAnswer(entry);
+        const auto fits = type == "txn" ? Result<void>() : paired.checkCompletion(entry);
         return fits ? Result<bool>(true) : fits.error();
     }
 
@@ -256,7 +256,7 @@ private:
 };
 
 /// Looks at operations until one tells the workload.
-struct WorkloadSigns
+struct WorkloadDetector
 {
     std::string_view detected{}; ///< for certain
     bool adds = false;
@@ -267,9 +267,9 @@ struct WorkloadSigns
     std::size_t accounts = 0; ///< the line of a sign of a bank
     std::size_t seen = 0;
 
-    void see(const JepsenEntry& entry)
+    void observe(const JepsenEntry& entry)
     {
-        const auto f = entry.word("f");
+        const auto f = entry.fieldText("f");
         const auto* value = entry.map.find("value");
         const bool read = f == "read" && entry.type == JepsenEntry::Type::Ok && value != nullptr;
         if (value != nullptr && isEdnSequence(value) && !value->children.empty()
@@ -314,11 +314,11 @@ Result<std::string_view> workloadOf(describe::TextSource source, const HistoryOp
         return std::string_view(options.workload);
     }
     constexpr std::size_t enough = 10'000;
-    WorkloadSigns signs;
+    WorkloadDetector signs;
     // What is wrong with the text is left to the reader that follows.
     std::ignore = history::readEntries(std::move(source), [&](const JepsenEntry& entry) {
         if (!entry.isOfNemesis()) {
-            signs.see(entry);
+            signs.observe(entry);
         }
         return signs.detected.empty() && (signs.adds || signs.seen < enough);
     });

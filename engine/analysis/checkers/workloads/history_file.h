@@ -16,7 +16,7 @@ namespace lightcone::analysis::checkers {
 struct HistoryFile
 {
     std::vector<WorkloadOperation> operations; ///< in the order of their beginning
-    Names names;
+    ProgramNames names;
 };
 
 Result<HistoryFile> readHistoryFile(std::string_view text, std::string_view workload);

@@ -16,7 +16,7 @@
 namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
-using history::Ending;
+using history::OperationStatus;
 
 namespace {
 
@@ -25,7 +25,7 @@ class HistoryChecker : public WorkloadChecker
 {
 public:
     HistoryChecker(const WorkloadSettings& given, std::span<const AnomalyKind> kinds)
-        : WorkloadChecker(given, Findings::maxPerName)
+        : WorkloadChecker(given, AnomalyReport::maxPerName)
         , m_kinds(kinds)
     {
         const auto named = isolationOf(fmt::format("{}", fmt::join(given.consistencyModels, ",")));
@@ -47,7 +47,7 @@ protected:
     [[nodiscard]] Isolation isolation() const { return m_isolation; }
 
     /// Gives the operation the next place in the history.
-    Interval enter(const WorkloadOperation& operation, Ending ending)
+    OperationInterval enter(const WorkloadOperation& operation, OperationStatus ending)
     {
         m_events.emplace_back(operation.request, operation.reply);
         return {operation.process, ending, operation.request.value, operation.reply.value};
@@ -59,7 +59,7 @@ protected:
         if (m_undecided.empty()) {
             m_undecided = fmt::format("{} is written to key {} twice: expected each value "
                                       "once for a key",
-                                      briefly(value), briefly(key));
+                                      truncatedText(value), truncatedText(key));
         }
     }
 
@@ -70,7 +70,7 @@ protected:
         if (!verdict.undecided.empty()) {
             return verdict;
         }
-        const Findings findings = find();
+        const AnomalyReport findings = find();
         verdict.undecided = verdict.violations.empty() ? findings.undecided : "";
         verdict.holding = verdict.violations.empty() ? findings.holding : Isolation::None;
         for (const auto& [name, count] : findings.examined) {
@@ -80,9 +80,9 @@ protected:
             verdict.violations.push_back(violationOf(anomaly));
         }
         for (const auto& [name, count] : findings.counts) {
-            if (count > Findings::maxPerName) {
+            if (count > AnomalyReport::maxPerName) {
                 verdict.remarks.push_back({fmt::format("{} was found {} times, and {} are shown",
-                                                       name, count, Findings::maxPerName)});
+                                                       name, count, AnomalyReport::maxPerName)});
             }
         }
         for (const auto& remark : findings.remarks) {
@@ -94,8 +94,8 @@ protected:
 private:
     [[nodiscard]] Verdict violationOf(const Anomaly& anomaly) const
     {
-        auto violation = Verdict::broken(anomaly.name + ": " + anomaly.text)
-                          .on(kindOf(m_kinds, anomaly.name).rule);
+        auto violation = Verdict::violated(anomaly.name + ": " + anomaly.text)
+                          .forRule(kindOf(m_kinds, anomaly.name).rule);
         violation.explanation = {violation.text, anomaly.name};
         for (const auto& witness : anomaly.witnesses) {
             const auto [request, reply] = m_events[witness.operation];
@@ -119,7 +119,7 @@ private:
 class TransactionChecker final : public HistoryChecker
 {
 public:
-    TransactionChecker(const WorkloadSettings& given, Objects objects)
+    TransactionChecker(const WorkloadSettings& given, ObjectKind objects)
         : HistoryChecker(given, transactionAnomalies())
         , m_history(objects)
     {
@@ -128,12 +128,12 @@ public:
     [[nodiscard]] std::vector<node::InvariantCard> rules() const override
     {
         auto cards = HistoryChecker::rules();
-        auto others = m_history.objects() == Objects::Lists
+        auto others = m_history.objects() == ObjectKind::Lists
             ? std::vector{"cyclic-versions"}
             : std::vector{"duplicate-elements", "garbage-read", "dirty-update",
                           "incompatible-order", "future-read"};
         if (!followsOrder(isolation(), CycleOrder::Process)) {
-            others.push_back(processEnding.data());
+            others.push_back(processSuffix.data());
         }
         for (const auto* name : others) {
             std::erase_if(cards,
@@ -143,8 +143,8 @@ public:
         }
         // Several models share the rule of an order, so its card names the one that is meant.
         for (auto& card : cards) {
-            for (const auto& [ending, order] : {std::pair(processEnding, CycleOrder::Process),
-                                                std::pair(realTimeEnding, CycleOrder::RealTime)}) {
+            for (const auto& [ending, order] : {std::pair(processSuffix, CycleOrder::Process),
+                                                std::pair(realTimeSuffix, CycleOrder::RealTime)}) {
                 if (card.name == kindOf(transactionAnomalies(), ending).rule
                     && isolation() != Isolation::StrictSerializable) {
                     card.source = checkers::nameOf(modelOfOrder(isolation(), order));
@@ -154,21 +154,21 @@ public:
         return cards;
     }
 
-    void ended(const WorkloadOperation& operation) override
+    void onCompleted(const WorkloadOperation& operation) override
     {
-        const auto& asked = operation.asked.at("txn").as_array();
+        const auto& asked = operation.requestBody.at("txn").as_array();
         const auto* steps = &asked;
         auto ending = operation.ending;
-        if (ending == Ending::Ok) {
-            steps = memberOf(operation.answer, "txn").if_array();
+        if (ending == OperationStatus::Ok) {
+            steps = memberOf(operation.responseBody, "txn").if_array();
             if (steps == nullptr || !answers(*steps, asked)) {
-                malformed(operation,
+                reportMalformed(operation,
                           fmt::format("\"txn\": {}, with {} for each read",
-                                      briefly(jsonText(json::value(asked))),
-                                      m_history.objects() == Objects::Lists ? "a list or null"
+                                      truncatedText(jsonText(json::value(asked))),
+                                      m_history.objects() == ObjectKind::Lists ? "a list or null"
                                                                             : "a value or null"));
                 steps = &asked;
-                ending = Ending::Unknown;
+                ending = OperationStatus::Unknown;
             }
         }
         m_history.begin(enter(operation, ending));
@@ -194,7 +194,7 @@ private:
         std::multiset<std::string> writes;
         for (const auto& each : asked) {
             if (each.as_array()[0] != "r") {
-                writes.insert(identityOf(each));
+                writes.insert(canonicalJsonText(each));
             }
         }
         return std::ranges::all_of(steps, [&](const json::value& each) {
@@ -203,35 +203,35 @@ private:
                 return false;
             }
             if ((*step)[0] == "r") {
-                return m_history.objects() == Objects::Registers || (*step)[2].is_null()
+                return m_history.objects() == ObjectKind::Registers || (*step)[2].is_null()
                     || (*step)[2].is_array();
             }
-            return !writes.extract(identityOf(each)).empty();
+            return !writes.extract(canonicalJsonText(each)).empty();
         });
     }
 
     void take(const json::array& step)
     {
-        const auto key = identityOf(step[1]);
+        const auto key = canonicalJsonText(step[1]);
         if (step[0] != "r") {
-            const auto value = identityOf(step[2]);
-            if (m_history.write(key, value) != Transactions::nobody) {
+            const auto value = canonicalJsonText(step[2]);
+            if (m_history.write(key, value) != TransactionHistory::nobody) {
                 repeated(key, value);
             }
             return;
         }
         m_values.clear();
-        if (m_history.objects() == Objects::Lists && step[2].is_array()) {
+        if (m_history.objects() == ObjectKind::Lists && step[2].is_array()) {
             for (const auto& element : step[2].get_array()) {
-                m_values.push_back(identityOf(element));
+                m_values.push_back(canonicalJsonText(element));
             }
         } else if (!step[2].is_null()) {
-            m_values.push_back(identityOf(step[2]));
+            m_values.push_back(canonicalJsonText(step[2]));
         }
         m_history.read(key, m_values);
     }
 
-    Transactions m_history;
+    TransactionHistory m_history;
     std::vector<std::string> m_values;
 };
 
@@ -243,39 +243,39 @@ public:
     {
     }
 
-    void ended(const WorkloadOperation& operation) override
+    void onCompleted(const WorkloadOperation& operation) override
     {
-        const auto& type = operation.asked.at("type");
-        const bool answered = operation.ending == Ending::Ok;
+        const auto& type = operation.requestBody.at("type");
+        const bool answered = operation.ending == OperationStatus::Ok;
         LogOperation taken;
         bool fits = true;
         if (type == "send") {
-            taken.key = operation.asked.at("key").as_string();
-            taken.sent.message = identityOf(operation.asked.at("msg"));
+            taken.key = operation.requestBody.at("key").as_string();
+            taken.sent.message = canonicalJsonText(operation.requestBody.at("msg"));
             if (!m_sent.emplace(taken.key, taken.sent.message).second) {
                 repeated(taken.key, taken.sent.message);
             }
-            const auto* offset = memberOf(operation.answer, "offset").if_int64();
+            const auto* offset = memberOf(operation.responseBody, "offset").if_int64();
             taken.sent.offset = offset != nullptr ? *offset : 0;
             if (answered && offset == nullptr) {
                 fits = false;
-                malformed(operation, "a whole number \"offset\"");
+                reportMalformed(operation, "a whole number \"offset\"");
             }
         } else if (type == "poll") {
             taken.kind = LogOperation::Kind::Poll;
             if (answered && !takePoll(operation, taken)) {
                 fits = false;
-                malformed(operation, "\"msgs\" with a list of [offset, message] for each key");
+                reportMalformed(operation, "\"msgs\" with a list of [offset, message] for each key");
             }
         } else if (type == "list_committed_offsets") {
             taken.kind = LogOperation::Kind::Assign;
-            for (const auto& key : operation.asked.at("keys").as_array()) {
+            for (const auto& key : operation.requestBody.at("keys").as_array()) {
                 taken.assigned.emplace_back(key.as_string());
             }
         } else {
             return;
         }
-        taken.interval = enter(operation, fits ? operation.ending : Ending::Unknown);
+        taken.interval = enter(operation, fits ? operation.ending : OperationStatus::Unknown);
         m_history.push_back(std::move(taken));
     }
 
@@ -294,11 +294,11 @@ private:
     /// A history file does not say what was asked: there it always does.
     bool takePoll(const WorkloadOperation& operation, LogOperation& taken)
     {
-        const auto* keys = memberOf(operation.answer, "msgs").if_object();
+        const auto* keys = memberOf(operation.responseBody, "msgs").if_object();
         if (keys == nullptr) {
-            return operation.answer.contains("msgs") && operation.answer.at("msgs").is_null();
+            return operation.responseBody.contains("msgs") && operation.responseBody.at("msgs").is_null();
         }
-        const auto* asked = memberOf(operation.asked, "offsets").if_object();
+        const auto* asked = memberOf(operation.requestBody, "offsets").if_object();
         for (const auto& each : *keys) {
             PolledKey polled{std::string(each.key())};
             auto& last =
@@ -318,7 +318,7 @@ private:
                 if (pair == nullptr || pair->size() != 2 || !(*pair)[0].is_int64()) {
                     return false;
                 }
-                polled.entries.push_back({(*pair)[0].get_int64(), identityOf((*pair)[1])});
+                polled.entries.push_back({(*pair)[0].get_int64(), canonicalJsonText((*pair)[1])});
                 last = std::max(last, polled.entries.back().offset);
             }
             taken.polled.push_back(std::move(polled));
@@ -340,12 +340,12 @@ std::unique_ptr<WorkloadChecker> makeKafkaChecker(const WorkloadSettings& terms)
 
 std::unique_ptr<WorkloadChecker> makeListAppendChecker(const WorkloadSettings& terms)
 {
-    return std::make_unique<TransactionChecker>(terms, Objects::Lists);
+    return std::make_unique<TransactionChecker>(terms, ObjectKind::Lists);
 }
 
 std::unique_ptr<WorkloadChecker> makeRwRegisterChecker(const WorkloadSettings& terms)
 {
-    return std::make_unique<TransactionChecker>(terms, Objects::Registers);
+    return std::make_unique<TransactionChecker>(terms, ObjectKind::Registers);
 }
 
 } // namespace lightcone::analysis::checkers

@@ -39,7 +39,7 @@ std::optional<StableLatencies> quantilesOf(std::vector<std::int64_t> millisecond
 /// The settings of a run that its generator and its judge know.
 struct WorkloadSettings
 {
-    Names names{};
+    ProgramNames names{};
     std::uint32_t keyCount = 0; ///< keys in use at a time; 0: the workload decides
     std::uint32_t maxTxnLength = 4;
     std::uint32_t maxWritesPerKey = 16;
@@ -51,9 +51,9 @@ struct WorkloadSettings
 struct WorkloadOperation : history::Operation
 {
     NodeId node{};
-    boost::json::object asked{};
-    boost::json::object answer{}; ///< if it ended well
-    bool last = false; ///< one of the reads after the network has healed
+    boost::json::object requestBody{};
+    boost::json::object responseBody{}; ///< if it ended well
+    bool isFinalRead = false; ///< one of the reads after the network has healed
     std::uint32_t client = 0; ///< from 0; it stays when a time-out gives the client a new process
 
     /// A fault of the run, or a time-out shorter than Maelstrom's, can explain that it failed.
@@ -87,7 +87,7 @@ class WorkloadChecker
 public:
     /// mostBreaches: of those that are certain at once, later ones are not kept.
     explicit WorkloadChecker(WorkloadSettings terms, std::size_t maxViolations = 1000)
-        : m_terms(std::move(terms))
+        : m_settings(std::move(terms))
         , m_maxViolations(maxViolations)
     {
     }
@@ -96,15 +96,15 @@ public:
     virtual ~WorkloadChecker() = default;
 
     [[nodiscard]] virtual std::vector<node::InvariantCard> rules() const = 0;
-    virtual void begun(const WorkloadOperation&) { }
-    virtual void ended(const WorkloadOperation&) = 0;
+    virtual void onInvoked(const WorkloadOperation&) { }
+    virtual void onCompleted(const WorkloadOperation&) = 0;
 
     /// The verdict on everything so far.
     [[nodiscard]] virtual WorkloadResult verdict() const = 0;
 
     /// Rules of all workloads.
     static constexpr std::string_view formRule = "answers have the workload's form";
-    static constexpr std::string_view answerRule = "every kind of request is answered";
+    static constexpr std::string_view responseRule = "every kind of request is answered";
     static constexpr std::string_view availabilityRule = "enough requests succeed";
 
     static node::InvariantCard formCard();
@@ -114,22 +114,22 @@ public:
     static constexpr std::string_view lostAdditionRule = "no addition is lost";
 
     /// Only a remark, which scenarios may expect as a breach.
-    static constexpr std::string_view twiceRule = "no value comes twice";
+    static constexpr std::string_view duplicateRule = "no value comes twice";
 
 protected:
-    [[nodiscard]] const WorkloadSettings& terms() const { return m_terms; }
-    [[nodiscard]] std::string nameOf(NodeId node) const { return m_terms.names.of(node); }
+    [[nodiscard]] const WorkloadSettings& workloadSettings() const { return m_settings; }
+    [[nodiscard]] std::string nameOf(NodeId node) const { return m_settings.names.nameOf(node); }
 
     /// Collects a breach that is certain at once.
     void addViolation(std::string_view rule, EventId, std::string text);
 
     /// The answer lacks what the workload asks for.
-    void malformed(const WorkloadOperation&, std::string_view expected);
+    void reportMalformed(const WorkloadOperation&, std::string_view expected);
 
     [[nodiscard]] const std::vector<Verdict>& violations() const { return m_violations; }
 
 private:
-    WorkloadSettings m_terms;
+    WorkloadSettings m_settings;
     std::size_t m_maxViolations;
     std::vector<Verdict> m_violations;
 };

@@ -16,18 +16,18 @@
 namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
-using history::Ending;
+using history::OperationStatus;
 using node::InvariantCard;
 
 namespace {
 
 bool asks(const WorkloadOperation& operation, std::string_view type)
 {
-    return memberOf(operation.asked, "type") == json::string_view(type.data(), type.size());
+    return memberOf(operation.requestBody, "type") == json::string_view(type.data(), type.size());
 }
 
 /// "n1, n2 and n5"
-std::string namesOf(const std::vector<NodeId>& nodes, const Names& names)
+std::string namesOf(const std::vector<NodeId>& nodes, const ProgramNames& names)
 {
     std::string text;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -35,7 +35,7 @@ std::string namesOf(const std::vector<NodeId>& nodes, const Names& names)
                             i == 0                      ? ""
                                 : i + 1 == nodes.size() ? " and "
                                                         : ", ",
-                            names.of(nodes[i]));
+                            names.nameOf(nodes[i]));
     }
     return text;
 }
@@ -50,10 +50,10 @@ public:
         return {{"the answer is the question", "echo_ok returns the value that was sent.", {}}};
     }
 
-    void ended(const WorkloadOperation& operation) override
+    void onCompleted(const WorkloadOperation& operation) override
     {
-        const auto& sent = memberOf(operation.asked, "echo");
-        if (operation.ending != Ending::Ok) {
+        const auto& sent = memberOf(operation.requestBody, "echo");
+        if (operation.ending != OperationStatus::Ok) {
             if (!operation.excused) {
                 addViolation("the answer is the question", operation.reply,
                        fmt::format("{} was sent {} and did not answer with echo_ok",
@@ -62,11 +62,11 @@ public:
             return;
         }
         ++m_count;
-        const auto& came = memberOf(operation.answer, "echo");
+        const auto& came = memberOf(operation.responseBody, "echo");
         if (sent != came) {
             addViolation("the answer is the question", operation.reply,
                    fmt::format("{} was sent {} and answered {}", nameOf(operation.node),
-                               jsonText(sent), briefly(jsonText(came))));
+                               jsonText(sent), truncatedText(jsonText(came))));
         }
     }
 
@@ -92,21 +92,21 @@ public:
         return {{"no id comes twice", "All IDs generated in a run are unique.", {}}};
     }
 
-    void ended(const WorkloadOperation& operation) override
+    void onCompleted(const WorkloadOperation& operation) override
     {
-        if (operation.ending != Ending::Ok) {
+        if (operation.ending != OperationStatus::Ok) {
             return;
         }
-        if (!operation.answer.contains("id")) {
-            malformed(operation, "an \"id\"");
+        if (!operation.responseBody.contains("id")) {
+            reportMalformed(operation, "an \"id\"");
             return;
         }
-        const auto id = identityOf(memberOf(operation.answer, "id"));
+        const auto id = canonicalJsonText(memberOf(operation.responseBody, "id"));
         const auto [first, isNew] = m_ids.try_emplace(id, operation.reply, operation.node);
         if (!isNew) {
             addViolation("no id comes twice", operation.reply,
                    fmt::format("{} made the id {}, which {} had made at #{}",
-                               nameOf(operation.node), briefly(id), nameOf(first->second.second),
+                               nameOf(operation.node), truncatedText(id), nameOf(first->second.second),
                                first->second.first.value));
         }
     }
@@ -144,27 +144,27 @@ public:
                 {std::string(invented), "A read returns only values that clients have sent.", {}}};
     }
 
-    void begun(const WorkloadOperation& operation) override
+    void onInvoked(const WorkloadOperation& operation) override
     {
         if (asks(operation, m_add)) {
-            m_values[jsonText(memberOf(operation.asked, m_element))].request = operation.request;
+            m_values[jsonText(memberOf(operation.requestBody, m_element))].request = operation.request;
         }
     }
 
-    void ended(const WorkloadOperation& operation) override
+    void onCompleted(const WorkloadOperation& operation) override
     {
-        if (operation.ending != Ending::Ok) {
+        if (operation.ending != OperationStatus::Ok) {
             return;
         }
         if (asks(operation, m_add)) {
-            auto& value = m_values[jsonText(memberOf(operation.asked, m_element))];
+            auto& value = m_values[jsonText(memberOf(operation.requestBody, m_element))];
             value.known = value.known.value_or(operation.until);
             value.by = operation.node;
             return;
         }
-        const auto* elements = operation.answer.if_contains(m_elements);
+        const auto* elements = operation.responseBody.if_contains(m_elements);
         if (elements == nullptr || !(elements->is_array() || elements->is_null())) {
-            malformed(operation, fmt::format("a list \"{}\"", m_elements));
+            reportMalformed(operation, fmt::format("a list \"{}\"", m_elements));
         } else if (elements->is_null()) {
             read(operation, {}); // how Go writes an empty list
         } else {
@@ -191,10 +191,10 @@ public:
             const auto how = value.by ? fmt::format("{} acknowledged it", nameOf(value.by))
                                       : "a client has read it";
             auto violation =
-                Verdict::broken(fmt::format("{} is missing in the last read of {}, although {}",
-                                            text, namesOf(missing, terms().names), how),
+                Verdict::violated(fmt::format("{} is missing in the last read of {}, although {}",
+                                            text, namesOf(missing, workloadSettings().names), how),
                                 value.request)
-                    .on(lostValueRule);
+                    .forRule(lostValueRule);
             violation.nodes = std::move(missing);
             verdict.violations.push_back(std::move(violation));
         }
@@ -218,7 +218,7 @@ public:
 private:
     static constexpr std::string_view invented = "no value is invented";
 
-    struct Value
+    struct ElementState
     {
         EventId request{};
         std::optional<Instant> known{}; ///< when it was first acknowledged or read
@@ -237,7 +237,7 @@ private:
             if (const auto known = m_values.find(text); known == m_values.end()) {
                 addViolation(invented, operation.reply,
                        fmt::format("{} returned {}, which no client has sent",
-                                   nameOf(operation.node), briefly(text)));
+                                   nameOf(operation.node), truncatedText(text)));
             } else {
                 auto& value = known->second;
                 value.known = value.known.value_or(operation.until);
@@ -246,7 +246,7 @@ private:
             if (!found.insert(std::move(text)).second && !m_twice) {
                 m_twice = {fmt::format("{} returned {} twice in one read, which Maelstrom allows",
                                        nameOf(operation.node), jsonText(element)),
-                           operation.reply, std::string(twiceRule)};
+                           operation.reply, std::string(duplicateRule)};
             }
         }
         auto next = found.begin(); // both are in order
@@ -259,7 +259,7 @@ private:
                 value.absentAt = operation.at;
             }
         }
-        if (operation.last) {
+        if (operation.isFinalRead) {
             m_last[operation.node] = std::move(found);
         }
     }
@@ -281,7 +281,7 @@ private:
     std::string m_add;
     std::string m_element;
     std::string m_elements;
-    std::map<std::string, Value> m_values;
+    std::map<std::string, ElementState> m_values;
     std::map<NodeId, std::set<std::string>> m_last;
     std::optional<Remark> m_twice;
     std::uint64_t m_readCount = 0; ///< of values
@@ -300,25 +300,25 @@ public:
                  {}}};
     }
 
-    void ended(const WorkloadOperation& operation) override
+    void onCompleted(const WorkloadOperation& operation) override
     {
         if (asks(operation, "add")) {
-            const auto delta = memberOf(operation.asked, "delta").as_int64();
-            if (operation.ending == Ending::Ok) {
+            const auto delta = memberOf(operation.requestBody, "delta").as_int64();
+            if (operation.ending == OperationStatus::Ok) {
                 m_sum += delta;
                 ++m_count;
-            } else if (operation.ending == Ending::Unknown) {
+            } else if (operation.ending == OperationStatus::Unknown) {
                 m_unknown.push_back(delta);
             }
             return;
         }
-        if (operation.ending != Ending::Ok) {
+        if (operation.ending != OperationStatus::Ok) {
             return;
         }
-        const auto* value = memberOf(operation.answer, "value").if_int64();
+        const auto* value = memberOf(operation.responseBody, "value").if_int64();
         if (value == nullptr) {
-            malformed(operation, "a whole number \"value\"");
-        } else if (operation.last) {
+            reportMalformed(operation, "a whole number \"value\"");
+        } else if (operation.isFinalRead) {
             m_last[operation.node] = {operation.reply, *value};
         }
     }
@@ -343,11 +343,11 @@ public:
         for (const auto& [node, read] : m_last) {
             if (!sums.contains(read.second)) {
                 verdict.violations.push_back(
-                    Verdict::broken(
+                    Verdict::violated(
                         fmt::format("{} returned {} at the end; the acknowledged additions give {}",
                                     nameOf(node), read.second, expected),
                         read.first)
-                        .on(lostAdditionRule));
+                        .forRule(lostAdditionRule));
             }
         }
         verdict.summary = fmt::format("{} checked against the final read of {}",
@@ -377,38 +377,38 @@ public:
                  "Herlihy and Wing 1990"}};
     }
 
-    void begun(const WorkloadOperation& operation) override
+    void onInvoked(const WorkloadOperation& operation) override
     {
         const history::Operation& common = operation;
         auto begun = common;
-        begun.key = history::datum(jsonText(memberOf(operation.asked, "key")));
+        begun.key = history::toDatum(jsonText(memberOf(operation.requestBody, "key")));
         if (asks(operation, "write")) {
             begun.name = "write";
             begun.action = history::Action::Write;
-            begun.value = history::datum(jsonText(memberOf(operation.asked, "value")));
+            begun.value = history::toDatum(jsonText(memberOf(operation.requestBody, "value")));
         } else if (asks(operation, "cas")) {
             begun.name = "cas";
             begun.action = history::Action::Cas;
-            begun.expected = history::datum(jsonText(memberOf(operation.asked, "from")));
-            begun.value = history::datum(jsonText(memberOf(operation.asked, "to")));
+            begun.expected = history::toDatum(jsonText(memberOf(operation.requestBody, "from")));
+            begun.value = history::toDatum(jsonText(memberOf(operation.requestBody, "to")));
         } else {
             begun.name = "read";
         }
         m_open[operation.process] = m_history.invoke(std::move(begun));
     }
 
-    void ended(const WorkloadOperation& operation) override
+    void onCompleted(const WorkloadOperation& operation) override
     {
         const auto place = m_open.at(operation.process);
         m_history.operation(place).reply = operation.reply;
         history::Datum read;
-        if (operation.ending == Ending::Ok && asks(operation, "read")) {
-            if (!operation.answer.contains("value")) {
-                malformed(operation, "a \"value\"");
+        if (operation.ending == OperationStatus::Ok && asks(operation, "read")) {
+            if (!operation.responseBody.contains("value")) {
+                reportMalformed(operation, "a \"value\"");
             }
-            const auto& value = memberOf(operation.answer, "value");
+            const auto& value = memberOf(operation.responseBody, "value");
             if (!value.is_null()) {
-                read = history::datum(jsonText(value));
+                read = history::toDatum(jsonText(value));
             }
         }
         m_history.end(place, operation.ending, operation.until, std::move(read));
@@ -424,20 +424,20 @@ public:
         limits.steps = 50'000'000;
         limits.memory = std::size_t{1} << 30;
         const auto checked =
-            checkers::checkLinearizability(m_history, checkers::Model::CasRegister, limits);
+            checkers::checkLinearizability(m_history, checkers::ObjectModel::CasRegister, limits);
         if (!checked) {
-            verdict.violations.push_back(Verdict::broken(checked.error().text()).on(linearizable));
+            verdict.violations.push_back(Verdict::violated(checked.error().text()).forRule(linearizable));
             return verdict;
         }
         for (const auto& key : checked->keys) {
             if (key.status == checkers::VerdictStatus::NotChecked) {
                 verdict.undecided =
                     fmt::format("key {} could not be judged: its history is too hard", key.key);
-            } else if (key.status == checkers::VerdictStatus::Broken) {
+            } else if (key.status == checkers::VerdictStatus::Violated) {
                 const auto event =
                     key.culprit ? m_history.operations()[*key.culprit].reply : EventId{};
                 verdict.violations.push_back(
-                    Verdict::broken(sentence(m_history, key), event).on(linearizable));
+                    Verdict::violated(violationText(m_history, key), event).forRule(linearizable));
             }
         }
         verdict.summary = fmt::format("checked {} on {} for linearizability",
@@ -508,15 +508,15 @@ InvariantCard WorkloadChecker::formCard()
 void WorkloadChecker::addViolation(std::string_view rule, EventId event, std::string text)
 {
     if (m_violations.size() < m_maxViolations) {
-        m_violations.push_back(Verdict::broken(std::move(text), event).on(rule));
+        m_violations.push_back(Verdict::violated(std::move(text), event).forRule(rule));
     }
 }
 
-void WorkloadChecker::malformed(const WorkloadOperation& operation, std::string_view expected)
+void WorkloadChecker::reportMalformed(const WorkloadOperation& operation, std::string_view expected)
 {
     addViolation(formRule, operation.reply,
            fmt::format("{} answered {}; expected {}", nameOf(operation.node),
-                       quoteLine(jsonText(operation.answer)), expected));
+                       quoteLine(jsonText(operation.responseBody)), expected));
 }
 
 Result<const WorkloadDefinition*> findWorkloadDefinition(std::string_view name)
@@ -528,7 +528,7 @@ Result<const WorkloadDefinition*> findWorkloadDefinition(std::string_view name)
         }
         names.push_back(each.name);
     }
-    return fail(fmt::format("unknown workload {}: expected one of {}", briefly(name),
+    return fail(fmt::format("unknown workload {}: expected one of {}", truncatedText(name),
                             fmt::join(names, ", ")));
 }
 

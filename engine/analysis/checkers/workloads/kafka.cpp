@@ -53,7 +53,7 @@ public:
     {
     }
 
-    Findings run()
+    AnomalyReport run()
     {
         for (std::size_t i = 0; i < m_history.size(); ++i) {
             if (const auto& send = m_history[i]; send.kind == LogKind::Send) {
@@ -83,7 +83,7 @@ public:
                                {"nonmonotonic-send", m_counts.betweenSends},
                                {"G1a", m_counts.polled},
                                {"garbage-read", m_counts.polled},
-                               {realTimeEnding, m_counts.polled}};
+                               {realTimeSuffix, m_counts.polled}};
         std::ranges::stable_sort(m_findings.anomalies, {}, [](const Anomaly& anomaly) {
             return &kindOf(kafkaAnomalies(), anomaly.name);
         });
@@ -112,23 +112,23 @@ private:
 
     [[nodiscard]] bool isOk(std::size_t operation) const
     {
-        return m_history[operation].interval.ending == history::Ending::Ok;
+        return m_history[operation].interval.ending == history::OperationStatus::Ok;
     }
 
     [[nodiscard]] std::string describeSighting(const std::string& who, std::string_view key, Sighting at) const
     {
         const auto& operation = m_history[at.operation];
-        const auto message = briefly(at.entry->message);
+        const auto message = truncatedText(at.entry->message);
         if (operation.kind == LogKind::Poll) {
             return fmt::format("{} polled {} at offset {} of key {}", who, message,
-                               at.entry->offset, briefly(key));
+                               at.entry->offset, truncatedText(key));
         }
         if (isOk(at.operation)) {
             return fmt::format("{} sent {} to key {}, and got offset {}", who, message,
-                               briefly(key), at.entry->offset);
+                               truncatedText(key), at.entry->offset);
         }
-        return fmt::format("{} sent {} to key {}{}", who, message, briefly(key),
-                           operation.interval.ending == history::Ending::Failed ? ", and failed"
+        return fmt::format("{} sent {} to key {}{}", who, message, truncatedText(key),
+                           operation.interval.ending == history::OperationStatus::Failed ? ", and failed"
                                                                                 : "");
     }
 
@@ -137,7 +137,7 @@ private:
         constexpr std::size_t maximum = 8;
         const auto& operation = m_history[place];
         if (operation.kind == LogKind::Send) {
-            return fmt::format("send {} {}", briefly(key), briefly(operation.sent.message));
+            return fmt::format("send {} {}", truncatedText(key), truncatedText(operation.sent.message));
         }
         std::vector<std::string> offsets;
         for (const auto& entry :
@@ -146,9 +146,9 @@ private:
                 offsets.emplace_back("…");
                 break;
             }
-            offsets.push_back(fmt::format("[{} {}]", entry.offset, briefly(entry.message)));
+            offsets.push_back(fmt::format("[{} {}]", entry.offset, truncatedText(entry.message)));
         }
-        return fmt::format("poll {} [{}]", briefly(key), fmt::join(offsets, " "));
+        return fmt::format("poll {} [{}]", truncatedText(key), fmt::join(offsets, " "));
     }
 
     /// A step for each sighting; it leads from the operation of the one before.
@@ -163,7 +163,7 @@ private:
         auto& witnesses = anomaly.witnesses;
         for (const auto& each : sightings) {
             const auto place = static_cast<std::size_t>(
-                std::ranges::find(witnesses, each.operation, &Witness::operation)
+                std::ranges::find(witnesses, each.operation, &WitnessOperation::operation)
                 - witnesses.begin());
             if (place == witnesses.size()) {
                 witnesses.push_back({each.operation, std::string(1, static_cast<char>('A' + place)),
@@ -175,7 +175,7 @@ private:
         m_findings.anomalies.push_back(std::move(anomaly));
     }
 
-    void sight(std::string_view key, KeyLog& log, Sighting now)
+    void addSighting(std::string_view key, KeyLog& log, Sighting now)
     {
         const auto& entry = *now.entry;
         m_counts.sightings += log.offsets.empty() ? 0 : 1;
@@ -183,8 +183,8 @@ private:
         if (place.first.entry->message != entry.message && !std::exchange(place.disputed, true)) {
             report("inconsistent-offsets", key, {place.first, now}, [&] {
                 return fmt::format("offset {} of key {} has both {} and {}", entry.offset,
-                                   briefly(key), briefly(place.first.entry->message),
-                                   briefly(entry.message));
+                                   truncatedText(key), truncatedText(place.first.entry->message),
+                                   truncatedText(entry.message));
             });
         }
         auto& message = log.messages[entry.message];
@@ -194,8 +194,8 @@ private:
                    && !std::exchange(message.duplicated, true)) {
             report("duplicate", key, {message.first, now}, [&] {
                 return fmt::format("{} stands at the offsets {} and {} of key {}",
-                                   briefly(entry.message), message.first.entry->offset,
-                                   entry.offset, briefly(key));
+                                   truncatedText(entry.message), message.first.entry->offset,
+                                   entry.offset, truncatedText(key));
             });
         }
     }
@@ -205,7 +205,7 @@ private:
     {
         const auto text = [&](std::string_view form) {
             return [&, form] {
-                return fmt::format(fmt::runtime(form), briefly(key), briefly(poll.entry->message));
+                return fmt::format(fmt::runtime(form), truncatedText(key), truncatedText(poll.entry->message));
             };
         };
         ++m_counts.polled;
@@ -218,7 +218,7 @@ private:
         }
         const auto& sender = m_history[message.sender];
         const Sighting send{message.sender, &sender.sent};
-        if (sender.interval.ending == history::Ending::Failed) {
+        if (sender.interval.ending == history::OperationStatus::Failed) {
             if (!again) {
                 report("G1a", key, {send, poll}, text("key {} has {}, whose send failed"));
             }
@@ -234,13 +234,13 @@ private:
             return;
         }
         if (operation.kind == LogKind::Send) {
-            sight(operation.key, m_logs[operation.key], {place, &operation.sent});
+            addSighting(operation.key, m_logs[operation.key], {place, &operation.sent});
         }
         for (const auto& polled : operation.polled) {
             auto& log = m_logs[polled.key];
             for (const auto& entry : polled.entries) {
                 const Sighting now{place, &entry};
-                sight(polled.key, log, now);
+                addSighting(polled.key, log, now);
                 examinePolled(polled.key, log.messages[entry.message], now);
                 if (log.furthestPoll.entry == nullptr
                     || entry.offset > log.furthestPoll.entry->offset) {
@@ -261,13 +261,13 @@ private:
         if (to->second.index <= from->second.index) {
             report(within ? "int-nonmonotonic-poll" : "nonmonotonic-poll", key, {before, now}, [&] {
                 return fmt::format("a client polled offset {} of key {} after offset {}", to->first,
-                                   briefly(key), from->first);
+                                   truncatedText(key), from->first);
             });
         } else if (const auto next = std::next(from); next != to) {
             report(within ? "int-poll-skip" : "poll-skip", key, {before, next->second.first, now},
                    [&] {
                        return fmt::format("a client went from offset {} of key {} to {}, past {}",
-                                          from->first, briefly(key), to->first, next->first);
+                                          from->first, truncatedText(key), to->first, next->first);
                    });
         }
     }
@@ -282,7 +282,7 @@ private:
         if (before.entry != nullptr && send.sent.offset <= before.entry->offset) {
             report("nonmonotonic-send", send.key, {before, now}, [&] {
                 return fmt::format("a client's send got offset {} of key {} after offset {}",
-                                   send.sent.offset, briefly(send.key), before.entry->offset);
+                                   send.sent.offset, truncatedText(send.key), before.entry->offset);
             });
         }
         auto& log = m_logs[send.key];
@@ -294,8 +294,8 @@ private:
         }
         const auto text = [&](std::string_view form) {
             return [&, form] {
-                return fmt::format(fmt::runtime(form), briefly(send.sent.message),
-                                   briefly(send.key));
+                return fmt::format(fmt::runtime(form), truncatedText(send.sent.message),
+                                   truncatedText(send.key));
             };
         };
         if (reached) {
@@ -312,7 +312,7 @@ private:
         const auto& operation = m_history[place];
         auto& positions = m_positions[operation.interval.process];
         if (operation.kind == LogKind::Assign
-            && operation.interval.ending != history::Ending::Failed) {
+            && operation.interval.ending != history::OperationStatus::Failed) {
             Positions kept;
             for (const auto& key : operation.assigned) {
                 kept.polled.insert(positions.polled.extract(key));
@@ -344,13 +344,13 @@ private:
     const std::vector<LogOperation>& m_history;
     std::map<std::string_view, KeyLog> m_logs;
     std::map<std::uint64_t, Positions> m_positions;
-    Findings m_findings;
+    AnomalyReport m_findings;
     Counts m_counts;
 };
 
 } // namespace
 
-Findings checkKafkaLogs(const std::vector<LogOperation>& history)
+AnomalyReport checkKafkaLogs(const std::vector<LogOperation>& history)
 {
     return LogExaminer(history).run();
 }

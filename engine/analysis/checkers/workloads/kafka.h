@@ -29,7 +29,7 @@ struct LogOperation
 {
     enum class Kind : std::uint8_t { Send, Poll, Assign };
 
-    Interval interval{};
+    OperationInterval interval{};
     Kind kind = Kind::Send;
     std::string key{}; ///< of a send
     LogEntry sent{}; ///< it has an offset if it ended well
@@ -39,6 +39,6 @@ struct LogOperation
 
 /// Judges as Jepsen's Kafka checker does with Maelstrom's options. The operations of one process
 /// must stand in their order. No message is sent to a key twice.
-Findings checkKafkaLogs(const std::vector<LogOperation>&);
+AnomalyReport checkKafkaLogs(const std::vector<LogOperation>&);
 
 } // namespace lightcone::analysis::checkers

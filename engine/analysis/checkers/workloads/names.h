@@ -12,12 +12,12 @@
 namespace lightcone::analysis::checkers {
 
 /// What the programs of a run are called. Their ids count from 1, whatever their names are.
-struct Names
+struct ProgramNames
 {
     std::uint32_t first = 1; ///< 0: from n0, as with Maelstrom's --node-count
     std::vector<std::string> custom{}; ///< other names: a history file knows only processes
 
-    [[nodiscard]] std::string of(NodeId node) const
+    [[nodiscard]] std::string nameOf(NodeId node) const
     {
         return node.value - 1 < custom.size() ? custom[node.value - 1]
                                              : "n" + std::to_string(node.value - 1 + first);

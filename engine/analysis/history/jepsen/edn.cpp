@@ -40,7 +40,7 @@ Reader::Reader(describe::TextSource source)
 /// Runs a parsing step. If it came close to the end of the buffered text, runs it again with more
 /// text.
 template <class Step>
-auto Reader::whole(Step step) -> decltype(step())
+auto Reader::runWithRefill(Step step) -> decltype(step())
 {
     while (true) {
         const auto before = m_position;
@@ -49,7 +49,7 @@ auto Reader::whole(Step step) -> decltype(step())
             return result;
         }
         m_position = before;
-        if (auto filled = fill(); !filled) {
+        if (auto filled = refillBuffer(); !filled) {
             return filled.error();
         }
     }
@@ -57,7 +57,7 @@ auto Reader::whole(Step step) -> decltype(step())
 
 /// Removes the text that was read, and at least doubles the rest, so that a long value is not
 /// parsed too often.
-Result<void> Reader::fill()
+Result<void> Reader::refillBuffer()
 {
     m_buffer.erase(0, m_position.at);
     m_position.at = 0;
@@ -80,7 +80,7 @@ char Reader::peek(std::size_t ahead) const
     return m_position.at + ahead < m_text.size() ? m_text[m_position.at + ahead] : '\0';
 }
 
-char Reader::take()
+char Reader::takeChar()
 {
     const char c = m_text[m_position.at++];
     if (c == '\n') {
@@ -92,7 +92,7 @@ char Reader::take()
     return c;
 }
 
-Value Reader::begin(Kind kind) const
+Value Reader::startValue(Kind kind) const
 {
     Value value;
     value.kind = kind;
@@ -101,12 +101,12 @@ Value Reader::begin(Kind kind) const
     return value;
 }
 
-Error Reader::wrong(std::string message) const
+Error Reader::errorHere(std::string message) const
 {
     return fail(std::move(message), m_position.line, m_position.column);
 }
 
-std::string Reader::found() const
+std::string Reader::describeNext() const
 {
     if (atEnd()) {
         return "found the end of the text";
@@ -139,14 +139,14 @@ Result<bool> Reader::skip(int depth)
 {
     while (!atEnd()) {
         if (isSpace(peek())) {
-            take();
+            takeChar();
         } else if (peek() == ';') {
             while (!atEnd() && peek() != '\n') {
-                take();
+                takeChar();
             }
         } else if (peek() == '#' && peek(1) == '_') {
-            take();
-            take();
+            takeChar();
+            takeChar();
             if (auto discarded = read(depth + 1); !discarded) {
                 return discarded.error();
             }
@@ -157,13 +157,13 @@ Result<bool> Reader::skip(int depth)
     return false;
 }
 
-Result<void> Reader::enter()
+Result<void> Reader::enterSequence()
 {
-    if (const auto entered = whole([&] { return stepIn(); }); !entered) {
+    if (const auto entered = runWithRefill([&] { return openSequence(); }); !entered) {
         return entered.error();
     }
     if (m_source) {
-        if (const auto filled = fill(); !filled) {
+        if (const auto filled = refillBuffer(); !filled) {
             return filled.error();
         }
     }
@@ -171,14 +171,14 @@ Result<void> Reader::enter()
     return {};
 }
 
-Result<void> Reader::stepIn()
+Result<void> Reader::openSequence()
 {
     const auto more = skip(0);
     if (!more) {
         return more.error();
     }
     if (*more && (peek() == '[' || peek() == '(')) {
-        m_position.close = take() == '[' ? ']' : ')';
+        m_position.close = takeChar() == '[' ? ']' : ')';
         if (const auto first = skip(0); !first) {
             return first.error();
         }
@@ -208,7 +208,7 @@ bool Reader::startsWithJson() const
 
 Result<std::optional<Value>> Reader::next()
 {
-    return whole([&] { return readNext(); });
+    return runWithRefill([&] { return readNext(); });
 }
 
 Result<std::optional<Value>> Reader::readNext()
@@ -219,12 +219,12 @@ Result<std::optional<Value>> Reader::readNext()
     }
     if (m_position.close != 0 && !m_position.ended) {
         if (!*more) {
-            return wrong(
+            return errorHere(
                 fmt::format("expected '{}' at the end of the history, found the end of the text",
                             m_position.close));
         }
         if (peek() == m_position.close) {
-            take();
+            takeChar();
             m_position.ended = true;
             return readNext();
         }
@@ -233,7 +233,7 @@ Result<std::optional<Value>> Reader::readNext()
         return std::optional<Value>();
     }
     if (m_position.ended) {
-        return wrong(fmt::format("expected nothing after the end of the history, {}", found()));
+        return errorHere(fmt::format("expected nothing after the end of the history, {}", describeNext()));
     }
     auto value = read(0);
     if (!value) {
@@ -245,14 +245,14 @@ Result<std::optional<Value>> Reader::readNext()
 Result<Value> Reader::read(int depth)
 {
     if (depth > maxDepth) {
-        return wrong(fmt::format("expected values nested at most {} levels deep", maxDepth));
+        return errorHere(fmt::format("expected values nested at most {} levels deep", maxDepth));
     }
     const auto more = skip(depth);
     if (!more) {
         return more.error();
     }
     if (!*more) {
-        return wrong("expected a value, found the end of the text");
+        return errorHere("expected a value, found the end of the text");
     }
     switch (peek()) {
     case '(':
@@ -266,7 +266,7 @@ Result<Value> Reader::read(int depth)
     case '\\':
         return readCharacter();
     case '#':
-        return readMarked(depth);
+        return readDispatch(depth);
     default:
         return readWord();
     }
@@ -274,14 +274,14 @@ Result<Value> Reader::read(int depth)
 
 /// Values that begin with #: a set, a number without digits, a map with a namespace, a tagged
 /// value.
-Result<Value> Reader::readMarked(int depth)
+Result<Value> Reader::readDispatch(int depth)
 {
     if (peek(1) == '{') {
-        take();
+        takeChar();
         return readSequence(Kind::Set, '}', depth);
     }
     if (peek(1) == '#') {
-        auto value = begin(Kind::Real);
+        auto value = startValue(Kind::Real);
         value.text = word();
         if (value.text != "##NaN" && value.text != "##Inf" && value.text != "##-Inf") {
             return fail(fmt::format("expected ##NaN, ##Inf or ##-Inf, found '{}'",
@@ -295,8 +295,8 @@ Result<Value> Reader::readMarked(int depth)
 
 Result<Value> Reader::readTagged(int depth)
 {
-    auto value = begin(Kind::Tagged);
-    take();
+    auto value = startValue(Kind::Tagged);
+    takeChar();
     value.text = word();
     const char first = value.text.empty() ? '\0' : value.text.front();
     if (!isName(value.text) || first == '\0' || isDigit(first)) {
@@ -315,12 +315,12 @@ Result<Value> Reader::readTagged(int depth)
 /// #:name{:a 1} means {:name/a 1}. Clojure prints maps like that.
 Result<Value> Reader::readNamespaced(int depth)
 {
-    take();
-    take();
+    takeChar();
+    takeChar();
     const std::string space(word());
     if (space.empty() || space[0] == ':' || !isName(space) || peek() != '{') {
-        return wrong(fmt::format("expected a map after the namespace '#:{}', {}",
-                                 describe::asUtf8(space), found()));
+        return errorHere(fmt::format("expected a map after the namespace '#:{}', {}",
+                                 describe::asUtf8(space), describeNext()));
     }
     auto map = readSequence(Kind::Map, '}', depth);
     for (std::size_t i = 0; map && i < map->children.size(); i += 2) {
@@ -334,15 +334,15 @@ Result<Value> Reader::readNamespaced(int depth)
 
 Result<Value> Reader::readSequence(Kind kind, char close, int depth)
 {
-    auto value = begin(kind);
-    take();
+    auto value = startValue(kind);
+    takeChar();
     while (true) {
         const auto more = skip(depth + 1);
         if (!more) {
             return more.error();
         }
         if (!*more) {
-            return wrong(fmt::format("expected '{}' to close the bracket at line {}, column {}, "
+            return errorHere(fmt::format("expected '{}' to close the bracket at line {}, column {}, "
                                      "found the end of the text",
                                      close, value.line, value.column));
         }
@@ -350,7 +350,7 @@ Result<Value> Reader::readSequence(Kind kind, char close, int depth)
             break;
         }
         if (peek() == ')' || peek() == ']' || peek() == '}') {
-            return wrong(fmt::format("expected '{}' or a value, {}", close, found()));
+            return errorHere(fmt::format("expected '{}' or a value, {}", close, describeNext()));
         }
         auto child = read(depth + 1);
         if (!child) {
@@ -359,9 +359,9 @@ Result<Value> Reader::readSequence(Kind kind, char close, int depth)
         value.children.push_back(std::move(*child));
     }
     if (kind == Kind::Map && value.children.size() % 2 != 0) {
-        return wrong("expected a value for the map's last key, found '}'");
+        return errorHere("expected a value for the map's last key, found '}'");
     }
-    take();
+    takeChar();
     return value;
 }
 

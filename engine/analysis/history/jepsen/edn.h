@@ -74,7 +74,7 @@ public:
 
     /// Enters a list or vector if the text begins with one: next() then returns its elements, and
     /// nothing may follow its end. If the first element is a JSON object, the rest is read as JSON.
-    Result<void> enter();
+    Result<void> enterSequence();
 
     /// The next value; nothing at the end.
     Result<std::optional<Value>> next();
@@ -95,13 +95,13 @@ private:
     };
 
     template <class Step>
-    auto whole(Step step) -> decltype(step());
-    [[nodiscard]] Result<void> fill();
-    Result<void> stepIn();
+    auto runWithRefill(Step step) -> decltype(step());
+    [[nodiscard]] Result<void> refillBuffer();
+    Result<void> openSequence();
     [[nodiscard]] bool startsWithJson() const;
     Result<std::optional<Value>> readNext();
     Read read(int depth);
-    Read readMarked(int depth);
+    Read readDispatch(int depth);
     Read readTagged(int depth);
     Read readNamespaced(int depth);
     Read readSequence(Kind, char close, int depth);
@@ -116,10 +116,10 @@ private:
     [[nodiscard]] bool isDelimiter(char) const;
     [[nodiscard]] bool atEnd() const { return m_position.at >= m_text.size(); }
     [[nodiscard]] char peek(std::size_t ahead = 0) const;
-    char take();
-    [[nodiscard]] Value begin(Kind) const;
-    [[nodiscard]] Error wrong(std::string message) const;
-    [[nodiscard]] std::string found() const;
+    char takeChar();
+    [[nodiscard]] Value startValue(Kind) const;
+    [[nodiscard]] Error errorHere(std::string message) const;
+    [[nodiscard]] std::string describeNext() const;
 
     std::optional<describe::TextSource> m_source; ///< none: m_text is the whole text
     std::string m_buffer; ///< the part of the source that m_text refers to

@@ -92,7 +92,7 @@ std::optional<std::uint32_t> Reader::readHex()
         } else {
             return std::nullopt;
         }
-        take();
+        takeChar();
     }
     return point;
 }
@@ -103,31 +103,31 @@ Result<void> Reader::readEscape(std::string& out)
     constexpr std::string_view meanings = "\t\r\n\b\f\"\\";
     const auto place = atEnd() ? std::string_view::npos : names.find(peek());
     if (m_json && peek() == '/') {
-        out += take();
+        out += takeChar();
         return {};
     }
     if (place != std::string_view::npos) {
-        take();
+        takeChar();
         out += meanings[place];
         return {};
     }
     if (peek() != 'u') {
-        return wrong(
-            fmt::format("expected t, r, n, b, f, u, '\"' or '\\' after '\\', {}", found()));
+        return errorHere(
+            fmt::format("expected t, r, n, b, f, u, '\"' or '\\' after '\\', {}", describeNext()));
     }
-    take();
+    takeChar();
     auto point = readHex();
     const bool high = point && *point >= 0xD800U && *point < 0xDC00U;
     if (high && peek() == '\\' && peek(1) == 'u') {
-        take();
-        take();
+        takeChar();
+        takeChar();
         const auto low = readHex();
         point = low && *low >= 0xDC00U && *low < 0xE000U
             ? std::optional(0x10000U + ((*point - 0xD800U) << 10U) + (*low - 0xDC00U))
             : std::nullopt;
     }
     if (!point || (*point >= 0xD800U && *point < 0xE000U)) {
-        return wrong(fmt::format("expected four hexadecimal digits after '\\u', {}", found()));
+        return errorHere(fmt::format("expected four hexadecimal digits after '\\u', {}", describeNext()));
     }
     describe::appendUtf8(out, *point);
     return {};
@@ -135,11 +135,11 @@ Result<void> Reader::readEscape(std::string& out)
 
 Result<Value> Reader::readText()
 {
-    auto value = begin(Kind::Text);
-    take();
+    auto value = startValue(Kind::Text);
+    takeChar();
     while (!atEnd() && peek() != '"') {
         if (peek() == '\\') {
-            take();
+            takeChar();
             if (const auto escaped = readEscape(value.text); !escaped) {
                 return escaped.error();
             }
@@ -156,31 +156,31 @@ Result<Value> Reader::readText()
         }
         const auto size = describe::utf8Length(rest);
         if (size == 0) {
-            return wrong(fmt::format("expected UTF-8, {}", found()));
+            return errorHere(fmt::format("expected UTF-8, {}", describeNext()));
         }
         for (std::size_t i = 0; i < size; ++i) {
-            value.text += take();
+            value.text += takeChar();
         }
     }
     if (atEnd()) {
-        return wrong(fmt::format(
+        return errorHere(fmt::format(
             "expected '\"' to close the string at line {}, column {}, found the end of the text",
             value.line, value.column));
     }
-    take();
+    takeChar();
     return value;
 }
 
 Result<Value> Reader::readCharacter()
 {
-    auto value = begin(Kind::Character);
-    take();
+    auto value = startValue(Kind::Character);
+    takeChar();
     const auto size = describe::utf8Length(m_text.substr(m_position.at));
     if (size == 0) {
-        return wrong(fmt::format("expected a character after '\\', {}", found()));
+        return errorHere(fmt::format("expected a character after '\\', {}", describeNext()));
     }
     for (std::size_t i = 0; i < size; ++i) {
-        value.text += take();
+        value.text += takeChar();
     }
     const std::string more(word());
     if (more.empty()) {
@@ -210,19 +210,19 @@ std::string_view Reader::word()
 {
     const auto from = m_position.at;
     while (!atEnd() && !isDelimiter(peek())) {
-        take();
+        takeChar();
     }
     return m_text.substr(from, m_position.at - from);
 }
 
 Result<Value> Reader::readWord()
 {
-    auto value = begin(Kind::Symbol);
+    auto value = startValue(Kind::Symbol);
     const auto text = word();
     const auto expected = [&] {
         return fail(
             fmt::format("expected a value, {}",
-                        text.empty() ? found() : fmt::format("found '{}'", describe::asUtf8(text))),
+                        text.empty() ? describeNext() : fmt::format("found '{}'", describe::asUtf8(text))),
             value.line, value.column);
     };
     if (text.empty() || !isName(text)) {

@@ -15,7 +15,7 @@ namespace lightcone::analysis::history {
 /// number or a name. The nemesis' lines become marks. Keys are `[key value]`, as Jepsen's
 /// independent generator writes them, or `:key`. The history has the order of the lines; `times`
 /// gets what `:time` says.
-Result<History> readJepsen(describe::TextSource, std::vector<WrittenTimes>* times = nullptr);
+Result<History> readJepsen(describe::TextSource, std::vector<FileTimestamps>* times = nullptr);
 Result<History> readJepsen(std::string_view text);
 
 /// Writes the history as Jepsen does, one operation map in each line. A Cas or Delete that missed

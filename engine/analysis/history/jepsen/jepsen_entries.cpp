@@ -17,7 +17,7 @@ JepsenEntry entryOf(edn::Value value)
         return entryOf(std::move(value.children.front()));
     }
     JepsenEntry entry{std::move(value)};
-    entry.type = static_cast<JepsenEntry::Type>(std::ranges::find(types, entry.word("type"))
+    entry.type = static_cast<JepsenEntry::Type>(std::ranges::find(types, entry.fieldText("type"))
                                                 - types.begin());
     if (const auto* process = entry.map.find("process")) {
         entry.process = edn::toText(*process);
@@ -50,27 +50,27 @@ template <class Text, class Take>
 Result<void> takeMaps(Text text, Take take)
 {
     edn::Reader reader(std::move(text));
-    const auto entered = reader.enter();
+    const auto entered = reader.enterSequence();
     return entered ? takeEach(reader, take) : entered;
 }
 
 } // namespace
 
-std::string_view JepsenEntry::word(std::string_view key) const
+std::string_view JepsenEntry::fieldText(std::string_view key) const
 {
     const auto* value = map.find(key);
     return value != nullptr ? std::string_view(value->text) : std::string_view();
 }
 
-Ending JepsenEntry::ending() const
+OperationStatus JepsenEntry::ending() const
 {
-    return type == Type::Ok ? Ending::Ok : type == Type::Fail ? Ending::Failed : Ending::Unknown;
+    return type == Type::Ok ? OperationStatus::Ok : type == Type::Fail ? OperationStatus::Failed : OperationStatus::Unknown;
 }
 
 std::optional<JepsenEntry> firstEntryOf(std::string_view text)
 {
     edn::Reader reader(text);
-    auto first = reader.enter() ? reader.next() : fail({});
+    auto first = reader.enterSequence() ? reader.next() : fail({});
     return first && *first ? std::optional(entryOf(std::move(**first))) : std::nullopt;
 }
 
@@ -86,7 +86,7 @@ Result<void> readEntries(describe::TextSource source,
         any = true;
         return entry.map.kind == edn::Kind::Map
             ? take(entry)
-            : entry.wrong(
+            : entry.errorHere(
                 "expected an operation's map {:process …, :type …, :f …, :value …}, found "
                 + edn::toText(entry.map).substr(0, 40));
     };

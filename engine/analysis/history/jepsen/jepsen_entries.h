@@ -22,10 +22,10 @@ struct JepsenEntry
     std::string process = "nil"; ///< as it is written; Elle's examples leave it out
 
     /// The text of a member, such as "read" for `:f`; empty if there is none.
-    [[nodiscard]] std::string_view word(std::string_view key) const;
-    [[nodiscard]] bool isOfNemesis() const { return word("process") == "nemesis"; }
-    [[nodiscard]] Ending ending() const;
-    [[nodiscard]] Error wrong(std::string why) const
+    [[nodiscard]] std::string_view fieldText(std::string_view key) const;
+    [[nodiscard]] bool isOfNemesis() const { return fieldText("process") == "nemesis"; }
+    [[nodiscard]] OperationStatus ending() const;
+    [[nodiscard]] Error errorHere(std::string why) const
     {
         return fail(std::move(why), map.line, map.column);
     }

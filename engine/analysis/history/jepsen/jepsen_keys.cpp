@@ -84,7 +84,7 @@ JepsenKeys::ValueForm JepsenKeys::formOf(Action action, const Value* value)
     return second.kind == Kind::Nil ? ValueForm::Key : ValueForm::Pair;
 }
 
-Result<void> JepsenKeys::ask(Operation& operation, const Value& map)
+Result<void> JepsenKeys::readArguments(Operation& operation, const Value& map)
 {
     const auto* given = map.find("value");
     const auto* key = map.find("key");
@@ -112,18 +112,18 @@ Result<void> JepsenKeys::ask(Operation& operation, const Value& map)
     return {};
 }
 
-Datum JepsenKeys::answer(Operation& operation, std::size_t place, const Value* value)
+Datum JepsenKeys::readResult(Operation& operation, std::size_t place, const Value* value)
 {
     if (operation.action != Action::Read && operation.action != Action::Transaction) {
         return std::nullopt;
     }
     value = untagged(value);
     auto& looks = m_forms[place];
-    if (looks.asked == ValueForm::Apart) {
+    if (looks.invocation == ValueForm::Apart) {
         return datumOf(value);
     }
-    looks.answered = formOf(operation.action, value);
-    if (!isPair(looks.answered)) {
+    looks.completion = formOf(operation.action, value);
+    if (!isPair(looks.completion)) {
         return datumOf(value);
     }
     operation.found = edn::toText(value->children[0]); // until settle()
@@ -133,8 +133,8 @@ Datum JepsenKeys::answer(Operation& operation, std::size_t place, const Value* v
 /// Whether the operation's key makes no difference.
 bool JepsenKeys::isKeyIrrelevant(const Operation& operation)
 {
-    return operation.ending == Ending::Failed
-        || (operation.ending == Ending::Unknown && operation.action == Action::Read);
+    return operation.ending == OperationStatus::Failed
+        || (operation.ending == OperationStatus::Unknown && operation.action == Action::Read);
 }
 
 /// A read of [key nil] shows that there are keys, and a read without a key that there are none.
@@ -146,7 +146,7 @@ bool JepsenKeys::haveKeys(const History& history) const
     bool asksWithout = false;
     for (std::size_t place = 0; place < m_forms.size(); ++place) {
         const auto& operation = history.operations()[place];
-        const auto asked = m_forms[place].asked;
+        const auto asked = m_forms[place].invocation;
         if (operation.action == Action::Other || asked == ValueForm::Apart) {
             continue;
         }
@@ -166,11 +166,11 @@ bool JepsenKeys::haveKeys(const History& history) const
 /// Splits the value into key and value; returns false if it names no key.
 bool JepsenKeys::takeKey(Operation& operation, ValueForms forms)
 {
-    if (!isPair(forms.answered)) {
-        return isPair(forms.asked);
+    if (!isPair(forms.completion)) {
+        return isPair(forms.invocation);
     }
     const auto named = std::exchange(operation.found, {});
-    if (!isPair(forms.asked)) {
+    if (!isPair(forms.invocation)) {
         operation.key = *named;
     }
     return true;
@@ -179,35 +179,35 @@ bool JepsenKeys::takeKey(Operation& operation, ValueForms forms)
 /// Joins key and value again if the history has no keys.
 void JepsenKeys::join(Operation& operation, ValueForms forms)
 {
-    if (isPair(forms.asked)) {
+    if (isPair(forms.invocation)) {
         const auto key = std::exchange(operation.key, {});
         if (operation.action == Action::Cas) {
             operation.value =
                 joined(operation.expected ? operation.expected->view() : "nil", operation.value);
             operation.expected = key;
-        } else if (!onlyNamesKey(operation.action) && forms.answered == ValueForm::Nothing) {
+        } else if (!onlyNamesKey(operation.action) && forms.completion == ValueForm::Nothing) {
             operation.value = joined(key, operation.value);
         }
     }
-    if (isPair(forms.answered)) {
+    if (isPair(forms.completion)) {
         const auto first = std::exchange(operation.found, {});
         operation.value = joined(*first, operation.value);
     }
 }
 
-Result<void> JepsenKeys::settle(History& history) const
+Result<void> JepsenKeys::resolveKeys(History& history) const
 {
     const bool keyed = m_apart || haveKeys(history);
     history.setKeyed(keyed);
     for (std::size_t place = 0; place < m_forms.size(); ++place) {
         const auto looks = m_forms[place];
         auto& operation = history.operation(place);
-        if (looks.asked == ValueForm::Apart) {
+        if (looks.invocation == ValueForm::Apart) {
             continue;
         }
         if (!keyed || operation.action == Action::Other) {
             join(operation, looks);
-        } else if (isPair(looks.asked) && isPair(looks.answered)
+        } else if (isPair(looks.invocation) && isPair(looks.completion)
                    && operation.key != *operation.found) {
             return fail("expected a response for the key " + operation.key.str() + ", which line "
                             + std::to_string(operation.line) + " requested, found one for "

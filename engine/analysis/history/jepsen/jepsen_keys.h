@@ -26,14 +26,14 @@ class JepsenKeys
 public:
     /// Takes the arguments of an operation: `:value` and, if present, `:key`. Call it once for each
     /// operation, in order.
-    Result<void> ask(Operation&, const edn::Value& map);
+    Result<void> readArguments(Operation&, const edn::Value& map);
 
     /// The answer to an ok operation, for History::end().
-    Datum answer(Operation&, std::size_t place, const edn::Value* value);
+    Datum readResult(Operation&, std::size_t place, const edn::Value* value);
 
     /// Decides after the last operation. The error names an operation without a key, or one whose
     /// answer has another key.
-    Result<void> settle(History&) const;
+    Result<void> resolveKeys(History&) const;
 
     /// Whether the value has the form [key value].
     [[nodiscard]] static bool mayHaveKey(Action action, const edn::Value& value)
@@ -53,8 +53,8 @@ private:
 
     struct ValueForms
     {
-        ValueForm asked = ValueForm::Nothing;
-        ValueForm answered = ValueForm::Nothing;
+        ValueForm invocation = ValueForm::Nothing;
+        ValueForm completion = ValueForm::Nothing;
         std::uint32_t column = 0; ///< of the invocation
     };
 

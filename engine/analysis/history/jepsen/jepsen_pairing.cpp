@@ -119,15 +119,15 @@ const Value& valueOf(const JepsenEntry& entry)
 Error misfit(const JepsenEntry& invocation, const JepsenEntry& completion,
              std::string_view expected, std::string_view found)
 {
-    return completion.wrong(fmt::format("expected {}, which process {} began at line {}, found {}",
+    return completion.errorHere(fmt::format("expected {}, which process {} began at line {}, found {}",
                                         expected, completion.process, invocation.map.line, found));
 }
 
 } // namespace
 
-Result<void> JepsenOperation::checkAnswer(const JepsenEntry& completion) const
+Result<void> JepsenOperation::checkCompletion(const JepsenEntry& completion) const
 {
-    const auto f = invocation.word("f");
+    const auto f = invocation.fieldText("f");
     const auto wrong = [&](std::string_view member, const Value& asked, const Value& answered) {
         return misfit(invocation, completion,
                       fmt::format("the response to :{} {}{}", f, member, excerptOf(asked)),
@@ -144,15 +144,15 @@ Result<void> JepsenOperation::checkAnswer(const JepsenEntry& completion) const
     return {};
 }
 
-JepsenPairing::Paired JepsenPairing::take(JepsenEntry& entry)
+JepsenPairing::Paired JepsenPairing::addEntry(JepsenEntry& entry)
 {
     using enum JepsenEntry::Type;
     const auto& process = m_processes[entry.process];
     const auto wrong = [&](std::string_view form, auto detail) {
-        return entry.wrong(fmt::format(fmt::runtime(form), entry.process, detail));
+        return entry.errorHere(fmt::format(fmt::runtime(form), entry.process, detail));
     };
     if (entry.type == Other) {
-        return entry.wrong("expected :type :invoke, :ok, :fail or :info in an operation's map");
+        return entry.errorHere("expected :type :invoke, :ok, :fail or :info in an operation's map");
     }
     if (entry.type == Invoke && process.retiredAt != 0 && entry.process != "nil") {
         return wrong(
@@ -166,19 +166,19 @@ JepsenPairing::Paired JepsenPairing::take(JepsenEntry& entry)
     }
     if (entry.type == Ok || entry.type == Fail) {
         if (!process.open) {
-            return wrong("expected an :invoke of process {} before its :{}", entry.word("type"));
+            return wrong("expected an :invoke of process {} before its :{}", entry.fieldText("type"));
         }
         const auto& invocation = process.open->invocation;
-        const auto asked = invocation.word("f");
-        if (const auto f = entry.word("f"); f != asked && !f.empty() && !asked.empty()) {
+        const auto asked = invocation.fieldText("f");
+        if (const auto f = entry.fieldText("f"); f != asked && !f.empty() && !asked.empty()) {
             return misfit(invocation, entry, fmt::format("the completion of :{}", asked),
                           fmt::format(":{}", f));
         }
     }
-    return takeUnchecked(entry);
+    return addEntryUnchecked(entry);
 }
 
-const JepsenOperation* JepsenPairing::takeUnchecked(JepsenEntry& entry)
+const JepsenOperation* JepsenPairing::addEntryUnchecked(JepsenEntry& entry)
 {
     using enum JepsenEntry::Type;
     auto& process = m_processes[entry.process];

@@ -18,7 +18,7 @@ struct JepsenOperation
 
     /// An answer repeats the key, the written values and the steps of a transaction. Where nothing
     /// was read, it may also be a mere acknowledgement. The error names both lines.
-    [[nodiscard]] Result<void> checkAnswer(const JepsenEntry& completion) const;
+    [[nodiscard]] Result<void> checkCompletion(const JepsenEntry& completion) const;
 };
 
 /// Pairs the invocations of clients with their completions.
@@ -30,11 +30,11 @@ public:
     /// The operation that the entry begins or ends, valid until the next call; nullptr for an
     /// `:info` between two operations. An invocation's map is moved into its operation. The error
     /// says how the entry does not fit the earlier ones of its process.
-    Paired take(JepsenEntry&);
+    Paired addEntry(JepsenEntry&);
 
     /// The same without errors. An invocation replaces the one that is under way, and what
     /// completes nothing gives nullptr.
-    const JepsenOperation* takeUnchecked(JepsenEntry&);
+    const JepsenOperation* addEntryUnchecked(JepsenEntry&);
 
     /// A number for the latest entry: its line, unless lines hold several.
     [[nodiscard]] std::uint64_t position() const { return m_position; }

@@ -24,7 +24,7 @@ std::optional<std::int64_t> integer(const Value* value)
 /// NaN for what is no number.
 double timeOf(const Value* value)
 {
-    auto time = WrittenTimes().began;
+    auto time = FileTimestamps().began;
     if (value != nullptr && (value->kind == Kind::Integer || value->kind == Kind::Real)) {
         std::from_chars(value->text.data(), value->text.data() + value->text.size(), time);
     }
@@ -50,23 +50,23 @@ public:
             return client.error();
         }
         if (*client && entry.type != Type::Other && !isWord(entry.map.find("f"))) {
-            return entry.wrong("expected :f with a keyword in an operation's map");
+            return entry.errorHere("expected :f with a keyword in an operation's map");
         }
-        const auto paired = *client ? m_pairing.take(entry) : JepsenPairing::Paired();
+        const auto paired = *client ? m_pairing.addEntry(entry) : JepsenPairing::Paired();
         if (!paired) {
             return paired.error();
         }
         if (*paired == nullptr) {
-            m_history.mark(instantOf(entry), edn::toText(entry.map));
+            m_history.addNemesisEvent(instantOf(entry), edn::toText(entry.map));
             return true;
         }
         return entry.type == Type::Invoke ? invoke((*paired)->invocation, **client)
                                           : end(**paired, entry);
     }
 
-    Result<History> finish(std::vector<WrittenTimes>* times)
+    Result<History> finish(std::vector<FileTimestamps>* times)
     {
-        if (const auto keyed = m_keys.settle(m_history); !keyed) {
+        if (const auto keyed = m_keys.resolveKeys(m_history); !keyed) {
             return keyed.error();
         }
         if (times != nullptr) {
@@ -90,7 +90,7 @@ private:
         using Client = std::optional<std::uint64_t>;
         const auto* given = entry.map.find("process");
         if (given == nullptr) {
-            return entry.wrong("expected :process in an operation's map");
+            return entry.errorHere("expected :process in an operation's map");
         }
         const auto& process = *given;
         if (const auto number = integer(given); number && *number >= 0) {
@@ -108,7 +108,7 @@ private:
             return Client(known->second);
         }
         const bool begins =
-            entry.type == Type::Invoke && actionOf(entry.word("f")) != Action::Other;
+            entry.type == Type::Invoke && actionOf(entry.fieldText("f")) != Action::Other;
         if (process.kind != Kind::Text && !begins) {
             return Client();
         }
@@ -122,11 +122,11 @@ private:
     {
         Operation operation;
         operation.process = process;
-        operation.name = entry.word("f");
+        operation.name = entry.fieldText("f");
         operation.action = actionOf(operation.name);
         operation.at = instantOf(entry);
         operation.line = entry.map.line;
-        if (const auto asked = m_keys.ask(operation, entry.map); !asked) {
+        if (const auto asked = m_keys.readArguments(operation, entry.map); !asked) {
             return asked.error();
         }
         m_times.push_back({.began = timeOf(entry.map.find("time"))});
@@ -148,14 +148,14 @@ private:
         const bool missed = entry.type == Type::Fail && error != nullptr
             && (operation.action == Action::Cas || operation.action == Action::Delete)
             && (error->isKeyword("mismatch") || error->isKeyword("not-found"));
-        if (auto fits = answered || missed ? paired.checkAnswer(entry) : Result<void>(); !fits) {
+        if (auto fits = answered || missed ? paired.checkCompletion(entry) : Result<void>(); !fits) {
             return fits.error();
         }
         if (missed && (found != nullptr || error->isKeyword("not-found"))) {
-            m_history.miss(place, instantOf(entry), datumOf(found));
+            m_history.endMismatched(place, instantOf(entry), datumOf(found));
         } else {
             m_history.end(place, entry.ending(), instantOf(entry),
-                          answered ? m_keys.answer(operation, place, map.find("value")) : Datum());
+                          answered ? m_keys.readResult(operation, place, map.find("value")) : Datum());
         }
         return true;
     }
@@ -165,14 +165,14 @@ private:
 
     JepsenKeys m_keys;
     History m_history;
-    std::vector<WrittenTimes> m_times; ///< by operation
+    std::vector<FileTimestamps> m_times; ///< by operation
     JepsenPairing m_pairing;
     std::map<std::string, std::uint64_t> m_names;
 };
 
 } // namespace
 
-Result<History> readJepsen(describe::TextSource source, std::vector<WrittenTimes>* times)
+Result<History> readJepsen(describe::TextSource source, std::vector<FileTimestamps>* times)
 {
     HistoryBuilder builder;
     const auto read =

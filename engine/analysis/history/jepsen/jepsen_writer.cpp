@@ -10,10 +10,10 @@ namespace lightcone::analysis::history {
 namespace {
 
 /// Writes one map in each line.
-class Writer
+class JepsenWriter
 {
 public:
-    Writer(std::ostream& out, const History& history)
+    JepsenWriter(std::ostream& out, const History& history)
         : m_out(out)
         , m_history(history)
     {
@@ -28,8 +28,8 @@ public:
 
     void end(const Operation& operation)
     {
-        const auto* type = operation.ending == Ending::Unknown       ? "info"
-            : operation.ending == Ending::Failed || operation.missed ? "fail"
+        const auto* type = operation.ending == OperationStatus::Unknown       ? "info"
+            : operation.ending == OperationStatus::Failed || operation.missed ? "fail"
                                                                      : "ok";
         begin(operation, type, operation.until);
         m_out << value(operation, operation.value);
@@ -92,22 +92,22 @@ void writeJepsen(std::ostream& out, const History& history)
     {
         std::uint64_t position;
         const Operation* operation;
-        const Mark* mark;
+        const NemesisEvent* mark;
         bool begins;
     };
     std::vector<HistoryLine> happenings;
-    happenings.reserve(history.operations().size() * 2 + history.marks().size());
+    happenings.reserve(history.operations().size() * 2 + history.nemesisEvents().size());
     for (const auto& operation : history.operations()) {
         happenings.push_back({operation.invoked, &operation, nullptr, true});
         if (operation.closed != Operation::never) {
             happenings.push_back({operation.closed, &operation, nullptr, false});
         }
     }
-    for (const auto& mark : history.marks()) {
+    for (const auto& mark : history.nemesisEvents()) {
         happenings.push_back({mark.position, nullptr, &mark, false});
     }
     std::ranges::sort(happenings, {}, &HistoryLine::position);
-    Writer writer(out, history);
+    JepsenWriter writer(out, history);
     for (const auto& happening : happenings) {
         if (happening.mark != nullptr) {
             out << happening.mark->text << '\n';

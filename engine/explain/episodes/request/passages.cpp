@@ -49,10 +49,10 @@ auto topicOfGroup(const SegmentGroup& group)
         && !segment.cause->waits.empty();
     const auto* wait = hasRow ? &segment.cause->waits.back() : nullptr;
     // The queues of two nodes are two waits.
-    const bool isOfNode = wait != nullptr && !segment.cause->beside.empty();
+    const bool isOfNode = wait != nullptr && !segment.cause->beliefs.empty();
     return std::tuple(group.kind, isOfNode ? wait->node : NodeId{},
-                      !isRoutine && segment.kind == PathSegment::Kind::Line,
-                      !isRoutine && segment.cause ? segment.cause->faults : analysis::requests::Faults{},
+                      !isRoutine && segment.kind == PathSegment::Kind::ClientQueue,
+                      !isRoutine && segment.cause ? segment.cause->faults : analysis::requests::FaultIds{},
                       wait != nullptr ? wait->row : 0,
                       isWaiting && !hasRow ? std::pair(segment.kind, segment.node)
                                            : std::pair(PathSegment::Kind::Unknown, NodeId{}));
@@ -63,18 +63,18 @@ SegmentGroup groupOfSegment(const PathSegment& segment)
     // The messages that undo a saga have the cause of its failure, but nothing holds them up.
     const bool isHindered = hasRootCauses(segment.cause)
         && ((!isInTransit(segment) && !isInQueue(segment)) || segment.isOfFailedTry
-            || std::ranges::any_of(segment.cause->rootCauses, &RootCause::delays));
+            || std::ranges::any_of(segment.cause->rootCauses, &RootCause::onlyDelays));
     const auto kind = isHindered ? SegmentGroup::Kind::Hindered
         : isInTransit(segment)        ? SegmentGroup::Kind::Routine
                                  : SegmentGroup::Kind::Waiting;
     return {kind, segment.from,     segment.to,
-            segment,  segment.length(), segment.cause ? segment.cause->faults : analysis::requests::Faults{}};
+            segment,  segment.length(), segment.cause ? segment.cause->faults : analysis::requests::FaultIds{}};
 }
 
 /// When the last of its crashes, pauses and cuts was over. Never, if it has other obstacles.
-Instant endOfRootCauses(const PathSegment& segment, const analysis::requests::Conditions& conditions)
+Instant endOfRootCauses(const PathSegment& segment, const analysis::requests::FaultConditions& conditions)
 {
-    if (!hasRootCauses(segment.cause) || segment.kind == PathSegment::Kind::Line) {
+    if (!hasRootCauses(segment.cause) || segment.kind == PathSegment::Kind::ClientQueue) {
         return Instant::max();
     }
     auto end = segment.from;
@@ -87,9 +87,9 @@ Instant endOfRootCauses(const PathSegment& segment, const analysis::requests::Co
 }
 
 void addGroupsOfSegment(std::vector<SegmentGroup>& all, PathSegment segment,
-                      const analysis::requests::Conditions& conditions)
+                      const analysis::requests::FaultConditions& conditions)
 {
-    if (segment.kind == PathSegment::Kind::Work && segment.cause && !segment.cause->beside.empty()
+    if (segment.kind == PathSegment::Kind::Work && segment.cause && !segment.cause->beliefs.empty()
         && std::ranges::count(segment.cause->rootCauses, segment.node, &RootCause::node) == 0) {
         segment.cause = nullptr; // What is wrong with other nodes fills its queue, and slows no work.
     }
@@ -97,12 +97,12 @@ void addGroupsOfSegment(std::vector<SegmentGroup>& all, PathSegment segment,
     auto rest = segment;
     segment.to = rest.from = over;
     if (segment.from < segment.to) {
-        segment.cause = withAllMet(segment.cause, segment.from + segment.length() / 2, conditions);
+        segment.cause = withStoppedPeer(segment.cause, segment.from + segment.length() / 2, conditions);
         all.push_back(groupOfSegment(segment));
     }
     if (rest.from < rest.to) {
         const auto stop = rest.kind == PathSegment::Kind::Stopped
-            ? stopOf(rest.node, rest.from + rest.length() / 2, conditions)
+            ? crashOrPauseOf(rest.node, rest.from + rest.length() / 2, conditions)
             : nullptr;
         rest.cause = stop ? stop : rest.cause;
         all.push_back(groupOfSegment(rest));
@@ -123,7 +123,7 @@ bool continuesGroup(const SegmentGroup& before, const SegmentGroup& next)
 {
     const auto isOfClient = [](const SegmentGroup& each) {
         return each.kind == SegmentGroup::Kind::Hindered && isClient(each.main.node)
-            && each.main.kind != PathSegment::Kind::Line;
+            && each.main.kind != PathSegment::Kind::ClientQueue;
     };
     const auto covers = [](const SegmentGroup& one, const SegmentGroup& other) {
         return one.faults == other.faults
@@ -218,7 +218,7 @@ void joinClosestGroups(std::vector<SegmentGroup>& all)
 }
 
 /// A real node that is waited for may be silent to its observer too. Nobody knows why.
-void addSilences(SegmentGroup& group, const analysis::requests::Conditions& conditions)
+void addSilences(SegmentGroup& group, const analysis::requests::FaultConditions& conditions)
 {
     const auto& segment = group.main;
     const bool waits = segment.cause && !segment.cause->waits.empty();
@@ -226,7 +226,7 @@ void addSilences(SegmentGroup& group, const analysis::requests::Conditions& cond
     if (peers.size() == 1) {
         for (const auto& silence :
              conditions.during(group.from, group.to,
-                               analysis::requests::Condition::Kind::Silent, peers.front())) {
+                               analysis::requests::FaultCondition::Kind::Silent, peers.front())) {
             analysis::requests::addFaults(group.faults, {silence.event});
         }
     }
@@ -294,7 +294,7 @@ void addQueue(SegmentGroup& group, std::span<const PathSegment> segments)
         // A moment in a queue is beside the point of a passage that tells another wait.
         const bool isReported = isInQueue(group.main)
             || (hasRootCauses(segment.cause)
-                && std::ranges::any_of(segment.cause->rootCauses, &RootCause::delays));
+                && std::ranges::any_of(segment.cause->rootCauses, &RootCause::onlyDelays));
         if (isReported && isInQueue(segment) && segment.to > group.from && segment.from < group.to
             && segment.length() > queue.to - queue.from) {
             queue = {segment.resource, segment.node, segment.peer, segment.from, segment.to, segment.event};
@@ -319,7 +319,7 @@ std::string_view toText(SegmentGroup::Kind kind)
 }
 
 std::vector<SegmentGroup> groupSegments(std::span<const PathSegment> segments,
-                                const analysis::requests::Conditions& conditions,
+                                const analysis::requests::FaultConditions& conditions,
                                 Duration longestRoutine)
 {
     std::vector<SegmentGroup> all;

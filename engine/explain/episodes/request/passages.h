@@ -42,7 +42,7 @@ struct SegmentGroup
     Instant to{};
     analysis::requests::PathSegment main{}; ///< the one that stands for all
     Duration mainDuration{}; ///< the time of the legs that are like it
-    analysis::requests::Faults faults{};
+    analysis::requests::FaultIds faults{};
     std::vector<NodeId> route{}; ///< of its messages; unless it is routine, whom its client tried
     Duration disks{};
     std::uint64_t asks = 0; ///< how often the waiting node sent one peer the same type of message
@@ -61,6 +61,6 @@ constexpr std::size_t maxSegmentGroups = 7;
 /// They cover the same time as the legs, without gaps. A message or a write that takes more
 /// than `longestRoutine` is told by itself.
 std::vector<SegmentGroup> groupSegments(std::span<const analysis::requests::PathSegment>,
-                                const analysis::requests::Conditions&, Duration longestRoutine);
+                                const analysis::requests::FaultConditions&, Duration longestRoutine);
 
 } // namespace lightcone::explain::episodes

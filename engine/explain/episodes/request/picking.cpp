@@ -12,7 +12,7 @@ auto rankOfRequest(const analysis::requests::Analysis& facts,
                    const analysis::requests::Request& request, const RequestPick& pick, Instant now)
 {
     const auto harm = pick.prefersFailed ? facts.impactOf(request, now) : analysis::requests::RequestImpact{};
-    const auto hits = [&](const analysis::requests::Faults& faults) {
+    const auto hits = [&](const analysis::requests::FaultIds& faults) {
         return std::ranges::find_first_of(faults, pick.faults) != faults.end();
     };
     const bool hasFailed = pick.prefersFailed

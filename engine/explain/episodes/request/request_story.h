@@ -19,7 +19,7 @@ struct RequestPick
     Instant from{};
     Instant to{};
     bool prefersFailed = false;
-    analysis::requests::Faults faults{}; ///< those that these have hit come before all others
+    analysis::requests::FaultIds faults{}; ///< those that these have hit come before all others
 };
 
 /// The request that shows an episode's cost best; nothing if no request has suffered.
@@ -47,7 +47,7 @@ struct RequestExplanation
     bool isWhole = true; ///< otherwise these two lack the middle of its events
     std::vector<EventId> stops{}; ///< of stepping within it, in order; never empty
 
-    std::optional<analysis::requests::Sequel>
+    std::optional<analysis::requests::LateOutcome>
         sequel{}; ///< if its outcome is unknown, and the run can tell
     EventId refusal{}; ///< the step that refused it
     std::map<EventId, Instant> pastFaults{}; ///< those that were over before it began, and when

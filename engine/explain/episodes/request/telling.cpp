@@ -8,7 +8,7 @@ namespace lightcone::explain::episodes {
 namespace {
 
 /// Gives a path the causes that episodes find in a run without marks.
-void addUnmarkedCauses(RequestExplanation& story, analysis::requests::Path& path,
+void addUnmarkedCauses(RequestExplanation& story, analysis::requests::CriticalPath& path,
                        const ServiceTracker& service, const trace::Trace& trace)
 {
     const auto& request = story.request;
@@ -31,7 +31,7 @@ void addUnmarkedCauses(RequestExplanation& story, analysis::requests::Path& path
 }
 
 /// How often the node asked, and how its wait ended.
-void addTries(SegmentGroup& group, Instant reportedUntil, const analysis::requests::Involvement& involved,
+void addTries(SegmentGroup& group, Instant reportedUntil, const analysis::requests::RequestActivity& involved,
               const trace::Trace& trace)
 {
     const auto& cause = group.main.cause;
@@ -45,7 +45,7 @@ void addTries(SegmentGroup& group, Instant reportedUntil, const analysis::reques
         }
         const bool isWaiter = wait != nullptr && wait->kind == node::MarkKind::Waits
             && event.node == wait->node && std::ranges::count(wait->peers, event.peer) > 0;
-        if (isWaiter && event.at < group.to && involved.isWhole) {
+        if (isWaiter && event.at < group.to && involved.isComplete) {
             group.asks = std::max(group.asks, ++asks[{event.peer, event.tag}]);
         }
         if (isClient(event.node) && event.at < group.to
@@ -147,7 +147,7 @@ void nameFaults(RequestExplanation& story, const std::vector<Episode>& findings)
             weights[fault] += stage.length();
         }
     }
-    for (const auto fault : story.failure ? story.failure->faults : analysis::requests::Faults{}) {
+    for (const auto fault : story.failure ? story.failure->faults : analysis::requests::FaultIds{}) {
         weights[fault] += story.latency;
     }
     for (const auto& each : weights) {
@@ -176,9 +176,9 @@ void addEnding(RequestExplanation& story, const analysis::requests::Analysis& fa
         return;
     }
     if (request.outcome == analysis::requests::Outcome::Unknown) {
-        story.sequel = sequelOf(facts, request);
+        story.sequel = lateOutcomeOf(facts, request);
     } else if (request.outcome == analysis::requests::Outcome::Refused) {
-        const auto answer = facts.requests().answerOf(request);
+        const auto answer = facts.requests().responseOf(request);
         const auto sent = answer ? analysis::requests::sendOf(trace, answer) : answer;
         story.refusal = sent ? trace[sent].cause : sent;
     }
@@ -223,7 +223,7 @@ void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation
             ? analysis::requests::sendOf(trace, step)
             : EventId{};
     };
-    const auto holder = story.request.isAnswered() ? story.request.by : NodeId{};
+    const auto holder = story.request.hasResponse() ? story.request.responder : NodeId{};
     std::set<EventId> idle;
     bool holds = false;
     for (const auto id : diagram.events) {
@@ -295,7 +295,7 @@ render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
     return diagram;
 }
 
-void addEventsOfRequest(RequestExplanation& story, analysis::requests::Involvement involved,
+void addEventsOfRequest(RequestExplanation& story, analysis::requests::RequestActivity involved,
                         const trace::Trace& trace)
 {
     auto& shown = story.shown;
@@ -329,17 +329,17 @@ RequestExplanation tellRequest(const analysis::requests::Analysis& facts, const 
     auto path = facts.pathOf(request, now);
     RequestExplanation story{request,
                        request.latency(now),
-                       harm.usual > Duration::zero() ? harm.usual : facts.usualLatency(),
+                       harm.baseline > Duration::zero() ? harm.baseline : facts.baselineLatency(),
                        harm.isSlow(),
                        harm.isStale,
                        harm.failure};
-    story.failure = withAllMet(story.failure, request.submittedAt, facts.conditions());
+    story.failure = withStoppedPeer(story.failure, request.submittedAt, facts.conditions());
     addUnmarkedCauses(story, path, service, trace);
-    auto involved = analysis::requests::involvementOf(facts, request, path);
+    auto involved = analysis::requests::activityOf(facts, request, path);
     if (trace::capabilitiesOf(trace.about()).seesTimes) {
         story.segmentGroups =
             groupSegments(path.segments, facts.conditions(),
-                       std::max(story.usual, analysis::requests::Availability::minOutageThreshold));
+                       std::max(story.usual, analysis::requests::OutageDetector::minOutageThreshold));
     }
     for (auto each = story.segmentGroups.begin(); each != story.segmentGroups.end(); ++each) {
         // A routine tells no time-out, so the wait before it does.
@@ -355,7 +355,7 @@ RequestExplanation tellRequest(const analysis::requests::Analysis& facts, const 
     if (!request.isOpen() && (story.wentWrong() || story.isSlow)) {
         countAlike(story, facts);
     }
-    story.isWhole = involved.isWhole;
+    story.isWhole = involved.isComplete;
     addEventsOfRequest(story, std::move(involved), trace);
     story.diagramEvents = diagramEventsOfRequest(story, facts);
     return story;

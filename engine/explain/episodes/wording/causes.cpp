@@ -14,7 +14,7 @@ using analysis::requests::RootCause;
 namespace {
 
 /// The first and the last wait say enough. A node that only waits for the next one is left out.
-std::vector<analysis::requests::Wait> tellingWaitsOf(const analysis::requests::Cause& cause)
+std::vector<analysis::requests::Wait> tellingWaitsOf(const analysis::requests::CauseChain& cause)
 {
     using node::MarkKind;
     auto waits = cause.waits;
@@ -22,7 +22,7 @@ std::vector<analysis::requests::Wait> tellingWaitsOf(const analysis::requests::C
         const bool isMoot = wait.kind == MarkKind::Waits && cause.rootCauses.size() == 1
             && cause.rootCauses.front().kind == RootCause::Kind::Down
             && cause.rootCauses.front().node == wait.node;
-        return isMoot || cause.isDeed(wait) || (wait.row == 0 && wait.peers.empty());
+        return isMoot || cause.isOperatorAction(wait) || (wait.row == 0 && wait.peers.empty());
     });
     while (
         waits.size() > 1 && waits[0].kind == MarkKind::Waits
@@ -30,7 +30,7 @@ std::vector<analysis::requests::Wait> tellingWaitsOf(const analysis::requests::C
         waits.erase(waits.begin());
     }
     const bool hasBeliefs =
-        std::ranges::any_of(cause.beside, [](const auto& each) { return !each.peers.empty(); });
+        std::ranges::any_of(cause.beliefs, [](const auto& each) { return !each.peers.empty(); });
     if (waits.size() > 1) {
         waits.erase(waits.begin() + 1, waits.end() - (hasBeliefs ? 0 : 1));
     }
@@ -133,7 +133,7 @@ std::string Narrator::clause(std::span<const RootCause> rootCauses) const
 }
 
 /// The waits, then what was believed of other nodes, then the obstacles.
-std::string Narrator::clause(const analysis::requests::Cause& cause) const
+std::string Narrator::clause(const analysis::requests::CauseChain& cause) const
 {
     const auto extend = [this](std::string& text, const char* pattern, const std::string& more) {
         text = text.empty() || more.empty() || text == more
@@ -149,20 +149,20 @@ std::string Narrator::clause(const analysis::requests::Cause& cause) const
     std::string beliefs;
     std::string lastBelief;
     std::string why;
-    for (const auto* list : {&cause.waits, &cause.beside}) {
+    for (const auto* list : {&cause.waits, &cause.beliefs}) {
         for (auto each : *list) {
             std::erase(each.peers, waits.empty() ? NodeId{} : waits.back().node);
             const auto isText = [&](const RootCause& one) { return one.evidence == each.step; };
-            if (cause.isDeed(each) && std::erase_if(rootCauses, isText) > 0) {
+            if (cause.isOperatorAction(each) && std::erase_if(rootCauses, isText) > 0) {
                 extend(why, "{one}, and {other}", clause(each));
-            } else if (list == &cause.beside && !each.peers.empty()) {
+            } else if (list == &cause.beliefs && !each.peers.empty()) {
                 extend(beliefs, "{one}, {other}", std::exchange(lastBelief, clause(each)));
             }
         }
     }
     extend(beliefs, "{one}, and {other}", lastBelief);
     const auto aside =
-        std::stable_partition(rootCauses.begin(), rootCauses.end(), std::not_fn(&RootCause::isAside));
+        std::stable_partition(rootCauses.begin(), rootCauses.end(), std::not_fn(&RootCause::isIncidental));
     extend(why, "{one}, and {other}", clause(std::span<const RootCause>(rootCauses.begin(), aside)));
     extend(why, "{one}; in addition, {other}",
            clause(std::span<const RootCause>(aside, rootCauses.end())));
@@ -193,7 +193,7 @@ std::string Narrator::reason() const
         : say(isExample ? "For example, {text}." : "The cause: {text}.", {{"text", text}});
 }
 
-std::string Narrator::waitClause(const analysis::requests::Cause& cause) const
+std::string Narrator::waitClause(const analysis::requests::CauseChain& cause) const
 {
     const auto waits = tellingWaitsOf(cause);
     return waits.empty() ? "" : clause(waits.front());
@@ -213,7 +213,7 @@ std::string Narrator::timeByNodeText() const
                {{"list", listed(shares)}});
 }
 
-std::string causeText(const analysis::requests::Cause& cause, const trace::About& about,
+std::string causeText(const analysis::requests::CauseChain& cause, const trace::About& about,
                       const render::Vocabulary& vocabulary)
 {
     const Episode none;

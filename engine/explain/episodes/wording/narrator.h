@@ -25,10 +25,10 @@ public:
     [[nodiscard]] std::vector<std::string> under(const Episode& parent) const;
 
     // causes.cpp
-    [[nodiscard]] std::string clause(const analysis::requests::Cause&) const;
+    [[nodiscard]] std::string clause(const analysis::requests::CauseChain&) const;
 
     /// Only what was waited for; empty if that is not known.
-    [[nodiscard]] std::string waitClause(const analysis::requests::Cause&) const;
+    [[nodiscard]] std::string waitClause(const analysis::requests::CauseChain&) const;
 
     /// The few words of its bar in the overview; empty if it has none.
     [[nodiscard]] std::string band() const;

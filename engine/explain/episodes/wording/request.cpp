@@ -52,11 +52,11 @@ public:
                         : wasGivenUp ? "Meanwhile, {text}."
                                      : "The cause: {text}.",
                     {{"text", why}}),
-                linksTo(m_explanation.failure ? m_explanation.failure->faults : analysis::requests::Faults{})};
+                linksTo(m_explanation.failure ? m_explanation.failure->faults : analysis::requests::FaultIds{})};
             addSequel(formatter.failure);
             addRefusal(formatter.failure);
         }
-        analysis::requests::Faults linked;
+        analysis::requests::FaultIds linked;
         for (const auto& stage : m_explanation.segmentGroups) {
             auto faults = stage.faults;
             std::erase_if(faults,
@@ -170,7 +170,7 @@ private:
             return;
         }
         const auto& sequel = *m_explanation.sequel;
-        const auto event = sequel.effect ? sequel.effect->step : sequel.answer;
+        const auto event = sequel.effect ? sequel.effect->step : sequel.response;
         if (!event) {
             append(part.text,
                    say(sequel.hasArrived
@@ -179,7 +179,7 @@ private:
             return;
         }
         const auto what = sequel.effect
-            ? m_narrator.clause(analysis::requests::Cause{{*sequel.effect}})
+            ? m_narrator.clause(analysis::requests::CauseChain{{*sequel.effect}})
             : say("{who} responded “{text}”",
                   {{"who", m_about.nameOf(m_trace[event].node)},
                    {"text", render::labelOf(m_trace, event, m_vocabulary).text}});
@@ -212,7 +212,7 @@ private:
     }
 
     [[nodiscard]] std::vector<RequestText::Link>
-    linksTo(const analysis::requests::Faults& faults) const
+    linksTo(const analysis::requests::FaultIds& faults) const
     {
         std::vector<RequestText::Link> links;
         for (const auto& [fault, episode] : m_explanation.faults) {
@@ -349,7 +349,7 @@ private:
     {
         const auto& cause = group.main.cause;
         const auto tellsIt = [&](const analysis::requests::CausePtr& reported) {
-            return cause && reported && !cause->beside.empty() && !reported->beside.empty()
+            return cause && reported && !cause->beliefs.empty() && !reported->beliefs.empty()
                 && !cause->waits.empty() && cause->faults == reported->faults;
         };
         if (!tellsIt(m_explanation.failure)
@@ -360,7 +360,7 @@ private:
         }
         return group.main.kind == Is::Retry
             ? ""
-            : m_narrator.clause(analysis::requests::Cause{cause->waits});
+            : m_narrator.clause(analysis::requests::CauseChain{cause->waits});
     }
 
     [[nodiscard]] std::string textOf(const SegmentGroup& group) const
@@ -369,7 +369,7 @@ private:
         const bool isRoutine = group.kind == SegmentGroup::Kind::Routine;
         const bool isOver = group.kind == SegmentGroup::Kind::Aftermath;
         auto text = isRoutine ? routine(group) : isOver ? aftermath(group) : newPartOf(group);
-        if (!isRoutine && segment.kind == Is::Line) {
+        if (!isRoutine && segment.kind == Is::ClientQueue) {
             return say(text.empty() ? "The request waited for a free client."
                                     : "The request waited for a free client, because earlier "
                                       "requests were delayed. For example, {text}.",

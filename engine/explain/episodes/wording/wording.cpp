@@ -286,7 +286,7 @@ std::vector<std::string> presentOf(const EpisodeLog& episodeLog, const trace::Ab
             {{"time", durationText(present.unserved, about, vocabulary)}}));
     }
     if (present.service == Service::Unserved && !episodeLog.outages.empty()
-        && episodeLog.outages.back().answers > 0) {
+        && episodeLog.outages.back().errorResponses > 0) {
         lines.push_back(narrator.say("Requests in that time got responses, but failed."));
     }
     tell(present.down, "{node} is down.", "{node} are down.");

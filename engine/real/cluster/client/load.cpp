@@ -221,7 +221,7 @@ private:
         operation.begun = meant;
         ++m_result.kinds[operation.body->tag()].asked;
         m_intendedStarts.emplace_back(meant);
-        m_availability.want({.submittedAt = meant});
+        m_availability.observeSubmit({.submittedAt = meant});
         ++m_clients[client].open;
         if (onBegun) {
             onBegun(operation);
@@ -293,14 +293,14 @@ private:
         const auto failure = request.isDone() && answered.body
             ? analysis::requests::failureOf(m_about, *answered.body)
             : std::nullopt;
-        request.conclude(failure);
+        request.setOutcome(failure);
         return request;
     }
 
     void endWait(std::uint64_t number, const analysis::requests::Request& request)
     {
-        m_availability.seeWaiting(request.ended, *m_intendedStarts.front());
-        m_availability.end(request);
+        m_availability.observeWaiting(request.ended, *m_intendedStarts.front());
+        m_availability.observeEnd(request);
         m_intendedStarts[m_intendedStarts.size() - 1 - (m_asked - number)].reset();
         while (!m_intendedStarts.empty() && !m_intendedStarts.front()) {
             m_intendedStarts.pop_front();
@@ -385,7 +385,7 @@ private:
     std::uint64_t m_asked = 0;
     /// From the oldest open operation to the newest one; nothing for those that have ended.
     std::deque<std::optional<Instant>> m_intendedStarts;
-    analysis::requests::Availability m_availability{{}, {}};
+    analysis::requests::OutageDetector m_availability{{}, {}};
     trace::About m_about; ///< only its card
     std::uint64_t m_silencesBefore = 0;
     std::uint32_t m_turn = 0;

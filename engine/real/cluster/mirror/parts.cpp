@@ -201,14 +201,14 @@ void World::repeatVerdicts(EventId cause, trace::Sink* sink)
         if (verdict.status() == analysis::checkers::VerdictStatus::Holds || verdict.isVacuous()) {
             continue;
         }
-        verdict.text.insert(0, verdict.isBroken() ? "before this part: " : "");
+        verdict.text.insert(0, verdict.isViolated() ? "before this part: " : "");
         verdict.event = cause;
         const auto reported = record(sink, [&] {
-            auto event = analysis::checkers::recordOf(verdict, static_cast<std::uint16_t>(place));
+            auto event = analysis::checkers::verdictEvent(verdict, static_cast<std::uint16_t>(place));
             event.at = m_now;
             return event;
         });
-        m_monitor.recorded(place, reported);
+        m_monitor.setRecordedEvent(place, reported);
     }
 }
 

@@ -529,7 +529,7 @@ void World::checkInvariants(Member& member, EventId event, bool boots, trace::Si
             made.payload = node::makePayload(node::Text{m_monitor.checkAt(place).verdict.text});
             return made;
         });
-        m_monitor.recorded(place, violation);
+        m_monitor.setRecordedEvent(place, violation);
     }
 }
 

@@ -387,7 +387,7 @@ void World::suspend(const Member& member, std::string_view why, trace::Sink* sin
             event.payload = node::makePayload(node::Text{m_monitor.checkAt(place).verdict.text});
             return event;
         });
-        m_monitor.recorded(place, reported);
+        m_monitor.setRecordedEvent(place, reported);
     }
 }
 
@@ -410,7 +410,7 @@ void World::restartInvariants()
             std::ranges::copy(witness->losses(), std::back_inserter(m_lossesBeforeGap));
         }
     }
-    m_monitor.forget(*m_plan->protocol, m_plan->setup);
+    m_monitor.resumeAfterGap(*m_plan->protocol, m_plan->setup);
 }
 
 void World::caughtUp(const Member& member, bool wasBehind, trace::Sink* sink)

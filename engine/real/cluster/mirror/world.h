@@ -61,7 +61,7 @@ public:
 
     /// All members in the plan's order. Valid until the next change.
     [[nodiscard]] std::span<const node::Sight> sights() const { return m_sights; }
-    [[nodiscard]] const analysis::checkers::Monitor& monitor() const { return m_monitor; }
+    [[nodiscard]] const analysis::checkers::InvariantMonitor& monitor() const { return m_monitor; }
 
     /// The lost writes that the invariants have seen, also before a gap.
     [[nodiscard]] std::vector<node::Loss> losses() const;
@@ -326,7 +326,7 @@ private:
     std::vector<trace::Symptom> m_symptoms; ///< that last
     std::vector<Member> m_members;
     std::vector<node::Sight> m_sights;
-    analysis::checkers::Monitor m_monitor;
+    analysis::checkers::InvariantMonitor m_monitor;
     std::vector<node::Loss> m_lossesBeforeGap;
     faults::network::Network m_network;
     std::map<cluster::MessageName, Flight> m_flights;

@@ -109,7 +109,7 @@ void LiveSource::showPolls(bool shows)
         captures().setTrigger(trigger, std::nullopt);
     } else if (auto query = analysis::query::Query::parse(
                    trigger.query,
-                   analysis::query::Context::of(about, analysis::query::Scope::Both))) {
+                   analysis::query::QueryContext::forRun(about, analysis::query::Scope::Both))) {
         captures().setTrigger(trigger, std::move(*query));
     } else {
         complain("keep the trigger", query.error().message);

@@ -371,8 +371,8 @@ void LiveSource::describe(session::Snapshot& snapshot) const
         m_polled->describe(snapshot);
         return;
     }
-    m_evidence.grow(*m_record.mirrored().trace(), m_head);
-    snapshot.checks = m_evidence.weigh(world().monitor().checks(m_head));
+    m_evidence.readEvents(*m_record.mirrored().trace(), m_head);
+    snapshot.checks = m_evidence.markUntested(world().monitor().checks(m_head));
     snapshot.running = snapshot.running || m_follows;
     if (snapshot.running) {
         snapshot.status = {m_follows ? Kind::Following : Kind::RunningOnNodes};

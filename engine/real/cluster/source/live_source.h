@@ -158,7 +158,7 @@ private:
     std::shared_ptr<SocketLoop> m_loop;
     LiveRecord m_record;
     mirror::InputMerge m_merge;
-    mutable analysis::checkers::Evidence m_evidence;
+    mutable analysis::checkers::InvariantCoverage m_evidence;
     std::vector<std::unique_ptr<NodeConnection>> m_connections;
     std::optional<std::string> m_full; ///< why no more events can be recorded
 

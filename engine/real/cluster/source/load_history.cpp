@@ -12,7 +12,7 @@ namespace lightcone::real::cluster {
 
 namespace {
 
-using analysis::history::Ending;
+using analysis::history::OperationStatus;
 
 } // namespace
 
@@ -42,7 +42,7 @@ void LoadHistory::ended(const LoadOperation& load)
     m_open.erase(open);
     const auto& answered = load.answered;
     if (answered.answer == node::Answer::Done && answered.body) {
-        analysis::history::endAnswered(m_history, place, load.ended, answered.body->describe());
+        analysis::history::completeFromReply(m_history, place, load.ended, answered.body->describe());
     } else {
         // A refusal means that nothing was done, unless an earlier attempt reached another node.
         const bool failed = answered.answer != node::Answer::Unknown && answered.tries <= 1;
@@ -50,9 +50,9 @@ void LoadHistory::ended(const LoadOperation& load)
         const bool expired = refusal != nullptr && refusal->reason == node::lostSession;
         const bool silent = answered.answer == node::Answer::Unknown && refusal == nullptr;
         m_history.operation(place).error = expired ? ":expired" : silent ? ":timeout" : ":refused";
-        m_history.end(place, failed ? Ending::Failed : Ending::Unknown, load.ended);
+        m_history.end(place, failed ? OperationStatus::Failed : OperationStatus::Unknown, load.ended);
     }
-    if (m_history.operations()[place].ending != Ending::Unknown) {
+    if (m_history.operations()[place].ending != OperationStatus::Unknown) {
         m_idle.push_back(process);
     }
 }
@@ -66,13 +66,13 @@ void LoadHistory::initial(const std::string& key, const describe::Value& reply, 
     if (auto write = analysis::history::operationOf(
             describe::toValue(kv::Put{key, value->held().asText()}))) {
         write->at = at;
-        m_history.end(m_history.invoke(std::move(*write)), Ending::Ok, at);
+        m_history.end(m_history.invoke(std::move(*write)), OperationStatus::Ok, at);
     }
 }
 
 void LoadHistory::mark(Instant at, const std::string& text)
 {
-    m_history.mark(at,
+    m_history.addNemesisEvent(at,
                    fmt::format("{{:process :nemesis, :type :info, :f :act, :time {}, :value {}}}",
                                at.time_since_epoch().count(),
                                analysis::history::edn::quoted(text)));

@@ -47,7 +47,7 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::World& world)
 
 /// The live run's invariants, which continue in the simulation. Those that need unknown parts of
 /// the run are not judged, and the run says so.
-analysis::checkers::Monitor monitorOf(const mirror::World& live, sim::World& world,
+analysis::checkers::InvariantMonitor monitorOf(const mirror::World& live, sim::World& world,
                                       trace::Sink& sink)
 {
     auto monitor = live.monitor();
@@ -55,7 +55,7 @@ analysis::checkers::Monitor monitorOf(const mirror::World& live, sim::World& wor
         return monitor;
     }
     const auto& plan = live.plan();
-    monitor.forget(*plan.protocol, plan.setup);
+    monitor.resumeAfterGap(*plan.protocol, plan.setup);
     const std::string why = "some nodes' states are unknown where the simulation begins";
     for (const auto place : monitor.suspend(why)) {
         sim::Annotation reported{trace::Kind::Note, why};
@@ -63,7 +63,7 @@ analysis::checkers::Monitor monitorOf(const mirror::World& live, sim::World& wor
         reported.tag = static_cast<std::uint16_t>(place);
         const bool done = world.apply(reported, {}, &sink).has_value();
         check(done, "a remark can always be made");
-        monitor.recorded(place, world.last());
+        monitor.setRecordedEvent(place, world.last());
     }
     return monitor;
 }

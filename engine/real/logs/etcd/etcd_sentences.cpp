@@ -122,11 +122,11 @@ bool readEtcdCampaign(std::string_view text, EtcdSentence& read)
         text = scan.rest();
     }
     if (scan(text, "sent %s request to %x at term %d")) {
-        facts.action = Action::Ask;
+        facts.action = Action::RequestVote;
     } else if (scan(text, "received %s from %x at term %d")) {
-        facts.action = Action::HearGrant;
+        facts.action = Action::ReceiveGrant;
     } else if (scan(text, "received %s rejection from %x at term %d")) {
-        facts.action = Action::HearRefusal;
+        facts.action = Action::ReceiveRefusal;
     }
     if (facts.action == Action::None || !isEtcdVote(scan.word(0))) {
         return false;
@@ -136,7 +136,7 @@ bool readEtcdCampaign(std::string_view text, EtcdSentence& read)
     facts.term = scan.number(2);
     facts.ballot = scan.number(2) + (facts.preVote ? 1 : 0);
     read.meaning.arrow =
-        facts.action == Action::Ask ? RaftSentence::Arrow::Asks : RaftSentence::Arrow::HearsAnswer;
+        facts.action == Action::RequestVote ? RaftSentence::Arrow::Asks : RaftSentence::Arrow::HearsAnswer;
     return true;
 }
 

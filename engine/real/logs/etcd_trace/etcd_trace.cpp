@@ -140,13 +140,13 @@ private:
         const auto type = message["type"].raw();
         const auto term = message["term"].number();
         if (type == "MsgVote" && sends) {
-            facts.action = analysis::checkers::raft::Action::Ask;
+            facts.action = analysis::checkers::raft::Action::RequestVote;
         } else if (type == "MsgVoteResp" && message["reject"].isTrue()) {
             facts.action = sends ? analysis::checkers::raft::Action::Refuse
-                                 : analysis::checkers::raft::Action::HearRefusal;
+                                 : analysis::checkers::raft::Action::ReceiveRefusal;
         } else if (type == "MsgVoteResp") {
             facts.action = sends ? analysis::checkers::raft::Action::Grant
-                                 : analysis::checkers::raft::Action::HearGrant;
+                                 : analysis::checkers::raft::Action::ReceiveGrant;
         } else if (!sends && (type == "MsgApp" || type == "MsgHeartbeat") && term == facts.term) {
             facts.leader = peer;
         }

@@ -318,11 +318,11 @@ private:
             scan(text, "Vote granted from %s ") ? scan.word(0) : hashicorpField(text, "from");
         facts.preVote = hasPart(m_lower, "pre-vote");
         if (m_lower.starts_with("asking for ")) {
-            facts.action = analysis::checkers::raft::Action::Ask;
+            facts.action = analysis::checkers::raft::Action::RequestVote;
             sentence.arrow = RaftSentence::Arrow::Asks;
         } else if (m_lower.starts_with("vote granted") || m_lower.starts_with("pre-vote granted")) {
             // "pre-vote denied" is also logged for a member that could not be reached.
-            facts.action = analysis::checkers::raft::Action::HearGrant;
+            facts.action = analysis::checkers::raft::Action::ReceiveGrant;
             sentence.arrow = RaftSentence::Arrow::HearsAnswer;
         } else if (hasPart(m_lower, "reached, starting election")
                    || hasPart(m_lower, "reached, restarting election")) {

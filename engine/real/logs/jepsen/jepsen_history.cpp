@@ -48,7 +48,7 @@ std::vector<DrawnEntry> drawnEntriesOf(std::string_view text, JepsenForm form,
                          static_cast<std::uint32_t>(lastLine), entry.type, word("process"),
                          word(entry.type == EntryType::Invoke ? "f" : "type")};
         drawn.error = word("error");
-        drawn.stamp = readStamp(entry.word("time"), Duration(1));
+        drawn.stamp = readStamp(entry.fieldText("time"), Duration(1));
         if (entry.isOfNemesis()) {
             drawn.ofNemesis = std::make_unique<edn::Value>(std::move(entry.map));
         } else {
@@ -56,7 +56,7 @@ std::vector<DrawnEntry> drawnEntriesOf(std::string_view text, JepsenForm form,
             if (value != nullptr && value->kind != edn::Kind::Nil) {
                 drawn.value = edn::toText(*value);
             }
-            if (const auto* operation = pairing.takeUnchecked(entry)) {
+            if (const auto* operation = pairing.addEntryUnchecked(entry)) {
                 drawn.operation = operation->index;
             }
             drawn.position = pairing.position();

@@ -26,19 +26,19 @@ std::string withLineOf(const Error& error)
 
 /// What could explain an impossible history, and is not in it; empty if nothing could.
 std::string doubtAbout(const analysis::history::History& history,
-                       const std::vector<analysis::history::WrittenTimes>& times,
+                       const std::vector<analysis::history::FileTimestamps>& times,
                        const analysis::checkers::KeyResult& key,
                        const analysis::checkers::SearchLimits& limits)
 {
-    if (!key.couldStart.empty()) {
+    if (!key.possibleInitialValues.empty()) {
         return fmt::format("all is explained if the value at the start was {}",
-                           analysis::history::shown(key.couldStart.front().second));
+                           analysis::history::displayText(key.possibleInitialValues.front().second));
     }
     const auto disagreement = analysis::history::disagreementOf(history, times);
-    if (disagreement && disagreement->kind == analysis::history::Disagreement::Kind::Opposite) {
+    if (disagreement && disagreement->kind == analysis::history::OrderDisagreement::Kind::Opposite) {
         const auto byTime =
             analysis::checkers::checkLinearizability(analysis::history::inTimeOrder(history, times),
-                                                     analysis::checkers::modelFor(history), limits);
+                                                     analysis::checkers::simplestModelFor(history), limits);
         if (byTime && byTime->status == VerdictStatus::Holds) {
             return "lines and times disagree, and the order of the times explains all";
         }
@@ -49,7 +49,7 @@ std::string doubtAbout(const analysis::history::History& history,
 Result<VerdictStatus> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Builder& builder,
                                    std::uint16_t rule)
 {
-    std::vector<analysis::history::WrittenTimes> times;
+    std::vector<analysis::history::FileTimestamps> times;
     const auto history =
         analysis::history::readJepsen(describe::TextSource::of(marks.text), &times);
     if (!history) {
@@ -60,7 +60,7 @@ Result<VerdictStatus> searchJepsenOrder(const Job& job, const JepsenMarks& marks
     }
     const analysis::checkers::SearchLimits limits{maxStepsOfImport, job.progress.cancelled,
                                                   maxMemoryOfImport};
-    const auto model = analysis::checkers::modelFor(*history);
+    const auto model = analysis::checkers::simplestModelFor(*history);
     auto result = analysis::checkers::checkLinearizability(*history, model, limits);
     if (!result) {
         return result.error();
@@ -72,7 +72,7 @@ Result<VerdictStatus> searchJepsenOrder(const Job& job, const JepsenMarks& marks
         builder.addNotChecked({}, rule, analysis::checkers::nothingWasRead);
         return VerdictStatus::NotChecked;
     }
-    analysis::checkers::findStarts(*history, model, limits, *result);
+    analysis::checkers::findInitialValues(*history, model, limits, *result);
     std::size_t culprits = 0;
     for (const auto& key : result->keys) {
         if (!key.culprit || ++culprits > maxCulprits) {
@@ -83,9 +83,9 @@ Result<VerdictStatus> searchJepsenOrder(const Job& job, const JepsenMarks& marks
             ? marks.operations[*key.culprit].second
             : byLine != marks.events.end() ? byLine->second
                                            : Mark();
-        const auto how = analysis::checkers::sentence(*history, key);
+        const auto how = analysis::checkers::violationText(*history, key);
         if (const auto doubt = doubtAbout(*history, times, key, limits); !doubt.empty()) {
-            builder.record(mark, rule, analysis::checkers::Verdict::doubted(how, doubt));
+            builder.record(mark, rule, analysis::checkers::Verdict::suspectWithDoubt(how, doubt));
         } else {
             builder.violation(mark, rule, how);
         }
@@ -95,7 +95,7 @@ Result<VerdictStatus> searchJepsenOrder(const Job& job, const JepsenMarks& marks
 
 void tellModels(const analysis::checkers::CheckedHistory& checked, Builder& builder)
 {
-    for (auto& sentence : checked.sentencesOnModels()) {
+    for (auto& sentence : checked.describeModels()) {
         builder.report().remarks.push_back(std::move(sentence));
     }
 }
@@ -107,7 +107,7 @@ void addRulesOf(const analysis::checkers::CheckedHistory& checked, Builder& buil
     auto violation = checked.verdict.violations.begin();
     std::set<std::string> placed;
     for (std::size_t i = 0; i < verdicts.size(); ++i) {
-        if (verdicts[i].isBroken()) {
+        if (verdicts[i].isViolated()) {
             while (!placed.insert(violation->rule).second) {
                 ++violation;
             }

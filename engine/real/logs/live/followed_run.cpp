@@ -44,7 +44,7 @@ Result<std::vector<bool>> answersOf(const analysis::query::Query& query, const F
                                     EventId first, EventId last)
 {
     std::set changes{first};
-    if (query.asksCluster()) {
+    if (query.usesStates()) {
         run.forEachChange(first, last,
                           [&](EventId event, NodeId, BytesView) { changes.insert(event); });
     }
@@ -164,12 +164,12 @@ Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId l
 {
     // Nodes and fields have other numbers in each import.
     const auto query = analysis::query::Query::parse(
-        m_query, analysis::query::Context::of(run.trace->about(), analysis::query::Scope::Both));
+        m_query, analysis::query::QueryContext::forRun(run.trace->about(), analysis::query::Scope::Both));
     std::vector<EventId> onsets;
     if (!query) {
         return onsets; // it names something that these lines no longer have
     }
-    if (query->asksPastStates()) {
+    if (query->usesPastStates()) {
         return fail("states at earlier events cannot be queried while logs are followed");
     }
     std::vector<std::uint32_t> checked;
@@ -194,7 +194,7 @@ Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId l
     const auto holds = [&](std::uint64_t event) -> bool {
         return event <= last.value && (*answers)[event - first.value];
     };
-    if (query->asksEvents()) {
+    if (query->usesEvents()) {
         std::erase_if(fresh, [&](EventId event) { return !holds(event.value); });
         return fresh;
     }

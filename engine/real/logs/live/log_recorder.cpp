@@ -35,7 +35,7 @@ void LogRecorder::take(LogRevision revision)
     m_captures.moveTo(run.trace, [&](EventId event) { return run.sameEvent(before, event); });
     m_newest = std::make_shared<LogRevision>(std::move(revision));
     for (const auto& check : run.checks) {
-        if (check.verdict.isBroken()
+        if (check.verdict.isViolated()
             && m_broken.emplace(run.trace->about().card.title, check.card.name).second) {
             m_captures.keep(check.recorded, check.card.name + ": " + check.verdict.text);
         }

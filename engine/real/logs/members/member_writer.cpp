@@ -305,7 +305,7 @@ Mark MemberWriter::tellArrows(const MemberLine& given, const Line& line, RaftFac
         return m_builder.receive(
             line,
             {facts.peer,
-             answerOf(facts, facts.action == analysis::checkers::raft::Action::HearGrant),
+             answerOf(facts, facts.action == analysis::checkers::raft::Action::ReceiveGrant),
              keyOfVote('a', facts.preVote, key)});
     }
     const bool asked = sentence.arrow == Arrow::IsAsked;

@@ -407,7 +407,7 @@ void Builder::explain(Mark mark, node::Reason reason)
     }
 }
 
-void Builder::setPath(Mark request, analysis::requests::StatedPath path)
+void Builder::setPath(Mark request, analysis::requests::ImportedPath path)
 {
     m_draft->paths.emplace_back(request, std::move(path));
 }
@@ -443,7 +443,7 @@ void Builder::violation(Mark mark, std::uint16_t rule, std::string_view how)
 
 void Builder::record(Mark mark, std::uint16_t rule, const analysis::checkers::Verdict& verdict)
 {
-    if (verdict.isBroken()) {
+    if (verdict.isViolated()) {
         violation(mark, rule, verdict.text);
     } else if (verdict.status() != analysis::checkers::VerdictStatus::Holds) {
         addNotChecked(mark, rule, analysis::checkers::recordedText(verdict));

@@ -177,7 +177,7 @@ public:
     void explain(Mark, node::Reason);
 
     /// Says where the time of a request went. The path's events are the numbers of marks.
-    void setPath(Mark request, analysis::requests::StatedPath);
+    void setPath(Mark request, analysis::requests::ImportedPath);
 
     /// A field of the state of the event's node, from that event on. A field with values of
     /// several types becomes a text.

@@ -153,7 +153,7 @@ struct Draft
     std::vector<VectorClock> clocks{};
     std::vector<Tick> ticks{};
     std::map<Mark, node::Reason> reasons{};
-    std::vector<std::pair<Mark, analysis::requests::StatedPath>> paths{}; ///< with their requests
+    std::vector<std::pair<Mark, analysis::requests::ImportedPath>> paths{}; ///< with their requests
 
     NameTable fieldNames;
     std::vector<describe::Facet> facets{};

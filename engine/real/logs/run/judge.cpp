@@ -31,7 +31,7 @@ std::optional<analysis::checkers::raft::Role> roleForRules(std::optional<RaftRol
     return std::nullopt;
 }
 
-void fillFact(analysis::checkers::raft::Fact& fact, const RaftFacts& reported)
+void fillFact(analysis::checkers::raft::NodeFact& fact, const RaftFacts& reported)
 {
     fact.term = reported.term;
     fact.role = roleForRules(reported.role);
@@ -77,7 +77,7 @@ public:
     void listen()
     {
         for (const auto& [mark, reported] : m_builder.facts()) {
-            const analysis::checkers::raft::Fact plain{.node = m_builder.seen(mark).node,
+            const analysis::checkers::raft::NodeFact plain{.node = m_builder.seen(mark).node,
                                                        .position = ++m_factCount};
             if (isClient(plain.node)) {
                 continue;
@@ -171,7 +171,7 @@ private:
     }
 
     /// A win gets the term of its campaign's first line. That may be one less, but is so for all.
-    void carryTerm(analysis::checkers::raft::Fact& fact)
+    void carryTerm(analysis::checkers::raft::NodeFact& fact)
     {
         auto& term = m_members[fact.node].term;
         const auto own = std::exchange(fact.term, std::nullopt);
@@ -185,7 +185,7 @@ private:
     /// An inferred column may hold the term of a message, or one before a change. So it counts only
     /// in the first line of a lead that has it. Without the role, that line must agree with the
     /// last one before the win.
-    void weighTerm(analysis::checkers::raft::Fact& fact, bool isGuess)
+    void weighTerm(analysis::checkers::raft::NodeFact& fact, bool isGuess)
     {
         auto& member = m_members[fact.node];
         const bool saysLeader = fact.role == analysis::checkers::raft::Role::Leader;
@@ -233,10 +233,10 @@ private:
             return place && (factsAt(place).facts.isGuess || factsAt(place).facts.termIsGuess);
         };
         const bool isInferred = isGuess(verdict.event) || isGuess(verdict.earlier);
-        if (!verdict.isBroken() || (!isInferred && !mayBeSeveral)) {
+        if (!verdict.isViolated() || (!isInferred && !mayBeSeveral)) {
             return verdict;
         }
-        auto doubted = analysis::checkers::Verdict::doubted(
+        auto doubted = analysis::checkers::Verdict::suspectWithDoubt(
             verdict.text,
             isInferred ? "the mapping of these lines is inferred"
                        : "no line shows that they are of one cluster",

@@ -260,7 +260,7 @@ public:
             if (path.failure) {
                 renumber(path.failure->step);
             }
-            analysis::requests::statePath(m_trace.marks(), EventId(ids[request.value]), path);
+            analysis::requests::recordImportedPath(m_trace.marks(), EventId(ids[request.value]), path);
         }
     }
 

@@ -45,7 +45,7 @@ SpanTree::SpanTree(std::vector<Span> spans, std::vector<node::WaitCard>& rows)
 {
 }
 
-analysis::requests::StatedPath SpanTree::pathOf(std::size_t root)
+analysis::requests::ImportedPath SpanTree::pathOf(std::size_t root)
 {
     return {segmentsOf(root),
             m_spans[root].traced->failed ? std::optional(failureOf(root)) : std::nullopt};

@@ -29,7 +29,7 @@ public:
     SpanTree(std::vector<Span>, std::vector<node::WaitCard>& rows);
 
     /// Its events are the numbers of marks.
-    analysis::requests::StatedPath pathOf(std::size_t root);
+    analysis::requests::ImportedPath pathOf(std::size_t root);
 
 private:
     /// A child on its parent's clock, from the parent's start.

@@ -380,7 +380,7 @@ private:
     /// Votes, and from them the campaigns of nodes whose own lines are missing.
     void addVote(const Cited& line, const RaftFacts& facts, const Member& member)
     {
-        const bool hears = facts.action == Action::HearGrant || facts.action == Action::HearRefusal;
+        const bool hears = facts.action == Action::ReceiveGrant || facts.action == Action::ReceiveRefusal;
         const bool answers = facts.action == Action::Grant || facts.action == Action::Refuse;
         const auto other = hears || answers ? facts.peer
             : facts.refused                 ? facts.refused
@@ -410,7 +410,7 @@ private:
         }
         auto& campaign = m_found.campaigns[place.value_or(0)];
         if (facts.refused || facts.action == Action::Refuse
-            || facts.action == Action::HearRefusal) {
+            || facts.action == Action::ReceiveRefusal) {
             if (campaign.refusals.size() < maxPeers) {
                 campaign.refusals.push_back({voter, candidate, facts.why});
             }

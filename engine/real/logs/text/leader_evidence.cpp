@@ -172,7 +172,7 @@ std::optional<analysis::checkers::Verdict> LeaderEvidence::contradiction() const
         const bool isClear =
             (first.hasOwnTerm || first.isWin) && (second.hasOwnTerm || second.isWin);
         if (!m_hasRole && isClear && !m_campaigns.empty() && !mayBeSeveralRuns) {
-            return analysis::checkers::Verdict::doubted(both, "their mapping is inferred", event);
+            return analysis::checkers::Verdict::suspectWithDoubt(both, "their mapping is inferred", event);
         }
         if (!m_hasRole || first.hasOwnTerm || second.hasOwnTerm) {
             return analysis::checkers::Verdict::notChecked(both + ", but they do not say it clearly",

@@ -18,15 +18,15 @@ public:
 
     void ended(const WorkloadOperation& operation, bool isProbe) override
     {
-        if (!isProbe && !operation.last) {
+        if (!isProbe && !operation.isFinalRead) {
             return;
         }
         auto& read = (isProbe ? m_isolatedReads : m_lastReads)[operation.node];
-        read = {operation.reply, operation.ending == analysis::history::Ending::Ok};
-        const auto* values = operation.answer.if_contains("messages");
+        read = {operation.reply, operation.ending == analysis::history::OperationStatus::Ok};
+        const auto* values = operation.responseBody.if_contains("messages");
         if (values != nullptr && values->is_array()) {
             for (const auto& value : values->get_array()) {
-                read.values.insert(identityOf(value));
+                read.values.insert(canonicalJsonText(value));
             }
         }
     }
@@ -66,14 +66,14 @@ private:
                 continue;
             }
             if (!isolated.answered) {
-                return analysis::checkers::Verdict::broken(
+                return analysis::checkers::Verdict::violated(
                     fmt::format("{} did not answer a read while it heard no other node",
                                 nameOf(node)),
                     isolated.reply);
             }
             for (const auto& value : last->second.values) {
                 if (!isolated.values.contains(value)) {
-                    return analysis::checkers::Verdict::broken(
+                    return analysis::checkers::Verdict::violated(
                         fmt::format("{} returned {} only when it heard other nodes again",
                                     nameOf(node), describe::utf8Prefix(value, 60)),
                         isolated.reply);
@@ -91,7 +91,7 @@ private:
 } // namespace
 
 std::unique_ptr<TargetChecker> broadcastChecker(const std::vector<NodeId>& nodes,
-                                                const Names& names)
+                                                const ProgramNames& names)
 {
     return std::make_unique<BroadcastChecker>(nodes, names);
 }

@@ -43,17 +43,17 @@ public:
 
     void ended(const WorkloadOperation& operation, bool isProbe) override
     {
-        const auto& type = operation.asked.at("type");
-        const bool answered = operation.ending == analysis::history::Ending::Ok;
+        const auto& type = operation.requestBody.at("type");
+        const bool answered = operation.ending == analysis::history::OperationStatus::Ok;
         if (isProbe) {
             probeEnded(operation);
         } else if (type == "commit_offsets") {
-            for (const auto& [key, offset] : offsetsIn(operation.asked)) {
+            for (const auto& [key, offset] : offsetsIn(operation.requestBody)) {
                 raiseOffset(m_committed, key, offset);
             }
         } else if (answered && type == "send") {
-            m_receivers[{std::string(operation.asked.at("key").as_string()),
-                         identityOf(operation.asked.at("msg"))}] = operation.node;
+            m_receivers[{std::string(operation.requestBody.at("key").as_string()),
+                         canonicalJsonText(operation.requestBody.at("msg"))}] = operation.node;
             m_sentTo.insert(operation.node);
         } else if (answered && type == "poll") {
             pollEnded(operation);
@@ -99,16 +99,16 @@ private:
 
     void pollEnded(const WorkloadOperation& poll)
     {
-        if (poll.last) {
+        if (poll.isFinalRead) {
             m_lastPolls[poll.node] = poll.reply;
         }
-        for (const auto& [key, offset, parts] : polledEntriesOf(poll.answer)) {
+        for (const auto& [key, offset, parts] : polledEntriesOf(poll.responseBody)) {
             if (parts.size() != 2) {
                 continue; // the workload's judge reports it
             }
             raiseOffset(m_polled, key, offset);
             raiseOffset(m_polledAt[poll.node], key, offset);
-            const auto receiver = m_receivers.find({key, identityOf(parts.back())});
+            const auto receiver = m_receivers.find({key, canonicalJsonText(parts.back())});
             if (receiver != m_receivers.end()) {
                 m_replicated.emplace(receiver->second, poll.node);
             }
@@ -118,12 +118,12 @@ private:
     /// A commit follows its poll at once, so every polled offset may be a committed one.
     void listEnded(const WorkloadOperation& list)
     {
-        for (const auto& [key, listed] : offsetsIn(list.answer)) {
+        for (const auto& [key, listed] : offsetsIn(list.responseBody)) {
             const auto polled = m_polled.find(key);
             const auto committed = m_committed.find(key);
             if (!m_beyond && polled != m_polled.end() && committed != m_committed.end()
                 && isBeyondCommit(listed, std::max(polled->second, committed->second))) {
-                m_beyond = analysis::checkers::Verdict::broken(
+                m_beyond = analysis::checkers::Verdict::violated(
                     fmt::format("{} listed {} for key {}, but no client had committed more than {}",
                                 nameOf(list.node), listed, quoteLine(key),
                                 std::max(polled->second, committed->second)),
@@ -158,19 +158,19 @@ private:
     {
         auto& probe = m_probes.at(operation.node);
         const auto fails = [&](std::string how) {
-            probe.failure = analysis::checkers::Verdict::broken(std::move(how), operation.reply);
+            probe.failure = analysis::checkers::Verdict::violated(std::move(how), operation.reply);
         };
         const auto name = nameOf(operation.node);
-        if (operation.ending != analysis::history::Ending::Ok) {
+        if (operation.ending != analysis::history::OperationStatus::Ok) {
             probe.committed = false; // another client may take over
             fails(fmt::format("{} did not answer {} with success after all faults had ended", name,
-                              std::string_view(operation.asked.at("type").as_string())));
+                              std::string_view(operation.requestBody.at("type").as_string())));
             return;
         }
         if (!std::exchange(probe.committed, true)) {
             return;
         }
-        const auto listed = offsetsIn(operation.answer);
+        const auto listed = offsetsIn(operation.responseBody);
         for (const auto& [key, offset] : probe.offsets) {
             const auto found = listed.find(key);
             if (found != listed.end() && found->second >= offset
@@ -190,7 +190,7 @@ private:
         std::uint64_t examined = 0;
         for (const auto& each : m_probes) {
             const auto& probe = each.second;
-            if (probe.listed.size() < probe.offsets.size() && probe.failure.isBroken()) {
+            if (probe.listed.size() < probe.offsets.size() && probe.failure.isViolated()) {
                 return probe.failure;
             }
             examined += probe.listed.size();
@@ -209,7 +209,7 @@ private:
                     continue;
                 }
                 if (!m_replicated.contains({receiver, reader})) {
-                    return analysis::checkers::Verdict::broken(
+                    return analysis::checkers::Verdict::violated(
                         fmt::format("{} never returned a message that was sent to {}",
                                     nameOf(reader), nameOf(receiver)),
                         reply);
@@ -234,7 +234,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>& nodes, const Names& names)
+std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>& nodes, const ProgramNames& names)
 {
     return std::make_unique<LogChecker>(nodes, names);
 }

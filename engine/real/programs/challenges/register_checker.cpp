@@ -37,15 +37,15 @@ public:
 
     void ended(const WorkloadOperation& operation, bool isProbe) override
     {
-        const auto& asked = operation.asked.at("txn").as_array();
-        const bool answered = operation.ending == analysis::history::Ending::Ok;
+        const auto& asked = operation.requestBody.at("txn").as_array();
+        const bool answered = operation.ending == analysis::history::OperationStatus::Ok;
         const Transaction transaction{operation.node, operation.request, operation.reply,
-                                      operation.ending != analysis::history::Ending::Unknown};
+                                      operation.ending != analysis::history::OperationStatus::Unknown};
         for (const auto& each : asked) {
             const auto& step = each.as_array();
             m_highestKey = isProbe ? m_highestKey : std::max(m_highestKey, step[1].as_int64());
             if (step[0] != "r") {
-                m_writers[{identityOf(step[1]), identityOf(step[2])}] = transaction;
+                m_writers[{canonicalJsonText(step[1]), canonicalJsonText(step[2])}] = transaction;
                 if (isProbe && answered) {
                     m_probeWriters.insert(operation.node);
                 }
@@ -54,11 +54,11 @@ public:
         if (!answered) {
             return;
         }
-        const auto* steps = operation.answer.if_contains("txn");
+        const auto* steps = operation.responseBody.if_contains("txn");
         if (!hasTheSameSteps(asked, steps)) {
             fails(Target::Of::Steps, operation.reply,
                   fmt::format("{} was asked {} and answered {}", nameOf(operation.node),
-                              shortText(operation.asked.at("txn")),
+                              shortText(operation.requestBody.at("txn")),
                               shortText(steps != nullptr ? *steps : json::value())));
             return;
         }
@@ -143,7 +143,7 @@ private:
 
     void fails(Target::Of target, EventId event, std::string how)
     {
-        m_failures.emplace(target, analysis::checkers::Verdict::broken(std::move(how), event));
+        m_failures.emplace(target, analysis::checkers::Verdict::violated(std::move(how), event));
     }
 
     /// A read may end before the write that it shows, so they are judged later.
@@ -151,8 +151,8 @@ private:
     {
         std::map<std::string, std::string> written;
         for (const auto& step : steps) {
-            auto key = identityOf(step.at(1));
-            auto value = identityOf(step.at(2));
+            auto key = canonicalJsonText(step.at(1));
+            auto value = canonicalJsonText(step.at(2));
             if (step.at(0) != "r") {
                 written[key] = std::move(value);
                 continue;
@@ -211,7 +211,7 @@ private:
                 } else if (probe == m_probeReads.end()) {
                     isComplete = false;
                 } else {
-                    return analysis::checkers::Verdict::broken(
+                    return analysis::checkers::Verdict::violated(
                         fmt::format("{} never read what another transaction wrote at {}, not even "
                                     "key {} after all faults had ended",
                                     nameOf(reader), nameOf(writer), probeKeyOf(writer)),
@@ -236,7 +236,7 @@ private:
 
 } // namespace
 
-std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>& nodes, const Names& names)
+std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>& nodes, const ProgramNames& names)
 {
     return std::make_unique<RegisterChecker>(nodes, names);
 }

@@ -23,7 +23,7 @@ public:
     /// At most one request for each node.
     using Probes = std::map<NodeId, boost::json::object>;
 
-    TargetChecker(std::vector<NodeId> nodes, Names names)
+    TargetChecker(std::vector<NodeId> nodes, ProgramNames names)
         : m_nodes(std::move(nodes))
         , m_names(names)
     {
@@ -46,20 +46,20 @@ public:
 
 protected:
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_nodes; }
-    [[nodiscard]] std::string nameOf(NodeId node) const { return m_names.of(node); }
+    [[nodiscard]] std::string nameOf(NodeId node) const { return m_names.nameOf(node); }
 
 private:
     std::vector<NodeId> m_nodes;
-    Names m_names;
+    ProgramNames m_names;
 };
 
 /// nullptr if the challenge has no further targets, or a setting has replaced its workload.
 std::unique_ptr<TargetChecker> checkerOf(const Challenge&, std::string_view workload,
-                                         const std::vector<NodeId>&, const Names&);
+                                         const std::vector<NodeId>&, const ProgramNames&);
 
 // The checkers of the workloads.
-std::unique_ptr<TargetChecker> broadcastChecker(const std::vector<NodeId>&, const Names&);
-std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>&, const Names&);
-std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>&, const Names&);
+std::unique_ptr<TargetChecker> broadcastChecker(const std::vector<NodeId>&, const ProgramNames&);
+std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>&, const ProgramNames&);
+std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>&, const ProgramNames&);
 
 } // namespace lightcone::real::programs

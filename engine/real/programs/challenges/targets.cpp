@@ -17,7 +17,7 @@ TargetOutcome outcomeOfFurtherTarget(const Target& target, const TargetVerdicts&
     if (verdict.status() == analysis::checkers::VerdictStatus::Holds) {
         return {target.text, Is::Met, fmt::format("{} examined", verdict.examined())};
     }
-    return {target.text, verdict.isBroken() ? Is::Missed : Is::NotChecked, verdict.text,
+    return {target.text, verdict.isViolated() ? Is::Missed : Is::NotChecked, verdict.text,
             verdict.event};
 }
 
@@ -72,7 +72,7 @@ TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
 } // namespace
 
 std::unique_ptr<TargetChecker> checkerOf(const Challenge& challenge, std::string_view workload,
-                                         const std::vector<NodeId>& nodes, const Names& names)
+                                         const std::vector<NodeId>& nodes, const ProgramNames& names)
 {
     const auto own =
         std::ranges::find(challenge.settings, "workload", &scenario::parser::Setting::key);
@@ -96,7 +96,7 @@ void recordTargets(const Challenge& challenge, const TargetVerdicts& further, Fi
             && run.problem.empty()) {
             run.lines.push_back({0, target.text, true,
                                  scenario::interpreter::LineReport::Is::Failed, event,
-                                 Verdict::broken(target.text + ": " + outcome.measured, event)});
+                                 Verdict::violated(target.text + ": " + outcome.measured, event)});
         }
     }
 }

@@ -40,7 +40,7 @@ bool isWholeNumber(const json::value& value)
 
 std::string shortText(const json::value& value)
 {
-    return briefly(jsonText(value), 100);
+    return truncatedText(jsonText(value), 100);
 }
 
 Result<Message> readMessage(const std::string& line)

@@ -91,7 +91,7 @@ json::object Services::answer(std::size_t service, const std::string& from,
 json::object Services::resultOf(std::size_t service, const std::string& from,
                                 const json::object& request)
 {
-    const auto key = identityOf(memberOf(request, "key"));
+    const auto key = canonicalJsonText(memberOf(request, "key"));
     switch (service) {
     case 0:
         return linearizable(key, request);

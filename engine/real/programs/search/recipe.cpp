@@ -224,7 +224,7 @@ bool Symptom::isLike(const Symptom& other) const
         return kind.substr(0, telling);
     };
     return rule == other.rule
-        && ((rule != WorkloadChecker::answerRule && rule != programRule)
+        && ((rule != WorkloadChecker::responseRule && rule != programRule)
             || kindOf(text) == kindOf(other.text));
 }
 
@@ -316,7 +316,7 @@ std::string scenarioOf(const Settings& settings, const RunSchedule& schedule)
     for (const auto& line : schedule.lines) {
         const auto at = toScenarioText(inWholeMilliseconds(line.at));
         text += line.to ? fmt::format("at {} request {} to {}\n", at, line.text,
-                                      settings.terms.names.of(line.to))
+                                      settings.terms.names.nameOf(line.to))
                         : fmt::format("at {} {}\n", at, line.text);
     }
     return text;

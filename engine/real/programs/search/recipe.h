@@ -75,7 +75,7 @@ RunSchedule withOpenEnd(RunSchedule);
 
 // Smaller recipes, the boldest first.
 std::vector<RunSchedule> aroundFailure(const RunSchedule&, const Symptom&);
-std::vector<RunSchedule> withFewerNodes(const RunSchedule&, const Symptom&, const Names&);
+std::vector<RunSchedule> withFewerNodes(const RunSchedule&, const Symptom&, const ProgramNames&);
 std::vector<RunSchedule> withFewerLines(const RunSchedule&);
 std::vector<RunSchedule> withCalmerNetwork(const RunSchedule&, const Symptom&);
 std::vector<RunSchedule> withLessTime(const RunSchedule&);

@@ -74,7 +74,7 @@ RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, c
 
 /// The fault with the new names; nothing if it needs a node that is gone.
 std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint32_t nodes,
-                                      const std::map<NodeId, NodeId>& kept, const Names& names)
+                                      const std::map<NodeId, NodeId>& kept, const ProgramNames& names)
 {
     const auto& words = fault.text;
     const bool isPartition =
@@ -88,7 +88,7 @@ std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint3
         if (node && !kept.contains(*node) && !isPartition) {
             return std::nullopt;
         }
-        renamed += !node ? word : kept.contains(*node) ? names.of(kept.at(*node)) : "";
+        renamed += !node ? word : kept.contains(*node) ? names.nameOf(kept.at(*node)) : "";
         at = end;
     }
     for (const auto& [from, to] : {std::pair{"  ", " "}, {"{ ", "{"}, {" }", "}"}, {" {}", ""}}) {
@@ -101,7 +101,7 @@ std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint3
 }
 
 /// The requests of the other nodes go to the first that is kept.
-RunSchedule amongNodes(const RunSchedule& whole, const std::vector<NodeId>& nodes, const Names& names)
+RunSchedule amongNodes(const RunSchedule& whole, const std::vector<NodeId>& nodes, const ProgramNames& names)
 {
     std::map<NodeId, NodeId> kept;
     for (const auto node : std::set(nodes.begin(), nodes.end())) {
@@ -170,7 +170,7 @@ std::vector<RunSchedule> aroundFailure(const RunSchedule& whole, const Symptom& 
     return schedules;
 }
 
-std::vector<RunSchedule> withFewerNodes(const RunSchedule& whole, const Symptom& failure, const Names& names)
+std::vector<RunSchedule> withFewerNodes(const RunSchedule& whole, const Symptom& failure, const ProgramNames& names)
 {
     std::vector<NodeId> order;
     const auto add = [&](NodeId node) {

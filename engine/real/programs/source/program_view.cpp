@@ -60,7 +60,7 @@ struct ProgramView final : session::SourceView
             return std::nullopt;
         }
         bool known = true; // not if a query selects the node
-        const auto nameOf = [this](NodeId node) { return settings->terms.names.of(node); };
+        const auto nameOf = [this](NodeId node) { return settings->terms.names.nameOf(node); };
         const auto why = support::hosting::whyNotInLife(*action, nameOf, [&](NodeId node) {
             known = node && node.value <= lives.size();
             return known ? lives[node.value - 1] : trace::Life::Up;

@@ -8,7 +8,7 @@
 namespace lightcone::real::programs {
 
 namespace json = boost::json;
-using analysis::history::Ending;
+using analysis::history::OperationStatus;
 using trace::Event;
 using trace::Kind;
 
@@ -200,7 +200,7 @@ void Clients::timeOut(Client& client)
     if (!m_stray) {
         m_stray = client.stray;
     }
-    end(client, Ending::Unknown, node::Answer::Unknown, {});
+    end(client, OperationStatus::Unknown, node::Answer::Unknown, {});
 }
 
 void Clients::readAll()
@@ -244,15 +244,15 @@ void Clients::ask(Client& client, json::object body, bool last, EventId cause)
     WorkloadOperation operation;
     operation.process = client.process;
     operation.node = client.node;
-    operation.asked = body;
-    operation.last = last;
+    operation.requestBody = body;
+    operation.isFinalRead = last;
     operation.client = client.index;
     operation.request = m_journal->add(std::move(event));
     operation.at = m_journal->now();
     if (!client.probes) {
         ++m_counts.asked;
         m_asked.try_emplace(type, operation.request);
-        m_checker->begun(operation);
+        m_checker->onInvoked(operation);
     }
     client.deadline = m_journal->played() + m_load.timeout;
     client.calm = m_cluster->calm();
@@ -262,7 +262,7 @@ void Clients::ask(Client& client, json::object body, bool last, EventId cause)
     m_cluster->ask(client.id, client.node, std::move(body), id, request);
 }
 
-void Clients::end(Client& client, Ending ending, node::Answer answer, EventId heard)
+void Clients::end(Client& client, OperationStatus ending, node::Answer answer, EventId heard)
 {
     auto operation = std::move(*client.open);
     client.open.reset();
@@ -277,17 +277,17 @@ void Clients::end(Client& client, Ending ending, node::Answer answer, EventId he
     operation.reply = m_journal->add(std::move(event));
     operation.until = m_journal->now();
     // A read without an answer has no effect, so it counts as failed.
-    const auto type = typeOf(operation.asked);
-    operation.ending = ending == Ending::Unknown && type == "read" ? Ending::Failed : ending;
+    const auto type = typeOf(operation.requestBody);
+    operation.ending = ending == OperationStatus::Unknown && type == "read" ? OperationStatus::Failed : ending;
     const bool isProbe = std::exchange(client.probes, false);
     if (m_observer) {
         m_observer(operation, isProbe);
     }
     if (!isProbe) {
         count(operation, ending);
-        m_checker->ended(operation);
+        m_checker->onCompleted(operation);
     }
-    if (operation.ending == Ending::Unknown) {
+    if (operation.ending == OperationStatus::Unknown) {
         const auto before = client.id;
         renew(client);
         if (client.id != before) {
@@ -299,14 +299,14 @@ void Clients::end(Client& client, Ending ending, node::Answer answer, EventId he
     }
 }
 
-void Clients::count(const WorkloadOperation& operation, Ending ending)
+void Clients::count(const WorkloadOperation& operation, OperationStatus ending)
 {
-    m_counts.answered += ending == Ending::Ok ? 1 : 0;
-    m_counts.refused += ending == Ending::Failed ? 1 : 0;
-    m_counts.unknown += ending == Ending::Unknown ? 1 : 0;
-    if (ending == Ending::Ok) {
-        ++m_answered[typeOf(operation.asked)];
-        if (operation.last) {
+    m_counts.answered += ending == OperationStatus::Ok ? 1 : 0;
+    m_counts.refused += ending == OperationStatus::Failed ? 1 : 0;
+    m_counts.unknown += ending == OperationStatus::Unknown ? 1 : 0;
+    if (ending == OperationStatus::Ok) {
+        ++m_answered[typeOf(operation.requestBody)];
+        if (operation.isFinalRead) {
             m_silent.erase(operation.node);
         }
     }
@@ -316,15 +316,15 @@ void Clients::count(const WorkloadOperation& operation, Ending ending)
 void Clients::goOn(Client& client, const WorkloadOperation& ended)
 {
     if (auto body = m_generator->after(ended)) {
-        ask(client, std::move(*body), ended.last, ended.reply);
+        ask(client, std::move(*body), ended.isFinalRead, ended.reply);
         return;
     }
-    if (ended.ending == Ending::Ok) {
+    if (ended.ending == OperationStatus::Ok) {
         ++m_succeeded;
     } else if (!m_firstFailure) {
         m_firstFailure = ended.reply;
     }
-    if (ended.last) {
+    if (ended.isFinalRead) {
         readOn(client);
     }
 }
@@ -335,7 +335,7 @@ void Clients::hear(NodeId id, const Message& message, EventId event)
     if (found == m_clients.end() || !found->open) {
         return; // an answer that came too late, or once more
     }
-    const auto expected = typeOf(found->open->asked) + "_ok";
+    const auto expected = typeOf(found->open->requestBody) + "_ok";
     if (const auto question = message.number("in_reply_to"); question != found->sent) {
         const bool late = question && *question >= 1 && *question < found->sent;
         if (!late && (message.type() == expected || message.type() == "error")) {
@@ -347,22 +347,22 @@ void Clients::hear(NodeId id, const Message& message, EventId event)
     found->open->excused = faultExcuses(*found);
     if (message.type() == "error") {
         const bool definite = isDefinite(message.number("code").value_or(0));
-        end(*found, definite ? Ending::Failed : Ending::Unknown,
+        end(*found, definite ? OperationStatus::Failed : OperationStatus::Unknown,
             definite ? node::Answer::Refused : node::Answer::Unknown, event);
         return;
     }
     if (message.type() != expected) {
-        m_violations.push_back(Verdict::broken(fmt::format("{} answered {}; expected the type {}",
+        m_violations.push_back(Verdict::violated(fmt::format("{} answered {}; expected the type {}",
                                                          m_cluster->nameOf(found->node),
                                                          quoteLine(message.line), expected),
                                              event)
-                                 .on(WorkloadChecker::formRule));
-        end(*found, Ending::Unknown, node::Answer::Unknown, event);
+                                 .forRule(WorkloadChecker::formRule));
+        end(*found, OperationStatus::Unknown, node::Answer::Unknown, event);
         return;
     }
     m_cluster->schemas().checkAnswer(message, m_workload->topology ? "messages" : "value", event);
-    found->open->answer = message.body;
-    end(*found, Ending::Ok, node::Answer::Done, event);
+    found->open->responseBody = message.body;
+    end(*found, OperationStatus::Ok, node::Answer::Done, event);
 }
 
 Figures Clients::figures() const
@@ -382,7 +382,7 @@ void Clients::checkResponses(WorkloadResult& verdict) const
     const auto before = std::ssize(verdict.violations);
     const auto fails = [&](EventId event, std::string text) {
         verdict.violations.push_back(
-            Verdict::broken(std::move(text), event).on(WorkloadChecker::answerRule));
+            Verdict::violated(std::move(text), event).forRule(WorkloadChecker::responseRule));
     };
     for (const auto& [type, first] : m_asked) {
         if (!m_answered.contains(type)) {
@@ -406,7 +406,7 @@ void Clients::checkResponses(WorkloadResult& verdict) const
     if (m_stray && std::ssize(verdict.violations) > before) {
         verdict.violations.insert(
             verdict.violations.begin(),
-            Verdict::broken(m_stray->text, m_stray->event).on(WorkloadChecker::answerRule));
+            Verdict::violated(m_stray->text, m_stray->event).forRule(WorkloadChecker::responseRule));
     } else if (m_stray) {
         verdict.remarks.push_back(*m_stray);
     }
@@ -417,13 +417,13 @@ void Clients::checkMetrics(WorkloadResult& verdict) const
     const auto reached = figures();
     if (const auto requested = m_load.availability; requested && reached.availability() < *requested) {
         verdict.violations.push_back(
-            Verdict::broken(
+            Verdict::violated(
                 fmt::format(
                     "{} of {} operations did not succeed: the availability is {}, expected {}",
                     m_operations - m_succeeded, m_operations, shareText(reached.availability()),
                     shareText(*requested)),
                 m_firstFailure)
-                .on(WorkloadChecker::availabilityRule));
+                .forRule(WorkloadChecker::availabilityRule));
     }
     // Random gaps alone miss the number by less than its square root.
     const auto missing = m_expectedOperations - static_cast<double>(m_generated);
@@ -444,7 +444,7 @@ WorkloadResult Clients::verdict() const
     for (const auto& refusal : m_cluster->schemas().refusals()) {
         if (m_load.asMaelstrom) {
             verdict.violations.push_back(
-                Verdict::broken(refusal.text, refusal.event).on(WorkloadChecker::formRule));
+                Verdict::violated(refusal.text, refusal.event).forRule(WorkloadChecker::formRule));
         } else {
             verdict.remarks.push_back(refusal);
         }

@@ -130,8 +130,8 @@ private:
     void checkResponses(WorkloadResult&) const;
     void checkMetrics(WorkloadResult&) const;
     void logClients();
-    void end(Client&, analysis::history::Ending, node::Answer, EventId heard);
-    void count(const WorkloadOperation&, analysis::history::Ending);
+    void end(Client&, analysis::history::OperationStatus, node::Answer, EventId heard);
+    void count(const WorkloadOperation&, analysis::history::OperationStatus);
     void renew(Client&);
 
     const Workload* m_workload;

@@ -134,19 +134,19 @@ public:
     std::optional<json::object> after(const WorkloadOperation& ended) override
     {
         m_now = ended.until;
-        const auto& type = ended.asked.at("type");
+        const auto& type = ended.requestBody.at("type");
         auto& consumer = m_consumers[ended.client];
-        consumer.fruitless += ended.last && type == "poll" ? 1 : 0;
-        if (ended.ending != analysis::history::Ending::Ok) {
+        consumer.fruitless += ended.isFinalRead && type == "poll" ? 1 : 0;
+        if (ended.ending != analysis::history::OperationStatus::Ok) {
             return std::nullopt;
         }
-        if (const auto* offset = ended.answer.if_contains("offset");
+        if (const auto* offset = ended.responseBody.if_contains("offset");
             type == "send" && offset != nullptr && offset->is_int64()) {
-            raiseOffset(m_sent, std::string(ended.asked.at("key").as_string()),
+            raiseOffset(m_sent, std::string(ended.requestBody.at("key").as_string()),
                         offset->get_int64());
         } else if (type == "list_committed_offsets") {
             assign(consumer, ended);
-        } else if (const auto highest = highestPolled(ended.answer);
+        } else if (const auto highest = highestPolled(ended.responseBody);
                    type == "poll" && !highest.empty()) {
             for (const auto& [key, polled] : highest) {
                 consumer.fruitless = polled >= consumer.next[key] ? 0 : consumer.fruitless;
@@ -200,7 +200,7 @@ private:
     static void assign(Consumer& consumer, const WorkloadOperation& ended)
     {
         KafkaOffsets next;
-        for (const auto& each : ended.asked.at("keys").as_array()) {
+        for (const auto& each : ended.requestBody.at("keys").as_array()) {
             const std::string key(each.as_string());
             next[key] = consumer.next[key];
         }

@@ -34,7 +34,7 @@ std::optional<std::uint32_t> numberInName(std::string_view name, char letter)
 
 } // namespace
 
-Cluster::Cluster(support::process::Program program, std::uint32_t nodes, Names names,
+Cluster::Cluster(support::process::Program program, std::uint32_t nodes, ProgramNames names,
                  const sim::LinkModel& conditions, const Dice& dice, bool asMaelstrom,
                  const support::process::Watchdog& watchdog, Journal& journal, ToClient toClient)
     : m_program(std::move(program))
@@ -59,7 +59,7 @@ std::string Cluster::nameOf(NodeId id) const
         return fmt::format("c{}", id.value - firstClient);
     }
     return isService(id) ? std::string(Services::names[id.value - m_nodes.size() - 1])
-                         : m_names.of(id);
+                         : m_names.nameOf(id);
 }
 
 std::optional<NodeId> Cluster::find(std::string_view name) const
@@ -420,7 +420,7 @@ void Cluster::note(NodeId writer, const std::string& line)
     node.stderrTail.add(line, m_journal->now());
     if (++node.notes <= maxNotes) {
         m_journal->say(Kind::Note, node.id, node.step,
-                       node.notes < maxNotes ? briefly(line, longestNote)
+                       node.notes < maxNotes ? truncatedText(line, longestNote)
                                               : "more notes of this node are left out");
     }
 }

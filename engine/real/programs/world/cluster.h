@@ -45,7 +45,7 @@ public:
     /// A client has received a message.
     using ToClient = std::function<void(NodeId client, NodeId from, const Message&, EventId)>;
 
-    Cluster(support::process::Program, std::uint32_t nodes, Names, const sim::LinkModel&,
+    Cluster(support::process::Program, std::uint32_t nodes, ProgramNames, const sim::LinkModel&,
             const Dice&, bool asMaelstrom, const support::process::Watchdog&, Journal&, ToClient);
 
     void listen(Listener listener) { m_listener = std::move(listener); }
@@ -100,7 +100,7 @@ public:
     [[nodiscard]] Duration lateness() const;
 
     [[nodiscard]] const support::process::Program& program() const { return m_program; }
-    [[nodiscard]] const Names& names() const { return m_names; }
+    [[nodiscard]] const ProgramNames& names() const { return m_names; }
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_ids; }
     [[nodiscard]] std::string nameOf(NodeId) const;
     [[nodiscard]] Bodies& bodies() { return m_bodies; }
@@ -180,7 +180,7 @@ private:
     }
 
     support::process::Program m_program;
-    Names m_names;
+    ProgramNames m_names;
     Listener m_listener;
     Journal* m_journal;
     ToClient m_toClient;

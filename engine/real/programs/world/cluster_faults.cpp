@@ -129,7 +129,7 @@ std::optional<std::string> Cluster::whyNot(const sim::Action& action) const
         return fmt::format("there is no rule '{}'", remove->rule);
     }
     return support::hosting::whyNotInLife(
-        action, [this](NodeId id) { return m_names.of(id); },
+        action, [this](NodeId id) { return m_names.nameOf(id); },
         [this](NodeId id) { return lifeOf(id); });
 }
 

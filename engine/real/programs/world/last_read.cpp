@@ -52,7 +52,7 @@ std::optional<json::object> lastReadOf(const Message& answer)
     }
     if (type == "read_ok" && read->is_array()) {
         return json::object{
-            {"lastRead", briefly(runsOfNumbers(read->get_array()), longestLastRead)},
+            {"lastRead", truncatedText(runsOfNumbers(read->get_array()), longestLastRead)},
             {"count", std::ssize(read->get_array())}};
     }
     if (listed && read->is_null()) {
@@ -61,7 +61,7 @@ std::optional<json::object> lastReadOf(const Message& answer)
     if (read->is_int64() || read->is_null()) {
         return json::object{{"lastRead", *read}};
     }
-    return json::object{{"lastRead", briefly(jsonText(*read), longestLastRead)}};
+    return json::object{{"lastRead", truncatedText(jsonText(*read), longestLastRead)}};
 }
 
 } // namespace lightcone::real::programs

@@ -19,7 +19,7 @@ scenario::parser::Plan namesFor(const Settings& settings, const trace::About& ab
     members.clear();
     for (std::uint32_t i = 0; i < settings.nodes + Services::names.size(); ++i) {
         members.push_back({NodeId(i + 1),
-                           i < settings.nodes ? settings.terms.names.of(NodeId(i + 1))
+                           i < settings.nodes ? settings.terms.names.nameOf(NodeId(i + 1))
                                               : std::string(Services::names[i - settings.nodes]),
                            {}});
     }
@@ -129,7 +129,7 @@ Result<void> checkLine(const scenario::parser::Line& line, const Settings& setti
             }
         }
         const auto& name = expect->query.text;
-        const bool remarked = name == WorkloadChecker::twiceRule
+        const bool remarked = name == WorkloadChecker::duplicateRule
             && (about.card.id == "broadcast" || about.card.id == "g-set");
         if (!remarked && std::ranges::find(names, name) == names.end()) {
             return fail("'" + name + "' is not an invariant of " + about.card.id + ": "
@@ -156,7 +156,7 @@ Result<void> checkLines(const Settings& settings)
 }
 
 Result<Order> orderOf(const scenario::parser::Statement& statement, const Settings& settings,
-                      const trace::About& about, const analysis::query::Cluster* nodes,
+                      const trace::About& about, const analysis::query::ClusterView* nodes,
                       std::int64_t fresh)
 {
     if (std::holds_alternative<scenario::parser::Stop>(statement)) {

@@ -34,7 +34,7 @@ using Order = std::variant<sim::Action, SendRequest, SetRate, FinishAndCheck>;
 /// Without `nodes`, names are only checked, and a query selects no node. `fresh`: see
 /// readRequest().
 Result<Order> orderOf(const scenario::parser::Statement&, const Settings&, const trace::About&,
-                      const analysis::query::Cluster* nodes = nullptr, std::int64_t fresh = 0);
+                      const analysis::query::ClusterView* nodes = nullptr, std::int64_t fresh = 0);
 
 /// Checks what can be known of a scenario's lines before the programs have shown their types.
 Result<void> checkLines(const Settings&);

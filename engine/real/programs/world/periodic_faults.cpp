@@ -8,15 +8,15 @@ namespace lightcone::real::programs {
 
 namespace {
 
-Error unknownNode(std::string_view name, std::uint32_t nodes, const Names& names)
+Error unknownNode(std::string_view name, std::uint32_t nodes, const ProgramNames& names)
 {
-    return fail(fmt::format("expected a node from {} to {}, found '{}'", names.of(NodeId(1)),
-                            names.of(NodeId(nodes)), name));
+    return fail(fmt::format("expected a node from {} to {}, found '{}'", names.nameOf(NodeId(1)),
+                            names.nameOf(NodeId(nodes)), name));
 }
 
 } // namespace
 
-Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes, const Names& names)
+Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes, const ProgramNames& names)
 {
     PeriodicFault fault;
     if (text == "random") {
@@ -62,7 +62,7 @@ Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes, 
 }
 
 Result<PeriodicFault> readNodeFault(PeriodicFault::Kind kind, std::string_view text,
-                                    std::uint32_t nodes, const Names& names)
+                                    std::uint32_t nodes, const ProgramNames& names)
 {
     PeriodicFault fault;
     fault.kind = kind;

@@ -21,10 +21,10 @@ struct PeriodicFault
 };
 
 /// Reads "random" or "{n1 n2} {n3}".
-Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes, const Names& = {});
+Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes, const ProgramNames& = {});
 
 /// Reads "random" or "n2".
 Result<PeriodicFault> readNodeFault(PeriodicFault::Kind, std::string_view text, std::uint32_t nodes,
-                                    const Names& = {});
+                                    const ProgramNames& = {});
 
 } // namespace lightcone::real::programs

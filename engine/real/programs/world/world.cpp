@@ -443,7 +443,7 @@ void World::finish()
         runChecks();
     } else {
         if (m_cluster.problemAt()) {
-            record(Verdict::broken(m_result.problem, m_cluster.problemAt()).on(programRule));
+            record(Verdict::violated(m_result.problem, m_cluster.problemAt()).forRule(programRule));
         }
         const auto& rules = m_journal.trace()->about().card.invariants;
         for (std::size_t i = 0; i < rules.size(); ++i) {

@@ -34,8 +34,8 @@ EventId Journal::add(trace::Event event)
 
 EventId Journal::record(const analysis::checkers::Verdict& verdict, std::size_t rule)
 {
-    auto event = analysis::checkers::recordOf(verdict, static_cast<std::uint16_t>(rule));
-    event.node = verdict.isBroken() && verdict.event ? (*m_trace)[verdict.event].node : NodeId{};
+    auto event = analysis::checkers::verdictEvent(verdict, static_cast<std::uint16_t>(rule));
+    event.node = verdict.isViolated() && verdict.event ? (*m_trace)[verdict.event].node : NodeId{};
     return add(std::move(event));
 }
 

@@ -43,7 +43,7 @@ std::vector<scenario::interpreter::Remark> RealTimeScript::remarks() const
     return m_script.remarks(m_finished, network(), last());
 }
 
-const analysis::query::Cluster& RealTimeScript::nodes()
+const analysis::query::ClusterView& RealTimeScript::nodes()
 {
     if (!m_nodes || m_state.event != last()) {
         m_state = states().at(last());

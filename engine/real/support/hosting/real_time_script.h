@@ -47,7 +47,7 @@ public:
     }
     [[nodiscard]] EventId last() const final { return m_journal->last(); }
     trace::TracePtr trace() final { return states().trace(); }
-    const analysis::query::Cluster& nodes() final;
+    const analysis::query::ClusterView& nodes() final;
     EventId record(trace::Kind, std::string text, std::uint8_t detail, EventId cause) final;
 
 protected:

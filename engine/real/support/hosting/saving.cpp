@@ -12,7 +12,7 @@ Result<void> save(const trace::LoggedStates& states, EventId last, const std::st
     for (std::size_t i = 0; i < checks.size(); ++i) {
         if (!checks[i].recorded
             && checks[i].verdict.status() != analysis::checkers::VerdictStatus::Holds) {
-            auto event = analysis::checkers::recordOf(
+            auto event = analysis::checkers::verdictEvent(
                 analysis::checkers::Verdict::notChecked("the run was saved before it was judged"),
                 static_cast<std::uint16_t>(i));
             event.at = end;

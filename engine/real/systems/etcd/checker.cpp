@@ -9,7 +9,7 @@ namespace lightcone::real::systems::etcd {
 namespace {
 
 using analysis::checkers::raft::Action;
-using analysis::checkers::raft::Fact;
+using analysis::checkers::raft::NodeFact;
 
 /// Streams that have ended are not announced, so only a member's newest ones are kept.
 constexpr std::size_t maxStreams = 256;
@@ -17,7 +17,7 @@ constexpr std::size_t maxStreams = 256;
 /// What a message says of its sender, apart from what earlier ones said.
 struct SenderFacts
 {
-    Fact& fact;
+    NodeFact& fact;
     NodeId receiver;
 
     void leads(Term term) const
@@ -41,7 +41,7 @@ struct SenderFacts
         fact.term = fact.ballot = request.term;
         fact.role = analysis::checkers::raft::Role::Candidate;
         fact.vote = fact.node;
-        fact.action = Action::Ask;
+        fact.action = Action::RequestVote;
         fact.peer = receiver;
         fact.log = {request.lastLogTerm, request.lastLogIndex};
     }
@@ -107,16 +107,16 @@ private:
 
     struct Sender
     {
-        std::map<std::uint64_t, Fact> streams{}; ///< the newest term and commit index of each
-        Fact highest{}; ///< its highest term
-        Fact lastLife{}; ///< the same before its newest restart
+        std::map<std::uint64_t, NodeFact> streams{}; ///< the newest term and commit index of each
+        NodeFact highest{}; ///< its highest term
+        NodeFact lastLife{}; ///< the same before its newest restart
         KnownLog log{};
         Term changedIn = 0; ///< the highest term of a leader that may have changed its log
     };
 
     void checkMessage(EventId id, const trace::Event& event, const WireMessage& wire)
     {
-        Fact fact{.node = event.node, .position = id.value, .sent = true};
+        NodeFact fact{.node = event.node, .position = id.value, .sent = true};
         std::visit(SenderFacts{fact, event.peer}, wire.message());
         if (!fact.term) {
             return;
@@ -124,7 +124,7 @@ private:
         auto& member = m_members[event.node];
         addLogs(fact, member, wire.message());
         m_checker.add({.node = event.node, .action = Action::Overlap});
-        const Fact stated{.node = fact.node, .position = fact.position, .term = fact.term, .sent = true};
+        const NodeFact stated{.node = fact.node, .position = fact.position, .term = fact.term, .sent = true};
         if (wire.stream() != 0) {
             auto& before = member.streams.try_emplace(wire.stream(), member.lastLife).first->second;
             if (before.node) {
@@ -144,7 +144,7 @@ private:
     }
 
     /// Keeps what the message shows of logs, and adds to a vote what is known of both.
-    void addLogs(Fact& fact, Sender& member, const Message& message)
+    void addLogs(NodeFact& fact, Sender& member, const Message& message)
     {
         const auto term = *fact.term;
         if (const auto* append = std::get_if<AppendEntries>(&message)) {
@@ -159,7 +159,7 @@ private:
                 && term >= member.log.term) {
                 member.log = {term, {term, answer->index}};
             }
-        } else if (fact.action == Action::Ask) {
+        } else if (fact.action == Action::RequestVote) {
             m_candidates.try_emplace({fact.node, term}, fact.log);
         } else if (fact.action == Action::Grant) {
             const auto candidate = m_candidates.find({fact.peer, term});

@@ -31,7 +31,7 @@ public:
             return;
         }
         const auto& earlier = first->second;
-        m_violation = analysis::checkers::Verdict::broken(
+        m_violation = analysis::checkers::Verdict::violated(
             fmt::format("c{} asked once to increment {}; {} executed it at {}, and {} again at {}",
                         done.request.client.value - firstClient, done.key,
                         m_layout->of(earlier.node).member.name, toText(earlier.at),

@@ -64,7 +64,7 @@ public:
         }
         if (lost > 0) {
             m_lost += lost;
-            m_loss = Verdict::broken(
+            m_loss = Verdict::violated(
                 fmt::format("{}; {}, the primary of timeline {}, does not have it{}", story,
                             nameIn(m_layout, primary), evidence.timeline,
                             m_lost > 1 ? fmt::format("; lost in this run: {}", m_lost) : ""),
@@ -173,7 +173,7 @@ public:
 
     [[nodiscard]] Verdict atomicity() const
     {
-        return m_atomicity.isBroken() ? m_atomicity
+        return m_atomicity.isViolated() ? m_atomicity
                                       : Verdict::holds(m_finished, "no transfer was committed");
     }
     [[nodiscard]] const Verdict& sum() const { return m_sum; }
@@ -225,8 +225,8 @@ private:
 
     void reportViolation(std::string how, EventId event)
     {
-        if (!m_atomicity.isBroken()) {
-            m_atomicity = Verdict::broken(std::move(how), event);
+        if (!m_atomicity.isViolated()) {
+            m_atomicity = Verdict::violated(std::move(how), event);
         }
     }
 
@@ -234,7 +234,7 @@ private:
     /// in the newest poll of one, and still to come in that of another.
     void checkSum(EventId event)
     {
-        if (m_sum.isBroken() || m_polls.size() < m_set.shards || !m_unfinished.empty()) {
+        if (m_sum.isViolated() || m_polls.size() < m_set.shards || !m_unfinished.empty()) {
             return;
         }
         std::int64_t money = 0;
@@ -248,7 +248,7 @@ private:
         }
         m_sum = money == expected
             ? Verdict::holds(m_finished, "no transfer was committed")
-            : Verdict::broken(
+            : Verdict::violated(
                 fmt::format("the accounts have {} in all, and began with {}", money, expected),
                 event);
     }

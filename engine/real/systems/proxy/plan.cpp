@@ -269,7 +269,7 @@ Result<PlanPtr> planOf(scenario::parser::Scenario scenario,
 }
 
 Result<sim::Action> actionOf(const scenario::parser::Act& act, const Plan& plan,
-                             const analysis::query::Cluster* nodes)
+                             const analysis::query::ClusterView* nodes)
 {
     if (std::holds_alternative<faults::actions::SetCpu>(act)) {
         return fail("only a simulation can slow down a CPU");

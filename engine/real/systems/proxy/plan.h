@@ -46,6 +46,6 @@ std::vector<std::string> missingPackages(const System&);
 /// What an act means to the system. The error says why it can never be done, or whom it does not
 /// find. Without `nodes`, roles and queries select no node.
 Result<sim::Action> actionOf(const scenario::parser::Act&, const Plan&,
-                             const analysis::query::Cluster* nodes = nullptr);
+                             const analysis::query::ClusterView* nodes = nullptr);
 
 } // namespace lightcone::real::systems

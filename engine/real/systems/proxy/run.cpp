@@ -355,12 +355,12 @@ void Run::recordVerdicts()
     const auto before = std::exchange(m_report.verdicts, m_recorder.verdicts());
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
         const auto& verdict = m_report.verdicts[i];
-        const bool breaksAgain = verdict.isBroken() && verdict.event != before[i].event;
+        const bool breaksAgain = verdict.isViolated() && verdict.event != before[i].event;
         if (verdict.status() <= std::max(m_recorded[i], VerdictStatus::Holds) && !breaksAgain) {
             continue;
         }
         m_recorded[i] = verdict.status();
-        if (verdict.isBroken()) {
+        if (verdict.isViolated()) {
             m_recorder.journal().record(verdict, i);
             m_report.unexpected = m_report.unexpected
                 || !m_script.script().expectsBroken(about().card.invariants[i].name);
@@ -396,7 +396,7 @@ void Run::stop(std::string problem)
     recordVerdicts();
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
         const auto& verdict = m_report.verdicts[i];
-        if (verdict.status() != VerdictStatus::Holds && !verdict.isBroken()) {
+        if (verdict.status() != VerdictStatus::Holds && !verdict.isViolated()) {
             m_recorder.journal().record(verdict, i);
         }
     }
@@ -520,8 +520,8 @@ std::optional<analysis::checkers::Verdict> Run::checkHistory(EventId last)
 bool Run::Lines::isBroken(const scenario::parser::PlannedLine& line)
 {
     const auto& recorded = m_run.m_recorded;
-    return line.invariant ? recorded[*line.invariant] == VerdictStatus::Broken
-                          : std::ranges::count(recorded, VerdictStatus::Broken) > 0;
+    return line.invariant ? recorded[*line.invariant] == VerdictStatus::Violated
+                          : std::ranges::count(recorded, VerdictStatus::Violated) > 0;
 }
 
 std::string unknownBytesText(std::uint64_t bytes)

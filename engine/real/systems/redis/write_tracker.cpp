@@ -254,7 +254,7 @@ void WriteTracker::lose(EventId id, std::size_t writes, std::string how)
     if (m_lost > writes) {
         how += fmt::format("; lost in this run: {}", m_lost);
     }
-    m_loss = analysis::checkers::Verdict::broken(std::move(how), id);
+    m_loss = analysis::checkers::Verdict::violated(std::move(how), id);
 }
 
 std::string WriteTracker::describeLoss(const Write& write) const

@@ -94,7 +94,7 @@ void SystemSource::show(EventId head)
     if (head <= m_head) {
         return;
     }
-    m_checks.grow(*trace(), head);
+    m_checks.readEvents(*trace(), head);
     m_head = head;
     m_now = std::max(m_now, (*trace())[head].at);
     invalidate();

@@ -129,7 +129,7 @@ std::vector<analysis::checkers::Check> SystemSource::checks() const
     for (std::size_t i = 0; i < checks.size(); ++i) {
         if (!checks[i].recorded) {
             const auto& verdict = report.verdicts[i];
-            checks[i].verdict = verdict.isBroken() || verdict.event > m_head
+            checks[i].verdict = verdict.isViolated() || verdict.event > m_head
                 ? analysis::checkers::Verdict()
                 : verdict;
             checks[i].pending =

@@ -130,7 +130,7 @@ Candidates candidatesAfter(std::string_view text, const std::vector<Token>& toke
     }
     if (isInQuery || verb->text == "until" || verb->text == "expect" || verb->text == "ask") {
         const auto words = analysis::query::vocabulary(
-            analysis::query::Context::of(about, analysis::query::Scope::Both));
+            analysis::query::QueryContext::forRun(about, analysis::query::Scope::Both));
         names.insert(words.begin(), words.end());
     }
     if (verb->text == "until") {

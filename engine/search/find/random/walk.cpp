@@ -106,7 +106,7 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
     std::optional<analysis::query::Query> question;
     if (!goal.question.empty()) {
         auto read = analysis::query::Query::parse(
-            goal.question, analysis::query::Context::of(plan->about, analysis::query::Scope::Both));
+            goal.question, analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Both));
         if (!read) {
             return read.error();
         }
@@ -162,7 +162,7 @@ Moment::Moment(const SearchContext& context, std::shared_ptr<const Origin> begin
     , paused(origin->plan->setup->members.size(), false)
 {
     if (!context.question && !needsTrace(context.anomaly)) {
-        monitor = analysis::checkers::Monitor(*origin->plan->protocol, origin->plan->setup);
+        monitor = analysis::checkers::InvariantMonitor(*origin->plan->protocol, origin->plan->setup);
     }
 }
 
@@ -185,7 +185,7 @@ Walk::Walk(const SearchContext& context, Moment start, Dice dice,
     , m_dice(dice)
     , m_known(known)
 {
-    if (context.question && context.question->asksEvents()) {
+    if (context.question && context.question->usesEvents()) {
         m_trace = std::make_shared<trace::Trace>(context.plan->about);
         m_filter.emplace(*context.question, m_trace);
     } else if (needsTrace(context.anomaly)) {
@@ -442,7 +442,7 @@ void Walk::detectAnomaly()
     const bool isLoss = m_context.anomaly == Anomaly::LostWrite;
     auto verdict = checkAnomaly(m_context.anomaly, m_at.world, m_at.monitor, m_trace);
     const auto whyUnknown = verdict.isVacuous() ? "" : verdict.text;
-    if (verdict.isBroken()) {
+    if (verdict.isViolated()) {
         const auto line = isLoss                        ? expectsNoWriteLost
             : m_context.anomaly == Anomaly::ErasedWrite ? expectsNoWriteErased
                                                         : expectsLinearizable;
@@ -499,18 +499,18 @@ bool Walk::ask(NodeId stepped)
     const bool awaited = m_context.within != Duration::zero();
     if (awaited && !m_repaired) {
         if (m_filter) {
-            m_filter->pass(m_at.world.last(), question.asksCluster() ? &cluster(stepped) : nullptr);
+            m_filter->skipTo(m_at.world.last(), question.usesStates() ? &cluster(stepped) : nullptr);
         }
         return false;
     }
-    if (question.asksEvents()) {
-        const auto* states = question.asksCluster() ? &cluster(stepped) : nullptr;
+    if (question.usesEvents()) {
+        const auto* states = question.usesStates() ? &cluster(stepped) : nullptr;
         while (!holds && m_filter->processedCount() < m_at.world.last().value) {
-            holds = m_filter->next(states);
+            holds = m_filter->matchNext(states);
         }
         m_result.problem = m_filter->problem() ? m_filter->problem()->message : std::string{};
     } else {
-        const auto answer = question.answer(cluster(stepped));
+        const auto answer = question.evaluateOn(cluster(stepped));
         holds = answer && *answer;
         m_result.problem = answer ? std::string{} : answer.error().message;
     }
@@ -521,7 +521,7 @@ bool Walk::ask(NodeId stepped)
     return holds || !m_result.problem.empty();
 }
 
-const analysis::query::Cluster& Walk::cluster(NodeId stepped)
+const analysis::query::ClusterView& Walk::cluster(NodeId stepped)
 {
     m_cluster.update(m_at.world.sights(), {m_at.paused.data(), m_at.paused.size()},
                      m_at.world.instant(), stepped);

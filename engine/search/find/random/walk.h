@@ -83,7 +83,7 @@ struct Moment
 
     std::shared_ptr<const Origin> origin;
     sim::World world;
-    analysis::checkers::Monitor monitor;
+    analysis::checkers::InvariantMonitor monitor;
     kv::Log<DoneAct> acts{};
     std::size_t next = 0; ///< the index of the next act in SearchContext::past
     Budget left;
@@ -147,7 +147,7 @@ private:
     void beginLoad();
     void noteState();
     [[nodiscard]] Instant later(Duration gap);
-    const analysis::query::Cluster& cluster(NodeId stepped);
+    const analysis::query::ClusterView& cluster(NodeId stepped);
 
     const SearchContext& m_context;
     Moment m_at;

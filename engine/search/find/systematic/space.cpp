@@ -170,7 +170,7 @@ Result<Space> spaceOf(const SearchContext& context, const Search& goal)
     if (context.within != Duration::zero()) {
         return onlyRandom("a query about recovery");
     }
-    if (context.question && context.question->asksEvents()) {
+    if (context.question && context.question->usesEvents()) {
         return onlyRandom("a query about events: expected one about the nodes' states");
     }
     if (context.budget.narrow > 0 || context.budget.closed > 0) {

@@ -223,7 +223,7 @@ void Stepper::ask(const State& state)
     }
     m_cluster.update(m_sights, std::span(paused).first(m_sights.size()), state.now, {});
     const auto& question = *m_space.context.question;
-    const auto answer = question.answer(m_cluster);
+    const auto answer = question.evaluateOn(m_cluster);
     if (!answer) {
         problem = answer.error().message;
     } else if (*answer) {

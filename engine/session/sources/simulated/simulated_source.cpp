@@ -224,8 +224,8 @@ SourcePtr SimulatedSource::beforeLastAct() const
 void SimulatedSource::describe(Snapshot& snapshot) const
 {
     snapshot.finished = !m_simulation->nextAt();
-    m_evidence.grow(*m_simulation->trace(), last());
-    snapshot.checks = m_evidence.weigh(run().monitor().checks());
+    m_evidence.readEvents(*m_simulation->trace(), last());
+    snapshot.checks = m_evidence.markUntested(run().monitor().checks());
     snapshot.lessons = linesOf(run(), *m_inherited.answers);
     snapshot.remarks = run().remarks();
     snapshot.question = question();

@@ -78,7 +78,7 @@ private:
 
     std::unique_ptr<Simulation> m_simulation;
     Inherited m_inherited;
-    mutable analysis::checkers::Evidence m_evidence;
+    mutable analysis::checkers::InvariantCoverage m_evidence;
     std::shared_ptr<const Runner> m_moment; ///< a slightly older copy of the run, for the view
     std::chrono::steady_clock::time_point m_momentAt{};
 };

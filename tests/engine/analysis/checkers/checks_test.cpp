@@ -77,18 +77,18 @@ TEST(Evidence, FollowsTheSettings)
 
 TEST(RecordedChecks, KeepTheFirstOfTheWorstRecords)
 {
-    const auto gap = recordOf(Verdict::notChecked("a gap"), 0);
-    const auto doubt = recordOf(Verdict::suspect("two leaders", EventId(1)), 0);
+    const auto gap = verdictEvent(Verdict::notChecked("a gap"), 0);
+    const auto doubt = verdictEvent(Verdict::suspect("two leaders", EventId(1)), 0);
     const auto suspect = checkAfter("live", {aStart, gap, doubt, gap});
     EXPECT_EQ(suspect.verdict.status(), VerdictStatus::Suspect);
     EXPECT_EQ(suspect.verdict.text, "two leaders");
     EXPECT_EQ(suspect.verdict.event, EventId(1));
     EXPECT_EQ(suspect.recorded, EventId(3));
     const auto broken = checkAfter("live",
-                                   {recordOf(Verdict::broken("first"), 0), doubt,
-                                    recordOf(Verdict::broken("second"), 0),
-                                    recordOf(Verdict::broken("of no rule"), 7)});
-    EXPECT_TRUE(broken.verdict.isBroken());
+                                   {verdictEvent(Verdict::violated("first"), 0), doubt,
+                                    verdictEvent(Verdict::violated("second"), 0),
+                                    verdictEvent(Verdict::violated("of no rule"), 7)});
+    EXPECT_TRUE(broken.verdict.isViolated());
     EXPECT_EQ(broken.verdict.text, "first");
 }
 

@@ -39,13 +39,13 @@ public:
     }
     void ok(std::size_t operation, Datum value = {})
     {
-        history.end(operation, Ending::Ok, tick(), std::move(value));
+        history.end(operation, OperationStatus::Ok, tick(), std::move(value));
     }
-    void failed(std::size_t operation) { history.end(operation, Ending::Failed, tick()); }
-    void unknown(std::size_t operation) { history.end(operation, Ending::Unknown, tick()); }
+    void failed(std::size_t operation) { history.end(operation, OperationStatus::Failed, tick()); }
+    void unknown(std::size_t operation) { history.end(operation, OperationStatus::Unknown, tick()); }
     void miss(std::size_t operation, Datum found)
     {
-        history.miss(operation, tick(), std::move(found));
+        history.endMismatched(operation, tick(), std::move(found));
     }
 
     void write(std::uint64_t process, const std::string& value)
@@ -67,7 +67,7 @@ public:
 
 KeyResult checked(const History& history)
 {
-    const auto result = checkLinearizability(history, Model::Kv);
+    const auto result = checkLinearizability(history, ObjectModel::Kv);
     EXPECT_TRUE(result);
     return result->keys.empty() ? KeyResult{} : result->keys.front();
 }
@@ -90,9 +90,9 @@ std::string faultOf(const History& history, const KeyResult& key, std::uint64_t 
         if (operation.ended() < latestInvoked) {
             return "against time: " + history::describe(operation);
         }
-        const auto point = key.points[i];
+        const auto point = key.linearizationPoints[i];
         const bool open =
-            operation.closed == Operation::never || operation.ending == Ending::Unknown;
+            operation.closed == Operation::never || operation.ending == OperationStatus::Unknown;
         if (point < before || point < operation.at || (!open && point > operation.until)) {
             return "its point is outside: " + history::describe(operation);
         }
@@ -100,7 +100,7 @@ std::string faultOf(const History& history, const KeyResult& key, std::uint64_t 
         const auto& sees = operation.missed   ? operation.found
             : operation.action == Action::Cas ? operation.expected
                                               : operation.value;
-        if (operation.ending == Ending::Failed) {
+        if (operation.ending == OperationStatus::Failed) {
             return "it failed: " + history::describe(operation);
         }
         if ((operation.missed || operation.action == Action::Read
@@ -117,7 +117,7 @@ std::string faultOf(const History& history, const KeyResult& key, std::uint64_t 
     }
     for (std::size_t place = 0; place < history.operations().size(); ++place) {
         const auto& operation = history.operations()[place];
-        if (operation.ending == Ending::Ok && operation.closed <= until && operation.key == key.key
+        if (operation.ending == OperationStatus::Ok && operation.closed <= until && operation.key == key.key
             && !placed.contains(place)) {
             return "missing: " + history::describe(operation);
         }
@@ -133,7 +133,7 @@ public:
         : m_until(until)
     {
         for (const auto& operation : history.operations()) {
-            if (operation.invoked <= until && operation.ending != Ending::Failed) {
+            if (operation.invoked <= until && operation.ending != OperationStatus::Failed) {
                 m_operations.push_back(operation);
             }
         }
@@ -302,7 +302,7 @@ TEST(Linearizability, AgreesWithTryingEveryOrder)
             randomHistory(dice, round % 3 == 0 ? 0.0 : 0.3, 1 + static_cast<unsigned>(round % 4));
         const auto key = checked(history);
         const bool exists = EveryOrder(history, Operation::never - 1).exists();
-        ASSERT_EQ(key.status, exists ? VerdictStatus::Holds : VerdictStatus::Broken)
+        ASSERT_EQ(key.status, exists ? VerdictStatus::Holds : VerdictStatus::Violated)
             << "round " << round << "\n"
             << written(history);
         ++seen[key.status];
@@ -321,7 +321,7 @@ TEST(Linearizability, AgreesWithTryingEveryOrder)
         ASSERT_EQ(faultOf(history, key, end - 1), "") << "round " << round;
     }
     EXPECT_GT(seen[VerdictStatus::Holds], rounds / 6);
-    EXPECT_GT(seen[VerdictStatus::Broken], rounds / 6);
+    EXPECT_GT(seen[VerdictStatus::Violated], rounds / 6);
 }
 
 TEST(Linearizability, FindsWhatTheKeyCouldHaveHeld)
@@ -331,7 +331,7 @@ TEST(Linearizability, FindsWhatTheKeyCouldHaveHeld)
     for (int round = 0; round < 1'500; ++round) {
         auto history = randomHistory(dice, 0.4, 3);
         const auto key = checked(history);
-        if (key.status != VerdictStatus::Broken
+        if (key.status != VerdictStatus::Violated
             || history.operations()[*key.culprit].action != Action::Read) {
             continue;
         }
@@ -339,7 +339,7 @@ TEST(Linearizability, FindsWhatTheKeyCouldHaveHeld)
         const auto end = history.operations()[*key.culprit].closed;
         for (const auto& value : {Datum(), Datum("0"), Datum("1"), Datum("2")}) {
             history.operation(*key.culprit).value = value;
-            const bool listed = std::ranges::find(key.couldHold, value) != key.couldHold.end();
+            const bool listed = std::ranges::find(key.possibleValues, value) != key.possibleValues.end();
             ASSERT_EQ(EveryOrder(history, end).exists(), listed) << "round " << round;
         }
     }
@@ -371,10 +371,10 @@ TEST(Linearizability, NewOldInversionIsImpossible)
     const auto stale = scribe.read(3, "1");
     scribe.ok(write);
     const auto key = checked(scribe.history);
-    EXPECT_EQ(key.status, VerdictStatus::Broken);
+    EXPECT_EQ(key.status, VerdictStatus::Violated);
     EXPECT_EQ(key.culprit, stale);
-    EXPECT_THAT(key.couldHold, ElementsAre(Datum("2")));
-    EXPECT_EQ(sentence(scribe.history, key), "read x gave 1, where x could only have held 2");
+    EXPECT_THAT(key.possibleValues, ElementsAre(Datum("2")));
+    EXPECT_EQ(violationText(scribe.history, key), "read x gave 1, where x could only have held 2");
     EXPECT_EQ(key.order.size(), 3U);
 }
 
@@ -387,7 +387,7 @@ TEST(Linearizability, SequentialConsistencyIsNotEnough)
     const auto stale = scribe.read(2, std::nullopt);
     const auto key = checked(scribe.history);
     EXPECT_EQ(key.culprit, stale);
-    EXPECT_EQ(sentence(scribe.history, key), "read x gave nothing, where x could only have held 1");
+    EXPECT_EQ(violationText(scribe.history, key), "read x gave nothing, where x could only have held 1");
 }
 
 // Knossos: a write that crashed may take effect much later.
@@ -432,7 +432,7 @@ TEST(Linearizability, TwoCompareAndSetsOfOneValueCannotBothSucceed)
     scribe.ok(b);
     const auto key = checked(scribe.history);
     EXPECT_EQ(key.culprit, b);
-    EXPECT_THAT(sentence(scribe.history, key),
+    EXPECT_THAT(violationText(scribe.history, key),
                 HasSubstr("cas x 0 2, where x could only have held"));
 }
 
@@ -443,13 +443,13 @@ TEST(Linearizability, KeysAreJudgedAlone)
     scribe.ok(scribe.call(1, Action::Write, "1", {}, "y"));
     const auto lost = scribe.call(2, Action::Read, {}, {}, "y");
     scribe.ok(lost, "2");
-    const auto result = checkLinearizability(scribe.history, Model::Register);
+    const auto result = checkLinearizability(scribe.history, ObjectModel::Register);
     ASSERT_TRUE(result);
-    EXPECT_EQ(result->status, VerdictStatus::Broken);
+    EXPECT_EQ(result->status, VerdictStatus::Violated);
     ASSERT_EQ(result->keys.size(), 2U);
     EXPECT_EQ(result->keys[0].status, VerdictStatus::Holds);
-    ASSERT_NE(result->worst(scribe.history), nullptr);
-    EXPECT_EQ(result->worst(scribe.history)->key, "y");
+    ASSERT_NE(result->worstKey(scribe.history), nullptr);
+    EXPECT_EQ(result->worstKey(scribe.history)->key, "y");
 }
 
 TEST(Linearizability, NothingIsKnownOfWhatWasThereBeforeALiveRun)
@@ -457,8 +457,8 @@ TEST(Linearizability, NothingIsKnownOfWhatWasThereBeforeALiveRun)
     Scribe scribe;
     scribe.read(1, "7");
     scribe.read(1, "7");
-    EXPECT_EQ(checked(scribe.history).status, VerdictStatus::Broken);
-    scribe.history.setBeganBefore(true);
+    EXPECT_EQ(checked(scribe.history).status, VerdictStatus::Violated);
+    scribe.history.setUnknownStart(true);
     EXPECT_EQ(checked(scribe.history).status, VerdictStatus::Holds);
     const auto other = scribe.read(1, "8");
     EXPECT_EQ(checked(scribe.history).culprit, other);
@@ -469,8 +469,8 @@ TEST(Linearizability, AModelSaysWhatItDoesNotKnow)
     Scribe scribe;
     scribe.ok(scribe.call(1, Action::Cas, "2", "1"));
     scribe.history.operation(0).line = 12;
-    EXPECT_EQ(modelFor(scribe.history), Model::CasRegister);
-    const auto result = checkLinearizability(scribe.history, Model::Register);
+    EXPECT_EQ(simplestModelFor(scribe.history), ObjectModel::CasRegister);
+    const auto result = checkLinearizability(scribe.history, ObjectModel::Register);
     ASSERT_FALSE(result);
     EXPECT_EQ(result.error().line, 12U);
     EXPECT_EQ(result.error().message,
@@ -501,14 +501,14 @@ History crowd(std::uint64_t processes, std::uint64_t values)
 TEST(Linearizability, GivesUpWhenItIsToldTo)
 {
     auto history = crowd(40, 7);
-    history.setBeganBefore(true);
-    const auto result = checkLinearizability(history, Model::CasRegister, {.steps = 5'000});
+    history.setUnknownStart(true);
+    const auto result = checkLinearizability(history, ObjectModel::CasRegister, {.steps = 5'000});
     ASSERT_TRUE(result);
     EXPECT_EQ(result->status, VerdictStatus::NotChecked);
     EXPECT_LE(result->steps, 5'100U);
     int asked = 0;
     const auto stopped =
-        checkLinearizability(history, Model::CasRegister, {.stop = [&] { return ++asked == 3; }});
+        checkLinearizability(history, ObjectModel::CasRegister, {.stop = [&] { return ++asked == 3; }});
     EXPECT_EQ(stopped->status, VerdictStatus::NotChecked);
     EXPECT_EQ(asked, 3);
 }
@@ -528,12 +528,12 @@ TEST(Linearizability, UnknownOperationsDoNotSlowTheSearch)
         scribe.read(2, pick == 0 ? value : pick == 1 ? "c" + value : "u" + value);
     }
     const auto result =
-        checkLinearizability(scribe.history, Model::CasRegister, {.steps = 100'000});
+        checkLinearizability(scribe.history, ObjectModel::CasRegister, {.steps = 100'000});
     ASSERT_TRUE(result);
     EXPECT_EQ(result->status, VerdictStatus::Holds);
     const auto again = scribe.read(2, "u3");
     const auto impossible =
-        checkLinearizability(scribe.history, Model::CasRegister, {.steps = 2'000'000});
+        checkLinearizability(scribe.history, ObjectModel::CasRegister, {.steps = 2'000'000});
     EXPECT_EQ(impossible->status,
               result->keys[0].order.empty() ? VerdictStatus::NotChecked : impossible->status);
     EXPECT_TRUE(impossible->keys[0].culprit == again || impossible->status == VerdictStatus::Holds);
@@ -555,9 +555,9 @@ TEST(Linearizability, UnreadWritesDoNotSlowTheSearch)
         scribe.ok(operation);
     }
     const auto result =
-        checkLinearizability(scribe.history, Model::Register, {.steps = 100'000});
+        checkLinearizability(scribe.history, ObjectModel::Register, {.steps = 100'000});
     ASSERT_TRUE(result);
-    EXPECT_EQ(result->status, VerdictStatus::Broken);
+    EXPECT_EQ(result->status, VerdictStatus::Violated);
     EXPECT_EQ(result->keys[0].culprit, stale);
 }
 

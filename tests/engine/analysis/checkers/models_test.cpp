@@ -62,12 +62,12 @@ bool perform(const Operation& operation, bool reported, Held& held)
     auto& object = held[""];
     switch (operation.action) {
     case Action::Read:
-        return !reported || plain(object.value_or("")) == plain(operation.value.value_or(""));
+        return !reported || plainTextOf(object.value_or("")) == plainTextOf(operation.value.value_or(""));
     case Action::Write:
         object = operation.value;
         return true;
     case Action::Append:
-        object = "\"" + plain(object.value_or("")) + plain(*operation.value) + "\"";
+        object = "\"" + plainTextOf(object.value_or("")) + plainTextOf(*operation.value) + "\"";
         return true;
     case Action::Acquire:
     case Action::Release: {
@@ -97,7 +97,7 @@ public:
         : m_until(until)
     {
         for (const auto& operation : history.operations()) {
-            if (operation.invoked <= until && operation.ending != Ending::Failed) {
+            if (operation.invoked <= until && operation.ending != OperationStatus::Failed) {
                 m_operations.push_back(operation);
             }
         }
@@ -192,7 +192,7 @@ private:
             const bool isMutex =
                 operation.action == Action::Acquire || operation.action == Action::Release;
             if (isMutex && !perform(operation, true, after) && !m_dice.chance(m_lies)) {
-                m_history.end(running.place, Ending::Failed, tick());
+                m_history.end(running.place, OperationStatus::Failed, tick());
                 m_running.erase(process);
                 return;
             }
@@ -202,14 +202,14 @@ private:
             return;
         }
         if (!running.happened || m_dice.chance(0.1)) {
-            m_history.end(running.place, Ending::Unknown, tick());
+            m_history.end(running.place, OperationStatus::Unknown, tick());
             m_retired.insert(process);
         } else {
             operation.value = running.answer;
             if (m_dice.chance(m_lies)) {
                 m_lie(m_dice, operation);
             }
-            m_history.end(running.place, Ending::Ok, tick(), operation.value);
+            m_history.end(running.place, OperationStatus::Ok, tick(), operation.value);
         }
         m_running.erase(process);
     }
@@ -250,7 +250,7 @@ std::string writtenDown(const History& history)
 
 /// Judges many histories, and compares the results and the position from which no order is
 /// possible.
-void compareWithEveryOrder(Model model, const RandomModelHistory::Make& make,
+void compareWithEveryOrder(ObjectModel model, const RandomModelHistory::Make& make,
                            const RandomModelHistory::Lie& lie)
 {
     constexpr int rounds = 6'000;
@@ -261,11 +261,11 @@ void compareWithEveryOrder(Model model, const RandomModelHistory::Make& make,
         const auto result = checkLinearizability(history, model);
         ASSERT_TRUE(result) << result.error().text();
         const bool exists = EveryModelOrder(history, Operation::never - 1).exists();
-        ASSERT_EQ(result->status, exists ? VerdictStatus::Holds : VerdictStatus::Broken)
+        ASSERT_EQ(result->status, exists ? VerdictStatus::Holds : VerdictStatus::Violated)
             << "round " << round << "\n"
             << writtenDown(history);
         ++seen[result->status];
-        if (const auto* worst = result->worst(history); worst != nullptr) {
+        if (const auto* worst = result->worstKey(history); worst != nullptr) {
             const auto end = history.operations()[*worst->culprit].closed;
             ASSERT_FALSE(EveryModelOrder(history, end).exists()) << "round " << round << "\n"
                                                                  << writtenDown(history);
@@ -273,7 +273,7 @@ void compareWithEveryOrder(Model model, const RandomModelHistory::Make& make,
         }
     }
     EXPECT_GT(seen[VerdictStatus::Holds], rounds / 6);
-    EXPECT_GT(seen[VerdictStatus::Broken], rounds / 20);
+    EXPECT_GT(seen[VerdictStatus::Violated], rounds / 20);
 }
 
 Operation operationOf(Action action, std::string name, Datum value = {})
@@ -292,7 +292,7 @@ TEST(AppendModel, AgreesWithTryingEveryOrder)
         return Datum(pieces.at(dice.below(pieces.size())));
     };
     compareWithEveryOrder(
-        Model::Append,
+        ObjectModel::Append,
         [&](Dice& dice) {
             const auto what = dice.below(8);
             return what < 3 ? operationOf(Action::Read, "get")
@@ -301,7 +301,7 @@ TEST(AppendModel, AgreesWithTryingEveryOrder)
         },
         [&](Dice& dice, Operation& operation) {
             if (operation.action == Action::Read) {
-                const auto text = plain(operation.value.value_or("")) + plain(*piece(dice));
+                const auto text = plainTextOf(operation.value.value_or("")) + plainTextOf(*piece(dice));
                 operation.value = "\"" + text.substr(dice.below(2)) + "\"";
             }
         });
@@ -310,7 +310,7 @@ TEST(AppendModel, AgreesWithTryingEveryOrder)
 TEST(MutexModel, AgreesWithTryingEveryOrder)
 {
     compareWithEveryOrder(
-        Model::Mutex,
+        ObjectModel::Mutex,
         [](Dice& dice) {
             return dice.chance(0.5) ? operationOf(Action::Acquire, "acquire")
                                     : operationOf(Action::Release, "release");
@@ -322,7 +322,7 @@ TEST(MultiRegisterModel, AgreesWithTryingEveryOrder)
 {
     const auto value = [](Dice& dice) { return Datum(std::to_string(dice.below(3))); };
     compareWithEveryOrder(
-        Model::MultiRegister,
+        ObjectModel::MultiRegister,
         [&](Dice& dice) {
             std::vector<TxnStep> steps;
             for (auto count = 1 + dice.below(3); count > 0; --count) {
@@ -349,7 +349,7 @@ LinearizabilityResult checkedText(const std::string& text, const History** shown
     if (shown != nullptr) {
         *shown = &history;
     }
-    auto result = checkLinearizability(history, modelFor(history), {.steps = 1'000'000});
+    auto result = checkLinearizability(history, simplestModelFor(history), {.steps = 1'000'000});
     EXPECT_TRUE(result) << result.error().text();
     return result ? std::move(*result) : LinearizabilityResult{};
 }
@@ -372,8 +372,8 @@ TEST(AppendModel, KnowsTextsAndLists)
                               "{:process 2 :type :ok :f :read :value ";
     EXPECT_EQ(checkedText(lists + "[12 \"1 2\"]}").status, VerdictStatus::Holds);
     EXPECT_EQ(checkedText(lists + "(12 \"1 2\")}").status, VerdictStatus::Holds);
-    EXPECT_EQ(checkedText(lists + "[1 2 \"1 2\"]}").status, VerdictStatus::Broken);
-    EXPECT_EQ(checkedText(lists + "[12]}").status, VerdictStatus::Broken);
+    EXPECT_EQ(checkedText(lists + "[1 2 \"1 2\"]}").status, VerdictStatus::Violated);
+    EXPECT_EQ(checkedText(lists + "[12]}").status, VerdictStatus::Violated);
 }
 
 TEST(AppendModel, SaysWhereAValueIsNeitherTextNorList)
@@ -383,7 +383,7 @@ TEST(AppendModel, SaysWhereAValueIsNeitherTextNorList)
             history::readJepsen("{:process 0 :type :invoke :f :append :value \"a\"}\n"
                                 "{:process 0 :type :ok :f :append :value \"a\"}\n"
                                 + text);
-        const auto result = checkLinearizability(*history, modelFor(*history));
+        const auto result = checkLinearizability(*history, simplestModelFor(*history));
         return result ? std::string("judged") : result.error().text();
     };
     EXPECT_EQ(errorOf("{:process 0 :type :invoke :f :write :value 5}"),
@@ -415,7 +415,7 @@ TEST(AppendModel, AReadTellsTheOrderOfManyAppends)
     EXPECT_LT(result.steps, clients * clients + 0U);
     // The last append was answered, so there is no order without it.
     EXPECT_EQ(checkedText(text + read.substr(0, read.size() - 3) + "\"}").status,
-              VerdictStatus::Broken);
+              VerdictStatus::Violated);
 }
 
 TEST(MutexModel, TwoProcessesCannotHoldTheMutex)
@@ -426,8 +426,8 @@ TEST(MutexModel, TwoProcessesCannotHoldTheMutex)
                                       "{:process 1 :type :invoke :f :acquire}\n"
                                       "{:process 1 :type :ok :f :acquire}\n",
                                       &history);
-    ASSERT_EQ(result.status, VerdictStatus::Broken);
-    EXPECT_EQ(sentence(*history, result.keys.front()),
+    ASSERT_EQ(result.status, VerdictStatus::Violated);
+    EXPECT_EQ(violationText(*history, result.keys.front()),
               "acquire, where the mutex could only have been held");
 }
 
@@ -444,9 +444,9 @@ TEST(MultiRegisterModel, RegistersThatNoTransactionJoinsAreJudgedAlone)
                    &history);
     ASSERT_EQ(result.keys.size(), 2U);
     EXPECT_EQ(result.keys[0].key, ":x :y");
-    EXPECT_EQ(result.keys[0].status, VerdictStatus::Broken);
+    EXPECT_EQ(result.keys[0].status, VerdictStatus::Violated);
     EXPECT_EQ(result.keys[1].status, VerdictStatus::Holds);
-    EXPECT_THAT(sentence(*history, result.keys[0]),
+    EXPECT_THAT(violationText(*history, result.keys[0]),
                 HasSubstr("txn [[:read :x 1] [:read :y nil]] has no place in any order"));
 }
 
@@ -455,7 +455,7 @@ TEST(MultiRegisterModel, SaysWhichTransactionItCannotRead)
     for (const auto* value : {"[[:append 1 2]]", "7", "nil", "[[:read :x]]"}) {
         const auto history = history::readJepsen("\n{:process 0 :type :invoke :f :txn :value "
                                                  + std::string(value) + "}");
-        const auto result = checkLinearizability(*history, modelFor(*history));
+        const auto result = checkLinearizability(*history, simplestModelFor(*history));
         ASSERT_FALSE(result) << value;
         EXPECT_EQ(result.error().line, 2U);
         EXPECT_THAT(result.error().message, HasSubstr("expected a transaction like"));
@@ -467,19 +467,19 @@ TEST(InitialValues, AreFoundWhereTheyExplainAll)
 {
     const auto startsOf = [](const std::string& text) {
         auto history = *history::readJepsen(text);
-        const auto model = modelFor(history);
+        const auto model = simplestModelFor(history);
         auto result = *checkLinearizability(history, model);
-        EXPECT_EQ(result.status, VerdictStatus::Broken);
-        findStarts(history, model, {}, result);
+        EXPECT_EQ(result.status, VerdictStatus::Violated);
+        findInitialValues(history, model, {}, result);
         std::string starts;
         for (const auto& key : result.keys) {
-            for (const auto& [name, value] : key.couldStart) {
+            for (const auto& [name, value] : key.possibleInitialValues) {
                 starts += name + "=" + value->str() + " ";
                 history.setInitial(name, value);
             }
         }
         EXPECT_EQ(checkLinearizability(history, model)->status,
-                  starts.empty() ? VerdictStatus::Broken : VerdictStatus::Holds);
+                  starts.empty() ? VerdictStatus::Violated : VerdictStatus::Holds);
         return starts;
     };
     const std::string read = "{:process 0 :type :invoke :f :read}\n";

@@ -87,15 +87,15 @@ node::Observation stepAt(std::uint64_t event)
 TEST(Monitor, TellsTheFirstStepThatBrokeEach)
 {
     const TwoInvariants protocol;
-    Monitor monitor(protocol, nullptr);
+    InvariantMonitor monitor(protocol, nullptr);
     EXPECT_TRUE(monitor.observe(stepAt(1)).empty());
     EXPECT_TRUE(monitor.observe(stepAt(2)).empty());
-    EXPECT_FALSE(monitor.anyBroken());
+    EXPECT_FALSE(monitor.anyViolated());
     EXPECT_EQ(monitor.observe(stepAt(7)), std::vector<std::size_t>{1});
-    EXPECT_TRUE(monitor.anyBroken());
+    EXPECT_TRUE(monitor.anyViolated());
     EXPECT_EQ(monitor.checkAt(1).verdict.event, EventId(7));
     EXPECT_EQ(monitor.checkAt(1).verdict.text, "lost at 7");
-    monitor.recorded(1, EventId(9));
+    monitor.setRecordedEvent(1, EventId(9));
     EXPECT_EQ(monitor.checkAt(1).recorded, EventId(9));
     // Only once, and the other invariant continues.
     EXPECT_TRUE(monitor.observe(stepAt(10)).empty());
@@ -107,27 +107,27 @@ TEST(Monitor, TellsTheFirstStepThatBrokeEach)
 TEST(Monitor, InvariantsThatNeedTheWholeRunStopAfterAGap)
 {
     const TwoInvariants protocol;
-    Monitor monitor(protocol, nullptr);
+    InvariantMonitor monitor(protocol, nullptr);
     EXPECT_EQ(monitor.suspend("n2 was killed"), std::vector<std::size_t>{0});
-    monitor.recorded(0, EventId(4));
+    monitor.setRecordedEvent(0, EventId(4));
     EXPECT_EQ(monitor.checkAt(0).verdict.text, "n2 was killed");
     EXPECT_EQ(monitor.checkAt(0).recorded, EventId(4));
     EXPECT_TRUE(monitor.checkAt(1).verdict.isVacuous()) << "it waits for its first step";
     EXPECT_TRUE(monitor.suspend("n3 was killed").empty()) << "it was told already";
     EXPECT_EQ(monitor.checkAt(0).verdict.text, "n2 was killed");
-    monitor.forget(protocol, nullptr);
-    Monitor copy(monitor);
+    monitor.resumeAfterGap(protocol, nullptr);
+    InvariantMonitor copy(monitor);
     for (std::uint64_t event = 5; event < 20; ++event) {
         copy.observe(stepAt(event));
     }
-    EXPECT_FALSE(copy.checkAt(0).verdict.isBroken()) << "it would have been after five steps";
+    EXPECT_FALSE(copy.checkAt(0).verdict.isViolated()) << "it would have been after five steps";
     EXPECT_EQ(copy.checkAt(1).verdict.event, EventId(7)) << "the other is judged all the same";
 }
 
 TEST(Monitor, ViolationSurvivesLaterGaps)
 {
     const TwoInvariants protocol;
-    Monitor monitor(protocol, nullptr);
+    InvariantMonitor monitor(protocol, nullptr);
     for (std::uint64_t event = 1; event < 10; ++event) {
         monitor.observe(stepAt(event));
     }
@@ -139,15 +139,15 @@ TEST(Monitor, ViolationSurvivesLaterGaps)
 TEST(Monitor, CopyContinuesIndependently)
 {
     const TwoInvariants protocol;
-    Monitor monitor(protocol, nullptr);
+    InvariantMonitor monitor(protocol, nullptr);
     monitor.observe(stepAt(1));
-    Monitor copy(monitor);
+    InvariantMonitor copy(monitor);
     copy.observe(stepAt(2));
     EXPECT_EQ(copy.observe(stepAt(3)).size(), 1U);
-    EXPECT_FALSE(monitor.anyBroken());
+    EXPECT_FALSE(monitor.anyViolated());
     EXPECT_TRUE(monitor.observe(stepAt(4)).empty()) << "the copy's steps are not the original's";
     monitor = copy;
-    EXPECT_TRUE(monitor.anyBroken());
+    EXPECT_TRUE(monitor.anyViolated());
 }
 
 } // namespace

@@ -95,7 +95,7 @@ TEST(OutsideWrites, ThatAreFoundLateCorrectTheVerdictOfAGrowingRun)
         }
         return checker.newest()->verdict.status();
     };
-    EXPECT_EQ(status(), VerdictStatus::Broken);
+    EXPECT_EQ(status(), VerdictStatus::Violated);
     run.otherWrites({}, EventId(2));
     EXPECT_EQ(status(), VerdictStatus::Suspect);
 }

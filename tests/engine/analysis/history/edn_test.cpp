@@ -16,7 +16,7 @@ std::vector<std::string> textsOf(std::string_view text)
 {
     Reader reader(text);
     std::vector<std::string> texts;
-    if (const auto entered = reader.enter(); !entered) {
+    if (const auto entered = reader.enterSequence(); !entered) {
         return {"error: " + entered.error().text()};
     }
     while (true) {

@@ -22,8 +22,8 @@ std::vector<std::string> readBack(const std::string& text)
     }
     std::vector<std::string> all;
     for (const auto& operation : history->operations()) {
-        all.push_back(plain(history->nameOf(operation.process)) + ": " + describe(operation)
-                      + (operation.ending == Ending::Ok ? "" : " ?"));
+        all.push_back(plainTextOf(history->nameOf(operation.process)) + ": " + describe(operation)
+                      + (operation.ending == OperationStatus::Ok ? "" : " ?"));
     }
     return all;
 }
@@ -42,7 +42,7 @@ TEST(JepsenInputs, ProcessesMayHaveNames)
     EXPECT_THAT(readBack(text),
                 ElementsAre("w 1: write 1", ":client-2: read gave 1", "#uuid \"ab\": read ?"));
     const auto history = readJepsen(text);
-    EXPECT_EQ(history->marks().size(), 4U);
+    EXPECT_EQ(history->nemesisEvents().size(), 4U);
     std::ostringstream out;
     writeJepsen(out, *history);
     EXPECT_THAT(out.str(), HasSubstr("{:process \"w 1\", :type :invoke, :f :write"));
@@ -84,7 +84,7 @@ TEST(JepsenInputs, ReadsTheLinesOfJepsensLogs)
         "2\t:fail\t:write\t4\tjava.net.SocketException: broken pipe (write failed)\r\n";
     EXPECT_THAT(readBack(log), ElementsAre("0: read gave 0", "1: cas 0 3 ?", "2: write 4 ?"));
     const auto history = readJepsen(log);
-    EXPECT_EQ(history->marks().size(), 1U);
+    EXPECT_EQ(history->nemesisEvents().size(), 1U);
     EXPECT_EQ(history->operations()[1].line, 3U);
     EXPECT_EQ(history->operations()[1].lineEnded, 6U);
 }
@@ -119,7 +119,7 @@ TEST(JepsenInputs, OperationsThatSayNothingNeedNoKey)
     const auto history = readJepsen(keyed + silent);
     ASSERT_TRUE(history) << history.error().text();
     EXPECT_TRUE(history->keyed());
-    const auto result = checkers::checkLinearizability(*history, checkers::modelFor(*history));
+    const auto result = checkers::checkLinearizability(*history, checkers::simplestModelFor(*history));
     EXPECT_EQ(result->status, checkers::VerdictStatus::Holds);
     EXPECT_EQ(result->keys.size(), 2U);
     std::ostringstream out;
@@ -265,9 +265,9 @@ TEST(JepsenInputs, ValuesThatDifferLookDifferent)
     const auto why = [](const std::string& written, const std::string& read) {
         const auto history = *readJepsen("0 :invoke :write " + written + "\n0 :ok :write " + written
                                          + "\n0 :invoke :read nil\n0 :ok :read " + read);
-        return checkers::sentence(
+        return checkers::violationText(
             history,
-            checkers::checkLinearizability(history, checkers::Model::Register)->keys.at(0));
+            checkers::checkLinearizability(history, checkers::ObjectModel::Register)->keys.at(0));
     };
     EXPECT_EQ(why("12", "\"12\""), "read gave \"12\", where the register could only have held 12");
     EXPECT_EQ(why("\":a\"", ":a"), "read gave :a, where the register could only have held \":a\"");

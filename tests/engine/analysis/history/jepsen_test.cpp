@@ -26,7 +26,7 @@ std::string fileText(const std::string& name)
 checkers::LinearizabilityResult resultOf(const History& history)
 {
     auto result =
-        checkers::checkLinearizability(history, checkers::modelFor(history), {.steps = 1'000'000});
+        checkers::checkLinearizability(history, checkers::simplestModelFor(history), {.steps = 1'000'000});
     EXPECT_TRUE(result);
     return *result;
 }
@@ -54,13 +54,13 @@ TEST(Jepsen, ReadsOneOperationALine)
     EXPECT_EQ(operations[1].until, Instant(Duration(40)));
     EXPECT_EQ(operations[1].line, 3U);
     EXPECT_EQ(operations[1].lineEnded, 6U);
-    EXPECT_EQ(operations[2].ending, Ending::Unknown);
+    EXPECT_EQ(operations[2].ending, OperationStatus::Unknown);
     EXPECT_EQ(operations[2].expected, "3");
     EXPECT_EQ(operations[2].value, "4");
     EXPECT_EQ(operations[2].error, ":timeout");
-    EXPECT_EQ(operations[3].ending, Ending::Failed);
-    ASSERT_EQ(history->marks().size(), 1U);
-    EXPECT_THAT(history->marks()[0].text, HasSubstr(":f :kill"));
+    EXPECT_EQ(operations[3].ending, OperationStatus::Failed);
+    ASSERT_EQ(history->nemesisEvents().size(), 1U);
+    EXPECT_THAT(history->nemesisEvents()[0].text, HasSubstr(":f :kill"));
     EXPECT_EQ(resultOf(*history).status, checkers::VerdictStatus::Holds);
 }
 
@@ -143,7 +143,7 @@ TEST(Jepsen, WrittenHistoryCanBeRead)
         writeJepsen(once, *again);
         EXPECT_EQ(out.str(), once.str()) << name;
         EXPECT_EQ(history->operations().size(), again->operations().size());
-        EXPECT_EQ(history->marks().size(), again->marks().size());
+        EXPECT_EQ(history->nemesisEvents().size(), again->nemesisEvents().size());
         EXPECT_EQ(resultOf(*history).status, resultOf(*again).status) << name;
     }
 }
@@ -159,9 +159,9 @@ TEST(Jepsen, MissesSurviveWriting)
         operation.expected = std::move(expected);
         return history.invoke(std::move(operation));
     };
-    history.miss(invoke(Action::Cas, "2", "1"), {}, "7");
-    history.miss(invoke(Action::Cas, "2", "1"), {}, {});
-    history.miss(invoke(Action::Delete, {}, {}), {}, {});
+    history.endMismatched(invoke(Action::Cas, "2", "1"), {}, "7");
+    history.endMismatched(invoke(Action::Cas, "2", "1"), {}, {});
+    history.endMismatched(invoke(Action::Delete, {}, {}), {}, {});
     std::ostringstream out;
     writeJepsen(out, history);
     EXPECT_THAT(out.str(),
@@ -185,15 +185,15 @@ TEST(Jepsen, JudgesTheShippedHistories)
     }
     const auto stale = *readJepsen(fileText("stale_read.edn"));
     const auto result = resultOf(stale);
-    const auto* worst = result.worst(stale);
+    const auto* worst = result.worstKey(stale);
     ASSERT_NE(worst, nullptr);
-    EXPECT_EQ(checkers::sentence(stale, *worst),
+    EXPECT_EQ(checkers::violationText(stale, *worst),
               "read x gave 1, where x could only have held 2 or 3");
     EXPECT_EQ(stale.operations()[*worst->culprit].lineEnded, 11U);
     const auto lost = *readJepsen(fileText("lost_update.edn"));
     const auto lostResult = resultOf(lost);
-    ASSERT_NE(lostResult.worst(lost), nullptr);
-    EXPECT_EQ(lost.operations()[*lostResult.worst(lost)->culprit].lineEnded, 9U);
+    ASSERT_NE(lostResult.worstKey(lost), nullptr);
+    EXPECT_EQ(lost.operations()[*lostResult.worstKey(lost)->culprit].lineEnded, 9U);
 }
 
 } // namespace

@@ -107,8 +107,8 @@ TEST(TextSource, ValuesMayLieAcrossBlocks)
     text += "]";
     edn::Reader whole(text);
     edn::Reader byBlocks(TextSource::of(text));
-    ASSERT_TRUE(whole.enter());
-    ASSERT_TRUE(byBlocks.enter());
+    ASSERT_TRUE(whole.enterSequence());
+    ASSERT_TRUE(byBlocks.enterSequence());
     std::size_t values = 0;
     while (true) {
         const auto expected = whole.next();
@@ -135,7 +135,7 @@ TEST(TextSource, AnErrorBehindTheFirstBlockHasItsPlace)
     }
     text += "{:a 1";
     edn::Reader reader(TextSource::of(text));
-    ASSERT_TRUE(reader.enter());
+    ASSERT_TRUE(reader.enterSequence());
     for (std::size_t i = 0; i < lines; ++i) {
         ASSERT_TRUE(reader.next());
     }

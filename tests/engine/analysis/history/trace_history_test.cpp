@@ -88,7 +88,7 @@ protected:
     History history() const
     {
         TraceHistory gathered(trace);
-        gathered.grow(EventId(trace->size()));
+        gathered.readEvents(EventId(trace->size()));
         return gathered.history();
     }
 
@@ -96,8 +96,8 @@ protected:
     {
         std::vector<std::string> all;
         for (const auto& operation : history.operations()) {
-            const auto* end = operation.ending == Ending::Ok ? ""
-                : operation.ending == Ending::Failed         ? " failed"
+            const auto* end = operation.ending == OperationStatus::Ok ? ""
+                : operation.ending == OperationStatus::Failed         ? " failed"
                                                              : " unknown";
             all.push_back(describe(operation) + end);
         }
@@ -133,7 +133,7 @@ TEST_F(TraceHistoryTest, TellsWhatClientsAskedAndWereAnswered)
     EXPECT_EQ(get.at, (*trace)[get.request].at);
     EXPECT_EQ(get.until, (*trace)[get.reply].at);
     EXPECT_TRUE(gathered.operations()[6].deleted);
-    EXPECT_EQ(checkers::checkLinearizability(gathered, checkers::Model::Kv)->status,
+    EXPECT_EQ(checkers::checkLinearizability(gathered, checkers::ObjectModel::Kv)->status,
               checkers::VerdictStatus::Holds);
     EXPECT_TRUE(hasHistory(trace->about()));
     EXPECT_FALSE(hasHistory(trace::About{}));
@@ -161,18 +161,18 @@ TEST_F(TraceHistoryTest, ValuesWithoutAWriterWereThereBefore)
     start();
     done(ask(1, kv::Get{"x"}), kv::Outcome::NotFound);
     done(ask(1, kv::Get{"x"}), kv::Outcome::Found, "old");
-    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::Model::Kv)->status,
+    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::ObjectModel::Kv)->status,
               checkers::VerdictStatus::Holds);
     done(ask(1, kv::Put{"x", "new"}), kv::Outcome::Done);
     done(ask(1, kv::Get{"x"}), kv::Outcome::Found, "old");
-    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::Model::Kv)->status,
-              checkers::VerdictStatus::Broken);
+    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::ObjectModel::Kv)->status,
+              checkers::VerdictStatus::Violated);
 }
 
 TEST_F(TraceHistoryTest, ALiveRunBeganBeforeAndMayHaveLostEvents)
 {
     start("live");
-    EXPECT_TRUE(history().beganBefore());
+    EXPECT_TRUE(history().hasUnknownStart());
     EXPECT_FALSE(history().incomplete());
     trace::Event gap;
     gap.kind = trace::Kind::Gap;
@@ -186,14 +186,14 @@ TEST_F(TraceHistoryTest, GrowsWithTheTrace)
     start();
     TraceHistory gathered(trace);
     const auto put = ask(1, kv::Put{"x", "1"});
-    EXPECT_TRUE(gathered.grow(EventId(trace->size())));
-    EXPECT_FALSE(gathered.grow(EventId(trace->size())));
-    EXPECT_EQ(gathered.history().operations()[0].ending, Ending::Unknown);
+    EXPECT_TRUE(gathered.readEvents(EventId(trace->size())));
+    EXPECT_FALSE(gathered.readEvents(EventId(trace->size())));
+    EXPECT_EQ(gathered.history().operations()[0].ending, OperationStatus::Unknown);
     done(put, kv::Outcome::Done);
-    EXPECT_TRUE(gathered.grow(EventId(trace->size())));
-    EXPECT_EQ(gathered.history().operations()[0].ending, Ending::Ok);
+    EXPECT_TRUE(gathered.readEvents(EventId(trace->size())));
+    EXPECT_EQ(gathered.history().operations()[0].ending, OperationStatus::Ok);
     record({.kind = trace::Kind::Note});
-    EXPECT_FALSE(gathered.grow(EventId(trace->size())));
+    EXPECT_FALSE(gathered.readEvents(EventId(trace->size())));
 }
 
 } // namespace

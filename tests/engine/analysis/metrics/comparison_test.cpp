@@ -17,7 +17,7 @@ const ComparedRow& rowOf(const std::vector<ComparedRow>& comparison, Measure mea
                          const std::string& of = {})
 {
     for (const auto& row : comparison) {
-        if (row.left.measure == measure && row.left.of == of) {
+        if (row.left.measure == measure && row.left.qualifier == of) {
             return row;
         }
     }
@@ -39,7 +39,7 @@ TEST(Comparison, PutsTheNumbersOfBothSideBySide)
     EXPECT_EQ(rowOf(comparison, Measure::Most).left.value, 300e6);
     EXPECT_EQ(rowOf(comparison, Measure::Most).right, 10e6);
     EXPECT_EQ(rowOf(comparison, Measure::Most).left.unit, Unit::Time);
-    EXPECT_EQ(rowOf(comparison, Measure::Most).left.better, Better::Less);
+    EXPECT_EQ(rowOf(comparison, Measure::Most).left.better, BetterDirection::Less);
     EXPECT_EQ(rowOf(comparison, Measure::Unavailable).left.value, 300e6);
     EXPECT_EQ(rowOf(comparison, Measure::Unavailable).right, 0);
     EXPECT_NEAR(*rowOf(comparison, Measure::Errors).right, 1.0 / 3, 1e-9);
@@ -77,7 +77,7 @@ TEST(Comparison, TotalsOfASpanLeaveOutWhatHadEndedBeforeIt)
     EXPECT_EQ(totals.submitted, 1U) << "it was under way";
     EXPECT_EQ(totals.done, 1U);
     EXPECT_EQ(totals.latency.quantile(0), 400ms) << "its whole wait";
-    EXPECT_EQ(totals.unavailableTime, 300ms) << "only the part within the span";
+    EXPECT_EQ(totals.outageTime, 300ms) << "only the part within the span";
     EXPECT_EQ(totals.messages, 1U);
     EXPECT_EQ(totals.messageKinds.at(0).sent.total, 1U);
     EXPECT_DOUBLE_EQ(totals.throughput(), 2);
@@ -98,7 +98,7 @@ TEST(Comparison, FailuresAreDoneButCountedApart)
     EXPECT_EQ(compared(fine, fine).size() + 2, comparison.size());
     std::map<std::string, double> rates;
     for (const auto& line :
-         plotOf(failing.meter(), Chart::Throughput, Cut::of({at(0ms), at(11ms)}, 1)).lines) {
+         plotOf(failing.meter(), Chart::Throughput, TimeBuckets::covering({at(0ms), at(11ms)}, 1)).lines) {
         rates[line.name] = line.values.at(0);
     }
     EXPECT_EQ(

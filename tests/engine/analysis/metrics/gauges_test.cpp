@@ -98,11 +98,11 @@ std::vector<std::string> textsOf(const std::vector<Gauge>& gauges)
     std::vector<std::string> texts;
     for (const auto& gauge : gauges) {
         texts.push_back(gauge.path
-                        + (gauge.of == Gauge::Of::Lag         ? " lag"
-                               : gauge.of == Gauge::Of::Size  ? " size"
-                               : gauge.of == Gauge::Of::Share ? " share"
+                        + (gauge.kind == Gauge::Kind::Lag         ? " lag"
+                               : gauge.kind == Gauge::Kind::Size  ? " size"
+                               : gauge.kind == Gauge::Kind::Share ? " share"
                                                               : "")
-                        + (gauge.time ? " time" : ""));
+                        + (gauge.isDuration ? " time" : ""));
     }
     return texts;
 }
@@ -130,7 +130,7 @@ protected:
         knownStates = std::make_shared<FakeStates>();
     }
 
-    [[nodiscard]] std::size_t placeOf(const Readings& readings, const std::string& text) const
+    [[nodiscard]] std::size_t placeOf(const GaugeSampler& readings, const std::string& text) const
     {
         const auto texts = textsOf(readings.gauges());
         return static_cast<std::size_t>(std::ranges::find(texts, text) - texts.begin());
@@ -144,8 +144,8 @@ protected:
 
 TEST_F(ReadingsTest, AreOfTheEndOfEachBucketAndOfMembersThatAreUp)
 {
-    Readings readings(wholeTrace, knownStates);
-    const Cut cut{24, 0, 5}; // 16.8 ms: the last of them lies beyond the run
+    GaugeSampler readings(wholeTrace, knownStates);
+    const TimeBuckets cut{24, 0, 5}; // 16.8 ms: the last of them lies beyond the run
     ASSERT_TRUE(readings.read(cut, EventId(64), goOn));
     const auto committed = readings.linesOf(placeOf(readings, "committed"), cut, EventId(64));
     ASSERT_EQ(committed.size(), 2U);
@@ -190,8 +190,8 @@ TEST_F(ReadingsTest, NodeWithoutALogIsNotBehind)
     const auto trace = std::make_shared<trace::Trace>(about);
     trace->record(EventId(1), {{}, Instant(1ms), n1, {}, trace::Kind::Note});
     trace->record(EventId(2), {{}, Instant(2ms), n1, {}, trace::Kind::Note});
-    Readings readings(trace, std::make_shared<StatesWithAMonitor>());
-    const Cut cut{22, 0, 1};
+    GaugeSampler readings(trace, std::make_shared<StatesWithAMonitor>());
+    const TimeBuckets cut{22, 0, 1};
     ASSERT_TRUE(readings.read(cut, EventId(2), goOn));
     const auto lag = readings.linesOf(placeOf(readings, "committed lag"), cut, EventId(2));
     EXPECT_EQ(lag[1].values[0], 1);
@@ -203,8 +203,8 @@ TEST_F(ReadingsTest, NodeWithoutALogIsNotBehind)
 
 TEST_F(ReadingsTest, AStateIsFoundOnce)
 {
-    Readings readings(wholeTrace, knownStates);
-    const Cut cut{20, 0, 64};
+    GaugeSampler readings(wholeTrace, knownStates);
+    const TimeBuckets cut{20, 0, 64};
     ASSERT_TRUE(readings.read(cut, EventId(64), goOn));
     const auto asked = knownStates->asked.size();
     EXPECT_LE(asked, 64U);
@@ -215,8 +215,8 @@ TEST_F(ReadingsTest, AStateIsFoundOnce)
 
 TEST_F(ReadingsTest, StoppedEarlyItHasTheCoarsePicture)
 {
-    Readings readings(wholeTrace, knownStates);
-    const Cut cut{20, 0, 64};
+    GaugeSampler readings(wholeTrace, knownStates);
+    const TimeBuckets cut{20, 0, 64};
     int left = 5;
     EXPECT_FALSE(readings.read(cut, EventId(64), [&] { return --left == 0; }));
     const auto lines = readings.linesOf(placeOf(readings, "committed"), cut, EventId(64));
@@ -228,30 +228,30 @@ TEST_F(ReadingsTest, StoppedEarlyItHasTheCoarsePicture)
 
 TEST_F(ReadingsTest, WithoutStatesThereAreNoGauges)
 {
-    Readings readings(wholeTrace, nullptr);
+    GaugeSampler readings(wholeTrace, nullptr);
     EXPECT_TRUE(readings.read({20, 0, 8}, EventId(64), goOn));
     EXPECT_TRUE(std::isnan(readings.linesOf(0, {20, 0, 8}, EventId(64))[0].values[0]));
 }
 
 TEST_F(ReadingsTest, TimeInListsIsAddedUp)
 {
-    const auto statuses = ofStates(*wholeTrace, *knownStates, EventId(64)).timesInLists;
+    const auto statuses = stateMetricsOf(*wholeTrace, *knownStates, EventId(64)).timesInLists;
     ASSERT_EQ(statuses.size(), 1U) << "a queue is no badge, a log neither";
     EXPECT_EQ(statuses[0].path, "locks");
     EXPECT_EQ(statuses[0].time, 63ms + 39ms) << "one at n1 to the end, one at n2 until it crashes";
-    EXPECT_EQ(ofStates(*wholeTrace, *knownStates, EventId(10)).timesInLists[0].time, 2 * 9ms);
-    EXPECT_EQ(ofStates(*wholeTrace, *knownStates, {}).timesInLists[0].time, 0ms);
+    EXPECT_EQ(stateMetricsOf(*wholeTrace, *knownStates, EventId(10)).timesInLists[0].time, 2 * 9ms);
+    EXPECT_EQ(stateMetricsOf(*wholeTrace, *knownStates, {}).timesInLists[0].time, 0ms);
 }
 
 TEST_F(ReadingsTest, TheMostThatALevelWasIsKnownAndAtWhom)
 {
-    const auto levels = ofStates(*wholeTrace, *knownStates, EventId(64)).levels;
+    const auto levels = stateMetricsOf(*wholeTrace, *knownStates, EventId(64)).levels;
     EXPECT_THAT(levels,
-                ElementsAre(Highest{"queue.depth", false, 4, n2},
-                            Highest{"queue.waiting", false, 3, n1},
-                            Highest{"behind", true, 5e6, n2}, Highest{"retries", false, 64, n1}))
+                ElementsAre(PeakLevel{"queue.depth", false, 4, n2},
+                            PeakLevel{"queue.waiting", false, 3, n1},
+                            PeakLevel{"behind", true, 5e6, n2}, PeakLevel{"retries", false, 64, n1}))
         << "what n2 was before it crashed counts";
-    EXPECT_EQ(ofStates(*wholeTrace, *knownStates, {}).levels[0].node, NodeId());
+    EXPECT_EQ(stateMetricsOf(*wholeTrace, *knownStates, {}).levels[0].node, NodeId());
 }
 
 /// n1 gives more and more to n2.
@@ -277,9 +277,9 @@ TEST_F(ReadingsTest, AShareIsOfTheNodeThatItFallsOn)
     const auto trace = std::make_shared<trace::Trace>(about);
     trace::forEach(*wholeTrace, EventId(1), EventId(64),
                    [&](EventId id, const trace::Event& event) { trace->record(id, event); });
-    Readings readings(trace, std::make_shared<SpreadingStates>());
+    GaugeSampler readings(trace, std::make_shared<SpreadingStates>());
     ASSERT_THAT(textsOf(readings.gauges()), ElementsAre("parts.part share"));
-    const Cut cut{20, 0, 32};
+    const TimeBuckets cut{20, 0, 32};
     ASSERT_TRUE(readings.read(cut, EventId(64), goOn));
     const auto lines = readings.linesOf(0, cut, EventId(64));
     EXPECT_TRUE(std::ranges::all_of(lines[0].values, [](double each) { return std::isnan(each); }))

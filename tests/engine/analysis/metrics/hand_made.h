@@ -84,10 +84,10 @@ public:
         reply(to, id, begun, answer);
     }
 
-    [[nodiscard]] Meter meter(Duration timeout = 100ms) const
+    [[nodiscard]] MetricsCollector meter(Duration timeout = 100ms) const
     {
-        Meter made(m_trace, timeout);
-        made.grow(EventId(m_trace->size()));
+        MetricsCollector made(m_trace, timeout);
+        made.readEvents(EventId(m_trace->size()));
         return made;
     }
 

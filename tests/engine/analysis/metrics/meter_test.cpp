@@ -27,13 +27,13 @@ TEST(Operations, LastFromRequestToReply)
     EXPECT_EQ(totals.open, 1U);
     EXPECT_EQ(totals.latency.count(), 1U) << "of done ones alone";
     EXPECT_EQ(totals.latency.most(), 4ms);
-    EXPECT_DOUBLE_EQ(totals.errors(), 0.5);
+    EXPECT_DOUBLE_EQ(totals.errorRate(), 0.5);
     EXPECT_DOUBLE_EQ(totals.throughput(), 1 / 0.020);
     ASSERT_EQ(totals.kinds.size(), 1U);
     EXPECT_EQ(totals.kinds[0].name, "add");
-    EXPECT_EQ(totals.kinds[0].asked, 2U);
-    EXPECT_EQ(totals.answeredBy(n1), 1U);
-    EXPECT_EQ(totals.answeredBy(n2), 0U);
+    EXPECT_EQ(totals.kinds[0].submitted, 2U);
+    EXPECT_EQ(totals.responsesBy(n1), 1U);
+    EXPECT_EQ(totals.responsesBy(n2), 0U);
 }
 
 TEST(Operations, CountFromWhenTheyArrivedThoughTheyWaitedInLine)
@@ -46,7 +46,7 @@ TEST(Operations, CountFromWhenTheyArrivedThoughTheyWaitedInLine)
     EXPECT_EQ(meter.model().open().at(0).submittedAt, at(5ms));
     EXPECT_THAT(meter.model().begun(), ElementsAre(begun));
     run.reply(45ms, id, begun);
-    meter.grow(EventId(run.trace()->size()));
+    meter.readEvents(EventId(run.trace()->size()));
     ASSERT_EQ(meter.model().ended().size(), 1U);
     EXPECT_EQ(meter.model().ended()[0].latency(), 40ms);
     EXPECT_EQ(totalsOf(meter).open, 0U);
@@ -90,7 +90,7 @@ TEST(Operations, RoundTripsAreTheMessagesOneAfterTheOther)
 std::vector<std::pair<Duration, Duration>> unavailable(const HandMade& run)
 {
     std::vector<std::pair<Duration, Duration>> all;
-    for (const auto& interval : totalsOf(run.meter()).unavailable) {
+    for (const auto& interval : totalsOf(run.meter()).outages) {
         all.emplace_back(interval.from.time_since_epoch(), interval.to.time_since_epoch());
     }
     return all;
@@ -134,7 +134,7 @@ TEST(Unavailable, GoesOnToTheEndOfTheRun)
     EXPECT_THAT(unavailable(run), IsEmpty());
     run.event(400ms, Kind::Crash, n2);
     EXPECT_EQ(unavailable(run), (Intervals{{50ms, 400ms}}));
-    EXPECT_EQ(totalsOf(run.meter()).unavailableTime, 350ms);
+    EXPECT_EQ(totalsOf(run.meter()).outageTime, 350ms);
 }
 
 TEST(Unavailable, OthersAreServedMeanwhile)
@@ -159,11 +159,11 @@ TEST(Meter, MarksActsOnceAndWhatBefellNodes)
     run.text(40ms, Kind::Violation, "n1 said so");
     std::vector<std::string> texts;
     const auto meter = run.meter();
-    for (const auto& mark : meter.marks()) {
+    for (const auto& mark : meter.markers()) {
         texts.push_back(mark.text);
     }
     EXPECT_THAT(texts, ElementsAre("partition {n1} {n2}", "crash n2", "n1 said so"));
-    EXPECT_EQ(meter.marks()[0].event, act);
+    EXPECT_EQ(meter.markers()[0].event, act);
 }
 
 TEST(Meter, GrowsWithItsTraceToTheSameNumbers)
@@ -175,14 +175,14 @@ TEST(Meter, GrowsWithItsTraceToTheSameNumbers)
     const auto trace = std::make_shared<trace::Trace>(world.about());
     sim::Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};
     ASSERT_TRUE(world.apply(load, "load", trace.get()));
-    Meter grown(trace);
+    MetricsCollector grown(trace);
     for (int i = 1; i <= 40; ++i) {
         world.advanceTo(Instant(100ms * i), trace.get());
-        grown.grow(EventId(trace->size() - static_cast<std::uint64_t>(i % 7)));
+        grown.readEvents(EventId(trace->size() - static_cast<std::uint64_t>(i % 7)));
     }
-    grown.grow(EventId(trace->size()));
-    Meter whole(trace);
-    whole.grow(EventId(trace->size()));
+    grown.readEvents(EventId(trace->size()));
+    MetricsCollector whole(trace);
+    whole.readEvents(EventId(trace->size()));
     const auto a = totalsOf(grown);
     const auto b = totalsOf(whole);
     EXPECT_GT(a.done, 100U);
@@ -191,8 +191,8 @@ TEST(Meter, GrowsWithItsTraceToTheSameNumbers)
     EXPECT_EQ(a.latency.buckets(), b.latency.buckets());
     EXPECT_EQ(a.messages, b.messages);
     EXPECT_EQ(a.bytes, b.bytes);
-    EXPECT_EQ(a.forced, b.forced);
-    EXPECT_EQ(a.unavailable, b.unavailable);
+    EXPECT_EQ(a.forcedWrites, b.forcedWrites);
+    EXPECT_EQ(a.outages, b.outages);
 }
 
 TEST(Meter, CountsMessagesBytesWritesAndWork)
@@ -200,8 +200,8 @@ TEST(Meter, CountsMessagesBytesWritesAndWork)
     sim::World world(test::ringProtocol(), test::ringSetup(), {});
     const auto trace = std::make_shared<trace::Trace>(world.about());
     world.advanceTo(Instant(1s), trace.get());
-    Meter meter(trace);
-    meter.grow(EventId(trace->size()));
+    MetricsCollector meter(trace);
+    meter.readEvents(EventId(trace->size()));
     const auto totals = totalsOf(meter);
     std::map<Kind, std::uint64_t> kinds;
     std::map<std::string, std::uint64_t> sent;
@@ -221,7 +221,7 @@ TEST(Meter, CountsMessagesBytesWritesAndWork)
     EXPECT_EQ(totals.messages, kinds[Kind::Send]);
     EXPECT_EQ(totals.bytes, bytes);
     EXPECT_GT(bytes, 0U);
-    EXPECT_EQ(totals.forced, kinds[Kind::Write]);
+    EXPECT_EQ(totals.forcedWrites, kinds[Kind::Write]);
     EXPECT_EQ(totals.syncs, kinds[Kind::Sync]);
     ASSERT_EQ(totals.messageKinds.size(), sent.size());
     for (const auto& kind : totals.messageKinds) {

@@ -10,7 +10,7 @@
 namespace lightcone::analysis::metrics {
 namespace {
 
-using requests::Model;
+using requests::RequestModel;
 
 session::Recording recordingOf(const std::string& text)
 {
@@ -31,26 +31,26 @@ TEST(Model, IsReadOnceForAllItsUsersAndAnewForAFork)
     HandMade run;
     run.operation(1ms, 2ms, 1);
     const auto act = run.text(3ms, trace::Kind::Act, "crash n2");
-    const Model one(*run.trace());
-    EXPECT_EQ(Model(*run.trace()).ended().data(), one.ended().data());
+    const RequestModel one(*run.trace());
+    EXPECT_EQ(RequestModel(*run.trace()).ended().data(), one.ended().data());
     EXPECT_EQ(one.actAt(act).nodes, std::vector{n2});
     EXPECT_EQ(one.actAt(EventId(1)).verb, faults::actions::Verb::Other);
     const auto fork = run.trace()->fork(EventId(1), "fork");
-    EXPECT_TRUE(Model(*fork).ended().empty());
-    EXPECT_EQ(Model(*fork).open().size(), 1U);
+    EXPECT_TRUE(RequestModel(*fork).ended().empty());
+    EXPECT_EQ(RequestModel(*fork).open().size(), 1U);
 }
 
 TEST(Model, KnowsNoRequestBeyondItsEvent)
 {
     const auto run = troubledRun();
-    const Model whole(*run.trace);
-    requests::Requests expected(*run.trace);
+    const RequestModel whole(*run.trace);
+    requests::RequestTracker expected(*run.trace);
     for (EventId last(1); last <= whole.size(); last.value += 37) {
-        expected.grow(last);
-        const Model part(*run.trace, last);
+        expected.readEvents(last);
+        const RequestModel part(*run.trace, last);
         ASSERT_EQ(part.submitted().size(), expected.all().size());
         ASSERT_EQ(part.ended().size(), expected.ended().size());
-        ASSERT_EQ(part.begun().size(), expected.all().size() - expected.inLine().size());
+        ASSERT_EQ(part.begun().size(), expected.all().size() - expected.queuedRequests().size());
         for (const auto& request : part.open()) {
             const auto& known = expected.all().at(request.number);
             ASSERT_TRUE(known.isOpen() && request.isOpen() && !request.end);
@@ -64,7 +64,7 @@ TEST(Model, IsReadOnSeveralThreadsWhileItsTraceGrows)
     constexpr std::uint32_t count = 20'000;
     HandMade run;
     const auto read = [&] {
-        for (Model model(*run.trace()); model.ended().size() < count; model.grow()) {
+        for (RequestModel model(*run.trace()); model.ended().size() < count; model.readEvents()) {
             const auto ended = model.ended();
             // Another thread may replace the array meanwhile.
             std::this_thread::yield();
@@ -84,10 +84,10 @@ TEST(Measures, OfAnyRangeEqualTheTally)
 {
     const auto run = troubledRun();
     const auto end = run.run->now();
-    requests::Requests requests(*run.trace);
-    requests.grow(run.run->last());
-    const auto whole = tallyOf(requests, {}, end, end);
-    ASSERT_GT(std::min({whole.succeeded, whole.failed, whole.unanswered}), 0U);
+    requests::RequestTracker requests(*run.trace);
+    requests.readEvents(run.run->last());
+    const auto whole = countOutcomes(requests, {}, end, end);
+    ASSERT_GT(std::min({whole.succeeded, whole.failed, whole.timedOut}), 0U);
     ASSERT_TRUE(requests.currentOutage(end));
     // Bounds at which requests end, and others.
     std::vector<Instant> bounds{Instant{}, at(1550ms), end};
@@ -101,9 +101,9 @@ TEST(Measures, OfAnyRangeEqualTheTally)
             }
             const auto totals =
                 totalsBetween(run.trace, trace::eventAt(*run.trace, from - 1ns), from, to, {}, end);
-            const Tally counted{totals.succeeded(), totals.failed, totals.refused, totals.unknown,
-                                totals.unavailableTime};
-            ASSERT_TRUE(counted == tallyOf(requests, from, to, end))
+            const OutcomeCounts counted{totals.succeeded(), totals.failed, totals.refused, totals.unknown,
+                                totals.outageTime};
+            ASSERT_TRUE(counted == countOutcomes(requests, from, to, end))
                 << toText(from) << " to " << toText(to);
         }
     }
@@ -131,12 +131,12 @@ TEST(Measures, TheThreeKindsOfFailedKeepTheirMeanings)
 TEST(Measures, EachHasOneRowAndItsOwnTranslatedLabel)
 {
     const auto chinese = session::chinese("raft");
-    const auto table = definitions();
+    const auto table = measureDefinitions();
     ASSERT_EQ(table.size(),
               boost::mp11::mp_size<boost::describe::describe_enumerators<Measure>>::value);
     for (const auto& row : table) {
         EXPECT_EQ(&definitionOf(row.measure), &row) << row.label;
-        EXPECT_EQ(std::ranges::count(table, row.label, &Definition::label), 1) << row.label;
+        EXPECT_EQ(std::ranges::count(table, row.label, &MeasureDefinition::label), 1) << row.label;
         // Only experiments show the others, and their test asks for the translations.
         if (row.measure <= Measure::Unsuccessful) {
             session::expectTranslated(chinese, std::string(row.label), "the table of measures");

@@ -13,7 +13,7 @@ namespace {
 
 using trace::Kind;
 
-const Line& lineOf(const Plot& plot, const std::string& name)
+const PlotSeries& lineOf(const Plot& plot, const std::string& name)
 {
     for (const auto& line : plot.lines) {
         if (line.name == name) {
@@ -23,7 +23,7 @@ const Line& lineOf(const Plot& plot, const std::string& name)
     throw std::runtime_error("no line " + name);
 }
 
-double sumOf(const Line& line)
+double sumOf(const PlotSeries& line)
 {
     return std::accumulate(
         line.values.begin(), line.values.end(), 0.0,
@@ -32,15 +32,15 @@ double sumOf(const Line& line)
 
 TEST(Cut, IsAsFineAsItMayBe)
 {
-    const auto cut = Cut::of({at(1s), at(2s)}, 100);
+    const auto cut = TimeBuckets::covering({at(1s), at(2s)}, 100);
     EXPECT_LE(cut.count, 100U);
     EXPECT_GT(cut.count, 45U);
     EXPECT_LE(cut.begin(0), at(1s));
     EXPECT_GT(cut.begin(1), at(1s));
     EXPECT_GE(cut.begin(cut.count), at(2s));
     EXPECT_LT(cut.begin(cut.count - 1), at(2s));
-    EXPECT_EQ(Cut::of({at(5ns), at(5ns)}, 100).count, 1U);
-    EXPECT_EQ(Cut::of({at(0ns), at(8ns)}, 1).count, 1U);
+    EXPECT_EQ(TimeBuckets::covering({at(5ns), at(5ns)}, 100).count, 1U);
+    EXPECT_EQ(TimeBuckets::covering({at(0ns), at(8ns)}, 1).count, 1U);
 }
 
 TEST(Plot, LatencyIsOfTheOperationsThatEndedInABucket)
@@ -50,7 +50,7 @@ TEST(Plot, LatencyIsOfTheOperationsThatEndedInABucket)
         run.operation(Duration(2'000'000 * i), Duration(2'000'000 * i + 10'000 * i), i);
     }
     const auto meter = run.meter();
-    const Cut one{30, 0, 1};
+    const TimeBuckets one{30, 0, 1};
     const auto plot = plotOf(meter, Chart::Latency, one);
     EXPECT_DOUBLE_EQ(lineOf(plot, "p50").values[0], 500e3);
     EXPECT_DOUBLE_EQ(lineOf(plot, "p90").values[0], 900e3);
@@ -69,7 +69,7 @@ TEST(Plot, ThroughputIsPerSecondOfTheRunSoFar)
         run.operation(5ms * i, 5ms * i + 1ms, i + 1, answer);
     }
     const auto meter = run.meter();
-    const auto cut = Cut::of({at(0ns), at(2s)}, 16);
+    const auto cut = TimeBuckets::covering({at(0ns), at(2s)}, 16);
     const auto plot = plotOf(meter, Chart::Throughput, cut);
     const auto& done = lineOf(plot, "done").values;
     for (std::size_t i = 0; i + 1 < done.size() && cut.begin(i + 1) < at(990ms); ++i) {
@@ -87,14 +87,14 @@ TEST(Plot, WaitingCountsWhatIsUnderWayAndInLine)
     run.reply(150ms, {c1, 1}, begun);
     const auto second = run.request(150ms, {c1, 2}, note);
     run.reply(300ms, {c1, 2}, second);
-    const auto cut = Cut{26, 0, 5}; // 67 ms
+    const auto cut = TimeBuckets{26, 0, 5}; // 67 ms
     const auto plot = plotOf(run.meter(), Chart::Waiting, cut);
     EXPECT_THAT(lineOf(plot, "under way").values, testing::ElementsAre(2, 2, 1, 1, 0));
     EXPECT_THAT(lineOf(plot, "in line").values, testing::ElementsAre(1, 1, 0, 0, 0));
 }
 
 /// A ring that has run for a while under load.
-const Meter& ringMeter()
+const MetricsCollector& ringMeter()
 {
     static const auto meter = [] {
         sim::Settings settings;
@@ -104,8 +104,8 @@ const Meter& ringMeter()
         sim::Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};
         EXPECT_TRUE(world.apply(load, "load", trace.get()));
         world.advanceTo(at(20s), trace.get());
-        Meter made(trace);
-        made.grow(EventId(trace->size()));
+        MetricsCollector made(trace);
+        made.readEvents(EventId(trace->size()));
         return made;
     }();
     return meter;
@@ -113,7 +113,7 @@ const Meter& ringMeter()
 
 /// The number of events of that kind that begin in the window, counted directly.
 template <class Wanted>
-double counted(const Meter& meter, Instant from, Instant to, Wanted expected)
+double counted(const MetricsCollector& meter, Instant from, Instant to, Wanted expected)
 {
     double count = 0;
     trace::forEach(*meter.trace(), EventId(1), meter.size(), [&](EventId, const auto& event) {
@@ -127,11 +127,11 @@ TEST(Plot, TheWholeRunAndAFewMillisecondsOfItCountTheSameEvents)
     const auto& meter = ringMeter();
     const auto send = [](const trace::Event& event) { return event.kind == Kind::Send; };
     const auto forced = [](const trace::Event& event) { return event.kind == Kind::Write; };
-    EXPECT_GT(meter.traffic().width(), 20U) << "the run has outgrown narrow buckets";
+    EXPECT_GT(meter.traffic().log2Width(), 20U) << "the run has outgrown narrow buckets";
     for (const auto& [from, to] :
          {std::pair(0ns, Duration(17s)), std::pair(Duration(3s), Duration(3s + 40ms)),
           std::pair(Duration(7s), Duration(7s + 300us))}) {
-        const auto cut = Cut::of({at(from), at(to)}, 64);
+        const auto cut = TimeBuckets::covering({at(from), at(to)}, 64);
         const auto seconds = std::chrono::duration<double>(cut.width()).count();
         const auto messages = plotOf(meter, Chart::Messages, cut);
         double sum = 0;
@@ -151,7 +151,7 @@ TEST(Plot, TheWholeRunAndAFewMillisecondsOfItCountTheSameEvents)
 
 TEST(Plot, EveryChartHasLinesOfTheCutsLength)
 {
-    const auto cut = Cut::of({at(0ns), at(20s)}, 100);
+    const auto cut = TimeBuckets::covering({at(0ns), at(20s)}, 100);
     for (const auto chart : {Chart::Latency, Chart::Throughput, Chart::Waiting, Chart::Messages,
                              Chart::Bytes, Chart::Work, Chart::Load, Chart::Writes}) {
         const auto plot = plotOf(ringMeter(), chart, cut);
@@ -169,7 +169,7 @@ TEST(Plot, EveryChartHasLinesOfTheCutsLength)
 
 TEST(Shares, AreOfTheWindowAndAddUp)
 {
-    const auto shares = sharesIn(ringMeter(), {at(5s), at(10s)});
+    const auto shares = workSharesIn(ringMeter(), {at(5s), at(10s)});
     ASSERT_EQ(shares.size(), 3U);
     std::uint64_t answered = 0;
     for (const auto& share : shares) {

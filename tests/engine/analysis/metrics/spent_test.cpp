@@ -47,7 +47,7 @@ protected:
     RequestRow row()
     {
         RequestTable table(trace);
-        table.grow(EventId(trace.size()));
+        table.readEvents(EventId(trace.size()));
         const auto rows = table.rows();
         EXPECT_EQ(rows.size(), 1U);
         EXPECT_EQ(rows.front().breakdown.sum(), rows.front().latency);
@@ -150,7 +150,7 @@ TEST_F(SpentTest, WaitingForAClientWhoseTryFailsIsLostTime)
     answered(503ms, 505ms, asked(500ms, 503ms, late), request);
     event(505ms, Kind::Request, c1, n1, EventId(2), {c1, 2});
     RequestTable table(trace);
-    table.grow(EventId(trace.size()));
+    table.readEvents(EventId(trace.size()));
     EXPECT_EQ(table.rows().at(1).breakdown, (LatencyBreakdown{.queue = 5ms, .lost = 400ms}));
 }
 
@@ -177,7 +177,7 @@ TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
 TEST_F(SpentTest, OnlyTheTryBeforeAPauseOfTheReceivingNodeIsLost)
 {
     using Is = requests::PathSegment::Kind;
-    requests::Path path{.home = n1};
+    requests::CriticalPath path{.lastTarget = n1};
     Instant now{};
     const auto add = [&](Duration time, Is kind, NodeId node, NodeId peer = {}) {
         path.segments.push_back({kind, node, peer, {}, {}, now, now + time});

@@ -58,26 +58,26 @@ protected:
 
     Query ask(const std::string& text) const
     {
-        return *Query::parse(text, Context::of(past.trace->about(), Scope::Both));
+        return *Query::parse(text, QueryContext::forRun(past.trace->about(), Scope::Both));
     }
 
     /// 0: never.
     std::uint64_t after(const std::string& text, std::uint64_t event) const
     {
-        const auto found = momentAfter(ask(text), past, EventId(event));
+        const auto found = findNextMatch(ask(text), past, EventId(event));
         EXPECT_TRUE(found);
         return found ? found->value_or(EventId{}).value : 0;
     }
 
     std::uint64_t before(const std::string& text, std::uint64_t event) const
     {
-        const auto found = momentBefore(ask(text), past, EventId(event));
+        const auto found = findPreviousMatch(ask(text), past, EventId(event));
         EXPECT_TRUE(found);
         return found ? found->value_or(EventId{}).value : 0;
     }
 
     CounterStates states;
-    Past past;
+    RecordedRun past;
 };
 
 TEST_F(MomentTest, ItIsWhereAConditionBeginsToHold)
@@ -109,7 +109,7 @@ TEST_F(MomentTest, ARunWithoutStatesSaysSo)
 {
     past.states = nullptr;
     EXPECT_EQ(after("kind == crash", 0), 30'000U);
-    const auto found = momentAfter(ask("n1.up"), past, {});
+    const auto found = findNextMatch(ask("n1.up"), past, {});
     ASSERT_FALSE(found);
     EXPECT_EQ(found.error().message, "this run has no node states to query");
 }

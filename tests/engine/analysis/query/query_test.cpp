@@ -47,7 +47,7 @@ struct Report
 BOOST_DESCRIBE_STRUCT(Report, (), (was, leader))
 using Message = std::variant<RequestVote, Vote, Report>;
 
-class TheCluster final : public Cluster
+class TheCluster final : public ClusterView
 {
 public:
     explicit TheCluster(std::vector<State> states)
@@ -96,19 +96,19 @@ protected:
 
     Query ask(std::string_view text, Scope scope) const
     {
-        auto query = Query::parse(text, Context::of(about, scope));
+        auto query = Query::parse(text, QueryContext::forRun(about, scope));
         EXPECT_TRUE(query) << text << ": " << (query ? "" : query.error().text());
         return query ? *query : Query{};
     }
 
-    bool holds(std::string_view text, const Cluster& cluster) const
+    bool holds(std::string_view text, const ClusterView& cluster) const
     {
         return ask(text, Scope::Cluster).holds(cluster);
     }
 
     std::string error(std::string_view text, Scope scope) const
     {
-        const auto query = Query::parse(text, Context::of(about, scope));
+        const auto query = Query::parse(text, QueryContext::forRun(about, scope));
         return query ? "understood" : query.error().text();
     }
 
@@ -118,7 +118,7 @@ protected:
         EventFilter filter(ask(text, Scope::Events), trace);
         std::vector<std::uint64_t> found;
         while (filter.processedCount() < trace->size()) {
-            if (filter.next()) {
+            if (filter.matchNext()) {
                 found.push_back(filter.processedCount());
             }
         }
@@ -194,7 +194,7 @@ TEST_F(QueryTest, AMessageNameAloneAsksForThatMessage)
     EXPECT_EQ(matches("Vote", trace), (Numbers{2, 3}));
     EXPECT_EQ(matches("not Vote or (Vote) and term == 2", trace), (Numbers{1, 3}));
     EXPECT_EQ(matches("Vote preceded by Vote", trace), (Numbers{3}));
-    EXPECT_TRUE(ask("Vote", Scope::Both).asksEvents());
+    EXPECT_TRUE(ask("Vote", Scope::Both).usesEvents());
     EXPECT_EQ(error("any(Vote)", Scope::Both),
               "column 5: 'Vote' is a message, but this query can only refer to node states");
 }
@@ -360,13 +360,13 @@ TEST_F(QueryTest, PrecededByFollowsCausesNotClocks)
 TEST_F(QueryTest, BreakpointsMixStatesAndEvents)
 {
     const auto query = ask("kind == drop and n1.role == leader", Scope::Both);
-    EXPECT_TRUE(query.asksEvents());
-    EXPECT_TRUE(query.asksCluster());
+    EXPECT_TRUE(query.usesEvents());
+    EXPECT_TRUE(query.usesStates());
     TheCluster cluster({leader(3)});
     EventFilter filter(query, aTrace(about));
     Numbers found;
     while (filter.processedCount() < 7) {
-        if (filter.next(&cluster)) {
+        if (filter.matchNext(&cluster)) {
             found.push_back(filter.processedCount());
         }
     }
@@ -430,7 +430,7 @@ struct Purse
 };
 BOOST_DESCRIBE_STRUCT(Purse, (), (role, coins))
 
-class OnePurse final : public Cluster
+class OnePurse final : public ClusterView
 {
 public:
     explicit OnePurse(std::vector<Purse> purses)
@@ -464,7 +464,7 @@ TEST(QueryNames, OfNumbersThatANodeKeepsAreWords)
     trace::About about;
     about.card.state = describe::shapeOf<Purse>();
     about.members.push_back({.id = NodeId(1), .name = "n1", .role = {}});
-    const auto context = Context::of(about, Scope::Cluster);
+    const auto context = QueryContext::forRun(about, Scope::Cluster);
     const auto holds = [&](std::string_view text) {
         const auto query = Query::parse(text, context);
         EXPECT_TRUE(query) << text << ": " << query.error().message;
@@ -502,7 +502,7 @@ TEST_F(QueryTest, HostileQueriesTerminate)
 
 TEST_F(QueryTest, VocabularyNamesFieldsMessagesAndAttributes)
 {
-    const auto words = vocabulary(Context::of(about, Scope::Both));
+    const auto words = vocabulary(QueryContext::forRun(about, Scope::Both));
     for (const auto* word :
          {"role", "leader", "kind", "drop", "RequestVote", "msg.granted", "up", "count("}) {
         EXPECT_NE(std::find(words.begin(), words.end(), word), words.end()) << word;

@@ -103,13 +103,13 @@ protected:
 
     Numbers matches(std::string_view text) const
     {
-        auto query = Query::parse(text, Context::of(recorded->about(), Scope::Events));
+        auto query = Query::parse(text, QueryContext::forRun(recorded->about(), Scope::Events));
         EXPECT_TRUE(query) << text << ": " << (query ? "" : query.error().text());
         Numbers found;
         if (query) {
             EventFilter filter(std::move(*query), recorded);
             while (filter.processedCount() < recorded->size()) {
-                if (filter.next()) {
+                if (filter.matchNext()) {
                     found.push_back(filter.processedCount());
                 }
             }
@@ -119,7 +119,7 @@ protected:
 
     std::string error(std::string_view text) const
     {
-        const auto query = Query::parse(text, Context::of(recorded->about(), Scope::Events));
+        const auto query = Query::parse(text, QueryContext::forRun(recorded->about(), Scope::Events));
         return query ? "understood" : query.error().text();
     }
 

@@ -85,7 +85,7 @@ struct Named
 BOOST_DESCRIBE_STRUCT(Named, (), (value, name, parts, ready))
 using Parcel = std::variant<Weighed, Named>;
 
-class Nodes final : public Cluster
+class Nodes final : public ClusterView
 {
 public:
     explicit Nodes(const std::vector<Everything>& states)
@@ -125,13 +125,13 @@ protected:
     }
 
     /// "yes", "no", or the error.
-    std::string ask(std::string_view text, const Cluster& cluster) const
+    std::string ask(std::string_view text, const ClusterView& cluster) const
     {
-        const auto query = Query::parse(text, Context::of(about, Scope::Cluster));
+        const auto query = Query::parse(text, QueryContext::forRun(about, Scope::Cluster));
         if (!query) {
             return "refused: " + query.error().message;
         }
-        const auto answer = query->answer(cluster);
+        const auto answer = query->evaluateOn(cluster);
         EXPECT_EQ(query->holds(cluster), answer && *answer) << text;
         return answer ? (*answer ? "yes" : "no") : "fails: " + answer.error().message;
     }
@@ -139,7 +139,7 @@ protected:
 
     std::string refusal(std::string_view text, Scope scope = Scope::Events) const
     {
-        const auto query = Query::parse(text, Context::of(about, scope));
+        const auto query = Query::parse(text, QueryContext::forRun(about, scope));
         return query ? "understood" : query.error().text();
     }
 
@@ -160,14 +160,14 @@ protected:
     /// The numbers of the events for which a query holds, and the evaluation error.
     std::string matches(std::string_view text, const trace::TracePtr& trace) const
     {
-        const auto query = Query::parse(text, Context::of(about, Scope::Events));
+        const auto query = Query::parse(text, QueryContext::forRun(about, Scope::Events));
         if (!query) {
             return query.error().text();
         }
         EventFilter filter(*query, trace);
         std::string found;
         while (filter.processedCount() < trace->size()) {
-            found += filter.next() ? std::to_string(filter.processedCount()) + " " : "";
+            found += filter.matchNext() ? std::to_string(filter.processedCount()) + " " : "";
         }
         return found + (filter.problem() ? filter.problem()->text() : "");
     }
@@ -389,15 +389,15 @@ TEST_F(ValuesTest, AFilterGoesOnPastWhatItCannotJudge)
     EXPECT_EQ(matches("msg.name < 9", trace), "1 4 " + problem) << "the first of them is told";
     EXPECT_EQ(matches("not msg.name < 9", trace),
               "column 5: expected a number for '<', found \"two\" in msg.name of event 2");
-    const auto query = Query::parse("msg.name < 9", Context::of(about, Scope::Events));
+    const auto query = Query::parse("msg.name < 9", QueryContext::forRun(about, Scope::Events));
     ASSERT_TRUE(query);
     EventFilter filter(*query, trace);
-    filter.pass(EventId(3));
+    filter.skipTo(EventId(3));
     EXPECT_EQ(filter.processedCount(), 3U);
-    EXPECT_TRUE(filter.next());
+    EXPECT_TRUE(filter.matchNext());
     EXPECT_FALSE(filter.problem()) << "what is passed is not judged";
     const auto mayFail = [&](std::string_view text) {
-        return Query::parse(text, Context::of(about, Scope::Events)).value().mayFail();
+        return Query::parse(text, QueryContext::forRun(about, Scope::Events)).value().mayFail();
     };
     EXPECT_TRUE(query->mayFail() && mayFail("ready and not (msg.name + 1 == 5)"));
     EXPECT_FALSE(mayFail("msg.name == 5 or msg.wait > 3ms or msg.value < 3 or size(name) > 3"));

@@ -7,7 +7,7 @@ namespace lightcone::analysis::requests {
 namespace {
 
 using namespace std::chrono_literals;
-using Is = Condition::Kind;
+using Is = FaultCondition::Kind;
 
 struct AnalysedRun
 {
@@ -15,11 +15,11 @@ struct AnalysedRun
         : recording(test::recorded(text))
         , analysis(*recording.trace)
     {
-        analysis.grow(EventId(recording.trace->size()));
+        analysis.readEvents(EventId(recording.trace->size()));
     }
 
     /// When the act of its fault was done.
-    [[nodiscard]] Duration actOf(const Condition& condition) const
+    [[nodiscard]] Duration actOf(const FaultCondition& condition) const
     {
         const auto& event = analysis.trace()[condition.fault];
         EXPECT_EQ(event.kind, trace::Kind::Act);
@@ -34,9 +34,9 @@ TEST(Analysis, TheUsualLatencyDoesNotFollowAnOverload)
 {
     const std::string calm =
         "cluster load_balancer seed=2 clients=80\nload loop=open rate=30/s\nrun 2s\n";
-    const auto usual = AnalysedRun(calm).analysis.usualLatency();
+    const auto usual = AnalysedRun(calm).analysis.baselineLatency();
     EXPECT_GT(usual, 0ms);
-    EXPECT_EQ(AnalysedRun(calm + "load loop=open rate=500/s\nrun 1s\n").analysis.usualLatency(),
+    EXPECT_EQ(AnalysedRun(calm + "load loop=open rate=500/s\nrun 1s\n").analysis.baselineLatency(),
               usual);
 }
 
@@ -48,7 +48,7 @@ TEST(Conditions, AChangeBackToThePlannedLinksIsARepair)
                 fmt::format("cluster raft bandwidth=1MB/s latency=\"exp 2ms\"\nat 1s {0} "
                             "bandwidth=9kB/s\nat 2s {0} bandwidth={1}\n",
                             links, bandwidth));
-            return run.analysis.conditions().present().size();
+            return run.analysis.conditions().activeConditions().size();
         };
         EXPECT_EQ(lasting("1MB/s"), 0U) << links;
         EXPECT_GT(lasting("500kB/s"), 0U) << links;
@@ -77,8 +77,8 @@ TEST(Conditions, EachLastsFromItsActUntilItIsMended)
         EXPECT_EQ(found[0].from, Instant(1s));
         EXPECT_EQ(found[0].to, Instant(2s));
         EXPECT_TRUE(conditions.during({}, Instant(999ms), kind, NodeId(1), peer).empty());
-        EXPECT_TRUE(conditions.isCalmSince(Instant(2s)));
-        EXPECT_FALSE(conditions.isCalmSince(Instant(1999ms)));
+        EXPECT_TRUE(conditions.isFaultFreeSince(Instant(2s)));
+        EXPECT_FALSE(conditions.isFaultFreeSince(Instant(1999ms)));
     }
 }
 
@@ -87,7 +87,7 @@ TEST(Conditions, ThePresentOnesKeepTheFaultsThatMadeThem)
     const AnalysedRun run("cluster raft nodes=3\nload rate=20/s\nat 1s disk n3 full\n"
                           "at 2s cut n1 -> n2\nat 3s isolate n1\nat 4s heal n1 n3\n");
     std::vector<std::tuple<Is, std::uint32_t, Duration>> present;
-    for (const auto& each : run.analysis.conditions().present()) {
+    for (const auto& each : run.analysis.conditions().activeConditions()) {
         present.emplace_back(each.kind, each.node.value, run.actOf(each));
     }
     const decltype(present) expected{

@@ -39,7 +39,7 @@ void recountTrial(const Trial& trial)
 {
     const auto recording = recorded(trial.text(trial.all()));
     analysis::requests::Analysis facts(*recording.trace);
-    facts.grow(EventId(recording.trace->size()));
+    facts.readEvents(EventId(recording.trace->size()));
     const auto all = askedIn(*recording.trace, Trial::end);
     ASSERT_EQ(all.size(), facts.requests().all().size());
     for (const auto& request : facts.requests().all()) {
@@ -56,7 +56,7 @@ void recountTrial(const Trial& trial)
     // The check does not judge a quorum store.
     if (facts.staleReads() > 0 && trial.opening.find("strategy=quorum") == std::string::npos) {
         analysis::history::TraceHistory history(recording.trace);
-        history.grow(facts.size());
+        history.readEvents(facts.size());
         EXPECT_TRUE(whyNotLinearizable(history.history()).value_or("").starts_with("not linear"));
     }
 }

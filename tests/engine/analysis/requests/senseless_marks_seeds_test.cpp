@@ -49,7 +49,7 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
         const auto trace = withSenselessMarks(*real.trace, Dice(seed));
         const EventId last(trace->size());
         analysis::requests::Analysis analysis(*trace);
-        analysis.grow(last);
+        analysis.readEvents(last);
         for (const auto& request : analysis.requests().all()) {
             auto reached = request.submittedAt;
             for (const auto& segment : analysis.pathOf(request, Trial::end).segments) {

@@ -54,7 +54,7 @@ TEST(Costs, AFaultCountsTheRequestsThatMetItAndThoseThatMetAnotherToo)
                                                  {"load_balancer", "cut lb1 b4", "crash b1"}}) {
         const auto run = overlapping(protocol, first, second);
         analysis::requests::Analysis facts(run.trace());
-        facts.grow(run.last());
+        facts.readEvents(run.last());
         for (const auto& fault : run.story.episodes) {
             std::array<std::uint64_t, 2> met{};
             for (const auto& request : facts.requests().all()) {

@@ -33,7 +33,7 @@ protected:
     [[nodiscard]] std::string_view why(Duration from, Duration to) const
     {
         analysis::requests::Analysis facts(*run.trace);
-        facts.grow(EventId(run.trace->size()));
+        facts.readEvents(EventId(run.trace->size()));
         const auto cause = facts.whySilent(NodeId(2), {NodeId(1)}, Instant(from), Instant(to));
         return cause ? toText(cause->rootCauses.front().kind) : "unknown";
     }

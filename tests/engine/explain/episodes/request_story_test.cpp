@@ -83,7 +83,7 @@ protected:
 TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
 {
     analysis::requests::Analysis facts(*run.trace);
-    facts.grow(run.state.event);
+    facts.readEvents(run.state.event);
     std::size_t blamed = 0;
     for (const auto& request : facts.requests().all()) {
         if (request.isOpen()) {
@@ -215,8 +215,8 @@ TEST(ARequestsStory, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
 TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
 {
     const trace::Trace empty{trace::About{}};
-    analysis::requests::Conditions conditions(empty);
-    conditions.begin({.kind = analysis::requests::Condition::Kind::Silent,
+    analysis::requests::FaultConditions conditions(empty);
+    conditions.begin({.kind = analysis::requests::FaultCondition::Kind::Silent,
                       .node = NodeId(2),
                       .event = EventId(7),
                       .from = Instant(2s)});
@@ -226,7 +226,7 @@ TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
                                       .to = Instant(3s)};
     const auto stage = groupSegments({&segment, 1}, conditions, 100ms).at(0);
     EXPECT_EQ(stage.kind, SegmentGroup::Kind::Waiting);
-    EXPECT_EQ(stage.faults, analysis::requests::Faults{EventId(7)});
+    EXPECT_EQ(stage.faults, analysis::requests::FaultIds{EventId(7)});
 }
 
 TEST(ARequestsStory, IsToldWhileItWaitsAndWhenItsClientGivesUp)
@@ -250,7 +250,7 @@ struct NewRunStories : ReportedRun
     NewRunStories(const std::string& protocol, const Acts& acts)
         : ReportedRun(scenarioOf("cluster " + protocol + " seed=1", acts))
     {
-        requests.grow(state.event);
+        requests.readEvents(state.event);
     }
 
     static std::string scenarioOf(const std::string& cluster, const Acts& acts)
@@ -268,7 +268,7 @@ struct NewRunStories : ReportedRun
         return text(tell({.name = name}));
     }
 
-    analysis::requests::Requests requests{*trace};
+    analysis::requests::RequestTracker requests{*trace};
 };
 
 // With release=0.5 the balancer ejects busy backends, and routers retry for clients that have left.

@@ -379,7 +379,7 @@ TEST(EpisodeSources, AnObserverThatLosesAllNodesKnowsOfNoOutage)
 TEST(EpisodeSources, OfRealNodesItIsOnlyKnownThatMessagesDidNotArrive)
 {
     const WrittenRun run(trace::realNodesOrigin);
-    const analysis::requests::Cause cause{
+    const analysis::requests::CauseChain cause{
         .rootCauses = {{analysis::requests::RootCause::Kind::Cut, NodeId(1), NodeId(2)},
                       {analysis::requests::RootCause::Kind::Lost, NodeId(1), NodeId(3)}}};
     EXPECT_EQ(causeText(cause, run.trace->about(), {}),

@@ -51,21 +51,21 @@ std::optional<analysis::history::Operation> keyOperation(const Request& asked)
     } else if (const auto* put = std::get_if<kv::Put>(&asked)) {
         operation.action = analysis::history::Action::Write;
         operation.key = put->key;
-        operation.value = analysis::history::datum(put->value);
+        operation.value = analysis::history::toDatum(put->value);
     } else if (const auto* removal = std::get_if<kv::Delete>(&asked)) {
         operation.action = analysis::history::Action::Delete;
         operation.key = removal->key;
     } else if (const auto* swap = std::get_if<kv::Cas>(&asked)) {
         operation.action = analysis::history::Action::Cas;
         operation.key = swap->key;
-        operation.value = analysis::history::datum(swap->desired);
+        operation.value = analysis::history::toDatum(swap->desired);
         if (swap->expected) {
-            operation.expected = analysis::history::datum(*swap->expected);
+            operation.expected = analysis::history::toDatum(*swap->expected);
         }
     } else {
         return std::nullopt;
     }
-    operation.key = analysis::history::datum(operation.key);
+    operation.key = analysis::history::toDatum(operation.key);
     operation.name = "operation";
     return operation;
 }
@@ -113,13 +113,13 @@ std::vector<Part> partsOf(const test::History& seen)
         for (const auto& key : found != nullptr ? keys : std::set<std::string>{}) {
             if (asksFor(*query, key)) {
                 Part part;
-                part.operation.key = analysis::history::datum(key);
+                part.operation.key = analysis::history::toDatum(key);
                 part.operation.name = "scan";
                 part.which = i;
                 part.found = analysis::history::Datum();
                 const auto cell = std::ranges::find(found->cells, key, &Cell::key);
                 if (cell != found->cells.end()) {
-                    part.found = analysis::history::datum(cell->value.value_or(""));
+                    part.found = analysis::history::toDatum(cell->value.value_or(""));
                 }
                 parts.push_back(std::move(part));
             }
@@ -185,13 +185,13 @@ analysis::history::History historyOf(const test::History& seen)
             part.operation.at = one.begun;
             places[happening.part] = history.invoke(part.operation);
         } else if (part.found) {
-            history.end(places[happening.part], analysis::history::Ending::Ok, happening.at,
+            history.end(places[happening.part], analysis::history::OperationStatus::Ok, happening.at,
                         *part.found);
         } else if (one.answer == node::Answer::Done && one.ended) {
-            analysis::history::endAnswered(history, places[happening.part], happening.at,
+            analysis::history::completeFromReply(history, places[happening.part], happening.at,
                                            one.reply->describe());
         } else {
-            history.end(places[happening.part], analysis::history::Ending::Unknown, happening.at);
+            history.end(places[happening.part], analysis::history::OperationStatus::Unknown, happening.at);
         }
     }
     return history;
@@ -203,14 +203,14 @@ std::optional<std::string> linearizable(const test::History& seen)
     analysis::checkers::SearchLimits timeout;
     timeout.steps = 3'000'000;
     const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, timeout);
+        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, timeout);
     if (!result) {
         return result.error().text();
     }
-    const auto* worst = result->worst(history);
+    const auto* worst = result->worstKey(history);
     return worst == nullptr
         ? std::nullopt
-        : std::optional("linearizability: " + analysis::checkers::sentence(history, *worst));
+        : std::optional("linearizability: " + analysis::checkers::violationText(history, *worst));
 }
 
 } // namespace lightcone::protocols::partitioning

@@ -94,7 +94,7 @@ std::optional<std::string> checkDecree(const sim::World&, const test::History& o
         const auto& request = node::payloadAs<Request>(*operation.request);
         if (const auto* proposal = std::get_if<Propose>(&request)) {
             made.action = analysis::history::Action::Cas;
-            made.value = analysis::history::datum(proposal->value);
+            made.value = analysis::history::toDatum(proposal->value);
         }
         return std::optional(made);
     };
@@ -104,17 +104,17 @@ std::optional<std::string> checkDecree(const sim::World&, const test::History& o
         const auto* body = node::payloadIf<Reply>(operation.reply.get());
         const auto* decision = body != nullptr ? std::get_if<Decision>(body) : nullptr;
         if (operation.answer != node::Answer::Done || decision == nullptr) {
-            history.end(place, analysis::history::Ending::Unknown, at);
+            history.end(place, analysis::history::OperationStatus::Unknown, at);
             return;
         }
         const auto value = test::datumOf(decision->value);
         const auto& asked = history.operations()[place];
         if (asked.action == analysis::history::Action::Read) {
-            history.end(place, analysis::history::Ending::Ok, at, value);
+            history.end(place, analysis::history::OperationStatus::Ok, at, value);
         } else if (asked.value == value) {
-            history.end(place, analysis::history::Ending::Ok, at);
+            history.end(place, analysis::history::OperationStatus::Ok, at);
         } else {
-            history.miss(place, at, value);
+            history.endMismatched(place, at, value);
         }
     };
     return test::whyNotLinearizable(test::historyOf(operations, ask, end));

@@ -18,7 +18,7 @@ analysis::history::Operation asked(const test::Operation& operation)
     if (const auto* put = std::get_if<kv::Put>(&request)) {
         made.action = analysis::history::Action::Write;
         made.key = put->key;
-        made.value = analysis::history::datum(put->value);
+        made.value = analysis::history::toDatum(put->value);
     } else if (const auto* get = std::get_if<kv::Get>(&request)) {
         made.key = get->key;
     } else if (const auto* after = std::get_if<GetAfter>(&request)) {
@@ -29,9 +29,9 @@ analysis::history::Operation asked(const test::Operation& operation)
     } else if (const auto* swap = std::get_if<kv::Cas>(&request)) {
         made.action = analysis::history::Action::Cas;
         made.key = swap->key;
-        made.value = analysis::history::datum(swap->desired);
+        made.value = analysis::history::toDatum(swap->desired);
         if (swap->expected) {
-            made.expected = analysis::history::datum(*swap->expected);
+            made.expected = analysis::history::toDatum(*swap->expected);
         }
     }
     made.at = operation.begun;
@@ -44,32 +44,32 @@ void end(analysis::history::History& history, std::size_t place, const test::Ope
     const auto* body = node::payloadIf<Reply>(operation.reply.get());
     const auto* result = body != nullptr ? std::get_if<kv::Result>(body) : nullptr;
     if (operation.answer != node::Answer::Done || result == nullptr) {
-        history.end(place, analysis::history::Ending::Unknown, at);
+        history.end(place, analysis::history::OperationStatus::Unknown, at);
         return;
     }
     const auto value = result->value
-        ? analysis::history::Datum(analysis::history::datum(*result->value))
+        ? analysis::history::Datum(analysis::history::toDatum(*result->value))
         : analysis::history::Datum();
     const bool reads = history.operations()[place].action == analysis::history::Action::Read;
     switch (result->outcome) {
     case kv::Outcome::Done:
         history.operation(place).deleted =
             history.operations()[place].action == analysis::history::Action::Delete;
-        history.end(place, analysis::history::Ending::Ok, at);
+        history.end(place, analysis::history::OperationStatus::Ok, at);
         break;
     case kv::Outcome::Found:
-        history.end(place, analysis::history::Ending::Ok, at, value);
+        history.end(place, analysis::history::OperationStatus::Ok, at, value);
         break;
     case kv::Outcome::NotFound:
     case kv::Outcome::Mismatch:
         if (reads) {
-            history.end(place, analysis::history::Ending::Ok, at);
+            history.end(place, analysis::history::OperationStatus::Ok, at);
         } else {
-            history.miss(place, at, value);
+            history.endMismatched(place, at, value);
         }
         break;
     default:
-        history.end(place, analysis::history::Ending::Unknown, at);
+        history.end(place, analysis::history::OperationStatus::Unknown, at);
     }
 }
 
@@ -200,12 +200,12 @@ Problem whyNotLinearizable(const test::History& operations)
     analysis::checkers::SearchLimits timeout;
     timeout.steps = 300'000;
     const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, timeout);
+        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, timeout);
     if (!result) {
         return result.error().message;
     }
-    const auto* worst = result->worst(history);
-    return worst == nullptr ? Problem() : analysis::checkers::sentence(history, *worst);
+    const auto* worst = result->worstKey(history);
+    return worst == nullptr ? Problem() : analysis::checkers::violationText(history, *worst);
 }
 
 Problem acknowledgedWritesStay(const sim::World& world, const test::History& operations)

@@ -133,7 +133,7 @@ inline std::optional<std::string> whyNotARegister(const std::string& key,
             }
             if (const auto* write = std::get_if<Write>(&each)) {
                 made.action = analysis::history::Action::Write;
-                made.value = analysis::history::datum(write->value);
+                made.value = analysis::history::toDatum(write->value);
             }
             return made;
         }
@@ -145,14 +145,14 @@ inline std::optional<std::string> whyNotARegister(const std::string& key,
         const auto* done = committed(operation);
         if (done == nullptr) {
             // A copy of the request may be executed after its coordinator has crashed.
-            history.end(place, analysis::history::Ending::Unknown, at);
+            history.end(place, analysis::history::OperationStatus::Unknown, at);
             return;
         }
         const auto value = done->values.find(key);
         const bool reads = history.operations()[place].action == analysis::history::Action::Read;
-        history.end(place, analysis::history::Ending::Ok, at,
+        history.end(place, analysis::history::OperationStatus::Ok, at,
                     reads && value != done->values.end()
-                        ? analysis::history::Datum(analysis::history::datum(value->second))
+                        ? analysis::history::Datum(analysis::history::toDatum(value->second))
                         : analysis::history::Datum());
     };
     return test::whyNotLinearizable(test::historyOf(operations, ask, end));

@@ -164,8 +164,8 @@ TEST_F(FollowedLines, TriggersAndChecksFireOnceWhileTheUserReadsThePast)
     ASSERT_TRUE(test::comesTrue([&] { return shown() != past; }));
 
     show("b", m_second + winLines(4, 'B', 2));
-    EXPECT_EQ(analysis::checkers::worstOf(m_session->snapshot().checks),
-              analysis::checkers::VerdictStatus::Broken);
+    EXPECT_EQ(analysis::checkers::worstStatusOf(m_session->snapshot().checks),
+              analysis::checkers::VerdictStatus::Violated);
     ASSERT_TRUE(test::comesTrue([&] { return watch().recorder().kept.size() == 2; }));
     show("b", routineLines(7, 1));
     Texts reasons;

@@ -57,7 +57,7 @@ struct SpanPath
     {
         const auto& about = trace.about();
         analysis::requests::Analysis facts(trace);
-        facts.grow(EventId(trace.size()));
+        facts.readEvents(EventId(trace.size()));
         const auto& request = facts.requests().all().at(0);
         const auto path = facts.pathOf(request, {});
         auto reached = request.submittedAt;

@@ -41,7 +41,7 @@ TEST(Challenges, AllFourteenBringTheSettingsOfTheirCommands)
             scenario::parser::parseScenario("cluster program command=true challenge=" + each.id)
                 .value());
         ASSERT_TRUE(settings) << each.id << ": " << settings.error().text();
-        EXPECT_EQ(settings->terms.names.of(NodeId(1)), "n0");
+        EXPECT_EQ(settings->terms.names.nameOf(NodeId(1)), "n0");
         EXPECT_EQ(settings->load.timeout, std::chrono::seconds(5));
         EXPECT_TRUE(settings->load.asMaelstrom);
         all += each.id + " " + std::string(settings->workload->name) + " "

@@ -15,7 +15,7 @@
 namespace lightcone::real::programs {
 namespace {
 
-using analysis::history::Ending;
+using analysis::history::OperationStatus;
 using testing::HasSubstr;
 
 /// Gives a judge operations one after the other.
@@ -28,24 +28,24 @@ public:
     }
 
     void ask(const std::string& asked, const std::string& answer, std::uint32_t node = 1,
-             Ending ending = Ending::Ok, bool last = false)
+             OperationStatus ending = OperationStatus::Ok, bool last = false)
     {
         WorkloadOperation operation;
         operation.process = ++m_count;
         operation.node = NodeId(node);
-        operation.asked = boost::json::parse(asked).as_object();
-        operation.answer = boost::json::parse(answer).as_object();
-        operation.last = last;
+        operation.requestBody = boost::json::parse(asked).as_object();
+        operation.responseBody = boost::json::parse(answer).as_object();
+        operation.isFinalRead = last;
         operation.request = EventId(2 * m_count);
-        m_checker->begun(operation);
+        m_checker->onInvoked(operation);
         operation.ending = ending;
         operation.reply = EventId(2 * m_count + 1);
-        m_checker->ended(operation);
+        m_checker->onCompleted(operation);
     }
 
     void readLast(const std::string& answer, std::uint32_t node)
     {
-        ask(R"({"type":"read"})", answer, node, Ending::Ok, true);
+        ask(R"({"type":"read"})", answer, node, OperationStatus::Ok, true);
     }
 
     /// The texts of all breaches.
@@ -99,7 +99,7 @@ TEST(Judges, FindAValueThatIsLost)
 {
     Trial trial("broadcast");
     trial.ask(R"({"type":"broadcast","message":1})", "{}");
-    trial.ask(R"({"type":"broadcast","message":2})", "{}", 1, Ending::Unknown);
+    trial.ask(R"({"type":"broadcast","message":2})", "{}", 1, OperationStatus::Unknown);
     trial.readLast(R"({"messages":[1]})", 1);
     trial.readLast(R"({"messages":[]})", 2);
     EXPECT_EQ(trial.violations(),
@@ -119,8 +119,8 @@ TEST(Judges, AddUp)
 {
     Trial trial("pn-counter");
     trial.ask(R"({"type":"add","delta":5})", "{}");
-    trial.ask(R"({"type":"add","delta":-2})", "{}", 1, Ending::Unknown);
-    trial.ask(R"({"type":"add","delta":4})", "{}", 1, Ending::Failed);
+    trial.ask(R"({"type":"add","delta":-2})", "{}", 1, OperationStatus::Unknown);
+    trial.ask(R"({"type":"add","delta":4})", "{}", 1, OperationStatus::Failed);
     trial.readLast(R"({"value":5})", 1);
     trial.readLast(R"({"value":3})", 2);
     EXPECT_EQ(trial.violations(), "");

@@ -55,14 +55,14 @@ TEST(Experiment, ARunHasTheFigureOfItsPoint)
         return static_cast<double>(part) / static_cast<double>(whole);
     };
     const std::map<std::string, double> figures{
-        {"unavailable", totals.unavailableTime.count()},
+        {"unavailable", totals.outageTime.count()},
         {"p50", totals.latency.quantile(0.5).count()},
         {"p99", totals.latency.quantile(0.99).count()},
         {"latency", totals.latency.mean().count()},
         {"throughput", totals.throughput()},
-        {"failed", totals.errors()},
+        {"failed", totals.errorRate()},
         {"messages", share(totals.messages, totals.done)},
-        {"forcedWrites", share(totals.forced, totals.done)},
+        {"forcedWrites", share(totals.forcedWrites, totals.done)},
         {"staleReads", analysis::metrics::countStaleReads(*run.trace, {}, run.run->last())},
         {"count kind == drop", totals.dropped}};
     for (const auto& [name, figure] : figures) {

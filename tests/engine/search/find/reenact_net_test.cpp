@@ -26,7 +26,7 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
     ASSERT_TRUE(soon([&] {
         const auto checks = run->snapshot().checks;
         return std::ranges::any_of(checks,
-                                   [](const auto& each) { return each.verdict.isBroken(); });
+                                   [](const auto& each) { return each.verdict.isViolated(); });
     }));
     ASSERT_TRUE(soon([&] { return !run->snapshot().running; }));
     ASSERT_FALSE(run->asScenario());

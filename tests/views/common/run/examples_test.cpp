@@ -18,7 +18,7 @@ TEST(Examples, AreQueriesOfEveryProtocol)
         const Examples examples(about);
         const auto parses = [&](const QString& query, analysis::query::Scope scope) {
             const auto parsed = analysis::query::Query::parse(
-                query.toStdString(), analysis::query::Context::of(about, scope));
+                query.toStdString(), analysis::query::QueryContext::forRun(about, scope));
             EXPECT_TRUE(parsed) << id << ": " << query.toStdString() << ": "
                                 << parsed.error().text();
         };

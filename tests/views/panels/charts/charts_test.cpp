@@ -308,7 +308,7 @@ TEST_F(ChartsTest, FollowTheTimelinesRange)
     itsCharts.choose({QStringLiteral("latency"), QStringLiteral("messages")});
     itsCharts.followTimeline(true);
     settle();
-    EXPECT_EQ(itsCharts.survey()->window, (analysis::metrics::Window{first, last}));
+    EXPECT_EQ(itsCharts.survey()->window, (analysis::metrics::TimeWindow{first, last}));
     itsCharts.setTimeline(first, last + std::chrono::milliseconds(50));
     settle();
     EXPECT_EQ(itsCharts.survey()->window.to, last + std::chrono::milliseconds(50));

@@ -167,7 +167,7 @@ TEST_F(Watched, ChecksLeadToTheBreakingEvent)
     EXPECT_EQ(linearizable.data().toString(), "not applicable");
     session->change([](auto& snapshot) {
         snapshot.checks[0].recorded = EventId(12);
-        snapshot.checks[0].verdict = analysis::checkers::Verdict::broken("n1 and n2 both lead");
+        snapshot.checks[0].verdict = analysis::checkers::Verdict::violated("n1 and n2 both lead");
     });
     settle();
     EXPECT_EQ(checks.model().held(), 2);
@@ -209,7 +209,7 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     // Violated invariants stay violated.
     session->change([](auto& snapshot) {
         snapshot.checks[0].recorded = EventId(5);
-        snapshot.checks[0].verdict = analysis::checkers::Verdict::broken("n1 and n2 both lead");
+        snapshot.checks[0].verdict = analysis::checkers::Verdict::violated("n1 and n2 both lead");
     });
     settle();
     EXPECT_EQ(model.uncheckedCount(), 0);

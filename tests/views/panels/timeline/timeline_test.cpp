@@ -283,7 +283,7 @@ TEST_F(Shown, BothThemesAtTwiceTheScaleArePainted)
 TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
 {
     testing_support::perform(run, testing_support::staleRead);
-    ASSERT_EQ(run.linearizability()->verdict.status(), analysis::checkers::VerdictStatus::Broken);
+    ASSERT_EQ(run.linearizability()->verdict.status(), analysis::checkers::VerdictStatus::Violated);
     const auto request = run.linearizability()->verdict.earlier;
     const auto reply = run.linearizability()->verdict.event;
     const auto& trace = *run.trace();

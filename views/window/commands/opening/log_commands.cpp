@@ -40,7 +40,7 @@ const real::logs::Module& importModule()
 
 analysis::checkers::VerdictStatus verdictOfRun(const trace::Trace& trace)
 {
-    return analysis::checkers::worstOf(analysis::checkers::checksOf(trace));
+    return analysis::checkers::worstStatusOf(analysis::checkers::checksOf(trace));
 }
 
 /// Returns whether the user wants to say how the log is read.
@@ -413,7 +413,7 @@ bool LogCommands::askRun(Logs& logs)
              verdict == analysis::checkers::VerdictStatus::Holds
                  ? tr("no findings")
                  : panels::logs::Findings::nameOf(verdict)});
-        if (verdict == analysis::checkers::VerdictStatus::Broken) {
+        if (verdict == analysis::checkers::VerdictStatus::Violated) {
             row->setForeground(3, m_shared.theme.colour(render::ColorRole::Bad));
         }
         if (number == 1 || verdict > worst) {

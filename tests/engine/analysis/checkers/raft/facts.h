@@ -15,12 +15,12 @@ inline std::string nameInTests(NodeId node)
     return "n" + std::to_string(node.value);
 }
 
-inline Fact takes(NodeId node, Role role, std::uint64_t term)
+inline NodeFact takes(NodeId node, Role role, std::uint64_t term)
 {
     return {.node = node, .term = term, .role = role};
 }
 
-inline Fact does(NodeId node, Action action, NodeId peer = {},
+inline NodeFact does(NodeId node, Action action, NodeId peer = {},
                  std::optional<std::uint64_t> ballot = {})
 {
     return {.node = node, .action = action, .peer = peer, .ballot = ballot};

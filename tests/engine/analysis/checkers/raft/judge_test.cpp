@@ -8,7 +8,7 @@
 namespace lightcone::analysis::checkers::raft {
 namespace {
 
-Verdict checked(Rule rule, std::vector<Fact> facts, Witness witness = {})
+Verdict checked(Rule rule, std::vector<NodeFact> facts, FactSource witness = {})
 {
     RaftRuleChecker checker(witness, nameInTests);
     std::uint64_t place = 0;
@@ -19,13 +19,13 @@ Verdict checked(Rule rule, std::vector<Fact> facts, Witness witness = {})
     return checker.verdicts().at(static_cast<std::size_t>(rule));
 }
 
-Fact asMessage(Fact fact)
+NodeFact asMessage(NodeFact fact)
 {
     fact.sent = true;
     return fact;
 }
 
-Fact grantWith(LogEnd own, LogEnd candidate)
+NodeFact grantWith(LogEnd own, LogEnd candidate)
 {
     auto fact = does(n1, Action::Grant, n2, 9);
     fact.log = own;
@@ -48,7 +48,7 @@ TEST(RaftRules, TheSecondLeaderOfATermIsTheCulprit)
     facts.push_back(takes(n3, Role::Leader, 2));
     facts.push_back(takes(n1, Role::Leader, 3));
     const auto verdict = checked(Rule::OneLeader, facts);
-    EXPECT_EQ(verdict.status(), VerdictStatus::Broken);
+    EXPECT_EQ(verdict.status(), VerdictStatus::Violated);
     EXPECT_EQ(verdict.event.value, 3U);
     EXPECT_EQ(verdict.earlier.value, 1U);
     EXPECT_EQ(verdict.text, "n3 leads in term 2, and so does n1");
@@ -70,20 +70,20 @@ TEST(RaftRules, ASecondVoteIsBrokenButSuspectAcrossARestart)
     const auto boot = does(n1, Action::Boot);
     EXPECT_EQ(checked(Rule::OneVote, {first, first}).status(), VerdictStatus::Holds);
     const auto verdict = checked(Rule::OneVote, {first, first, second});
-    EXPECT_EQ(verdict.status(), VerdictStatus::Broken);
+    EXPECT_EQ(verdict.status(), VerdictStatus::Violated);
     EXPECT_EQ(verdict.event.value, 3U);
     EXPECT_EQ(checked(Rule::OneVote, {first, boot, second}).status(), VerdictStatus::Suspect);
     EXPECT_EQ(checked(Rule::OneVote, {first, second}, {.seesStarts = false}).status(),
               VerdictStatus::Suspect);
     EXPECT_EQ(checked(Rule::OneVote, {asMessage(first), boot, asMessage(second)}).status(),
-              VerdictStatus::Broken);
+              VerdictStatus::Violated);
 }
 
 TEST(RaftRules, ATermFromAnotherLineServesOneVote)
 {
     const auto term = takes(n1, Role::Follower, 4);
-    const Fact first{.node = n1, .vote = n2};
-    const Fact second{.node = n1, .vote = n3};
+    const NodeFact first{.node = n1, .vote = n2};
+    const NodeFact second{.node = n1, .vote = n3};
     EXPECT_EQ(checked(Rule::OneVote, {term, first, second}).status(), VerdictStatus::Holds);
     EXPECT_EQ(checked(Rule::OneVote, {term, first, term, second}).status(), VerdictStatus::Suspect);
 }
@@ -91,8 +91,8 @@ TEST(RaftRules, ATermFromAnotherLineServesOneVote)
 TEST(RaftRules, TwoCandidatesThatHeardOneVoterConvictIt)
 {
     const auto verdict = checked(
-        Rule::OneVote, {does(n2, Action::HearGrant, n1, 4), does(n3, Action::HearGrant, n1, 4)});
-    EXPECT_EQ(verdict.status(), VerdictStatus::Broken);
+        Rule::OneVote, {does(n2, Action::ReceiveGrant, n1, 4), does(n3, Action::ReceiveGrant, n1, 4)});
+    EXPECT_EQ(verdict.status(), VerdictStatus::Violated);
     EXPECT_EQ(verdict.nodes.at(0), n1);
 }
 
@@ -112,34 +112,34 @@ TEST(RaftRules, ATermFallsOnlyInOneNodesOwnOrder)
 
     EXPECT_EQ(checked(Rule::TermNeverFalls, {low, takes(n2, Role::Follower, 9), high}).status(),
               VerdictStatus::Holds);
-    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, low}).status(), VerdictStatus::Broken);
+    EXPECT_EQ(checked(Rule::TermNeverFalls, {high, low}).status(), VerdictStatus::Violated);
     EXPECT_EQ(checked(Rule::TermNeverFalls, {high, does(n1, Action::Boot), low}).status(),
               VerdictStatus::Suspect);
     EXPECT_EQ(checked(Rule::TermNeverFalls, {high, does(n1, Action::Overlap), low}).status(),
               VerdictStatus::NotChecked);
     EXPECT_EQ(
         checked(Rule::TermNeverFalls, {asMessage(high), does(n1, Action::Boot), low}).status(),
-        VerdictStatus::Broken);
+        VerdictStatus::Violated);
 }
 
 TEST(RaftRules, LogsAreComparedByTermAndThenByIndex)
 {
     EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {3, 1})}).status(), VerdictStatus::Holds);
     EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 7})}).status(), VerdictStatus::Holds);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 6})}).status(), VerdictStatus::Broken);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {1, 9})}).status(), VerdictStatus::Broken);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 6})}).status(), VerdictStatus::Violated);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {1, 9})}).status(), VerdictStatus::Violated);
     EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({{}, 7}, {{}, 6})}).status(),
               VerdictStatus::NotChecked);
-    const Fact earlier{.node = n1, .log = {2, 7}};
+    const NodeFact earlier{.node = n1, .log = {2, 7}};
     EXPECT_EQ(checked(Rule::NoOlderLog, {earlier, grantWith({}, {2, 6})}).status(),
               VerdictStatus::Suspect);
 }
 
 TEST(RaftRules, ACommitIndexMayFallAtAStart)
 {
-    const Fact high{.node = n1, .commit = 8};
-    const Fact low{.node = n1, .commit = 3};
-    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, low}).status(), VerdictStatus::Broken);
+    const NodeFact high{.node = n1, .commit = 8};
+    const NodeFact low{.node = n1, .commit = 3};
+    EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, low}).status(), VerdictStatus::Violated);
     EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, does(n1, Action::Gap), low}).status(),
               VerdictStatus::Suspect);
     EXPECT_EQ(checked(Rule::CommitNeverFalls, {high, does(n1, Action::Boot), low, high}).status(),

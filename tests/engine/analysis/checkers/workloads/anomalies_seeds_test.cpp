@@ -28,16 +28,16 @@ void forSeeds(std::uint64_t count, Run run)
     }
 }
 
-WorkloadResult verdictOn(const std::string& history, Objects objects, Isolation model)
+WorkloadResult verdictOn(const std::string& history, ObjectKind objects, Isolation model)
 {
-    const auto* workload = objects == Objects::Lists ? "txn-list-append" : "txn-rw-register";
+    const auto* workload = objects == ObjectKind::Lists ? "txn-list-append" : "txn-rw-register";
     return checkHistoryText(history, {workload, model}).value().verdict;
 }
 
 TEST(DatabaseSeeds, EachPassesItsOwnModel)
 {
     forSeeds(15, [](std::uint64_t seed) {
-        for (const auto objects : {Objects::Lists, Objects::Registers}) {
+        for (const auto objects : {ObjectKind::Lists, ObjectKind::Registers}) {
             for (const auto kept : allIsolations()) {
                 const auto verdict =
                     verdictOn(Database({objects, kept, 300, seed}).history(), objects, kept);
@@ -53,7 +53,7 @@ TEST(DatabaseSeeds, EachPassesItsOwnModel)
 TEST(DatabaseSeeds, EachFailsAllStrongerModelsAndTheStrongestThatHoldsIsNamed)
 {
     using enum Isolation;
-    for (const auto objects : {Objects::Lists, Objects::Registers}) {
+    for (const auto objects : {ObjectKind::Lists, ObjectKind::Registers}) {
         for (const auto kept : allIsolations()) {
             const auto history = Database({objects, kept, 600}).history();
             const auto holding = verdictOn(history, objects, kept).holding;
@@ -65,7 +65,7 @@ TEST(DatabaseSeeds, EachFailsAllStrongerModelsAndTheStrongestThatHoldsIsNamed)
                 EXPECT_EQ(verdict.violations.empty() && verdict.remarks.empty(),
                           implies(holding, model));
                 // Registers do not show that a write was delayed.
-                const bool shows = objects == Objects::Lists || implies(model, ReadAtomic)
+                const bool shows = objects == ObjectKind::Lists || implies(model, ReadAtomic)
                     || !implies(model, StrongSessionReadUncommitted);
                 if (shows && model != kept && implies(model, kept)) {
                     EXPECT_FALSE(verdict.violations.empty());
@@ -164,7 +164,7 @@ TEST(ListSeeds, AreSerializableIfAndOnlyIfSomeOrderExplainsThem)
             {StrongSessionSerializable, processes},
             {StrictSerializable, {0, 0, 0, 0, 0}}};
         for (const auto& [model, each] : sessions) {
-            EXPECT_EQ(verdictOn(history, Objects::Lists, model).violations.empty(),
+            EXPECT_EQ(verdictOn(history, ObjectKind::Lists, model).violations.empty(),
                       hasSerialOrder(transactions, each))
                 << nameOf(model) << '\n'
                 << history;
@@ -226,7 +226,7 @@ TEST(ListSeeds, AreExplainedOnlyByOrdersThatAReadShows)
         const auto history = historyInTurn(transactions, {0, 1, 2, 3, 4});
         bool inCycles = false;
         for (const auto& violation :
-             verdictOn(history, Objects::Lists, Isolation::StrictSerializable).violations) {
+             verdictOn(history, ObjectKind::Lists, Isolation::StrictSerializable).violations) {
             const bool isCycle = violation.text.ends_with("in a circle");
             EXPECT_TRUE(isCycle || !inCycles) << violation.text << " follows a cycle";
             inCycles = isCycle;
@@ -240,9 +240,9 @@ TEST(ListSeeds, AreExplainedOnlyByOrdersThatAReadShows)
 }
 
 /// The definitions of the models, on the steps of one cycle. They are told by their names.
-bool forbids(Isolation models, const std::vector<Edge>& cycle)
+bool forbids(Isolation models, const std::vector<DependencyEdge>& cycle)
 {
-    const auto has = [&](Dependency why) { return std::ranges::count(cycle, why, &Edge::why) > 0; };
+    const auto has = [&](Dependency why) { return std::ranges::count(cycle, why, &DependencyEdge::why) > 0; };
     bool inARow = false;
     for (std::size_t i = 0; i < cycle.size(); ++i) {
         inARow |= cycle[i].why == Dependency::ReadWrite
@@ -264,7 +264,7 @@ bool forbids(Isolation models, const std::vector<Edge>& cycle)
 }
 
 /// Tries every way to go on from the path, whose first transaction is its lowest.
-bool closesForbidden(Isolation model, const std::vector<Edge>& edges, std::vector<Edge>& path)
+bool closesForbidden(Isolation model, const std::vector<DependencyEdge>& edges, std::vector<DependencyEdge>& path)
 {
     if (!path.empty() && path.back().to == path.front().from) {
         return forbids(model, path);
@@ -272,7 +272,7 @@ bool closesForbidden(Isolation model, const std::vector<Edge>& edges, std::vecto
     for (const auto& edge : edges) {
         const bool fits = path.empty()
             || (edge.from == path.back().to && edge.to >= path.front().from
-                && std::ranges::count(path, edge.to, &Edge::to) == 0);
+                && std::ranges::count(path, edge.to, &DependencyEdge::to) == 0);
         if (fits) {
             path.push_back(edge);
             if (closesForbidden(model, edges, path)) {
@@ -291,11 +291,11 @@ struct RandomGraph
         Dice dice(seed);
         const auto any = [&] { return static_cast<std::uint32_t>(dice.below(size)); };
         for (auto left = 3 + dice.below(10); left > 0; --left) {
-            const Edge edge{any(), any(), static_cast<Dependency>(dice.below(3))};
+            const DependencyEdge edge{any(), any(), static_cast<Dependency>(dice.below(3))};
             graph.add(edge);
             edges.push_back(edge);
         }
-        std::vector<Interval> intervals;
+        std::vector<OperationInterval> intervals;
         std::map<std::uint64_t, std::uint32_t> latest; // by process
         for (std::uint32_t i = 0; i < size; ++i) {
             const auto process = dice.below(5);
@@ -306,7 +306,7 @@ struct RandomGraph
             }
             latest[process] = i;
             intervals.push_back(
-                {process, history::Ending::Ok, begin, begin + 1 + dice.below(30) * 2});
+                {process, history::OperationStatus::Ok, begin, begin + 1 + dice.below(30) * 2});
         }
         graph.addRealTime(intervals);
         graph.addProcessOrder(intervals);
@@ -315,22 +315,22 @@ struct RandomGraph
                 edges.push_back({i / size, i % size, Dependency::RealTime});
             }
         }
-        std::erase_if(edges, [](const Edge& each) { return each.from == each.to; });
+        std::erase_if(edges, [](const DependencyEdge& each) { return each.from == each.to; });
     }
 
     static constexpr std::uint32_t size = 7;
     DependencyGraph graph{size};
-    std::vector<Edge> edges;
+    std::vector<DependencyEdge> edges;
 };
 
-void expectCycleOf(const std::vector<Edge>& edges, const std::vector<Edge>& cycle)
+void expectCycleOf(const std::vector<DependencyEdge>& edges, const std::vector<DependencyEdge>& cycle)
 {
     std::set<std::uint32_t> passed;
     for (std::size_t i = 0; i < cycle.size(); ++i) {
         const auto& step = cycle[i];
         EXPECT_EQ(step.to, cycle[(i + 1) % cycle.size()].from);
         EXPECT_TRUE(passed.insert(step.from).second);
-        EXPECT_TRUE(std::ranges::any_of(edges, [&](const Edge& each) {
+        EXPECT_TRUE(std::ranges::any_of(edges, [&](const DependencyEdge& each) {
             return each.from == step.from && each.to == step.to && each.why == step.why;
         }));
     }
@@ -344,8 +344,8 @@ TEST(GraphSeeds, HaveAForbiddenCycleIfAndOnlyIfTryingAllPathsFindsOne)
         models.push_back(models[seed % count] | models[seed / count % count]);
         for (const auto model : models) {
             RandomGraph random(seed);
-            const auto [cycles, broken] = std::move(random.graph).cycles(model);
-            std::vector<Edge> path;
+            const auto [cycles, broken] = std::move(random.graph).findCycles(model);
+            std::vector<DependencyEdge> path;
             const bool expected = closesForbidden(model, random.edges, path);
             EXPECT_EQ(!cycles.empty(), expected) << nameOf(model);
             EXPECT_EQ(implies(model, broken), expected) << nameOf(model);
@@ -369,18 +369,18 @@ TEST(GraphSeeds, JunctionsLeadFromEachReaderToEveryWriterButItself)
         for (auto i = size / 2; i < size; ++i) {
             writers.push_back({i, i});
         }
-        const Edge back{static_cast<std::uint32_t>(dice.below(size)),
+        const DependencyEdge back{static_cast<std::uint32_t>(dice.below(size)),
                         static_cast<std::uint32_t>(dice.below(size)), Dependency::WriteRead};
         DependencyGraph graph(size);
-        graph.addMissed(0, readers, writers);
+        graph.addAntiDependencies(0, readers, writers);
         graph.add(back);
-        const auto cycles = std::move(graph).cycles(Isolation::SnapshotIsolation).forbidden;
+        const auto cycles = std::move(graph).findCycles(Isolation::SnapshotIsolation).forbidden;
         const bool closes = back.from != back.to && back.to < size / 2
             && (back.from == both || back.from >= size / 2);
         ASSERT_EQ(cycles.size(), closes ? 1U : 0U);
         for (const auto& cycle : cycles) {
             ASSERT_EQ(cycle.edges.size(), 2U);
-            const auto missed = std::ranges::find(cycle.edges, Dependency::ReadWrite, &Edge::why);
+            const auto missed = std::ranges::find(cycle.edges, Dependency::ReadWrite, &DependencyEdge::why);
             EXPECT_EQ(missed->later, back.from);
         }
     });

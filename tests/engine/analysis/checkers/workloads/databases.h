@@ -16,7 +16,7 @@ namespace lightcone::analysis::checkers {
 
 struct DatabasePlan
 {
-    Objects objects = Objects::Lists;
+    ObjectKind objects = ObjectKind::Lists;
     Isolation isolation = Isolation::StrictSerializable; ///< it keeps no stronger model
     std::size_t transactions = 100;
     std::uint64_t seed = 1;
@@ -201,7 +201,7 @@ private:
         }
         const auto& elements = m_keys[access.key].elements;
         const auto end = std::ranges::upper_bound(elements, running.snapshot, {}, &Element::commit);
-        const bool all = m_plan.objects == Objects::Lists || end == elements.begin();
+        const bool all = m_plan.objects == ObjectKind::Lists || end == elements.begin();
         for (auto each = all ? elements.begin() : end - 1; each != end; ++each) {
             access.read.push_back(each->value);
         }
@@ -214,7 +214,7 @@ private:
 
     void write(std::uint64_t process, std::string_view type, const Running& running)
     {
-        const bool lists = m_plan.objects == Objects::Lists;
+        const bool lists = m_plan.objects == ObjectKind::Lists;
         m_text += fmt::format("{{:process {} :type :{} :f :txn :value [", process, type);
         for (const auto& each : running.accesses) {
             if (each.value != 0) {

@@ -24,7 +24,7 @@ inline void expectChinese(const CheckedHistory& checked)
         return read;
     }();
     std::vector<std::string> texts{checked.verdict.summary, checked.verdict.undecided};
-    std::ranges::copy(checked.sentencesOnModels(), std::back_inserter(texts));
+    std::ranges::copy(checked.describeModels(), std::back_inserter(texts));
     for (const auto& each : checked.verdicts()) {
         texts.push_back(each.text);
     }

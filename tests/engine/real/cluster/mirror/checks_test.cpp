@@ -75,7 +75,7 @@ protected:
         EXPECT_FALSE(event.node);
         EXPECT_EQ(watcher->world.monitor().checkAt(event.tag).card.name, "validity");
         EXPECT_EQ(node::payloadAs<node::Text>(*event.payload).text, validity.verdict.text);
-        EXPECT_FALSE(watcher->world.monitor().anyBroken());
+        EXPECT_FALSE(watcher->world.monitor().anyViolated());
     }
 
     scenario::parser::PlanPtr plan =
@@ -95,7 +95,7 @@ TEST_F(LiveChecks, JudgesACompletelyObservedRun)
     goOn(200);
     for (const auto& each : watcher->world.monitor().checks()) {
         EXPECT_EQ(each.verdict.text, "") << each.card.name;
-        EXPECT_FALSE(each.verdict.isBroken()) << each.card.name << ": " << each.verdict.text;
+        EXPECT_FALSE(each.verdict.isViolated()) << each.card.name << ": " << each.verdict.text;
     }
     EXPECT_GT(watcher->trace->size(), 200U);
 }
@@ -216,7 +216,7 @@ TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
     goOn(100);
     EXPECT_TRUE(watcher.world.seesAll());
     for (const auto& each : watcher.world.monitor().checks()) {
-        EXPECT_FALSE(each.verdict.isBroken()) << each.card.name << ": " << each.verdict.text;
+        EXPECT_FALSE(each.verdict.isViolated()) << each.card.name << ": " << each.verdict.text;
     }
 }
 

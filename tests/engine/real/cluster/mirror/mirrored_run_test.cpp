@@ -89,15 +89,15 @@ TEST_F(MirroredRunTest, VisitedStatesEqualSingleOnes)
 TEST_F(MirroredRunTest, GaugesFollowTheRun)
 {
     const auto view = mirrored.view();
-    analysis::metrics::Readings readings(view.trace, std::make_shared<MirroredStates>(view));
+    analysis::metrics::GaugeSampler readings(view.trace, std::make_shared<MirroredStates>(view));
     const auto gauge =
         std::ranges::find_if(readings.gauges(), [](const analysis::metrics::Gauge& each) {
-            return each.path == "commitIndex" && each.of == analysis::metrics::Gauge::Of::Value;
+            return each.path == "commitIndex" && each.kind == analysis::metrics::Gauge::Kind::Value;
         });
     ASSERT_NE(gauge, readings.gauges().end());
     const auto place = static_cast<std::size_t>(gauge - readings.gauges().begin());
     const auto last = mirrored.world().last();
-    const auto cut = analysis::metrics::Cut::of(
+    const auto cut = analysis::metrics::TimeBuckets::covering(
         {(*view.trace)[EventId(1)].at, (*view.trace)[last].at + Duration(1)}, 32);
     ASSERT_TRUE(readings.read(cut, last, [] { return false; }));
     const auto lines = readings.linesOf(place, cut, last);

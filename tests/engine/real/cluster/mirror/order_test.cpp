@@ -40,7 +40,7 @@ protected:
         EXPECT_THAT(notesOf(trace),
                     ::testing::HasSubstr(GetParam() < 0 ? "behind the explorer's"
                                                         : "ahead of the explorer's"));
-        EXPECT_FALSE(watcher->world.monitor().anyBroken());
+        EXPECT_FALSE(watcher->world.monitor().anyViolated());
     }
 };
 

@@ -39,7 +39,7 @@ TEST(Steps, OfRealNodesAreShownToInvariantsOnce)
     pass(400);
 
     const auto verdict = watcher.world.monitor().checkAt(0);
-    ASSERT_TRUE(verdict.verdict.isBroken());
+    ASSERT_TRUE(verdict.verdict.isViolated());
     EXPECT_EQ(verdict.verdict.text, KeepsSteps::all(*watcher.trace, verdict.verdict.event));
     EXPECT_GT(verdict.verdict.event.value, 50U);
     auto again = copy;

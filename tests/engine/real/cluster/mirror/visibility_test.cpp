@@ -104,7 +104,7 @@ protected:
     {
         std::vector<std::string> names;
         for (const auto& each : watcher->world.monitor().checks()) {
-            if (each.verdict.isBroken()) {
+            if (each.verdict.isViolated()) {
                 names.push_back(each.card.name);
             }
         }
@@ -307,7 +307,7 @@ TEST_F(PartlySeen, AReadIsNotStaleIfItsWriteMayHaveDiedWithARecord)
     ask("get x");
     EXPECT_EQ(found(Type::MissedWrite), 1);
     EXPECT_EQ(found(Type::Stale), 0);
-    EXPECT_EQ(analysis::requests::Model(*run->trace(), run->world().last()).staleReads().size(),
+    EXPECT_EQ(analysis::requests::RequestModel(*run->trace(), run->world().last()).staleReads().size(),
               0U);
     EXPECT_THAT(broken(), IsEmpty());
 }
@@ -324,7 +324,7 @@ TEST_F(PartlySeen, StaleReadsAreCountedAgainAfterAGap)
     ask("get x");
     EXPECT_EQ(found(Type::MissedWrite), 0);
     EXPECT_EQ(found(Type::Stale), 1);
-    EXPECT_EQ(analysis::requests::Model(*run->trace(), run->world().last()).staleReads().size(),
+    EXPECT_EQ(analysis::requests::RequestModel(*run->trace(), run->world().last()).staleReads().size(),
               1U);
 }
 

@@ -293,12 +293,12 @@ TEST_F(LargeFlight, AnswersQueriesFromItsStoredStates)
     const auto asked =
         analysis::query::Query::parse(
             "n2.commitIndex < n1.commitIndex or n3.logStart > 1 or n1.commitIndex < n3.commitIndex",
-            analysis::query::Context::of(plan->about, analysis::query::Scope::Both))
+            analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Both))
             .value();
     const auto periodsIn = [&](const Recording& run) {
-        std::vector<analysis::query::Period> periods;
+        std::vector<analysis::query::MatchInterval> periods;
         EXPECT_TRUE(
-            analysis::query::addPeriods(asked, {run.trace, run.states.get(), last}, {}, periods));
+            analysis::query::extendMatchIntervals(asked, {run.trace, run.states.get(), last}, {}, periods));
         return periods;
     };
     const auto periods = periodsIn(stored);

@@ -80,7 +80,7 @@ protected:
         record.captures().setTrigger(
             {text, around, around},
             analysis::query::Query::parse(
-                text, analysis::query::Context::of(plan->about, analysis::query::Scope::Both))
+                text, analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Both))
                 .value());
     }
 

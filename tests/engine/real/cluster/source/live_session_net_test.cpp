@@ -131,7 +131,7 @@ TEST(LiveSession, WatchesAnElectionAndARequest)
         }
     }
     for (const auto& check : snapshot.checks) {
-        EXPECT_FALSE(check.verdict.isBroken()) << check.card.name << ": " << check.verdict.text;
+        EXPECT_FALSE(check.verdict.isViolated()) << check.card.name << ": " << check.verdict.text;
     }
 }
 
@@ -620,7 +620,7 @@ TEST(LiveSession, SimulationAndFileKeepUnjudgedInvariants)
     ASSERT_TRUE(eventually([&] { return bool(validity(run.snapshot()).recorded); }));
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
     const auto live = validity(run.snapshot());
-    EXPECT_FALSE(live.verdict.isBroken());
+    EXPECT_FALSE(live.verdict.isViolated());
     EXPECT_THAT(live.verdict.text, HasSubstr("n2 was"));
 
     run.fork(EventId(run.snapshot().branch().events), "what if");
@@ -637,7 +637,7 @@ TEST(LiveSession, SimulationAndFileKeepUnjudgedInvariants)
     EXPECT_EQ(validity(simulated).verdict.text, live.verdict.text);
     EXPECT_EQ(validity(simulated).recorded, live.recorded);
     for (const auto& check : simulated.checks) {
-        EXPECT_FALSE(check.verdict.isBroken()) << check.card.name << ": " << check.verdict.text;
+        EXPECT_FALSE(check.verdict.isViolated()) << check.card.name << ": " << check.verdict.text;
     }
 
     const real::cluster::testing::TemporaryDirectory directory;

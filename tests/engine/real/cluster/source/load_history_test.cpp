@@ -13,7 +13,7 @@
 namespace lightcone::session {
 namespace {
 
-using analysis::history::Ending;
+using analysis::history::OperationStatus;
 using real::cluster::LoadOperation;
 using testing::HasSubstr;
 
@@ -78,7 +78,7 @@ TEST_F(LoadHistoryTest, AWriteInAnExpiredSessionIsUnknown)
 TEST_F(LoadHistoryTest, RecordsRequestsAndAnswers)
 {
     end(begin(put("5"), 0), node::Answer::Done);
-    EXPECT_EQ(last().ending, Ending::Ok);
+    EXPECT_EQ(last().ending, OperationStatus::Ok);
     end(begin(kv::Get{"x"}, 0), node::Answer::Done, {kv::Outcome::Found, "5"});
     EXPECT_EQ(analysis::history::describe(last()), "get x gave 5");
     end(begin(kv::Cas{"x", {}, "6"}, 0), node::Answer::Done, {kv::Outcome::Mismatch, "5"});
@@ -88,7 +88,7 @@ TEST_F(LoadHistoryTest, RecordsRequestsAndAnswers)
     end(begin(kv::Get{"x"}, 0), node::Answer::Done, {kv::Outcome::NotFound, {}});
     EXPECT_EQ(last().value, std::nullopt);
     const auto checked =
-        analysis::checkers::checkLinearizability(history.history(), analysis::checkers::Model::Kv);
+        analysis::checkers::checkLinearizability(history.history(), analysis::checkers::ObjectModel::Kv);
     ASSERT_TRUE(checked);
     EXPECT_EQ(checked->status, analysis::checkers::VerdictStatus::Holds);
 }
@@ -104,20 +104,20 @@ TEST_F(LoadHistoryTest, RevealsAStaleRead)
     end(begin(put("5"), 0), node::Answer::Done);
     end(begin(kv::Get{"x"}, 1), node::Answer::Done, {kv::Outcome::Found, "4"});
     const auto checked =
-        analysis::checkers::checkLinearizability(history.history(), analysis::checkers::Model::Kv);
+        analysis::checkers::checkLinearizability(history.history(), analysis::checkers::ObjectModel::Kv);
     ASSERT_TRUE(checked);
-    EXPECT_EQ(checked->status, analysis::checkers::VerdictStatus::Broken);
+    EXPECT_EQ(checked->status, analysis::checkers::VerdictStatus::Violated);
 }
 
 /// A refusal means that nothing happened, unless an earlier attempt may have reached another node.
 TEST_F(LoadHistoryTest, RefusalAfterSeveralAttemptsIsUnknown)
 {
     end(begin(put("1"), 0), node::Answer::Refused);
-    EXPECT_EQ(last().ending, Ending::Failed);
+    EXPECT_EQ(last().ending, OperationStatus::Failed);
     end(begin(put("2"), 0), node::Answer::Refused, {}, 2);
-    EXPECT_EQ(last().ending, Ending::Unknown);
+    EXPECT_EQ(last().ending, OperationStatus::Unknown);
     end(begin(put("3"), 0), node::Answer::Unknown);
-    EXPECT_EQ(last().ending, Ending::Unknown);
+    EXPECT_EQ(last().ending, OperationStatus::Unknown);
 }
 
 TEST_F(LoadHistoryTest, ProcessHasOneOperationAtATime)
@@ -138,8 +138,8 @@ TEST_F(LoadHistoryTest, ProcessHasOneOperationAtATime)
     const auto read = analysis::history::readJepsen(out.str());
     ASSERT_TRUE(read) << read.error().text();
     EXPECT_EQ(read->operations().size(), 7U);
-    ASSERT_EQ(read->marks().size(), 1U);
-    EXPECT_THAT(read->marks().front().text, HasSubstr("\"kill n1\""));
+    ASSERT_EQ(read->nemesisEvents().size(), 1U);
+    EXPECT_THAT(read->nemesisEvents().front().text, HasSubstr("\"kill n1\""));
 }
 
 } // namespace

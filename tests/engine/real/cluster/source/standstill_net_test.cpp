@@ -60,12 +60,12 @@ TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
     const auto watch = connect(nodes.plan(), {}).value();
     EXPECT_TRUE(testing::eventually([&] {
         const auto branch = watch->snapshot().branch();
-        analysis::requests::Requests requests(*branch.trace);
+        analysis::requests::RequestTracker requests(*branch.trace);
         Duration longest{};
         std::optional<Instant> stopped;
         for (EventId id(1); id.value <= branch.events; ++id.value) {
             const auto& event = (*branch.trace)[id];
-            requests.see(id, event);
+            requests.observe(id, event);
             if (trace::isStandstill(event)) {
                 stopped = event.at;
             } else if (event.kind == trace::Kind::Resume && stopped) {

@@ -41,7 +41,7 @@ TEST_P(EtcdLesson, HoldsOnTheRealThing)
         EXPECT_THAT(verdict.text, testing::StartsWith("nothing was read"));
     } else {
         EXPECT_EQ(verdict.status(),
-                  GetParam() == "a_stale_read" ? analysis::checkers::VerdictStatus::Broken
+                  GetParam() == "a_stale_read" ? analysis::checkers::VerdictStatus::Violated
                                                : analysis::checkers::VerdictStatus::Holds);
     }
 }

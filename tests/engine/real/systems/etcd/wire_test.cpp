@@ -64,7 +64,7 @@ protected:
         std::vector<std::string> all;
         for (const auto& finding : checker->verdicts()) {
             if (finding.status() > VerdictStatus::Holds) {
-                all.push_back((finding.status() == VerdictStatus::Broken ? "" : "suspect: ")
+                all.push_back((finding.status() == VerdictStatus::Violated ? "" : "suspect: ")
                               + finding.text);
             }
         }

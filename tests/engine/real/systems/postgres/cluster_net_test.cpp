@@ -90,7 +90,7 @@ TEST_F(PostgresCluster, LosesTheCommitOfItsLesson)
     EXPECT_THAT(report.verdicts.at(0).text,
                 ContainsRegex("^n1 acknowledged x=2 to c2 at .*; n2, the primary of timeline 2, "
                               "does not have it$"));
-    EXPECT_TRUE(report.history->verdict.isBroken());
+    EXPECT_TRUE(report.history->verdict.isViolated());
     EXPECT_THAT(episodesIn(report), HasSubstr("A client asked to promote n2"));
     std::vector<std::string> attempts(1);
     for (const auto& line : report.output->linesOf(NodeId(2))) {

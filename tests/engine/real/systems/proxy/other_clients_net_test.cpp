@@ -43,7 +43,7 @@ protected:
     {
         SCOPED_TRACE(text);
         const auto asked = analysis::query::Query::parse(
-            text, analysis::query::Context::of(events().about(), analysis::query::Scope::Cluster));
+            text, analysis::query::QueryContext::forRun(events().about(), analysis::query::Scope::Cluster));
         ASSERT_TRUE(asked) << asked.error().text();
         await([&] {
             const auto state = run->states()->at(last());

@@ -35,7 +35,7 @@ TEST(RedisCluster, LosesTheWriteOfItsLesson)
                 ContainsRegex("^n1 acknowledged x=2 to c2 at .*; s[123] promoted n[23] without it "
                               "at .*; then c1 read x=1 at n[23]$"));
     ASSERT_TRUE(report.history);
-    EXPECT_EQ(report.history->verdict.status(), analysis::checkers::VerdictStatus::Broken);
+    EXPECT_EQ(report.history->verdict.status(), analysis::checkers::VerdictStatus::Violated);
 }
 
 TEST(RedisCluster, StaysBehindTheProxiesAfterAFailoverAndRestarts)

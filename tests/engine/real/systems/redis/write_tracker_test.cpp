@@ -97,7 +97,7 @@ TEST_F(RedisLedger, TellsWhoAcknowledgedAWriteAndWhoWasPromotedWithoutIt)
     read(1, "2");
     EXPECT_EQ(finding().status(), VerdictStatus::Suspect);
     read(2, "1");
-    EXPECT_EQ(finding().status(), VerdictStatus::Broken);
+    EXPECT_EQ(finding().status(), VerdictStatus::Violated);
     EXPECT_EQ(finding().event, EventId(9));
     EXPECT_EQ(finding().text,
               "n1 acknowledged x=2 to c1 at 2 s; s1 promoted n2 without it at 4 s; then c1 read "

@@ -172,7 +172,7 @@ TEST_F(PolledForLong, ATriggerKeepsTheStretchAroundALostLeader)
     begin().captures().setTrigger(
         {text, 5s, 3s},
         analysis::query::Query::parse(
-            text, analysis::query::Context::of(about, analysis::query::Scope::Both))
+            text, analysis::query::QueryContext::forRun(about, analysis::query::Scope::Both))
             .value());
     watch(20);
     watch(10, false);

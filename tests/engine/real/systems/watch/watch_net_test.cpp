@@ -59,7 +59,7 @@ protected:
             const auto trace = run->snapshot().branch().trace;
             const auto asked = analysis::query::Query::parse(
                 text,
-                analysis::query::Context::of(trace->about(), analysis::query::Scope::Cluster));
+                analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Cluster));
             const auto now = state();
             why = asked ? asked->explain(analysis::query::RecordedCluster(now))
                         : asked.error().text();

@@ -10,7 +10,7 @@ namespace lightcone {
 
 namespace {
 
-__extension__ using Wide = unsigned __int128;
+__extension__ using Uint128 = unsigned __int128;
 
 constexpr double ln2 = 0.693147180559945309417232121458;
 
@@ -70,11 +70,11 @@ std::uint64_t Dice::below(std::uint64_t bound)
     check(bound > 0, "a bound above zero");
     // Lemire 2019, "Fast random integer generation in an interval": takes the upper half of a
     // product and rejects the few words that would cause a bias. It rarely divides.
-    auto product = static_cast<Wide>(next()) * bound;
+    auto product = static_cast<Uint128>(next()) * bound;
     if (static_cast<std::uint64_t>(product) < bound) {
         const auto minimum = (0 - bound) % bound;
         while (static_cast<std::uint64_t>(product) < minimum) {
-            product = static_cast<Wide>(next()) * bound;
+            product = static_cast<Uint128>(next()) * bound;
         }
     }
     return static_cast<std::uint64_t>(product >> 64);

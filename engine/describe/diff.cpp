@@ -25,7 +25,7 @@ std::string joined(const std::string& path, const std::string& step)
     return path.empty() ? shown : path + "." + shown;
 }
 
-class Comparison
+class ValueDiffer
 {
 public:
     void compare(const std::string& path, const Value& before, const Value& after)
@@ -160,7 +160,7 @@ private:
 
 std::vector<Change> diff(const Value& before, const Value& after)
 {
-    Comparison comparison;
+    ValueDiffer comparison;
     comparison.compare({}, before, after);
     return comparison.take();
 }

@@ -14,10 +14,10 @@ using namespace detail;
 namespace {
 
 /// Why a value does not fit its type. Each enclosing level adds its step to the path.
-class Misfit
+class TypeMismatch
 {
 public:
-    explicit Misfit(std::string expected)
+    explicit TypeMismatch(std::string expected)
         : m_expected(std::move(expected))
     {
     }
@@ -37,16 +37,16 @@ private:
     std::string m_expected;
 };
 
-using MisfitPtr = std::unique_ptr<Misfit>; ///< nullptr where the value fits
+using TypeMismatchPtr = std::unique_ptr<TypeMismatch>; ///< nullptr where the value fits
 
-MisfitPtr assignAny(const Value& value, const Layout&, void* object);
+TypeMismatchPtr assignAny(const Value& value, const Layout&, void* object);
 
-MisfitPtr misfit(std::string expected)
+TypeMismatchPtr misfit(std::string expected)
 {
-    return std::make_unique<Misfit>(std::move(expected));
+    return std::make_unique<TypeMismatch>(std::move(expected));
 }
 
-MisfitPtr misfitUnless(bool fits, const char* expected)
+TypeMismatchPtr misfitUnless(bool fits, const char* expected)
 {
     return fits ? nullptr : misfit(expected);
 }
@@ -56,7 +56,7 @@ bool isWhole(const Value& value)
     return value.kind() == ShapeKind::Int || value.kind() == ShapeKind::UInt;
 }
 
-MisfitPtr assignReal(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignReal(const Value& value, const Layout& layout, void* out)
 {
     if (!isWhole(value) && value.kind() != ShapeKind::Real) {
         return misfit("a number");
@@ -65,7 +65,7 @@ MisfitPtr assignReal(const Value& value, const Layout& layout, void* out)
     return nullptr;
 }
 
-MisfitPtr assignUnsigned(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignUnsigned(const Value& value, const Layout& layout, void* out)
 {
     const bool negative = value.kind() == ShapeKind::Int && value.asInt() < 0;
     if (!isWhole(value) || negative || value.asUInt() > mostUnsigned(layout)) {
@@ -75,7 +75,7 @@ MisfitPtr assignUnsigned(const Value& value, const Layout& layout, void* out)
     return nullptr;
 }
 
-MisfitPtr assignSigned(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignSigned(const Value& value, const Layout& layout, void* out)
 {
     const auto maximum = mostSigned(layout);
     const bool fits = value.kind() == ShapeKind::Int
@@ -89,7 +89,7 @@ MisfitPtr assignSigned(const Value& value, const Layout& layout, void* out)
     return nullptr;
 }
 
-MisfitPtr assignEnumerator(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignEnumerator(const Value& value, const Layout& layout, void* out)
 {
     for (const auto& row : layout.enumerators) {
         if (value.kind() == ShapeKind::Enum && enumeratorName(row.name) == value.name()) {
@@ -100,7 +100,7 @@ MisfitPtr assignEnumerator(const Value& value, const Layout& layout, void* out)
     return misfit("a " + typeName(*layout.text));
 }
 
-MisfitPtr assignPair(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignPair(const Value& value, const Layout& layout, void* out)
 {
     if (value.kind() != ShapeKind::Record || value.children().size() != 2) {
         return misfit("a pair");
@@ -111,7 +111,7 @@ MisfitPtr assignPair(const Value& value, const Layout& layout, void* out)
                  : assignAny(value.children()[1], *layout.parts[1].layout, places.in(out, 1));
 }
 
-MisfitPtr assignRecord(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignRecord(const Value& value, const Layout& layout, void* out)
 {
     if (value.kind() != ShapeKind::Record) {
         return misfit("a " + typeName(*layout.text));
@@ -133,7 +133,7 @@ MisfitPtr assignRecord(const Value& value, const Layout& layout, void* out)
     return nullptr;
 }
 
-MisfitPtr assignVariant(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignVariant(const Value& value, const Layout& layout, void* out)
 {
     if (value.kind() != ShapeKind::Variant || value.children().empty()) {
         return misfit("a variant");
@@ -162,15 +162,15 @@ public:
     }
 
     [[nodiscard]] std::size_t left() const { return m_children.size() - m_next; }
-    MisfitPtr takeWrong() { return std::move(m_wrong); }
+    TypeMismatchPtr takeWrong() { return std::move(m_wrong); }
 
 private:
     const Value::List& m_children;
     std::size_t m_next = 0;
-    MisfitPtr m_wrong;
+    TypeMismatchPtr m_wrong;
 };
 
-MisfitPtr assignContainer(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignContainer(const Value& value, const Layout& layout, void* out)
 {
     const bool listed = value.kind() == ShapeKind::List || value.kind() == ShapeKind::Set;
     if (layout.kind == ShapeKind::Optional && value.kind() != ShapeKind::Optional) {
@@ -196,7 +196,7 @@ MisfitPtr assignContainer(const Value& value, const Layout& layout, void* out)
     return nullptr;
 }
 
-MisfitPtr assignAny(const Value& value, const Layout& layout, void* out)
+TypeMismatchPtr assignAny(const Value& value, const Layout& layout, void* out)
 {
     if (!value.exists()) {
         return misfit("a value");

@@ -32,10 +32,10 @@ bool comesArrow(std::string_view text)
 
 /// Parses the text form recursively over the shape, so its depth depends on the shape and not on
 /// the text. After the first error, everything parses as empty.
-class Reader
+class ValueParser
 {
 public:
-    Reader(std::string_view text, const NodeNames& names)
+    ValueParser(std::string_view text, const NodeNames& names)
         : m_text(text)
         , m_names(names)
     {
@@ -54,7 +54,7 @@ private:
 
     /// The characters that end an unquoted text, besides blanks: all delimiters inside brackets,
     /// only these outside.
-    struct Stops
+    struct Delimiters
     {
         bool equals = false;
         bool arrows = false;
@@ -161,7 +161,7 @@ private:
         return matches(name) || matches(enumeratorName(name));
     }
 
-    std::string word(const std::string& what, Stops stops, bool& wasQuoted)
+    std::string word(const std::string& what, Delimiters stops, bool& wasQuoted)
     {
         skipSpace();
         wasQuoted = next() == '"';
@@ -196,14 +196,14 @@ private:
         return std::string(text.substr(0, length));
     }
 
-    std::string word(const Shape& shape, Stops stops)
+    std::string word(const Shape& shape, Delimiters stops)
     {
         bool wasQuoted = false;
         return word(expectation(shape), stops, wasQuoted);
     }
 
     template <class Number>
-    bool number(const Shape& shape, Stops stops, Number& out)
+    bool number(const Shape& shape, Delimiters stops, Number& out)
     {
         skipSpace();
         const auto start = m_at;
@@ -254,7 +254,7 @@ private:
         return Value::integer(shape, read->count());
     }
 
-    Value node(const ShapePtr& shape, Stops stops)
+    Value node(const ShapePtr& shape, Delimiters stops)
     {
         skipSpace();
         const auto start = m_at;
@@ -267,7 +267,7 @@ private:
         return Value::unsignedInteger(shape, found->value);
     }
 
-    Value request(const ShapePtr& shape, Stops stops)
+    Value request(const ShapePtr& shape, Delimiters stops)
     {
         skipSpace();
         const auto start = m_at;
@@ -310,7 +310,7 @@ private:
         return Value::boolean(shape, name == "true");
     }
 
-    Value optional(const ShapePtr& shape, Form form, Stops stops)
+    Value optional(const ShapePtr& shape, Form form, Delimiters stops)
     {
         const auto name = identifier();
         const bool alone = bareWordLength(m_text.substr(m_at + name.size())) == 0;
@@ -584,7 +584,7 @@ private:
         return m_error ? Value{} : Value::list(shape, std::move(children));
     }
 
-    Value value(const ShapePtr& shape, Form form, Stops stops)
+    Value value(const ShapePtr& shape, Form form, Delimiters stops)
     {
         if (m_error) {
             return {};
@@ -642,7 +642,7 @@ private:
 
 Result<Value> parse(const ShapePtr& shape, std::string_view text, const NodeNames& names)
 {
-    return Reader(text, names).whole(shape);
+    return ValueParser(text, names).whole(shape);
 }
 
 Result<Value> parseFields(const Value& defaults, std::string_view words, const NodeNames& names)
@@ -651,7 +651,7 @@ Result<Value> parseFields(const Value& defaults, std::string_view words, const N
         return defaults.exists() ? parse(defaults.shape(), words, names)
                                  : Result<Value>(fail("this value has no fields to set"));
     }
-    return Reader(words, names).fields(defaults);
+    return ValueParser(words, names).fields(defaults);
 }
 
 } // namespace lightcone::describe

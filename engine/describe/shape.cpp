@@ -57,19 +57,19 @@ bool hasElement(ShapeKind kind)
 
 /// The size of a type when expanded. A few bytes of a hostile table can describe a type with values
 /// of unlimited size that take no bytes (a record of two records of two records …).
-struct Extent
+struct ExpandedSize
 {
     std::uint64_t parts = 1;
     unsigned depth = 1;
 };
 
 template <class ExtentOf>
-Extent extentOf(const Shape& shape, ExtentOf of)
+ExpandedSize extentOf(const Shape& shape, ExtentOf of)
 {
-    Extent extent;
+    ExpandedSize extent;
     const auto see = [&](const ShapePtr& child) {
         if (child) {
-            const Extent inner = of(child);
+            const ExpandedSize inner = of(child);
             extent.parts += inner.parts;
             extent.depth = std::max(extent.depth, inner.depth + 1);
         }
@@ -235,7 +235,7 @@ Result<ShapeTable> ShapeTable::decode(BytesView bytes)
 {
     ByteReader reader(bytes);
     ShapeTable table;
-    std::vector<Extent> extents;
+    std::vector<ExpandedSize> extents;
     std::vector<std::uint64_t> fingerprints;
     const auto count = reader.count(5);
     if (count > maxShapes) {

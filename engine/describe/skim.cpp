@@ -7,10 +7,10 @@ namespace lightcone::describe {
 
 namespace {
 
-class Skimming
+class ValueSkimmer
 {
 public:
-    Skimming(ByteReader& reader, SkimFinder* finder)
+    ValueSkimmer(ByteReader& reader, SkimFinder* finder)
         : m_reader(reader)
         , m_finder(finder)
     {
@@ -106,12 +106,12 @@ private:
 
 void skim(const Shape& shape, ByteReader& reader, SkimFinder& finder)
 {
-    Skimming(reader, &finder).value(shape, false);
+    ValueSkimmer(reader, &finder).value(shape, false);
 }
 
 void skip(const Shape& shape, ByteReader& reader)
 {
-    Skimming(reader, nullptr).value(shape, false);
+    ValueSkimmer(reader, nullptr).value(shape, false);
 }
 
 bool mayHoldRequests(const Shape& shape)

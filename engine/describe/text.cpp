@@ -181,18 +181,18 @@ namespace {
 
 /// How much of its own name a record shows: a message shows it; a log entry is identified by its
 /// content.
-enum class Naming { Message, Command, Alone };
+enum class RecordNameStyle { Message, Command, Alone };
 
 /// Builds the short phrase for one value.
-class Brief
+class BriefFormatter
 {
 public:
-    explicit Brief(const NodeNames& names)
+    explicit BriefFormatter(const NodeNames& names)
         : m_names(names)
     {
     }
 
-    [[nodiscard]] std::string of(const Value& value, Naming naming) const
+    [[nodiscard]] std::string of(const Value& value, RecordNameStyle naming) const
     {
         if (!value.exists()) {
             return {};
@@ -252,20 +252,20 @@ private:
         return open
             + joined(children, step,
                      [&](std::size_t i) {
-                         const auto first = of(children[i], Naming::Command);
-                         return step == 2 ? first + ":" + of(children[i + 1], Naming::Command)
+                         const auto first = of(children[i], RecordNameStyle::Command);
+                         return step == 2 ? first + ":" + of(children[i + 1], RecordNameStyle::Command)
                                           : first;
                      })
             + close;
     }
 
-    [[nodiscard]] std::string variant(const Value& value, Naming naming) const
+    [[nodiscard]] std::string variant(const Value& value, RecordNameStyle naming) const
     {
         if (value.children().empty()) {
             return {};
         }
         const auto& held = value.children().front();
-        const auto inner = of(held, naming == Naming::Alone ? Naming::Message : naming);
+        const auto inner = of(held, naming == RecordNameStyle::Alone ? RecordNameStyle::Message : naming);
         return showsItsName(value) ? inner : std::string(value.name()) + " " + inner;
     }
 
@@ -274,11 +274,11 @@ private:
     {
         const auto& held = value.held();
         if (!isRecord(held)) {
-            return of(held, Naming::Command);
+            return of(held, RecordNameStyle::Command);
         }
         std::string out;
         for (const auto& part : held.children()) {
-            out += (out.empty() ? "" : ".") + of(part, Naming::Command);
+            out += (out.empty() ? "" : ".") + of(part, RecordNameStyle::Command);
         }
         return out;
     }
@@ -290,9 +290,9 @@ private:
         std::string content;
         forEachField(value, [&](const FieldShape& field, const Value& part) {
             if (field.facet == Facet::Key) {
-                key += (key.empty() ? "" : " ") + of(part, Naming::Command);
+                key += (key.empty() ? "" : " ") + of(part, RecordNameStyle::Command);
             } else if (field.facet == Facet::Content) {
-                content += (content.empty() ? "" : "→") + of(part, Naming::Command);
+                content += (content.empty() ? "" : "→") + of(part, RecordNameStyle::Command);
             }
         });
         return key.empty() || content.empty() ? key + content : key + "=" + content;
@@ -353,35 +353,35 @@ private:
             if (part.kind() == ShapeKind::Bool) {
                 out += part.asBool() ? " " + field.name : std::string{};
             } else if (!flagsOnly && shown < 3 && !part.isEmptyOptional()) {
-                out += " " + of(part, Naming::Command);
+                out += " " + of(part, RecordNameStyle::Command);
                 ++shown;
             }
         });
         return out;
     }
 
-    [[nodiscard]] std::string record(const Value& value, Naming naming) const
+    [[nodiscard]] std::string record(const Value& value, RecordNameStyle naming) const
     {
         const auto* term = value.findFacet(Facet::Epoch);
         const auto* inside = carried(value);
         auto subject = keyAndContent(value);
         const bool isEntry = term != nullptr && (inside != nullptr || !subject.empty());
-        if (isEntry && naming != Naming::Message) {
+        if (isEntry && naming != RecordNameStyle::Message) {
             return epochLetter(value) + epoch(*term) + " "
-                + (subject.empty() ? of(*inside, Naming::Command) : subject) + rest(value, true);
+                + (subject.empty() ? of(*inside, RecordNameStyle::Command) : subject) + rest(value, true);
         }
         if (term == nullptr && subject.empty() && startsWithEnum(value)) {
             const auto text = rest(value, false);
             return text.empty() ? text : text.substr(1);
         }
-        const bool isCommand = naming == Naming::Command || (term == nullptr && !subject.empty());
+        const bool isCommand = naming == RecordNameStyle::Command || (term == nullptr && !subject.empty());
         const auto name = value.shape()->name;
         std::string out = isCommand ? enumeratorName(name) : name;
         if (term != nullptr) {
             out += " " + epoch(*term);
         }
         if (subject.empty() && inside != nullptr) {
-            subject = of(*inside, Naming::Command);
+            subject = of(*inside, RecordNameStyle::Command);
         }
         out += subject.empty() ? "" : " " + subject;
         return out + rest(value, term != nullptr || !subject.empty());
@@ -394,7 +394,7 @@ private:
 
 std::string brief(const Value& value, const NodeNames& names)
 {
-    auto phrase = Brief(names).of(value, Naming::Alone);
+    auto phrase = BriefFormatter(names).of(value, RecordNameStyle::Alone);
     return phrase.size() <= longestBrief ? phrase
                                          : std::string(utf8Prefix(phrase, longestBrief - 3)) + "…";
 }

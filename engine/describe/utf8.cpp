@@ -6,14 +6,14 @@ namespace lightcone::describe {
 
 namespace {
 
-struct Lead
+struct LeadByte
 {
     std::size_t length;
     std::uint32_t bits;
     std::uint32_t minCodePoint; ///< the smallest code point of this length; smaller ones would be overlong
 };
 
-Lead leadOf(unsigned char byte)
+LeadByte leadOf(unsigned char byte)
 {
     if (byte < 0x80) {
         return {1, byte, 0};

@@ -123,7 +123,7 @@ std::string requestNameOf(const Options& given, const session::Recording& record
     if (name != "slowest") {
         return name;
     }
-    explain::episodes::Finder finder(recording.trace, nullptr);
+    explain::episodes::EpisodeFinder finder(recording.trace, nullptr);
     finder.grow(EventId(recording.trace->size()));
     const auto slowest = finder.explainRequest({.to = Instant::max()},
                                              recording.run ? recording.run->now() : Instant{});

@@ -36,7 +36,7 @@ constexpr std::array verdictLabels{"not checked", "holds", "suspect", "violated"
 class ReportWriter
 {
 public:
-    ReportWriter(const Storyboard& run, const explain::episodes::Figures& figures, const Source& source,
+    ReportWriter(const Storyboard& run, const explain::episodes::FigureBuilder& figures, const Source& source,
                  const render::Palette& palette)
         : m_run(run)
         , m_figures(figures)
@@ -78,7 +78,7 @@ public:
             + element(
                    "p",
                    fmt::format(
-                       "{}", fmt::join(explain::episodes::presentOf(episodeLog, m_about, m_vocabulary), " ")))
+                       "{}", fmt::join(explain::episodes::formatClusterStatus(episodeLog, m_about, m_vocabulary), " ")))
             + checksOf(episodeLog.last) + scenarioSection();
         return Result<std::string>(boost::system::in_place_value, out + "</body>");
     }
@@ -105,7 +105,7 @@ private:
     [[nodiscard]] std::string scenarioSection() const
     {
         const auto& given = m_source.scenario.empty() ? m_about.scenario : m_source.scenario;
-        const auto scenario = explain::episodes::imprintOf(m_about, given, {}, m_vocabulary).scenario;
+        const auto scenario = explain::episodes::provenanceOf(m_about, given, {}, m_vocabulary).scenario;
         return scenario.empty() ? scenario
                                 : element("h2", m_own("Repeat this run"))
                 + element("p",
@@ -118,15 +118,15 @@ private:
     /// more.
     [[nodiscard]] std::string messagesOf(const Episode& episode, const Scene& scene) const
     {
-        const auto figure = m_figures.of(episode);
+        const auto figure = m_figures.figureFor(episode);
         if (!figure.hasMessages()) {
             return toSvg(scene.timeline({0, 0, reportWidth, 260}), m_palette, m_own("Timeline"));
         }
         std::string out;
-        for (const auto& band : explain::episodes::bandsOf(figure.diagram, reportWidth, m_measure)) {
+        for (const auto& band : explain::episodes::drawWrappedDiagram(figure.diagram, reportWidth, m_measure)) {
             out += toSvg(band, m_palette, m_own("Timeline"));
         }
-        return out + element("p", figure.key, R"( class="place")");
+        return out + element("p", figure.legend, R"( class="place")");
     }
 
     /// In the words of the pictures, where they have some.
@@ -192,14 +192,14 @@ private:
         std::vector<std::pair<EventId, std::size_t>> shown;
         for (std::size_t i = 0; i < all.size(); ++i) {
             if (const auto event = explain::episodes::focusOf(all[i], m_run.trace()).event;
-                event && all[i].kind != explain::episodes::Kind::Start) {
+                event && all[i].kind != explain::episodes::EpisodeKind::Start) {
                 shown.emplace_back(event, i);
             }
         }
         std::ranges::stable_sort(shown, std::greater(), [&](const auto& each) {
             const auto& episode = all[each.second];
-            return std::tuple(episode.kind == explain::episodes::Kind::BrokenCheck,
-                              episode.cost.unserved, episode.consequences.size());
+            return std::tuple(episode.kind == explain::episodes::EpisodeKind::BrokenCheck,
+                              episode.impact.outage, episode.consequences.size());
         });
         shown.resize(std::min(shown.size(), maxPicturedEpisodes));
         std::ranges::sort(shown);
@@ -257,7 +257,7 @@ private:
         return out + evidenceOf(episode) + pictures + "</section>\n";
     }
 
-    static std::string tableOf(const explain::incidents::TableText& table)
+    static std::string tableOf(const explain::incidents::CostTableText& table)
     {
         std::string rows;
         const auto add = [&](const std::string& label, const std::vector<std::string>& cells,
@@ -294,7 +294,7 @@ private:
                 + element("small", fmt::to_string(fmt::join(line.details, " "))) + "</li>\n";
         }
         out += "</ol>\n" + element("p", text.typical);
-        if (hasTable(incident)) {
+        if (hasCostTable(incident)) {
             const auto run = session::RunSoFar::of(m_run.recording);
             out += tableOf(textOf(incident,
                                   costTableOf(run, incident, {.cancelled = progress.cancelled}),
@@ -302,7 +302,7 @@ private:
         }
         for (const auto index : incident.episodes) {
             const auto& episode = episodeLog.episodes[index];
-            if (episode.kind != explain::episodes::Kind::Outage) {
+            if (episode.kind != explain::episodes::EpisodeKind::Outage) {
                 out += "<h3>"
                     + escaped(explain::episodes::formatEpisode(episode, m_about, m_vocabulary).title)
                     + element("time", timeOf(episode)) + "</h3>\n";
@@ -330,7 +330,7 @@ private:
     }
 
     const Storyboard& m_run;
-    const explain::episodes::Figures& m_figures;
+    const explain::episodes::FigureBuilder& m_figures;
     const Source& m_source;
     const trace::About& m_about;
     const language::Phrases& m_own;
@@ -355,7 +355,7 @@ Result<std::string> report(const Source& source, const Progress& progress)
     }
     const auto last = source.last ? source.last : EventId(run->trace().size());
     const auto from = source.first.value > 1 ? run->instantOf(source.first) : Instant{};
-    const explain::episodes::Figures figures(run->recording.trace, run->recording.states, last,
+    const explain::episodes::FigureBuilder figures(run->recording.trace, run->recording.states, last,
                                              run->instantOf(last), run->translations.pictures, progress);
     if (progress.cancelled()) {
         return fail("cancelled");

@@ -154,7 +154,7 @@ public:
         }
         explain::episodes::Figure end{m_run.translations.own("At the end")};
         for (const auto& line :
-             explain::episodes::presentOf(story, m_run.trace().about(), m_vocabulary)) {
+             explain::episodes::formatClusterStatus(story, m_run.trace().about(), m_vocabulary)) {
             end.lines.push_back({line});
         }
         std::vector<Topic> topics(all.size() + 2);
@@ -162,7 +162,7 @@ public:
             m_run, moments, m_measure, m_progress, [&](std::size_t i, const Scene& scene) {
                 const auto place = order[i].second;
                 topics[place + 1] =
-                    topicOf(place < all.size() ? m_figures.of(all[place]) : end, scene);
+                    topicOf(place < all.size() ? m_figures.figureFor(all[place]) : end, scene);
             });
         if (!drawn) {
             return drawn.error();
@@ -202,7 +202,7 @@ private:
     [[nodiscard]] EventId shownAt(const explain::episodes::Episode& episode) const
     {
         const auto focus = explain::episodes::focusOf(episode, m_run.trace()).event;
-        const bool isRepaired = episode.kind == explain::episodes::Kind::Fault && !episode.open
+        const bool isRepaired = episode.kind == explain::episodes::EpisodeKind::Fault && !episode.open
             && episode.to > episode.from;
         return isRepaired ? std::min(focus, eventAt(m_run.trace(), episode.to - Duration(1))) : focus;
     }
@@ -227,12 +227,12 @@ private:
         for (const auto& line : figure.lines) {
             topic.texts.push_back({line.text, 19});
         }
-        topic.texts.push_back({figure.key, 13, ColorRole::Muted});
+        topic.texts.push_back({figure.legend, 13, ColorRole::Muted});
         if (!figure.hasMessages()) {
             addPictures(topic.addSlide(), m_run, scene, columnWidth);
             return topic;
         }
-        auto bands = explain::episodes::bandsOf(figure.diagram, pictureArea.width, m_measure);
+        auto bands = explain::episodes::drawWrappedDiagram(figure.diagram, pictureArea.width, m_measure);
         const double above = pictureArea.height - bands.front().height - slideMargin;
         if (m_run.recording.states && above >= minStage) {
             auto both = scene.stage({0, 0, pictureArea.width, above});
@@ -252,7 +252,7 @@ private:
     const Vocabulary& m_vocabulary;
     const TextMeasure& m_measure;
     const Progress& m_progress;
-    explain::episodes::Figures m_figures;
+    explain::episodes::FigureBuilder m_figures;
 };
 
 } // namespace

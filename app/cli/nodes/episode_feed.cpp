@@ -44,14 +44,14 @@ void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog, 
     for (const auto& episode : episodeLog.episodes) {
         auto key = fmt::format(
             "{} {} {}", feedTime(trace, episode.from), explain::episodes::toText(episode.kind),
-            episode.kind == explain::episodes::Kind::Election ? "" : episode.name());
+            episode.kind == explain::episodes::EpisodeKind::Election ? "" : episode.name());
         while (kept.contains(key)) { // several began at one instant
             key += '+';
         }
         // The beginning of a sampled state moves once, from the newest event to its sample.
         // Polls, steps and each later part of a run have a start, but the watch has only one.
-        const auto alias = episode.kind == explain::episodes::Kind::Start ? "start"
-            : episode.open && episode.kind == explain::episodes::Kind::OfProtocol
+        const auto alias = episode.kind == explain::episodes::EpisodeKind::Start ? "start"
+            : episode.open && episode.kind == explain::episodes::EpisodeKind::OfProtocol
                 && !episode.nodes.empty()
             ? fmt::format("{} {}", episode.name(), episode.nodes.front().value)
             : key;
@@ -79,7 +79,7 @@ void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const 
             && printedLines.printed.insert(text).second;
     };
     // In a log, the title names the winner, which is news at once.
-    const bool isUrgent = episode.kind == explain::episodes::Kind::Election
+    const bool isUrgent = episode.kind == explain::episodes::EpisodeKind::Election
         && trace::capabilitiesOf(trace.about()).readsLines && !printedLines.printed.contains(formatter.title);
     const bool hasNewTitle = isDue(formatter.title) || isNew || isUrgent;
     std::vector<std::string> lines;
@@ -109,18 +109,18 @@ void EpisodeFeed::printCurrentState(const explain::episodes::EpisodeLog& episode
     // Figures grow all the time. An outage is news again after 5 s, and whenever that doubles.
     auto steady = episodeLog;
     constexpr auto step = std::chrono::seconds(5);
-    steady.present.unserved =
-        step * std::bit_floor(static_cast<std::uint32_t>(episodeLog.present.unserved / step));
+    steady.status.outage =
+        step * std::bit_floor(static_cast<std::uint32_t>(episodeLog.status.outage / step));
     std::vector<std::string> conditions;
-    for (auto& each : steady.present.symptoms) {
+    for (auto& each : steady.status.symptoms) {
         each.text =
             conditions.emplace_back(fmt::format("{} {} {}", each.name, each.node, each.peer));
     }
-    const auto present = explain::episodes::presentOf(steady, trace.about(), {});
+    const auto present = explain::episodes::formatClusterStatus(steady, trace.about(), {});
     if (std::exchange(m_present, present) != present) {
         m_presentSince = m_clock;
     }
-    const auto sentences = explain::episodes::presentOf(episodeLog, trace.about(), {});
+    const auto sentences = explain::episodes::formatClusterStatus(episodeLog, trace.about(), {});
     // Conditions have settled already, and the rest may never do so.
     const bool hasNews = std::exchange(m_conditions, conditions) != conditions
         && (m_asJson || m_printedPresent != present);

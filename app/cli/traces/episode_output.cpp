@@ -77,7 +77,7 @@ boost::json::object episodeJson(const explain::episodes::Episode& episode,
     for (const auto& each : episode.shared) {
         shared.emplace_back(episodeJson(each, about));
     }
-    const auto& cost = episode.cost;
+    const auto& cost = episode.impact;
     return {{"kind", explain::episodes::toText(episode.kind)},
             {"name", episode.name()},
             {"title", formatter.title},
@@ -96,26 +96,26 @@ boost::json::object episodeJson(const explain::episodes::Episode& episode,
             {"parts", eventNumbersJson(episode.parts)},
             {"clients", nodeNamesJson(episode.clients, about)},
             {"keys", boost::json::value_from(episode.keys)},
-            {"moreKeys", episode.isBound && !episode.keys.empty()},
+            {"moreKeys", episode.isAggregate && !episode.keys.empty()},
             {"conditions", real::cluster::conditionsJson(episode.symptoms)},
             {"logged", episode.logged ? loggedJson(*episode.logged, about) : nullptr},
             {"cost",
-             {{"unserved", cost.unserved.count()},
+             {{"unserved", cost.outage.count()},
               {"refused", cost.refused},
-              {"unanswered", cost.unanswered},
+              {"unanswered", cost.timedOut},
               {"failed", cost.failed},
               {"slow", cost.slow},
               {"stale", cost.stale},
               {"latency", cost.latency.count()},
-              {"usualLatency", cost.usualLatency.count()}}},
+              {"usualLatency", cost.baselineLatency.count()}}},
             {"shared", std::move(shared)},
             {"consequences", std::move(consequences)}};
 }
 
 boost::json::object currentStateJson(const explain::episodes::EpisodeLog& episodeLog, const trace::About& about)
 {
-    const auto& present = episodeLog.present;
-    return {{"lines", boost::json::value_from(explain::episodes::presentOf(episodeLog, about, {}))},
+    const auto& present = episodeLog.status;
+    return {{"lines", boost::json::value_from(explain::episodes::formatClusterStatus(episodeLog, about, {}))},
             {"leaders", nodeNamesJson(present.leaders, about)},
             {"service", explain::episodes::toText(present.service)},
             {"conditions", real::cluster::conditionsJson(present.symptoms)},

@@ -27,7 +27,7 @@ namespace {
 using CostTableLookup = std::function<std::optional<explain::incidents::CostTable>(
     const explain::incidents::Incident&)>;
 
-void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const explain::incidents::Outline& outline,
+void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const explain::incidents::RunOutline& outline,
                 const CostTableLookup& tableOf, const trace::About& about, bool isUnfolded)
 {
     bool needsGap = false;
@@ -42,7 +42,7 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const expl
                           : episodeText(std::get<explain::episodes::Episode>(entry), about))
                   << std::flush;
     }
-    const auto present = explain::episodes::presentOf(episodeLog, about, {});
+    const auto present = explain::episodes::formatClusterStatus(episodeLog, about, {});
     if (!present.empty()) {
         const auto when = explain::episodes::instantText(episodeLog.now, about);
         std::cout << fmt::format("\nAt the end{}{}: {}\n", when.empty() ? "" : ", at ", when,
@@ -51,7 +51,7 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const expl
 }
 
 boost::json::object episodeLogJson(const std::string& file, const explain::episodes::EpisodeLog& episodeLog,
-                              const explain::incidents::Outline& outline, const CostTableLookup& tableOf,
+                              const explain::incidents::RunOutline& outline, const CostTableLookup& tableOf,
                               const trace::About& about)
 {
     boost::json::array reported;
@@ -105,7 +105,7 @@ boost::json::object requestExplanationJson(const explain::episodes::RequestExpla
             {"stale", story.isStale},
             {"whyFailed", causeJson(story.failure, about)},
             {"passages", std::move(stages)},
-            {"alike", story.alike},
+            {"alike", story.similarCount},
             {"events", eventNumbersJson(story.shown.events)}};
 }
 
@@ -167,13 +167,13 @@ ExplainedRange explainedRangeOf(const Options& given)
 
 /// What reaches into the range is told whole. Story::episodes stay, because incidents number them.
 void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episodeLog,
-                     explain::incidents::Outline& outline)
+                     explain::incidents::RunOutline& outline)
 {
     const auto isOutside = [&](const auto& each) {
         return range.misses(each.from, each.to, each.open);
     };
     std::erase_if(episodeLog.outages, isOutside);
-    std::erase_if(outline.entries, [&](const explain::incidents::Outline::Entry& entry) {
+    std::erase_if(outline.entries, [&](const explain::incidents::RunOutline::Entry& entry) {
         const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
         return incident != nullptr
             ? range.misses(incident->range.from, incident->range.to, incident->open)
@@ -241,13 +241,13 @@ int explain(const Arguments& arguments)
                           *trace, given.has("json"));
         return report.finish(exitStatusOf(recording));
     }
-    explain::episodes::Finder finder(trace, recording.states);
+    explain::episodes::EpisodeFinder finder(trace, recording.states);
     finder.grow(last);
     auto story = finder.episodeLog(now);
     auto outline = explain::incidents::outlineOf(finder, story);
     keepWhatTouches(range, story, outline);
     const auto tableOf = [&](const explain::incidents::Incident& incident) {
-        return hasTable(incident) && !given.has("no-reruns")
+        return hasCostTable(incident) && !given.has("no-reruns")
             ? std::optional(costTableOf(session::RunSoFar::of(recording), incident))
             : std::nullopt;
     };

@@ -187,13 +187,13 @@ void writeFigure(std::ostream& out, const session::Recording& recording, const O
     const auto& about = recording.trace->about();
     const auto words =
         required(web::PageTranslations::of(sourceOf(recording, {}, given), about.card.id)).pictures;
-    const explain::episodes::Figures run(recording.trace, recording.states,
+    const explain::episodes::FigureBuilder run(recording.trace, recording.states,
                                          EventId(recording.trace->size()),
                                          recording.run ? recording.run->now() : Instant{}, words);
     const auto figures =
-        required(run.named(requestNameOf(given, recording), given.find("episode").value_or("")));
+        required(run.figuresByName(requestNameOf(given, recording), given.find("episode").value_or("")));
     const auto imprint =
-        explain::episodes::imprintOf(about, about.scenario, versionWithCommit(), words);
+        explain::episodes::provenanceOf(about, about.scenario, versionWithCommit(), words);
     if (given.find("to") == "svg") {
         out << render::toSvg(explain::episodes::drawFigures(figures, imprint, render::SvgMeasure()),
                              paletteOf(given),

@@ -15,8 +15,8 @@ boost::json::object impactJson(const explain::incidents::Impact& impact)
     boost::json::object json{{"failed", impact.tally.failed},
                              {"refused", impact.tally.refused},
                              {"unanswered", impact.tally.timedOut}};
-    for (const auto column : explain::incidents::allColumns) {
-        json[toText(column)] = impact.of(column);
+    for (const auto column : explain::incidents::allImpactMetrics) {
+        json[toText(column)] = impact.valueOf(column);
     }
     return json;
 }
@@ -69,7 +69,7 @@ std::string incidentText(const explain::incidents::Incident& incident,
 {
     const auto words = textOf(incident, about, {});
     const auto tableWords =
-        table ? textOf(incident, *table, about, {}) : explain::incidents::TableText{};
+        table ? textOf(incident, *table, about, {}) : explain::incidents::CostTableText{};
     auto text = fmt::format("{:>9}  {}\n", explain::episodes::instantText(incident.begins, about),
                             describe::printableLine(words.headline));
     for (const auto& line : plainLinesOf(words, table ? &tableWords : nullptr, isUnfolded)) {
@@ -106,7 +106,7 @@ boost::json::object incidentJson(const explain::incidents::Incident& incident,
             {"event", eventNumberJson(incident.event)},
             {"figures", impactJson(incident.impact)},
             {"slowAfter", incident.range.slowAfter.count()},
-            {"usualLatency", incident.usual.count()},
+            {"usualLatency", incident.baselineLatency.count()},
             {"medianLatency", incident.median.count()},
             {"lines", std::move(lines)},
             {"typical",

@@ -50,7 +50,7 @@ public:
 private:
     LatencyBreakdown computeBreakdown(const requests::Request&);
 
-    requests::Analysis m_analysis;
+    requests::RequestAnalysis m_analysis;
     trace::RequestIndex m_index; ///< read only for a filter
     Instant m_now{};
     std::vector<LatencyBreakdown> m_breakdowns; ///< of those that have ended, by number

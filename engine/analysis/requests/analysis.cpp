@@ -27,7 +27,7 @@ void addOwnShares(std::vector<DelayShare>& shares, const CriticalPath& path)
 
 } // namespace
 
-Analysis::Analysis(const trace::Trace& trace)
+RequestAnalysis::RequestAnalysis(const trace::Trace& trace)
     : m_trace(&trace)
     , m_source(trace::capabilitiesOf(trace.about()))
     , m_requests(trace)
@@ -38,13 +38,13 @@ Analysis::Analysis(const trace::Trace& trace)
 {
 }
 
-void Analysis::readEvents(EventId last)
+void RequestAnalysis::readEvents(EventId last)
 {
     trace::forEach(*m_trace, EventId(size().value + 1), last,
                    [this](EventId id, const trace::Event& event) { observe(id, event); });
 }
 
-const Request* Analysis::observe(EventId id, const trace::Event& event)
+const Request* RequestAnalysis::observe(EventId id, const trace::Event& event)
 {
     m_conditions.observe(id, event);
     m_disruptions.observe(id, event);
@@ -63,7 +63,7 @@ const Request* Analysis::observe(EventId id, const trace::Event& event)
     return request;
 }
 
-void Analysis::handleBegin(const Request& request)
+void RequestAnalysis::handleBegin(const Request& request)
 {
     m_stale.begin(request);
     const auto wait = request.begun - request.submittedAt;
@@ -80,7 +80,7 @@ void Analysis::handleBegin(const Request& request)
     }
 }
 
-void Analysis::handleEnd(const Request& request)
+void RequestAnalysis::handleEnd(const Request& request)
 {
     const auto replacedBy = m_stale.end(request);
     const bool succeeded = request.outcome == Outcome::Succeeded;
@@ -110,7 +110,7 @@ void Analysis::handleEnd(const Request& request)
 
 /// The samples come from one stretch without faults, and then stay. So neither an overload nor the
 /// aftermath of a fault becomes usual.
-void Analysis::updateBaseline(const Request& success)
+void RequestAnalysis::updateBaseline(const Request& success)
 {
     m_firstSuccess = m_firstSuccess.value_or(success.ended);
     auto& samples = success.submittedAt >= *m_firstSuccess ? m_baseline : m_early;
@@ -122,13 +122,13 @@ void Analysis::updateBaseline(const Request& success)
 
 /// Early requests may have waited for the cluster to start, so they count only if a fault has come
 /// before any other.
-Duration Analysis::baselineLatency() const
+Duration RequestAnalysis::baselineLatency() const
 {
     return m_baseline.value() > Duration::zero() || m_conditions.empty() ? m_baseline.value()
                                                                       : m_early.value();
 }
 
-Duration Analysis::slowThreshold() const
+Duration RequestAnalysis::slowThreshold() const
 {
     const auto usual = baselineLatency();
     if (!m_source.seesTimes) {
@@ -148,7 +148,7 @@ Duration Analysis::slowThreshold() const
     return m_conditions.empty() ? 10 * m_requests.outageDetector().outageThreshold() : 2 * margin;
 }
 
-PathBuilder Analysis::makePathBuilder() const
+PathBuilder RequestAnalysis::makePathBuilder() const
 {
     m_marks.readEvents(size());
     return {
@@ -157,7 +157,7 @@ PathBuilder Analysis::makePathBuilder() const
 }
 
 /// Of many requests, the oldest few stand for all that are slow.
-std::vector<DelayShare> Analysis::sharesOfRunning(Instant now) const
+std::vector<DelayShare> RequestAnalysis::sharesOfRunning(Instant now) const
 {
     constexpr std::int64_t maximum = 16;
     std::vector<DelayShare> shares;
@@ -176,7 +176,7 @@ std::vector<DelayShare> Analysis::sharesOfRunning(Instant now) const
 
 /// What has held up the clients during this wait, or else last. They work side by side, and a wait
 /// far beyond the time that each has lost is overload.
-CausePtr Analysis::whyQueued(Instant from, Instant to, const std::vector<DelayShare>& running) const
+CausePtr RequestAnalysis::whyQueued(Instant from, Instant to, const std::vector<DelayShare>& running) const
 {
     auto shares = m_backlog.ended;
     for (const auto& share : running) {
@@ -189,13 +189,13 @@ CausePtr Analysis::whyQueued(Instant from, Instant to, const std::vector<DelaySh
     return last != shares.end() ? last->cause : nullptr;
 }
 
-CriticalPath Analysis::pathOf(const Request& request, Instant now) const
+CriticalPath RequestAnalysis::pathOf(const Request& request, Instant now) const
 {
     auto walker = makePathBuilder();
     return pathOf(request, now, walker);
 }
 
-CriticalPath Analysis::pathOf(const Request& request, Instant now, PathBuilder& walker) const
+CriticalPath RequestAnalysis::pathOf(const Request& request, Instant now, PathBuilder& walker) const
 {
     if (auto stated = m_source.readsLines ? importedPathOf(*m_trace, request) : std::nullopt) {
         return std::move(*stated);
@@ -224,7 +224,7 @@ CriticalPath Analysis::pathOf(const Request& request, Instant now, PathBuilder& 
     return path;
 }
 
-RequestImpact Analysis::impactOf(const Request& request, Instant now, const CriticalPath& path) const
+RequestImpact RequestAnalysis::impactOf(const Request& request, Instant now, const CriticalPath& path) const
 {
     RequestImpact impact{.baseline = baselineLatency(), .shares = sharesOf(path.segments), .failure = path.failure};
     if (request.latency(now) > slowThreshold()) {
@@ -235,7 +235,7 @@ RequestImpact Analysis::impactOf(const Request& request, Instant now, const Crit
     return impact;
 }
 
-RequestImpact Analysis::impactOf(const Request& request, Instant now) const
+RequestImpact RequestAnalysis::impactOf(const Request& request, Instant now) const
 {
     if (request.isOpen()) {
         return request.latency(now) > slowThreshold() ? impactOf(request, now, pathOf(request, now))
@@ -245,14 +245,14 @@ RequestImpact Analysis::impactOf(const Request& request, Instant now) const
     return found != m_impacts.end() ? found->second : RequestImpact{};
 }
 
-CausePtr Analysis::causeAfter(NodeId node, node::Subject subject, EventId event, Instant now) const
+CausePtr RequestAnalysis::causeAfter(NodeId node, node::Subject subject, EventId event, Instant now) const
 {
     auto walker = makePathBuilder();
     const auto topic = m_marks.find(node, subject);
     return topic ? walker.findCause(*topic, event, now) : nullptr;
 }
 
-CausePtr Analysis::causeBefore(EventId step, node::Subject subject) const
+CausePtr RequestAnalysis::causeBefore(EventId step, node::Subject subject) const
 {
     auto walker = makePathBuilder();
     const auto& event = (*m_trace)[step];
@@ -263,7 +263,7 @@ CausePtr Analysis::causeBefore(EventId step, node::Subject subject) const
         : walker.findCause(*topic, EventId(step.value - 1), event.at);
 }
 
-CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
+CausePtr RequestAnalysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
                              Instant to) const
 {
     const auto pauses =
@@ -281,7 +281,7 @@ CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Insta
     return hasRootCauses(cause) ? cause : nullptr;
 }
 
-CausePtr Analysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const
+CausePtr RequestAnalysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const
 {
     // A write that nothing stops reaches its replicas soon. Later faults are not why it is missing.
     const auto to = std::min(until, write.ended + 2 * OutageDetector::minOutageThreshold);

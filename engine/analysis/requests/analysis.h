@@ -31,13 +31,13 @@ struct RequestImpact
 
 /// Reads a trace once, while it grows: requests, conditions, and where time went. Use it on one
 /// thread. No answer depends on the portions in which it has read, or on earlier questions.
-class Analysis
+class RequestAnalysis
 {
 public:
     /// The trace must outlive it.
-    explicit Analysis(const trace::Trace&);
-    Analysis(const Analysis&) = delete;
-    Analysis& operator=(const Analysis&) = delete;
+    explicit RequestAnalysis(const trace::Trace&);
+    RequestAnalysis(const RequestAnalysis&) = delete;
+    RequestAnalysis& operator=(const RequestAnalysis&) = delete;
 
     /// As Requests::see() and Requests::grow().
     const Request* observe(EventId, const trace::Event&);

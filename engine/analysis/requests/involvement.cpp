@@ -72,7 +72,7 @@ std::optional<std::uint64_t> workNamedBy(const describe::Value& value, const std
 
 /// Whether the step wrote the request to disk, and its node crashed before the step's messages
 /// could leave. They leave as soon as the write is durable.
-bool isLostByCrash(const Analysis& analysis, EventId step, const Request& request)
+bool isLostByCrash(const RequestAnalysis& analysis, EventId step, const Request& request)
 {
     using trace::Kind;
     const auto& trace = analysis.trace();
@@ -113,7 +113,7 @@ CausePtr withStoppedPeer(const CausePtr& cause, Instant at, const FaultCondition
                        : cause;
 }
 
-RequestActivity activityOf(const Analysis& analysis, const Request& request, const CriticalPath& path)
+RequestActivity activityOf(const RequestAnalysis& analysis, const Request& request, const CriticalPath& path)
 {
     using trace::Kind;
     constexpr std::uint64_t farthest = 100'000; // events that are read at each end
@@ -157,7 +157,7 @@ RequestActivity activityOf(const Analysis& analysis, const Request& request, con
     return found;
 }
 
-LateOutcome lateOutcomeOf(const Analysis& analysis, const Request& request)
+LateOutcome lateOutcomeOf(const RequestAnalysis& analysis, const Request& request)
 {
     using trace::Kind;
     const auto& trace = analysis.trace();

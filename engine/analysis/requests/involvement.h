@@ -22,8 +22,8 @@ CausePtr crashOrPauseOf(NodeId, Instant, const FaultConditions&);
 CausePtr withStoppedPeer(const CausePtr&, Instant, const FaultConditions&);
 
 /// An event is a request's if it names its work, was made for it, or lies on its path.
-RequestActivity activityOf(const Analysis&, const Request&, const CriticalPath&);
+RequestActivity activityOf(const RequestAnalysis&, const Request&, const CriticalPath&);
 
-LateOutcome lateOutcomeOf(const Analysis&, const Request&);
+LateOutcome lateOutcomeOf(const RequestAnalysis&, const Request&);
 
 } // namespace lightcone::analysis::requests

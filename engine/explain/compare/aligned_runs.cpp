@@ -62,7 +62,7 @@ void findFork(AlignedRuns& aligned)
 
 } // namespace
 
-EventId AlignedRuns::before(std::size_t side) const
+EventId AlignedRuns::lastEventBeforeRange(std::size_t side) const
 {
     return fork ? fork : trace::eventAt(runs.at(side).trace(), from - Duration(1));
 }
@@ -137,7 +137,7 @@ analysis::metrics::StateMetrics measureStates(const AlignedRuns& aligned, std::s
 {
     const auto& run = aligned.runs.at(side);
     return run.recording.states ? analysis::metrics::stateMetricsOf(
-               run.trace(), *run.recording.states, run.last(), aligned.before(side), progress)
+               run.trace(), *run.recording.states, run.last(), aligned.lastEventBeforeRange(side), progress)
                                 : analysis::metrics::StateMetrics{};
 }
 

@@ -31,7 +31,7 @@ struct AlignedRuns
     }
 
     /// The last event of a run that is not measured.
-    [[nodiscard]] EventId before(std::size_t side) const;
+    [[nodiscard]] EventId lastEventBeforeRange(std::size_t side) const;
 };
 
 /// Simulates the shorter run up to the end of the longer one. If it cannot go on, the longer one

@@ -13,8 +13,8 @@ std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant f
 {
     std::uint64_t count = 0;
     for (const auto& each : all) {
-        const bool won = each.kind == episodes::Kind::Election
-            && each.is(episodes::Type::Elected, episodes::Type::Failover);
+        const bool won = each.kind == episodes::EpisodeKind::Election
+            && each.is(episodes::EpisodeType::Elected, episodes::EpisodeType::Failover);
         count += won && each.to >= from ? each.count : 0;
         count += electionsFrom(each.consequences, from);
     }
@@ -24,7 +24,7 @@ std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant f
 episodes::EpisodeLog episodeLogOfSide(const session::RunSoFar& run, const Progress& progress)
 {
     constexpr std::uint64_t eventsAtOnce = 100'000;
-    episodes::Finder finder(run.recording.trace, run.recording.states);
+    episodes::EpisodeFinder finder(run.recording.trace, run.recording.states);
     for (EventId read; read < run.last() && !progress.cancelled();) {
         read = std::min(run.last(), EventId(read.value + eventsAtOnce));
         finder.grow(read);
@@ -32,17 +32,17 @@ episodes::EpisodeLog episodeLogOfSide(const session::RunSoFar& run, const Progre
     return finder.episodeLog(run.end);
 }
 
-RunComparison::Side sideOf(const AlignedRuns& aligned, std::size_t which,
+RunComparison::RunSummary sideOf(const AlignedRuns& aligned, std::size_t which,
                            std::optional<Duration> timeout, const Progress& progress)
 {
     const auto& run = aligned.runs.at(which);
     const auto from = aligned.overlap ? aligned.from : run.begin();
-    RunComparison::Side side{episodeLogOfSide(run, progress), analysis::checkers::checksOf(run.trace())};
-    side.totals = analysis::metrics::totalsBetween(run.recording.trace, aligned.before(which), from,
+    RunComparison::RunSummary side{episodeLogOfSide(run, progress), analysis::checkers::checksOf(run.trace())};
+    side.totals = analysis::metrics::totalsBetween(run.recording.trace, aligned.lastEventBeforeRange(which), from,
                                                    run.end, timeout);
     if (!progress.cancelled()) {
         side.totals.staleReads =
-            analysis::metrics::countStaleReads(run.trace(), aligned.before(which), run.last());
+            analysis::metrics::countStaleReads(run.trace(), aligned.lastEventBeforeRange(which), run.last());
     }
     side.elections = electionsFrom(side.episodeLog.episodes, from);
     return side;

@@ -16,7 +16,7 @@ namespace lightcone::explain::compare {
 /// What two runs have in common, and where they differ.
 struct RunComparison
 {
-    struct Side
+    struct RunSummary
     {
         episodes::EpisodeLog episodeLog{}; ///< of the whole run
         std::vector<analysis::checkers::Check> checks{}; ///< at its end
@@ -27,7 +27,7 @@ struct RunComparison
     };
 
     AlignedRuns aligned{};
-    std::array<Side, 2> sides{};
+    std::array<RunSummary, 2> sides{};
     EpisodePairs episodes{};
     std::vector<analysis::metrics::Divergence> divergences{};
     std::optional<EventId> firstDifference{}; ///< only for one protocol

@@ -142,12 +142,12 @@ void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trac
 
 } // namespace
 
-std::vector<Episode> stuckIn(const std::vector<Episode>& findings, const trace::About& about)
+std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const trace::About& about)
 {
     std::vector<Episode> all;
     for (const auto& each : findings) {
         const auto* row =
-            each.open && each.is(Type::Labelled) ? rowNamed(about, each.label) : nullptr;
+            each.open && each.is(EpisodeType::Labelled) ? findEpisodeCard(about, each.label) : nullptr;
         if (row == nullptr || meaningOf(*row, "now").empty()) {
             continue;
         }
@@ -164,7 +164,7 @@ std::vector<Episode> stuckIn(const std::vector<Episode>& findings, const trace::
     return all;
 }
 
-RowTracker::RowTracker(const Cluster& cluster, Findings& findings,
+CardEpisodeTracker::CardEpisodeTracker(const ClusterTracker& cluster, EpisodeCollector& findings,
                        std::function<void(Episode)> changed)
     : m_cluster(&cluster)
     , m_findings(&findings)
@@ -178,13 +178,13 @@ RowTracker::RowTracker(const Cluster& cluster, Findings& findings,
     }
 }
 
-void RowTracker::addRow(const node::EpisodeCard& card)
+void CardEpisodeTracker::addRow(const node::EpisodeCard& card)
 {
     const auto patternOf = [](std::string_view text) {
         const auto end = std::min(text.find(' '), text.size());
         return Pattern{text.substr(0, end), text.substr(std::min(end + 1, text.size()))};
     };
-    auto& row = m_rows.emplace_back(Row{&card});
+    auto& row = m_rows.emplace_back(CompiledRow{&card});
     for (const auto& [meaning, kind] :
          {std::pair("write", trace::Kind::Write), std::pair("message", trace::Kind::Deliver),
           std::pair("reply", trace::Kind::Reply)}) {
@@ -217,25 +217,25 @@ void RowTracker::addRow(const node::EpisodeCard& card)
     });
 }
 
-RowTracker RowTracker::copyFor(Findings& findings) const
+CardEpisodeTracker CardEpisodeTracker::copyFor(EpisodeCollector& findings) const
 {
     auto copy = *this;
     copy.m_findings = &findings;
     return copy;
 }
 
-bool RowTracker::needsStates() const
+bool CardEpisodeTracker::needsStates() const
 {
-    return std::ranges::any_of(m_rows, [](const Row& row) {
+    return std::ranges::any_of(m_rows, [](const CompiledRow& row) {
         return !meaningOf(*row.card, "state").empty()
             || (!row.roles.empty() && !meaningOf(*row.card, "locks").empty());
     });
 }
 
-Episode RowTracker::episodeOf(const Row& row, EventId id, Instant at, NodeId node,
+Episode CardEpisodeTracker::episodeOf(const CompiledRow& row, EventId id, Instant at, NodeId node,
                               const Value* value) const
 {
-    auto episode = episodeAt(Kind::OfProtocol, Type::Labelled, id, at, at);
+    auto episode = episodeAt(EpisodeKind::OfProtocol, EpisodeType::Labelled, id, at, at);
     episode.label = row.card->name;
     addNode(episode.nodes, node);
     const Scope scope(m_cluster->about(), value, node);
@@ -246,7 +246,7 @@ Episode RowTracker::episodeOf(const Row& row, EventId id, Instant at, NodeId nod
     return episode;
 }
 
-node::Subject RowTracker::subjectOf(const Row& row, const Value* value, std::uint64_t number) const
+node::Subject CardEpisodeTracker::subjectOf(const CompiledRow& row, const Value* value, std::uint64_t number) const
 {
     auto path = meaningOf(*row.card, "subject");
     const auto name = trace::takeUpTo(path, " ");
@@ -256,24 +256,24 @@ node::Subject RowTracker::subjectOf(const Row& row, const Value* value, std::uin
     return {name, isNode ? found->asNode().value : render::numberIn(found).value_or(number)};
 }
 
-void RowTracker::explain(Running& running, NodeId node, Instant now) const
+void CardEpisodeTracker::attributeCause(OpenEpisode& running, NodeId node, Instant now) const
 {
-    const auto& facts = m_cluster->facts();
+    const auto& facts = m_cluster->requestAnalysis();
     if (!facts.hasMarks() && running.awaited == node && running.episode.values.empty()
         && !running.episode.isCondition) {
-        blame(running.episode, m_cluster->whyAlone(node, now));
+        addCause(running.episode, m_cluster->causeOfIsolation(node, now));
     } else if (!facts.hasMarks() || (running.subject.name.empty() && running.subject.number == 0)) {
-        m_cluster->silence(running.awaited, node, now).explain(running.episode);
+        m_cluster->causeOfSilence(running.awaited, node, now).applyTo(running.episode);
     } else {
-        blame(running.episode, facts.causeAfter(node, running.subject, facts.size(), now));
+        addCause(running.episode, facts.causeAfter(node, running.subject, facts.size(), now));
     }
 }
 
-std::optional<Episode> RowTracker::see(EventId id, const trace::Event& event,
+std::optional<Episode> CardEpisodeTracker::handleEvent(EventId id, const trace::Event& event,
                                        const trace::StateSource* states)
 {
     if (m_hasWaitRows) {
-        seeMarks(id, event);
+        handleMarks(id, event);
     }
     if (!m_eventKinds[static_cast<std::size_t>(event.kind)] || !event.payload) {
         return std::nullopt;
@@ -292,8 +292,8 @@ std::optional<Episode> RowTracker::see(EventId id, const trace::Event& event,
             return episode;
         }
         if (is == "fault" || is == "mishap" || is == "recovery") {
-            const auto fault = m_cluster->facts().conditions().faultOf(id);
-            episode->kind = is == "recovery" ? Kind::Recovery : Kind::Fault;
+            const auto fault = m_cluster->requestAnalysis().conditions().faultOf(id);
+            episode->kind = is == "recovery" ? EpisodeKind::Recovery : EpisodeKind::Fault;
             episode->act = fault != id ? fault : EventId{};
             m_changed(std::move(*episode));
         } else {
@@ -304,7 +304,7 @@ std::optional<Episode> RowTracker::see(EventId id, const trace::Event& event,
     return std::nullopt;
 }
 
-std::optional<Episode> RowTracker::match(const Row& row, EventId id, const trace::Event& event,
+std::optional<Episode> CardEpisodeTracker::match(const CompiledRow& row, EventId id, const trace::Event& event,
                                          const trace::StateSource* states)
 {
     const auto& trace = m_cluster->trace();
@@ -320,34 +320,34 @@ std::optional<Episode> RowTracker::match(const Row& row, EventId id, const trace
         event.kind == trace::Kind::Deliver ? analysis::requests::sendOf(trace, id) : id;
     const auto step = made && event.kind != trace::Kind::Reply ? trace[made].cause : EventId{};
     if (const auto subject = subjectOf(row, &value, 0); step && !subject.name.empty()) {
-        blame(episode, m_cluster->facts().causeAfter(trace[step].node, subject, step, trace[step].at));
+        addCause(episode, m_cluster->requestAnalysis().causeAfter(trace[step].node, subject, step, trace[step].at));
     }
     return episode;
 }
 
 /// The marks of a step are complete only when a later event is there.
-void RowTracker::seeMarks(EventId id, const trace::Event& event)
+void CardEpisodeTracker::handleMarks(EventId id, const trace::Event& event)
 {
     const auto& marks = m_cluster->trace().marks();
     for (; m_marks < marks.size() && marks[m_marks].step < id.value; ++m_marks) {
         for (std::size_t i = 0; i < m_rows.size(); ++i) {
             if (!m_rows[i].waits.empty()) {
-                seeMark(i, marks[m_marks]);
+                handleMark(i, marks[m_marks]);
             }
         }
     }
     if (event.kind != trace::Kind::Crash) {
         return;
     }
-    for (auto each = m_running.begin(); each != m_running.end();) {
+    for (auto each = m_openEpisodes.begin(); each != m_openEpisodes.end();) {
         const auto key = (each++)->first;
         if (std::get<1>(key) == event.node && !m_rows[std::get<0>(key)].waits.empty()) {
-            end(key, id, event.at);
+            endEpisode(key, id, event.at);
         }
     }
 }
 
-void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
+void CardEpisodeTracker::handleMark(std::size_t row, const trace::Marks::Entry& mark)
 {
     if (!analysis::requests::beginsWait(mark.kind) && mark.kind != node::MarkKind::Ends
         && mark.kind != node::MarkKind::GivesUp) {
@@ -357,9 +357,9 @@ void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
     const EventId step(mark.step);
     const auto& event = m_cluster->trace()[step];
     const Key key{row, event.node, mark.subject};
-    const auto known = m_running.find(key);
+    const auto known = m_openEpisodes.find(key);
     const bool fits = std::ranges::count(m_rows[row].waits, marks.word(mark.what)) > 0;
-    if (known != m_running.end()) {
+    if (known != m_openEpisodes.end()) {
         const auto& peers = marks.peersOf(mark);
         if (known->second.subject.name != marks.word(mark.subjectName)
             || (fits
@@ -367,10 +367,10 @@ void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
                     || std::ranges::count(known->second.episode.groups, peers) > 0))) {
             return;
         }
-        end(key, step, event.at);
+        endEpisode(key, step, event.at);
     }
     if (fits) {
-        auto& running = m_running[key];
+        auto& running = m_openEpisodes[key];
         running.episode = episodeOf(m_rows[row], step, event.at, event.node, nullptr);
         running.episode.open = true;
         running.episode.values = {{"subject", std::to_string(mark.subject)}};
@@ -381,7 +381,7 @@ void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
 }
 
 /// Whether the message's owner was in a cycle of waits just before the step that sent it.
-bool RowTracker::isDeadlocked(const Row& row, EventId id, const trace::Event& event,
+bool CardEpisodeTracker::isDeadlocked(const CompiledRow& row, EventId id, const trace::Event& event,
                               const trace::StateSource* states)
 {
     // Whole states are slow to read. Past this share, a later row tells less.
@@ -405,16 +405,16 @@ bool RowTracker::isDeadlocked(const Row& row, EventId id, const trace::Event& ev
     return waitsForItself(std::move(graph), render::entryEpoch(event.payload->describe()));
 }
 
-void RowTracker::end(const Key& key, EventId id, Instant at)
+void CardEpisodeTracker::endEpisode(const Key& key, EventId id, Instant at)
 {
-    auto running = m_running.extract(key);
+    auto running = m_openEpisodes.extract(key);
     if (!running.empty() && running.mapped().isReported) {
         auto& episode = running.mapped().episode;
         episode.open = false;
         episode.to = at;
         episode.evidence.push_back(id);
         if (!meaningOf(*m_rows[std::get<0>(key)].card, "band").empty()) {
-            m_findings->addSpell(episode);
+            m_findings->addNodeState(episode);
         }
         if (episode.isCondition) { // those with other values must not fold
             m_findings->add(std::move(episode));
@@ -424,7 +424,7 @@ void RowTracker::end(const Key& key, EventId id, Instant at)
     }
 }
 
-void RowTracker::seeLane(const trace::LaneChange& before, const trace::LaneChange& after)
+void CardEpisodeTracker::handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after)
 {
     const auto& event = m_cluster->trace()[after.event];
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
@@ -435,37 +435,37 @@ void RowTracker::seeLane(const trace::LaneChange& before, const trace::LaneChang
         };
         const bool goesOn = fits(before) && fits(after) && before.epoch == after.epoch;
         if (fits(before) && !goesOn) {
-            end({i, after.node, {}}, after.event, event.at);
+            endEpisode({i, after.node, {}}, after.event, event.at);
         }
         if (fits(after) && !goesOn) {
-            Running running{episodeOf(row, after.event, event.at, after.node, nullptr)};
+            OpenEpisode running{episodeOf(row, after.event, event.at, after.node, nullptr)};
             running.episode.open = true;
             running.isReported = meaningOf(*row.card, "is") != "wait";
             running.awaited = event.kind == trace::Kind::Deliver ? event.peer : NodeId{};
             if (!meaningOf(*row.card, "subject").empty()) {
                 running.subject = subjectOf(row, nullptr, after.epoch);
                 if (running.isReported) {
-                    explain(running, after.node, event.at);
+                    attributeCause(running, after.node, event.at);
                 }
             }
-            m_running.insert_or_assign({i, after.node, {}}, std::move(running));
+            m_openEpisodes.insert_or_assign({i, after.node, {}}, std::move(running));
         }
     }
 }
 
-void RowTracker::tick(Instant now, Duration timeout)
+void CardEpisodeTracker::tick(Instant now, Duration timeout)
 {
     m_timeout = timeout;
-    for (auto& [key, running] : m_running) {
+    for (auto& [key, running] : m_openEpisodes) {
         if (!running.isReported && now - running.episode.from > timeout) {
             running.isReported = true;
-            explain(running, std::get<1>(key), now);
+            attributeCause(running, std::get<1>(key), now);
         }
     }
 }
 
 /// A role shows one owner of locks. A row of the same name with `each` finds all that are like it.
-void RowTracker::sampleLocks(const Key& key, Running& running, EventId id,
+void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, EventId id,
                              const trace::MemberFields& fields) const
 {
     const auto& about = m_cluster->about();
@@ -494,9 +494,9 @@ void RowTracker::sampleLocks(const Key& key, Running& running, EventId id,
     }
 }
 
-void RowTracker::sample(EventId id, Instant at, const trace::MemberFields& fields)
+void CardEpisodeTracker::sample(EventId id, Instant at, const trace::MemberFields& fields)
 {
-    for (auto& [key, running] : m_running) {
+    for (auto& [key, running] : m_openEpisodes) {
         if (running.isReported && !meaningOf(*m_rows[std::get<0>(key)].card, "locks").empty()) {
             sampleLocks(key, running, id, fields);
         }
@@ -504,7 +504,7 @@ void RowTracker::sample(EventId id, Instant at, const trace::MemberFields& field
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         if (!meaningOf(*m_rows[i].card, "state").empty()) {
             for (const auto& member : m_cluster->members()) {
-                if (!m_cluster->has(analysis::requests::FaultCondition::Kind::Down,
+                if (!m_cluster->hasCondition(analysis::requests::FaultCondition::Kind::Down,
                                     member.id)) { // its disk may bring the state back
                     sampleRow(i, member.id, id, at, fields);
                 }
@@ -513,7 +513,7 @@ void RowTracker::sample(EventId id, Instant at, const trace::MemberFields& field
     }
 }
 
-void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant at,
+void CardEpisodeTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant at,
                            const trace::MemberFields& fields)
 {
     const auto& row = m_rows[number];
@@ -538,7 +538,7 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
         }
     }
     std::vector<Key> over;
-    for (auto each = m_running.lower_bound({number, node, {}}); each != m_running.end()
+    for (auto each = m_openEpisodes.lower_bound({number, node, {}}); each != m_openEpisodes.end()
          && std::get<0>(each->first) == number && std::get<1>(each->first) == node;
          ++each) {
         const auto same = found.find(NodeId(static_cast<std::uint32_t>(std::get<2>(each->first))));
@@ -549,27 +549,27 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
             found.erase(same);
         }
     }
-    std::ranges::for_each(over, [&](const Key& key) { end(key, id, at); });
+    std::ranges::for_each(over, [&](const Key& key) { endEpisode(key, id, at); });
     for (auto& [subject, episode] : found) {
         episode.open = true;
         episode.sample = id;
-        Running running{std::move(episode), subject};
+        OpenEpisode running{std::move(episode), subject};
         if (!meaningOf(*row.card, "subject").empty()) {
             running.subject = subjectOf(row, nullptr, subject != node ? subject.value : 0);
         }
-        explain(running, node, at);
+        attributeCause(running, node, at);
         dateByMark(running.episode, node, running.subject, m_cluster->trace());
-        m_running.try_emplace({number, node, subject.value}, std::move(running));
+        m_openEpisodes.try_emplace({number, node, subject.value}, std::move(running));
     }
 }
 
-void RowTracker::report(Instant now, std::vector<Episode>& episodes) const
+void CardEpisodeTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episodes) const
 {
-    for (const auto& [key, running] : m_running) {
+    for (const auto& [key, running] : m_openEpisodes) {
         if (running.isReported || now - running.episode.from > m_timeout) {
             auto reported = running;
             if (!reported.isReported) {
-                explain(reported, std::get<1>(key), now);
+                attributeCause(reported, std::get<1>(key), now);
             }
             episodes.emplace_back(std::move(reported.episode)).to = now;
         }

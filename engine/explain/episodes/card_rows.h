@@ -13,31 +13,31 @@ namespace lightcone::explain::episodes {
 using trace::meaningOf;
 
 /// The first row of that name that fits the run's parameters; nullptr if there is none.
-const node::EpisodeCard* rowNamed(const trace::About&, std::string_view name);
+const node::EpisodeCard* findEpisodeCard(const trace::About&, std::string_view name);
 
 /// See Present::stuck.
-std::vector<Episode> stuckIn(const std::vector<Episode>& findings, const trace::About&);
+std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const trace::About&);
 
 /// Finds the kinds of episodes that a protocol's card adds. A file brings its own card, so a row
 /// that makes no sense finds nothing.
-class RowTracker
+class CardEpisodeTracker
 {
 public:
     /// `changed` gets the episodes of rows that are faults or recoveries.
-    RowTracker(const Cluster&, Findings&, std::function<void(Episode)> changed);
+    CardEpisodeTracker(const ClusterTracker&, EpisodeCollector&, std::function<void(Episode)> changed);
 
     [[nodiscard]] bool needsStates() const;
     /// A copy that adds to other findings.
-    [[nodiscard]] RowTracker copyFor(Findings&) const;
+    [[nodiscard]] CardEpisodeTracker copyFor(EpisodeCollector&) const;
 
     /// Returns the episode of a reply that reports a failure, which is not yet a finding. `states`
     /// may be nullptr.
-    std::optional<Episode> see(EventId, const trace::Event&, const trace::StateSource* states);
-    void seeLane(const trace::LaneChange& before, const trace::LaneChange& after);
+    std::optional<Episode> handleEvent(EventId, const trace::Event&, const trace::StateSource* states);
+    void handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after);
     void sample(EventId, Instant, const trace::MemberFields&);
     void tick(Instant now, Duration timeout);
 
-    void report(Instant now, std::vector<Episode>&) const;
+    void appendOpenEpisodes(Instant now, std::vector<Episode>&) const;
 
 private:
     /// "Type condition"
@@ -47,7 +47,7 @@ private:
         std::string_view condition{};
     };
 
-    struct Row
+    struct CompiledRow
     {
         const node::EpisodeCard* card = nullptr;
         Pattern pattern{};
@@ -57,7 +57,7 @@ private:
         std::vector<std::string> paths{}; ///< that its words name
     };
 
-    struct Running
+    struct OpenEpisode
     {
         Episode episode;
         NodeId awaited{};
@@ -69,29 +69,29 @@ private:
     using Key = std::tuple<std::size_t, NodeId, std::uint64_t>;
 
     void addRow(const node::EpisodeCard&);
-    [[nodiscard]] Episode episodeOf(const Row&, EventId, Instant, NodeId,
+    [[nodiscard]] Episode episodeOf(const CompiledRow&, EventId, Instant, NodeId,
                                     const describe::Value*) const;
-    std::optional<Episode> match(const Row&, EventId, const trace::Event&,
+    std::optional<Episode> match(const CompiledRow&, EventId, const trace::Event&,
                                  const trace::StateSource*);
-    void seeMarks(EventId, const trace::Event&);
-    void seeMark(std::size_t row, const trace::Marks::Entry&);
-    [[nodiscard]] node::Subject subjectOf(const Row&, const describe::Value*,
+    void handleMarks(EventId, const trace::Event&);
+    void handleMark(std::size_t row, const trace::Marks::Entry&);
+    [[nodiscard]] node::Subject subjectOf(const CompiledRow&, const describe::Value*,
                                           std::uint64_t number) const;
-    void explain(Running&, NodeId, Instant now) const;
-    [[nodiscard]] bool isDeadlocked(const Row&, EventId, const trace::Event&,
+    void attributeCause(OpenEpisode&, NodeId, Instant now) const;
+    [[nodiscard]] bool isDeadlocked(const CompiledRow&, EventId, const trace::Event&,
                                     const trace::StateSource*);
-    void sampleLocks(const Key&, Running&, EventId, const trace::MemberFields&) const;
+    void sampleLocks(const Key&, OpenEpisode&, EventId, const trace::MemberFields&) const;
     void sampleRow(std::size_t row, NodeId, EventId, Instant, const trace::MemberFields&);
-    void end(const Key&, EventId, Instant);
+    void endEpisode(const Key&, EventId, Instant);
 
-    const Cluster* m_cluster;
-    Findings* m_findings;
+    const ClusterTracker* m_cluster;
+    EpisodeCollector* m_findings;
     std::function<void(Episode)> m_changed;
-    std::vector<Row> m_rows;
+    std::vector<CompiledRow> m_rows;
     std::bitset<256> m_eventKinds; ///< that rows are about
     bool m_hasWaitRows = false;
     std::uint64_t m_marks = 0; ///< that were read
-    std::map<Key, Running> m_running;
+    std::map<Key, OpenEpisode> m_openEpisodes;
     Duration m_timeout{};
     std::uint64_t m_statesRead = 0;
 };

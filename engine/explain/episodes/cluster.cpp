@@ -12,15 +12,15 @@ namespace {
 constexpr std::size_t maxPairedMembers = 256;
 
 /// A strong role need not lead: a coordinator that collects votes has one, and so has a balancer.
-Rank rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
+ElectionRole rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
 {
     constexpr std::array<std::string_view, 4> leaders{"leader", "primary", "master", "head"};
     if (role.tone == describe::Tone::Strong) {
-        return std::ranges::count(leaders, role.name) > 0 ? Rank::Leads : Rank::Proposes;
+        return std::ranges::count(leaders, role.name) > 0 ? ElectionRole::Leads : ElectionRole::Proposes;
     }
     const bool campaigns =
         role.tone == describe::Tone::Busy && (hasVotes || role.name.ends_with("andidate"));
-    return campaigns ? Rank::Campaigns : Rank::Other;
+    return campaigns ? ElectionRole::Campaigns : ElectionRole::Other;
 }
 
 /// The first message on the link since then that is still under way; none if it is not found.
@@ -43,10 +43,10 @@ EventId firstInFlight(const trace::Trace& trace, NodeId sender, NodeId receiver,
 
 } // namespace
 
-void Explained::explain(Episode& episode) const
+void TriggerWithCause::applyTo(Episode& episode) const
 {
     episode.trigger = trigger;
-    blame(episode, cause);
+    addCause(episode, cause);
     for (const auto event : {lastHeard, trigger.evidence}) {
         if (event && std::ranges::count(episode.evidence, event) == 0) {
             episode.evidence.push_back(event);
@@ -55,10 +55,10 @@ void Explained::explain(Episode& episode) const
     std::ranges::sort(episode.evidence);
 }
 
-Cluster::Cluster(const analysis::requests::Analysis& facts)
-    : m_facts(&facts)
+ClusterTracker::ClusterTracker(const analysis::requests::RequestAnalysis& facts)
+    : m_analysis(&facts)
     , m_trace(&facts.trace())
-    , m_source(trace::capabilitiesOf(about()))
+    , m_capabilities(trace::capabilitiesOf(about()))
 {
     for (const auto& member : about().members) {
         if (member.id && !isClient(member.id) && find(member.id) == nullptr) {
@@ -71,60 +71,60 @@ Cluster::Cluster(const analysis::requests::Analysis& facts)
     if (const auto field = state ? state->fieldWith(describe::Facet::Role) : std::nullopt) {
         const auto& shape = state->fields[*field].shape;
         for (const auto& role : (shape->of ? shape->of : shape)->enumerators) {
-            m_ranks.push_back(rankOfRole(role, hasFacet(describe::Facet::Votes)));
+            m_electionRoles.push_back(rankOfRole(role, hasFacet(describe::Facet::Votes)));
         }
     }
     if (!hasLeaders()) {
-        m_ranks.clear();
+        m_electionRoles.clear();
     }
-    if (m_source.seesRequests && !m_source.readsLines && m_members.size() <= maxPairedMembers) {
-        m_heard.resize(m_members.size() * m_members.size());
+    if (m_capabilities.seesRequests && !m_capabilities.readsLines && m_members.size() <= maxPairedMembers) {
+        m_lastDeliveries.resize(m_members.size() * m_members.size());
     }
 }
 
-bool Cluster::hasFacet(describe::Facet facet) const
+bool ClusterTracker::hasFacet(describe::Facet facet) const
 {
     return about().card.state && about().card.state->fieldWith(facet);
 }
 
-const Cluster::Member* Cluster::find(NodeId node) const
+const ClusterTracker::MemberState* ClusterTracker::find(NodeId node) const
 {
     const auto place = node.value < m_memberIndices.size() ? m_memberIndices[node.value] : 0;
     return place != 0 ? &m_members[place - 1] : nullptr;
 }
 
-Cluster::Member* Cluster::find(NodeId node)
+ClusterTracker::MemberState* ClusterTracker::find(NodeId node)
 {
     const auto place = node.value < m_memberIndices.size() ? m_memberIndices[node.value] : 0;
     return place != 0 ? &m_members[place - 1] : nullptr;
 }
 
-bool Cluster::hasLeaders() const
+bool ClusterTracker::hasLeaders() const
 {
-    return std::ranges::count(m_ranks, Rank::Leads) > 0;
+    return std::ranges::count(m_electionRoles, ElectionRole::Leads) > 0;
 }
 
-Rank Cluster::rankOf(const trace::LaneChange& lane) const
+ElectionRole ClusterTracker::electionRoleOf(const trace::LaneChange& lane) const
 {
     const bool runs = lane.life == trace::Life::Up || lane.life == trace::Life::Paused;
-    return runs && lane.role < m_ranks.size() ? m_ranks[lane.role] : Rank::Other;
+    return runs && lane.role < m_electionRoles.size() ? m_electionRoles[lane.role] : ElectionRole::Other;
 }
 
-bool Cluster::leads(NodeId node) const
+bool ClusterTracker::isLeader(NodeId node) const
 {
     const auto* member = find(node);
-    return member != nullptr && member->isUp() && rankOf(member->lane) == Rank::Leads;
+    return member != nullptr && member->isUp() && electionRoleOf(member->lane) == ElectionRole::Leads;
 }
 
-std::optional<std::size_t> Cluster::linkOf(NodeId from, NodeId to) const
+std::optional<std::size_t> ClusterTracker::linkOf(NodeId from, NodeId to) const
 {
-    if (m_heard.empty() || find(from) == nullptr || find(to) == nullptr) {
+    if (m_lastDeliveries.empty() || find(from) == nullptr || find(to) == nullptr) {
         return std::nullopt;
     }
     return (m_memberIndices[from.value] - 1) * m_members.size() + m_memberIndices[to.value] - 1;
 }
 
-void Cluster::see(EventId id, const trace::Event& event)
+void ClusterTracker::handleEvent(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     auto* member = find(event.node);
@@ -140,48 +140,48 @@ void Cluster::see(EventId id, const trace::Event& event)
         member->step = id;
         member->steppedAt = event.at;
     }
-    if (!m_source.seesStart && member->lane.life == trace::Life::NotStarted
+    if (!m_capabilities.seesStart && member->lane.life == trace::Life::NotStarted
         && trace::isOfUnrecordedNode(event)) {
         if (!std::exchange(member->isUnrecorded, true)) {
-            review(event.at);
+            updateUnavailability(event.at);
         }
     } else if (trace::isStep(event)) {
         member->isUnrecorded = false;
     }
     member->inGap = member->inGap || event.kind == Kind::Gap;
     if (event.kind <= Kind::Resume) {
-        using Wrong = analysis::requests::FaultCondition::Kind;
-        member->isStopped = has(Wrong::Down, member->id) || has(Wrong::Paused, member->id);
+        using ConditionKind = analysis::requests::FaultCondition::Kind;
+        member->isStopped = hasCondition(ConditionKind::Down, member->id) || hasCondition(ConditionKind::Paused, member->id);
     } else if (const auto link =
                    event.kind == Kind::Deliver ? linkOf(event.peer, event.node) : std::nullopt) {
-        m_heard[*link] = id;
+        m_lastDeliveries[*link] = id;
     }
 }
 
-bool Cluster::isCut(NodeId from, NodeId to) const
+bool ClusterTracker::isCut(NodeId from, NodeId to) const
 {
-    return m_facts->conditions().find(analysis::requests::FaultCondition::Kind::Cut, from, to)
+    return m_analysis->conditions().find(analysis::requests::FaultCondition::Kind::Cut, from, to)
         != nullptr;
 }
 
-bool Cluster::isHealedAt(NodeId from, NodeId to, Instant at) const
+bool ClusterTracker::isHealedAt(NodeId from, NodeId to, Instant at) const
 {
     return !isCut(from, to)
-        && !m_facts->conditions()
+        && !m_analysis->conditions()
                 .during(at, at, analysis::requests::FaultCondition::Kind::Cut, from, to)
                 .empty();
 }
 
-std::vector<analysis::requests::FaultCondition> Cluster::cuts() const
+std::vector<analysis::requests::FaultCondition> ClusterTracker::cuts() const
 {
-    auto all = m_facts->conditions().activeConditions();
+    auto all = m_analysis->conditions().activeConditions();
     std::erase_if(all, [](const auto& each) {
         return each.kind != analysis::requests::FaultCondition::Kind::Cut;
     });
     return all;
 }
 
-std::uint64_t Cluster::cutLinks() const
+std::uint64_t ClusterTracker::cutLinkCount() const
 {
     return static_cast<std::uint64_t>(std::ranges::count_if(cuts(), [&](const auto& each) {
         return each.node < each.peer || !isCut(each.peer, each.node);
@@ -190,7 +190,7 @@ std::uint64_t Cluster::cutLinks() const
 
 /// Groups between which no message can pass in either direction, the largest last. Of equal ones,
 /// that with the lowest member comes first.
-std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
+std::vector<std::vector<NodeId>> ClusterTracker::components(bool onlyUp) const
 {
     std::vector<NodeId> left;
     for (const auto& member : m_members) {
@@ -198,7 +198,7 @@ std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
             left.push_back(member.id);
         }
     }
-    if (!m_facts->conditions().hasHad(analysis::requests::FaultCondition::Kind::Cut)
+    if (!m_analysis->conditions().hasHad(analysis::requests::FaultCondition::Kind::Cut)
         || left.size() > maxPairedMembers) {
         return {left};
     }
@@ -221,7 +221,7 @@ std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
     return groups;
 }
 
-std::vector<std::vector<NodeId>> Cluster::sides() const
+std::vector<std::vector<NodeId>> ClusterTracker::partitionSides() const
 {
     auto groups = components(false);
     std::size_t between = 0;
@@ -239,7 +239,7 @@ std::vector<std::vector<NodeId>> Cluster::sides() const
     return groups;
 }
 
-Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
+TriggerWithCause ClusterTracker::causeOfSilence(NodeId sender, NodeId receiver, Instant now) const
 {
     const auto link = sender != receiver ? linkOf(sender, receiver) : std::nullopt;
     if (!link) {
@@ -248,14 +248,14 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     using By = analysis::requests::RootCause::Kind;
     using Why = Trigger::Kind;
     constexpr Duration usualGap = std::chrono::milliseconds(100); // between two messages
-    const auto heard = m_heard[*link];
+    const auto heard = m_lastDeliveries[*link];
     const auto& to = *find(receiver);
     auto since = heard ? std::max(trace()[heard].at, to.listensSince) : to.listensSince;
-    if (leads(sender) && hasFacet(describe::Facet::Votes)) { // as a follower it had nothing to say
+    if (isLeader(sender) && hasFacet(describe::Facet::Votes)) { // as a follower it had nothing to say
         since = std::max(since, trace()[find(sender)->lane.event].at);
     }
     const auto cause =
-        since < now && !to.inGap ? m_facts->whySilent(receiver, {sender}, since, now) : nullptr;
+        since < now && !to.inGap ? m_analysis->whySilent(receiver, {sender}, since, now) : nullptr;
     if (!cause) {
         return {};
     }
@@ -273,7 +273,7 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     const auto began = rootCause.fault ? trace()[rootCause.fault].at : since;
     const auto from = began - since > (now - since) / 4 + usualGap ? began : since;
     const auto evidence = why == Why::Late
-        ? firstInFlight(trace(), sender, receiver, from, m_facts->size())
+        ? firstInFlight(trace(), sender, receiver, from, m_analysis->size())
         : rootCause.evidence;
     if (!evidence) {
         return {{}, cause, heard};
@@ -284,51 +284,51 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
         heard};
 }
 
-analysis::requests::CausePtr Cluster::whyAlone(NodeId node, Instant now) const
+analysis::requests::CausePtr ClusterTracker::causeOfIsolation(NodeId node, Instant now) const
 {
     std::vector<NodeId> peers;
     for (const auto& member : m_members) {
         if (const auto link = linkOf(member.id, node);
-            link && m_heard[*link] && member.id != node) {
+            link && m_lastDeliveries[*link] && member.id != node) {
             peers.push_back(member.id);
         }
     }
     return analysis::requests::withoutWaits(
-        m_facts->whySilent(node, std::move(peers), now - std::chrono::milliseconds(10), now));
+        m_analysis->whySilent(node, std::move(peers), now - std::chrono::milliseconds(10), now));
 }
 
-analysis::requests::CausePtr Cluster::whyLeaderless(NodeId node, EventId event, Instant now) const
+analysis::requests::CausePtr ClusterTracker::whyLeaderless(NodeId node, EventId event, Instant now) const
 {
-    const auto cause = m_facts->hasMarks() && (leader || !m_facts->conditions().empty())
-        ? m_facts->causeAfter(node, {"leader", 0}, event, now)
+    const auto cause = m_analysis->hasMarks() && (leader || !m_analysis->conditions().empty())
+        ? m_analysis->causeAfter(node, {"leader", 0}, event, now)
         : nullptr;
     return analysis::requests::hasRootCauses(cause) ? cause : nullptr;
 }
 
-Explained Cluster::presentShortage() const
+TriggerWithCause ClusterTracker::currentUnavailability() const
 {
-    using Wrong = analysis::requests::FaultCondition::Kind;
+    using ConditionKind = analysis::requests::FaultCondition::Kind;
     using By = analysis::requests::RootCause::Kind;
     const auto groups = quorum > 0 ? components(true) : std::vector<std::vector<NodeId>>();
     const auto largest = groups.empty() ? std::vector<NodeId>() : groups.back();
     const bool lacksQuorum = largest.size() < quorum;
-    if (!lacksQuorum && (!leader || hasShards || leads(leader))) {
+    if (!lacksQuorum && (!leader || hasShards || isLeader(leader))) {
         return {};
     }
     const auto isInLargest = [&](NodeId node) { return std::ranges::count(largest, node) > 0; };
     analysis::requests::CauseChain cause;
-    for (const auto& each : m_facts->conditions().activeConditions()) {
+    for (const auto& each : m_analysis->conditions().activeConditions()) {
         const auto* member = find(each.node);
         if (member == nullptr || (lacksQuorum ? isInLargest(each.node) : each.node != leader)) {
             continue;
         }
-        if (each.kind == Wrong::Down || each.kind == Wrong::Paused) {
-            cause.add({each.kind == Wrong::Down ? By::Down : By::Paused,
+        if (each.kind == ConditionKind::Down || each.kind == ConditionKind::Paused) {
+            cause.add({each.kind == ConditionKind::Down ? By::Down : By::Paused,
                        each.node,
                        {},
                        each.fault,
                        each.event});
-        } else if (each.kind == Wrong::Cut && !member->isStopped && isInLargest(each.peer)
+        } else if (each.kind == ConditionKind::Cut && !member->isStopped && isInLargest(each.peer)
                    && !isInLargest(each.node)) {
             cause.add({By::Cut, each.node, each.peer, each.fault, each.event});
         }
@@ -338,11 +338,11 @@ Explained Cluster::presentShortage() const
             std::make_shared<const analysis::requests::CauseChain>(std::move(cause))};
 }
 
-void Cluster::review(Instant now)
+void ClusterTracker::updateUnavailability(Instant now)
 {
-    auto found = presentShortage();
-    if (!m_shortages.empty() && m_shortages.back().trigger.to == Instant::max()) {
-        auto& newest = m_shortages.back();
+    auto found = currentUnavailability();
+    if (!m_unavailability.empty() && m_unavailability.back().trigger.to == Instant::max()) {
+        auto& newest = m_unavailability.back();
         // What only adds to a shortage is not its cause.
         if (newest.trigger.kind == found.trigger.kind
             && std::ranges::includes(found.cause->faults, newest.cause->faults)) {
@@ -353,19 +353,19 @@ void Cluster::review(Instant now)
     if (found.cause) {
         found.trigger.from = now;
         found.trigger.to = Instant::max();
-        m_shortages.push_back(std::move(found));
+        m_unavailability.push_back(std::move(found));
     }
 }
 
-Explained Cluster::shortage(Instant from, Instant to) const
+TriggerWithCause ClusterTracker::causeOfUnavailability(Instant from, Instant to) const
 {
-    const auto first = std::ranges::lower_bound(m_shortages, from, {},
+    const auto first = std::ranges::lower_bound(m_unavailability, from, {},
                                                 [](const auto& each) { return each.trigger.to; });
     for (const auto kind : {Trigger::Kind::NoQuorum, Trigger::Kind::NoLeader}) {
-        Explained found;
+        TriggerWithCause found;
         Duration covered{};
         Duration longest(-1);
-        for (auto each = first; each != m_shortages.end() && each->trigger.from <= to; ++each) {
+        for (auto each = first; each != m_unavailability.end() && each->trigger.from <= to; ++each) {
             const auto part = std::min(to, each->trigger.to) - std::max(from, each->trigger.from);
             if (each->trigger.kind == kind) {
                 covered += part;

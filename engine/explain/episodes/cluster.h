@@ -10,7 +10,7 @@
 namespace lightcone::explain::episodes {
 
 /// What a role means for elections.
-enum class Rank : std::uint8_t {
+enum class ElectionRole : std::uint8_t {
     Other,
     Campaigns,
     Leads,
@@ -18,20 +18,20 @@ enum class Rank : std::uint8_t {
 };
 
 /// A trigger with the cause behind it.
-struct Explained
+struct TriggerWithCause
 {
     Trigger trigger{};
     analysis::requests::CausePtr cause{};
     EventId lastHeard{};
 
-    void explain(Episode&) const;
+    void applyTo(Episode&) const;
 };
 
 /// The roles of members at the event that is being read, and who heard whom last.
-class Cluster
+class ClusterTracker
 {
 public:
-    struct Member
+    struct MemberState
     {
         NodeId id{};
         trace::LaneChange lane{}; ///< has no event before the first
@@ -50,32 +50,32 @@ public:
         }
     };
 
-    explicit Cluster(const analysis::requests::Analysis&);
+    explicit ClusterTracker(const analysis::requests::RequestAnalysis&);
 
-    [[nodiscard]] const analysis::requests::Analysis& facts() const { return *m_facts; }
-    [[nodiscard]] bool has(analysis::requests::FaultCondition::Kind kind, NodeId node) const
+    [[nodiscard]] const analysis::requests::RequestAnalysis& requestAnalysis() const { return *m_analysis; }
+    [[nodiscard]] bool hasCondition(analysis::requests::FaultCondition::Kind kind, NodeId node) const
     {
-        return m_facts->conditions().find(kind, node) != nullptr;
+        return m_analysis->conditions().find(kind, node) != nullptr;
     }
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
     [[nodiscard]] const trace::About& about() const { return m_trace->about(); }
-    [[nodiscard]] const trace::Capabilities& source() const { return m_source; }
+    [[nodiscard]] const trace::Capabilities& capabilities() const { return m_capabilities; }
     [[nodiscard]] bool hasFacet(describe::Facet) const;
 
     /// Whether a node that takes no step may be silent, which its trace says only seconds later.
-    [[nodiscard]] bool seesSilenceLate() const
+    [[nodiscard]] bool detectsSilenceLate() const
     {
-        return !m_source.seesStart && m_source.seesCrashes;
+        return !m_capabilities.seesStart && m_capabilities.seesCrashes;
     }
 
-    [[nodiscard]] const std::vector<Member>& members() const { return m_members; }
+    [[nodiscard]] const std::vector<MemberState>& members() const { return m_members; }
     /// nullptr for clients and unknown nodes.
-    [[nodiscard]] Member* find(NodeId);
-    [[nodiscard]] const Member* find(NodeId) const;
+    [[nodiscard]] MemberState* find(NodeId);
+    [[nodiscard]] const MemberState* find(NodeId) const;
 
     [[nodiscard]] bool hasLeaders() const;
-    [[nodiscard]] Rank rankOf(const trace::LaneChange&) const;
-    [[nodiscard]] bool leads(NodeId) const; ///< it is up, and has a leader's role
+    [[nodiscard]] ElectionRole electionRoleOf(const trace::LaneChange&) const;
+    [[nodiscard]] bool isLeader(NodeId) const; ///< it is up, and has a leader's role
 
     /// The winner of the newest election.
     NodeId leader{};
@@ -83,47 +83,47 @@ public:
     bool hasShards = false; ///< several nodes lead by design
     std::uint64_t quorum = 0; ///< 0 if it is not known
 
-    void see(EventId, const trace::Event&);
+    void handleEvent(EventId, const trace::Event&);
 
     [[nodiscard]] bool isCut(NodeId from, NodeId to) const;
     [[nodiscard]] bool isHealedAt(NodeId from, NodeId to, Instant) const;
 
-    [[nodiscard]] std::uint64_t cutLinks() const; ///< both directions count once
+    [[nodiscard]] std::uint64_t cutLinkCount() const; ///< both directions count once
 
     /// The sides of the partition, the largest last. Empty unless the cuts between members are
     /// exactly those of a partition.
-    [[nodiscard]] std::vector<std::vector<NodeId>> sides() const;
+    [[nodiscard]] std::vector<std::vector<NodeId>> partitionSides() const;
 
     /// Why `receiver` has heard nothing from `sender` until now.
-    [[nodiscard]] Explained silence(NodeId sender, NodeId receiver, Instant now) const;
+    [[nodiscard]] TriggerWithCause causeOfSilence(NodeId sender, NodeId receiver, Instant now) const;
 
     /// What has just kept all members from a node that it has ever heard.
-    [[nodiscard]] analysis::requests::CausePtr whyAlone(NodeId, Instant now) const;
+    [[nodiscard]] analysis::requests::CausePtr causeOfIsolation(NodeId, Instant now) const;
 
     /// Why the node has no leader, or a new one, as its marks say.
     [[nodiscard]] analysis::requests::CausePtr whyLeaderless(NodeId, EventId, Instant now) const;
 
     /// Call this after each change of a life, a role, a cut or the quorum.
-    void review(Instant now);
+    void updateUnavailability(Instant now);
 
     /// The lack of a quorum or a leader that covers two thirds of this time.
-    [[nodiscard]] Explained shortage(Instant from, Instant to) const;
+    [[nodiscard]] TriggerWithCause causeOfUnavailability(Instant from, Instant to) const;
 
 private:
     [[nodiscard]] std::optional<std::size_t> linkOf(NodeId from, NodeId to) const;
     [[nodiscard]] std::vector<std::vector<NodeId>> components(bool onlyUp) const;
     [[nodiscard]] std::vector<analysis::requests::FaultCondition> cuts() const;
-    [[nodiscard]] Explained presentShortage() const;
+    [[nodiscard]] TriggerWithCause currentUnavailability() const;
 
-    const analysis::requests::Analysis* m_facts;
+    const analysis::requests::RequestAnalysis* m_analysis;
     const trace::Trace* m_trace;
-    trace::Capabilities m_source;
-    std::vector<Member> m_members;
+    trace::Capabilities m_capabilities;
+    std::vector<MemberState> m_members;
     std::vector<std::uint32_t> m_memberIndices; ///< by id: the place in m_members, plus 1
-    std::vector<Rank> m_ranks; ///< by role
+    std::vector<ElectionRole> m_electionRoles; ///< by role
     /// By link: the newest Deliver. Empty if the source does not see every message.
-    std::vector<EventId> m_heard;
-    std::vector<Explained> m_shortages; ///< in order
+    std::vector<EventId> m_lastDeliveries;
+    std::vector<TriggerWithCause> m_unavailability; ///< in order
 };
 
 } // namespace lightcone::explain::episodes

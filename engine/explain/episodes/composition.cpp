@@ -35,7 +35,7 @@ void addRequests(std::vector<Episode>& findings, const trace::Trace& trace)
         if (auto act = faults::actions::actOf(trace.about(), trace[id]);
             act.verb == faults::actions::Verb::Request) {
             auto& request = findings.emplace_back(
-                episodeAt(Kind::Fault, Type::Request, id, trace[id].at, trace[id].at));
+                episodeAt(EpisodeKind::Fault, EpisodeType::Request, id, trace[id].at, trace[id].at));
             request.act = id;
             request.verb = act.verb;
             request.parts = {id};
@@ -49,7 +49,7 @@ void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
 {
     std::vector<const Episode*> rows;
     for (const auto& each : findings) {
-        if (each.kind == Kind::OfProtocol && each.follows && !each.reasons.empty()) {
+        if (each.kind == EpisodeKind::OfProtocol && each.follows && !each.reasons.empty()) {
             rows.push_back(&each);
         }
     }
@@ -60,11 +60,11 @@ void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
                 && std::ranges::includes(row->nodes, loss.nodes)
                 && (row->count > 1 || trace[row->event].cause == loss.event);
         };
-        const auto row = loss.is(Type::LostWrite) && !loss.follows
+        const auto row = loss.is(EpisodeType::LostWrite) && !loss.follows
             ? std::ranges::find_if(rows, isOfStep)
             : rows.end();
         if (row != rows.end()) {
-            blame(loss,
+            addCause(loss,
                   std::make_shared<const analysis::requests::CauseChain>((*row)->reasons.front().cause));
         }
     }
@@ -75,25 +75,25 @@ void addEffect(std::vector<Episode>& effects, Episode effect)
 {
     // Nodes that have caught up are not told together with those that have not.
     const auto same = std::ranges::find_if(effects, [&](const Episode& each) {
-        return isRepeatOf(each, effect) && (each.kind != Kind::CatchUp || each.open == effect.open)
-            && (!isCost(effect) || each.parts == effect.parts);
+        return isRepeatOf(each, effect) && (each.kind != EpisodeKind::CatchUp || each.open == effect.open)
+            && (!isClientImpact(effect) || each.parts == effect.parts);
     });
     if (same != effects.end()) {
-        fold(*same, effect);
+        mergeRepeat(*same, effect);
     } else {
         effects.push_back(std::move(effect));
     }
 }
 
-class Composer
+class EpisodeNester
 {
 public:
-    Composer(std::vector<Episode> findings, const Cluster& cluster)
+    EpisodeNester(std::vector<Episode> findings, const ClusterTracker& cluster)
         : m_cluster(cluster)
     {
         for (auto& each : findings) {
             const bool isParent =
-                isChange(each) && !each.is(Type::Earlier) && !each.logged && !each.follows;
+                isFaultOrRecovery(each) && !each.is(EpisodeType::Earlier) && !each.logged && !each.follows;
             (isParent ? m_changes : m_others).push_back(std::move(each));
         }
         foldSimultaneous();
@@ -108,28 +108,28 @@ public:
     {
         std::vector<Episode> list;
         for (auto& each : m_others) {
-            if (each.is(Type::CatchUp)) {
+            if (each.is(EpisodeType::CatchUp)) {
                 m_catchUps[each.nodes.front()] = {each.to, each.follows};
             }
-            m_hasFailures = m_hasFailures || (each.cost.failed > 0 && each.follows);
+            m_hasFailures = m_hasFailures || (each.impact.failed > 0 && each.follows);
             doubtAfterReturn(each);
             if (auto* parent = parentOf(each); parent == nullptr) {
                 list.push_back(std::move(each));
-            } else if (isCost(each)) {
+            } else if (isClientImpact(each)) {
                 addToFaults(std::move(each), *parent);
             } else {
                 addEffect(parent->consequences, std::move(each));
             }
         }
-        if (m_cluster.seesSilenceLate()) {
-            std::erase_if(list, isHiccup);
+        if (m_cluster.detectsSilenceLate()) {
+            std::erase_if(list, isRoutineStall);
         }
         nestCosts(list);
         std::ranges::move(m_changes, std::back_inserter(list));
         std::ranges::stable_sort(list, isEarlier);
         list = folded(std::move(list));
         dropTrifles(list);
-        shorten(list);
+        digestOldEpisodes(list);
         return list;
     }
 
@@ -144,15 +144,15 @@ private:
     [[nodiscard]] std::string_view meaning(const Episode& episode, std::string_view name) const
     {
         const auto* row =
-            episode.kind == Kind::OfProtocol ? rowNamed(m_cluster.about(), episode.label) : nullptr;
+            episode.kind == EpisodeKind::OfProtocol ? findEpisodeCard(m_cluster.about(), episode.label) : nullptr;
         return row != nullptr ? meaningOf(*row, name) : std::string_view();
     }
 
     /// What was believed of a real node that was not heard is not why the others take it back.
     void doubtAfterReturn(Episode& episode) const
     {
-        const auto count = m_cluster.seesSilenceLate() ? changesUntil(episode.from) : 0;
-        for (auto i = count; i > 0 && m_changes[i - 1].kind == Kind::Recovery
+        const auto count = m_cluster.detectsSilenceLate() ? changesUntil(episode.from) : 0;
+        for (auto i = count; i > 0 && m_changes[i - 1].kind == EpisodeKind::Recovery
              && episode.from - m_changes[i - 1].from < 5s;
              --i) {
             if (!episode.follows && meaning(episode, "is") == "adaptation") {
@@ -165,18 +165,18 @@ private:
     /// its last step.
     Episode* faultOfFormer(const Episode& election)
     {
-        const bool isPolled = !m_cluster.source().seesCrashes;
-        const Duration slack = isPolled ? 5s : m_cluster.seesSilenceLate() ? 10s : 0s;
+        const bool isPolled = !m_cluster.capabilities().seesCrashes;
+        const Duration slack = isPolled ? 5s : m_cluster.detectsSilenceLate() ? 10s : 0s;
         const auto count = changesUntil(election.from + slack);
         for (auto i = count; i > 0 && count - i < changesSearched; --i) {
             auto& change = m_changes[i - 1];
             const bool mayBeEarlier = isPolled || change.from <= election.from
-                || (change.type == Type::Silence && change.evidence.front() < election.event);
-            if (change.is(Type::Crash, Type::Stop, Type::DiskFull, Type::Pause, Type::Silence,
-                          Type::Partition)
-                && mayBeEarlier && change.to + (change.is(Type::Crash) ? 1s : 0s) >= election.from
+                || (change.type == EpisodeType::Silence && change.evidence.front() < election.event);
+            if (change.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::DiskFull, EpisodeType::Pause, EpisodeType::Silence,
+                          EpisodeType::Partition)
+                && mayBeEarlier && change.to + (change.is(EpisodeType::Crash) ? 1s : 0s) >= election.from
                 && election.from - change.from < 30s
-                && std::ranges::count(change.nodes, election.former) > 0) {
+                && std::ranges::count(change.nodes, election.formerLeader) > 0) {
                 return &change;
             }
         }
@@ -187,7 +187,7 @@ private:
     {
         for (auto i = changesUntil(fault.to); i > 0 && m_changes[i - 1].from == fault.to; --i) {
             auto& change = m_changes[i - 1];
-            if (change.kind == Kind::Recovery
+            if (change.kind == EpisodeKind::Recovery
                 && std::ranges::count(change.faults, fault.id()) > 0) {
                 return &change;
             }
@@ -212,7 +212,7 @@ private:
         }
         if (const auto place = m_changeIndices.find(follows); place != m_changeIndices.end()) {
             auto& fault = m_changes[place->second];
-            if (episode.kind == Kind::Election && m_cluster.seesSilenceLate()
+            if (episode.kind == EpisodeKind::Election && m_cluster.detectsSilenceLate()
                 && fault.to > fault.from && episode.from > fault.to + 30s) {
                 episode.trigger = {}; // the steps that would tell the true cause are missing
                 episode.reasons.clear();
@@ -226,9 +226,9 @@ private:
             return recovery != nullptr ? recovery : &fault;
         }
         // Where a silence cannot be seen, the absence of the former leader is the evidence.
-        const auto& source = m_cluster.source();
-        const bool isBlind = !source.seesStart || !m_cluster.facts().hasMarks();
-        return isBlind && episode.kind == Kind::Election && episode.former
+        const auto& source = m_cluster.capabilities();
+        const bool isBlind = !source.seesStart || !m_cluster.requestAnalysis().hasMarks();
+        return isBlind && episode.kind == EpisodeKind::Election && episode.formerLeader
                 && episode.trigger.kind == Trigger::Kind::Unknown
             ? faultOfFormer(episode)
             : nullptr;
@@ -242,12 +242,12 @@ private:
             auto& each = m_changes[i];
             const auto isSame = [&](const Episode& other) {
                 return isRepeatOf(other, each) && other.from == each.from
-                    && (other.values == each.values || !each.is(Type::Restart, Type::Resume));
+                    && (other.values == each.values || !each.is(EpisodeType::Restart, EpisodeType::Resume));
             };
-            const bool mayFold = each.kind == Kind::Recovery
-                ? !each.is(Type::Heal, Type::Link, Type::Clock, Type::Disk, Type::Cpu,
-                           Type::Condition)
-                : each.type == Type::Link && !result.empty()
+            const bool mayFold = each.kind == EpisodeKind::Recovery
+                ? !each.is(EpisodeType::Heal, EpisodeType::Link, EpisodeType::Clock, EpisodeType::Disk, EpisodeType::Cpu,
+                           EpisodeType::Condition)
+                : each.type == EpisodeType::Link && !result.empty()
                     && (result.back().count > 1
                         || (i + 1 < m_changes.size() && isSame(m_changes[i + 1])));
             if (!mayFold || result.empty() || !isSame(result.back())) {
@@ -255,9 +255,9 @@ private:
                 continue;
             }
             auto& first = result.back();
-            fold(first, each);
+            mergeRepeat(first, each);
             analysis::requests::addFaults(first.parts, each.parts);
-            first.act = first.kind == Kind::Fault ? EventId{} : first.act;
+            first.act = first.kind == EpisodeKind::Fault ? EventId{} : first.act;
         }
         m_changes = std::move(result);
     }
@@ -285,7 +285,7 @@ private:
 
     static void adopt(Episode& parent, Episode child)
     {
-        addCost(parent.cost, child.cost);
+        addImpact(parent.impact, child.impact);
         addEffect(parent.consequences, std::move(child));
     }
 
@@ -294,30 +294,30 @@ private:
     static void nestCosts(std::vector<Episode>& list)
     {
         const auto isHost = [](const Episode& each) {
-            return each.is(Type::Start, Type::Outage, Type::Overload);
+            return each.is(EpisodeType::Start, EpisodeType::Outage, EpisodeType::Overload);
         };
         const auto hosts = std::stable_partition(list.begin(), list.end(), isHost);
         const auto start = std::find_if(list.begin(), hosts,
-                                        [](const Episode& each) { return each.is(Type::Start); });
+                                        [](const Episode& each) { return each.is(EpisodeType::Start); });
         const auto hostOf = [&](const Episode& cost) -> Episode* {
             const auto next = std::partition_point(
                 list.begin(), hosts, [&](const Episode& each) { return each.from <= cost.to; });
             if (start != hosts && cost.to - start->to < 1s && cost.from - start->to < 100ms
                 && cost.faults.empty()
-                && cost.is(Type::Slow, Type::Backlog, Type::Overload, Type::Hanging)) {
+                && cost.is(EpisodeType::Slow, EpisodeType::Backlog, EpisodeType::Overload, EpisodeType::Hanging)) {
                 return &*start;
             }
-            return !isHost(cost) && next != list.begin() && !std::prev(next)->is(Type::Start)
+            return !isHost(cost) && next != list.begin() && !std::prev(next)->is(EpisodeType::Start)
                     && std::prev(next)->to >= cost.from
                 ? &*std::prev(next)
                 : nullptr;
         };
         for (auto each = list.rbegin(); each != list.rend(); ++each) {
-            if (auto* host = each->kind == Kind::Outage && !each->is(Type::Stale) ? hostOf(*each)
+            if (auto* host = each->kind == EpisodeKind::Outage && !each->is(EpisodeType::Stale) ? hostOf(*each)
                                                                                   : nullptr) {
-                const auto own = host->cost.latency;
+                const auto own = host->impact.latency;
                 adopt(*host, *each);
-                host->cost.latency = host->is(Type::Overload) ? own : host->cost.latency;
+                host->impact.latency = host->is(EpisodeType::Overload) ? own : host->impact.latency;
                 each->count = 0;
             }
         }
@@ -328,24 +328,24 @@ private:
     static std::vector<Episode> folded(std::vector<Episode> list)
     {
         std::vector<Episode> result;
-        std::map<std::pair<Kind, std::string>, std::size_t> newest;
+        std::map<std::pair<EpisodeKind, std::string>, std::size_t> newest;
         for (std::size_t i = 0; i < list.size(); ++i) {
             auto& each = list[i];
             const auto known = newest.find({each.kind, each.name() + each.label});
             auto* first = known != newest.end() ? &result[known->second] : nullptr;
-            if (first != nullptr && !each.is(Type::Silence, Type::HeardLate)
+            if (first != nullptr && !each.is(EpisodeType::Silence, EpisodeType::HeardLate)
                 && folds(*first, each, std::span(list).subspan(i + 1))) {
-                const auto cost = first->cost;
+                const auto cost = first->impact;
                 for (auto& consequence : each.consequences) {
                     adopt(*first, std::move(consequence));
                 }
-                first->cost = cost;
-                fold(*first, each);
+                first->impact = cost;
+                mergeRepeat(*first, each);
                 continue;
             }
-            if (isChange(each)) {
+            if (isFaultOrRecovery(each)) {
                 std::erase_if(newest,
-                              [](auto& entry) { return entry.first.first != Kind::BrokenCheck; });
+                              [](auto& entry) { return entry.first.first != EpisodeKind::BrokenCheck; });
             } else {
                 newest[{each.kind, each.name() + each.label}] = result.size();
             }
@@ -363,11 +363,11 @@ private:
         if (first.isCondition) {
             return first.open == repeat.open && first.values == repeat.values;
         }
-        if (first.is(Type::Condition) || (first.logged && first.type != Type::Elected)) {
+        if (first.is(EpisodeType::Condition) || (first.logged && first.type != EpisodeType::Elected)) {
             return false;
         }
-        if (first.type != Type::Elected && first.type != Type::Failover) {
-            return first.kind != Kind::Election || repeat.from - first.to < 10s;
+        if (first.type != EpisodeType::Elected && first.type != EpisodeType::Failover) {
+            return first.kind != EpisodeKind::Election || repeat.from - first.to < 10s;
         }
         const auto isThird = [&](const Episode& each) { return follows(repeat, each); };
         const auto isExplained = [](const Episode& each) {
@@ -385,18 +385,18 @@ private:
     {
         // Between continents, one ordinary conflict can take a second.
         const auto striking = std::max<Duration>(
-            1s, m_cluster.about().regions.empty() ? 0s : 4 * m_cluster.facts().baselineLatency());
+            1s, m_cluster.about().regions.empty() ? 0s : 4 * m_cluster.requestAnalysis().baselineLatency());
         std::erase_if(list, [&](const Episode& each) {
-            const auto longest = each.is(Type::Hanging) ? each.to - each.from : each.cost.latency;
-            std::uint64_t minimum = each.is(Type::Slow, Type::Hanging) && longest < striking ? 10 : 1;
+            const auto longest = each.is(EpisodeType::Hanging) ? each.to - each.from : each.impact.latency;
+            std::uint64_t minimum = each.is(EpisodeType::Slow, EpisodeType::Hanging) && longest < striking ? 10 : 1;
             const auto times = meaning(each, "times");
             std::from_chars(times.data(), times.data() + times.size(), minimum);
             return each.count < minimum && each.consequences.empty() && each.faults.empty()
-                && !(m_hasFailures && each.cost.failed > 0);
+                && !(m_hasFailures && each.impact.failed > 0);
         });
     }
 
-    const Cluster& m_cluster;
+    const ClusterTracker& m_cluster;
     std::vector<Episode> m_changes;
     std::vector<Episode> m_others;
     std::map<EventId, std::size_t> m_changeIndices; ///< in m_changes
@@ -414,21 +414,21 @@ void completeFindings(std::vector<Episode>& findings, const trace::Trace& trace)
     std::ranges::stable_sort(findings, isEarlier);
 }
 
-std::vector<Episode> composed(std::vector<Episode> findings, const Cluster& cluster)
+std::vector<Episode> nestFindings(std::vector<Episode> findings, const ClusterTracker& cluster)
 {
-    return Composer(std::move(findings), cluster).compose();
+    return EpisodeNester(std::move(findings), cluster).compose();
 }
 
-void shorten(std::vector<Episode>& list)
+void digestOldEpisodes(std::vector<Episode>& list)
 {
     if (list.size() <= maxEpisodes) {
         return;
     }
     // The start, broken checks, lost writes and the faults that still last stay in sight.
     const auto stays = [](const Episode& each) {
-        const auto isLoss = [](const Episode& part) { return part.kind == Kind::LostWrite; };
-        return each.type != Type::Earlier
-            && (each.kind == Kind::Start || each.kind == Kind::BrokenCheck || each.open
+        const auto isLoss = [](const Episode& part) { return part.kind == EpisodeKind::LostWrite; };
+        return each.type != EpisodeType::Earlier
+            && (each.kind == EpisodeKind::Start || each.kind == EpisodeKind::BrokenCheck || each.open
                 || isLoss(each) || std::ranges::any_of(each.consequences, isLoss));
     };
     constexpr std::size_t maxKept = 10;
@@ -443,7 +443,7 @@ void shorten(std::vector<Episode>& list)
         }
     }
     const auto after = std::ranges::find_if(result, [&](const Episode& each) {
-        return each.kind != Kind::Start && each.from > digest.from;
+        return each.kind != EpisodeKind::Start && each.from > digest.from;
     });
     result.insert(after, std::move(digest));
     list = std::move(result);

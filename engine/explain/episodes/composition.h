@@ -9,9 +9,9 @@ void completeFindings(std::vector<Episode>&, const trace::Trace&);
 
 /// Nests the findings under the faults and recoveries that their evidence leads to, and folds
 /// repeats.
-std::vector<Episode> composed(std::vector<Episode> findings, const Cluster&);
+std::vector<Episode> nestFindings(std::vector<Episode> findings, const ClusterTracker&);
 
 /// Replaces the oldest episodes of a long list by one digest.
-void shorten(std::vector<Episode>&);
+void digestOldEpisodes(std::vector<Episode>&);
 
 } // namespace lightcone::explain::episodes

@@ -16,60 +16,60 @@ constexpr Duration shortCampaign = std::chrono::milliseconds(50);
 
 } // namespace
 
-ElectionTracker::ElectionTracker(Cluster& cluster, Findings& findings)
+ElectionTracker::ElectionTracker(ClusterTracker& cluster, EpisodeCollector& findings)
     : m_cluster(&cluster)
     , m_findings(&findings)
 {
 }
 
-void ElectionTracker::begin(EventId id, Instant at)
+void ElectionTracker::handleFirstEvent(EventId id, Instant at)
 {
-    m_start = {Kind::Start, Type::Start, at, at};
+    m_start = {EpisodeKind::Start, EpisodeType::Start, at, at};
     m_start.event = id;
     m_start.evidence = {id};
     m_start.amount = static_cast<std::uint64_t>(
         std::ranges::count(m_cluster->about().members, false, &node::Member::spare));
 }
 
-void ElectionTracker::seeChange(const Episode& change)
+void ElectionTracker::handleFaultOrRecovery(const Episode& change)
 {
-    m_isDisturbed = m_isDisturbed || change.type != Type::Join;
-    if (change.kind != Kind::Recovery) {
+    m_isDisturbed = m_isDisturbed || change.type != EpisodeType::Join;
+    if (change.kind != EpisodeKind::Recovery) {
         return;
     }
     for (auto& [node, series] : m_series) {
-        noteHindrance(node, series, EventId(change.event.value - 1), change.from);
-        const auto& faults = series.hindrance ? series.hindrance->faults : series.episode.faults;
+        recordCampaignFailure(node, series, EventId(change.event.value - 1), change.from);
+        const auto& faults = series.failureCause ? series.failureCause->faults : series.episode.faults;
         if (std::ranges::find_first_of(faults, change.faults) != faults.end()) {
-            blame(series.episode, series.hindrance, Duration(2));
+            addCause(series.episode, series.failureCause, Duration(2));
             series.recoveredAt = change.from;
             series.recovery = change.id();
         }
     }
 }
 
-void ElectionTracker::noteHindrance(NodeId node, Series& series, EventId id, Instant at)
+void ElectionTracker::recordCampaignFailure(NodeId node, CampaignSeries& series, EventId id, Instant at)
 {
-    const auto cause = m_cluster->facts().hasMarks() ? m_cluster->whyLeaderless(node, id, at)
-                                                     : m_cluster->shortage(at, at).cause;
+    const auto cause = m_cluster->requestAnalysis().hasMarks() ? m_cluster->whyLeaderless(node, id, at)
+                                                     : m_cluster->causeOfUnavailability(at, at).cause;
     // A node cannot know that it misses a leader of whom it has never heard.
-    const auto unheard = m_cluster->leads(m_cluster->leader)
-        ? m_cluster->silence(m_cluster->leader, node, at).cause
+    const auto unheard = m_cluster->isLeader(m_cluster->leader)
+        ? m_cluster->causeOfSilence(m_cluster->leader, node, at).cause
         : nullptr;
     if (unheard || analysis::requests::hasRootCauses(cause)) {
-        series.hindrance = unheard ? unheard : cause;
+        series.failureCause = unheard ? unheard : cause;
     }
 }
 
 /// A repeated pre-vote changes neither role nor epoch.
-void ElectionTracker::seeTimer(EventId id, const trace::Event& event)
+void ElectionTracker::handleTimer(EventId id, const trace::Event& event)
 {
     const auto found = m_series.find(event.node);
     if (found != m_series.end() && found->second.episode.open && found->second.timer == event.tag) {
         auto& series = found->second;
         if (std::has_single_bit(series.episode.amount) || series.episode.amount % 8 == 0) {
-            noteHindrance(event.node, series, EventId(id.value - 1), event.at);
-            blame(series.episode, series.hindrance,
+            recordCampaignFailure(event.node, series, EventId(id.value - 1), event.at);
+            addCause(series.episode, series.failureCause,
                   Duration(std::min<std::uint64_t>(series.episode.amount, 8)));
         }
         ++series.episode.amount;
@@ -79,11 +79,11 @@ void ElectionTracker::seeTimer(EventId id, const trace::Event& event)
 }
 
 /// A node that addresses a follower in a later epoch may lead. Without its record, nobody knows.
-void ElectionTracker::seeUnrecordedSend(const trace::Event& send)
+void ElectionTracker::handleUnrecordedSend(const trace::Event& send)
 {
     const auto* receiver = m_cluster->find(send.peer);
     if (receiver == nullptr || !m_cluster->hasFacet(describe::Facet::Votes)
-        || m_cluster->rankOf(receiver->lane) != Rank::Other
+        || m_cluster->electionRoleOf(receiver->lane) != ElectionRole::Other
         || receiver->lane.epoch <= m_cluster->leaderEpoch) {
         return;
     }
@@ -95,38 +95,38 @@ void ElectionTracker::seeUnrecordedSend(const trace::Event& send)
     }
 }
 
-bool ElectionTracker::seeLane(const trace::LaneChange& before, const trace::LaneChange& after)
+bool ElectionTracker::handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after)
 {
     const auto& event = m_cluster->trace()[after.event];
-    const auto was = m_cluster->rankOf(before);
-    const auto rank = m_cluster->rankOf(after);
+    const auto was = m_cluster->electionRoleOf(before);
+    const auto rank = m_cluster->electionRoleOf(after);
     const auto series = m_series.find(after.node);
     // A leader that learns of a later epoch, or whose view is changed, is deposed by others.
     const bool byItself = event.kind == trace::Kind::Timer
-        ? m_cluster->source().seesRequests
+        ? m_cluster->capabilities().seesRequests
         : event.kind == trace::Kind::Deliver && before.epoch == after.epoch
-            && m_cluster->source().seesCauses && m_cluster->hasFacet(describe::Facet::Votes);
-    if (was == Rank::Leads && rank != Rank::Leads && after.node == m_cluster->leader
+            && m_cluster->capabilities().seesCauses && m_cluster->hasFacet(describe::Facet::Votes);
+    if (was == ElectionRole::Leads && rank != ElectionRole::Leads && after.node == m_cluster->leader
         && after.life == trace::Life::Up && byItself) {
-        stepDown(after, event.at);
+        recordStepDown(after, event.at);
     }
-    if (rank == Rank::Campaigns) {
+    if (rank == ElectionRole::Campaigns) {
         const bool isCounted = series != m_series.end() && series->second.timer;
-        if (was != Rank::Campaigns
+        if (was != ElectionRole::Campaigns
             || (!isCounted && before.role == after.role && before.epoch != after.epoch)) {
-            campaign(after, event);
+            recordCampaign(after, event);
         }
         return false;
     }
-    if (rank == Rank::Proposes) {
+    if (rank == ElectionRole::Proposes) {
         m_series.clear();
     } else if (series != m_series.end() && series->second.episode.open) {
         series->second.episode.open = false;
         series->second.episode.to = event.at;
-        series->second.hasFollowed = rank != Rank::Leads && event.kind == trace::Kind::Deliver
-            && m_cluster->leads(m_cluster->leader) && after.epoch == m_cluster->leaderEpoch;
+        series->second.hasFollowed = rank != ElectionRole::Leads && event.kind == trace::Kind::Deliver
+            && m_cluster->isLeader(m_cluster->leader) && after.epoch == m_cluster->leaderEpoch;
     }
-    if (rank != Rank::Leads) {
+    if (rank != ElectionRole::Leads) {
         return false;
     }
     if (!isNewLeader(before, after)) {
@@ -137,7 +137,7 @@ bool ElectionTracker::seeLane(const trace::LaneChange& before, const trace::Lane
         return false;
     }
     const auto former = m_cluster->leader;
-    win(after, event.at, !before.event && !m_cluster->source().seesRequests);
+    recordWin(after, event.at, !before.event && !m_cluster->capabilities().seesRequests);
     return former && former != after.node;
 }
 
@@ -151,7 +151,7 @@ bool ElectionTracker::isNewLeader(const trace::LaneChange& before,
         return after.epoch >= m_unrecordedEpoch;
     }
     if (after.node == cluster.leader) { // a primary also stays through a change of the view
-        return isNewer && (cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines);
+        return isNewer && (cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines);
     }
     if (cluster.hasShards || !before.event) {
         return !keepsRole;
@@ -159,7 +159,7 @@ bool ElectionTracker::isNewLeader(const trace::LaneChange& before,
     return isNewer || (!keepsRole && after.epoch == cluster.leaderEpoch);
 }
 
-void ElectionTracker::campaign(const trace::LaneChange& lane, const trace::Event& event)
+void ElectionTracker::recordCampaign(const trace::LaneChange& lane, const trace::Event& event)
 {
     // A node that has followed a leader since its last campaign begins anew.
     if (const auto old = m_series.find(lane.node);
@@ -170,36 +170,36 @@ void ElectionTracker::campaign(const trace::LaneChange& lane, const trace::Event
     auto [entry, isNew] = m_series.try_emplace(lane.node);
     auto& series = entry->second;
     if (isNew) {
-        series.episode = {Kind::Election, Type::Unwon, event.at, event.at};
+        series.episode = {EpisodeKind::Election, EpisodeType::Unwon, event.at, event.at};
         series.episode.event = lane.event;
         series.episode.nodes = {lane.node};
-        series.episode.former = m_cluster->leader;
+        series.episode.formerLeader = m_cluster->leader;
         series.episode.evidence = {lane.event};
         const auto why = whyCampaign(lane.node, lane.event, event);
-        why.explain(series.episode);
-        series.beginning = why.cause;
+        why.applyTo(series.episode);
+        series.startCause = why.cause;
     }
     series.episode.open = true;
     ++series.episode.amount;
     series.newest = lane.event;
     series.newestAt = event.at;
-    if (event.kind == trace::Kind::Timer && m_cluster->source().seesRequests) {
+    if (event.kind == trace::Kind::Timer && m_cluster->capabilities().seesRequests) {
         series.timer = event.tag;
     }
 }
 
-Explained ElectionTracker::whyCampaign(NodeId node, EventId id, const trace::Event& step) const
+TriggerWithCause ElectionTracker::whyCampaign(NodeId node, EventId id, const trace::Event& step) const
 {
     const auto& trace = m_cluster->trace();
     const auto because = [&](Trigger::Kind kind, NodeId who, EventId evidence) {
-        return Explained{
+        return TriggerWithCause{
             {.kind = kind, .node = who, .from = step.at, .to = step.at, .evidence = evidence}};
     };
-    if (m_cluster->source().seesCauses && step.kind == trace::Kind::Deliver) {
+    if (m_cluster->capabilities().seesCauses && step.kind == trace::Kind::Deliver) {
         if (step.detail == static_cast<std::uint8_t>(trace::Channel::Request)) {
             return because(Trigger::Kind::Request, node, id);
         }
-        if (step.peer == m_cluster->leader && m_cluster->leads(step.peer)) {
+        if (step.peer == m_cluster->leader && m_cluster->isLeader(step.peer)) {
             return because(Trigger::Kind::HandOver, step.peer, id);
         }
     }
@@ -211,13 +211,13 @@ Explained ElectionTracker::whyCampaign(NodeId node, EventId id, const trace::Eve
     // Marks know which messages it has missed. Without them, only a complete silence shows.
     auto found = whySilent(node, step.at);
     const auto marked = m_cluster->whyLeaderless(node, id, step.at);
-    return marked && (!found.cause || found.cause->faults != marked->faults) ? Explained{{}, marked}
+    return marked && (!found.cause || found.cause->faults != marked->faults) ? TriggerWithCause{{}, marked}
                                                                              : found;
 }
 
-Explained ElectionTracker::whySilent(NodeId receiver, Instant now) const
+TriggerWithCause ElectionTracker::whySilent(NodeId receiver, Instant now) const
 {
-    auto found = m_cluster->silence(m_cluster->leader, receiver, now);
+    auto found = m_cluster->causeOfSilence(m_cluster->leader, receiver, now);
     if (!found.cause && m_stepDown) {
         found = {{.kind = Trigger::Kind::SteppedDown,
                   .node = m_cluster->leader,
@@ -231,25 +231,25 @@ Explained ElectionTracker::whySilent(NodeId receiver, Instant now) const
     return found;
 }
 
-void ElectionTracker::stepDown(const trace::LaneChange& lane, Instant at)
+void ElectionTracker::recordStepDown(const trace::LaneChange& lane, Instant at)
 {
     endStepDown(at);
-    m_stepDown = Episode{Kind::Election, Type::StepDown, at, at, true};
+    m_stepDown = Episode{EpisodeKind::Election, EpisodeType::StepDown, at, at, true};
     m_stepDown->event = lane.event;
     m_stepDown->nodes = {lane.node};
     m_stepDown->evidence = {lane.event};
-    if (m_cluster->facts().hasMarks()) {
-        blame(*m_stepDown, m_cluster->whyLeaderless(lane.node, lane.event, at));
+    if (m_cluster->requestAnalysis().hasMarks()) {
+        addCause(*m_stepDown, m_cluster->whyLeaderless(lane.node, lane.event, at));
         return;
     }
     analysis::requests::CausePtr cause;
     std::size_t silent = 0;
     for (const auto& peer : m_cluster->members()) {
-        const auto why = m_cluster->silence(peer.id, lane.node, at).cause;
+        const auto why = m_cluster->causeOfSilence(peer.id, lane.node, at).cause;
         cause = analysis::requests::mergeCauses(cause, why);
         silent += why ? 1 : 0;
     }
-    blame(*m_stepDown, 2 * silent >= m_cluster->members().size() ? cause : nullptr);
+    addCause(*m_stepDown, 2 * silent >= m_cluster->members().size() ? cause : nullptr);
 }
 
 void ElectionTracker::endStepDown(Instant at)
@@ -264,7 +264,7 @@ void ElectionTracker::endStepDown(Instant at)
 
 /// The campaigns that led to an election become part of it. Those that could not succeed, behind a
 /// cut or before a recovery, stay episodes of their own.
-void ElectionTracker::takeCampaigns(Episode& election)
+void ElectionTracker::mergeCampaignsInto(Episode& election)
 {
     const auto winner = election.nodes.front();
     std::optional<Episode> first;
@@ -302,10 +302,10 @@ void ElectionTracker::takeCampaigns(Episode& election)
             election.from = episode.from;
         }
         const bool isKnown = episode.trigger.kind != Trigger::Kind::Unknown
-            || (series.beginning && !episode.reasons.empty());
+            || (series.startCause && !episode.reasons.empty());
         if (isKnown && (!first || node == winner)) {
             first = std::move(episode);
-            beginning = series.beginning;
+            beginning = series.startCause;
         }
         entry = m_series.erase(entry);
     }
@@ -314,7 +314,7 @@ void ElectionTracker::takeCampaigns(Episode& election)
         election.evidence.insert(election.evidence.begin(), first->evidence.begin(),
                                  first->evidence.end());
         election.trigger = first->trigger;
-        blame(election, beginning);
+        addCause(election, beginning);
     } else if (election.event != election.evidence.front()) {
         election.evidence.insert(election.evidence.begin(), election.event);
     }
@@ -325,8 +325,8 @@ void ElectionTracker::takeCampaigns(Episode& election)
 void ElectionTracker::explainTakeover(Episode& election) const
 {
     const auto& cluster = *m_cluster;
-    const bool votes = cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines;
-    election.type = votes ? Type::Elected : Type::Failover;
+    const bool votes = cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines;
+    election.type = votes ? EpisodeType::Elected : EpisodeType::Failover;
     const auto winner = election.nodes.front();
     // Where a node of another role decides, such as a monitor, only what that one missed counts.
     const auto& members = cluster.about().members;
@@ -334,39 +334,39 @@ void ElectionTracker::explainTakeover(Episode& election) const
     const auto other = std::ranges::find_if(
         members, [&](const node::Member& each) { return !votes && each.role != self->role; });
     auto found =
-        cluster.silence(election.former, other != members.end() ? other->id : winner, election.to);
-    if (cluster.facts().hasMarks()) {
+        cluster.causeOfSilence(election.formerLeader, other != members.end() ? other->id : winner, election.to);
+    if (cluster.requestAnalysis().hasMarks()) {
         const auto marked = cluster.whyLeaderless(winner, election.event, election.to);
         found = marked && found.cause && found.cause->faults == marked->faults
             ? found
-            : Explained{{}, marked};
+            : TriggerWithCause{{}, marked};
     } else if (!votes && other == members.end() && found.trigger.kind != Trigger::Kind::Down) {
         return; // a person may have promoted it
     }
-    found.explain(election);
+    found.applyTo(election);
 }
 
-void ElectionTracker::win(const trace::LaneChange& lane, Instant at, bool isFirstSight)
+void ElectionTracker::recordWin(const trace::LaneChange& lane, Instant at, bool isFirstSight)
 {
     auto& cluster = *m_cluster;
-    Episode election{Kind::Election, Type::Elected, at, at};
+    Episode election{EpisodeKind::Election, EpisodeType::Elected, at, at};
     election.event = lane.event;
     election.nodes = {lane.node};
     election.evidence = {lane.event};
-    election.former = cluster.hasShards ? NodeId{} : cluster.leader;
+    election.formerLeader = cluster.hasShards ? NodeId{} : cluster.leader;
     election.epoch = lane.epoch > cluster.leaderEpoch ? lane.epoch : 0;
-    takeCampaigns(election);
-    if (election.amount == 0 && election.former) {
+    mergeCampaignsInto(election);
+    if (election.amount == 0 && election.formerLeader) {
         explainTakeover(election);
     }
-    const bool hasTerms = cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines;
+    const bool hasTerms = cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines;
     if (hasTerms && lane.epoch != 0 && lane.epoch == cluster.leaderEpoch
-        && election.former != lane.node && cluster.leads(election.former)) {
-        election.type = Type::Rival;
+        && election.formerLeader != lane.node && cluster.isLeader(election.formerLeader)) {
+        election.type = EpisodeType::Rival;
         election.epoch = lane.epoch;
     }
     // The first polls of a cluster with shards find one leader after the other.
-    if (isFirstSight && cluster.leads(cluster.leader)
+    if (isFirstSight && cluster.isLeader(cluster.leader)
         && !cluster.hasFacet(describe::Facet::Votes)) {
         cluster.hasShards = true;
     }
@@ -396,7 +396,7 @@ void ElectionTracker::tick(Instant now)
     std::erase_if(m_series, [&](auto& entry) {
         const auto& episode = entry.second.episode;
         // While nobody leads, a winner may still take these campaigns into its election.
-        const auto wait = Findings::repeatGap * (m_cluster->leads(m_cluster->leader) ? 1 : 5);
+        const auto wait = EpisodeCollector::repeatGap * (m_cluster->isLeader(m_cluster->leader) ? 1 : 5);
         const bool isOver = !episode.open && now - episode.to > wait;
         if (isOver) {
             m_findings->add(episode);
@@ -405,7 +405,7 @@ void ElectionTracker::tick(Instant now)
     });
 }
 
-void ElectionTracker::report(Instant now, std::vector<Episode>& episodes) const
+void ElectionTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episodes) const
 {
     if (m_start.event) {
         episodes.push_back(m_start);
@@ -422,17 +422,17 @@ void ElectionTracker::report(Instant now, std::vector<Episode>& episodes) const
     }
 }
 
-void ElectionTracker::describe(Present& present) const
+void ElectionTracker::updateStatus(ClusterStatus& present) const
 {
     const auto& cluster = *m_cluster;
     // Some settings of a protocol have no leader, such as a quorum store or a single decree.
-    present.hasLeaders = cluster.leader || (!cluster.source().seesRequests && cluster.hasLeaders());
+    present.hasLeaders = cluster.leader || (!cluster.capabilities().seesRequests && cluster.hasLeaders());
     const auto* leader = cluster.find(cluster.leader);
     for (const auto& member : cluster.members()) {
-        if (cluster.leads(member.id)) {
+        if (cluster.isLeader(member.id)) {
             const bool isCurrent = cluster.hasShards || member.id == cluster.leader;
             // What a real node believes is known only from a step after its successor's election.
-            if (isCurrent || !cluster.seesSilenceLate() || leader == nullptr
+            if (isCurrent || !cluster.detectsSilenceLate() || leader == nullptr
                 || member.step > leader->lane.event) {
                 (isCurrent ? present.leaders : present.staleLeaders).push_back(member.id);
             }

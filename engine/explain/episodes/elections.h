@@ -9,55 +9,55 @@ namespace lightcone::explain::episodes {
 class ElectionTracker
 {
 public:
-    ElectionTracker(Cluster&, Findings&);
+    ElectionTracker(ClusterTracker&, EpisodeCollector&);
 
     /// The first event.
-    void begin(EventId, Instant);
+    void handleFirstEvent(EventId, Instant);
     /// A fault has happened, so a first leader is no longer part of the start.
-    void seeChange(const Episode&);
-    void seeUnrecordedSend(const trace::Event&);
-    void seeTimer(EventId, const trace::Event&);
+    void handleFaultOrRecovery(const Episode&);
+    void handleUnrecordedSend(const trace::Event&);
+    void handleTimer(EventId, const trace::Event&);
     /// The cluster has `after` already. Returns whether its node has replaced another leader.
-    bool seeLane(const trace::LaneChange& before, const trace::LaneChange& after);
+    bool handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after);
     void tick(Instant now);
 
-    void report(Instant now, std::vector<Episode>&) const;
-    void describe(Present&) const;
+    void appendOpenEpisodes(Instant now, std::vector<Episode>&) const;
+    void updateStatus(ClusterStatus&) const;
 
 private:
     /// A node's campaigns that follow each other closely.
-    struct Series
+    struct CampaignSeries
     {
         Episode episode; ///< open while the node campaigns; amount: the campaigns
         EventId newest{};
         Instant newestAt{};
         std::optional<std::uint16_t> timer{}; ///< that began a campaign
-        analysis::requests::CausePtr beginning{}; ///< why its first campaign began
-        analysis::requests::CausePtr hindrance{}; ///< why its newest failed campaign has failed
+        analysis::requests::CausePtr startCause{}; ///< why its first campaign began
+        analysis::requests::CausePtr failureCause{}; ///< why its newest failed campaign has failed
         std::optional<Instant> recoveredAt{}; ///< when a recovery ended that
         EventId recovery{};
         bool hasFollowed = false;
     };
 
-    void campaign(const trace::LaneChange&, const trace::Event&);
-    void noteHindrance(NodeId, Series&, EventId, Instant);
-    [[nodiscard]] Explained whyCampaign(NodeId, EventId, const trace::Event&) const;
-    [[nodiscard]] Explained whySilent(NodeId receiver, Instant now) const;
+    void recordCampaign(const trace::LaneChange&, const trace::Event&);
+    void recordCampaignFailure(NodeId, CampaignSeries&, EventId, Instant);
+    [[nodiscard]] TriggerWithCause whyCampaign(NodeId, EventId, const trace::Event&) const;
+    [[nodiscard]] TriggerWithCause whySilent(NodeId receiver, Instant now) const;
     [[nodiscard]] bool isNewLeader(const trace::LaneChange& before,
                                    const trace::LaneChange& after) const;
-    void win(const trace::LaneChange&, Instant at, bool isFirstSight);
+    void recordWin(const trace::LaneChange&, Instant at, bool isFirstSight);
     void explainTakeover(Episode&) const;
-    void takeCampaigns(Episode& election);
-    void stepDown(const trace::LaneChange&, Instant at);
+    void mergeCampaignsInto(Episode& election);
+    void recordStepDown(const trace::LaneChange&, Instant at);
     void endStepDown(Instant at);
 
-    Cluster* m_cluster;
-    Findings* m_findings;
+    ClusterTracker* m_cluster;
+    EpisodeCollector* m_findings;
     Episode m_start;
     bool m_isDisturbed = false;
     std::uint64_t m_unrecordedEpoch =
         0; ///< the newest in which a node without a record may have led
-    std::map<NodeId, Series> m_series;
+    std::map<NodeId, CampaignSeries> m_series;
     std::optional<Episode> m_stepDown; ///< while nobody leads after it
 };
 

@@ -19,11 +19,11 @@ std::string Episode::name() const
         "backlog",   "stale",         "lag",        "catchUp",     "divergence", "lostWrite",
         "condition", "silentAddress", "unasked",    "leads",       "added",      "removed",
         "full",      "cpu",           "failedSpan", "missedWrite", "heardLate"};
-    static_assert(names.size() == static_cast<std::size_t>(Type::HeardLate) + 1);
-    return is(Type::Labelled, Type::Condition) ? label : names.at(static_cast<std::size_t>(type));
+    static_assert(names.size() == static_cast<std::size_t>(EpisodeType::HeardLate) + 1);
+    return is(EpisodeType::Labelled, EpisodeType::Condition) ? label : names.at(static_cast<std::size_t>(type));
 }
 
-const node::EpisodeCard* rowNamed(const trace::About& about, std::string_view name)
+const node::EpisodeCard* findEpisodeCard(const trace::About& about, std::string_view name)
 {
     const auto& rows = about.card.pictures.episodes;
     const auto found = std::ranges::find_if(rows, [&](const auto& row) {

@@ -21,7 +21,7 @@ enum class Verb : std::uint8_t;
 /// What happened in a run, what it cost and why, as values. README.md lists the names of each kind.
 namespace lightcone::explain::episodes {
 
-enum class Kind : std::uint8_t {
+enum class EpisodeKind : std::uint8_t {
     Start,
     Fault,
     Recovery,
@@ -34,7 +34,7 @@ enum class Kind : std::uint8_t {
 };
 
 /// Finer than the kind. JSON has these names.
-enum class Type : std::uint8_t {
+enum class EpisodeType : std::uint8_t {
     Labelled, ///< a row of the card, or a check
     Start,
     Earlier, ///< the digest of many old episodes
@@ -131,33 +131,33 @@ struct Trigger
 };
 
 /// One cause of an episode, and how much of it that explains.
-struct Reason
+struct WeightedCause
 {
     analysis::requests::CauseChain cause{};
     Duration weight{};
 
-    friend bool operator==(const Reason&, const Reason&) = default;
+    friend bool operator==(const WeightedCause&, const WeightedCause&) = default;
 };
 
 /// What the clients noticed.
-struct Cost
+struct ClientImpact
 {
-    Duration unserved{}; ///< they asked, and no request succeeded
+    Duration outage{}; ///< they asked, and no request succeeded
     std::uint64_t refused = 0; ///< requests
-    std::uint64_t unanswered = 0; ///< requests that their clients gave up
+    std::uint64_t timedOut = 0; ///< requests that their clients gave up
     std::uint64_t failed = 0; ///< requests that were answered with a failure
     std::uint64_t slow = 0; ///< requests that succeeded late
     std::uint64_t stale = 0; ///< reads
     Duration latency{}; ///< the longest of late answers
-    Duration usualLatency{}; ///< before them; zero if it is not known
+    Duration baselineLatency{}; ///< before them; zero if it is not known
 
-    friend bool operator==(const Cost&, const Cost&) = default;
+    friend bool operator==(const ClientImpact&, const ClientImpact&) = default;
 };
 
 struct Episode
 {
-    Kind kind = Kind::Start;
-    Type type = Type::Start;
+    EpisodeKind kind = EpisodeKind::Start;
+    EpisodeType type = EpisodeType::Start;
     Instant from{};
     Instant to{};
     bool open = false; ///< it has not ended; a fault ends when it is mended
@@ -177,14 +177,14 @@ struct Episode
         parts{}; ///< of a fault: all ids by which the analysis knows it; of a
                  ///< catch-up: the faults before it; of a joint effect: its faults
     Trigger trigger{};
-    std::vector<Reason> reasons{}; ///< the largest first
+    std::vector<WeightedCause> reasons{}; ///< the largest first
     analysis::requests::FaultIds
         faults{}; ///< all that its evidence leads to; of a change, those that it ends
-    Cost cost{}; ///< with that of its consequences; of a fault, that of the requests that met it
+    ClientImpact impact{}; ///< with that of its consequences; of a fault, that of the requests that met it
     EventId
         follows{}; ///< id() of the fault or recovery under which it is told; none: it stands alone
 
-    NodeId former{}; ///< the leader before an election
+    NodeId formerLeader{}; ///< the leader before an election
     std::uint64_t epoch = 0; ///< that an election began; 0 if it is not known
     std::uint64_t amount = 0; ///< of campaigns, entries, writes, requests or links
     std::vector<std::vector<NodeId>> groups{}; ///< the sides of a partition; from and to of a link
@@ -201,12 +201,12 @@ struct Episode
 
     /// It sums up unlike parts: `amount` is the largest, there are more `keys`, or some of the
     /// campaigns ended earlier.
-    bool isBound = false;
-    bool isWhole = false; ///< no link is cut after this healing
+    bool isAggregate = false;
+    bool isFullyHealed = false; ///< no link is cut after this healing
     bool isWon = false; ///< the first leader was elected
     bool isCondition = false; ///< the present is told with its title while it lasts
     bool isOfNemesis = false; ///< a test has chosen its act at random
-    Duration grain{}; ///< how exact its times are; zero: exact
+    Duration timeResolution{}; ///< how exact its times are; zero: exact
     std::optional<LoggedEpisode> logged{}; ///< if an import has found it; then it has no `trigger`
 
     /// "crash", "inDoubt"
@@ -227,9 +227,9 @@ struct Episode
 using analysis::requests::Outage;
 
 /// The cluster at the end of a story.
-struct Present
+struct ClusterStatus
 {
-    enum class Service : std::uint8_t {
+    enum class Availability : std::uint8_t {
         Unknown, ///< the source sees no clients
         Idle,
         Served,
@@ -241,8 +241,8 @@ struct Present
     bool hasLeaders = false; ///< whether somebody should lead
     std::vector<NodeId> leaders{}; ///< one, or one for each shard
     std::vector<NodeId> staleLeaders{}; ///< they have not noticed their successor
-    Service service = Service::Unknown;
-    Duration unserved{}; ///< for how long
+    Availability service = Availability::Unknown;
+    Duration outage{}; ///< for how long
     std::vector<NodeId> down{};
     std::vector<NodeId> paused{};
     std::vector<NodeId> silent{}; ///< they do not answer polls, and nobody knows why
@@ -254,7 +254,7 @@ struct Present
     std::uint64_t disturbances = 0; ///< open faults of links, rules, clocks and disks
     std::vector<Episode> stuck{}; ///< for each row with words for `now`: who waits, and for whom
 
-    friend bool operator==(const Present&, const Present&) = default;
+    friend bool operator==(const ClusterStatus&, const ClusterStatus&) = default;
 };
 
 struct EpisodeLog
@@ -263,16 +263,16 @@ struct EpisodeLog
     Instant now{};
     std::vector<Episode> episodes{}; ///< by time; short also for a run of hours
     std::vector<Outage> outages{}; ///< by time; for the timeline's strip of answers
-    Present present{};
+    ClusterStatus status{};
 
     /// What `episodes` are made of: by time, and neither nested nor shortened.
     std::vector<Episode> findings{};
     /// Where nodes own keys: for how many each has answered. Empty if they are too many to count.
-    std::map<NodeId, std::uint64_t> keysAnswered{};
-    std::uint64_t keysAsked = 0;
+    std::map<NodeId, std::uint64_t> keysServed{};
+    std::uint64_t keysRequested = 0;
 
     // For the overview.
-    std::vector<Episode> spells{}; ///< the newest states of single nodes, not folded
+    std::vector<Episode> nodeStates{}; ///< the newest states of single nodes, not folded
     std::vector<Instant> slow{}; ///< when requests succeeded late, in order
     std::vector<Instant> stale{}; ///< when reads returned an old value
 

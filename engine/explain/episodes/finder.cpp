@@ -37,7 +37,7 @@ void forAll(std::vector<Episode>& episodes, const std::function<void(Episode&)>&
 } // namespace
 
 /// Passes each event, change of a lane and sample to the trackers, in one order.
-class Finder::Trackers
+class EpisodeFinder::Trackers
 {
 public:
     Trackers(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> source)
@@ -47,13 +47,13 @@ public:
         , m_analysis(*m_trace)
         , m_cluster(m_analysis)
         , m_faults(m_cluster, m_analysis.conditions(), m_findings,
-                   [this](const Episode& change) { seeChange(change); })
+                   [this](const Episode& change) { handleFaultOrRecovery(change); })
         , m_elections(m_cluster, m_isSummarised ? m_electionsOfLanes : m_findings)
         , m_service(m_cluster, m_findings)
         , m_symptoms(m_cluster, m_findings)
         , m_replicas(m_cluster, m_findings)
         , m_rows(m_cluster, m_findings,
-                 [this](Episode change) { m_faults.addOfProtocol(std::move(change)); })
+                 [this](Episode change) { m_faults.addProtocolEpisode(std::move(change)); })
     {
     }
 
@@ -64,7 +64,7 @@ public:
         if (states && (m_replicas.needsStates() || m_rows.needsStates())) {
             trace::forEach(*m_trace, EventId(size.value + 1), last,
                            [&](EventId id, const trace::Event& event) {
-                               if (m_sampling.takes(event)) {
+                               if (m_sampling.shouldSample(event)) {
                                    samples.push_back(id);
                                }
                            });
@@ -85,60 +85,60 @@ public:
     {
         now = std::max(now, m_now);
         auto findings = m_findings.all();
-        m_faults.report(now, findings);
+        m_faults.appendOpenEpisodes(now, findings);
         reportElections(now, findings);
-        m_service.report(now, findings);
+        m_service.appendOpenEpisodes(now, findings);
         auto spells = reportStates(now, findings);
         for (const auto& loss :
              m_analysis.hasMarks() ? m_trace->losses().upTo(size) : std::vector<trace::Loss>()) {
             findings.push_back(episodeOfLoss(m_cluster, loss));
         }
-        m_symptoms.report(now, findings);
-        if (m_cluster.seesSilenceLate()) {
+        m_symptoms.appendOpenEpisodes(now, findings);
+        if (m_cluster.detectsSilenceLate()) {
             explainByLateFaults(findings, now);
         }
-        auto stuck = stuckIn(findings, m_trace->about());
+        auto stuck = stuckEpisodesIn(findings, m_trace->about());
         completeFindings(findings, *m_trace);
         forAll(findings, [this, grain = grain()](Episode& each) {
             nameActor(each);
-            each.grain = each.logged && each.count == 1 ? each.grain : grain;
+            each.timeResolution = each.logged && each.count == 1 ? each.timeResolution : grain;
         });
-        EpisodeLog log{size, now, composed(findings, m_cluster), m_analysis.requests().outages(now)};
+        EpisodeLog log{size, now, nestFindings(findings, m_cluster), m_analysis.requests().outages(now)};
         log.findings = std::move(findings);
         for (auto& each : log.episodes) {
-            each.grain = each.logged && each.count == 1 ? each.grain : grain();
+            each.timeResolution = each.logged && each.count == 1 ? each.timeResolution : grain();
         }
         if (!m_inherited.empty()) {
             // This trace's first events only repeat the condition in which the run was.
             const auto repeatsPast = [&](const Episode& each) {
-                return each.kind == Kind::Start
-                    || ((isChange(each) || each.is(Type::Condition)) && each.from == m_begin);
+                return each.kind == EpisodeKind::Start
+                    || ((isFaultOrRecovery(each) || each.is(EpisodeType::Condition)) && each.from == m_begin);
             };
             std::erase_if(log.episodes, repeatsPast);
             std::erase_if(log.findings, repeatsPast);
             log.episodes.insert(log.episodes.begin(), m_inherited.begin(), m_inherited.end());
         }
-        shorten(log.episodes);
-        log.present.stuck = std::move(stuck);
-        m_faults.describe(log.present);
-        m_elections.describe(log.present);
-        m_service.describe(now, log);
-        log.spells = std::move(spells);
-        m_symptoms.describe(log.present);
+        digestOldEpisodes(log.episodes);
+        log.status.stuck = std::move(stuck);
+        m_faults.updateStatus(log.status);
+        m_elections.updateStatus(log.status);
+        m_service.updateEpisodeLog(now, log);
+        log.nodeStates = std::move(spells);
+        m_symptoms.updateStatus(log.status);
         return log;
     }
 
-    [[nodiscard]] std::shared_ptr<const RequestExplanation> explainRequest(const RequestPick& pick,
+    [[nodiscard]] std::shared_ptr<const RequestExplanation> explainRequest(const RequestSelector& pick,
                                                                    Instant now) const
     {
         now = std::max(now, m_now);
-        const auto* request = pickedRequest(m_analysis, pick, now);
+        const auto* request = selectRequest(m_analysis, pick, now);
         if (request == nullptr) {
             return nullptr;
         }
         auto findings = m_findings.all();
-        m_faults.report(now, findings);
-        auto reported = tellRequest(m_analysis, m_service, *request, findings, now);
+        m_faults.appendOpenEpisodes(now, findings);
+        auto reported = buildExplanation(m_analysis, m_service, *request, findings, now);
         for (auto& [id, fault] : reported.faults) {
             nameActor(fault);
         }
@@ -173,7 +173,7 @@ public:
         });
     }
 
-    [[nodiscard]] const analysis::requests::Analysis& facts() const { return m_analysis; }
+    [[nodiscard]] const analysis::requests::RequestAnalysis& requestAnalysis() const { return m_analysis; }
 
     std::shared_ptr<const trace::StateSource> states;
     EventId size{};
@@ -192,7 +192,7 @@ private:
     void nameActor(Episode& episode) const
     {
         // Folded acts are left only as parts.
-        const auto act = episode.act || !isChange(episode) || episode.parts.empty()
+        const auto act = episode.act || !isFaultOrRecovery(episode) || episode.parts.empty()
             ? episode.act
             : episode.parts.front();
         if (!act || (*m_trace)[act].kind != trace::Kind::Act) {
@@ -209,12 +209,12 @@ private:
     void reportElections(Instant now, std::vector<Episode>& findings) const
     {
         if (!m_isSummarised) {
-            m_elections.report(now, findings);
+            m_elections.appendOpenEpisodes(now, findings);
             return;
         }
         std::erase_if(findings, [](const Episode& each) {
             return !each.logged && !each.text.empty()
-                && (each.type == Type::Crash || each.type == Type::Stop);
+                && (each.type == EpisodeType::Crash || each.type == EpisodeType::Stop);
         });
     }
 
@@ -222,10 +222,10 @@ private:
     /// Returns the spells.
     std::vector<Episode> reportStates(Instant now, std::vector<Episode>& findings) const
     {
-        Findings ended;
+        EpisodeCollector ended;
         auto replicas = m_replicas.copyFor(ended);
         auto rows = m_rows.copyFor(ended);
-        if (states && size && (replicas.isUnsettled() || rows.needsStates())) {
+        if (states && size && (replicas.mayLagOrDiverge() || rows.needsStates())) {
             states->visitFields(std::span(&size, 1),
                                 [&](EventId id, const trace::MemberFields& fields) {
                                     replicas.sample(id, m_now, fields);
@@ -235,10 +235,10 @@ private:
         }
         findings.insert(findings.end(), ended.all().begin(), ended.all().end());
         std::vector<Episode> spells;
-        replicas.report(now, spells);
-        rows.report(now, spells);
+        replicas.appendOpenEpisodes(now, spells);
+        rows.appendOpenEpisodes(now, spells);
         findings.insert(findings.end(), spells.begin(), spells.end());
-        for (const auto* each : {&m_findings.spells(), &ended.spells()}) {
+        for (const auto* each : {&m_findings.nodeStates(), &ended.nodeStates()}) {
             spells.insert(spells.end(), each->begin(), each->end());
         }
         return spells;
@@ -247,15 +247,15 @@ private:
     void read(EventId last)
     {
         trace::forEach(*m_trace, EventId(size.value + 1), last,
-                       [this](EventId id, const trace::Event& event) { see(id, event); });
+                       [this](EventId id, const trace::Event& event) { handleEvent(id, event); });
         size = std::max(size, last);
     }
 
-    void see(EventId id, const trace::Event& event)
+    void handleEvent(EventId id, const trace::Event& event)
     {
         if (id.value == 1) {
             m_begin = m_now = event.at;
-            m_elections.begin(id, event.at);
+            m_elections.handleFirstEvent(id, event.at);
         }
         measureGrain(event);
         m_now = event.at;
@@ -264,25 +264,25 @@ private:
             m_elections.tick(m_now);
             m_rows.tick(m_now,
                         std::max(m_analysis.requests().outageDetector().outageThreshold(),
-                                 m_cluster.seesSilenceLate() ? longestHiccup : Duration::zero()));
+                                 m_cluster.detectsSilenceLate() ? maxRoutineStall : Duration::zero()));
         }
         if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask) {
             if (!std::exchange(m_newestText, id)) {
                 m_scripted = faults::actions::scriptedActsOf(m_trace->about().scenario);
             }
         }
-        m_faults.see(id, event);
+        m_faults.handleEvent(id, event);
         const auto* request = m_analysis.observe(id, event);
-        m_cluster.see(id, event);
-        m_service.see(id, event, request, m_rows.see(id, event, states.get()));
+        m_cluster.handleEvent(id, event);
+        m_service.handleEvent(id, event, request, m_rows.handleEvent(id, event, states.get()));
         if (event.kind == trace::Kind::Timer) {
-            m_elections.seeTimer(id, event);
-        } else if (!m_cluster.source().seesStart && trace::isOfUnrecordedNode(event)) {
-            m_elections.seeUnrecordedSend(event);
+            m_elections.handleTimer(id, event);
+        } else if (!m_cluster.capabilities().seesStart && trace::isOfUnrecordedNode(event)) {
+            m_elections.handleUnrecordedSend(event);
         } else if (event.kind == trace::Kind::Note || event.kind == trace::Kind::Deliver) {
-            m_symptoms.see(id, event);
+            m_symptoms.handleEvent(id, event);
         } else if (event.kind == trace::Kind::Violation) {
-            seeViolation(id, event);
+            handleViolation(id, event);
         } else if (event.kind == trace::Kind::Say && m_isSummarised) {
             if (auto episode = storedEpisodeOf(*m_trace, id)) {
                 m_findings.add(std::move(*episode));
@@ -295,45 +295,45 @@ private:
             const bool isReplaced = m_lane + 1 < lanes.size()
                 && lanes[m_lane + 1].event == lane.event && lanes[m_lane + 1].node == lane.node;
             if (!isReplaced && lane.event) {
-                seeLane(lane);
+                handleLaneChange(lane);
             }
         }
     }
 
-    void seeLane(const trace::LaneChange& lane)
+    void handleLaneChange(const trace::LaneChange& lane)
     {
         auto* member = m_cluster.find(lane.node);
         if (member == nullptr) {
             return;
         }
         const auto before = std::exchange(member->lane, lane);
-        if (!m_cluster.source().seesCrashes) {
-            m_faults.seePoll(before, lane);
+        if (!m_cluster.capabilities().seesCrashes) {
+            m_faults.handlePollChange(before, lane);
         }
-        m_rows.seeLane(before, lane);
+        m_rows.handleLaneChange(before, lane);
         if (m_cluster.hasLeaders()) {
             const auto former = m_cluster.leader;
-            if (m_elections.seeLane(before, lane) && states) {
-                m_replicas.seeFailover(lane.event, former, *states);
+            if (m_elections.handleLaneChange(before, lane) && states) {
+                m_replicas.handleFailover(lane.event, former, *states);
             }
-            m_cluster.review(m_now);
+            m_cluster.updateUnavailability(m_now);
         }
     }
 
-    void seeChange(const Episode& change)
+    void handleFaultOrRecovery(const Episode& change)
     {
-        m_elections.seeChange(change);
-        m_service.seeChange(change);
-        m_replicas.seeChange(change);
+        m_elections.handleFaultOrRecovery(change);
+        m_service.handleFaultOrRecovery(change);
+        m_replicas.handleFaultOrRecovery(change);
     }
 
-    void seeViolation(EventId id, const trace::Event& event)
+    void handleViolation(EventId id, const trace::Event& event)
     {
         const auto& checks = m_trace->about().card.invariants;
         // Some judges speak at the end of a run, about an earlier event.
         const auto step = event.cause && event.cause < id ? event.cause : id;
         const auto at = (*m_trace)[step].at;
-        auto broken = episodeAt(Kind::BrokenCheck, Type::Labelled, id, at, at);
+        auto broken = episodeAt(EpisodeKind::BrokenCheck, EpisodeType::Labelled, id, at, at);
         broken.label = event.tag < checks.size() ? checks[event.tag].name : "";
         broken.evidence = step != id ? std::vector{step, id} : std::vector{id};
         broken.text = trace::textOf(event);
@@ -344,17 +344,17 @@ private:
     /// Logs have time stamps of whole seconds or milliseconds, and polls have their interval.
     void measureGrain(const trace::Event& event)
     {
-        if (m_cluster.source().readsLines && event.at != m_now) {
+        if (m_cluster.capabilities().readsLines && event.at != m_now) {
             ++m_steps;
             m_wholeSeconds += (event.at - m_now) % 1s == 0s ? 1 : 0;
-        } else if (!m_cluster.source().seesRequests && event.kind == trace::Kind::Timer) {
+        } else if (!m_cluster.capabilities().seesRequests && event.kind == trace::Kind::Timer) {
             ++m_steps;
         }
     }
 
     [[nodiscard]] Duration grain() const
     {
-        const auto& source = m_cluster.source();
+        const auto& source = m_cluster.capabilities();
         if (source.readsLines) {
             return 2 * m_wholeSeconds >= m_steps ? 1s : 1ms;
         }
@@ -364,17 +364,17 @@ private:
 
     trace::TracePtr m_trace;
     bool m_isSummarised;
-    analysis::requests::Analysis m_analysis;
-    Cluster m_cluster;
-    Findings m_findings;
-    Findings m_electionsOfLanes; ///< are not told if the run is summarised
+    analysis::requests::RequestAnalysis m_analysis;
+    ClusterTracker m_cluster;
+    EpisodeCollector m_findings;
+    EpisodeCollector m_electionsOfLanes; ///< are not told if the run is summarised
     FaultTracker m_faults;
     ElectionTracker m_elections;
-    ServiceTracker m_service;
+    RequestTracker m_service;
     SymptomTracker m_symptoms;
     ReplicaTracker m_replicas;
-    RowTracker m_rows;
-    Sampling m_sampling;
+    CardEpisodeTracker m_rows;
+    StateSampler m_sampling;
     std::vector<Episode> m_inherited;
     std::uint64_t m_lane = 0; ///< the next change of a lane
     Instant m_begin{};
@@ -386,46 +386,46 @@ private:
     std::int64_t m_wholeSeconds = 0;
 };
 
-Finder::Finder(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states)
+EpisodeFinder::EpisodeFinder(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states)
     : m_trackers(std::make_unique<Trackers>(std::move(trace), std::move(states)))
 {
 }
 
-Finder::Finder(Finder&&) noexcept = default;
-Finder& Finder::operator=(Finder&&) noexcept = default;
-Finder::~Finder() = default;
+EpisodeFinder::EpisodeFinder(EpisodeFinder&&) noexcept = default;
+EpisodeFinder& EpisodeFinder::operator=(EpisodeFinder&&) noexcept = default;
+EpisodeFinder::~EpisodeFinder() = default;
 
-void Finder::setStates(std::shared_ptr<const trace::StateSource> states)
+void EpisodeFinder::setStates(std::shared_ptr<const trace::StateSource> states)
 {
     m_trackers->states = std::move(states);
 }
 
-void Finder::inherit(const Finder& earlier)
+void EpisodeFinder::inheritEpisodes(const EpisodeFinder& earlier)
 {
     m_trackers->inherit(*earlier.m_trackers);
 }
 
-void Finder::grow(EventId last)
+void EpisodeFinder::grow(EventId last)
 {
     m_trackers->grow(last);
 }
 
-EventId Finder::size() const
+EventId EpisodeFinder::size() const
 {
     return m_trackers->size;
 }
 
-const analysis::requests::Analysis& Finder::facts() const
+const analysis::requests::RequestAnalysis& EpisodeFinder::requestAnalysis() const
 {
-    return m_trackers->facts();
+    return m_trackers->requestAnalysis();
 }
 
-EpisodeLog Finder::episodeLog(Instant now) const
+EpisodeLog EpisodeFinder::episodeLog(Instant now) const
 {
     return m_trackers->episodeLog(now);
 }
 
-std::shared_ptr<const RequestExplanation> Finder::explainRequest(const RequestPick& pick, Instant now) const
+std::shared_ptr<const RequestExplanation> EpisodeFinder::explainRequest(const RequestSelector& pick, Instant now) const
 {
     return m_trackers->explainRequest(pick, now);
 }
@@ -433,7 +433,7 @@ std::shared_ptr<const RequestExplanation> Finder::explainRequest(const RequestPi
 EpisodeLog episodeLogOf(const trace::TracePtr& trace, std::shared_ptr<const trace::StateSource> states,
               EventId last, Instant now)
 {
-    Finder finder(trace, std::move(states));
+    EpisodeFinder finder(trace, std::move(states));
     finder.grow(last);
     return finder.episodeLog(now);
 }

@@ -12,7 +12,7 @@ void addReason(Episode& episode, const analysis::requests::CauseChain& cause, Du
         return each.waits.empty() ? 0 : each.waits.back().row;
     };
     auto& all = episode.reasons;
-    auto same = std::ranges::find_if(all, [&](const Reason& each) {
+    auto same = std::ranges::find_if(all, [&](const WeightedCause& each) {
         return each.cause.faults == cause.faults && rowOf(each.cause) == rowOf(cause)
             && each.cause.rootCauses.empty() == cause.rootCauses.empty();
     });
@@ -24,12 +24,12 @@ void addReason(Episode& episode, const analysis::requests::CauseChain& cause, Du
     all.resize(std::min(all.size(), maximum));
 }
 
-Cost ownCostOf(const Episode& episode)
+ClientImpact ownCostOf(const Episode& episode)
 {
     auto own =
-        episode.kind == Kind::Outage || episode.kind == Kind::OfProtocol ? episode.cost : Cost{};
+        episode.kind == EpisodeKind::Outage || episode.kind == EpisodeKind::OfProtocol ? episode.impact : ClientImpact{};
     if (!episode.consequences.empty()) { // these are about single requests
-        own = {.unserved = episode.is(Type::Outage) ? own.unserved : Duration::zero(),
+        own = {.outage = episode.is(EpisodeType::Outage) ? own.outage : Duration::zero(),
                .latency = own.latency};
     }
     return own;
@@ -37,7 +37,7 @@ Cost ownCostOf(const Episode& episode)
 
 } // namespace
 
-void blame(Episode& episode, const analysis::requests::CausePtr& cause, Duration weight)
+void addCause(Episode& episode, const analysis::requests::CausePtr& cause, Duration weight)
 {
     if (cause) {
         addReason(episode, *cause, weight);
@@ -47,7 +47,7 @@ void blame(Episode& episode, const analysis::requests::CausePtr& cause, Duration
     }
 }
 
-Episode episodeAt(Kind kind, Type type, EventId id, Instant from, Instant to)
+Episode episodeAt(EpisodeKind kind, EpisodeType type, EventId id, Instant from, Instant to)
 {
     Episode episode{kind, type, from, to};
     episode.event = id;
@@ -63,24 +63,24 @@ void addNode(std::vector<NodeId>& nodes, NodeId node)
     }
 }
 
-void addCost(Cost& into, const Cost& cost)
+void addImpact(ClientImpact& into, const ClientImpact& cost)
 {
-    into.unserved += cost.unserved;
+    into.outage += cost.outage;
     into.refused += cost.refused;
-    into.unanswered += cost.unanswered;
+    into.timedOut += cost.timedOut;
     into.failed += cost.failed;
     into.slow += cost.slow;
     into.stale += cost.stale;
     if (cost.latency > into.latency) {
         into.latency = cost.latency;
-        into.usualLatency = cost.usualLatency;
+        into.baselineLatency = cost.baselineLatency;
     }
 }
 
 void addRequestsOf(Episode& into, const Episode& other)
 {
     constexpr std::size_t maxKeys = 100;
-    addCost(into.cost, other.cost);
+    addImpact(into.impact, other.impact);
     for (const auto client : other.clients) {
         addNode(into.clients, client);
     }
@@ -90,18 +90,18 @@ void addRequestsOf(Episode& into, const Episode& other)
             into.keys.insert(place, key);
         }
     }
-    into.isBound = into.isBound || into.keys.size() > maxKeys;
+    into.isAggregate = into.isAggregate || into.keys.size() > maxKeys;
     into.keys.resize(std::min(into.keys.size(), maxKeys));
 }
 
-void fold(Episode& into, const Episode& repeat)
+void mergeRepeat(Episode& into, const Episode& repeat)
 {
     constexpr std::size_t maxEvidence = 8;
-    into.isBound = into.isBound
-        || (into.is(Type::Unwon)
+    into.isAggregate = into.isAggregate
+        || (into.is(EpisodeType::Unwon)
             && std::chrono::abs(into.to - repeat.to) > std::chrono::milliseconds(300));
     // A judge may name its findings in any order. The text must be that of the time which is shown.
-    if (into.kind == Kind::BrokenCheck && repeat.from < into.from) {
+    if (into.kind == EpisodeKind::BrokenCheck && repeat.from < into.from) {
         into.text = repeat.text;
     }
     into.count += repeat.count;
@@ -110,9 +110,9 @@ void fold(Episode& into, const Episode& repeat)
     into.open = into.open || repeat.open;
     // Nodes lack the same entries, and a queue has one length.
     const bool isLevel =
-        into.kind == Kind::CatchUp || into.type == Type::Overload || into.type == Type::Backlog;
-    into.isBound = into.isBound || repeat.isBound
-        || (into.kind == Kind::CatchUp && into.amount != repeat.amount);
+        into.kind == EpisodeKind::CatchUp || into.type == EpisodeType::Overload || into.type == EpisodeType::Backlog;
+    into.isAggregate = into.isAggregate || repeat.isAggregate
+        || (into.kind == EpisodeKind::CatchUp && into.amount != repeat.amount);
     analysis::requests::addFaults(into.faults, repeat.faults);
     for (const auto& reason : repeat.reasons) {
         addReason(into, reason.cause, reason.weight);
@@ -120,7 +120,7 @@ void fold(Episode& into, const Episode& repeat)
     for (const auto& [node, time] : repeat.timeByNode) {
         into.timeByNode[node] += time;
     }
-    if (into.type == Type::Outage
+    if (into.type == EpisodeType::Outage
         && (into.trigger.kind != repeat.trigger.kind || into.trigger.node != repeat.trigger.node)) {
         into.trigger = {};
     }
@@ -129,7 +129,7 @@ void fold(Episode& into, const Episode& repeat)
     for (const auto node : repeat.nodes) {
         addNode(into.nodes, node);
     }
-    if (into.is(Type::Labelled) && !into.groups.empty() && !repeat.groups.empty()) {
+    if (into.is(EpisodeType::Labelled) && !into.groups.empty() && !repeat.groups.empty()) {
         for (const auto peer : repeat.groups.front()) {
             if (std::ranges::count(into.groups.front(), peer) == 0) {
                 into.groups.front().push_back(peer);
@@ -145,24 +145,24 @@ void fold(Episode& into, const Episode& repeat)
 
 void addToDigest(Episode& digest, const Episode& episode)
 {
-    if (digest.type != Type::Earlier) {
-        digest = {Kind::Fault, Type::Earlier, episode.from, episode.from};
+    if (digest.type != EpisodeType::Earlier) {
+        digest = {EpisodeKind::Fault, EpisodeType::Earlier, episode.from, episode.from};
         digest.count = 0;
         digest.event = episode.event;
-        digest.grain = episode.grain;
+        digest.timeResolution = episode.timeResolution;
         digest.dropped = episode.dropped;
     }
     for (const auto& each : episode.consequences) {
         addToDigest(digest, each);
     }
     digest.from = std::min(digest.from, episode.from);
-    if (episode.type == Type::Earlier) {
+    if (episode.type == EpisodeType::Earlier) {
         digest.to = std::max(digest.to, episode.to);
         return;
     }
     auto part = episode;
     part.consequences.clear();
-    part.cost = ownCostOf(episode);
+    part.impact = ownCostOf(episode);
     part.reasons.clear();
     part.faults.clear();
     part.shared.clear();
@@ -171,27 +171,27 @@ void addToDigest(Episode& digest, const Episode& episode)
     part.keys.clear();
     part.trigger = {};
     digest.count += part.count;
-    digest.to = std::max(digest.to, isChange(part) ? part.from : part.to);
-    addCost(digest.cost, part.cost);
+    digest.to = std::max(digest.to, isFaultOrRecovery(part) ? part.from : part.to);
+    addImpact(digest.impact, part.impact);
     const auto same = std::ranges::find_if(
         digest.consequences, [&](const Episode& each) { return isRepeatOf(each, part); });
     if (same != digest.consequences.end()) {
-        fold(*same, part);
+        mergeRepeat(*same, part);
     } else {
         digest.consequences.push_back(std::move(part));
     }
 }
 
-void Findings::addSpell(const Episode& episode)
+void EpisodeCollector::addNodeState(const Episode& episode)
 {
     constexpr std::size_t maxSpells = 256;
-    m_spells.emplace_back(episode).reasons.clear();
-    if (m_spells.size() > maxSpells) {
-        m_spells.pop_front();
+    m_nodeStates.emplace_back(episode).reasons.clear();
+    if (m_nodeStates.size() > maxSpells) {
+        m_nodeStates.pop_front();
     }
 }
 
-void Findings::add(Episode episode)
+void EpisodeCollector::add(Episode episode)
 {
     m_all.push_back(std::move(episode));
     if (m_all.size() < maxEpisodes) {
@@ -209,18 +209,18 @@ void Findings::add(Episode episode)
     m_repeats.clear();
 }
 
-void Findings::addRepeat(Episode episode)
+void EpisodeCollector::addRepeat(Episode episode)
 {
     const std::tuple key(episode.type, episode.label, episode.follows,
-                         isCost(episode) ? episode.faults : analysis::requests::FaultIds{});
+                         isClientImpact(episode) ? episode.faults : analysis::requests::FaultIds{});
     if (const auto known = m_repeats.find(key); known != m_repeats.end()) {
         auto& previous = m_all[known->second];
         if (episode.from - previous.to <= repeatGap) {
-            if (previous.kind == Kind::OfProtocol
+            if (previous.kind == EpisodeKind::OfProtocol
                 && (previous.count == 1 || episode.from < previous.from)) {
                 previous.first = {episode.from < previous.from ? episode : previous};
             }
-            fold(previous, episode);
+            mergeRepeat(previous, episode);
             return;
         }
     }

@@ -8,16 +8,16 @@
 namespace lightcone::explain::episodes {
 
 /// Adds a repeat to an episode of the same kind and name. The first one's trigger and words stay.
-void fold(Episode& into, const Episode& repeat);
+void mergeRepeat(Episode& into, const Episode& repeat);
 
 /// Adds a reason, unless `cause` is nullptr. The episode then follows the newest fault of its
 /// largest reason: the one that completed a joint cause.
-void blame(Episode&, const analysis::requests::CausePtr& cause, Duration weight = Duration(1));
+void addCause(Episode&, const analysis::requests::CausePtr& cause, Duration weight = Duration(1));
 
 /// An episode that begins at that event, which is its first evidence.
-Episode episodeAt(Kind, Type, EventId, Instant from, Instant to);
+Episode episodeAt(EpisodeKind, EpisodeType, EventId, Instant from, Instant to);
 
-void addCost(Cost& into, const Cost&);
+void addImpact(ClientImpact& into, const ClientImpact&);
 
 /// Adds the cost, the clients and the keys of another episode.
 void addRequestsOf(Episode& into, const Episode&);
@@ -26,20 +26,20 @@ void addRequestsOf(Episode& into, const Episode&);
 void addNode(std::vector<NodeId>& nodes, NodeId);
 
 /// Faults and recoveries, under which other episodes are told.
-inline bool isChange(const Episode& episode)
+inline bool isFaultOrRecovery(const Episode& episode)
 {
-    return episode.kind == Kind::Fault || episode.kind == Kind::Recovery;
+    return episode.kind == EpisodeKind::Fault || episode.kind == EpisodeKind::Recovery;
 }
 
-inline bool isCost(const Episode& episode)
+inline bool isClientImpact(const Episode& episode)
 {
-    return episode.kind == Kind::Outage || episode.kind == Kind::LostWrite
-        || (episode.cost.failed > 0 && !isChange(episode));
+    return episode.kind == EpisodeKind::Outage || episode.kind == EpisodeKind::LostWrite
+        || (episode.impact.failed > 0 && !isFaultOrRecovery(episode));
 }
 
-inline std::uint64_t failuresIn(const Cost& cost)
+inline std::uint64_t failuresIn(const ClientImpact& cost)
 {
-    return cost.failed + cost.refused + cost.unanswered;
+    return cost.failed + cost.refused + cost.timedOut;
 }
 
 inline bool isRepeatOf(const Episode& first, const Episode& second)
@@ -51,7 +51,7 @@ inline bool isRepeatOf(const Episode& first, const Episode& second)
 void addToDigest(Episode& digest, const Episode&);
 
 /// The episodes that have ended, not yet nested. Its size is bounded.
-class Findings
+class EpisodeCollector
 {
 public:
     void add(Episode);
@@ -59,13 +59,13 @@ public:
     /// Folds it into the previous one of its name and fault, if that has just ended and no fault or
     /// recovery came between.
     void addRepeat(Episode);
-    void noteChange() { m_repeats.clear(); }
+    void stopMergingRepeats() { m_repeats.clear(); }
 
     [[nodiscard]] const std::vector<Episode>& all() const { return m_all; }
 
     /// See Story::spells.
-    void addSpell(const Episode&);
-    [[nodiscard]] const std::deque<Episode>& spells() const { return m_spells; }
+    void addNodeState(const Episode&);
+    [[nodiscard]] const std::deque<Episode>& nodeStates() const { return m_nodeStates; }
 
     static constexpr Duration repeatGap = std::chrono::seconds(2);
 
@@ -73,9 +73,9 @@ private:
     static constexpr std::size_t maxEpisodes = 8192;
 
     std::vector<Episode> m_all;
-    std::deque<Episode> m_spells;
+    std::deque<Episode> m_nodeStates;
     /// Indices of m_all, by name, by what they follow, and by the faults that a cost has met.
-    std::map<std::tuple<Type, std::string, EventId, analysis::requests::FaultIds>, std::size_t>
+    std::map<std::tuple<EpisodeType, std::string, EventId, analysis::requests::FaultIds>, std::size_t>
         m_repeats;
 };
 

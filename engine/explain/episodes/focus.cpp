@@ -8,14 +8,14 @@ namespace lightcone::explain::episodes {
 namespace {
 
 void addTimeOfCosts(const Episode& episode, const trace::About& about,
-                    std::optional<RequestPick>& pick)
+                    std::optional<RequestSelector>& pick)
 {
-    const bool isFailure = episode.cost.failed > 0
+    const bool isFailure = episode.impact.failed > 0
         || std::ranges::count(about.card.pictures.failures, episode.label, &node::WordsCard::words)
             > 0;
     if (!episode.dropped
-        && (episode.kind == Kind::Outage || (episode.kind == Kind::OfProtocol && isFailure))) {
-        pick = RequestPick{.from = pick ? std::min(pick->from, episode.from) : episode.from,
+        && (episode.kind == EpisodeKind::Outage || (episode.kind == EpisodeKind::OfProtocol && isFailure))) {
+        pick = RequestSelector{.from = pick ? std::min(pick->from, episode.from) : episode.from,
                            .to = pick ? std::max(pick->to, episode.to) : episode.to};
     }
     for (const auto& each : episode.consequences) {
@@ -28,29 +28,29 @@ void addTimeOfCosts(const Episode& episode, const trace::About& about,
 
 } // namespace
 
-std::optional<RequestPick> pickOf(const Episode& episode, const trace::About& about)
+std::optional<RequestSelector> exampleRequestOf(const Episode& episode, const trace::About& about)
 {
-    std::optional<RequestPick> pick;
-    if (episode.kind != Kind::Start) {
+    std::optional<RequestSelector> pick;
+    if (episode.kind != EpisodeKind::Start) {
         addTimeOfCosts(episode, about, pick);
     }
     if (pick) {
         pick->prefersFailed = true;
-        pick->faults = episode.kind == Kind::Fault ? episode.parts : episode.faults;
+        pick->faults = episode.kind == EpisodeKind::Fault ? episode.parts : episode.faults;
         analysis::requests::addFaults(pick->faults, {episode.id()});
     }
     return pick;
 }
 
-Focus focusOf(const Episode& episode, const trace::Trace& trace)
+EpisodeFocus focusOf(const Episode& episode, const trace::Trace& trace)
 {
     if (episode.dropped || !episode.event || episode.event.value > trace.size()) {
         return {};
     }
     // An election explains more than the outage around it.
     const auto& all = episode.consequences;
-    auto shown = std::ranges::find(all, Kind::Election, &Episode::kind);
-    shown = shown != all.end() ? shown : std::ranges::find(all, Kind::OfProtocol, &Episode::kind);
+    auto shown = std::ranges::find(all, EpisodeKind::Election, &Episode::kind);
+    shown = shown != all.end() ? shown : std::ranges::find(all, EpisodeKind::OfProtocol, &Episode::kind);
     const auto& evidence = (shown != all.end() && !shown->dropped ? *shown : episode).evidence;
     const auto last = evidence.empty()
         ? episode.event

@@ -6,13 +6,13 @@
 namespace lightcone::explain::episodes {
 
 /// Where to look for an episode.
-struct Focus
+struct EpisodeFocus
 {
     EventId event{}; ///< after which its first result can be seen; none if its events are gone
     Instant from{}; ///< the time of the messages that lead there
     Instant to{};
 };
 
-Focus focusOf(const Episode&, const trace::Trace&);
+EpisodeFocus focusOf(const Episode&, const trace::Trace&);
 
 } // namespace lightcone::explain::episodes

@@ -7,17 +7,17 @@ namespace lightcone::explain::episodes {
 namespace {
 
 /// Why the node that had acknowledged a write no longer counted.
-analysis::requests::CausePtr whyGone(const Cluster& cluster,
+analysis::requests::CausePtr whyGone(const ClusterTracker& cluster,
                                      const analysis::requests::Request& write, EventId step)
 {
-    using Wrong = analysis::requests::FaultCondition::Kind;
+    using ConditionKind = analysis::requests::FaultCondition::Kind;
     const auto& event = cluster.trace()[step];
-    const auto& conditions = cluster.facts().conditions();
-    for (const auto kind : {Wrong::Rejoining, Wrong::Down}) {
+    const auto& conditions = cluster.requestAnalysis().conditions();
+    for (const auto kind : {ConditionKind::Rejoining, ConditionKind::Down}) {
         for (const auto& each : conditions.during(write.triedAt, event.at, kind, write.responder)) {
-            if (each.from >= write.triedAt && (kind == Wrong::Rejoining || each.to >= event.at)) {
+            if (each.from >= write.triedAt && (kind == ConditionKind::Rejoining || each.to >= event.at)) {
                 return analysis::requests::causeOf(
-                    {kind == Wrong::Down ? analysis::requests::RootCause::Kind::Down
+                    {kind == ConditionKind::Down ? analysis::requests::RootCause::Kind::Down
                                          : analysis::requests::RootCause::Kind::Rejoining,
                      write.responder,
                      {},
@@ -31,12 +31,12 @@ analysis::requests::CausePtr whyGone(const Cluster& cluster,
 
 } // namespace
 
-Episode episodeOfLoss(const Cluster& cluster, const trace::Loss& loss)
+Episode episodeOfLoss(const ClusterTracker& cluster, const trace::Loss& loss)
 {
-    const auto& facts = cluster.facts();
+    const auto& facts = cluster.requestAnalysis();
     const auto& about = cluster.about();
     const auto& event = cluster.trace()[loss.at];
-    auto episode = episodeAt(Kind::LostWrite, Type::LostWrite, loss.at, event.at, event.at);
+    auto episode = episodeAt(EpisodeKind::LostWrite, EpisodeType::LostWrite, loss.at, event.at, event.at);
     episode.amount = loss.writes.size();
     episode.values = {{"remark", loss.text}};
     addNode(episode.nodes, event.node);
@@ -50,7 +50,7 @@ Episode episodeOfLoss(const Cluster& cluster, const trace::Loss& loss)
     if (first == nullptr || !cluster.trace()[first->begin].payload) {
         return episode;
     }
-    episode.former = first->responder;
+    episode.formerLeader = first->responder;
     episode.text =
         render::entryText(cluster.trace()[first->begin].payload->describe(), about.names());
     analysis::requests::CausePtr cause;
@@ -64,7 +64,7 @@ Episode episodeOfLoss(const Cluster& cluster, const trace::Loss& loss)
                 cause, facts.whyUnreplicated(*first, member.id, std::max(event.at, first->ended)));
         }
     }
-    blame(episode, analysis::requests::mergeCauses(cause, whyGone(cluster, *first, loss.at)));
+    addCause(episode, analysis::requests::mergeCauses(cause, whyGone(cluster, *first, loss.at)));
     return episode;
 }
 

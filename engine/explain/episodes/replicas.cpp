@@ -41,7 +41,7 @@ std::optional<std::uint64_t> lastBefore(const describe::Value::List& log, std::u
 /// A node has not caught up. It had fallen behind by the fault, and not by its end.
 void makeLag(Episode& episode)
 {
-    if (std::exchange(episode.type, Type::Lag) == Type::CatchUp) {
+    if (std::exchange(episode.type, EpisodeType::Lag) == EpisodeType::CatchUp) {
         episode.follows = episode.parts.size() == 1 ? episode.parts.front() : EventId{};
     }
 }
@@ -58,34 +58,34 @@ RequestId requestOfEntry(const describe::Value& entry)
 
 } // namespace
 
-ReplicaTracker::ReplicaTracker(Cluster& cluster, Findings& findings)
+ReplicaTracker::ReplicaTracker(ClusterTracker& cluster, EpisodeCollector& findings)
     : m_cluster(&cluster)
     , m_findings(&findings)
     , m_log(fieldName(cluster.about(), Facet::Log))
     , m_logStart(fieldName(cluster.about(), Facet::LogStart))
 {
     const auto& about = cluster.about();
-    if (!cluster.source().readsLines) { // a log tells a node's position only now and then
+    if (!cluster.capabilities().readsLines) { // a log tells a node's position only now and then
         m_position =
             fieldName(about, cluster.hasFacet(Facet::Applied) ? Facet::Applied : Facet::Committed);
     }
-    if (cluster.hasLeaders() && cluster.hasFacet(Facet::Votes) && cluster.source().seesCrashes) {
+    if (cluster.hasLeaders() && cluster.hasFacet(Facet::Votes) && cluster.capabilities().seesCrashes) {
         m_quorum = fieldName(about, Facet::Quorum);
     }
-    m_tellsDivergence = !m_log.empty() && !m_logStart.empty()
+    m_reportsDivergence = !m_log.empty() && !m_logStart.empty()
         && std::ranges::count(about.card.pictures.episodes, "divergence", &node::EpisodeCard::name)
             > 0;
 }
 
-std::uint64_t ReplicaTracker::topBefore(Instant at) const
+std::uint64_t ReplicaTracker::maxPositionBefore(Instant at) const
 {
     const auto after =
-        std::ranges::upper_bound(m_tops, at, {}, [](auto each) { return each.first; });
-    return after == m_tops.begin() ? 0 : std::prev(after)->second;
+        std::ranges::upper_bound(m_maxPositions, at, {}, [](auto each) { return each.first; });
+    return after == m_maxPositions.begin() ? 0 : std::prev(after)->second;
 }
 
 /// A monitor keeps no data, and a spare gets none before it is added.
-bool ReplicaTracker::replicates(NodeId node) const
+bool ReplicaTracker::isReplica(NodeId node) const
 {
     const auto& members = m_cluster->about().members;
     const auto self = std::ranges::find(members, node, &node::Member::id);
@@ -103,26 +103,26 @@ bool ReplicaTracker::replicates(NodeId node) const
                }));
 }
 
-void ReplicaTracker::close(std::optional<Episode>& episode, Instant at)
+void ReplicaTracker::closeEpisode(std::optional<Episode>& episode, Instant at)
 {
     if (episode) {
         episode->open = false;
         episode->to = at;
         episode->sample = m_sample;
-        m_findings->addSpell(*episode);
+        m_findings->addNodeState(*episode);
         m_findings->add(std::move(*episode));
         episode.reset();
     }
 }
 
-ReplicaTracker ReplicaTracker::copyFor(Findings& findings) const
+ReplicaTracker ReplicaTracker::copyFor(EpisodeCollector& findings) const
 {
     auto copy = *this;
     copy.m_findings = &findings;
     return copy;
 }
 
-bool ReplicaTracker::isUnsettled() const
+bool ReplicaTracker::mayLagOrDiverge() const
 {
     return std::ranges::any_of(m_replicas, [](const auto& each) {
         return each.second.episode || each.second.divergence || each.second.mayDiverge;
@@ -131,32 +131,32 @@ bool ReplicaTracker::isUnsettled() const
 
 /// The position that the node should have had before a change that lets it catch up; nothing for
 /// other changes.
-std::optional<std::uint64_t> ReplicaTracker::missedBefore(const Episode& change, NodeId node) const
+std::optional<std::uint64_t> ReplicaTracker::entriesMissedBefore(const Episode& change, NodeId node) const
 {
     const auto type = change.type;
     const bool isNamed = std::ranges::count(change.nodes, node) > 0;
-    const bool boots = type == Type::DiskReplaced || type == Type::Restart || type == Type::Resume
-        || type == Type::Answer;
+    const bool boots = type == EpisodeType::DiskReplaced || type == EpisodeType::Restart || type == EpisodeType::Resume
+        || type == EpisodeType::Answer;
     if (boots || !m_cluster->find(node)->isUp()) {
-        return boots && isNamed ? std::optional(topBefore(change.from)) : std::nullopt;
+        return boots && isNamed ? std::optional(maxPositionBefore(change.from)) : std::nullopt;
     }
-    if (change.kind != Kind::Recovery || m_cluster->isCut(m_cluster->leader, node)
-        || ((type == Type::Disk || type == Type::Clock || type == Type::Cpu || type == Type::Join)
+    if (change.kind != EpisodeKind::Recovery || m_cluster->isCut(m_cluster->leader, node)
+        || ((type == EpisodeType::Disk || type == EpisodeType::Clock || type == EpisodeType::Cpu || type == EpisodeType::Join)
             && !isNamed)) {
         return std::nullopt;
     }
     // A node that nothing kept from its leader is still a heartbeat behind.
     const bool wasCut = m_cluster->isHealedAt(m_cluster->leader, node, change.from);
     const auto why =
-        m_cluster->facts().whySilent(node, {m_cluster->leader}, change.from - 200ms, change.from);
+        m_cluster->requestAnalysis().whySilent(node, {m_cluster->leader}, change.from - 200ms, change.from);
     if (!wasCut && why
         && std::ranges::find_first_of(why->faults, change.faults) == why->faults.end()) {
         return std::nullopt; // another fault holds it back
     }
-    return topBefore(wasCut ? change.from : change.from - 200ms);
+    return maxPositionBefore(wasCut ? change.from : change.from - 200ms);
 }
 
-void ReplicaTracker::seeChange(const Episode& change)
+void ReplicaTracker::handleFaultOrRecovery(const Episode& change)
 {
     const bool isEmptied = change.verb == faults::actions::Verb::ReplaceDisk;
     for (auto& [node, replica] : m_replicas) {
@@ -164,73 +164,73 @@ void ReplicaTracker::seeChange(const Episode& change)
         if (isNamed && isEmptied) {
             replica.position = 0;
         }
-        if (isNamed && change.type == Type::Silence && m_cluster->seesSilenceLate()
+        if (isNamed && change.type == EpisodeType::Silence && m_cluster->detectsSilenceLate()
             && replica.episode && replica.episode->event > m_cluster->find(node)->step) {
             replica.episode.reset(); // its position was already unknown
         }
-        if (isNamed && change.kind == Kind::Fault && replica.episode
+        if (isNamed && change.kind == EpisodeKind::Fault && replica.episode
             && !m_cluster->find(node)->isUp()) {
             makeLag(*replica.episode);
-            close(replica.episode, change.from);
+            closeEpisode(replica.episode, change.from);
         }
-        if (!replica.position || *replica.position >= missedBefore(change, node).value_or(0)
-            || !replicates(node) || (replica.episode && replica.episode->type != Type::Lag)) {
+        if (!replica.position || *replica.position >= entriesMissedBefore(change, node).value_or(0)
+            || !isReplica(node) || (replica.episode && replica.episode->type != EpisodeType::Lag)) {
             continue;
         }
         // It replaces the episode of the lag, which has the same number.
-        replica.target = topBefore(change.from);
-        replica.episode = Episode{Kind::CatchUp, Type::CatchUp, change.from, change.from, true};
+        replica.target = maxPositionBefore(change.from);
+        replica.episode = Episode{EpisodeKind::CatchUp, EpisodeType::CatchUp, change.from, change.from, true};
         replica.episode->event = change.event;
         replica.episode->follows = change.id();
-        replica.episode->parts = change.kind == Kind::Recovery ? change.faults : change.parts;
+        replica.episode->parts = change.kind == EpisodeKind::Recovery ? change.faults : change.parts;
         replica.episode->nodes = {node};
         replica.episode->evidence = {change.event};
         replica.episode->amount = m_log.empty() ? 0 : replica.target - *replica.position;
     }
 }
 
-void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t position, EventId id,
+void ReplicaTracker::trackPosition(NodeId node, Replica& replica, std::uint64_t position, EventId id,
                             Instant at)
 {
-    const Duration tolerance = m_cluster->source().seesEachState ? toleratedLag : 3s;
-    const auto top = m_tops.back().second;
+    const Duration tolerance = m_cluster->capabilities().seesEachState ? toleratedLag : 3s;
+    const auto top = m_maxPositions.back().second;
     auto& episode = replica.episode;
-    if (episode && episode->type == Type::CatchUp) {
+    if (episode && episode->type == EpisodeType::CatchUp) {
         // Without votes, a promoted node passes the target with writes of its own.
-        if (m_cluster->leads(node) && !m_cluster->hasFacet(Facet::Votes)) {
+        if (m_cluster->isLeader(node) && !m_cluster->hasFacet(Facet::Votes)) {
             makeLag(*episode);
-            close(episode, at);
+            closeEpisode(episode, at);
         } else if (position >= replica.target) {
             episode->evidence.push_back(id);
-            close(episode, at);
+            closeEpisode(episode, at);
         }
         return;
     }
-    if (*replica.position >= topBefore(at - tolerance) || !m_cluster->find(node)->isUp()) {
-        close(episode, at);
+    if (*replica.position >= maxPositionBefore(at - tolerance) || !m_cluster->find(node)->isUp()) {
+        closeEpisode(episode, at);
         return;
     }
-    const bool mayBeSilent = m_cluster->seesSilenceLate()
+    const bool mayBeSilent = m_cluster->detectsSilenceLate()
         && at - m_cluster->find(node)->steppedAt >= tolerance
-        && *replica.position >= topBefore(at - trace::silentAfter - 2s);
+        && *replica.position >= maxPositionBefore(at - trace::silentAfter - 2s);
     // While nobody leads, nobody moves ahead.
-    const bool isLed = !m_cluster->leader || m_cluster->leads(m_cluster->leader);
-    if (!episode && !mayBeSilent && isLed && replicates(node)) {
-        const auto passed = std::ranges::upper_bound(m_tops, *replica.position, {},
+    const bool isLed = !m_cluster->leader || m_cluster->isLeader(m_cluster->leader);
+    if (!episode && !mayBeSilent && isLed && isReplica(node)) {
+        const auto passed = std::ranges::upper_bound(m_maxPositions, *replica.position, {},
                                                      [](auto each) { return each.second; });
-        episode = Episode{Kind::CatchUp, Type::Lag, passed->first, at, true};
+        episode = Episode{EpisodeKind::CatchUp, EpisodeType::Lag, passed->first, at, true};
         episode->event = id;
         episode->nodes = {node};
         episode->evidence = {id};
-        const auto why = m_cluster->silence(m_cluster->leader, node, at);
+        const auto why = m_cluster->causeOfSilence(m_cluster->leader, node, at);
         if (2 * (why.trigger.to - why.trigger.from) >= tolerance) {
-            why.explain(*episode);
+            why.applyTo(*episode);
         } else { // some messages still arrive, or its answers do not
-            const auto& facts = m_cluster->facts();
+            const auto& facts = m_cluster->requestAnalysis();
             const auto there = facts.whySilent(node, {m_cluster->leader}, passed->first, at);
             const auto cause =
                 there ? there : facts.whySilent(m_cluster->leader, {node}, passed->first, at);
-            blame(*episode,
+            addCause(*episode,
                   cause ? analysis::requests::withoutWaits(cause)
                         : m_cluster->whyLeaderless(node, id, at));
         }
@@ -246,13 +246,13 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
         return;
     }
     std::vector<std::pair<NodeId, std::uint64_t>> positions;
-    auto top = m_tops.empty() ? 0 : m_tops.back().second;
+    auto top = m_maxPositions.empty() ? 0 : m_maxPositions.back().second;
     if (m_log.empty() && m_cluster->leader) { // offsets of different histories do not compare
         top = numberOf(fields.field(m_cluster->leader, m_position)).value_or(top);
     }
     for (const auto& member : m_cluster->members()) {
         // A real node's record may begin late, with a restart after which it applies its log anew.
-        if (m_cluster->seesSilenceLate() && !m_replicas.contains(member.id)
+        if (m_cluster->detectsSilenceLate() && !m_replicas.contains(member.id)
             && (!member.step || at - member.listensSince < toleratedLag)) {
             continue;
         }
@@ -267,15 +267,15 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
     if (const auto led =
             std::ranges::find(positions, m_cluster->leader, [](auto each) { return each.first; });
         led != positions.end() && !m_cluster->hasFacet(Facet::Votes)
-        && m_cluster->leads(led->first)) {
+        && m_cluster->isLeader(led->first)) {
         top = *m_replicas[led->first].position;
     }
-    for (auto each = m_tops.rbegin(); each != m_tops.rend() && each->second > top; ++each) {
+    for (auto each = m_maxPositions.rbegin(); each != m_maxPositions.rend() && each->second > top; ++each) {
         each->second = top;
     }
-    m_tops.emplace_back(at, top);
-    while (m_tops.size() > 2 && at - m_tops[1].first > 5s) {
-        m_tops.pop_front();
+    m_maxPositions.emplace_back(at, top);
+    while (m_maxPositions.size() > 2 && at - m_maxPositions[1].first > 5s) {
+        m_maxPositions.pop_front();
     }
     m_sample = id;
     std::uint64_t highest = 0;
@@ -284,7 +284,7 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
     }
     for (const auto& [node, position] : positions) {
         m_replicas[node].behind = m_log.empty() ? 0 : highest - position;
-        follow(node, m_replicas[node], position, id, at);
+        trackPosition(node, m_replicas[node], position, id, at);
     }
     compareLogs(id, at, fields);
 }
@@ -300,7 +300,7 @@ void ReplicaTracker::readQuorum(Instant at, const trace::MemberFields& fields)
     }
     if (minimum != 0 && minimum != m_cluster->quorum) {
         m_cluster->quorum = minimum;
-        m_cluster->review(at);
+        m_cluster->updateUnavailability(at);
     }
 }
 
@@ -316,7 +316,7 @@ void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFiel
         return log.exists() && start ? lastBefore(render::elementsOf(&log), *start, epoch)
                                      : std::nullopt;
     };
-    if (!m_inherited && m_cluster->leads(m_cluster->leader)) {
+    if (!m_inherited && m_cluster->isLeader(m_cluster->leader)) {
         m_inherited = lastOld(m_cluster->leader, m_cluster->leaderEpoch);
     }
     for (auto& [node, replica] : m_replicas) {
@@ -334,36 +334,36 @@ void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFiel
             if (last > replica.common) { // a later leader has kept them
                 divergence.reset();
             }
-            close(divergence, at);
+            closeEpisode(divergence, at);
             replica.mayDiverge = m_cluster->find(node)->lane.epoch < m_cluster->leaderEpoch
                 && *position <= *m_inherited;
             continue;
         }
         if (!divergence) {
-            divergence = episodeAt(Kind::CatchUp, Type::Divergence, id, at, at);
+            divergence = episodeAt(EpisodeKind::CatchUp, EpisodeType::Divergence, id, at, at);
             divergence->open = true;
             divergence->nodes = {node};
             divergence->epoch = epoch;
-            blame(*divergence, m_failover);
+            addCause(*divergence, m_failover);
         }
         divergence->amount = last - replica.common;
     }
 }
 
-void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSource& states)
+void ReplicaTracker::handleFailover(EventId id, NodeId former, const trace::StateSource& states)
 {
     const auto& cluster = *m_cluster;
     m_inherited.reset();
     const auto at = cluster.trace()[id].at;
     m_failover =
-        analysis::requests::withoutWaits(cluster.silence(former, cluster.leader, at).cause);
+        analysis::requests::withoutWaits(cluster.causeOfSilence(former, cluster.leader, at).cause);
     for (auto& [node, replica] : m_replicas) {
-        replica.mayDiverge = m_tellsDivergence;
+        replica.mayDiverge = m_reportsDivergence;
     }
     // With votes, the winner has all acknowledged entries or a check breaks. A run with marks has
     // its losses beside its events.
-    if (cluster.facts().hasMarks() || m_log.empty() || cluster.hasFacet(Facet::Votes)
-        || !cluster.source().seesEachState) {
+    if (cluster.requestAnalysis().hasMarks() || m_log.empty() || cluster.hasFacet(Facet::Votes)
+        || !cluster.capabilities().seesEachState) {
         return;
     }
     const auto state = states.at(id);
@@ -379,7 +379,7 @@ void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSo
     for (const auto& entry : render::elementsOf(field(former, m_log))) {
         const auto request = requestOfEntry(entry);
         const auto isIt = [&](const auto& each) { return requestOfEntry(each) == request; };
-        const auto* asked = cluster.facts().requests().find(request);
+        const auto* asked = cluster.requestAnalysis().requests().find(request);
         if (index >= end && index <= applied && asked != nullptr && asked->isDone()
             && asked->responder == former && std::ranges::none_of(kept, isIt)) {
             loss.writes.push_back(request);
@@ -391,7 +391,7 @@ void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSo
     }
 }
 
-void ReplicaTracker::report(Instant now, std::vector<Episode>& episodes) const
+void ReplicaTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episodes) const
 {
     for (const auto& [node, replica] : m_replicas) {
         for (const auto* episode : {&replica.episode, &replica.divergence}) {

@@ -12,24 +12,24 @@ namespace lightcone::explain::episodes {
 class ReplicaTracker
 {
 public:
-    ReplicaTracker(Cluster&, Findings&);
+    ReplicaTracker(ClusterTracker&, EpisodeCollector&);
 
     /// Whether the states have anything for it.
     [[nodiscard]] bool needsStates() const { return !m_position.empty(); }
 
-    void seeChange(const Episode&);
+    void handleFaultOrRecovery(const Episode&);
     void sample(EventId, Instant, const trace::MemberFields&);
     void readQuorum(Instant, const trace::MemberFields&);
 
     /// Whether a node lags, or may have entries that will be replaced.
-    [[nodiscard]] bool isUnsettled() const;
+    [[nodiscard]] bool mayLagOrDiverge() const;
     /// A copy that adds to other findings.
-    [[nodiscard]] ReplicaTracker copyFor(Findings&) const;
+    [[nodiscard]] ReplicaTracker copyFor(EpisodeCollector&) const;
 
     /// The cluster's leader has just replaced `former`.
-    void seeFailover(EventId, NodeId former, const trace::StateSource&);
+    void handleFailover(EventId, NodeId former, const trace::StateSource&);
 
-    void report(Instant now, std::vector<Episode>&) const;
+    void appendOpenEpisodes(Instant now, std::vector<Episode>&) const;
 
 private:
     struct Replica
@@ -43,23 +43,23 @@ private:
         std::uint64_t behind = 0; ///< in the newest sample
     };
 
-    void follow(NodeId, Replica&, std::uint64_t position, EventId, Instant);
-    void close(std::optional<Episode>&, Instant);
+    void trackPosition(NodeId, Replica&, std::uint64_t position, EventId, Instant);
+    void closeEpisode(std::optional<Episode>&, Instant);
     void compareLogs(EventId, Instant, const trace::MemberFields&);
-    [[nodiscard]] std::optional<std::uint64_t> missedBefore(const Episode& change, NodeId) const;
-    [[nodiscard]] std::uint64_t topBefore(Instant) const;
-    [[nodiscard]] bool replicates(NodeId) const;
+    [[nodiscard]] std::optional<std::uint64_t> entriesMissedBefore(const Episode& change, NodeId) const;
+    [[nodiscard]] std::uint64_t maxPositionBefore(Instant) const;
+    [[nodiscard]] bool isReplica(NodeId) const;
 
-    Cluster* m_cluster;
-    Findings* m_findings;
+    ClusterTracker* m_cluster;
+    EpisodeCollector* m_findings;
     std::string m_position; ///< the names of fields
     std::string m_log;
     std::string m_logStart;
     std::string m_quorum;
-    bool m_tellsDivergence = false;
+    bool m_reportsDivergence = false;
     std::map<NodeId, Replica> m_replicas;
     EventId m_sample{};
-    std::deque<std::pair<Instant, std::uint64_t>> m_tops; ///< the highest position, by sample
+    std::deque<std::pair<Instant, std::uint64_t>> m_maxPositions; ///< the highest position, by sample
     analysis::requests::CausePtr m_failover; ///< why the newest leader has replaced another
     std::optional<std::uint64_t> m_inherited; ///< the leader's last entry of an earlier epoch
 };

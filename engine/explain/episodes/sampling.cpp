@@ -4,7 +4,7 @@
 
 namespace lightcone::explain::episodes {
 
-bool Sampling::takes(const trace::Event& event)
+bool StateSampler::shouldSample(const trace::Event& event)
 {
     using namespace std::chrono_literals;
     using trace::Kind;

@@ -6,10 +6,10 @@ namespace lightcone::explain::episodes {
 
 /// Chooses the events at which states are read. The choice depends only on the events so far, and
 /// the number of samples grows at most in proportion to them.
-class Sampling
+class StateSampler
 {
 public:
-    [[nodiscard]] bool takes(const trace::Event&);
+    [[nodiscard]] bool shouldSample(const trace::Event&);
 
 private:
     /// A sample costs this much, and each event earns 1.

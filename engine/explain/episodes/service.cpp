@@ -47,9 +47,9 @@ std::string reasonOfRefusal(const trace::Event& reply)
         : "";
 }
 
-ServiceTracker::ServiceTracker(const Cluster& cluster, Findings& findings)
+RequestTracker::RequestTracker(const ClusterTracker& cluster, EpisodeCollector& findings)
     : m_cluster(&cluster)
-    , m_requests(&cluster.facts().requests())
+    , m_requests(&cluster.requestAnalysis().requests())
     , m_findings(&findings)
 {
     const auto& boards = cluster.about().card.pictures.boards;
@@ -64,7 +64,7 @@ ServiceTracker::ServiceTracker(const Cluster& cluster, Findings& findings)
     }
 }
 
-void ServiceTracker::see(EventId id, const trace::Event& event, const Request* request,
+void RequestTracker::handleEvent(EventId id, const trace::Event& event, const Request* request,
                          std::optional<Episode> failure)
 {
     if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Pause
@@ -75,22 +75,22 @@ void ServiceTracker::see(EventId id, const trace::Event& event, const Request* r
          ++m_outages) {
         const auto& outage = outages[m_outages];
         m_failedAt = outage.last && m_failedAt <= outage.to ? std::nullopt : m_failedAt;
-        if (m_cluster->seesSilenceLate()
+        if (m_cluster->detectsSilenceLate()
             && event.at - outage.to < analysis::requests::OutageDetector::settlesAfter) {
             break;
         }
         m_findings->add(episodeOf(outage));
     }
     if (request != nullptr && request->end == id) {
-        noteOwner(*request);
-        end(*request, std::move(failure));
+        recordKeyOwner(*request);
+        handleRequestEnd(*request, std::move(failure));
     } else if (request != nullptr && request->first != request->begin) {
-        queue(id, *request);
+        addToBacklog(id, *request);
     }
 }
 
 /// The owner that has answered is the last one in the chain of the answer's causes.
-void ServiceTracker::noteOwner(const Request& request)
+void RequestTracker::recordKeyOwner(const Request& request)
 {
     const auto key = m_keys.size() <= maxKeys ? keyOf(request) : std::nullopt;
     if (!key) {
@@ -104,93 +104,93 @@ void ServiceTracker::noteOwner(const Request& request)
     addNode(m_keys[*key], id > request.begin ? trace[id].node : NodeId{});
 }
 
-void ServiceTracker::seeChange(const Episode& change)
+void RequestTracker::handleFaultOrRecovery(const Episode& change)
 {
     m_failedAt.reset();
-    if (change.kind == Kind::Fault) {
+    if (change.kind == EpisodeKind::Fault) {
         m_untestedFault = change.event;
         // A line that was long before the fault is not its doing.
-        if (auto line = episodeOfLine(change.from); line && line->is(Type::Overload)) {
+        if (auto line = episodeOfBacklog(change.from); line && line->is(EpisodeType::Overload)) {
             line->open = false;
             m_findings->addRepeat(std::move(*line));
-            m_line.reset();
+            m_backlog.reset();
         }
     }
 }
 
-void ServiceTracker::queue(EventId id, const Request& request)
+void RequestTracker::addToBacklog(EventId id, const Request& request)
 {
-    if (!m_line) {
-        m_line = {episodeAt(Kind::Outage, Type::Overload, id, request.submittedAt, request.submittedAt),
+    if (!m_backlog) {
+        m_backlog = {episodeAt(EpisodeKind::Outage, EpisodeType::Overload, id, request.submittedAt, request.submittedAt),
                   request.number};
     }
-    auto& episode = m_line->episode;
+    auto& episode = m_backlog->episode;
     episode.amount = std::max<std::uint64_t>(episode.amount, m_requests->queuedRequests().size());
-    if (request.begin && request.begun - request.submittedAt > episode.cost.latency) {
-        episode.cost.latency = request.begun - request.submittedAt;
-        m_line->longest = request.number;
+    if (request.begin && request.begun - request.submittedAt > episode.impact.latency) {
+        episode.impact.latency = request.begun - request.submittedAt;
+        m_backlog->longest = request.number;
     }
     if (m_requests->queuedRequests().empty()) {
-        if (auto line = episodeOfLine(request.begun)) {
+        if (auto line = episodeOfBacklog(request.begun)) {
             m_findings->addRepeat(std::move(*line));
         }
-        m_line.reset();
+        m_backlog.reset();
     }
 }
 
-std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
+std::optional<Episode> RequestTracker::episodeOfBacklog(Instant now) const
 {
-    if (!m_line) {
+    if (!m_backlog) {
         return std::nullopt;
     }
-    auto [episode, longest] = *m_line;
+    auto [episode, longest] = *m_backlog;
     episode.to = now;
     episode.open = !m_requests->queuedRequests().empty();
     if (episode.open) {
         const auto& first = m_requests->all()[m_requests->queuedRequests().begin()->second];
-        longest = first.latency(now) > episode.cost.latency ? first.number : longest;
-        episode.cost.latency = std::max(episode.cost.latency, first.latency(now));
+        longest = first.latency(now) > episode.impact.latency ? first.number : longest;
+        episode.impact.latency = std::max(episode.impact.latency, first.latency(now));
     }
-    if (episode.cost.latency <= outageTimeout()) {
+    if (episode.impact.latency <= outageTimeout()) {
         return std::nullopt;
     }
     const auto& request = m_requests->all()[longest];
-    auto segments = m_cluster->facts().pathOf(request, now).segments;
+    auto segments = m_cluster->requestAnalysis().pathOf(request, now).segments;
     std::erase_if(segments,
                   [](const auto& segment) { return segment.kind != analysis::requests::PathSegment::Kind::ClientQueue; });
     const auto cause = analysis::requests::mainCauseOf(segments);
-    blame(episode,
+    addCause(episode,
           cause
               ? cause
-              : whyUnmarked(nullptr, request.submittedAt, request.submittedAt + episode.cost.latency).cause);
+              : causeWithoutMarks(nullptr, request.submittedAt, request.submittedAt + episode.impact.latency).cause);
     const auto& outages = m_requests->outageDetector().ended();
     if (!episode.reasons.empty() || m_requests->currentOutage(now) || !m_servedAt
         || (!outages.empty() && outages.back().to > episode.from
-            && outages.back().to - outages.back().from > episode.cost.latency / 3)) {
-        episode.type = Type::Backlog;
+            && outages.back().to - outages.back().from > episode.impact.latency / 3)) {
+        episode.type = EpisodeType::Backlog;
     }
     return episode;
 }
 
 /// Without marks, only the roles and the links tell something.
-Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Instant to) const
+TriggerWithCause RequestTracker::causeWithoutMarks(const Request* request, Instant from, Instant to) const
 {
     const auto& cluster = *m_cluster;
-    if (cluster.facts().hasMarks()) {
+    if (cluster.requestAnalysis().hasMarks()) {
         return {};
     }
-    auto found = cluster.shortage(from, to);
+    auto found = cluster.causeOfUnavailability(from, to);
     if (found.cause || request == nullptr || !request->begin || cluster.hasShards) {
         return found;
     }
     const auto asked = cluster.trace()[request->begin].peer;
     // A follower passes a request on to the leader that it knows. The next leader never gets it.
     if (!request->hasResponse() && request->tries <= 1) {
-        auto atArrival = cluster.shortage(request->begun, request->begun).cause;
+        auto atArrival = cluster.causeOfUnavailability(request->begun, request->begun).cause;
         // The leader may also have gone while the request was on its way there.
         const auto soon =
             std::min(to, request->begun + analysis::requests::OutageDetector::minOutageThreshold);
-        atArrival = atArrival ? atArrival : cluster.shortage(soon, soon).cause;
+        atArrival = atArrival ? atArrival : cluster.causeOfUnavailability(soon, soon).cause;
         if (analysis::requests::hasRootCauses(atArrival)) {
             found.cause = analysis::requests::prependWait(
                 {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
@@ -198,7 +198,7 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
             return found;
         }
     }
-    for (const auto& cut : cluster.facts().conditions().during(
+    for (const auto& cut : cluster.requestAnalysis().conditions().during(
              from + (to - from) / 2, from + (to - from) / 2,
              analysis::requests::FaultCondition::Kind::Cut, asked, cluster.leader)) {
         found.cause = analysis::requests::prependWait(
@@ -209,25 +209,25 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
     return found;
 }
 
-void ServiceTracker::blameFor(Episode& episode, const Request& request,
+void RequestTracker::attributeRequest(Episode& episode, const Request& request,
                               const analysis::requests::RequestImpact& impact,
                               analysis::requests::CausePtr cause) const
 {
     if (!analysis::requests::hasRootCauses(cause) && request.outcome != Outcome::Failed
         && episode.text.empty() && !impact.isStale) {
         const auto other =
-            whyUnmarked(episode.is(Type::Refused) ? nullptr : &request, request.submittedAt, episode.to)
+            causeWithoutMarks(episode.is(EpisodeType::Refused) ? nullptr : &request, request.submittedAt, episode.to)
                 .cause;
         cause = analysis::requests::hasRootCauses(other) ? other : cause;
     }
     // A request that only waited in line says nothing of its own key or client.
     const bool isHit = request.begin
-        && (!episode.is(Type::Slow, Type::Hanging)
-            || episode.to - request.begun > m_cluster->facts().slowThreshold());
-    blame(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
+        && (!episode.is(EpisodeType::Slow, EpisodeType::Hanging)
+            || episode.to - request.begun > m_cluster->requestAnalysis().slowThreshold());
+    addCause(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
     analysis::requests::addFaults(episode.faults, impact.faults());
     addNode(episode.clients, request.id.client);
-    if (m_cluster->source().readsLines) {
+    if (m_cluster->capabilities().readsLines) {
         episode.timeByNode = analysis::requests::timeAtServices(m_cluster->trace(), request);
     }
     if (auto key = isHit ? keyOf(request) : std::nullopt) {
@@ -235,7 +235,7 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request,
     }
 }
 
-std::optional<std::string> ServiceTracker::keyOf(const Request& request) const
+std::optional<std::string> RequestTracker::keyOf(const Request& request) const
 {
     const auto payload =
         request.begin && !m_owners.empty() ? m_cluster->trace()[request.begin].payload : nullptr;
@@ -245,16 +245,16 @@ std::optional<std::string> ServiceTracker::keyOf(const Request& request) const
                           : std::nullopt;
 }
 
-void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
+void RequestTracker::handleRequestEnd(const Request& request, std::optional<Episode> failure)
 {
-    const auto harm = m_cluster->facts().impactOf(request, {});
+    const auto harm = m_cluster->requestAnalysis().impactOf(request, {});
     const auto outcome = request.outcome;
     if (outcome == Outcome::Succeeded) {
         m_servedAt = request.ended;
         m_untestedFault = request.begin > m_untestedFault ? EventId{} : m_untestedFault;
     }
     if (harm.mayBeStale) {
-        auto missed = episodeAt(Kind::OfProtocol, Type::MissedWrite, request.end, request.ended,
+        auto missed = episodeAt(EpisodeKind::OfProtocol, EpisodeType::MissedWrite, request.end, request.ended,
                                 request.ended);
         addNode(missed.nodes, request.responder);
         m_findings->addRepeat(std::move(missed));
@@ -262,54 +262,54 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
     const bool isFine = !failure
         && (outcome == Outcome::Succeeded
             || (outcome == Outcome::Refused
-                && analysis::requests::refusesRoutinely(m_cluster->source())));
+                && analysis::requests::refusesRoutinely(m_cluster->capabilities())));
     if (isFine && !harm.isStale && (!harm.isSlow() || outcome != Outcome::Succeeded)) {
         return;
     }
-    const auto type = harm.isStale    ? Type::Stale
-        : isFine                      ? Type::Slow
-        : outcome == Outcome::Unknown ? Type::Unanswered
-        : outcome == Outcome::Refused ? Type::Refused
-                                      : Type::Failed;
+    const auto type = harm.isStale    ? EpisodeType::Stale
+        : isFine                      ? EpisodeType::Slow
+        : outcome == Outcome::Unknown ? EpisodeType::Unanswered
+        : outcome == Outcome::Refused ? EpisodeType::Refused
+                                      : EpisodeType::Failed;
     auto episode = failure
         ? std::move(*failure)
-        : episodeAt(Kind::Outage, type, request.end, request.ended, request.ended);
-    if (type == Type::Slow) {
+        : episodeAt(EpisodeKind::Outage, type, request.end, request.ended, request.ended);
+    if (type == EpisodeType::Slow) {
         m_slow.push_back(request.ended);
         episode.from = request.submittedAt;
         episode.event = request.begin;
         episode.evidence = {request.begin, request.end};
-        episode.cost = {.slow = 1, .latency = request.latency(), .usualLatency = harm.baseline};
-    } else if (type == Type::Stale) {
+        episode.impact = {.slow = 1, .latency = request.latency(), .baselineLatency = harm.baseline};
+    } else if (type == EpisodeType::Stale) {
         m_stale.push_back(request.ended);
-        episode.cost.stale = 1;
+        episode.impact.stale = 1;
         addNode(episode.nodes, request.responder);
     } else {
         // A conflict between healthy transactions is routine.
-        m_failedAt = type != Type::Failed || analysis::requests::hasRootCauses(harm.failure)
-                || !m_cluster->facts().hasMarks()
+        m_failedAt = type != EpisodeType::Failed || analysis::requests::hasRootCauses(harm.failure)
+                || !m_cluster->requestAnalysis().hasMarks()
             ? request.ended
             : m_failedAt;
-        ++(type == Type::Unanswered    ? episode.cost.unanswered
-               : type == Type::Refused ? episode.cost.refused
-                                       : episode.cost.failed);
+        ++(type == EpisodeType::Unanswered    ? episode.impact.timedOut
+               : type == EpisodeType::Refused ? episode.impact.refused
+                                       : episode.impact.failed);
         if (request.hasResponse() && harm.isSlow()) {
-            episode.cost.latency = request.latency();
-            episode.cost.usualLatency = harm.baseline;
+            episode.impact.latency = request.latency();
+            episode.impact.baselineLatency = harm.baseline;
         }
         episode.text =
-            type == Type::Refused ? reasonOfRefusal(m_cluster->trace()[request.end]) : "";
-        if (episode.is(Type::Failed)) {
+            type == EpisodeType::Refused ? reasonOfRefusal(m_cluster->trace()[request.end]) : "";
+        if (episode.is(EpisodeType::Failed)) {
             episode.label = m_cluster->about().card.pictures.failures[request.failure].words;
         }
     }
-    blameFor(episode, request, harm, type == Type::Slow ? harm.delay : harm.failure);
+    attributeRequest(episode, request, harm, type == EpisodeType::Slow ? harm.delay : harm.failure);
     m_findings->addRepeat(std::move(episode));
 }
 
 /// What clients met at some evenly spread instants, as legs of equal length. Between quick
 /// failures, the cause of the next one counts.
-std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Outage& outage) const
+std::vector<analysis::requests::PathSegment> RequestTracker::segmentsIn(const Outage& outage) const
 {
     constexpr int instants = 16;
     constexpr std::size_t maxRunning = 3;
@@ -319,7 +319,7 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
     const auto causeAt = [&](const Request& request, Instant at) {
         auto [known, isNew] = paths.try_emplace(request.number);
         if (isNew) {
-            known->second = m_cluster->facts().pathOf(request, outage.to);
+            known->second = m_cluster->requestAnalysis().pathOf(request, outage.to);
         }
         const auto& path = known->second;
         const auto segment = std::ranges::upper_bound(path.segments, at, {}, &analysis::requests::PathSegment::to);
@@ -329,7 +329,7 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
             cause = path.failure;
         }
         const auto other =
-            analysis::requests::hasRootCauses(cause) ? nullptr : whyUnmarked(&request, at, at).cause;
+            analysis::requests::hasRootCauses(cause) ? nullptr : causeWithoutMarks(&request, at, at).cause;
         return analysis::requests::hasRootCauses(other) ? other : cause;
     };
     const auto step = (outage.to - outage.from) / instants;
@@ -354,39 +354,39 @@ std::vector<analysis::requests::PathSegment> ServiceTracker::segmentsIn(const Ou
         }
         analysis::requests::CausePtr cause;
         for (const auto number : witnesses) {
-            const bool isTooLate = !m_cluster->source().seesStart && all[number].begun > at + 1s;
+            const bool isTooLate = !m_cluster->capabilities().seesStart && all[number].begun > at + 1s;
             cause = analysis::requests::hasRootCauses(cause) || isTooLate
                 ? cause
                 : analysis::requests::mergeCauses(cause, causeAt(all[number], at));
         }
         // A try that no real node has read leaves no path.
         cause =
-            !cause && !m_cluster->source().seesStart ? m_cluster->shortage(at, at).cause : cause;
+            !cause && !m_cluster->capabilities().seesStart ? m_cluster->causeOfUnavailability(at, at).cause : cause;
         segments.push_back({.cause = cause, .from = at, .to = at + step});
     }
     return segments;
 }
 
-Episode ServiceTracker::episodeOf(const Outage& outage) const
+Episode RequestTracker::episodeOf(const Outage& outage) const
 {
-    auto episode = episodeAt(Kind::Outage, Type::Outage, outage.first, outage.from, outage.to);
+    auto episode = episodeAt(EpisodeKind::Outage, EpisodeType::Outage, outage.first, outage.from, outage.to);
     episode.open = outage.open;
-    episode.cost.unserved = outage.to - outage.from;
+    episode.impact.outage = outage.to - outage.from;
     episode.amount = outage.errorResponses;
     if (outage.last) {
         episode.evidence.push_back(outage.last);
     }
-    episode.trigger = m_cluster->shortage(outage.from, outage.to).trigger;
+    episode.trigger = m_cluster->causeOfUnavailability(outage.from, outage.to).trigger;
     const auto segments = segmentsIn(outage);
     const bool isHindered = analysis::requests::hasRootCauses(analysis::requests::mainCauseOf(segments));
     for (const auto& segment : segments) {
         if (analysis::requests::hasRootCauses(segment.cause) == isHindered) {
-            blame(episode, segment.cause, segment.length());
+            addCause(episode, segment.cause, segment.length());
         }
     }
     if (!isHindered) {
         std::erase_if(episode.reasons,
-                      [&](const Reason& each) { return each.weight < episode.cost.unserved / 3; });
+                      [&](const WeightedCause& each) { return each.weight < episode.impact.outage / 3; });
         return episode;
     }
     const auto& trace = m_cluster->trace();
@@ -397,7 +397,7 @@ Episode ServiceTracker::episodeOf(const Outage& outage) const
     return episode;
 }
 
-void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
+void RequestTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episodes) const
 {
     for (const auto& outage : std::span(m_requests->outageDetector().ended()).subspan(m_outages)) {
         episodes.push_back(episodeOf(outage));
@@ -405,43 +405,43 @@ void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
     if (const auto outage = m_requests->currentOutage(now)) {
         episodes.push_back(episodeOf(*outage));
     }
-    if (auto line = episodeOfLine(now)) {
+    if (auto line = episodeOfBacklog(now)) {
         episodes.push_back(std::move(*line));
     }
-    Findings hanging;
+    EpisodeCollector hanging;
     for (const auto number : m_requests->running()) {
         const auto& request = m_requests->all()[number];
-        if (now - request.begun > m_cluster->facts().slowThreshold()) {
-            const auto harm = m_cluster->facts().impactOf(request, now);
+        if (now - request.begun > m_cluster->requestAnalysis().slowThreshold()) {
+            const auto harm = m_cluster->requestAnalysis().impactOf(request, now);
             auto episode =
-                episodeAt(Kind::Outage, Type::Hanging, request.begin, request.submittedAt, now);
+                episodeAt(EpisodeKind::Outage, EpisodeType::Hanging, request.begin, request.submittedAt, now);
             episode.open = true;
             episode.amount = 1;
-            blameFor(episode, request, harm, harm.delay);
+            attributeRequest(episode, request, harm, harm.delay);
             hanging.addRepeat(std::move(episode));
         }
     }
     std::ranges::copy(hanging.all(), std::back_inserter(episodes));
 }
 
-void ServiceTracker::describe(Instant now, EpisodeLog& episodeLog) const
+void RequestTracker::updateEpisodeLog(Instant now, EpisodeLog& episodeLog) const
 {
     episodeLog.slow = m_slow;
     episodeLog.stale = m_stale;
     if (m_keys.size() <= maxKeys) {
-        episodeLog.keysAsked = m_keys.size();
+        episodeLog.keysRequested = m_keys.size();
         for (const auto& [key, owners] : m_keys) {
-            std::ranges::for_each(owners, [&](NodeId owner) { ++episodeLog.keysAnswered[owner]; });
+            std::ranges::for_each(owners, [&](NodeId owner) { ++episodeLog.keysServed[owner]; });
         }
     }
-    auto& present = episodeLog.present;
-    using Service = Present::Service;
+    auto& present = episodeLog.status;
+    using Service = ClusterStatus::Availability;
     const auto isRecent = [&](std::optional<Instant> at) {
         return at && now - *at <= std::max<Duration>(1s, outageTimeout());
     };
     const auto& running = m_requests->running();
     const auto outage = m_requests->currentOutage(now);
-    const auto& source = m_cluster->source();
+    const auto& source = m_cluster->capabilities();
     // The clients of real nodes may just ask seldom.
     const bool isBrief = !source.seesStart && isRecent(m_servedAt);
     if (outage && !isBrief && (outage->open || now - outage->to <= outageTimeout())) {
@@ -449,12 +449,12 @@ void ServiceTracker::describe(Instant now, EpisodeLog& episodeLog) const
             ? Service::Unserved
             : Service::NoneSeen;
         // An outage counts only the time in which clients ask.
-        present.unserved =
+        present.outage =
             source.seesStart && m_servedAt ? now - *m_servedAt : outage->to - outage->from;
     } else if (!source.seesRequests || source.readsLines) {
         present.service = Service::Unknown;
     } else if (isRecent(m_servedAt)) {
-        const bool queues = m_line && m_line->episode.cost.latency > outageTimeout();
+        const bool queues = m_backlog && m_backlog->episode.impact.latency > outageTimeout();
         const bool hangs =
             !running.empty() && m_requests->all()[*running.begin()].latency(now) > 10 * outageTimeout();
         present.service = queues || hangs || isRecent(m_failedAt) ? Service::Partly

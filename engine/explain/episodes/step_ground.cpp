@@ -23,7 +23,7 @@ std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId ste
 
 } // namespace
 
-render::StepRootCause rootCauseOfStep(analysis::requests::Analysis& known, EventId step, EventId last,
+render::StepRootCause rootCauseOfStep(analysis::requests::RequestAnalysis& known, EventId step, EventId last,
                                 const render::Vocabulary& vocabulary)
 {
     const auto& run = known.trace();

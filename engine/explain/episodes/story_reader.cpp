@@ -7,7 +7,7 @@
 
 namespace lightcone::explain::episodes {
 
-void EpisodeLogReader::turnTo(const session::Branch& branch)
+void EpisodeLogReader::switchToBranch(const session::Branch& branch)
 {
     if (m_current && m_current->isLive) {
         m_live = std::move(m_current);
@@ -18,12 +18,12 @@ void EpisodeLogReader::turnTo(const session::Branch& branch)
         m_current = std::exchange(m_live, std::nullopt);
         return;
     }
-    m_current = {branch.id, branch.trace, Finder(branch.trace, branch.states), !branch.can.fork};
+    m_current = {branch.id, branch.trace, EpisodeFinder(branch.trace, branch.states), !branch.can.fork};
     if (goesOn && m_live->trace != branch.trace) {
         // Followed logs keep the lines of their episodes, and a new import may correct any.
         if (!trace::capabilitiesOf(branch.trace->about()).readsLines) {
             m_live->finder.grow(EventId(m_live->trace->size()));
-            m_current->finder.inherit(m_live->finder);
+            m_current->finder.inheritEpisodes(m_live->finder);
         }
         m_live.reset();
     }
@@ -33,7 +33,7 @@ bool EpisodeLogReader::read(const session::Branch& branch)
 {
     if (!m_current || m_current->trace != branch.trace
         || m_current->finder.size().value > branch.events) {
-        turnTo(branch);
+        switchToBranch(branch);
     }
     constexpr std::uint64_t slice = 50'000;
     auto& finder = m_current->finder;

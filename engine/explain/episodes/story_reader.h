@@ -18,25 +18,25 @@ public:
 
     /// Of the events that were read. Call read() first.
     [[nodiscard]] EpisodeLog episodeLog() const { return m_current->finder.episodeLog(m_now); }
-    [[nodiscard]] auto explainRequest(const RequestPick& pick) const
+    [[nodiscard]] auto explainRequest(const RequestSelector& pick) const
     {
         return m_current->finder.explainRequest(pick, m_now);
     }
-    [[nodiscard]] const Finder& finder() const { return m_current->finder; }
+    [[nodiscard]] const EpisodeFinder& finder() const { return m_current->finder; }
 
 private:
-    struct Reading
+    struct BranchFinder
     {
         session::BranchId branch;
         trace::TracePtr trace;
-        Finder finder;
+        EpisodeFinder finder;
         bool isLive = false;
     };
 
-    void turnTo(const session::Branch&);
+    void switchToBranch(const session::Branch&);
 
-    std::optional<Reading> m_current;
-    std::optional<Reading> m_live; ///< waits while a simulation that continues it is current
+    std::optional<BranchFinder> m_current;
+    std::optional<BranchFinder> m_live; ///< waits while a simulation that continues it is current
     Instant m_now{};
 };
 

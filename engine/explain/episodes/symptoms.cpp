@@ -26,7 +26,7 @@ bool waitsForNodesOf(const Episode& effect, const Episode& fault)
         return free < std::ssize(wait.peers) && std::cmp_less(free, std::max(wait.needed, 1U))
             && (fault.label != trace::disconnectedSymptom || !isSpared(wait.node));
     };
-    return std::ranges::any_of(effect.reasons, [&](const Reason& each) {
+    return std::ranges::any_of(effect.reasons, [&](const WeightedCause& each) {
         return std::ranges::any_of(each.cause.waits, isBlocked);
     });
 }
@@ -35,7 +35,7 @@ bool waitsForNodesOf(const Episode& effect, const Episode& fault)
 bool involves(const Episode& effect, const Episode& fault)
 {
     const auto isHit = [&](NodeId node) { return std::ranges::count(fault.nodes, node) > 0; };
-    const auto waitsThere = [&](const Reason& each) {
+    const auto waitsThere = [&](const WeightedCause& each) {
         return std::ranges::any_of(each.cause.waits, isHit, &analysis::requests::Wait::node);
     };
     return std::ranges::any_of(effect.nodes, isHit) || waitsForNodesOf(effect, fault)
@@ -45,16 +45,16 @@ bool involves(const Episode& effect, const Episode& fault)
 /// Whether the effect had brought answers or was over before the silent node took its last step.
 bool precedes(const Episode& effect, const Episode& silence)
 {
-    if (!silence.is(Type::Silence) || silence.evidence.size() < 2
+    if (!silence.is(EpisodeType::Silence) || silence.evidence.size() < 2
         || effect.event > silence.evidence.front()) {
         return false;
     }
-    return effect.cost.failed > 0
-        || (effect.kind == Kind::OfProtocol && !effect.open && effect.to <= silence.from);
+    return effect.impact.failed > 0
+        || (effect.kind == EpisodeKind::OfProtocol && !effect.open && effect.to <= silence.from);
 }
 
 /// In the order of their beginnings.
-std::vector<Episode*> silencesIn(std::vector<Episode>& findings, Type type = Type::Silence)
+std::vector<Episode*> silencesIn(std::vector<Episode>& findings, EpisodeType type = EpisodeType::Silence)
 {
     std::vector<Episode*> silences;
     for (auto& each : findings) {
@@ -67,7 +67,7 @@ std::vector<Episode*> silencesIn(std::vector<Episode>& findings, Type type = Typ
 }
 
 /// The nodes of one host fall silent together, and return together. That is one fault.
-void joinSilences(std::vector<Episode>& findings, Type type)
+void joinSilences(std::vector<Episode>& findings, EpisodeType type)
 {
     Episode* first = nullptr;
     for (auto* each : silencesIn(findings, type)) {
@@ -90,41 +90,41 @@ void joinSilences(std::vector<Episode>& findings, Type type)
 
 bool isEffectOf(const Episode& effect, const Episode& fault)
 {
-    const Duration lateBy = fault.is(Type::Condition) ? trace::disconnectedAfter
-        : fault.is(Type::Silence)                     ? trace::silentAfter
+    const Duration lateBy = fault.is(EpisodeType::Condition) ? trace::disconnectedAfter
+        : fault.is(EpisodeType::Silence)                     ? trace::silentAfter
                                                       : 0s;
     const auto onset = fault.from - lateBy;
     // A long wait may begin a while before a silence, whose onset is only estimated.
-    const auto wait = effect.is(Type::Outage) ? effect.to - effect.from : effect.cost.latency;
-    const auto lead = std::clamp<Duration>(wait / 2, 1s, fault.is(Type::Silence) ? 2s : 1s);
+    const auto wait = effect.is(EpisodeType::Outage) ? effect.to - effect.from : effect.impact.latency;
+    const auto lead = std::clamp<Duration>(wait / 2, 1s, fault.is(EpisodeType::Silence) ? 2s : 1s);
     if (effect.from < onset - lead || effect.to < onset || effect.from > fault.to
         || precedes(effect, fault)) {
         return false;
     }
     const bool beginsWithIt = effect.from < std::max(fault.from, onset + 5s);
-    const bool isOfItsNodes = effect.is(Type::Elected, Type::Failover)
-        ? beginsWithIt && std::ranges::count(fault.nodes, effect.former) > 0
+    const bool isOfItsNodes = effect.is(EpisodeType::Elected, EpisodeType::Failover)
+        ? beginsWithIt && std::ranges::count(fault.nodes, effect.formerLeader) > 0
         : std::ranges::find_first_of(effect.nodes, fault.nodes) != effect.nodes.end();
-    return ((effect.is(Type::Outage) || (effect.is(Type::Slow, Type::Hanging) && !isHiccup(effect)))
+    return ((effect.is(EpisodeType::Outage) || (effect.is(EpisodeType::Slow, EpisodeType::Hanging) && !isRoutineStall(effect)))
             && beginsWithIt)
         || (lateBy > 0s && (isOfItsNodes || waitsForNodesOf(effect, fault)));
 }
 
 /// A leader that the observer does not hear may still serve.
-bool mayStillLead(Cluster& cluster)
+bool mayStillLead(ClusterTracker& cluster)
 {
     const auto* leader = cluster.find(cluster.leader);
-    return cluster.leads(cluster.leader)
-        || (cluster.seesSilenceLate() && leader != nullptr && leader->contactLostNote);
+    return cluster.isLeader(cluster.leader)
+        || (cluster.detectsSilenceLate() && leader != nullptr && leader->contactLostNote);
 }
 
 /// How long the node was neither paused nor down.
-Duration runningTimeOf(const Cluster& cluster, NodeId node, Instant from, Instant to)
+Duration runningTimeOf(const ClusterTracker& cluster, NodeId node, Instant from, Instant to)
 {
     using Condition = analysis::requests::FaultCondition::Kind;
     auto ran = to - from;
     for (const auto kind : {Condition::Paused, Condition::Down}) {
-        for (const auto& each : cluster.facts().conditions().during(from, to, kind, node)) {
+        for (const auto& each : cluster.requestAnalysis().conditions().during(from, to, kind, node)) {
             ran -= std::min(each.to, to) - std::max(each.from, from);
         }
     }
@@ -133,7 +133,7 @@ Duration runningTimeOf(const Cluster& cluster, NodeId node, Instant from, Instan
 
 /// A record that came late can show that the node's peers had lost it too: they sent to it, and no
 /// message passed either way. Nodes that were also `late` may share its host, and do not count.
-std::vector<Episode> isolationsBetween(const Cluster& cluster, EventId begin, EventId end,
+std::vector<Episode> isolationsBetween(const ClusterTracker& cluster, EventId begin, EventId end,
                                        std::map<NodeId, EventId> late)
 {
     const auto& trace = cluster.trace();
@@ -149,7 +149,7 @@ std::vector<Episode> isolationsBetween(const Cluster& cluster, EventId begin, Ev
     const auto endAt = [&](Instant at) {
         if (peerSentAt < at && runningTimeOf(cluster, node, peerSentAt, at) >= trace::silentAfter) {
             auto& episode = found.emplace_back(
-                episodeAt(Kind::Fault, Type::Silence, firstSent, trace[firstSent].at, at));
+                episodeAt(EpisodeKind::Fault, EpisodeType::Silence, firstSent, trace[firstSent].at, at));
             episode.nodes = {node};
             episode.evidence = episode.parts = {firstSent};
             episode.values = {{"measured", "true"}};
@@ -178,7 +178,7 @@ std::vector<Episode> isolationsBetween(const Cluster& cluster, EventId begin, Ev
 
 } // namespace
 
-SymptomTracker::SymptomTracker(Cluster& cluster, Findings& findings)
+SymptomTracker::SymptomTracker(ClusterTracker& cluster, EpisodeCollector& findings)
     : m_cluster(&cluster)
     , m_findings(&findings)
 {
@@ -195,7 +195,7 @@ bool SymptomTracker::isAbsent(const trace::Symptom& symptom) const
 }
 
 /// Tells of a time whose record came late, unless the node itself stood still.
-void SymptomTracker::seeContact(EventId id, const trace::Event& event)
+void SymptomTracker::handleContactChange(EventId id, const trace::Event& event)
 {
     if (const auto note = m_heardLate.extract(event.node)) {
         const auto from = m_cluster->trace()[note.mapped()].at;
@@ -205,7 +205,7 @@ void SymptomTracker::seeContact(EventId id, const trace::Event& event)
         if (trace::contactOf(m_cluster->about(), event) == trace::Contact::Heard
             && runningTimeOf(*m_cluster, event.node, from, event.at) >= trace::silentAfter) {
             auto episode =
-                episodeAt(Kind::OfProtocol, Type::HeardLate, note.mapped(), from, event.at);
+                episodeAt(EpisodeKind::OfProtocol, EpisodeType::HeardLate, note.mapped(), from, event.at);
             episode.nodes = {event.node};
             m_findings->add(std::move(episode));
         }
@@ -215,7 +215,7 @@ void SymptomTracker::seeContact(EventId id, const trace::Event& event)
     }
 }
 
-void SymptomTracker::seeDelivery(const trace::Event& event)
+void SymptomTracker::handleDelivery(const trace::Event& event)
 {
     const auto* sender = m_cluster->find(event.peer);
     if (sender == nullptr || !sender->contactLostNote) {
@@ -240,20 +240,20 @@ bool SymptomTracker::wasHeardIn(const Episode& silence) const
     return to - std::max(from, silence.from) > 1s && silence.to - to < trace::silentAfter;
 }
 
-void SymptomTracker::see(EventId id, const trace::Event& event)
+void SymptomTracker::handleEvent(EventId id, const trace::Event& event)
 {
-    if (event.kind == trace::Kind::Deliver && m_cluster->seesSilenceLate()) {
-        return seeDelivery(event);
+    if (event.kind == trace::Kind::Deliver && m_cluster->detectsSilenceLate()) {
+        return handleDelivery(event);
     }
     if (trace::contactOf(m_cluster->about(), event)) {
-        return seeContact(id, event);
+        return handleContactChange(id, event);
     }
     const auto note = trace::symptomNoteOf(m_cluster->about(), event);
     if (!note) {
         return;
     }
     const auto& symptom = note->symptom;
-    m_cluster->review(event.at);
+    m_cluster->updateUnavailability(event.at);
     std::erase_if(m_recent, [&](const Episode& each) {
         const bool isDone = !each.open && event.at - each.from > symptomsTogether;
         if (isDone) {
@@ -262,13 +262,13 @@ void SymptomTracker::see(EventId id, const trace::Event& event)
         return isDone;
     });
     if (note->status != trace::SymptomNote::Status::Lasts) {
-        end(id, symptom, note->status == trace::SymptomNote::Status::Over);
-    } else if (m_cluster->facts().conditions().symptoms().contains(id) && !isAbsent(symptom)
+        endSymptom(id, symptom, note->status == trace::SymptomNote::Status::Over);
+    } else if (m_cluster->requestAnalysis().conditions().symptoms().contains(id) && !isAbsent(symptom)
                && symptom.name != trace::injectedSymptom
                && (symptom.name != trace::leaderlessSymptom || !mayStillLead(*m_cluster))) {
         const bool isFault =
             symptom.name == trace::disconnectedSymptom || symptom.name == trace::asideSymptom;
-        auto episode = episodeAt(isFault ? Kind::Fault : Kind::OfProtocol, Type::Condition, id,
+        auto episode = episodeAt(isFault ? EpisodeKind::Fault : EpisodeKind::OfProtocol, EpisodeType::Condition, id,
                                  event.at, event.at);
         episode.open = true;
         episode.label = symptom.name;
@@ -298,10 +298,10 @@ Episode& SymptomTracker::add(Episode episode, const trace::Symptom& symptom)
     return *same;
 }
 
-void SymptomTracker::end(EventId id, const trace::Symptom& symptom, bool isSeen)
+void SymptomTracker::endSymptom(EventId id, const trace::Symptom& symptom, bool isSeen)
 {
     const auto lasts = [&](EventId note) {
-        return m_cluster->facts().conditions().symptoms().contains(note);
+        return m_cluster->requestAnalysis().conditions().symptoms().contains(note);
     };
     const auto reported = std::ranges::find_if_not(m_reported, lasts);
     if (reported == m_reported.end()) {
@@ -319,17 +319,17 @@ void SymptomTracker::end(EventId id, const trace::Symptom& symptom, bool isSeen)
         }
     }
     auto episode =
-        episodeAt(isSeen ? Kind::Recovery : Kind::OfProtocol, Type::Condition, id, at, at);
+        episodeAt(isSeen ? EpisodeKind::Recovery : EpisodeKind::OfProtocol, EpisodeType::Condition, id, at, at);
     episode.label = isSeen ? "over" : "unseen";
     add(std::move(episode), begun);
     m_reported.erase(reported);
 }
 
-void SymptomTracker::report(Instant now, std::vector<Episode>& episodes) const
+void SymptomTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episodes) const
 {
     // A closed connection counts as a silence only after a while, but that begins at its note.
     for (auto& each : episodes) {
-        if (each.is(Type::Silence) && m_cluster->seesSilenceLate()) {
+        if (each.is(EpisodeType::Silence) && m_cluster->detectsSilenceLate()) {
             each.from = m_cluster->trace()[each.evidence.back()].at;
         }
     }
@@ -338,14 +338,14 @@ void SymptomTracker::report(Instant now, std::vector<Episode>& episodes) const
     for (std::size_t i = 0; i < silences.size(); ++i) {
         if (wasHeardIn(*silences[i])) {
             silences[i]->text = heardByPeers;
-            silences[i]->kind = Kind::OfProtocol;
+            silences[i]->kind = EpisodeKind::OfProtocol;
         }
         // One tunnel to all nodes has stalled, or all have stopped. Nobody can tell which.
-        if (m_cluster->seesSilenceLate() && members > 1 && i + 1 >= members
+        if (m_cluster->detectsSilenceLate() && members > 1 && i + 1 >= members
             && silences[i]->from - silences[i + 1 - members]->from <= 1s) {
             for (auto* each : std::span(silences).subspan(i + 1 - members, members)) {
                 each->text = nobodyHeard;
-                each->kind = Kind::OfProtocol;
+                each->kind = EpisodeKind::OfProtocol;
             }
         }
     }
@@ -355,9 +355,9 @@ void SymptomTracker::report(Instant now, std::vector<Episode>& episodes) const
 }
 
 /// Steps are newer than polls, but they do not show that a node has stepped aside.
-void SymptomTracker::describe(Present& present) const
+void SymptomTracker::updateStatus(ClusterStatus& present) const
 {
-    for (const auto& [note, symptom] : m_cluster->facts().conditions().symptoms()) {
+    for (const auto& [note, symptom] : m_cluster->requestAnalysis().conditions().symptoms()) {
         if (symptom.name == trace::asideSymptom) {
             const auto node = trace::memberNamed(m_cluster->about(), symptom.node);
             std::erase(present.leaders, node);
@@ -373,35 +373,35 @@ void SymptomTracker::describe(Present& present) const
     std::ranges::stable_sort(present.symptoms, {}, &trace::Symptom::level);
 }
 
-bool isHiccup(const Episode& episode)
+bool isRoutineStall(const Episode& episode)
 {
-    return episode.faults.empty() && episode.is(Type::Outage, Type::Slow, Type::Hanging, Type::Lag)
-        && (episode.is(Type::Slow) ? episode.cost.latency : episode.to - episode.from)
-        < longestHiccup;
+    return episode.faults.empty() && episode.is(EpisodeType::Outage, EpisodeType::Slow, EpisodeType::Hanging, EpisodeType::Lag)
+        && (episode.is(EpisodeType::Slow) ? episode.impact.latency : episode.to - episode.from)
+        < maxRoutineStall;
 }
 
 void explainByLateFaults(std::vector<Episode>& findings, Instant now)
 {
-    joinSilences(findings, Type::Silence);
-    joinSilences(findings, Type::HeardLate);
+    joinSilences(findings, EpisodeType::Silence);
+    joinSilences(findings, EpisodeType::HeardLate);
     std::vector<const Episode*> faults;
     std::vector<const Episode*> failures; // too many for a routine conflict
     for (const auto& each : findings) {
-        if (each.cost.failed > 2 && !each.follows) {
+        if (each.impact.failed > 2 && !each.follows) {
             failures.push_back(&each);
         }
-        if (each.kind == Kind::Fault
-            && each.is(Type::Crash, Type::Stop, Type::Pause, Type::Silence, Type::Condition)) {
+        if (each.kind == EpisodeKind::Fault
+            && each.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::Pause, EpisodeType::Silence, EpisodeType::Condition)) {
             faults.push_back(&each);
         }
     }
     std::ranges::stable_sort(faults, {}, &Episode::from);
     for (auto& each : findings) {
-        if (isChange(each) || each.follows
-            || each.is(Type::Start, Type::Condition, Type::LostWrite, Type::Silence,
-                       Type::HeardLate)
-            || each.kind == Kind::BrokenCheck
-            || (each.kind == Kind::Election && each.trigger.kind >= Trigger::Kind::HandOver)) {
+        if (isFaultOrRecovery(each) || each.follows
+            || each.is(EpisodeType::Start, EpisodeType::Condition, EpisodeType::LostWrite, EpisodeType::Silence,
+                       EpisodeType::HeardLate)
+            || each.kind == EpisodeKind::BrokenCheck
+            || (each.kind == EpisodeKind::Election && each.trigger.kind >= Trigger::Kind::HandOver)) {
             continue;
         }
         constexpr std::ptrdiff_t maxSearched = 64;
@@ -419,7 +419,7 @@ void explainByLateFaults(std::vector<Episode>& findings, Instant now)
             return failure->from >= each.from && precedes(*failure, *fault);
         };
         if (fault != nullptr
-            && !(each.is(Type::Outage) && std::ranges::any_of(failures, beganIt))) {
+            && !(each.is(EpisodeType::Outage) && std::ranges::any_of(failures, beganIt))) {
             each.follows = fault->id();
             analysis::requests::addFaults(each.faults, {each.follows});
         } else if (now - each.from < trace::disconnectedAfter && !each.isCondition) {

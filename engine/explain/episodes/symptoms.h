@@ -10,26 +10,26 @@ namespace lightcone::explain::episodes {
 class SymptomTracker
 {
 public:
-    SymptomTracker(Cluster&, Findings&);
+    SymptomTracker(ClusterTracker&, EpisodeCollector&);
 
-    void see(EventId, const trace::Event&);
+    void handleEvent(EventId, const trace::Event&);
 
     /// Also marks the silences that are the observer's: of all nodes, or of one that peers hear.
-    void report(Instant now, std::vector<Episode>&) const;
+    void appendOpenEpisodes(Instant now, std::vector<Episode>&) const;
 
     /// Call this after the other trackers.
-    void describe(Present&) const;
+    void updateStatus(ClusterStatus&) const;
 
 private:
     [[nodiscard]] bool isAbsent(const trace::Symptom&) const;
-    void seeContact(EventId, const trace::Event&);
-    void seeDelivery(const trace::Event&);
+    void handleContactChange(EventId, const trace::Event&);
+    void handleDelivery(const trace::Event&);
     [[nodiscard]] bool wasHeardIn(const Episode& silence) const;
     Episode& add(Episode, const trace::Symptom&);
-    void end(EventId, const trace::Symptom&, bool isSeen);
+    void endSymptom(EventId, const trace::Symptom&, bool isSeen);
 
-    Cluster* m_cluster;
-    Findings* m_findings;
+    ClusterTracker* m_cluster;
+    EpisodeCollector* m_findings;
     std::vector<Episode> m_recent; ///< those that last, or that others may still join
     std::set<EventId> m_reported; ///< the symptoms that last and have an episode
 
@@ -39,8 +39,8 @@ private:
 };
 
 /// Real machines and disks stall for a moment now and then. Without a fault, that is routine.
-constexpr Duration longestHiccup = std::chrono::seconds(1);
-bool isHiccup(const Episode&);
+constexpr Duration maxRoutineStall = std::chrono::seconds(1);
+bool isRoutineStall(const Episode&);
 
 /// A fault from outside is noticed seconds after its first effects, whose causes were then sought
 /// in vain. Places those under it that involve its nodes and begin with it. Joins the

@@ -25,7 +25,7 @@ EpisodeText formatEpisode(const Episode&, const trace::About&, const render::Voc
 std::string causeText(const analysis::requests::CauseChain&, const trace::About&, const render::Vocabulary&);
 
 /// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
-std::vector<std::string> presentOf(const EpisodeLog&, const trace::About&, const render::Vocabulary&);
+std::vector<std::string> formatClusterStatus(const EpisodeLog&, const trace::About&, const render::Vocabulary&);
 
 /// "212 ms", "1.3 s": no more exact than the source of the run. Empty if it has no times.
 std::string durationText(Duration, const trace::About&, const render::Vocabulary&);
@@ -34,8 +34,8 @@ std::string durationText(Duration, const trace::About&, const render::Vocabulary
 std::string instantText(Instant, const trace::About&);
 
 /// The words of JSON: "brokenCheck", "noQuorum".
-std::string_view toText(Kind);
+std::string_view toText(EpisodeKind);
 std::string_view toText(Trigger::Kind);
-std::string_view toText(Present::Service);
+std::string_view toText(ClusterStatus::Availability);
 
 } // namespace lightcone::explain::episodes

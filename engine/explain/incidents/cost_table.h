@@ -22,7 +22,7 @@ struct CostTable
 };
 
 /// What a table shows.
-struct Conclusion
+struct CostConclusion
 {
     enum class Kind : std::uint8_t {
         NoWorse, ///< than without any suspect
@@ -32,7 +32,7 @@ struct Conclusion
         Together, ///< there are too many suspects to leave out each
     };
     Kind kind = Kind::NoWorse;
-    Column column = Column::Errors; ///< the gravest one that shows harm
+    ImpactMetric column = ImpactMetric::Errors; ///< the gravest one that shows harm
     bool coversAllImpact =
         false; ///< the same holds of the other columns, and of nearly the whole figure
     std::vector<std::size_t> needed{}; ///< indices of suspects
@@ -45,31 +45,31 @@ constexpr std::size_t maxSuspectRows = 6;
 constexpr std::uint64_t maxRerunEvents = 4'000'000;
 
 /// Whether reruns can tell what it cost.
-inline bool hasTable(const Incident& incident)
+inline bool hasCostTable(const Incident& incident)
 {
     return incident.isSimulated && !incident.suspects.empty();
 }
 
 /// Whether a table of the one is also that of the other, which is of the same trace.
-inline bool haveOneTable(const Incident& one, const Incident& other)
+inline bool shareCostTable(const Incident& one, const Incident& other)
 {
     return one.range == other.range && one.impact == other.impact
-        && std::ranges::equal(one.suspects, other.suspects, {}, &Suspect::acts, &Suspect::acts);
+        && std::ranges::equal(one.suspects, other.suspects, {}, &SuspectedFault::acts, &SuspectedFault::acts);
 }
 
 /// The columns in which some row has harm. With none, or under a closed load, the successes too.
-std::vector<Column> columnsOf(const Incident&, const CostTable&);
+std::vector<ImpactMetric> columnsOf(const Incident&, const CostTable&);
 
 /// The table must have its first seed.
-Conclusion conclusionOf(const Incident&, const CostTable&);
+CostConclusion conclusionOf(const Incident&, const CostTable&);
 
 /// Fills a table, one rerun at a time. The result does not depend on the machine.
-class Measurement
+class CostTableBuilder
 {
 public:
     /// The incident must have suspects. `source` is the simulation behind the run, or the reason
     /// why there is none.
-    Measurement(const session::RunSoFar&, const Result<session::Resumable>& source,
+    CostTableBuilder(const session::RunSoFar&, const Result<session::Resumable>& source,
                 const Incident&);
 
     /// Does nothing once the state is not Measuring, and changes nothing if it is cancelled.
@@ -78,8 +78,8 @@ public:
     [[nodiscard]] const CostTable& table() const { return m_table; }
 
 private:
-    Range m_range;
-    std::vector<Suspect> m_suspects;
+    ImpactRange m_range;
+    std::vector<SuspectedFault> m_suspects;
     std::optional<session::Reruns> m_reruns;
     CostTable m_table;
     std::vector<Impact> m_seed; ///< the rows so far of the next seed

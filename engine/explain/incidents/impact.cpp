@@ -7,7 +7,7 @@
 
 namespace lightcone::explain::incidents {
 
-std::int64_t Impact::of(Column column) const
+std::int64_t Impact::valueOf(ImpactMetric column) const
 {
     const std::array values{lostWrites,     static_cast<std::uint64_t>(tally.outage.count()),
                             tally.errors(), staleReads,
@@ -23,7 +23,7 @@ bool isAwaited(const analysis::requests::RequestTracker& requests,
 }
 
 Impact impactOf(const trace::Trace& trace, const analysis::requests::RequestTracker& requests,
-                std::span<const Instant> stale, const Range& range, Instant now)
+                std::span<const Instant> stale, const ImpactRange& range, Instant now)
 {
     Impact impact{analysis::metrics::countOutcomes(requests, range.from, range.to, now)};
     const auto& all = requests.all();
@@ -56,7 +56,7 @@ Impact impactOf(const trace::Trace& trace, const analysis::requests::RequestTrac
     return impact;
 }
 
-Impact impactOf(const trace::Trace& trace, const Range& range, Instant now)
+Impact impactOf(const trace::Trace& trace, const ImpactRange& range, Instant now)
 {
     analysis::requests::RequestTracker requests(trace);
     analysis::requests::StaleReadDetector reads(trace);

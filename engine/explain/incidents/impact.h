@@ -7,7 +7,7 @@
 namespace lightcone::explain::incidents {
 
 /// The columns of a cost table, the gravest first.
-enum class Column : std::uint8_t {
+enum class ImpactMetric : std::uint8_t {
     LostWrites,
     Outage,
     Errors,
@@ -16,17 +16,17 @@ enum class Column : std::uint8_t {
     Waiting,
     Successes
 };
-inline constexpr std::array allColumns{Column::LostWrites, Column::Outage, Column::Errors,
-                                       Column::StaleReads, Column::Slow,   Column::Waiting,
-                                       Column::Successes};
+inline constexpr std::array allImpactMetrics{ImpactMetric::LostWrites, ImpactMetric::Outage, ImpactMetric::Errors,
+                                       ImpactMetric::StaleReads, ImpactMetric::Slow,   ImpactMetric::Waiting,
+                                       ImpactMetric::Successes};
 
 /// A range of time with both its bounds, and the latency above which a request is slow in it.
-struct Range
+struct ImpactRange
 {
     Instant from{};
     Instant to{};
     Duration slowAfter{};
-    friend bool operator==(const Range&, const Range&) = default;
+    friend bool operator==(const ImpactRange&, const ImpactRange&) = default;
 };
 
 /// What clients met in a range.
@@ -39,7 +39,7 @@ struct Impact
     std::uint64_t lostWrites = 0;
 
     /// A count, or nanoseconds.
-    [[nodiscard]] std::int64_t of(Column) const;
+    [[nodiscard]] std::int64_t valueOf(ImpactMetric) const;
     friend bool operator==(const Impact&, const Impact&) = default;
 };
 
@@ -48,9 +48,9 @@ bool isAwaited(const analysis::requests::RequestTracker&, const analysis::reques
 
 /// `stale` has the instants of stale reads, in order. The run ends at `now`.
 Impact impactOf(const trace::Trace&, const analysis::requests::RequestTracker&,
-                std::span<const Instant> stale, const Range&, Instant now);
+                std::span<const Instant> stale, const ImpactRange&, Instant now);
 
 /// The same for a run that has not been read.
-Impact impactOf(const trace::Trace&, const Range&, Instant now);
+Impact impactOf(const trace::Trace&, const ImpactRange&, Instant now);
 
 } // namespace lightcone::explain::incidents

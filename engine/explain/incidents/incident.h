@@ -9,7 +9,7 @@
 namespace lightcone::explain::incidents {
 
 /// One thing that happened in an incident.
-struct Line
+struct IncidentEvent
 {
     enum class Kind : std::uint8_t {
         Change, ///< a fault or a recovery
@@ -25,15 +25,15 @@ struct Line
     episodes::Episode episode{}; ///< of a load: only its `act`, and its rate as `text`
     bool hasRepeats = false;
     std::uint64_t keys = 0; ///< for which the node of a fault has answered
-    friend bool operator==(const Line&, const Line&) = default;
+    friend bool operator==(const IncidentEvent&, const IncidentEvent&) = default;
 };
 
 /// A fault or a rise of the load that a rerun can leave out.
-struct Suspect
+struct SuspectedFault
 {
     std::size_t line = 0; ///< an index of Incident::lines
     std::vector<EventId> acts{}; ///< never empty
-    friend bool operator==(const Suspect&, const Suspect&) = default;
+    friend bool operator==(const SuspectedFault&, const SuspectedFault&) = default;
 };
 
 struct TypicalRequest
@@ -41,7 +41,7 @@ struct TypicalRequest
     analysis::requests::Request request{};
     Duration latency{};
     bool isStale = false;
-    bool waitedInLine = false; ///< for most of its time
+    bool wasQueued = false; ///< for most of its time
     std::optional<analysis::requests::CauseChain> cause{};
     bool hasOtherWaits = false; ///< that of `cause` took at most half of its time
     friend bool operator==(const TypicalRequest& one, const TypicalRequest& other)
@@ -51,18 +51,18 @@ struct TypicalRequest
 };
 
 /// Harm that has outlasted the last repair.
-struct Aftermath
+struct LingeringImpact
 {
     Duration length{}; ///< from that repair
     bool hasErrors = false; ///< `length` ends with the last of them
-    friend bool operator==(const Aftermath&, const Aftermath&) = default;
+    friend bool operator==(const LingeringImpact&, const LingeringImpact&) = default;
 };
 
 struct Incident
 {
     EventId event{}; ///< its first step, and its identity while the run grows
     Instant begins{}; ///< an outage can make `range` begin a little earlier
-    Range range{};
+    ImpactRange range{};
     bool open = false; ///< a fault still acts, or the harm may go on
     bool isSimulated = false;
     bool hasClosedLoad = false; ///< a slow cluster got fewer requests
@@ -72,21 +72,21 @@ struct Incident
     analysis::metrics::OutcomeCounts
         before{}; ///< up to the run's first fault, if that is not after `begins`
     bool areFailuresUsual = false; ///< their share is no larger than `before`
-    bool outageLeads = false; ///< it is graver than the errors
+    bool isOutageDominant = false; ///< it is graver than the errors
     Duration median{}; ///< of the successes
-    Duration usual{}; ///< zero: not known
-    std::uint64_t keysAsked = 0;
-    std::optional<Aftermath> aftermath{};
+    Duration baselineLatency{}; ///< zero: not known
+    std::uint64_t keysRequested = 0;
+    std::optional<LingeringImpact> aftermath{};
 
-    std::vector<Line> lines{}; ///< by time; states come last
-    std::vector<Suspect> suspects{};
+    std::vector<IncidentEvent> lines{}; ///< by time; states come last
+    std::vector<SuspectedFault> suspects{};
     std::optional<TypicalRequest> typical{};
     std::vector<std::size_t> episodes{}; ///< that it tells: indices of Story::episodes
     friend bool operator==(const Incident&, const Incident&) = default;
 };
 
 /// What a reader gets of a run: its incidents, and the episodes outside of them, by time.
-struct Outline
+struct RunOutline
 {
     using Entry = std::variant<episodes::Episode, Incident>;
     std::vector<Entry> entries{};
@@ -96,6 +96,6 @@ struct Outline
 constexpr Duration settlingTime = std::chrono::seconds(2);
 
 /// `story` is the finder's, of all the events that it has read.
-Outline outlineOf(const episodes::Finder&, const episodes::EpisodeLog& episodeLog);
+RunOutline outlineOf(const episodes::EpisodeFinder&, const episodes::EpisodeLog& episodeLog);
 
 } // namespace lightcone::explain::incidents

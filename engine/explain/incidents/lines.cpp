@@ -12,8 +12,8 @@ namespace lightcone::explain::incidents {
 namespace {
 
 using episodes::Episode;
-using episodes::Kind;
-using episodes::Type;
+using episodes::EpisodeKind;
+using episodes::EpisodeType;
 
 std::string settingOf(const faults::actions::Load& load, std::string_view key,
                       std::string_view otherwise)
@@ -23,29 +23,29 @@ std::string settingOf(const faults::actions::Load& load, std::string_view key,
 }
 
 /// Nothing for what only the figures or the other lines tell.
-std::optional<Line> lineOf(const Episode& finding, const trace::About& about, EventId last)
+std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::About& about, EventId last)
 {
     const auto endOf = [&] {
         return finding.evidence.empty() ? finding.event : finding.evidence.back();
     };
-    if (finding.logged || finding.isCondition || finding.is(Type::Earlier) || isCost(finding)) {
+    if (finding.logged || finding.isCondition || finding.is(EpisodeType::Earlier) || isClientImpact(finding)) {
         return std::nullopt;
     }
-    if (isChange(finding) || finding.is(Type::StepDown, Type::Condition, Type::MissedWrite)) {
-        return Line{isChange(finding) ? Line::Kind::Change : Line::Kind::Reaction, finding.from,
+    if (isFaultOrRecovery(finding) || finding.is(EpisodeType::StepDown, EpisodeType::Condition, EpisodeType::MissedWrite)) {
+        return IncidentEvent{isFaultOrRecovery(finding) ? IncidentEvent::Kind::Change : IncidentEvent::Kind::Reaction, finding.from,
                     finding.event, finding};
     }
-    if (finding.is(Type::Elected, Type::Failover, Type::Rival)) {
-        return Line{Line::Kind::Reaction, finding.to, endOf(), finding};
+    if (finding.is(EpisodeType::Elected, EpisodeType::Failover, EpisodeType::Rival)) {
+        return IncidentEvent{IncidentEvent::Kind::Reaction, finding.to, endOf(), finding};
     }
-    if (finding.kind == Kind::CatchUp && finding.open) {
-        return Line{Line::Kind::State, finding.to, finding.sample ? finding.sample : last, finding};
+    if (finding.kind == EpisodeKind::CatchUp && finding.open) {
+        return IncidentEvent{IncidentEvent::Kind::State, finding.to, finding.sample ? finding.sample : last, finding};
     }
-    if (finding.is(Type::CatchUp, Type::Divergence)) {
-        return Line{Line::Kind::Reaction, finding.to, finding.sample, finding};
+    if (finding.is(EpisodeType::CatchUp, EpisodeType::Divergence)) {
+        return IncidentEvent{IncidentEvent::Kind::Reaction, finding.to, finding.sample, finding};
     }
     const auto* row =
-        finding.kind == Kind::OfProtocol ? episodes::rowNamed(about, finding.label) : nullptr;
+        finding.kind == EpisodeKind::OfProtocol ? episodes::findEpisodeCard(about, finding.label) : nullptr;
     // A row with `times` is routine as long as no fault leads to it.
     if (row == nullptr || (finding.faults.empty() && !episodes::meaningOf(*row, "times").empty())) {
         return std::nullopt;
@@ -55,7 +55,7 @@ std::optional<Line> lineOf(const Episode& finding, const trace::About& about, Ev
         return std::nullopt;
     }
     const auto& first = finding.first.empty() ? finding : finding.first.front();
-    return Line{Line::Kind::Reaction, first.from, first.event, first, finding.count > 1};
+    return IncidentEvent{IncidentEvent::Kind::Reaction, first.from, first.event, first, finding.count > 1};
 }
 
 /// The clock stays off by what it has gained, but that is the doing of the drift before.
@@ -71,9 +71,9 @@ void addSuspects(Incident& incident, const trace::Trace& trace)
     for (std::size_t i = 0; i < incident.lines.size(); ++i) {
         const auto& [kind, at, event, episode, hasRepeats, keys] = incident.lines[i];
         const bool isFault =
-            kind == Line::Kind::Change && episode.kind == Kind::Fault && !episode.follows;
+            kind == IncidentEvent::Kind::Change && episode.kind == EpisodeKind::Fault && !episode.follows;
         auto acts = isFault                ? episode.parts
-            : kind == Line::Kind::LoadRise ? std::vector{event}
+            : kind == IncidentEvent::Kind::LoadRise ? std::vector{event}
                                            : std::vector<EventId>();
         std::erase_if(acts, [&](EventId id) {
             return trace[id].kind != trace::Kind::Act || onlyEndsDrift(trace[id]);
@@ -85,13 +85,13 @@ void addSuspects(Incident& incident, const trace::Trace& trace)
 }
 
 /// A state of the card has one line for each fault that leads to it, however its repeats fold.
-bool repeatsEarlier(std::vector<Line>& lines, const Line& line)
+bool repeatsEarlier(std::vector<IncidentEvent>& lines, const IncidentEvent& line)
 {
-    const auto isState = [](const Line& each) {
-        return each.episode.kind == Kind::OfProtocol && each.episode.is(Type::Labelled)
+    const auto isState = [](const IncidentEvent& each) {
+        return each.episode.kind == EpisodeKind::OfProtocol && each.episode.is(EpisodeType::Labelled)
             && (each.episode.open || each.episode.evidence.size() > 1);
     };
-    const auto earlier = std::ranges::find_if(lines, [&](const Line& each) {
+    const auto earlier = std::ranges::find_if(lines, [&](const IncidentEvent& each) {
         return isState(line) && isState(each) && isRepeatOf(each.episode, line.episode)
             && each.episode.follows == line.episode.follows;
     });
@@ -102,16 +102,16 @@ bool repeatsEarlier(std::vector<Line>& lines, const Line& line)
 }
 
 /// Links that are changed at one instant are one line, and so are the nodes that return at one.
-bool joins(Line& before, const Line& line)
+bool joins(IncidentEvent& before, const IncidentEvent& line)
 {
     const auto& episode = line.episode;
-    if (line.kind != Line::Kind::Change || before.kind != line.kind || before.at != line.at
+    if (line.kind != IncidentEvent::Kind::Change || before.kind != line.kind || before.at != line.at
         || !isRepeatOf(before.episode, episode) || before.episode.values != episode.values
-        || !(episode.kind == Kind::Fault ? episode.is(Type::Link)
-                                         : episode.is(Type::Restart, Type::Resume))) {
+        || !(episode.kind == EpisodeKind::Fault ? episode.is(EpisodeType::Link)
+                                         : episode.is(EpisodeType::Restart, EpisodeType::Resume))) {
         return false;
     }
-    fold(before.episode, episode);
+    mergeRepeat(before.episode, episode);
     analysis::requests::addFaults(before.episode.parts, episode.parts);
     return true;
 }
@@ -135,7 +135,7 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
         const auto parsed = text == "max" ? std::numeric_limits<double>::infinity()
                                           : scenario::parser::parseRate(text);
         const auto before = std::exchange(rate, parsed ? std::optional(*parsed) : std::nullopt);
-        all.push_back({{rate > before ? Line::Kind::LoadRise : Line::Kind::LoadFall,
+        all.push_back({{rate > before ? IncidentEvent::Kind::LoadRise : IncidentEvent::Kind::LoadFall,
                         event.at,
                         id,
                         {.event = id, .act = id, .text = text}},
@@ -145,7 +145,7 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
     return all;
 }
 
-void addLines(Incident& incident, const analysis::requests::Analysis& facts,
+void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestAnalysis& facts,
               const episodes::EpisodeLog& episodeLog, std::span<const LoadChange> loads)
 {
     const auto isWithin = [&](Instant at) {
@@ -156,18 +156,18 @@ void addLines(Incident& incident, const analysis::requests::Analysis& facts,
     for (const auto& finding : episodeLog.findings) {
         // What follows a recovery can come after the harm has ended.
         const bool belongs = isWithin(finding.from)
-            || (!isChange(finding) && changes.contains(finding.follows)
+            || (!isFaultOrRecovery(finding) && changes.contains(finding.follows)
                 && finding.from <= incident.range.to + settlingTime);
         auto line = belongs ? lineOf(finding, facts.trace().about(), episodeLog.last) : std::nullopt;
         if (!line) {
             continue;
         }
-        if (isChange(finding)) {
+        if (isFaultOrRecovery(finding)) {
             changes.insert(finding.parts.begin(), finding.parts.end());
         }
-        if (finding.is(Type::Crash, Type::Pause, Type::Partition) && finding.nodes.size() == 1
-            && episodeLog.keysAnswered.contains(finding.nodes.front())) {
-            line->keys = episodeLog.keysAnswered.at(finding.nodes.front());
+        if (finding.is(EpisodeType::Crash, EpisodeType::Pause, EpisodeType::Partition) && finding.nodes.size() == 1
+            && episodeLog.keysServed.contains(finding.nodes.front())) {
+            line->keys = episodeLog.keysServed.at(finding.nodes.front());
         }
         if (lines.empty() || !(joins(lines.back(), *line) || repeatsEarlier(lines, *line))) {
             lines.push_back(std::move(*line));
@@ -178,8 +178,8 @@ void addLines(Incident& incident, const analysis::requests::Analysis& facts,
             lines.push_back(load.line);
         }
     }
-    std::ranges::stable_sort(lines, {}, [](const Line& line) {
-        return std::tuple(line.kind == Line::Kind::State, line.at, line.event);
+    std::ranges::stable_sort(lines, {}, [](const IncidentEvent& line) {
+        return std::tuple(line.kind == IncidentEvent::Kind::State, line.at, line.event);
     });
     addSuspects(incident, facts.trace());
 }

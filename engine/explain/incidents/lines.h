@@ -8,7 +8,7 @@ namespace lightcone::explain::incidents {
 /// A `load` act.
 struct LoadChange
 {
-    Line line{};
+    IncidentEvent line{};
     bool changesRate = false; ///< of a load that was running
     bool isClosed = false;
 };
@@ -16,7 +16,7 @@ struct LoadChange
 std::vector<LoadChange> loadChangesOf(const trace::Trace&, EventId last);
 
 /// Gives an incident, whose range is known, its lines and its suspects.
-void addLines(Incident&, const analysis::requests::Analysis&, const episodes::EpisodeLog&,
+void addEventsAndSuspects(Incident&, const analysis::requests::RequestAnalysis&, const episodes::EpisodeLog&,
               std::span<const LoadChange>);
 
 } // namespace lightcone::explain::incidents

@@ -5,7 +5,7 @@
 
 namespace lightcone::explain::incidents {
 
-Measurement::Measurement(const session::RunSoFar& run, const Result<session::Resumable>& source,
+CostTableBuilder::CostTableBuilder(const session::RunSoFar& run, const Result<session::Resumable>& source,
                          const Incident& incident)
     : m_range(incident.range)
     , m_suspects(incident.suspects)
@@ -36,7 +36,7 @@ Measurement::Measurement(const session::RunSoFar& run, const Result<session::Res
     m_seed = {incident.impact};
 }
 
-void Measurement::step(const Progress& progress)
+void CostTableBuilder::step(const Progress& progress)
 {
     if (m_table.state != CostTable::State::Measuring) {
         return;
@@ -72,7 +72,7 @@ CostTable costTableOf(const session::RunSoFar& run, const Incident& incident,
         && run.last().value > maxRerunEvents) {
         return {CostTable::State::TooLong};
     }
-    Measurement measurement(run, session::Resumable::of(run, progress), incident);
+    CostTableBuilder measurement(run, session::Resumable::of(run, progress), incident);
     const auto& table = measurement.table();
     while (table.state == CostTable::State::Measuring && !progress.cancelled()) {
         const auto seeds = table.seeds.size();

@@ -12,7 +12,7 @@ namespace {
 using analysis::requests::Outcome;
 using analysis::requests::Request;
 using episodes::Episode;
-using episodes::Type;
+using episodes::EpisodeType;
 
 /// Of an even number, the later one of the middle two.
 const Request* middleOf(std::vector<const Request*> all, Instant now)
@@ -42,7 +42,7 @@ Duration timeOfWait(const analysis::requests::CauseChain& cause, const analysis:
 class IncidentFinder
 {
 public:
-    IncidentFinder(const analysis::requests::Analysis& facts, const episodes::EpisodeLog& episodeLog)
+    IncidentFinder(const analysis::requests::RequestAnalysis& facts, const episodes::EpisodeLog& episodeLog)
         : m_facts(facts)
         , m_requests(facts.requests())
         , m_episodeLog(episodeLog)
@@ -54,7 +54,7 @@ public:
     {
         std::vector<Incident> all;
         const auto intervals = incidentIntervalsOf(m_facts, m_episodeLog);
-        const auto digest = std::ranges::find(m_episodeLog.episodes, Type::Earlier, &Episode::type);
+        const auto digest = std::ranges::find(m_episodeLog.episodes, EpisodeType::Earlier, &Episode::type);
         auto earliest = Instant::min();
         for (const auto& interval : intervals) {
             const bool isInDigest = digest != m_episodeLog.episodes.end() && interval.to <= digest->to;
@@ -76,7 +76,7 @@ private:
     [[nodiscard]] bool hasCostEpisode(const IncidentInterval& interval) const
     {
         return std::ranges::any_of(m_episodeLog.episodes, [&](const Episode& each) {
-            return isCost(each) && each.from <= interval.to && each.to >= interval.from;
+            return isClientImpact(each) && each.from <= interval.to && each.to >= interval.from;
         });
     }
 
@@ -92,9 +92,9 @@ private:
                    });
         };
         const auto& impact = incident.impact;
-        return impact != Impact{} && (incident.outages.empty() || isFound(Type::Outage))
+        return impact != Impact{} && (incident.outages.empty() || isFound(EpisodeType::Outage))
             && (impact.slow + impact.waiting == 0
-                || isFound(Type::Slow, Type::Hanging, Type::Overload, Type::Backlog));
+                || isFound(EpisodeType::Slow, EpisodeType::Hanging, EpisodeType::Overload, EpisodeType::Backlog));
     }
 
     /// `earliest` is just after the incident before it.
@@ -110,7 +110,7 @@ private:
         if (later != m_loads->begin()) {
             const auto& [line, changesRate, isClosed] = *std::prev(later);
             incident.hasClosedLoad = isClosed;
-            if (changesRate && line.kind == Line::Kind::LoadRise && line.at >= earliest
+            if (changesRate && line.kind == IncidentEvent::Kind::LoadRise && line.at >= earliest
                 && !beginsWithFault(interval)) {
                 incident.event = line.event;
                 incident.begins = line.at;
@@ -118,13 +118,13 @@ private:
         }
         const auto from = std::min(
             incident.begins, std::max(interval.outageFrom.value_or(incident.begins), earliest));
-        incident.range = {from, interval.to, slowAfterOf(m_facts)};
+        incident.range = {from, interval.to, slowThresholdOf(m_facts)};
         incident.open = interval.hasOpenFault || (isLast && m_episodeLog.now - interval.to < settlingTime);
         incident.isSimulated = !about.scenario.empty() && m_source.seesEachState
             && m_source.seesCauses && !m_source.hasWorkload
             && node::findProtocol(about.card.id) != nullptr;
         addFigures(incident);
-        addLines(incident, m_facts, m_episodeLog, *m_loads);
+        addEventsAndSuspects(incident, m_facts, m_episodeLog, *m_loads);
         addEnd(incident, interval);
         incident.typical = typicalOf(incident);
         return incident;
@@ -133,7 +133,7 @@ private:
     [[nodiscard]] bool beginsWithFault(const IncidentInterval& interval) const
     {
         return std::ranges::any_of(m_episodeLog.findings, [&](const Episode& each) {
-            return each.kind == episodes::Kind::Fault && each.id() == interval.event;
+            return each.kind == episodes::EpisodeKind::Fault && each.id() == interval.event;
         });
     }
 
@@ -144,7 +144,7 @@ private:
         impact = impactOf(m_facts.trace(), m_requests, m_episodeLog.stale, range, m_episodeLog.now);
         // Without marks, only states show a loss.
         for (const auto& each : m_episodeLog.findings) {
-            if (!m_facts.hasMarks() && each.is(Type::LostWrite) && each.from >= range.from
+            if (!m_facts.hasMarks() && each.is(EpisodeType::LostWrite) && each.from >= range.from
                 && each.from <= range.to) {
                 impact.lostWrites = std::max(impact.lostWrites, each.amount);
             }
@@ -154,8 +154,8 @@ private:
             endedIn(range, [](const Request& each) { return each.outcome == Outcome::Succeeded; }),
             {});
         incident.median = middle != nullptr ? middle->latency() : Duration::zero();
-        incident.usual = m_facts.baselineLatency();
-        incident.keysAsked = m_episodeLog.keysAsked;
+        incident.baselineLatency = m_facts.baselineLatency();
+        incident.keysRequested = m_episodeLog.keysRequested;
     }
 
     /// An outage leads, unless more requests failed outside of it than it has hit. Failures count
@@ -174,7 +174,7 @@ private:
             }
         }
         const auto fault =
-            std::ranges::find(m_episodeLog.findings, episodes::Kind::Fault, &Episode::kind);
+            std::ranges::find(m_episodeLog.findings, episodes::EpisodeKind::Fault, &Episode::kind);
         if (impact.tally.failed > 0 && fault != m_episodeLog.findings.end()
             && fault->from <= incident.begins) {
             incident.before =
@@ -183,20 +183,20 @@ private:
         const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
             / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
         incident.areFailuresUsual = impact.tally.failed <= usual;
-        incident.outageLeads =
+        incident.isOutageDominant =
             impact.tally.errors() <= usual + 2 * inOutages + impact.slow + impact.waiting;
     }
 
     void addEnd(Incident& incident, const IncidentInterval& interval) const
     {
-        const bool endsWithRepair = std::ranges::any_of(incident.lines, [&](const Line& each) {
-            return each.episode.kind == episodes::Kind::Recovery && each.at == interval.repaired;
+        const bool endsWithRepair = std::ranges::any_of(incident.lines, [&](const IncidentEvent& each) {
+            return each.episode.kind == episodes::EpisodeKind::Recovery && each.at == interval.repaired;
         });
         // Harm under a load that is still higher may be that of the load.
         bool isLoadHigher = false;
         for (const auto& line : incident.lines) {
-            isLoadHigher = line.kind == Line::Kind::LoadRise
-                || (isLoadHigher && line.kind != Line::Kind::LoadFall);
+            isLoadHigher = line.kind == IncidentEvent::Kind::LoadRise
+                || (isLoadHigher && line.kind != IncidentEvent::Kind::LoadFall);
         }
         if (endsWithRepair && !interval.hasOpenFault && !isLoadHigher
             && interval.to > *interval.repaired + settlingTime) {
@@ -214,12 +214,12 @@ private:
             });
         if (interval.impactEnds && m_episodeLog.now - interval.to >= settlingTime && !incident.open
             && m_source.seesStart && !later.empty()) {
-            const auto after = std::ranges::find_if(incident.lines, [&](const Line& each) {
-                return each.kind == Line::Kind::State || each.at > *interval.impactEnds;
+            const auto after = std::ranges::find_if(incident.lines, [&](const IncidentEvent& each) {
+                return each.kind == IncidentEvent::Kind::State || each.at > *interval.impactEnds;
             });
             const auto index = static_cast<std::size_t>(after - incident.lines.begin());
             incident.lines.insert(after,
-                                  {Line::Kind::Recovered, *interval.impactEnds,
+                                  {IncidentEvent::Kind::Recovered, *interval.impactEnds,
                                    trace::eventAt(m_facts.trace(), *interval.impactEnds)});
             for (auto& suspect : incident.suspects) {
                 suspect.line += suspect.line >= index ? 1 : 0;
@@ -228,7 +228,7 @@ private:
     }
 
     template <class Fits>
-    [[nodiscard]] std::vector<const Request*> endedIn(const Range& range, Fits fits) const
+    [[nodiscard]] std::vector<const Request*> endedIn(const ImpactRange& range, Fits fits) const
     {
         std::vector<const Request*> found;
         for (const auto index : analysis::metrics::endedBetween(m_requests, range.from, range.to)) {
@@ -282,7 +282,7 @@ private:
                 && 2 * timeOfWait(*cause, m_facts.pathOf(*request, now)) <= request->latency(now)};
     }
 
-    const analysis::requests::Analysis& m_facts;
+    const analysis::requests::RequestAnalysis& m_facts;
     const analysis::requests::RequestTracker& m_requests;
     const episodes::EpisodeLog& m_episodeLog;
     trace::Capabilities m_source;
@@ -293,29 +293,29 @@ private:
 bool belongsToIncident(const Incident& incident, const Episode& episode)
 {
     if (episode.logged || episode.isCondition || episode.dropped
-        || episode.kind == episodes::Kind::Start || episode.kind == episodes::Kind::BrokenCheck) {
+        || episode.kind == episodes::EpisodeKind::Start || episode.kind == episodes::EpisodeKind::BrokenCheck) {
         return false;
     }
     const auto& range = incident.range;
     const bool beginsWithin = episode.from >= range.from && episode.from <= range.to;
-    if (episode.is(Type::Earlier)) {
+    if (episode.is(EpisodeType::Earlier)) {
         return beginsWithin;
     }
     // A slow request begins before it is slow.
     return beginsWithin
-        || (episode.kind == episodes::Kind::Outage && episode.to >= range.from
+        || (episode.kind == episodes::EpisodeKind::Outage && episode.to >= range.from
             && episode.to <= range.to);
 }
 
 } // namespace
 
-Outline outlineOf(const episodes::Finder& finder, const episodes::EpisodeLog& episodeLog)
+RunOutline outlineOf(const episodes::EpisodeFinder& finder, const episodes::EpisodeLog& episodeLog)
 {
-    const auto& facts = finder.facts();
+    const auto& facts = finder.requestAnalysis();
     const bool seesClients =
         trace::capabilitiesOf(facts.trace().about()).seesTimes && !facts.requests().all().empty();
     auto incidents = seesClients ? IncidentFinder(facts, episodeLog).find() : std::vector<Incident>();
-    Outline outline;
+    RunOutline outline;
     for (std::size_t i = 0; i < episodeLog.episodes.size(); ++i) {
         const auto teller = std::ranges::find_if(
             incidents, [&](const Incident& each) { return belongsToIncident(each, episodeLog.episodes[i]); });
@@ -326,9 +326,9 @@ Outline outlineOf(const episodes::Finder& finder, const episodes::EpisodeLog& ep
         }
     }
     for (auto& incident : incidents) {
-        const auto later = std::ranges::find_if(outline.entries, [&](const Outline::Entry& each) {
+        const auto later = std::ranges::find_if(outline.entries, [&](const RunOutline::Entry& each) {
             const auto* episode = std::get_if<Episode>(&each);
-            return episode != nullptr && episode->kind != episodes::Kind::Start
+            return episode != nullptr && episode->kind != episodes::EpisodeKind::Start
                 && episode->from >= incident.begins;
         });
         outline.entries.emplace(later, std::move(incident));

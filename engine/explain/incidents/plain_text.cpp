@@ -10,7 +10,7 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
-void addTable(std::vector<std::string>& lines, const TableText& table)
+void addTable(std::vector<std::string>& lines, const CostTableText& table)
 {
     lines.emplace_back();
     lines.push_back(table.conclusion);
@@ -37,7 +37,7 @@ void addTable(std::vector<std::string>& lines, const TableText& table)
 
 } // namespace
 
-std::vector<std::string> plainLinesOf(const IncidentText& text, const TableText* table,
+std::vector<std::string> plainLinesOf(const IncidentText& text, const CostTableText* table,
                                       bool isUnfolded)
 {
     std::vector<std::string> lines;
@@ -64,14 +64,14 @@ std::vector<std::string> plainLinesOf(const IncidentText& text, const TableText*
     return lines;
 }
 
-std::string_view toText(Column column)
+std::string_view toText(ImpactMetric column)
 {
-    constexpr std::array<std::string_view, allColumns.size()> names{
+    constexpr std::array<std::string_view, allImpactMetrics.size()> names{
         "lostWrites", "outage", "errors", "staleReads", "slow", "waiting", "successes"};
     return names.at(static_cast<std::size_t>(column));
 }
 
-std::string_view toText(Line::Kind kind)
+std::string_view toText(IncidentEvent::Kind kind)
 {
     constexpr std::array<std::string_view, 6> names{"change",   "loadRise", "loadFall",
                                                     "reaction", "state",    "recovered"};
@@ -85,7 +85,7 @@ std::string_view toText(CostTable::State state)
     return names.at(static_cast<std::size_t>(state));
 }
 
-std::string_view toText(Conclusion::Kind kind)
+std::string_view toText(CostConclusion::Kind kind)
 {
     constexpr std::array<std::string_view, 5> names{"noWorse", "chance", "needed", "noneNeeded",
                                                     "together"};

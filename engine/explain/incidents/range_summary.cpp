@@ -10,25 +10,25 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
-std::string labelOfSegment(const analysis::requests::PathSegment& segment, const episodes::Narrator& narrator)
+std::string labelOfSegment(const analysis::requests::PathSegment& segment, const episodes::EpisodeFormatter& narrator)
 {
     using Kind = analysis::requests::PathSegment::Kind;
     if (segment.kind == Kind::ClientQueue) { // its cause is that of other requests
-        return narrator.say("the request waited for a free client");
+        return narrator.formatPattern("the request waited for a free client");
     }
-    const auto who = segment.node ? narrator.names(std::span(&segment.node, 1)) : "";
+    const auto who = segment.node ? narrator.joinNodeNames(std::span(&segment.node, 1)) : "";
     if (segment.kind == Kind::Travel || segment.kind == Kind::Disk) {
-        return narrator.say(segment.kind == Kind::Disk ? "{who} waited for its disk"
+        return narrator.formatPattern(segment.kind == Kind::Disk ? "{who} waited for its disk"
                                                    : "messages were in flight",
                             {{"who", who}});
     }
     if (segment.cause) {
         auto wait = narrator.waitClause(*segment.cause);
-        if (wait = wait.empty() ? narrator.clause(*segment.cause) : wait; !wait.empty()) {
+        if (wait = wait.empty() ? narrator.causeClause(*segment.cause) : wait; !wait.empty()) {
             return wait;
         }
     }
-    return narrator.say(segment.kind == Kind::Work        ? "{who} processed the request"
+    return narrator.formatPattern(segment.kind == Kind::Work        ? "{who} processed the request"
                             : segment.kind == Kind::Retry ? "{who} waited to retry"
                             : segment.kind == Kind::Queue || segment.kind == Kind::Lock
                             ? "the request was queued at {who}"
@@ -61,8 +61,8 @@ analysis::requests::PathSegment anonymousSegment(analysis::requests::PathSegment
 
 /// The key of the wait that took the most time within the range, and one of its legs.
 std::pair<std::string, analysis::requests::PathSegment> longestWaitIn(const analysis::requests::CriticalPath& path,
-                                                              const Range& range,
-                                                              const episodes::Narrator& narrator)
+                                                              const ImpactRange& range,
+                                                              const episodes::EpisodeFormatter& narrator)
 {
     std::pair longest(labelOfSegment({}, narrator), analysis::requests::PathSegment{});
     std::map<std::string, Duration> times;
@@ -100,7 +100,7 @@ WaitGroup waitGroupOf(std::vector<const analysis::requests::Request*>& requests,
 
 } // namespace
 
-RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, Instant now,
+RangeSummary summarizeRange(analysis::requests::RequestAnalysis& facts, EventId last, Instant now,
                             Instant from, Instant to, const render::Vocabulary& vocabulary,
                             const Progress& progress)
 {
@@ -108,10 +108,10 @@ RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, I
     while (facts.size() < last && !progress.cancelled()) {
         facts.readEvents(std::min(last, EventId(facts.size().value + slice)));
     }
-    const Range range{from, to, facts.slowThreshold()};
+    const ImpactRange range{from, to, facts.slowThreshold()};
     const auto& requests = facts.requests();
     const episodes::Episode none;
-    const episodes::Narrator narrator(none, facts.trace().about(), vocabulary);
+    const episodes::EpisodeFormatter narrator(none, facts.trace().about(), vocabulary);
     const auto waitOf = [&](const analysis::requests::Request& request) {
         return longestWaitIn(facts.pathOf(request, now), range, narrator);
     };
@@ -144,11 +144,11 @@ RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, I
     return summary;
 }
 
-RunCost runCostOf(const trace::Trace& trace, Instant now, std::optional<Duration> slowAfter)
+RunImpact runImpactOf(const trace::Trace& trace, Instant now, std::optional<Duration> slowAfter)
 {
     const EventId last(trace.size());
     if (!slowAfter) {
-        analysis::requests::Analysis facts(trace);
+        analysis::requests::RequestAnalysis facts(trace);
         facts.readEvents(last);
         slowAfter = facts.slowThreshold();
     }

@@ -29,11 +29,11 @@ struct RangeSummary
 };
 
 /// Grows the analysis to `last`; the run ends at `now`. The result is incomplete if cancelled.
-RangeSummary summarizeRange(analysis::requests::Analysis&, EventId last, Instant now, Instant from,
+RangeSummary summarizeRange(analysis::requests::RequestAnalysis&, EventId last, Instant now, Instant from,
                             Instant to, const render::Vocabulary&, const Progress& = {});
 
 /// What clients met in a whole run.
-struct RunCost
+struct RunImpact
 {
     Impact impact{};
     Duration slowAfter{};
@@ -42,10 +42,10 @@ struct RunCost
 
 /// Pass the `slowAfter` of the run that this one is compared with. Finding it takes a whole
 /// Analysis, so that is also faster.
-RunCost runCostOf(const trace::Trace&, Instant now, std::optional<Duration> slowAfter);
+RunImpact runImpactOf(const trace::Trace&, Instant now, std::optional<Duration> slowAfter);
 
 /// The heading and the cell that a cost table has for this figure: "outage", "3.3 s".
-std::pair<std::string, std::string> figureText(const Impact&, Column, const trace::About&,
+std::pair<std::string, std::string> metricText(const Impact&, ImpactMetric, const trace::About&,
                                                const render::Vocabulary&);
 
 } // namespace lightcone::explain::incidents

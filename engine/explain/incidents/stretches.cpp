@@ -9,23 +9,23 @@ namespace {
 using namespace std::chrono_literals;
 using analysis::requests::Outcome;
 using episodes::Episode;
-using episodes::Type;
+using episodes::EpisodeType;
 
 IncidentInterval intervalOfFault(const Episode& fault, const analysis::requests::FaultConditions& conditions,
                        Instant now)
 {
     // A replaced disk acts until its node has caught up.
-    const bool rejoins = fault.is(Type::DiskReplaced) && conditions.isActive(fault.id());
+    const bool rejoins = fault.is(EpisodeType::DiskReplaced) && conditions.isActive(fault.id());
     const auto rejoined =
-        fault.is(Type::DiskReplaced) ? conditions.endOf(fault.id()) : Instant::max();
+        fault.is(EpisodeType::DiskReplaced) ? conditions.endOf(fault.id()) : Instant::max();
     const auto to = rejoins ? now : rejoined != Instant::max() ? rejoined : fault.to;
     return {fault.from, to, fault.id(), to, fault.open || rejoins};
 }
 
 /// Harm begins when it shows. So a request that is under way at a fault does not come before it.
-void addRequests(std::vector<IncidentInterval>& all, const analysis::requests::Analysis& facts, Instant now)
+void addRequests(std::vector<IncidentInterval>& all, const analysis::requests::RequestAnalysis& facts, Instant now)
 {
-    const auto slowAfter = slowAfterOf(facts);
+    const auto slowAfter = slowThresholdOf(facts);
     for (const auto& request : facts.requests().all()) {
         const auto end = request.isOpen() ? now : request.ended;
         const bool isSlow = request.latency(now) > slowAfter
@@ -42,10 +42,10 @@ void addRequests(std::vector<IncidentInterval>& all, const analysis::requests::A
 }
 
 /// Where many transactions abort without any fault, some do in a row.
-bool isRoutine(const analysis::requests::Outage& outage, const analysis::requests::Analysis& facts)
+bool isRoutine(const analysis::requests::Outage& outage, const analysis::requests::RequestAnalysis& facts)
 {
     const auto& requests = facts.requests();
-    const auto slowAfter = slowAfterOf(facts);
+    const auto slowAfter = slowThresholdOf(facts);
     bool hasFailures = false;
     for (const auto index : analysis::metrics::endedBetween(requests, outage.from, outage.to)) {
         const auto& request = requests.all()[index];
@@ -71,14 +71,14 @@ void join(IncidentInterval& into, const IncidentInterval& later)
 
 } // namespace
 
-Duration slowAfterOf(const analysis::requests::Analysis& facts)
+Duration slowThresholdOf(const analysis::requests::RequestAnalysis& facts)
 {
     const auto limit = std::min<Duration>(facts.slowThreshold(), 24h);
     const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
     return (limit + unit - 1ns) / unit * unit;
 }
 
-bool isHarmfulError(const analysis::requests::Analysis& facts,
+bool isHarmfulError(const analysis::requests::RequestAnalysis& facts,
                     const analysis::requests::Request& request)
 {
     if (request.outcome == Outcome::Failed) { // healthy transactions conflict too
@@ -90,14 +90,14 @@ bool isHarmfulError(const analysis::requests::Analysis& facts,
             && !analysis::requests::refusesRoutinely(trace::capabilitiesOf(facts.trace().about())));
 }
 
-std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Analysis& facts,
+std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis& facts,
                                  const episodes::EpisodeLog& episodeLog)
 {
     std::vector<IncidentInterval> all;
     for (const auto& each : episodeLog.findings) {
-        if (each.kind == episodes::Kind::Fault && !each.is(Type::Earlier) && !each.logged) {
+        if (each.kind == episodes::EpisodeKind::Fault && !each.is(EpisodeType::Earlier) && !each.logged) {
             all.push_back(intervalOfFault(each, facts.conditions(), episodeLog.now));
-        } else if (each.is(Type::LostWrite)) {
+        } else if (each.is(EpisodeType::LostWrite)) {
             all.push_back(
                 {.from = each.from, .to = each.to, .event = each.event, .impactEnds = each.to});
         }
@@ -122,7 +122,7 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Anal
     std::ranges::stable_sort(all, {}, &IncidentInterval::from);
 
     // The harm of one fault may not have shown yet when the next one comes.
-    const auto slowAfter = slowAfterOf(facts);
+    const auto slowAfter = slowThresholdOf(facts);
     std::vector<IncidentInterval> joined;
     for (const auto& each : all) {
         if (!joined.empty()

@@ -19,12 +19,12 @@ struct IncidentInterval
 };
 
 /// The latency above which a request is slow, rounded up to the digits with which it is told.
-Duration slowAfterOf(const analysis::requests::Analysis&);
+Duration slowThresholdOf(const analysis::requests::RequestAnalysis&);
 
 /// Whether a request has ended without success, and not as it could have without any fault.
-bool isHarmfulError(const analysis::requests::Analysis&, const analysis::requests::Request&);
+bool isHarmfulError(const analysis::requests::RequestAnalysis&, const analysis::requests::Request&);
 
 /// By time. They do not overlap.
-std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Analysis&, const episodes::EpisodeLog&);
+std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis&, const episodes::EpisodeLog&);
 
 } // namespace lightcone::explain::incidents

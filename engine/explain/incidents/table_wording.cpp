@@ -10,43 +10,43 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
-using episodes::Narrator;
+using episodes::EpisodeFormatter;
 
-const char* patternOfSuspect(const Line& line)
+const char* patternOfSuspect(const IncidentEvent& line)
 {
-    using episodes::Type;
+    using episodes::EpisodeType;
     const auto& fault = line.episode;
-    if (line.kind == Line::Kind::LoadRise) {
+    if (line.kind == IncidentEvent::Kind::LoadRise) {
         return "the load increase";
     }
     switch (fault.type) {
-    case Type::Crash:
-    case Type::Stop:
+    case EpisodeType::Crash:
+    case EpisodeType::Stop:
         return "the crash of {node}";
-    case Type::Pause:
+    case EpisodeType::Pause:
         return "the pause of {node}";
-    case Type::Partition:
+    case EpisodeType::Partition:
         return fault.groups.size() == 2 ? "the isolation of {node}" : "the partition";
-    case Type::Cut:
+    case EpisodeType::Cut:
         return "the cut link";
-    case Type::Link:
+    case EpisodeType::Link:
         return "the link change";
-    case Type::Network:
+    case EpisodeType::Network:
         return "the network change";
-    case Type::Rule:
+    case EpisodeType::Rule:
         return "the message rule";
-    case Type::Clock:
+    case EpisodeType::Clock:
         return "the clock skew of {node}";
-    case Type::Cpu:
+    case EpisodeType::Cpu:
         return "the slow CPU of {node}";
-    case Type::Disk:
+    case EpisodeType::Disk:
         return "the disk fault of {node}";
-    case Type::DiskReplaced:
+    case EpisodeType::DiskReplaced:
         return fault.verb == faults::actions::Verb::RestoreDisk ? "the disk restore"
                                                                 : "the disk replacement";
-    case Type::Close:
+    case EpisodeType::Close:
         return "the closed connection";
-    case Type::Message:
+    case EpisodeType::Message:
         return "the message fault";
     default:
         return fault.nodes.empty() ? "the operator's request" : "the fault of {node}";
@@ -60,7 +60,7 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
     std::vector<std::string> names;
     for (const auto& suspect : incident.suspects) {
         const auto& line = incident.lines[suspect.line];
-        names.push_back(Narrator(line.episode, about, vocabulary).say(patternOfSuspect(line)));
+        names.push_back(EpisodeFormatter(line.episode, about, vocabulary).formatPattern(patternOfSuspect(line)));
     }
     const episodes::Episode none;
     for (const bool byTime : {true, false}) {
@@ -68,8 +68,8 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
         for (std::size_t i = 0; i < names.size(); ++i) {
             const auto& line = incident.lines[incident.suspects[i].line];
             if (std::ranges::count(before, before[i]) > 1) {
-                names[i] = Narrator(none, about, vocabulary)
-                               .say(byTime ? "{what} at {time}" : "{what} (#{event})",
+                names[i] = EpisodeFormatter(none, about, vocabulary)
+                               .formatPattern(byTime ? "{what} at {time}" : "{what} (#{event})",
                                     {{"what", before[i]},
                                      {"time", episodes::instantText(line.at, about)},
                                      {"event", std::to_string(line.episode.id().value)}});
@@ -80,7 +80,7 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
 }
 
 /// By Column: its heading, and the harm within a sentence.
-constexpr std::array<std::pair<const char*, const char*>, allColumns.size()> columnLabels{
+constexpr std::array<std::pair<const char*, const char*>, allImpactMetrics.size()> columnLabels{
     {{"lost writes", "The extra lost writes were caused by {what}"},
      {"outage", "The extra outage was caused by {what}"},
      {"errors", "The extra errors were caused by {what}"},
@@ -89,37 +89,37 @@ constexpr std::array<std::pair<const char*, const char*>, allColumns.size()> col
      {"waiting", "The extra waiting requests were caused by {what}"},
      {"successes", "The drop in successes was caused by {what}"}}};
 
-std::string conclusionText(const Conclusion& conclusion, const Incident& incident,
-                           const std::vector<std::string>& names, const Narrator& narrator)
+std::string conclusionText(const CostConclusion& conclusion, const Incident& incident,
+                           const std::vector<std::string>& names, const EpisodeFormatter& narrator)
 {
-    using Kind = Conclusion::Kind;
-    const Narrator::Placeholders places{{"what", names.front()},
+    using Kind = CostConclusion::Kind;
+    const EpisodeFormatter::Placeholders places{{"what", names.front()},
                                   {"number", render::grouped(names.size())}};
     if (conclusion.kind == Kind::NoWorse) {
-        return narrator.say(names.size() == 1 ? "The run is no better without {what}"
+        return narrator.formatPattern(names.size() == 1 ? "The run is no better without {what}"
                                               : "The run is no better without the faults",
                             places);
     }
     if (conclusion.kind == Kind::Chance) {
-        return narrator.say("The differences may be due to chance");
+        return narrator.formatPattern("The differences may be due to chance");
     }
     if (conclusion.kind == Kind::NoneNeeded) {
-        return narrator.say("Removing any single fault leaves much of the impact");
+        return narrator.formatPattern("Removing any single fault leaves much of the impact");
     }
     std::vector<std::string> needed;
     for (const auto index : conclusion.needed) {
         needed.push_back(names[index]);
     }
     const bool areAllFaults = needed.size() == names.size()
-        && std::ranges::none_of(incident.suspects, [&](const Suspect& each) {
-                                  return incident.lines[each.line].kind == Line::Kind::LoadRise;
+        && std::ranges::none_of(incident.suspects, [&](const SuspectedFault& each) {
+                                  return incident.lines[each.line].kind == IncidentEvent::Kind::LoadRise;
                               });
     const auto what = conclusion.kind == Kind::Together
-        ? narrator.say("some of the {number} faults", places)
-        : areAllFaults && needed.size() == 2 ? narrator.say("both faults")
-        : areAllFaults && needed.size() > 2  ? narrator.say("all {number} faults", places)
-                                             : narrator.listed(needed);
-    return narrator.say(conclusion.coversAllImpact
+        ? narrator.formatPattern("some of the {number} faults", places)
+        : areAllFaults && needed.size() == 2 ? narrator.formatPattern("both faults")
+        : areAllFaults && needed.size() > 2  ? narrator.formatPattern("all {number} faults", places)
+                                             : narrator.joinAsList(needed);
+    return narrator.formatPattern(conclusion.coversAllImpact
                             ? "Caused by {what}"
                             : columnLabels.at(static_cast<std::size_t>(conclusion.column)).second,
                         {{"what", what}});
@@ -127,26 +127,26 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
 
 } // namespace
 
-std::pair<std::string, std::string> figureText(const Impact& impact, Column column,
+std::pair<std::string, std::string> metricText(const Impact& impact, ImpactMetric column,
                                                const trace::About& about,
                                                const render::Vocabulary& vocabulary)
 {
     const episodes::Episode none;
-    const auto value = impact.of(column);
+    const auto value = impact.valueOf(column);
     return {vocabulary.translate(columnLabels.at(static_cast<std::size_t>(column)).first),
-            column == Column::Outage && value > 0
-                ? Narrator(none, about, vocabulary).time(Duration(value))
+            column == ImpactMetric::Outage && value > 0
+                ? EpisodeFormatter(none, about, vocabulary).formatDuration(Duration(value))
                 : render::grouped(static_cast<std::uint64_t>(value))};
 }
 
-TableText textOf(const Incident& incident, const CostTable& table, const trace::About& about,
+CostTableText textOf(const Incident& incident, const CostTable& table, const trace::About& about,
                  const render::Vocabulary& vocabulary)
 {
     using State = CostTable::State;
     const episodes::Episode none;
-    const Narrator narrator(none, about, vocabulary);
+    const EpisodeFormatter narrator(none, about, vocabulary);
     if (table.seeds.empty()) {
-        return {narrator.say(
+        return {narrator.formatPattern(
             table.state == State::Measuring ? "Measuring the impact of each fault…"
                 : table.state == State::TooLong
                 ? "The run is too long to measure the impact of each fault."
@@ -155,14 +155,14 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
     }
     const auto names = namesOfSuspects(incident, about, vocabulary);
     const auto columns = columnsOf(incident, table);
-    TableText text;
+    CostTableText text;
     for (const auto column : columns) {
         text.columns.push_back(vocabulary.translate(columnLabels.at(static_cast<std::size_t>(column)).first));
     }
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
         const auto& omitted = table.rows[i];
         auto& row = text.rows.emplace_back();
-        row.label = narrator.say(omitted.empty()           ? "actual run"
+        row.label = narrator.formatPattern(omitted.empty()           ? "actual run"
                                      : omitted.size() == 1 ? "without {what}"
                                      : omitted.size() == 2 ? "without both"
                                                            : "without any of them",
@@ -171,18 +171,18 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
             row.act = incident.suspects[omitted.front()].acts.front();
         }
         for (const auto column : columns) {
-            row.cells.push_back(figureText(table.seeds.front()[i], column, about, vocabulary).second);
+            row.cells.push_back(metricText(table.seeds.front()[i], column, about, vocabulary).second);
         }
     }
     const auto conclusion = conclusionOf(incident, table);
     const auto others = table.seeds.size() - 1;
-    const bool isChance = conclusion.kind == Conclusion::Kind::Chance;
+    const bool isChance = conclusion.kind == CostConclusion::Kind::Chance;
     const bool isConfirmed =
         others > 0 && conclusion.agreeing + (others == otherSeeds ? 1 : 0) >= others;
     text.conclusion =
-        narrator.say(isChance || isConfirmed ? "{sentence}." : "{sentence}, in this run.",
+        narrator.formatPattern(isChance || isConfirmed ? "{sentence}." : "{sentence}, in this run.",
                      {{"sentence", conclusionText(conclusion, incident, names, narrator)}});
-    text.seeds = narrator.say(
+    text.seeds = narrator.formatPattern(
         table.state == State::Measuring ? "Trying other seeds…"
             : others == 0               ? "The run is too long to try other seeds."
             : isChance    ? "The run is also worse with {number} of {all} other seeds."

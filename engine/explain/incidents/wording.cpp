@@ -14,21 +14,21 @@ namespace {
 
 using describe::Tone;
 using episodes::Episode;
-using episodes::Narrator;
-using episodes::Type;
+using episodes::EpisodeFormatter;
+using episodes::EpisodeType;
 
 /// Each has its own share, so that a new line never displaces one that is shown.
 constexpr std::size_t shownChanges = 4;
 constexpr std::size_t shownReactions = 1;
 
-class IncidentWriter
+class IncidentFormatter
 {
 public:
-    IncidentWriter(const Incident& incident, const trace::About& about, const render::Vocabulary& vocabulary)
+    IncidentFormatter(const Incident& incident, const trace::About& about, const render::Vocabulary& vocabulary)
         : m_incident(incident)
         , m_about(about)
         , m_vocabulary(vocabulary)
-        , m_narrator(m_none, about, vocabulary)
+        , m_formatter(m_none, about, vocabulary)
         // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
         , m_seesClients(trace::capabilitiesOf(about).seesStart)
     {
@@ -40,42 +40,42 @@ public:
         auto figures = impactText();
         if (figures.empty()) {
             text.tone = Tone::Neutral;
-            figures = {say(m_seesClients ? "No request failed or was slow"
+            figures = {formatPattern(m_seesClients ? "No request failed or was slow"
                                          : "No request was seen to fail or to be slow"),
                        successes()};
             std::erase(figures, "");
         }
         text.headline = figures.front();
         for (const auto& each : std::span(figures).subspan(1)) {
-            text.summary.push_back(m_narrator.sentence(each));
+            text.summary.push_back(m_formatter.asSentence(each));
         }
         std::array<std::size_t, 3> counts{};
         for (const auto& line : m_incident.lines) {
-            const std::size_t group = line.kind == Line::Kind::Reaction ? 1
-                : line.kind == Line::Kind::State                        ? 2
+            const std::size_t group = line.kind == IncidentEvent::Kind::Reaction ? 1
+                : line.kind == IncidentEvent::Kind::State                        ? 2
                                                                         : 0;
             auto& row = text.lines.emplace_back(rowOf(line));
             row.time =
-                line.kind == Line::Kind::State ? "" : episodes::instantText(line.at, m_about);
+                line.kind == IncidentEvent::Kind::State ? "" : episodes::instantText(line.at, m_about);
             row.isFolded = ++counts.at(group) > (group == 0 ? shownChanges : shownReactions);
         }
         const auto folded = std::ranges::count(text.lines, true, &IncidentText::Row::isFolded);
         text.more = folded > 0
             ? counted(static_cast<std::uint64_t>(folded), "1 more", "{number} more")
             : "";
-        text.typical = m_incident.typical ? m_narrator.sentence(typical(*m_incident.typical)) : "";
+        text.typical = m_incident.typical ? m_formatter.asSentence(typical(*m_incident.typical)) : "";
         return text;
     }
 
 private:
-    [[nodiscard]] std::string say(std::string_view pattern,
-                                  const Narrator::Placeholders& places = {}) const
+    [[nodiscard]] std::string formatPattern(std::string_view pattern,
+                                  const EpisodeFormatter::Placeholders& places = {}) const
     {
-        return m_narrator.say(pattern, places);
+        return m_formatter.formatPattern(pattern, places);
     }
     [[nodiscard]] std::string timed(std::string_view pattern, Duration time) const
     {
-        return say(pattern, {{"time", episodes::durationText(time, m_about, m_vocabulary)}});
+        return formatPattern(pattern, {{"time", episodes::durationText(time, m_about, m_vocabulary)}});
     }
 
     /// Empty for none.
@@ -88,7 +88,7 @@ private:
                 == std::ssize(failures);
         return number == 0
             ? ""
-            : say(number == 1 ? one : several,
+            : formatPattern(number == 1 ? one : several,
                   {{"number", render::grouped(number)},
                    {"failure",
                     m_vocabulary.translate(hasOneWord ? std::string_view(failures.front().words)
@@ -108,9 +108,9 @@ private:
                                                              : "No responses were seen for {time}")
                                                : "Outage of {time}",
                                 m_incident.impact.tally.outage);
-        return all.size() > 1 ? say("{what}, in {number} intervals",
+        return all.size() > 1 ? formatPattern("{what}, in {number} intervals",
                                     {{"what", text}, {"number", render::grouped(all.size())}})
-            : all.back().open ? say("{what} so far", {{"what", text}})
+            : all.back().open ? formatPattern("{what} so far", {{"what", text}})
                               : text;
     }
 
@@ -136,7 +136,7 @@ private:
             counted(tally.failed, "A request was {failure}", "{number} requests were {failure}");
         return before.failed == 0
             ? text
-            : say("{what}, of {all} (before any fault: {number} of {earlier})",
+            : formatPattern("{what}, of {all} (before any fault: {number} of {earlier})",
                   {{"what", text},
                    {"all", render::grouped(tally.succeeded + tally.errors())},
                    {"number", render::grouped(before.failed)},
@@ -158,7 +158,7 @@ private:
                           std::pair(tally.failed, m_incident.areFailuresUsual ? "" : failures)};
         std::ranges::stable_sort(errors, std::greater(),
                                  [](const auto& each) { return each.first; });
-        const bool outageLeads = m_incident.outageLeads;
+        const bool outageLeads = m_incident.isOutageDominant;
         std::vector all{m_incident.open ? aftermath() : "",
                         counted(impact.lostWrites, "An acknowledged write is lost",
                                 "{number} acknowledged writes are lost"),
@@ -185,50 +185,50 @@ private:
         if (count == 0) {
             return {};
         }
-        return say(m_incident.usual > Duration::zero()
+        return formatPattern(m_incident.baselineLatency > Duration::zero()
                        ? "{number} succeeded, with a median of {time}; the baseline is {usual}"
                        : "{number} succeeded, with a median of {time}",
                    {{"number", render::grouped(count)},
                     {"time", episodes::durationText(m_incident.median, m_about, m_vocabulary)},
-                    {"usual", episodes::durationText(m_incident.usual, m_about, m_vocabulary)}});
+                    {"usual", episodes::durationText(m_incident.baselineLatency, m_about, m_vocabulary)}});
     }
 
-    [[nodiscard]] IncidentText::Row rowOf(const Line& line) const
+    [[nodiscard]] IncidentText::Row rowOf(const IncidentEvent& line) const
     {
-        if (line.kind == Line::Kind::Recovered) {
-            return {.text = say("Clients are served as before"), .tone = Tone::Good};
+        if (line.kind == IncidentEvent::Kind::Recovered) {
+            return {.text = formatPattern("Clients are served as before"), .tone = Tone::Good};
         }
-        if (line.kind == Line::Kind::LoadRise || line.kind == Line::Kind::LoadFall) {
-            return {.text = say(line.kind == Line::Kind::LoadRise ? "The load rose to {rate}"
+        if (line.kind == IncidentEvent::Kind::LoadRise || line.kind == IncidentEvent::Kind::LoadFall) {
+            return {.text = formatPattern(line.kind == IncidentEvent::Kind::LoadRise ? "The load rose to {rate}"
                                                                   : "The load fell to {rate}",
                                 {{"rate", line.episode.text}}),
                     .tone = Tone::Busy};
         }
         const auto& episode = line.episode;
-        const Narrator narrator(episode, m_about, m_vocabulary);
+        const EpisodeFormatter narrator(episode, m_about, m_vocabulary);
         auto formatter = narrator.formatWithoutCauses(true);
         IncidentText::Row row{.text = std::move(formatter.title), .tone = formatter.tone};
-        if (line.kind == Line::Kind::Change) {
+        if (line.kind == IncidentEvent::Kind::Change) {
             row.details = std::move(formatter.lines);
         } else if (episode.is(
-                       Type::Divergence)) { // samples of states do not know the exact figures
+                       EpisodeType::Divergence)) { // samples of states do not know the exact figures
             row.text =
-                narrator.say(episode.open ? "{node} has entries that the new leader is missing"
+                narrator.formatPattern(episode.open ? "{node} has entries that the new leader is missing"
                                           : "The new leader replaced entries of {node}");
-        } else if (episode.is(Type::CatchUp) && !episode.open) {
-            row.text = narrator.say("{node} caught up");
-        } else if (episode.is(Type::Labelled) && episode.sample && !episode.keys.empty()) {
-            row.text = say(episode.keys.size() == 1 ? "{what}, on 1 key"
+        } else if (episode.is(EpisodeType::CatchUp) && !episode.open) {
+            row.text = narrator.formatPattern("{node} caught up");
+        } else if (episode.is(EpisodeType::Labelled) && episode.sample && !episode.keys.empty()) {
+            row.text = formatPattern(episode.keys.size() == 1 ? "{what}, on 1 key"
                                                     : "{what}, on {number} keys at once",
                            {{"what", row.text}, {"number", render::grouped(episode.keys.size())}});
         }
         if (line.keys > 0) {
-            row.details.push_back(narrator.say("{node} has responded for {number} of {all} keys.",
+            row.details.push_back(narrator.formatPattern("{node} has responded for {number} of {all} keys.",
                                                {{"number", render::grouped(line.keys)},
-                                                {"all", render::grouped(m_incident.keysAsked)}}));
+                                                {"all", render::grouped(m_incident.keysRequested)}}));
         }
         row.text =
-            line.hasRepeats ? say("{what} (first of several)", {{"what", row.text}}) : row.text;
+            line.hasRepeats ? formatPattern("{what} (first of several)", {{"what", row.text}}) : row.text;
         return row;
     }
 
@@ -239,18 +239,18 @@ private:
         for (const auto& line : m_incident.lines) {
             const auto& fault = line.episode;
             const bool isOne = fault.nodes.size() == 1;
-            const auto* pattern = fault.is(Type::Crash, Type::Stop, Type::DiskFull)
+            const auto* pattern = fault.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::DiskFull)
                 ? (isOne ? "{node} was down" : "{node} were down")
-                : fault.is(Type::Pause)     ? (isOne ? "{node} was paused" : "{node} were paused")
-                : fault.is(Type::Partition) ? (isOne ? "{node} was cut off" : "{node} were cut off")
-                : fault.is(Type::Silence)   ? "{node} did not respond"
+                : fault.is(EpisodeType::Pause)     ? (isOne ? "{node} was paused" : "{node} were paused")
+                : fault.is(EpisodeType::Partition) ? (isOne ? "{node} was cut off" : "{node} were cut off")
+                : fault.is(EpisodeType::Silence)   ? "{node} did not respond"
                                             : nullptr;
             if (pattern != nullptr && fault.from <= typical.request.submittedAt + typical.latency
                 && fault.to >= typical.request.submittedAt) {
-                all.push_back(Narrator(fault, m_about, m_vocabulary).say(pattern));
+                all.push_back(EpisodeFormatter(fault, m_about, m_vocabulary).formatPattern(pattern));
             }
         }
-        return all.empty() ? "" : m_narrator.listed(all);
+        return all.empty() ? "" : m_formatter.joinAsList(all);
     }
 
     [[nodiscard]] std::string typical(const TypicalRequest& typical) const
@@ -259,7 +259,7 @@ private:
         const auto& request = typical.request;
         const auto& failures = m_about.card.pictures.failures;
         const auto outcome = request.outcome;
-        auto text = say(
+        auto text = formatPattern(
             typical.isStale                     ? "A typical request, {name}, read a stale value"
                 : outcome == Outcome::Succeeded ? "A typical request, {name}, took {time}"
                 : outcome == Outcome::Failed
@@ -272,25 +272,25 @@ private:
              {"failure",
               outcome == Outcome::Failed ? m_vocabulary.translate(failures.at(request.failure).words) : ""},
              {"time", episodes::durationText(typical.latency, m_about, m_vocabulary)}});
-        auto wait = typical.cause ? m_narrator.waitClause(*typical.cause) : "";
-        if (typical.waitedInLine) { // its cause is that of other requests, and may be long past
-            wait = say("the request waited for a free client");
+        auto wait = typical.cause ? m_formatter.waitClause(*typical.cause) : "";
+        if (typical.wasQueued) { // its cause is that of other requests, and may be long past
+            wait = formatPattern("the request waited for a free client");
         } else if (typical.hasOtherWaits && !wait.empty()) {
-            wait = say("among other things, {why}", {{"why", wait}});
+            wait = formatPattern("among other things, {why}", {{"why", wait}});
         }
         // For a simulation, the table tells more than the faults of that time.
         if (const auto faults = wait.empty() || !m_incident.isSimulated ? meanwhile(typical) : "";
             !faults.empty()) {
-            text = say("{what}, while {faults}", {{"what", text}, {"faults", faults}});
+            text = formatPattern("{what}, while {faults}", {{"what", text}, {"faults", faults}});
         }
-        return wait.empty() ? text : say("{what}: {why}", {{"what", text}, {"why", wait}});
+        return wait.empty() ? text : formatPattern("{what}: {why}", {{"what", text}, {"why", wait}});
     }
 
     const Incident& m_incident;
     const trace::About& m_about;
     const render::Vocabulary& m_vocabulary;
     const Episode m_none{};
-    Narrator m_narrator;
+    EpisodeFormatter m_formatter;
     bool m_seesClients;
 };
 
@@ -298,7 +298,7 @@ private:
 
 IncidentText textOf(const Incident& incident, const trace::About& about, const render::Vocabulary& vocabulary)
 {
-    return IncidentWriter(incident, about, vocabulary).write();
+    return IncidentFormatter(incident, about, vocabulary).write();
 }
 
 } // namespace lightcone::explain::incidents

@@ -24,7 +24,7 @@ struct IncidentText
     std::string typical{};
 };
 
-struct TableText
+struct CostTableText
 {
     struct Row
     {
@@ -39,15 +39,15 @@ struct TableText
 };
 
 IncidentText textOf(const Incident&, const trace::About&, const render::Vocabulary&);
-TableText textOf(const Incident&, const CostTable&, const trace::About&, const render::Vocabulary&);
+CostTableText textOf(const Incident&, const CostTable&, const trace::About&, const render::Vocabulary&);
 
 /// For a terminal: the lines below the headline. `table` may be nullptr.
-std::vector<std::string> plainLinesOf(const IncidentText&, const TableText* table, bool isUnfolded);
+std::vector<std::string> plainLinesOf(const IncidentText&, const CostTableText* table, bool isUnfolded);
 
 /// The words of JSON: "staleReads", "loadRise", "tooLong", "noneNeeded".
-std::string_view toText(Column);
-std::string_view toText(Line::Kind);
+std::string_view toText(ImpactMetric);
+std::string_view toText(IncidentEvent::Kind);
 std::string_view toText(CostTable::State);
-std::string_view toText(Conclusion::Kind);
+std::string_view toText(CostConclusion::Kind);
 
 } // namespace lightcone::explain::incidents

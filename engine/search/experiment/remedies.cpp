@@ -17,7 +17,7 @@
 namespace lightcone::search::experiment {
 namespace {
 
-using explain::incidents::Column;
+using explain::incidents::ImpactMetric;
 
 // These bound the work.
 constexpr std::size_t maxScreened = 16;
@@ -28,28 +28,28 @@ constexpr std::uint64_t maxIncidentEvents = 100'000;
 
 constexpr std::size_t firstFreshSeed = screeningSeeds + 1;
 
-bool isInconsistency(Column harm)
+bool isInconsistency(ImpactMetric harm)
 {
-    return harm == Column::LostWrites || harm == Column::StaleReads;
+    return harm == ImpactMetric::LostWrites || harm == ImpactMetric::StaleReads;
 }
 
 /// The harm that the incident's text names first.
-Column primaryImpactOf(const explain::incidents::Incident& incident)
+ImpactMetric primaryImpactOf(const explain::incidents::Incident& incident)
 {
     const auto& tally = incident.impact.tally;
     const bool hasErrors = tally.errors() > (incident.areFailuresUsual ? tally.failed : 0);
-    for (const auto column : explain::incidents::allColumns) {
-        const bool yields = column == Column::Outage ? hasErrors && !incident.outageLeads
-                                                     : column == Column::Errors && !hasErrors;
-        if (!yields && column != Column::Successes && incident.impact.of(column) > 0) {
+    for (const auto column : explain::incidents::allImpactMetrics) {
+        const bool yields = column == ImpactMetric::Outage ? hasErrors && !incident.isOutageDominant
+                                                     : column == ImpactMetric::Errors && !hasErrors;
+        if (!yields && column != ImpactMetric::Successes && incident.impact.valueOf(column) > 0) {
             return column;
         }
     }
-    return Column::Errors;
+    return ImpactMetric::Errors;
 }
 
 /// Harm that goes on and on is measured only until some time after the last fault or repair.
-explain::incidents::Range measuredRangeOf(const trace::Trace& events,
+explain::incidents::ImpactRange measuredRangeOf(const trace::Trace& events,
                                           const explain::incidents::Incident& incident)
 {
     auto range = incident.range;
@@ -176,7 +176,7 @@ public:
             throw m_baseline.samples.front().error();
         }
         grown(result());
-        if (m_baseline.mitigation.impact.of(m_result.impactMetric) > 0) {
+        if (m_baseline.mitigation.impact.valueOf(m_result.impactMetric) > 0) {
             propose();
         }
         sampleUpTo(1, 0.4);
@@ -259,7 +259,7 @@ private:
 
     void sampleUpTo(std::size_t seeds, double share)
     {
-        const explain::incidents::Range all{{}, m_run.end, m_result.range.slowAfter};
+        const explain::incidents::ImpactRange all{{}, m_run.end, m_result.range.slowAfter};
         forEachCandidate(share, [&](MitigationCandidate& trial) {
             for (auto seed = trial.samples.size(); seed < seeds && !m_progress.cancelled();
                  ++seed) {
@@ -306,8 +306,8 @@ private:
     [[nodiscard]] std::int64_t unservedIn(const ImpactSample& sample) const
     {
         return m_incident.hasClosedLoad
-            ? -sample.overall.of(Column::Successes)
-            : sample.overall.of(Column::Errors) + sample.overall.of(Column::Waiting);
+            ? -sample.overall.valueOf(ImpactMetric::Successes)
+            : sample.overall.valueOf(ImpactMetric::Errors) + sample.overall.valueOf(ImpactMetric::Waiting);
     }
 
     /// By how much the figure is lower than the baseline's, in each seed from `first` on that both
@@ -336,16 +336,16 @@ private:
     {
         const auto harm = m_result.impactMetric;
         auto gains =
-            savings(trial, first, [&](const ImpactSample& each) { return each.impact.of(harm); });
-        if (const bool isUnserved = harm == Column::Errors || harm == Column::Waiting;
+            savings(trial, first, [&](const ImpactSample& each) { return each.impact.valueOf(harm); });
+        if (const bool isUnserved = harm == ImpactMetric::Errors || harm == ImpactMetric::Waiting;
             isUnserved || isInconsistency(harm)) {
             const auto overall = savings(trial, first, [&](const ImpactSample& each) {
-                return isUnserved ? unservedIn(each) : each.overall.of(harm);
+                return isUnserved ? unservedIn(each) : each.overall.valueOf(harm);
             });
             std::ranges::transform(gains, overall, gains.begin(), std::ranges::min);
-        } else if (harm == Column::Outage) {
+        } else if (harm == ImpactMetric::Outage) {
             // An outage ends with an answer, so it is known only to within the time of a request.
-            const auto usual = static_cast<double>(m_incident.usual.count());
+            const auto usual = static_cast<double>(m_incident.baselineLatency.count());
             std::ranges::replace_if(
                 gains, [&](double each) { return std::abs(each) < usual; }, 0.0);
         }
@@ -374,7 +374,7 @@ private:
     {
         std::vector<Mitigation> sufficient;
         for (const auto& trial : m_candidates) {
-            if (trial.mitigation.impact.of(m_result.impactMetric) == 0
+            if (trial.mitigation.impact.valueOf(m_result.impactMetric) == 0
                 && drawbackOf(trial) == Mitigation::Drawback::None) {
                 sufficient.push_back(trial.mitigation);
             }
@@ -397,7 +397,7 @@ private:
                 gains.size() == seeds && sum(gains) > 0 && !onlyShiftsImpact(gains)) {
                 // Among equals, fewer other requests should suffer.
                 const auto spared = savings(trial, first, [&](const ImpactSample& each) {
-                    return unservedIn(each) + each.overall.of(Column::Slow);
+                    return unservedIn(each) + each.overall.valueOf(ImpactMetric::Slow);
                 });
                 ranked.emplace(std::pair(sum(gains), sum(spared)), std::move(trial));
             }
@@ -432,10 +432,10 @@ private:
             })) {
             return Drawback::BrokenChecks;
         }
-        if (adds([](const ImpactSample& each) { return each.overall.of(Column::LostWrites); })) {
+        if (adds([](const ImpactSample& each) { return each.overall.valueOf(ImpactMetric::LostWrites); })) {
             return Drawback::LostWrites;
         }
-        if (adds([](const ImpactSample& each) { return each.overall.of(Column::StaleReads); })) {
+        if (adds([](const ImpactSample& each) { return each.overall.valueOf(ImpactMetric::StaleReads); })) {
             return Drawback::StaleReads;
         }
         // Chance decides the fate of a few requests, so most seeds must agree.
@@ -500,7 +500,7 @@ private:
             double harm = 0;
             for (auto seed = firstFreshSeed; seed < trial.samples.size(); ++seed) {
                 harm += m_baseline.samples[seed]
-                    ? static_cast<double>(trial.samples[seed]->impact.of(m_result.impactMetric))
+                    ? static_cast<double>(trial.samples[seed]->impact.valueOf(m_result.impactMetric))
                     : 0;
             }
             trial.mitigation.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);

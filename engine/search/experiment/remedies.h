@@ -38,8 +38,8 @@ struct Mitigation
 
 struct MitigationResults
 {
-    explain::incidents::Column impactMetric = explain::incidents::Column::Errors;
-    explain::incidents::Range range{}; ///< the incident's, or the beginning of a long one
+    explain::incidents::ImpactMetric impactMetric = explain::incidents::ImpactMetric::Errors;
+    explain::incidents::ImpactRange range{}; ///< the incident's, or the beginning of a long one
     bool isShortened = false;
     bool isDone = false;
 

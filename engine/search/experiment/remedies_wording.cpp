@@ -3,27 +3,27 @@
 namespace lightcone::search::experiment {
 namespace {
 
-using explain::incidents::Column;
+using explain::incidents::ImpactMetric;
 
-std::string impactLabel(Column column, const Language& say)
+std::string impactLabel(ImpactMetric column, const Language& say)
 {
     const std::array labels{say("lost writes"), say("outage"),        say("errors"),
                             say("stale reads"), say("slow requests"), say("waiting requests")};
     return labels.at(static_cast<std::size_t>(column));
 }
 
-std::string impactText(double figure, Column column, const Language& say)
+std::string impactText(double figure, ImpactMetric column, const Language& say)
 {
     return figureText(figure,
-                      column == Column::Outage ? analysis::metrics::Unit::Time
+                      column == ImpactMetric::Outage ? analysis::metrics::Unit::Time
                                                : analysis::metrics::Unit::Count,
                       say);
 }
 
-std::string impactText(const Mitigation& mitigation, Column column, const Language& say)
+std::string impactText(const Mitigation& mitigation, ImpactMetric column, const Language& say)
 {
-    const auto figure = mitigation.impact.of(column);
-    return column == Column::Outage ? impactText(static_cast<double>(figure), column, say)
+    const auto figure = mitigation.impact.valueOf(column);
+    return column == ImpactMetric::Outage ? impactText(static_cast<double>(figure), column, say)
                                     : std::to_string(figure);
 }
 
@@ -59,14 +59,14 @@ std::string mitigationsConclusion(const MitigationResults& found, const Language
         const std::vector figures{mitigationLabel(*winner, say), impactLabel(found.impactMetric, say),
                                   impactText(found.baseline, found.impactMetric, say),
                                   impactText(*winner, found.impactMetric, say)};
-        return 2 * winner->impact.of(found.impactMetric) > found.baseline.impact.of(found.impactMetric)
+        return 2 * winner->impact.valueOf(found.impactMetric) > found.baseline.impact.valueOf(found.impactMetric)
             ? say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm a gain, but most of the "
                   "impact remains.",
                   figures)
             : say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm that it helps.",
                   figures);
     }
-    if (found.baseline.impact.of(found.impactMetric) == 0) {
+    if (found.baseline.impact.valueOf(found.impactMetric) == 0) {
         return say("The rerun shows no such impact, so no setting was tried.");
     }
     return !found.ranked.empty()
@@ -81,9 +81,9 @@ MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigat
     MitigationsText::Row row{isBaseline ? say("unchanged") : mitigationLabel(mitigation, say),
                           say(mitigation.variable.text)};
     std::vector<std::string> worse;
-    for (const auto column : explain::incidents::allColumns) {
-        if (column != Column::Successes
-            && mitigation.impact.of(column) > found.baseline.impact.of(column)) {
+    for (const auto column : explain::incidents::allImpactMetrics) {
+        if (column != ImpactMetric::Successes
+            && mitigation.impact.valueOf(column) > found.baseline.impact.valueOf(column)) {
             worse.push_back(say("{a} up from {b} to {c}",
                                 {impactLabel(column, say), impactText(found.baseline, column, say),
                                  impactText(mitigation, column, say)}));

@@ -86,7 +86,7 @@ public:
     std::optional<std::string> upTo(EventId last, Instant now)
     {
         m_finder.grow(std::min(last, EventId(m_trace.size())));
-        const auto present = m_finder.episodeLog(now).present;
+        const auto present = m_finder.episodeLog(now).status;
         const auto& about = m_trace.about();
         const auto& state = about.card.state;
         std::string text;
@@ -117,7 +117,7 @@ private:
     }
 
     const trace::Trace& m_trace;
-    explain::episodes::Finder m_finder;
+    explain::episodes::EpisodeFinder m_finder;
     std::set<std::pair<std::uint64_t, NodeId>> m_reported;
 };
 

@@ -116,7 +116,7 @@ private:
         }
         m_blocks.push_back(
             {"present",
-             fmt::format("{} ", fmt::join(presentOf(m_page.episodeLog, m_about, words), " "))});
+             fmt::format("{} ", fmt::join(formatClusterStatus(m_page.episodeLog, m_about, words), " "))});
         m_blocks.push_back({"newest",
                             fmt::format("{}{}{}", newest.title, newest.lines.empty() ? " " : " · ",
                                         fmt::join(newest.lines, " "))});
@@ -379,10 +379,10 @@ const explain::incidents::Incident* PageState::newestIncident() const
 void PageState::chooseTable(const session::Branch& shown, bool isWanted)
 {
     const auto* incident = isWanted ? newestIncident() : nullptr;
-    if (incident == nullptr || !hasTable(*incident)) {
+    if (incident == nullptr || !hasCostTable(*incident)) {
         costs.reset();
     } else if (!costs || measured.first != shown.trace
-               || !haveOneTable(measured.second, *incident)) {
+               || !shareCostTable(measured.second, *incident)) {
         measured = {shown.trace, *incident};
         const auto source = session::Resumable::behind(shown.states.get());
         costs.emplace(session::RunSoFar::of(shown),

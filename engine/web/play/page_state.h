@@ -22,8 +22,8 @@ struct PageState
     std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
     bool hasTraffic = false;
     explain::episodes::EpisodeLog episodeLog{}; ///< only while showsStory()
-    explain::incidents::Outline outline{}; ///< of `story`
-    std::optional<explain::incidents::Measurement>
+    explain::incidents::RunOutline outline{}; ///< of `story`
+    std::optional<explain::incidents::CostTableBuilder>
         costs{}; ///< of the newest incident, while the run stands
     std::pair<trace::TracePtr, explain::incidents::Incident> measured{}; ///< by `costs`
     std::string notice{};

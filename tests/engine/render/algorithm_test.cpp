@@ -33,7 +33,7 @@ struct RuledRun : FreeRun
     {
         return {*trace, recording.states.get(), EventId(trace->size()), options.vocabulary,
                 [this](EventId step) {
-                    analysis::requests::Analysis known(*trace);
+                    analysis::requests::RequestAnalysis known(*trace);
                     return explain::episodes::rootCauseOfStep(known, step, EventId(trace->size()),
                                                            options.vocabulary);
                 }};

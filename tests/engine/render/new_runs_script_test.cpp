@@ -148,7 +148,7 @@ TEST_P(NewRuns, ServeOnThreeContinentsAndGroupTheirNodes)
                               "again.*You crashed the region eu: .*The region eu is back"));
     for (const auto& each : run.story.episodes) { // two candidates may race at the start
         EXPECT_TRUE(each.from >= Instant(8s)
-                    || (each.to < Instant(2s) && each.kind != explain::episodes::Kind::Outage))
+                    || (each.to < Instant(2s) && each.kind != explain::episodes::EpisodeKind::Outage))
             << run.text();
     }
     for (const auto time : {7500ms, 8500ms, 9500ms}) {
@@ -287,9 +287,9 @@ TEST(NewRun, AServiceFailsOneStepOnRequest)
                 const ProposedRun run(cluster, "run 1050ms\n" + offer.line + "\nrun 1s\n");
                 ASSERT_EQ(run.story.episodes.size(), 2U) << run.text();
                 EXPECT_THAT(run.text(), testing::HasSubstr("You made " + member.name + " fail"));
-                EXPECT_EQ(run.story.present.disturbances, 0U);
+                EXPECT_EQ(run.story.status.disturbances, 0U);
                 // A step after the pivot is tried again.
-                EXPECT_EQ(run.story.episodes.back().cost.failed, member.name == "mail" ? 0U : 1U);
+                EXPECT_EQ(run.story.episodes.back().impact.failed, member.name == "mail" ? 0U : 1U);
             }
         }
     }

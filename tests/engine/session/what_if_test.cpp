@@ -299,8 +299,8 @@ TEST(AlignedRuns, ALateRunIsComparedFromItsStartOrAsAWhole)
     };
     const auto partly = explain::compare::alignRuns(between(0s, 60s), between(40s, 90s)).value();
     EXPECT_EQ(std::pair(partly.from, partly.to), std::pair(Instant(40s), Instant(60s)));
-    EXPECT_EQ(partly.before(0), EventId(1));
-    EXPECT_EQ(partly.before(1), EventId());
+    EXPECT_EQ(partly.lastEventBeforeRange(0), EventId(1));
+    EXPECT_EQ(partly.lastEventBeforeRange(1), EventId());
     const auto apart = explain::compare::alignRuns(between(0s, 30s), between(40s, 90s)).value();
     EXPECT_FALSE(apart.overlap);
     EXPECT_EQ(apart.runs[1].last(), EventId(2));
@@ -343,9 +343,9 @@ TEST(RunComparison, MeasuresFromTheForkAndListsWhatDiffers)
     EXPECT_EQ(only[0].front().act, actNamed(run.trace(), "crash n4"));
     EXPECT_THAT(only[1],
                 testing::Not(testing::Contains(
-                    testing::Field(&Episode::kind, explain::episodes::Kind::Fault))));
+                    testing::Field(&Episode::kind, explain::episodes::EpisodeKind::Fault))));
     EXPECT_TRUE(std::ranges::any_of(comparison.episodes.both, [](const auto& pair) {
-        return pair[0].kind == explain::episodes::Kind::Recovery && pair[1].from == Instant(8s);
+        return pair[0].kind == explain::episodes::EpisodeKind::Recovery && pair[1].from == Instant(8s);
     }));
 }
 
@@ -364,8 +364,8 @@ TEST(RunComparison, AWhatIfIsNotBlamedForExpectationsThatItLeavesOut)
 
 TEST(EpisodePairs, DifferByKindOrNodesAndNotByTime)
 {
-    using explain::episodes::Kind;
-    const auto made = [](Kind kind, std::uint32_t node, Duration at,
+    using explain::episodes::EpisodeKind;
+    const auto made = [](EpisodeKind kind, std::uint32_t node, Duration at,
                          std::vector<Episode> then = {}) {
         Episode episode;
         episode.kind = kind;
@@ -376,20 +376,20 @@ TEST(EpisodePairs, DifferByKindOrNodesAndNotByTime)
     };
     explain::episodes::EpisodeLog left;
     left.episodes = {
-        made(Kind::Fault, 1, 1s, {made(Kind::Outage, 1, 1s)}),
-        made(Kind::Fault, 1, 5s, {made(Kind::Election, 2, 6s), made(Kind::CatchUp, 2, 7s)})};
+        made(EpisodeKind::Fault, 1, 1s, {made(EpisodeKind::Outage, 1, 1s)}),
+        made(EpisodeKind::Fault, 1, 5s, {made(EpisodeKind::Election, 2, 6s), made(EpisodeKind::CatchUp, 2, 7s)})};
     explain::episodes::EpisodeLog right;
     right.episodes = {
-        made(Kind::Fault, 1, 4s, {made(Kind::Election, 3, 6s), made(Kind::CatchUp, 2, 9s)})};
+        made(EpisodeKind::Fault, 1, 4s, {made(EpisodeKind::Election, 3, 6s), made(EpisodeKind::CatchUp, 2, 9s)})};
     const auto pairs = explain::compare::pairEpisodes(left, {}, right, {});
-    const auto at = [](Kind kind, Duration time) {
+    const auto at = [](EpisodeKind kind, Duration time) {
         return testing::AllOf(testing::Field(&Episode::kind, kind),
                               testing::Field(&Episode::from, Instant(time)));
     };
-    EXPECT_THAT(pairs.only[0], ElementsAre(at(Kind::Fault, 1s), at(Kind::Election, 6s)))
+    EXPECT_THAT(pairs.only[0], ElementsAre(at(EpisodeKind::Fault, 1s), at(EpisodeKind::Election, 6s)))
         << "the outage is told with its fault";
-    EXPECT_THAT(pairs.only[1], ElementsAre(at(Kind::Election, 6s)));
-    EXPECT_THAT(pairs.both, ElementsAre(ElementsAre(at(Kind::Fault, 5s), at(Kind::Fault, 4s))));
+    EXPECT_THAT(pairs.only[1], ElementsAre(at(EpisodeKind::Election, 6s)));
+    EXPECT_THAT(pairs.both, ElementsAre(ElementsAre(at(EpisodeKind::Fault, 5s), at(EpisodeKind::Fault, 4s))));
 }
 
 } // namespace

@@ -84,7 +84,7 @@ TEST_F(RealNodes, DeletedDataIsAnAlarm)
     window.show(); // a hidden list of episodes is not filled
     connectWindow();
     ASSERT_TRUE(testing_support::waitUntil(
-        [&] { return run.episodeLog() && !run.episodeLog()->present.leaders.empty(); }));
+        [&] { return run.episodeLog() && !run.episodeLog()->status.leaders.empty(); }));
     std::filesystem::remove_all(cluster.directory.path);
     for (const auto* text :
          {"connected · alarms: ", "There is no leader.", "was deleted or moved"}) {
@@ -140,7 +140,7 @@ TEST_F(RealNodes, TheWindowSaysWhenItOnlyPollsOrIsBehind)
 {
     connectWindow({.maxStateBytes = 1});
     EXPECT_TRUE(testing_support::waitUntil([&] {
-        return run.episodeLog() && !run.episodeLog()->present.leaders.empty()
+        return run.episodeLog() && !run.episodeLog()->status.leaders.empty()
             && std::ranges::any_of(window.findChildren<QLabel*>(), [](const auto* label) {
                    return label->text().contains("without messages or checks");
                });
@@ -187,7 +187,7 @@ TEST_F(RealNodes, TrafficIsOneSwitch)
     traffic->trigger();
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return !traffic->isChecked() && run.episodeLog()
-            && run.episodeLog()->present.service == explain::episodes::Present::Service::Idle;
+            && run.episodeLog()->status.service == explain::episodes::ClusterStatus::Availability::Idle;
     }));
 }
 
@@ -195,13 +195,13 @@ TEST_F(RealNodes, AnEpisodeOutlivesItsEvents)
 {
     connectWindow({.watch = {.maxEvents = 400}});
     ASSERT_TRUE(testing_support::waitUntil([&] {
-        return run.episodeLog() && !run.episodeLog()->present.leaders.empty()
+        return run.episodeLog() && !run.episodeLog()->status.leaders.empty()
             && !run.whyNot("cut n1 n2", EventId(run.events()));
     }));
     run.act("cut n1 n2");
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return run.episodeLog() && std::ranges::any_of(run.episodeLog()->episodes, [](const auto& each) {
-                   return each.kind == explain::episodes::Kind::Fault && each.dropped;
+                   return each.kind == explain::episodes::EpisodeKind::Fault && each.dropped;
                });
     }));
 }

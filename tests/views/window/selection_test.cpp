@@ -75,14 +75,14 @@ protected:
         return *the<panels::episodes::EpisodeList>().rows().back();
     }
 
-    void pick(const explain::episodes::RequestPick& request) const
+    void pick(const explain::episodes::RequestSelector& request) const
     {
         run().selection().pick(request);
         ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
         settle();
     }
 
-    void clickLine(explain::episodes::Type type) const
+    void clickLine(explain::episodes::EpisodeType type) const
     {
         window().reveal(PanelId::Happened);
         settle();
@@ -228,7 +228,7 @@ TEST_F(OneSelection, ASavedSessionKeepsEachLevel)
     expectKeptBySaving();
     window().actions()["stepBack"]->trigger();
     expectKeptBySaving();
-    clickLine(explain::episodes::Type::Crash);
+    clickLine(explain::episodes::EpisodeType::Crash);
     EXPECT_EQ(path(), "Run › incident at 1.0 s › You crashed p3");
     expectKeptBySaving();
 }
@@ -258,7 +258,7 @@ TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
     open("cluster partitioning tokens=6 clientTimeout=200ms clientPatience=500ms clients=12\n"
          "load loop=open rate=20/s arrivals=even keys=64\nat 300ms crash s1\n"
          "at 1500ms request drain s3 from c12 to map\nrun 1m\n");
-    clickLine(explain::episodes::Type::Request);
+    clickLine(explain::episodes::EpisodeType::Request);
     ASSERT_TRUE(the<panels::timeline::SequenceDiagramView>().isVisible());
     std::vector<std::string> sent;
     for (const auto id : run().selection().stops()) {
@@ -271,7 +271,7 @@ TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
                                testing::Contains("Adopted").Times(1),
                                testing::Not(testing::Contains("Do"))));
 
-    clickLine(explain::episodes::Type::Crash);
+    clickLine(explain::episodes::EpisodeType::Crash);
     ASSERT_TRUE(the<panels::timeline::SequenceDiagramView>().isVisible());
     QGuiApplication::clipboard()->clear();
     window().actions()["export"]->trigger();

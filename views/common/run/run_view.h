@@ -20,7 +20,7 @@ struct EpisodeLog;
 }
 
 namespace lightcone::explain::incidents {
-struct Outline;
+struct RunOutline;
 }
 
 namespace lightcone::render {
@@ -136,7 +136,7 @@ public:
         return m_shown.happened;
     }
     /// The incidents of story(), with the episodes outside of them; nullptr like story().
-    [[nodiscard]] const std::shared_ptr<const explain::incidents::Outline>& outline() const
+    [[nodiscard]] const std::shared_ptr<const explain::incidents::RunOutline>& outline() const
     {
         return m_shown.outline;
     }
@@ -229,7 +229,7 @@ private:
         session::StatePtr before{};
         session::LinearizabilityPtr linearizability{};
         std::shared_ptr<const explain::episodes::EpisodeLog> happened{};
-        std::shared_ptr<const explain::incidents::Outline> outline{};
+        std::shared_ptr<const explain::incidents::RunOutline> outline{};
         EventId stateEvent{};
         EventId beforeEvent{};
         bool haveState = false;

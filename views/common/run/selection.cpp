@@ -14,7 +14,7 @@ std::vector<EventId> stopsOfEpisode(const explain::episodes::Episode& episode,
                                     const render::SequenceDiagram& diagram, const trace::Trace& trace)
 {
     std::set stops{focusOf(episode, trace).event};
-    if (episode.is(explain::episodes::Type::Request) && !episode.dropped) {
+    if (episode.is(explain::episodes::EpisodeType::Request) && !episode.dropped) {
         stops.insert(episode.event); // it precedes the request's first message
     }
     for (const auto& row : diagram.rows) {
@@ -31,9 +31,9 @@ Instant instantUnderFaults(const explain::incidents::Incident& incident)
 {
     TimeRange span{incident.begins, incident.range.to};
     for (const auto& line : incident.lines) {
-        if (line.episode.kind == explain::episodes::Kind::Fault) {
+        if (line.episode.kind == explain::episodes::EpisodeKind::Fault) {
             span = {line.at, incident.range.to};
-        } else if (line.episode.kind == explain::episodes::Kind::Recovery) {
+        } else if (line.episode.kind == explain::episodes::EpisodeKind::Recovery) {
             span.to = std::min(span.to, line.at);
         }
     }
@@ -173,7 +173,7 @@ void Selection::truncate(std::size_t depth)
     emit m_run.selectionChanged();
 }
 
-void Selection::pick(const explain::episodes::RequestPick& requested)
+void Selection::pick(const explain::episodes::RequestSelector& requested)
 {
     if (m_run.trace()) {
         m_restored.reset();
@@ -211,7 +211,7 @@ void Selection::retell()
     }
     m_isOutdated = false;
     m_run.m_episodeWorker->ask(m_episode ? EpisodeWorker::Topic(*m_episode)
-                                       : explain::episodes::RequestPick{m_request->request.begin});
+                                       : explain::episodes::RequestSelector{m_request->request.begin});
     m_run.soon();
 }
 

@@ -61,7 +61,7 @@ public:
 
     /// Another thread finds the request and its story. Then the cursor goes to its end, and
     /// RunView::requestPicked() follows. If no request fits, none is selected.
-    void pick(const explain::episodes::RequestPick& requested);
+    void pick(const explain::episodes::RequestSelector& requested);
     /// Moves the cursor to `step`. Its figure follows, and is shown alone if the cursor is within
     /// it.
     void selectEpisode(const explain::episodes::Episode& episode, EventId step);

@@ -43,9 +43,9 @@ void EpisodeWorker::tell(Question& question, const trace::Trace& trace, Instant 
         return;
     }
     Answer reported;
-    if (const auto* pick = std::get_if<explain::episodes::RequestPick>(&question.topic)) {
+    if (const auto* pick = std::get_if<explain::episodes::RequestSelector>(&question.topic)) {
         reported.request = m_reader.explainRequest(
-            known ? explain::episodes::RequestPick{known->request.begin} : *pick);
+            known ? explain::episodes::RequestSelector{known->request.begin} : *pick);
         if (reported.request) {
             reported.figure = std::make_shared<explain::episodes::Figure>(
                 explain::episodes::figureOf(*reported.request, trace, question.vocabulary));
@@ -67,7 +67,7 @@ bool EpisodeWorker::work(const Order& order)
     if (order.question && story->last.value >= order.question->events) {
         tell(*order.question, *branch.trace, story->now);
     }
-    auto outline = std::make_shared<const explain::incidents::Outline>(
+    auto outline = std::make_shared<const explain::incidents::RunOutline>(
         explain::incidents::outlineOf(m_reader.finder(), *story));
     const std::scoped_lock lock(m_mutex);
     m_trace = branch.trace;

@@ -24,14 +24,14 @@ public:
     struct EpisodeResults
     {
         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
-        std::shared_ptr<const explain::incidents::Outline> outline{};
+        std::shared_ptr<const explain::incidents::RunOutline> outline{};
     };
 
     /// The newest of the last look()'s trace; nullptr if there is none yet.
     [[nodiscard]] EpisodeResults newest() const;
     [[nodiscard]] bool settled() const { return m_worker.idle(); }
 
-    using Topic = std::variant<explain::episodes::RequestPick, explain::episodes::Episode>;
+    using Topic = std::variant<explain::episodes::RequestSelector, explain::episodes::Episode>;
     struct Answer
     {
         std::shared_ptr<const explain::episodes::RequestExplanation> request{};

@@ -27,10 +27,10 @@ inline std::vector<NodeId> silentNodes(RunView& run)
     if (const auto& story = run.episodeLog()) {
         const auto now = run.cursor().instant();
         if (isAtEnd) {
-            std::ranges::copy(story->present.silent, std::back_inserter(nodes));
+            std::ranges::copy(story->status.silent, std::back_inserter(nodes));
         }
         for (const auto& episode : story->episodes) {
-            if (episode.is(explain::episodes::Type::Silence) && !isAtEnd && episode.from <= now
+            if (episode.is(explain::episodes::EpisodeType::Silence) && !isAtEnd && episode.from <= now
                 && (episode.open || now < episode.to)) {
                 std::ranges::copy(episode.nodes, std::back_inserter(nodes));
             }

@@ -25,7 +25,7 @@ struct KeptRun
         common::run::EventFormatter::translate(vocabulary, trace->about().card.id);
     }
 
-    [[nodiscard]] explain::episodes::Figures read(const Progress& progress) const
+    [[nodiscard]] explain::episodes::FigureBuilder read(const Progress& progress) const
     {
         return {trace, states, last, now, vocabulary, progress};
     }
@@ -54,7 +54,7 @@ Job figureJob(const common::theme::Theme& theme, const KeptRun& run, const Forma
             return figures.error();
         }
         const auto imprint =
-            explain::episodes::imprintOf(run.trace->about(), run.scenario, run.version, run.vocabulary);
+            explain::episodes::provenanceOf(run.trace->about(), run.scenario, run.version, run.vocabulary);
         if (format.ending != Offers::mermaid().ending) {
             return Product{{explain::episodes::drawFigures(*figures, imprint, *measure)}};
         }
@@ -92,7 +92,7 @@ std::optional<Offer> Offers::selection() const
     } else if (const auto& selected = m_run.selection().episode()) {
         find = [episode = *selected](KeptRun run, const Progress& progress) {
             run.states = nullptr; // they only serve to find episodes, and are slow to read
-            return FigureList{run.read(progress).of(episode)};
+            return FigureList{run.read(progress).figureFor(episode)};
         };
     } else if (const auto* incident = m_run.selection().incident();
                incident != nullptr && !incident->episodes.empty()) {
@@ -102,7 +102,7 @@ std::optional<Offer> Offers::selection() const
             const auto figures = run.read(progress);
             FigureList all;
             for (std::size_t i = 0; i < indices.size() && !progress.cancelled(); ++i) {
-                all.push_back(figures.of(story->episodes[indices[i]]));
+                all.push_back(figures.figureFor(story->episodes[indices[i]]));
             }
             return all;
         };
@@ -139,7 +139,7 @@ Offer Offers::allEpisodes() const
                                  if (progress.cancelled()) {
                                      break;
                                  }
-                                 all.push_back(figures.of(each));
+                                 all.push_back(figures.figureFor(each));
                              }
                              return all.empty()
                                  ? fail(tr("There is no episode in this range.").toStdString())
@@ -153,7 +153,7 @@ Job Offers::named(const std::string& request, const std::string& episode) const
 {
     return figureJob(m_theme, KeptRun(m_run), {},
                      [request, episode](const KeptRun& run, const Progress& progress) {
-                         return run.read(progress).named(request, episode);
+                         return run.read(progress).figuresByName(request, episode);
                      });
 }
 

@@ -141,7 +141,7 @@ void CompareColumn::addFigures()
     const auto span = timeText(aligned.to - aligned.from, 0);
     addSection(aligned.fork || m_compared->whatIf ? tr("%1 FROM THE FORK").arg(span)
                    : !aligned.overlap             ? tr("EACH RUN AS A WHOLE")
-                   : aligned.before(0) || aligned.before(1)
+                   : aligned.lastEventBeforeRange(0) || aligned.lastEventBeforeRange(1)
                    ? tr("FROM %1, FOR %2").arg(EventFormatter::at(aligned.from), span)
                    : tr("FIRST %1").arg(span));
     auto* grid = new QGridLayout;
@@ -269,7 +269,7 @@ void CompareColumn::addEpisodes()
     addSkipped();
     bool first = true;
     for (const auto& [one, other] : pairs.both) {
-        if (one.kind == explain::episodes::Kind::Start) {
+        if (one.kind == explain::episodes::EpisodeKind::Start) {
             continue;
         }
         if (std::exchange(first, false)) {

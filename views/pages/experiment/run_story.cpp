@@ -86,7 +86,7 @@ void RunOverview::tell(const explain::episodes::EpisodeLog& episodeLog)
     const auto fork = timeOfReseed(*m_trace);
     for (const auto& episode : episodeLog.episodes) {
         const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
-        if ((episode.kind != explain::episodes::Kind::Start && !isPast)
+        if ((episode.kind != explain::episodes::EpisodeKind::Start && !isPast)
             || episodeLog.episodes.size() == 1) {
             const auto formatter = explain::episodes::formatEpisode(episode, m_trace->about(), words);
             QStringList lines;

@@ -461,7 +461,7 @@ QStringList PlotView::readout(double x) const
     return lines;
 }
 
-std::optional<explain::episodes::RequestPick> PlotView::requestAt(Instant moment) const
+std::optional<explain::episodes::RequestSelector> PlotView::requestAt(Instant moment) const
 {
     using analysis::metrics::Chart;
     const auto chart = m_topic.chart;
@@ -470,7 +470,7 @@ std::optional<explain::episodes::RequestPick> PlotView::requestAt(Instant moment
         return std::nullopt;
     }
     const auto reach = std::max(m_left->cut.width(), instantAt(xOf(moment) + clickReach) - moment);
-    return explain::episodes::RequestPick{
+    return explain::episodes::RequestSelector{
         .from = moment - reach, .to = moment + reach, .prefersFailed = chart != Chart::Latency};
 }
 

@@ -15,7 +15,7 @@
 #include <vector>
 
 namespace lightcone::explain::episodes {
-struct RequestPick;
+struct RequestSelector;
 }
 
 namespace lightcone::panels::charts {
@@ -63,7 +63,7 @@ public:
     [[nodiscard]] Instant instantAt(double x) const;
 
     /// The request that a click at that moment means; nothing if the chart is not about requests.
-    [[nodiscard]] std::optional<explain::episodes::RequestPick> requestAt(Instant moment) const;
+    [[nodiscard]] std::optional<explain::episodes::RequestSelector> requestAt(Instant moment) const;
 
     [[nodiscard]] QSize sizeHint() const override { return {360, 170}; }
     [[nodiscard]] QSize minimumSizeHint() const override { return {180, 120}; }

@@ -11,7 +11,7 @@ void CostWorker::ask(const session::Branch& branch, const explain::incidents::In
 {
     if (incident == nullptr ? !m_asked.table
                             : m_asked.table && branch.trace == m_asked.branch.trace
-                && haveOneTable(*incident, m_asked.incident)) {
+                && shareCostTable(*incident, m_asked.incident)) {
         return;
     }
     m_asked = incident != nullptr

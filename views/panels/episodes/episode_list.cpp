@@ -36,7 +36,7 @@ QString timeOfRow(const trace::Trace& trace, Instant at)
 }
 
 /// None for an episode whose events are gone.
-EventId identityOf(const explain::incidents::Outline::Entry& entry)
+EventId identityOf(const explain::incidents::RunOutline::Entry& entry)
 {
     const auto* episode = std::get_if<explain::episodes::Episode>(&entry);
     return episode == nullptr ? std::get<explain::incidents::Incident>(entry).event
@@ -44,7 +44,7 @@ EventId identityOf(const explain::incidents::Outline::Entry& entry)
                               : episode->event;
 }
 
-void presentEntry(EpisodeRow& row, const explain::incidents::Outline::Entry& entry,
+void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& entry,
                   const trace::Trace& trace, const render::Vocabulary& vocabulary)
 {
     if (const auto* episode = std::get_if<explain::episodes::Episode>(&entry)) {
@@ -234,7 +234,7 @@ void EpisodeList::addRow()
             selectRow(place);
             m_run.selection().pick({request});
         } else if (const auto pick = episode != nullptr
-                       ? explain::episodes::pickOf(*episode, m_run.trace()->about())
+                       ? explain::episodes::exampleRequestOf(*episode, m_run.trace()->about())
                        : std::nullopt) {
             m_run.selection().pick(*pick);
         }
@@ -285,7 +285,7 @@ EventId EpisodeList::undoableActOf(std::size_t row) const
     const auto* episode = incident == nullptr ? episodeOf(row)
         : incident->suspects.size() == 1 ? &incident->lines[incident->suspects.front().line].episode
                                          : nullptr;
-    const bool isFault = episode != nullptr && episode->kind == explain::episodes::Kind::Fault
+    const bool isFault = episode != nullptr && episode->kind == explain::episodes::EpisodeKind::Fault
         && episode->count == 1;
     return isFault && episode->act && m_canUndo(episode->act) ? episode->act : EventId{};
 }
@@ -300,7 +300,7 @@ void EpisodeList::showTable(const render::Vocabulary& vocabulary)
     }
     const auto* incident = incidentOf(row);
     const auto& snapshot = m_run.snapshot();
-    const bool isMeasured = incident != nullptr && hasTable(*incident) && isVisible()
+    const bool isMeasured = incident != nullptr && hasCostTable(*incident) && isVisible()
         && !snapshot.question && snapshot.branch().trace == m_run.trace()
         && (!incident->open
             || (!snapshot.running && m_shown->episodeLog->last.value == snapshot.branch().events));
@@ -328,7 +328,7 @@ void EpisodeList::refresh()
     common::run::EventFormatter::translate(vocabulary, trace ? trace->about().card.id : std::string());
     const auto before = std::exchange(m_shown->entries,
                                       story ? m_run.outline()->entries
-                                            : std::vector<explain::incidents::Outline::Entry>());
+                                            : std::vector<explain::incidents::RunOutline::Entry>());
     const auto& all = m_shown->entries;
     while (m_rows.size() > all.size()) {
         m_rows.back()->hide();
@@ -360,7 +360,7 @@ void EpisodeList::showPresent(const explain::episodes::EpisodeLog* episodeLog, c
     // The present could reveal the answer to an open question.
     if (episodeLog != nullptr && episodeLog->last && !m_run.snapshot().question) {
         for (const auto& sentence :
-             explain::episodes::presentOf(*episodeLog, m_run.trace()->about(), vocabulary)) {
+             explain::episodes::formatClusterStatus(*episodeLog, m_run.trace()->about(), vocabulary)) {
             sentences << q(sentence);
         }
     }
@@ -372,7 +372,7 @@ void EpisodeList::showPresent(const explain::episodes::EpisodeLog* episodeLog, c
     m_present->setVisible(!sentences.isEmpty());
     // Checks say nothing of health, so none is green below an alarm.
     const bool hasAlarm = episodeLog != nullptr
-        && std::ranges::count(episodeLog->present.symptoms, trace::Symptom::Level::Alarm,
+        && std::ranges::count(episodeLog->status.symptoms, trace::Symptom::Level::Alarm,
                               &trace::Symptom::level)
             > 0;
     m_checks->setVisible(m_run.events() > 0
@@ -402,7 +402,7 @@ void EpisodeList::markCurrent()
                               {hasEvents && trace::capabilitiesOf(about).seesRequests,
                                hasEvents && undoableActOf(i),
                                incidentOf(i) == nullptr && episode != nullptr
-                                   && explain::episodes::pickOf(*episode, about)});
+                                   && explain::episodes::exampleRequestOf(*episode, about)});
     }
 }
 
@@ -452,7 +452,7 @@ void EpisodeList::goTo(std::size_t row, const explain::episodes::Episode& shown,
     selectRow(row);
     // A change of the load and the end of an incident have no figure.
     const bool hasFigure = incidentOf(row) == nullptr
-        || episode.kind != explain::episodes::Kind::Start || !episode.evidence.empty();
+        || episode.kind != explain::episodes::EpisodeKind::Start || !episode.evidence.empty();
     if (hasFigure) {
         m_run.selection().selectEpisode(episode, step);
     }

@@ -56,7 +56,7 @@ private:
     struct Shown
     {
         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
-        std::vector<explain::incidents::Outline::Entry> entries{};
+        std::vector<explain::incidents::RunOutline::Entry> entries{};
     };
 
     [[nodiscard]] int endOfScroll() const;

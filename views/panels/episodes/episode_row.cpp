@@ -225,7 +225,7 @@ void EpisodeRow::showSteps()
     update();
 }
 
-void EpisodeRow::presentTable(const std::optional<explain::incidents::TableText>& table)
+void EpisodeRow::presentTable(const std::optional<explain::incidents::CostTableText>& table)
 {
     m_table = table;
     m_costs->setVisible(table.has_value());

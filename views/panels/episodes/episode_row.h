@@ -32,7 +32,7 @@ public:
 
     /// An episode has only a headline and a summary.
     void present(const explain::incidents::IncidentText& text, const QString& time);
-    void presentTable(const std::optional<explain::incidents::TableText>& table);
+    void presentTable(const std::optional<explain::incidents::CostTableText>& table);
     /// Only an incident that did harm shows the button.
     void setMitigationsOffered(bool offered);
     void setCurrent(bool current, Links links);
@@ -61,7 +61,7 @@ private:
 
     const common::theme::Theme& m_theme;
     explain::incidents::IncidentText m_text;
-    std::optional<explain::incidents::TableText> m_table;
+    std::optional<explain::incidents::CostTableText> m_table;
     bool m_unfolded = false;
     bool m_current = false;
     QLabel* m_title;

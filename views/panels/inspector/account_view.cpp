@@ -81,7 +81,7 @@ void AccountView::work(const Order& order)
 {
     render::AccountSource source{*order.trace, order.states.get(), order.last, order.vocabulary};
     if (m_analysed != order.trace) {
-        m_analysis = std::make_shared<analysis::requests::Analysis>(*order.trace);
+        m_analysis = std::make_shared<analysis::requests::RequestAnalysis>(*order.trace);
         m_analysed = order.trace;
     }
     source.rootCauseOf = [&](EventId step) {

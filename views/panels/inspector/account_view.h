@@ -9,7 +9,7 @@
 #include <QTimer>
 
 namespace lightcone::analysis::requests {
-class Analysis;
+class RequestAnalysis;
 }
 
 namespace lightcone::panels::inspector {
@@ -75,7 +75,7 @@ private:
     bool m_showsContent = false;
     QTimer m_rest; ///< between two accounts while the run plays
     trace::TracePtr m_analysed; ///< only for the worker's thread, like m_analysis
-    std::shared_ptr<analysis::requests::Analysis> m_analysis;
+    std::shared_ptr<analysis::requests::RequestAnalysis> m_analysis;
     common::run::Worker<Order> m_worker; ///< last, because its thread calls this object
 };
 

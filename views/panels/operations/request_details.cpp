@@ -132,7 +132,7 @@ QString RequestDetails::link(const QString& target, const QString& text, ColorRo
         .arg(target, m_theme.colour(color).name(), text.toHtmlEscaped());
 }
 
-QString RequestDetails::htmlOf(const explain::episodes::RequestText::Part& part) const
+QString RequestDetails::htmlOf(const explain::episodes::RequestText::Paragraph& part) const
 {
     auto html = q(part.text).toHtmlEscaped();
     for (const auto& each : part.links) {
@@ -164,8 +164,8 @@ QString RequestDetails::segmentsHtml() const
 QString RequestDetails::offersHtml() const
 {
     QStringList lines;
-    if (m_request->nextAlike) {
-        lines << link(QStringLiteral("alike"), q(m_requestText.alike));
+    if (m_request->nextSimilar) {
+        lines << link(QStringLiteral("alike"), q(m_requestText.similar));
     }
     if (const auto act = m_request->faults.empty() ? EventId{} : m_request->faults.front().second.act;
         act && m_canUndo(act)) {
@@ -229,7 +229,7 @@ void RequestDetails::follow(const QString& link)
         cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->diagramEvents.last), from);
         m_run.selection().showAlone(true);
     } else if (verb == u"alike") {
-        m_run.selection().pick({story->nextAlike});
+        m_run.selection().pick({story->nextSimilar});
     } else if (verb == u"whatIf") {
         emit whatIfRequested(EventId(number));
     } else if (verb == u"copy") {

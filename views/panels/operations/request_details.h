@@ -39,7 +39,7 @@ private:
     void follow(const QString& link);
     [[nodiscard]] QString link(const QString& target, const QString& text,
                                render::ColorRole color = render::ColorRole::Calm) const;
-    [[nodiscard]] QString htmlOf(const explain::episodes::RequestText::Part& part) const;
+    [[nodiscard]] QString htmlOf(const explain::episodes::RequestText::Paragraph& part) const;
     [[nodiscard]] QString segmentsHtml() const;
     [[nodiscard]] QString offersHtml() const;
 

@@ -30,7 +30,7 @@ struct FaultEditor::Job
 
     // For the worker's thread.
     std::optional<session::RunEditor> editor;
-    explain::incidents::RunCost cost;
+    explain::incidents::RunImpact cost;
 
     [[nodiscard]] session::FaultEdit editOf(const FaultDraft& draft) const
     {
@@ -60,11 +60,11 @@ struct FaultEditor::Job
         constexpr int maxFigures = 3;
         std::string text;
         int count = 0;
-        for (const auto column : explain::incidents::allColumns) {
+        for (const auto column : explain::incidents::allImpactMetrics) {
             const auto before =
-                explain::incidents::figureText(cost.impact, column, branch.trace->about(), vocabulary);
+                explain::incidents::metricText(cost.impact, column, branch.trace->about(), vocabulary);
             const auto after =
-                explain::incidents::figureText(impact, column, branch.trace->about(), vocabulary);
+                explain::incidents::metricText(impact, column, branch.trace->about(), vocabulary);
             if (before != after && count++ < maxFigures) {
                 text += (text.empty() ? "" : " · ") + before.first + " " + before.second + " → "
                     + after.second;
@@ -83,7 +83,7 @@ struct FaultEditor::Job
                 return {.draft = draft, .error = made.error().message};
             }
             editor = std::move(*made);
-            cost = explain::incidents::runCostOf(run.trace(), run.end, std::nullopt);
+            cost = explain::incidents::runImpactOf(run.trace(), run.end, std::nullopt);
         }
         auto edited = isFinal ? editor->apply(editOf(draft), progress)
                               : editor->preview(editOf(draft), progress);
@@ -91,7 +91,7 @@ struct FaultEditor::Job
             return {.draft = draft, .error = edited.error().message};
         }
         DraftResult result{draft, std::move(*edited)};
-        result.cost = explain::incidents::runCostOf(result.edited.run.trace(),
+        result.cost = explain::incidents::runImpactOf(result.edited.run.trace(),
                                                     result.edited.run.end, cost.slowAfter);
         result.costChange = changeTo(result.cost.impact);
         auto state = result.edited.states->at(trace::eventAt(result.edited.run.trace(), cursor));

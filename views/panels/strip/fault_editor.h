@@ -14,7 +14,7 @@ struct DraftResult
 {
     FaultDraft draft{};
     session::EditedRun edited{};
-    explain::incidents::RunCost cost{};
+    explain::incidents::RunImpact cost{};
     std::string costChange{}; ///< "outage 3.3 s → 212 ms · errors 57 → 0"; empty for none
     std::string error{}; ///< if it is not empty, there is no run
     session::StatePtr state{}; ///< at the time of the cursor

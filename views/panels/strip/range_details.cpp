@@ -84,7 +84,7 @@ bool RangeDetails::work(const Order& order)
         return false;
     }
     if (!m_analysis) {
-        m_analysis = std::make_shared<analysis::requests::Analysis>(*order.trace);
+        m_analysis = std::make_shared<analysis::requests::RequestAnalysis>(*order.trace);
     }
     const auto summary = explain::incidents::summarizeRange(
         *m_analysis, order.last, order.now, order.range.from, order.range.to, order.vocabulary,
@@ -118,10 +118,10 @@ void RangeDetails::showText()
         return;
     }
     auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Metrics for this range"));
-    for (const auto column : explain::incidents::allColumns) {
+    for (const auto column : explain::incidents::allImpactMetrics) {
         const auto [label, value] =
-            explain::incidents::figureText(summary->impact, column, about, vocabulary);
-        if (column == explain::incidents::Column::Successes || (value != "0" && !value.empty())) {
+            explain::incidents::metricText(summary->impact, column, about, vocabulary);
+        if (column == explain::incidents::ImpactMetric::Successes || (value != "0" && !value.empty())) {
             html += QStringLiteral("<tr><td>%1</td><td align='right'><b>%2</b></td></tr>")
                         .arg(q(label), q(value));
         }

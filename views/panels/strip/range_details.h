@@ -55,7 +55,7 @@ private:
 
     // For the worker's thread.
     trace::TracePtr m_analysed;
-    std::shared_ptr<analysis::requests::Analysis> m_analysis;
+    std::shared_ptr<analysis::requests::RequestAnalysis> m_analysis;
     common::run::Worker<Order> m_worker; ///< last, because its thread uses the members above
 };
 

@@ -183,7 +183,7 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
                 ? tr("Limits the timeline and stepping to the selected episode")
                 : tr("Limits the timeline, the board and stepping to the selected request"));
         only->setVisible(selection.request() || (figure != nullptr && figure->hasMessages()));
-        key->setText(alone && figure != nullptr ? q(figure->key) : QString());
+        key->setText(alone && figure != nullptr ? q(figure->legend) : QString());
         key->setVisible(alone);
         only->setChecked(alone);
         whole.setVisible(!alone);

@@ -10,10 +10,10 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-class FigureEvents
+class FigureEventSelector
 {
 public:
-    FigureEvents(const trace::Trace& trace, const Episode& episode, const RequestExplanation* witness,
+    FigureEventSelector(const trace::Trace& trace, const Episode& episode, const RequestExplanation* witness,
                  EventId last)
         : m_trace(trace)
         , m_episode(episode)
@@ -24,7 +24,7 @@ public:
 
     render::SequenceEvents choose()
     {
-        if (m_episode.kind == Kind::Fault || m_episode.kind == Kind::Recovery) {
+        if (m_episode.kind == EpisodeKind::Fault || m_episode.kind == EpisodeKind::Recovery) {
             addChanges();
         } else {
             addResult(m_episode);
@@ -38,7 +38,7 @@ public:
         auto diagram = m_witness != nullptr ? m_witness->diagramEvents : render::SequenceEvents{};
         m_events.insert(diagram.events.begin(), diagram.events.end());
         if (std::ranges::none_of(m_events,
-                                 [&](EventId id) { return m_trace[id].kind == Is::Send; })) {
+                                 [&](EventId id) { return m_trace[id].kind == EventKind::Send; })) {
             addFirstMessage();
         }
         diagram.events.assign(m_events.begin(), m_events.end());
@@ -53,7 +53,7 @@ public:
     }
 
 private:
-    using Is = trace::Kind;
+    using EventKind = trace::Kind;
 
     static constexpr std::size_t maxPeers = 8;
     static constexpr int maxHops = 4;
@@ -73,7 +73,7 @@ private:
         return found;
     }
 
-    [[nodiscard]] std::vector<EventId> effectsOf(EventId step, Is kind) const
+    [[nodiscard]] std::vector<EventId> effectsOf(EventId step, EventKind kind) const
     {
         return after(step, [&](const trace::Event& event) {
             return event.cause == step && event.kind == kind;
@@ -85,7 +85,7 @@ private:
     {
         const auto& begin = m_trace[m_episode.event];
         auto changes = after(m_episode.id(), [&](const trace::Event& event) {
-            return (event.kind <= Is::Resume || (event.kind >= Is::Cut && event.kind <= Is::Disk))
+            return (event.kind <= EventKind::Resume || (event.kind >= EventKind::Cut && event.kind <= EventKind::Disk))
                 && (event.cause == m_episode.id()
                     || (event.at == begin.at && event.kind == begin.kind
                         && event.cause == begin.cause));
@@ -100,50 +100,50 @@ private:
     /// A result that the operator's request of this episode has asked for, such as a moved shard.
     [[nodiscard]] bool isOperatorsWrite(EventId result) const
     {
-        return m_episode.is(Type::Request) && m_trace[result].kind == Is::Write;
+        return m_episode.is(EpisodeType::Request) && m_trace[result].kind == EventKind::Write;
     }
 
     /// The witness stands for all requests, and for what happens to each of them.
     [[nodiscard]] bool isOfRequests(const Episode& result) const
     {
-        if (result.kind != Kind::OfProtocol || !result.event) {
-            return result.kind == Kind::Outage;
+        if (result.kind != EpisodeKind::OfProtocol || !result.event) {
+            return result.kind == EpisodeKind::Outage;
         }
         const auto& event = m_trace[result.event];
         if (isOperatorsWrite(result.event)) {
             return false;
         }
         const auto& own = m_witness->diagramEvents.events;
-        return result.count > 1 || result.cost.failed > 0 || event.request
-            || std::ranges::binary_search(own, event.kind == Is::Note ? event.cause : result.event);
+        return result.count > 1 || result.impact.failed > 0 || event.request
+            || std::ranges::binary_search(own, event.kind == EventKind::Note ? event.cause : result.event);
     }
 
     void addResult(const Episode& result)
     {
-        const bool isElection = result.kind == Kind::Election || result.isWon;
+        const bool isElection = result.kind == EpisodeKind::Election || result.isWon;
         if (m_witness != nullptr && isOfRequests(result)) {
             return;
         }
         auto evidence = result.evidence;
         std::erase_if(evidence, [&](EventId id) { return !id || id > m_last; });
-        if (result.is(Type::CatchUp) && evidence.size() > 1 && !result.nodes.empty()) {
+        if (result.is(EpisodeType::CatchUp) && evidence.size() > 1 && !result.nodes.empty()) {
             addCatchingUp(result.nodes.front(), evidence.front(), evidence.back());
         }
-        if (!isElection && result.kind != Kind::BrokenCheck
+        if (!isElection && result.kind != EpisodeKind::BrokenCheck
             && (result.count > 1 || m_witness != nullptr)) {
             evidence.resize(std::min<std::size_t>(evidence.size(), 1));
         }
         // States are read only now and then, at an event that may be about something else.
-        if (result.kind == Kind::OfProtocol || result.kind == Kind::CatchUp) {
+        if (result.kind == EpisodeKind::OfProtocol || result.kind == EpisodeKind::CatchUp) {
             std::erase_if(evidence, [&](EventId id) {
-                return m_trace[id].kind != Is::Note
+                return m_trace[id].kind != EventKind::Note
                     && std::ranges::count(result.nodes, m_trace[id].node) == 0;
             });
         }
         for (const auto id : evidence) {
             m_events.insert(id);
             if (!isElection && trace::isStep(m_trace[id])) {
-                const auto notes = effectsOf(id, Is::Note);
+                const auto notes = effectsOf(id, EventKind::Note);
                 m_events.insert(notes.empty() ? id : notes.back());
             }
         }
@@ -156,7 +156,7 @@ private:
     void addCatchingUp(NodeId node, EventId begin, EventId end)
     {
         const auto steps = after(begin, [&](const trace::Event& event) {
-            return event.kind == Is::Deliver && event.node == node && !isClient(event.peer)
+            return event.kind == EventKind::Deliver && event.node == node && !isClient(event.peer)
                 && event.at <= m_trace[end].at;
         });
         int taken = 0;
@@ -174,17 +174,17 @@ private:
     {
         auto step = result;
         if (const auto kind = m_trace[result].kind;
-            kind == Is::Note || kind == Is::Send || kind == Is::Write) {
+            kind == EventKind::Note || kind == EventKind::Send || kind == EventKind::Write) {
             step = m_trace[result].cause;
         }
-        if (isVote && step && m_trace[step].kind == Is::Timer) {
+        if (isVote && step && m_trace[step].kind == EventKind::Timer) {
             addRound(step, result);
         }
         auto decided = result;
         const auto goesOn = [&](int hop) {
             return isOperatorsWrite(result) ? step >= m_episode.id() : hop < maxHops;
         };
-        for (int hop = 0; goesOn(hop) && step && m_trace[step].kind == Is::Deliver; ++hop) {
+        for (int hop = 0; goesOn(hop) && step && m_trace[step].kind == EventKind::Deliver; ++hop) {
             const auto send = analysis::requests::sendOf(m_trace, step);
             if (!send) {
                 return;
@@ -200,14 +200,14 @@ private:
     /// What a step has sent, and the answers that were back by `until`.
     void addRound(EventId step, EventId until)
     {
-        auto sends = effectsOf(step, Is::Send);
+        auto sends = effectsOf(step, EventKind::Send);
         // A leader that steps down answers all its clients, and each would get a lane.
         if (sends.size() > 1) {
             std::erase_if(sends, [&](EventId id) { return isClient(m_trace[id].peer); });
         }
         m_events.insert(sends.begin(), sends.end());
         const auto answers = [&](const trace::Event& event) {
-            if (event.kind != Is::Deliver || event.node != m_trace[step].node || !event.cause) {
+            if (event.kind != EventKind::Deliver || event.node != m_trace[step].node || !event.cause) {
                 return false;
             }
             const auto asked = m_trace[event.cause].cause;
@@ -238,17 +238,17 @@ private:
     /// Where nothing followed: the first message that met the change, and its answer.
     void addFirstMessage()
     {
-        const bool hasEnd = m_episode.kind == Kind::Fault && !m_episode.open;
+        const bool hasEnd = m_episode.kind == EpisodeKind::Fault && !m_episode.open;
         const auto met = after(m_episode.event, [&](const trace::Event& event) {
-            const bool isByRule = event.kind == Is::Drop
-                && m_trace[m_episode.event].kind == Is::Rule
+            const bool isByRule = event.kind == EventKind::Drop
+                && m_trace[m_episode.event].kind == EventKind::Rule
                 && event.detail == static_cast<std::uint8_t>(trace::DropReason::Rule)
                 && fitsTheRule(event);
-            return (event.kind == Is::Deliver || event.kind == Is::Drop)
+            return (event.kind == EventKind::Deliver || event.kind == EventKind::Drop)
                 && (!hasEnd || event.at <= m_episode.to)
                 && (isByRule || m_touched.contains(std::minmax(event.node, event.peer))
                     || m_touched.contains(
-                        {NodeId{}, event.kind == Is::Drop ? event.peer : event.node}));
+                        {NodeId{}, event.kind == EventKind::Drop ? event.peer : event.node}));
         });
         if (!met.empty()) {
             m_events.insert(met.front());
@@ -274,7 +274,7 @@ private:
         for (auto i = changes.after(diagram.events.front());
              i < changes.size() && changes[i].event < witness.request.first; ++i) {
             if (const auto& event = m_trace[changes[i].event];
-                event.kind <= Is::Resume && shown.contains(event.node)) {
+                event.kind <= EventKind::Resume && shown.contains(event.node)) {
                 instants.insert(event.at);
             }
         }
@@ -309,7 +309,7 @@ render::SequenceEvents sequenceEventsOf(const Episode& episode, const RequestExp
     if (episode.dropped || !episode.event || episode.event > last) {
         return {};
     }
-    return FigureEvents(trace, episode, witness, last).choose();
+    return FigureEventSelector(trace, episode, witness, last).choose();
 }
 
 } // namespace lightcone::explain::episodes

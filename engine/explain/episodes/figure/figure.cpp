@@ -16,7 +16,7 @@ namespace {
 Figure withKeyOfGuesses(Figure figure, const render::Vocabulary& vocabulary)
 {
     if (std::ranges::any_of(figure.diagram.rows, &render::SequenceDiagram::Row::isGuess)) {
-        figure.key += (figure.key.empty() ? "" : " ") + vocabulary.translate("Dotted arrows are inferred.");
+        figure.legend += (figure.legend.empty() ? "" : " ") + vocabulary.translate("Dotted arrows are inferred.");
     }
     return figure;
 }
@@ -43,12 +43,12 @@ void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanat
 }
 
 /// If the text names a client that waited, the figure shows the request of that one.
-std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace& trace)
+std::optional<RequestSelector> witnessOf(const Episode& episode, const trace::Trace& trace)
 {
-    auto pick = pickOf(episode, trace.about());
+    auto pick = exampleRequestOf(episode, trace.about());
     const Episode* longest = nullptr;
     for (const auto& each : episode.consequences) {
-        if (each.is(Type::Outage)
+        if (each.is(EpisodeType::Outage)
             && (longest == nullptr || each.to - each.from > longest->to - longest->from)) {
             longest = &each;
         }
@@ -63,7 +63,7 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
     }
     if (!pick && !episode.dropped && episode.event
         && trace[episode.event].kind == trace::Kind::Reply) {
-        pick = RequestPick{
+        pick = RequestSelector{
             .name = analysis::requests::nameOf(trace[episode.event].request, trace.about())};
     }
     return pick;
@@ -78,7 +78,7 @@ Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, cons
                   {{formatter.outcome, {}, formatter.color}, {formatter.remarks}},
                   render::sequenceDiagramOf(trace, story.diagramEvents, vocabulary)};
     std::set<EventId> linked;
-    const auto add = [&](RequestText::Part part, render::ColorRole color) {
+    const auto add = [&](RequestText::Paragraph part, render::ColorRole color) {
         for (const auto& link : part.links) {
             part.text += linked.insert(link.event).second ? " (" + link.text + ")" : "";
         }
@@ -89,11 +89,11 @@ Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, cons
     for (std::size_t i = 0; i < formatter.segmentGroups.size(); ++i) {
         add(formatter.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
     }
-    figure.lines.push_back({formatter.alike});
+    figure.lines.push_back({formatter.similar});
     return withKeyOfGuesses(std::move(figure), vocabulary);
 }
 
-Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace& trace,
+Figure figureOf(const Episode& episode, const EpisodeFinder& finder, const trace::Trace& trace,
                 Instant now, const render::Vocabulary& vocabulary)
 {
     const auto& about = trace.about();
@@ -110,13 +110,13 @@ Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace
     }
     if (witness) {
         addFaultsOfProtocol(figure.diagram, *witness, trace, vocabulary);
-        figure.key = render::fill(vocabulary.translate("Only request {} is drawn."),
+        figure.legend = render::fill(vocabulary.translate("Only request {} is drawn."),
                                   {analysis::requests::nameOf(witness->request.id, about)});
     }
     return withKeyOfGuesses(std::move(figure), vocabulary);
 }
 
-Figures::Figures(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states,
+FigureBuilder::FigureBuilder(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states,
                  EventId last, Instant now, render::Vocabulary vocabulary, const Progress& progress)
     : m_trace(std::move(trace))
     , m_vocabulary(std::move(vocabulary))
@@ -131,7 +131,7 @@ Figures::Figures(trace::TracePtr trace, std::shared_ptr<const trace::StateSource
     m_episodeLog = m_finder.episodeLog(now);
 }
 
-std::vector<Episode> Figures::episodesFrom(EventId first) const
+std::vector<Episode> FigureBuilder::episodesFrom(EventId first) const
 {
     auto all = m_episodeLog.episodes;
     std::erase_if(all, [&](const Episode& each) {
@@ -140,12 +140,12 @@ std::vector<Episode> Figures::episodesFrom(EventId first) const
     return all;
 }
 
-Figure Figures::of(const Episode& episode) const
+Figure FigureBuilder::figureFor(const Episode& episode) const
 {
     return figureOf(episode, m_finder, *m_trace, m_episodeLog.now, m_vocabulary);
 }
 
-Result<std::vector<Figure>> Figures::named(const std::string& request,
+Result<std::vector<Figure>> FigureBuilder::figuresByName(const std::string& request,
                                            const std::string& episode) const
 {
     if (!request.empty()) {
@@ -169,13 +169,13 @@ Result<std::vector<Figure>> Figures::named(const std::string& request,
     std::vector<Figure> figures;
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (episode == "all" || episode == std::to_string(i + 1) || beginsThen(all[i])) {
-            figures.push_back(of(all[i]));
+            figures.push_back(figureFor(all[i]));
         }
     }
     for (auto each = all.begin(); each != all.end() && figures.empty(); ++each) {
         if (std::ranges::any_of(each->consequences, beginsThen)
             || std::ranges::any_of(each->consequences, endsThen)) {
-            figures.push_back(of(*each));
+            figures.push_back(figureFor(*each));
         }
     }
     if (figures.empty()) {

@@ -46,7 +46,7 @@ std::ptrdiff_t bestSplitRow(const render::SequenceDiagram& diagram)
 
 } // namespace
 
-std::vector<render::Drawing> bandsOf(const render::SequenceDiagram& diagram, double width,
+std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram& diagram, double width,
                                      const render::TextMeasure& measure)
 {
     constexpr double maxShrunk = 0.9;
@@ -61,14 +61,14 @@ std::vector<render::Drawing> bandsOf(const render::SequenceDiagram& diagram, dou
         return {std::move(whole)};
     }
     const auto middle = bestSplitRow(diagram);
-    auto bands = bandsOf(sliceOfDiagram(diagram, 0, middle), width, measure);
+    auto bands = drawWrappedDiagram(sliceOfDiagram(diagram, 0, middle), width, measure);
     std::ranges::move(
-        bandsOf(sliceOfDiagram(diagram, middle, std::ssize(diagram.rows)), width, measure),
+        drawWrappedDiagram(sliceOfDiagram(diagram, middle, std::ssize(diagram.rows)), width, measure),
         std::back_inserter(bands));
     return bands;
 }
 
-render::Drawing drawFigures(std::span<const Figure> figures, const Imprint& imprint,
+render::Drawing drawFigures(std::span<const Figure> figures, const FigureProvenance& imprint,
                             const render::TextMeasure& measure)
 {
     using render::ColorRole;
@@ -103,12 +103,12 @@ render::Drawing drawFigures(std::span<const Figure> figures, const Imprint& impr
                                      render::Align::Right});
             write(line.text, 13.5, ColorRole::Text, Typeface::Ui, 72);
         }
-        for (auto& band : bandsOf(figure.diagram, room, measure)) {
+        for (auto& band : drawWrappedDiagram(figure.diagram, room, measure)) {
             const double top = all.height + margin;
             all.height = top + band.height;
             all.addDrawing(std::move(band), {margin, top});
         }
-        write(figure.key, 11.5, ColorRole::Muted, Typeface::Ui);
+        write(figure.legend, 11.5, ColorRole::Muted, Typeface::Ui);
     }
     write(imprint.line, 11.5, ColorRole::Muted, Typeface::Ui);
     all.height += margin;

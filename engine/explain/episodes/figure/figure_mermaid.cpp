@@ -50,7 +50,7 @@ public:
         for (const auto& line : figure.lines) {
             lines.push_back(line.time.empty() ? line.text : line.time + " · " + line.text);
         }
-        lines.push_back(figure.key);
+        lines.push_back(figure.legend);
         noteAcross(lines);
         auto rows = figure.diagram.rows;
         for (const auto& bar : figure.diagram.bars) {
@@ -85,7 +85,7 @@ public:
         }
     }
 
-    std::string finish(const Imprint& imprint)
+    std::string finish(const FigureProvenance& imprint)
     {
         constexpr std::size_t longestScenario = 10'000; // comments count against Mermaid's limit
         noteAcross({imprint.line});
@@ -159,7 +159,7 @@ private:
 
 } // namespace
 
-std::string mermaidOf(std::span<const Figure> figures, const Imprint& imprint)
+std::string mermaidOf(std::span<const Figure> figures, const FigureProvenance& imprint)
 {
     MermaidWriter writer(figures);
     for (const auto& figure : figures) {

@@ -7,7 +7,7 @@
 
 namespace lightcone::explain::episodes {
 
-Imprint imprintOf(const trace::About& about, const std::string& scenario,
+FigureProvenance provenanceOf(const trace::About& about, const std::string& scenario,
                   const std::string& version, const render::Vocabulary& vocabulary)
 {
     const auto parsed = scenario::parser::parseScenario(scenario);

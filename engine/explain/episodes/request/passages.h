@@ -6,10 +6,10 @@
 namespace lightcone::explain::episodes {
 
 /// The queue of a processor or link in which a request's message stood.
-struct QueueStay
+struct RequestQueueWait
 {
     /// Messages of one type, or all timers.
-    struct Group
+    struct MessageGroup
     {
         std::string type{}; ///< empty: timers
         std::uint64_t count = 0;
@@ -24,7 +24,7 @@ struct QueueStay
     EventId overflow{}; ///< in place of the times: the Drop of a message that found no room
 
     /// What was in the queue before it, and has been delivered since. What took longest is first.
-    std::vector<Group> ahead{};
+    std::vector<MessageGroup> ahead{};
 };
 
 /// Neighbouring legs of a request's path that one sentence tells.
@@ -45,10 +45,10 @@ struct SegmentGroup
     analysis::requests::FaultIds faults{};
     std::vector<NodeId> route{}; ///< of its messages; unless it is routine, whom its client tried
     Duration disks{};
-    std::uint64_t asks = 0; ///< how often the waiting node sent one peer the same type of message
+    std::uint64_t sendCount = 0; ///< how often the waiting node sent one peer the same type of message
     NodeId gaveUp{}; ///< at its end
     NodeId triedAgain{}; ///< a timer of this node ended it
-    QueueStay queue{};
+    RequestQueueWait queue{};
 
     [[nodiscard]] Duration length() const { return to - from; }
 };

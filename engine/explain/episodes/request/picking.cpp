@@ -8,8 +8,8 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-auto rankOfRequest(const analysis::requests::Analysis& facts,
-                   const analysis::requests::Request& request, const RequestPick& pick, Instant now)
+auto rankOfRequest(const analysis::requests::RequestAnalysis& facts,
+                   const analysis::requests::Request& request, const RequestSelector& pick, Instant now)
 {
     const auto harm = pick.prefersFailed ? facts.impactOf(request, now) : analysis::requests::RequestImpact{};
     const auto hits = [&](const analysis::requests::FaultIds& faults) {
@@ -28,8 +28,8 @@ auto rankOfRequest(const analysis::requests::Analysis& facts,
 
 } // namespace
 
-const analysis::requests::Request* pickedRequest(const analysis::requests::Analysis& facts,
-                                                 const RequestPick& pick, Instant now)
+const analysis::requests::Request* selectRequest(const analysis::requests::RequestAnalysis& facts,
+                                                 const RequestSelector& pick, Instant now)
 {
     const analysis::requests::Request* best = nullptr;
     std::tuple<bool, bool, bool, bool, Duration> highest;
@@ -58,7 +58,7 @@ const analysis::requests::Request* pickedRequest(const analysis::requests::Analy
 Result<RequestExplanation> explainRequest(const trace::TracePtr& trace, std::string_view name,
                                     EventId last, Instant now)
 {
-    Finder finder(trace, nullptr);
+    EpisodeFinder finder(trace, nullptr);
     finder.grow(last);
     if (const auto story =
             name.empty() ? nullptr : finder.explainRequest({.name = std::string(name)}, now)) {

@@ -10,7 +10,7 @@
 namespace lightcone::explain::episodes {
 
 /// Which request somebody means.
-struct RequestPick
+struct RequestSelector
 {
     EventId event{}; ///< its Request event
     std::string name{}; ///< or "c2#4"
@@ -23,14 +23,14 @@ struct RequestPick
 };
 
 /// The request that shows an episode's cost best; nothing if no request has suffered.
-std::optional<RequestPick> pickOf(const Episode&, const trace::About&);
+std::optional<RequestSelector> exampleRequestOf(const Episode&, const trace::About&);
 
 /// How one request ended, where its time went, and why.
 struct RequestExplanation
 {
     analysis::requests::Request request{};
     Duration latency{};
-    Duration usual{}; ///< zero: not known
+    Duration baselineLatency{}; ///< zero: not known
     bool isSlow = false;
     bool isStale = false;
     analysis::requests::CausePtr failure{};
@@ -39,12 +39,12 @@ struct RequestExplanation
     /// All that it names, the weightiest first. One that no episode tells has only its `event`.
     std::vector<std::pair<EventId, Episode>> faults{};
 
-    std::uint64_t alike = 0; ///< other requests with the same outcome and faults, if it suffered
-    EventId nextAlike{}; ///< its Request event
+    std::uint64_t similarCount = 0; ///< other requests with the same outcome and faults, if it suffered
+    EventId nextSimilar{}; ///< its Request event
 
     render::SequenceEvents diagramEvents{};
     render::ShownRequest shown{};
-    bool isWhole = true; ///< otherwise these two lack the middle of its events
+    bool isComplete = true; ///< otherwise these two lack the middle of its events
     std::vector<EventId> stops{}; ///< of stepping within it, in order; never empty
 
     std::optional<analysis::requests::LateOutcome>
@@ -72,7 +72,7 @@ struct RequestText
         std::string text; ///< "You crashed hotels, 3.0 s"
         EventId event;
     };
-    struct Part
+    struct Paragraph
     {
         std::string time{};
         std::string text{};
@@ -83,9 +83,9 @@ struct RequestText
     std::string outcome{}; ///< "Undone after 2.3 s"
     render::ColorRole color = render::ColorRole::Good;
     std::string remarks{}; ///< its answer and tries, and the usual latency
-    Part failure{}; ///< why it went wrong; without a text if it did not
-    std::vector<Part> segmentGroups{};
-    std::string alike{}; ///< "3 more requests ended like this."
+    Paragraph failure{}; ///< why it went wrong; without a text if it did not
+    std::vector<Paragraph> segmentGroups{};
+    std::string similar{}; ///< "3 more requests ended like this."
     std::string mainFault{}; ///< "You crashed hotels"
 
     /// All that follows the title, as plain text.

@@ -9,13 +9,13 @@ namespace {
 
 /// Gives a path the causes that episodes find in a run without marks.
 void addUnmarkedCauses(RequestExplanation& story, analysis::requests::CriticalPath& path,
-                       const ServiceTracker& service, const trace::Trace& trace)
+                       const RequestTracker& service, const trace::Trace& trace)
 {
     const auto& request = story.request;
     for (auto& segment : path.segments) {
         if (story.isSlow && !analysis::requests::hasRootCauses(segment.cause)
             && segment.length() > story.latency / 8) {
-            const auto cause = service.whyUnmarked(&request, segment.from, segment.to).cause;
+            const auto cause = service.causeWithoutMarks(&request, segment.from, segment.to).cause;
             segment.cause = analysis::requests::hasRootCauses(cause) ? cause : segment.cause;
         }
     }
@@ -24,7 +24,7 @@ void addUnmarkedCauses(RequestExplanation& story, analysis::requests::CriticalPa
         && (isRefused ? reasonOfRefusal(trace[request.end]).empty()
                       : request.outcome == analysis::requests::Outcome::Unknown)) {
         const auto cause =
-            service.whyUnmarked(isRefused ? nullptr : &request, request.submittedAt, request.ended)
+            service.causeWithoutMarks(isRefused ? nullptr : &request, request.submittedAt, request.ended)
                 .cause;
         story.failure = analysis::requests::hasRootCauses(cause) ? cause : story.failure;
     }
@@ -46,7 +46,7 @@ void addTries(SegmentGroup& group, Instant reportedUntil, const analysis::reques
         const bool isWaiter = wait != nullptr && wait->kind == node::MarkKind::Waits
             && event.node == wait->node && std::ranges::count(wait->peers, event.peer) > 0;
         if (isWaiter && event.at < group.to && involved.isComplete) {
-            group.asks = std::max(group.asks, ++asks[{event.peer, event.tag}]);
+            group.sendCount = std::max(group.sendCount, ++asks[{event.peer, event.tag}]);
         }
         if (isClient(event.node) && event.at < group.to
             && group.kind != SegmentGroup::Kind::Routine) {
@@ -70,7 +70,7 @@ void addTries(SegmentGroup& group, Instant reportedUntil, const analysis::reques
 }
 
 /// The steps that were in a processor's queue when the stay began.
-std::vector<EventId> stepsAhead(const QueueStay& stay, const trace::Trace& trace, EventId last)
+std::vector<EventId> stepsAhead(const RequestQueueWait& stay, const trace::Trace& trace, EventId last)
 {
     const auto at = stay.overflow ? trace[stay.overflow].at : stay.from;
     std::vector<EventId> steps;
@@ -91,7 +91,7 @@ std::vector<EventId> stepsAhead(const QueueStay& stay, const trace::Trace& trace
 }
 
 /// The Send events of messages that were in this queue when the stay began.
-std::vector<EventId> messagesAhead(const QueueStay& stay, const trace::Trace& trace, EventId last)
+std::vector<EventId> messagesAhead(const RequestQueueWait& stay, const trace::Trace& trace, EventId last)
 {
     std::vector<EventId> ahead;
     EventId leaving; // the Send of the one whose bytes were leaving then
@@ -116,7 +116,7 @@ std::vector<EventId> messagesAhead(const QueueStay& stay, const trace::Trace& tr
     return ahead;
 }
 
-void addAhead(QueueStay& stay, const trace::Trace& trace, EventId last)
+void addAhead(RequestQueueWait& stay, const trace::Trace& trace, EventId last)
 {
     const bool isCpu = stay.resource == trace::Resource::Cpu;
     const auto events = isCpu ? stepsAhead(stay, trace, last) : messagesAhead(stay, trace, last);
@@ -152,7 +152,7 @@ void nameFaults(RequestExplanation& story, const std::vector<Episode>& findings)
     }
     for (const auto& each : weights) {
         const auto found = std::ranges::find_if(findings, [&](const Episode& episode) {
-            return isChange(episode) && !episode.is(Type::Earlier)
+            return isFaultOrRecovery(episode) && !episode.is(EpisodeType::Earlier)
                 && (episode.id() == each.first
                     || std::ranges::count(episode.parts, each.first) > 0);
         });
@@ -163,7 +163,7 @@ void nameFaults(RequestExplanation& story, const std::vector<Episode>& findings)
                              [&](const auto& each) { return -weights[each.first]; });
 }
 
-void addEnding(RequestExplanation& story, const analysis::requests::Analysis& facts)
+void addEnding(RequestExplanation& story, const analysis::requests::RequestAnalysis& facts)
 {
     const auto& trace = facts.trace();
     const auto& request = story.request;
@@ -184,7 +184,7 @@ void addEnding(RequestExplanation& story, const analysis::requests::Analysis& fa
     }
 }
 
-void countAlike(RequestExplanation& story, const analysis::requests::Analysis& facts)
+void countAlike(RequestExplanation& story, const analysis::requests::RequestAnalysis& facts)
 {
     const auto& own = story.request;
     const render::Vocabulary vocabulary;
@@ -206,8 +206,8 @@ void countAlike(RequestExplanation& story, const analysis::requests::Analysis& f
     const auto end = endOf(own);
     for (const auto& each : facts.requests().all()) {
         if (each.outcome == own.outcome && each.number != own.number && endOf(each) == end) {
-            const bool isNext = story.nextAlike < own.begin && each.begin > own.begin;
-            story.nextAlike = story.alike++ == 0 || isNext ? each.begin : story.nextAlike;
+            const bool isNext = story.nextSimilar < own.begin && each.begin > own.begin;
+            story.nextSimilar = story.similarCount++ == 0 || isNext ? each.begin : story.nextSimilar;
         }
     }
 }
@@ -252,13 +252,13 @@ void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation
 
 /// Its messages, and the changes of the network, the disks and the clocks that its story names.
 render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
-                                     const analysis::requests::Analysis& facts)
+                                     const analysis::requests::RequestAnalysis& facts)
 {
-    using Is = trace::Kind;
+    using EventKind = trace::Kind;
     const auto& trace = facts.trace();
     render::SequenceEvents diagram{story.shown.events, facts.size()};
     std::erase_if(diagram.events, [&](EventId id) {
-        return trace[id].kind == Is::Note || trace[id].kind == Is::Deliver;
+        return trace[id].kind == EventKind::Note || trace[id].kind == EventKind::Deliver;
     });
     setIdleTriesAside(diagram, story, trace);
     for (const auto& stage : story.segmentGroups) {
@@ -279,8 +279,8 @@ render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
         trace::forEach(trace, EventId(trace::eventAt(trace, at - Duration(1)).value + 1),
                        std::min(trace::eventAt(trace, at), facts.size()),
                        [&](EventId id, const trace::Event& event) {
-                           if ((event.kind >= Is::Cut && event.kind <= Is::Disk)
-                               || event.kind == Is::Cpu) {
+                           if ((event.kind >= EventKind::Cut && event.kind <= EventKind::Disk)
+                               || event.kind == EventKind::Cpu) {
                                diagram.events.push_back(id);
                            }
                        });
@@ -320,7 +320,7 @@ void addEventsOfRequest(RequestExplanation& story, analysis::requests::RequestAc
 
 } // namespace
 
-RequestExplanation tellRequest(const analysis::requests::Analysis& facts, const ServiceTracker& service,
+RequestExplanation buildExplanation(const analysis::requests::RequestAnalysis& facts, const RequestTracker& service,
                          const analysis::requests::Request& request,
                          const std::vector<Episode>& findings, Instant now)
 {
@@ -339,7 +339,7 @@ RequestExplanation tellRequest(const analysis::requests::Analysis& facts, const 
     if (trace::capabilitiesOf(trace.about()).seesTimes) {
         story.segmentGroups =
             groupSegments(path.segments, facts.conditions(),
-                       std::max(story.usual, analysis::requests::OutageDetector::minOutageThreshold));
+                       std::max(story.baselineLatency, analysis::requests::OutageDetector::minOutageThreshold));
     }
     for (auto each = story.segmentGroups.begin(); each != story.segmentGroups.end(); ++each) {
         // A routine tells no time-out, so the wait before it does.
@@ -355,7 +355,7 @@ RequestExplanation tellRequest(const analysis::requests::Analysis& facts, const 
     if (!request.isOpen() && (story.wentWrong() || story.isSlow)) {
         countAlike(story, facts);
     }
-    story.isWhole = involved.isComplete;
+    story.isComplete = involved.isComplete;
     addEventsOfRequest(story, std::move(involved), trace);
     story.diagramEvents = diagramEventsOfRequest(story, facts);
     return story;

@@ -6,11 +6,11 @@
 namespace lightcone::explain::episodes {
 
 /// nullptr if none fits. A request that still waits in line cannot be picked.
-const analysis::requests::Request* pickedRequest(const analysis::requests::Analysis&,
-                                                 const RequestPick&, Instant now);
+const analysis::requests::Request* selectRequest(const analysis::requests::RequestAnalysis&,
+                                                 const RequestSelector&, Instant now);
 
 /// `findings` has the faults of the run.
-RequestExplanation tellRequest(const analysis::requests::Analysis&, const ServiceTracker&,
+RequestExplanation buildExplanation(const analysis::requests::RequestAnalysis&, const RequestTracker&,
                          const analysis::requests::Request&, const std::vector<Episode>& findings,
                          Instant now);
 

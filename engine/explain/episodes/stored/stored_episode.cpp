@@ -10,23 +10,23 @@ namespace {
 
 Episode episodeOfLines(LoggedEpisode logged)
 {
-    constexpr std::array<std::pair<Kind, Type>, 10> kinds{{{Kind::Election, Type::Elected},
-                                                           {Kind::Election, Type::Leads},
-                                                           {Kind::Election, Type::Unwon},
-                                                           {Kind::Election, Type::StepDown},
-                                                           {Kind::Fault, Type::Stop},
-                                                           {Kind::Fault, Type::Crash},
-                                                           {Kind::OfProtocol, Type::Added},
-                                                           {Kind::OfProtocol, Type::Removed},
-                                                           {Kind::Fault, Type::Full},
-                                                           {Kind::OfProtocol, Type::FailedSpan}}};
+    constexpr std::array<std::pair<EpisodeKind, EpisodeType>, 10> kinds{{{EpisodeKind::Election, EpisodeType::Elected},
+                                                           {EpisodeKind::Election, EpisodeType::Leads},
+                                                           {EpisodeKind::Election, EpisodeType::Unwon},
+                                                           {EpisodeKind::Election, EpisodeType::StepDown},
+                                                           {EpisodeKind::Fault, EpisodeType::Stop},
+                                                           {EpisodeKind::Fault, EpisodeType::Crash},
+                                                           {EpisodeKind::OfProtocol, EpisodeType::Added},
+                                                           {EpisodeKind::OfProtocol, EpisodeType::Removed},
+                                                           {EpisodeKind::Fault, EpisodeType::Full},
+                                                           {EpisodeKind::OfProtocol, EpisodeType::FailedSpan}}};
     const auto& [kind, type] = kinds.at(static_cast<std::size_t>(logged.kind));
     Episode episode{kind, type};
     episode.nodes = {logged.node};
-    episode.former = logged.former;
+    episode.formerLeader = logged.former;
     episode.epoch = logged.term.value_or(0);
     episode.amount = logged.campaigns;
-    episode.grain = logged.grain;
+    episode.timeResolution = logged.grain;
     episode.logged = std::move(logged);
     return episode;
 }

@@ -12,12 +12,12 @@ namespace {
 void addToEffects(std::vector<Episode>& effects, const Episode& effect)
 {
     const auto same = std::ranges::find_if(effects, [&](const Episode& each) {
-        return isRepeatOf(each, effect) && effect.kind != Kind::CatchUp;
+        return isRepeatOf(each, effect) && effect.kind != EpisodeKind::CatchUp;
     });
     if (same == effects.end()) {
         effects.push_back(effect);
     } else {
-        fold(*same, effect);
+        mergeRepeat(*same, effect);
     }
 }
 
@@ -26,8 +26,8 @@ void mergeFailures(std::vector<Episode>& effects)
 {
     for (auto& failed : effects) {
         for (auto& row : effects) {
-            if (failed.is(Type::Failed) && row.is(Type::Labelled) && row.label == failed.label) {
-                row.cost = failed.cost;
+            if (failed.is(EpisodeType::Failed) && row.is(EpisodeType::Labelled) && row.label == failed.label) {
+                row.impact = failed.impact;
                 row.reasons = failed.reasons;
                 row.faults = failed.faults;
                 (row.count >= failed.count ? failed : row).count = 0;
@@ -42,8 +42,8 @@ std::vector<Episode> effectsOf(const Episode& episode)
 {
     std::vector<Episode> effects;
     for (const auto& each : episode.consequences) {
-        const bool isShared = !episode.shared.empty() && isCost(each) && !each.parts.empty();
-        if ((!isChange(each) || !episode.is(Type::Earlier)) && each.kind != Kind::Start
+        const bool isShared = !episode.shared.empty() && isClientImpact(each) && !each.parts.empty();
+        if ((!isFaultOrRecovery(each) || !episode.is(EpisodeType::Earlier)) && each.kind != EpisodeKind::Start
             && !isShared) {
             addToEffects(effects, each);
         }
@@ -53,14 +53,14 @@ std::vector<Episode> effectsOf(const Episode& episode)
     }
     mergeFailures(effects);
     std::ranges::stable_sort(effects, {}, [](const Episode& each) {
-        const std::array order{isChange(each),
-                               each.is(Type::LostWrite),
-                               each.is(Type::Outage),
-                               failuresIn(each.cost) > 0 || each.is(Type::Stale),
-                               each.is(Type::Slow, Type::Hanging),
-                               isCost(each),
-                               each.kind == Kind::Election,
-                               each.kind != Kind::CatchUp};
+        const std::array order{isFaultOrRecovery(each),
+                               each.is(EpisodeType::LostWrite),
+                               each.is(EpisodeType::Outage),
+                               failuresIn(each.impact) > 0 || each.is(EpisodeType::Stale),
+                               each.is(EpisodeType::Slow, EpisodeType::Hanging),
+                               isClientImpact(each),
+                               each.kind == EpisodeKind::Election,
+                               each.kind != EpisodeKind::CatchUp};
         return std::ranges::find(order, true) - order.begin();
     });
     return effects;
@@ -70,16 +70,16 @@ std::vector<Episode> effectsOf(const Episode& episode)
 
 EpisodeText formatEpisode(const Episode& episode, const trace::About& about, const render::Vocabulary& vocabulary)
 {
-    auto formatter = Narrator(episode, about, vocabulary).alone();
+    auto formatter = EpisodeFormatter(episode, about, vocabulary).formatWithCauses();
     std::string cause; // of the gravest cost that has one
     std::vector<std::string> reactions;
     for (const auto& effect : effectsOf(episode)) {
-        const Narrator narrator(effect, about, vocabulary);
-        const auto lines = narrator.under(episode);
+        const EpisodeFormatter narrator(effect, about, vocabulary);
+        const auto lines = narrator.nestedLines(episode);
         std::ranges::copy(
             lines,
-            std::back_inserter(isChange(effect) || isCost(effect) ? formatter.lines : reactions));
-        cause = cause.empty() && isCost(effect) && !lines.empty() ? narrator.reason() : cause;
+            std::back_inserter(isFaultOrRecovery(effect) || isClientImpact(effect) ? formatter.lines : reactions));
+        cause = cause.empty() && isClientImpact(effect) && !lines.empty() ? narrator.reasonSentence() : cause;
     }
     if (!cause.empty() && episode.reasons.empty()) {
         formatter.lines.push_back(std::move(cause));

@@ -39,28 +39,28 @@ std::vector<analysis::requests::Wait> tellingWaitsOf(const analysis::requests::C
 
 } // namespace
 
-std::string Narrator::clause(const analysis::requests::Wait& wait) const
+std::string EpisodeFormatter::causeClause(const analysis::requests::Wait& wait) const
 {
     const auto& rows = m_about.card.pictures.waits;
     auto peers = wait.peers;
     std::ranges::sort(peers);
     Placeholders places{{"node", m_about.nameOf(wait.node)},
-                  {"peers", names(peers)},
+                  {"peers", joinNodeNames(peers)},
                   {"subject", std::to_string(wait.subject)},
                   {"other", std::to_string(wait.other)}};
     if (wait.row > 0 && wait.row <= rows.size()) {
         places.emplace_back("name", rows[wait.row - 1].name);
-        return say(rows[wait.row - 1].words, places);
+        return formatPattern(rows[wait.row - 1].words, places);
     }
     return peers.empty()
         ? ""
-        : say(wait.kind == node::MarkKind::Misses ? "{node} waited for a message from {peers}"
+        : formatPattern(wait.kind == node::MarkKind::Misses ? "{node} waited for a message from {peers}"
                                                   : "{node} waited for {peers}",
               places);
 }
 
 /// All are of one kind.
-std::string Narrator::clauseOfLinks(std::span<const RootCause> all) const
+std::string EpisodeFormatter::clauseOfLinks(std::span<const RootCause> all) const
 {
     const auto& first = all.front();
     const auto touchesAll = [&](NodeId node) {
@@ -77,23 +77,23 @@ std::string Narrator::clauseOfLinks(std::span<const RootCause> all) const
         addNode(receivers, each.peer);
     }
     const bool isDirected = senders.size() == 1 || receivers.size() == 1;
-    Placeholders places{{"from", names(senders)}, {"to", names(receivers)}, {"hub", m_about.nameOf(hub)}};
+    Placeholders places{{"from", joinNodeNames(senders)}, {"to", joinNodeNames(receivers)}, {"hub", m_about.nameOf(hub)}};
     places = {{"where",
-               isDirected ? say("from {from} to {to}", places)
-                   : hub  ? say("to and from {hub}", places)
-                          : say("between several nodes")}};
+               isDirected ? formatPattern("from {from} to {to}", places)
+                   : hub  ? formatPattern("to and from {hub}", places)
+                          : formatPattern("between several nodes")}};
     // From outside, a frozen peer looks like a cut, and so does a drop in the other direction.
     if (first.kind == RootCause::Kind::Lost && !trace::capabilitiesOf(m_about).seesStart) {
-        return say("messages {where} did not arrive", places);
+        return formatPattern("messages {where} did not arrive", places);
     }
-    return say(first.kind == RootCause::Kind::Lost           ? "messages {where} were lost"
+    return formatPattern(first.kind == RootCause::Kind::Lost           ? "messages {where} were lost"
                    : first.kind == RootCause::Kind::Late     ? "messages {where} were delayed"
                    : senders.size() + receivers.size() == 2 ? "the link {where} was cut"
                                                             : "links {where} were cut",
                places);
 }
 
-std::string Narrator::clause(std::span<const RootCause> rootCauses) const
+std::string EpisodeFormatter::causeClause(std::span<const RootCause> rootCauses) const
 {
     // By Obstacle::Kind: of one node, and of several. Those of links are empty.
     constexpr std::array<std::pair<const char*, const char*>, 12> patterns{
@@ -125,25 +125,25 @@ std::string Narrator::clause(std::span<const RootCause> rootCauses) const
         const auto index = static_cast<std::size_t>(kind);
         const auto part = patterns.at(index).first == nullptr
             ? clauseOfLinks(all)
-            : say(nodes.size() == 1 ? patterns[index].first : patterns[index].second,
-                  {{"who", names(nodes)}});
-        text = text.empty() ? part : say("{one}, and {other}", {{"one", text}, {"other", part}});
+            : formatPattern(nodes.size() == 1 ? patterns[index].first : patterns[index].second,
+                  {{"who", joinNodeNames(nodes)}});
+        text = text.empty() ? part : formatPattern("{one}, and {other}", {{"one", text}, {"other", part}});
     }
     return text;
 }
 
 /// The waits, then what was believed of other nodes, then the obstacles.
-std::string Narrator::clause(const analysis::requests::CauseChain& cause) const
+std::string EpisodeFormatter::causeClause(const analysis::requests::CauseChain& cause) const
 {
     const auto extend = [this](std::string& text, const char* pattern, const std::string& more) {
         text = text.empty() || more.empty() || text == more
             ? std::max(text, more)
-            : say(pattern, {{"one", text}, {"other", more}});
+            : formatPattern(pattern, {{"one", text}, {"other", more}});
     };
     const auto waits = tellingWaitsOf(cause);
     std::string text;
     for (const auto& wait : waits) {
-        extend(text, "{one}; {other}", clause(wait));
+        extend(text, "{one}; {other}", causeClause(wait));
     }
     auto rootCauses = cause.rootCauses;
     std::string beliefs;
@@ -154,18 +154,18 @@ std::string Narrator::clause(const analysis::requests::CauseChain& cause) const
             std::erase(each.peers, waits.empty() ? NodeId{} : waits.back().node);
             const auto isText = [&](const RootCause& one) { return one.evidence == each.step; };
             if (cause.isOperatorAction(each) && std::erase_if(rootCauses, isText) > 0) {
-                extend(why, "{one}, and {other}", clause(each));
+                extend(why, "{one}, and {other}", causeClause(each));
             } else if (list == &cause.beliefs && !each.peers.empty()) {
-                extend(beliefs, "{one}, {other}", std::exchange(lastBelief, clause(each)));
+                extend(beliefs, "{one}, {other}", std::exchange(lastBelief, causeClause(each)));
             }
         }
     }
     extend(beliefs, "{one}, and {other}", lastBelief);
     const auto aside =
         std::stable_partition(rootCauses.begin(), rootCauses.end(), std::not_fn(&RootCause::isIncidental));
-    extend(why, "{one}, and {other}", clause(std::span<const RootCause>(rootCauses.begin(), aside)));
+    extend(why, "{one}, and {other}", causeClause(std::span<const RootCause>(rootCauses.begin(), aside)));
     extend(why, "{one}; in addition, {other}",
-           clause(std::span<const RootCause>(aside, rootCauses.end())));
+           causeClause(std::span<const RootCause>(aside, rootCauses.end())));
     if (!beliefs.empty() && !text.empty()) {
         extend(text, "{one}, while {other}", beliefs);
         extend(text, "{one}. This happened because {other}", why);
@@ -175,49 +175,49 @@ std::string Narrator::clause(const analysis::requests::CauseChain& cause) const
     if (text.empty() || why.empty()) {
         return text + why;
     }
-    return say(!waits.empty()
+    return formatPattern(!waits.empty()
                        && (waits.back().kind == node::MarkKind::Waits || waits.back().row == 0)
                    ? "{what}, but {why}"
                    : "{what}, because {why}",
                {{"what", text}, {"why", why}});
 }
 
-std::string Narrator::reason() const
+std::string EpisodeFormatter::reasonSentence() const
 {
     const auto& all = m_episode.reasons;
-    const auto text = all.empty() ? "" : clause(all.front().cause);
+    const auto text = all.empty() ? "" : causeClause(all.front().cause);
     // One request stands for many, which may have met the same faults in other ways.
     const bool isExample = all.size() > 1 || m_episode.count > 1;
     return text.empty()
         ? text
-        : say(isExample ? "For example, {text}." : "The cause: {text}.", {{"text", text}});
+        : formatPattern(isExample ? "For example, {text}." : "The cause: {text}.", {{"text", text}});
 }
 
-std::string Narrator::waitClause(const analysis::requests::CauseChain& cause) const
+std::string EpisodeFormatter::waitClause(const analysis::requests::CauseChain& cause) const
 {
     const auto waits = tellingWaitsOf(cause);
-    return waits.empty() ? "" : clause(waits.front());
+    return waits.empty() ? "" : causeClause(waits.front());
 }
 
-std::string Narrator::timeByNodeText() const
+std::string EpisodeFormatter::timeByNodeText() const
 {
     std::vector<std::pair<NodeId, Duration>> all(m_episode.timeByNode.begin(), m_episode.timeByNode.end());
     std::ranges::stable_sort(all, {}, [](const auto& each) { return -each.second; });
     std::vector<std::string> shares;
     shares.reserve(all.size());
     for (const auto& [node, length] : all) {
-        shares.push_back(say(node ? "{who} ({time})" : "network ({time})",
-                             {{"who", m_about.nameOf(node)}, {"time", time(length)}}));
+        shares.push_back(formatPattern(node ? "{who} ({time})" : "network ({time})",
+                             {{"who", m_about.nameOf(node)}, {"time", formatDuration(length)}}));
     }
-    return say(m_episode.count == 1 ? "Time spent: {list}." : "Total time spent: {list}.",
-               {{"list", listed(shares)}});
+    return formatPattern(m_episode.count == 1 ? "Time spent: {list}." : "Total time spent: {list}.",
+               {{"list", joinAsList(shares)}});
 }
 
 std::string causeText(const analysis::requests::CauseChain& cause, const trace::About& about,
                       const render::Vocabulary& vocabulary)
 {
     const Episode none;
-    return Narrator(none, about, vocabulary).clause(cause);
+    return EpisodeFormatter(none, about, vocabulary).causeClause(cause);
 }
 
 } // namespace lightcone::explain::episodes

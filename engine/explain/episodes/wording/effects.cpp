@@ -9,25 +9,25 @@ namespace lightcone::explain::episodes {
 
 using describe::Tone;
 
-EpisodeText Narrator::start() const
+EpisodeText EpisodeFormatter::formatStart() const
 {
     const auto source = trace::capabilitiesOf(m_about);
     if (m_episode.isWon) {
-        return {say("{node} is elected"), {}, Tone::Strong};
+        return {formatPattern("{node} is elected"), {}, Tone::Strong};
     }
     if (!m_episode.nodes.empty()) {
-        return {say(isOne() ? "{node} is the initial leader" : "{node} are the initial leaders"),
+        return {formatPattern(hasOneNode() ? "{node} is the initial leader" : "{node} are the initial leaders"),
                 {},
                 Tone::Strong};
     }
-    return {say(source.readsLines           ? "The trace begins"
+    return {formatPattern(source.readsLines           ? "The trace begins"
                     : !source.seesStart     ? "Monitoring begins"
                     : m_episode.amount == 1 ? "The node starts"
                                             : "{amount} nodes start")};
 }
 
 /// The sentence with the evidence; empty if there is none, or if the title has it.
-std::string Narrator::because() const
+std::string EpisodeFormatter::triggerText() const
 {
     using Why = Trigger::Kind;
     const auto& cause = m_episode.trigger;
@@ -39,63 +39,63 @@ std::string Narrator::because() const
                                               : nullptr;
     Placeholders places{{"who", m_about.nameOf(cause.node)}};
     if (why != nullptr) {
-        places = {{"why", say(why, places)},
+        places = {{"why", formatPattern(why, places)},
                   {"receiver", m_about.nameOf(cause.receiver)},
                   {"sender", m_about.nameOf(cause.sender)},
-                  {"time", time(cause.to - cause.from)}};
+                  {"time", formatDuration(cause.to - cause.from)}};
         const auto line =
-            say("{receiver} received nothing from {sender} for {time}, because {why}.", places);
-        return m_episode.count > 1 && m_episode.kind == Kind::Election && !is(Type::Unwon)
-            ? say("The first time: {sentence}", {{"sentence", line}})
+            formatPattern("{receiver} received nothing from {sender} for {time}, because {why}.", places);
+        return m_episode.count > 1 && m_episode.kind == EpisodeKind::Election && !is(EpisodeType::Unwon)
+            ? formatPattern("The first time: {sentence}", {{"sentence", line}})
             : line;
     }
     switch (cause.kind) {
     case Why::SteppedDown:
-        return say("{who} had stepped down.", places);
+        return formatPattern("{who} had stepped down.", places);
     case Why::HandOver:
-        return say("{who} transferred leadership.", places);
+        return formatPattern("{who} transferred leadership.", places);
     case Why::Request:
-        return say("A client asked {who} to campaign.", places);
+        return formatPattern("A client asked {who} to campaign.", places);
     case Why::Timer:
-        return say("The timer of {who} was fired manually.", places);
+        return formatPattern("The timer of {who} was fired manually.", places);
     default:
         return {};
     }
 }
 
-std::string Narrator::winTitle(bool isNested) const
+std::string EpisodeFormatter::winTitle(bool isNested) const
 {
     const bool hasEpoch = m_episode.epoch != 0;
     if (m_episode.count > 1) {
-        return say(hasDuration() ? "{count} leader changes in {duration}"
+        return formatPattern(hasDuration() ? "{count} leader changes in {duration}"
                                  : "{count} leader changes");
     }
     if (!isNested) {
-        return say(is(Type::Failover) ? "{node} takes over" : "{node} is elected");
+        return formatPattern(is(EpisodeType::Failover) ? "{node} takes over" : "{node} is elected");
     }
-    if (!m_episode.former || m_episode.nodes == std::vector{m_episode.former}) {
-        return say(!hasEpoch                ? "{node} became the leader"
-                       : is(Type::Failover) ? "{node} leads in {epoch}"
+    if (!m_episode.formerLeader || m_episode.nodes == std::vector{m_episode.formerLeader}) {
+        return formatPattern(!hasEpoch                ? "{node} became the leader"
+                       : is(EpisodeType::Failover) ? "{node} leads in {epoch}"
                                             : "{node} won {epoch}");
     }
-    return say(hasEpoch ? "{node} took over in {epoch}" : "{node} took over");
+    return formatPattern(hasEpoch ? "{node} took over in {epoch}" : "{node} took over");
 }
 
-EpisodeText Narrator::election(bool isNested) const
+EpisodeText EpisodeFormatter::formatElection(bool isNested) const
 {
     const auto& episode = m_episode;
     EpisodeText text{{}, {}, Tone::Busy};
-    if (is(Type::Rival)) {
-        return {say("{node} leads in {epoch}, and so does {former}"), {}, Tone::Bad};
+    if (is(EpisodeType::Rival)) {
+        return {formatPattern("{node} leads in {epoch}, and so does {former}"), {}, Tone::Bad};
     }
-    if (is(Type::StepDown)) {
+    if (is(EpisodeType::StepDown)) {
         text.title =
-            say(episode.count > 1 ? "{node} stepped down {count} times" : "{node} stepped down");
-    } else if (is(Type::Unwon)) {
+            formatPattern(episode.count > 1 ? "{node} stepped down {count} times" : "{node} stepped down");
+    } else if (is(EpisodeType::Unwon)) {
         // Only a source that sees timers sees a repeated pre-vote.
         const auto source = trace::capabilitiesOf(m_about);
         const bool isCounted = episode.amount > 1 && source.seesEachState && source.seesCauses;
-        text.title = say(isCounted && episode.isBound ? "{node} lost {amount} elections"
+        text.title = formatPattern(isCounted && episode.isAggregate ? "{node} lost {amount} elections"
                                 : isCounted && hasDuration()
                                 ? "{node} campaigned {amount} times in {duration}, and never won"
                                 : episode.open && hasDuration()
@@ -104,19 +104,19 @@ EpisodeText Narrator::election(bool isNested) const
     } else {
         text = {winTitle(isNested), {}, Tone::Strong};
         if (episode.count > 1) {
-            text.lines.push_back(say("The winners: {node}."));
-        } else if (!isNested && episode.former && episode.nodes != std::vector{episode.former}) {
-            text.lines.push_back(say(
+            text.lines.push_back(formatPattern("The winners: {node}."));
+        } else if (!isNested && episode.formerLeader && episode.nodes != std::vector{episode.formerLeader}) {
+            text.lines.push_back(formatPattern(
                 episode.epoch != 0 ? "{node} leads in {epoch}. The previous leader was {former}."
                                    : "The previous leader was {former}."));
         } else if (!isNested && episode.epoch != 0) {
-            text.lines.push_back(say("{node} leads in {epoch}."));
+            text.lines.push_back(formatPattern("{node} leads in {epoch}."));
         }
     }
     return text;
 }
 
-EpisodeText Narrator::outage() const
+EpisodeText EpisodeFormatter::formatOutage() const
 {
     using Why = Trigger::Kind;
     const auto& episode = m_episode;
@@ -130,76 +130,76 @@ EpisodeText Narrator::outage() const
             : episode.open ? "No responses were seen for {time} so far"
                            : "No responses were seen for {time}";
     }
-    EpisodeText text{say(pattern, {{"time", time(episode.cost.unserved)}}), {}, Tone::Bad};
+    EpisodeText text{formatPattern(pattern, {{"time", formatDuration(episode.impact.outage)}}), {}, Tone::Bad};
     const auto why = episode.trigger.kind;
     if (why == Why::NoQuorum || why == Why::NoLeader) {
         text.title =
-            say("{what}: {why}",
+            formatPattern("{what}: {why}",
                 {{"what", text.title},
                  {"why",
-                  say(why == Why::NoQuorum ? "too few nodes were up and connected for a quorum"
+                  formatPattern(why == Why::NoQuorum ? "too few nodes were up and connected for a quorum"
                                            : "there was no leader")}});
     }
     return text;
 }
 
-EpisodeText Narrator::requests() const
+EpisodeText EpisodeFormatter::formatRequests() const
 {
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
-    const Placeholders times{{"time", time(episode.cost.latency)},
+    const Placeholders times{{"time", formatDuration(episode.impact.latency)},
                        {"failure", m_vocabulary.translate(episode.label)}};
-    const auto* pattern = is(Type::Stale)
+    const auto* pattern = is(EpisodeType::Stale)
         ? (isSingle ? "A client read a stale value from {node}"
                     : "{count} reads from {node} returned a stale value")
-        : is(Type::Failed)
+        : is(EpisodeType::Failed)
         ? (isSingle ? "A request was {failure}" : "{count} requests were {failure}")
-        : is(Type::Slow)
+        : is(EpisodeType::Slow)
         ? (isSingle ? "A request took {time}" : "{count} requests were slow, up to {time}")
-        : is(Type::Refused) ? (isSingle ? "A request was refused" : "{count} requests were refused")
-        : is(Type::Unanswered) ? (isSingle ? "A request timed out" : "{count} requests timed out")
-        : is(Type::Hanging)
+        : is(EpisodeType::Refused) ? (isSingle ? "A request was refused" : "{count} requests were refused")
+        : is(EpisodeType::Unanswered) ? (isSingle ? "A request timed out" : "{count} requests timed out")
+        : is(EpisodeType::Hanging)
         ? (episode.amount == 1 ? "A request has waited for {duration}"
                                : "{amount} requests are pending, the oldest for {duration}")
-        : is(Type::Overload)  ? "Requests arrive faster than they are served"
+        : is(EpisodeType::Overload)  ? "Requests arrive faster than they are served"
         : episode.amount == 1 ? "A request was queued for {time}"
                               : "Up to {amount} requests were queued, for up to {time}";
-    EpisodeText text{say(pattern, times), {}, Tone::Bad};
-    if (is(Type::Overload)) {
-        text.lines.push_back(say(episode.amount == 1
+    EpisodeText text{formatPattern(pattern, times), {}, Tone::Bad};
+    if (is(EpisodeType::Overload)) {
+        text.lines.push_back(formatPattern(episode.amount == 1
                                         ? "A request was queued for {time}"
                                         : "Up to {amount} requests were queued, for up to {time}",
                                     times));
-        text.lines.back() = sentence(text.lines.back());
-    } else if (is(Type::Refused) && !episode.text.empty()) {
+        text.lines.back() = asSentence(text.lines.back());
+    } else if (is(EpisodeType::Refused) && !episode.text.empty()) {
         text.lines.push_back(
-            sentence(say(isSingle ? "The reason: {text}" : "The first reason: {text}")));
+            asSentence(formatPattern(isSingle ? "The reason: {text}" : "The first reason: {text}")));
     }
     return text;
 }
 
-EpisodeText Narrator::replica(bool isNested) const
+EpisodeText EpisodeFormatter::formatReplica(bool isNested) const
 {
     const auto& episode = m_episode;
     const auto amount = episode.amount;
-    const auto entries = say(language::plural(amount, "1 entry", "{amount} entries"));
+    const auto entries = formatPattern(language::plural(amount, "1 entry", "{amount} entries"));
     // Of several nodes, the number is that of the one that lacked most.
     const Placeholders places{
-        {"entries", episode.isBound ? say("up to {entries}", {{"entries", entries}}) : entries}};
-    if (is(Type::Divergence)) {
+        {"entries", episode.isAggregate ? formatPattern("up to {entries}", {{"entries", entries}}) : entries}};
+    if (is(EpisodeType::Divergence)) {
         const auto* pattern = episode.open ? "The new leader is missing {entries} from {node}"
                                            : "The new leader replaced {entries} on {node}";
-        return {say(pattern, places), {}, Tone::Busy};
+        return {formatPattern(pattern, places), {}, Tone::Busy};
     }
-    if (is(Type::Lag) && !episode.open) {
-        return {say(amount > 0 ? "{node} fell {entries} behind" : "{node} fell behind", places),
+    if (is(EpisodeType::Lag) && !episode.open) {
+        return {formatPattern(amount > 0 ? "{node} fell {entries} behind" : "{node} fell behind", places),
                 {},
                 Tone::Busy};
     }
     if (episode.open) {
-        return {say(amount > 0
-                        ? (isOne() ? "{node} is {entries} behind" : "{node} are {entries} behind")
-                        : isOne() ? "{node} has not caught up yet"
+        return {formatPattern(amount > 0
+                        ? (hasOneNode() ? "{node} is {entries} behind" : "{node} are {entries} behind")
+                        : hasOneNode() ? "{node} has not caught up yet"
                                   : "{node} have not caught up yet",
                     places),
                 {},
@@ -207,8 +207,8 @@ EpisodeText Narrator::replica(bool isNested) const
     }
     // States are sampled, so the time is a bound. Folded ones have only their whole span.
     const bool isTimed = isNested && hasDuration() && episode.count <= episode.nodes.size()
-        && episode.to - episode.from >= episode.grain;
-    return {say(amount == 0 ? (isTimed ? "{node} caught up within {duration}" : "{node} caught up")
+        && episode.to - episode.from >= episode.timeResolution;
+    return {formatPattern(amount == 0 ? (isTimed ? "{node} caught up within {duration}" : "{node} caught up")
                     : isTimed ? "{node} caught up {entries} within {duration}"
                               : "{node} caught up {entries}",
                 places),
@@ -216,10 +216,10 @@ EpisodeText Narrator::replica(bool isNested) const
             Tone::Good};
 }
 
-EpisodeText Narrator::lostWrite() const
+EpisodeText EpisodeFormatter::formatLostWrite() const
 {
     const Placeholders first{{"text", m_episode.text}};
-    EpisodeText text{say(m_episode.text.empty() ? "Acknowledged writes are lost"
+    EpisodeText text{formatPattern(m_episode.text.empty() ? "Acknowledged writes are lost"
                             : m_episode.amount == 1
                             ? "An acknowledged write is lost: {text}"
                             : "{amount} acknowledged writes are lost, starting with {text}",
@@ -227,36 +227,36 @@ EpisodeText Narrator::lostWrite() const
                     {},
                     Tone::Bad};
     if ((m_episode.text.empty() || m_episode.reasons.empty()) && !valueOf("remark").empty()) {
-        text.lines.push_back(sentence(say("The check reports: {remark}")));
+        text.lines.push_back(asSentence(formatPattern("The check reports: {remark}")));
     }
     return text;
 }
 
-EpisodeText Narrator::ofProtocol() const
+EpisodeText EpisodeFormatter::formatProtocolEpisode() const
 {
     const auto& episode = m_episode;
-    const auto* row = rowNamed(m_about, episode.name());
-    if (row == nullptr && is(Type::SilentAddress)) {
-        return {say("No member responds at {address}"),
-                {sentence(say("The reason: {text}"))},
+    const auto* row = findEpisodeCard(m_about, episode.name());
+    if (row == nullptr && is(EpisodeType::SilentAddress)) {
+        return {formatPattern("No member responds at {address}"),
+                {asSentence(formatPattern("The reason: {text}"))},
                 Tone::Bad};
     }
-    if (is(Type::MissedWrite)) {
-        return {say(episode.count == 1 ? "A read from {node} missed an acknowledged write"
+    if (is(EpisodeType::MissedWrite)) {
+        return {formatPattern(episode.count == 1 ? "A read from {node} missed an acknowledged write"
                                        : "{count} reads from {node} missed an acknowledged write"),
-                {say("This is a stale read, unless the key was overwritten while a node was not "
+                {formatPattern("This is a stale read, unless the key was overwritten while a node was not "
                      "observed.")},
                 Tone::Busy};
     }
-    if (is(Type::Silence)) {
-        return {say("Lightcone loses contact with {node}"), {sentence(say("{text}"))}};
+    if (is(EpisodeType::Silence)) {
+        return {formatPattern("Lightcone loses contact with {node}"), {asSentence(formatPattern("{text}"))}};
     }
-    if (is(Type::HeardLate)) {
-        return {say("Lightcone had no contact with {node} for {duration}"),
-                {say("Contact is restored, and the gap in the trace is filled in.")}};
+    if (is(EpisodeType::HeardLate)) {
+        return {formatPattern("Lightcone had no contact with {node} for {duration}"),
+                {formatPattern("Contact is restored, and the gap in the trace is filled in.")}};
     }
-    if (row == nullptr && is(Type::Unasked)) {
-        return {say(isOne() ? "{node} is not polled" : "{node} are not polled")};
+    if (row == nullptr && is(EpisodeType::Unasked)) {
+        return {formatPattern(hasOneNode() ? "{node} is not polled" : "{node} are not polled")};
     }
     if (row == nullptr) {
         return {m_vocabulary.named(episode.name())};
@@ -264,32 +264,32 @@ EpisodeText Narrator::ofProtocol() const
     const auto tone = meaningOf(*row, "tone");
     const auto many = meaningOf(*row, "many");
     const bool isMany = episode.count > 1 && !many.empty();
-    EpisodeText text{say(isMany ? many : meaningOf(*row, "title")),
+    EpisodeText text{formatPattern(isMany ? many : meaningOf(*row, "title")),
                     {},
-                    episode.kind == Kind::Recovery || tone == "good"   ? Tone::Good
-                        : episode.kind == Kind::Fault || tone == "bad" ? Tone::Bad
+                    episode.kind == EpisodeKind::Recovery || tone == "good"   ? Tone::Good
+                        : episode.kind == EpisodeKind::Fault || tone == "bad" ? Tone::Bad
                                                                        : Tone::Busy};
-    if (const auto line = say(meaningOf(*row, "reason")); !line.empty()) {
-        text.lines.push_back(sentence(
-            say(isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
+    if (const auto line = formatPattern(meaningOf(*row, "reason")); !line.empty()) {
+        text.lines.push_back(asSentence(
+            formatPattern(isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
     }
     if (!episode.keys.empty() && !meaningOf(*row, "locks").empty()) {
         text.lines.push_back(
-            say("Meanwhile, {keys} stayed locked.", {{"keys", listed(episode.keys)}}));
+            formatPattern("Meanwhile, {keys} stayed locked.", {{"keys", joinAsList(episode.keys)}}));
     }
     return text;
 }
 
-std::string Narrator::band() const
+std::string EpisodeFormatter::overviewLabel() const
 {
-    if (m_episode.is(Type::Lag, Type::CatchUp)) {
-        return say(m_episode.amount > 0 ? "behind by {amount}" : "lags behind");
+    if (m_episode.is(EpisodeType::Lag, EpisodeType::CatchUp)) {
+        return formatPattern(m_episode.amount > 0 ? "behind by {amount}" : "lags behind");
     }
-    const auto* row = rowNamed(m_about, m_episode.label);
-    auto words = row != nullptr ? say(meaningOf(*row, "band")) : "";
+    const auto* row = findEpisodeCard(m_about, m_episode.label);
+    auto words = row != nullptr ? formatPattern(meaningOf(*row, "band")) : "";
     return words.empty() || m_episode.keys.empty()
         ? words
-        : say("{what}, locks {keys}", {{"what", words}, {"keys", listed(m_episode.keys)}});
+        : formatPattern("{what}, locks {keys}", {{"what", words}, {"keys", joinAsList(m_episode.keys)}});
 }
 
 } // namespace lightcone::explain::episodes

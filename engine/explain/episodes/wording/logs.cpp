@@ -4,41 +4,41 @@
 
 namespace lightcone::explain::episodes {
 
-std::string Narrator::loggedTitle() const
+std::string EpisodeFormatter::loggedTitle() const
 {
     const auto& logged = *m_episode.logged;
     const bool hasTerm = logged.term.has_value();
     switch (logged.kind) {
     case LoggedKind::Elected:
-        return say(!hasTerm                   ? "{node} became the leader"
+        return formatPattern(!hasTerm                   ? "{node} became the leader"
                        : logged.campaigns > 0 ? "{node} won {epoch}"
                                               : "{node} leads in {epoch}");
     case LoggedKind::Leads:
-        return say(hasTerm ? "{node} leads in {epoch}" : "{node} leads");
+        return formatPattern(hasTerm ? "{node} leads in {epoch}" : "{node} leads");
     case LoggedKind::Unwon:
-        return say(hasTerm ? "{node} campaigned for {epoch}, with no known winner"
+        return formatPattern(hasTerm ? "{node} campaigned for {epoch}, with no known winner"
                            : "{node} campaigned, with no known winner");
     case LoggedKind::StepDown:
-        return say("{node} stepped down");
+        return formatPattern("{node} stepped down");
     case LoggedKind::Stop:
-        return say("{node} was shut down");
+        return formatPattern("{node} was shut down");
     case LoggedKind::Crash:
-        return say("{node} crashed");
+        return formatPattern("{node} crashed");
     case LoggedKind::Added:
-        return say("{node} was added to the cluster");
+        return formatPattern("{node} was added to the cluster");
     case LoggedKind::Removed:
-        return say("{node} was removed from the cluster");
+        return formatPattern("{node} was removed from the cluster");
     case LoggedKind::FailedSpan:
-        return say(logged.failures > 1 ? "The span “{span}” of {node} failed {times} times"
+        return formatPattern(logged.failures > 1 ? "The span “{span}” of {node} failed {times} times"
                                        : "The span “{span}” of {node} failed",
                    {{"span", logged.span}, {"times", std::to_string(logged.failures)}});
     case LoggedKind::Full:
         break;
     }
-    return say("{node} reports a full database or disk");
+    return formatPattern("{node} reports a full database or disk");
 }
 
-std::string Narrator::loggedReason() const
+std::string EpisodeFormatter::loggedReason() const
 {
     const auto& logged = *m_episode.logged;
     // By LoggedReason.
@@ -61,35 +61,35 @@ std::string Narrator::loggedReason() const
         "{who} was deposed by the higher term of {witness}, which had campaigned alone.",
         "{who} stepped down, and logged the reason."};
     if (!logged.former && logged.reason == LoggedReason::HeartbeatsStopped) {
-        return say(logged.unreached.empty() && logged.refusedConnections.empty()
+        return formatPattern(logged.unreached.empty() && logged.refusedConnections.empty()
                        ? "{witness} timed out waiting for a leader, and the logs do not show why."
                        : "{witness} timed out waiting for a leader.",
                    {{"witness", m_about.nameOf(logged.witness)}});
     }
     const auto term = epochText(logged.formerTerm.value_or(0));
-    const auto who = say(!logged.former          ? "The previous leader"
+    const auto who = formatPattern(!logged.former          ? "The previous leader"
                              : logged.formerTerm ? "{former}, the leader of {term},"
                                                  : "{former}, the previous leader,",
                          {{"term", term}});
-    return say(patterns.at(static_cast<std::size_t>(logged.reason)),
+    return formatPattern(patterns.at(static_cast<std::size_t>(logged.reason)),
                {{"who", who}, {"witness", m_about.nameOf(logged.witness)}});
 }
 
 /// Votes, refusals and durations.
-void Narrator::addLoggedFigures(std::vector<std::string>& lines) const
+void EpisodeFormatter::addLoggedMetrics(std::vector<std::string>& lines) const
 {
     const auto& logged = *m_episode.logged;
     if (logged.campaigns > 1) {
-        lines.push_back(say("There were {amount} campaigns, by {names}.",
-                            {{"names", names(logged.candidates)}}));
+        lines.push_back(formatPattern("There were {amount} campaigns, by {names}.",
+                            {{"names", joinNodeNames(logged.candidates)}}));
     } else if (logged.candidates.size() > 1) {
-        lines.push_back(say("{names} campaigned.", {{"names", names(logged.candidates)}}));
+        lines.push_back(formatPattern("{names} campaigned.", {{"names", joinNodeNames(logged.candidates)}}));
     }
     if (!logged.voters.empty()) {
-        lines.push_back(say("{names} voted for {node}.", {{"names", names(logged.voters)}}));
+        lines.push_back(formatPattern("{names} voted for {node}.", {{"names", joinNodeNames(logged.voters)}}));
     }
     for (const auto& refusal : logged.refusals) {
-        lines.push_back(sentence(say(refusal.why.empty() ? "{voter} refused {candidate}"
+        lines.push_back(asSentence(formatPattern(refusal.why.empty() ? "{voter} refused {candidate}"
                                                          : "{voter} refused {candidate}: {why}",
                                      {{"voter", m_about.nameOf(refusal.voter)},
                                       {"candidate", m_about.nameOf(refusal.candidate)},
@@ -97,13 +97,13 @@ void Narrator::addLoggedFigures(std::vector<std::string>& lines) const
     }
     if (logged.leaderless) {
         lines.push_back(
-            say("There was no leader for {time}.", {{"time", time(*logged.leaderless)}}));
+            formatPattern("There was no leader for {time}.", {{"time", formatDuration(*logged.leaderless)}}));
     } else if (logged.campaigned) {
-        lines.push_back(say("{node} campaigned for {time}.", {{"time", time(*logged.campaigned)}}));
+        lines.push_back(formatPattern("{node} campaigned for {time}.", {{"time", formatDuration(*logged.campaigned)}}));
     }
 }
 
-EpisodeText Narrator::ofLog() const
+EpisodeText EpisodeFormatter::formatLoggedEpisode() const
 {
     using describe::Tone;
     const auto& logged = *m_episode.logged;
@@ -111,22 +111,22 @@ EpisodeText Narrator::ofLog() const
     EpisodeText text{loggedTitle(),
                     {},
                     leads                               ? Tone::Strong
-                        : m_episode.kind == Kind::Fault ? Tone::Bad
+                        : m_episode.kind == EpisodeKind::Fault ? Tone::Bad
                                                         : Tone::Busy};
     auto& lines = text.lines;
-    if (m_episode.kind == Kind::Election && logged.kind != LoggedKind::Leads) {
+    if (m_episode.kind == EpisodeKind::Election && logged.kind != LoggedKind::Leads) {
         lines.push_back(loggedReason());
     }
     if (!logged.refusedConnections.empty()) {
-        lines.push_back(say("{names} refused the connections of {node}.",
-                            {{"names", names(logged.refusedConnections)}}));
+        lines.push_back(formatPattern("{names} refused the connections of {node}.",
+                            {{"names", joinNodeNames(logged.refusedConnections)}}));
     }
     if (!logged.unreached.empty()) {
         lines.push_back(
-            say("{node} failed to reach {names}.", {{"names", names(logged.unreached)}}));
+            formatPattern("{node} failed to reach {names}.", {{"names", joinNodeNames(logged.unreached)}}));
     }
     if (logged.gap != LogGap::None) {
-        lines.push_back(say(logged.gap == LogGap::Missing
+        lines.push_back(formatPattern(logged.gap == LogGap::Missing
                                 ? "The log of {who} is needed to find the cause."
                                 : logged.gap == LogGap::Silent || logged.gapTime.empty()
                                 ? "The log of {who} does not show the cause."
@@ -136,13 +136,13 @@ EpisodeText Narrator::ofLog() const
                             {{"who", m_about.nameOf(logged.gapOf)}, {"time", logged.gapTime}}));
     }
     if (logged.skipsTerms) {
-        lines.push_back(say("The logs do not show which node led in between."));
+        lines.push_back(formatPattern("The logs do not show which node led in between."));
     }
     for (const auto& quote : logged.quotes) {
         lines.push_back((quote.time.empty() ? "" : quote.time + " ") + m_about.nameOf(quote.node)
                         + ": “" + quote.text + "” (" + quote.place + ")");
     }
-    addLoggedFigures(lines);
+    addLoggedMetrics(lines);
     return text;
 }
 

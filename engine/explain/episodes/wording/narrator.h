@@ -8,88 +8,88 @@ namespace lightcone::explain::episodes {
 
 /// Words one episode. A pattern is translated before its places are filled, so that names and
 /// quotations stay as they are. resources/scenarios/words.LANGUAGE.txt has each pattern.
-class Narrator
+class EpisodeFormatter
 {
 public:
     using Placeholders = std::vector<std::pair<std::string, std::string>>;
 
-    Narrator(const Episode&, const trace::About&, const render::Vocabulary&);
+    EpisodeFormatter(const Episode&, const trace::About&, const render::Vocabulary&);
 
     /// Without its consequences and its causes.
     [[nodiscard]] EpisodeText formatWithoutCauses(bool isNested) const;
 
     /// Without its consequences.
-    [[nodiscard]] EpisodeText alone() const;
+    [[nodiscard]] EpisodeText formatWithCauses() const;
 
     /// Its lines under the title of another episode; of a cost, without reason().
-    [[nodiscard]] std::vector<std::string> under(const Episode& parent) const;
+    [[nodiscard]] std::vector<std::string> nestedLines(const Episode& parent) const;
 
     // causes.cpp
-    [[nodiscard]] std::string clause(const analysis::requests::CauseChain&) const;
+    [[nodiscard]] std::string causeClause(const analysis::requests::CauseChain&) const;
 
     /// Only what was waited for; empty if that is not known.
     [[nodiscard]] std::string waitClause(const analysis::requests::CauseChain&) const;
 
     /// The few words of its bar in the overview; empty if it has none.
-    [[nodiscard]] std::string band() const;
+    [[nodiscard]] std::string overviewLabel() const;
 
     /// The sentence of its first reason; empty if there is none.
-    [[nodiscard]] std::string reason() const;
+    [[nodiscard]] std::string reasonSentence() const;
 
     /// Fills `places`, and {node}, {former}, {count}, {amount}, {duration}, {epoch} and {text} from
     /// the episode.
-    [[nodiscard]] std::string say(std::string_view pattern, const Placeholders& places = {}) const;
-    [[nodiscard]] std::string sentence(const std::string& title) const;
-    [[nodiscard]] std::string names(std::span<const NodeId>) const;
-    [[nodiscard]] std::string listed(const std::vector<std::string>&) const;
-    [[nodiscard]] std::string time(Duration) const;
+    [[nodiscard]] std::string formatPattern(std::string_view pattern, const Placeholders& places = {}) const;
+    [[nodiscard]] std::string asSentence(const std::string& title) const;
+    [[nodiscard]] std::string joinNodeNames(std::span<const NodeId>) const;
+    [[nodiscard]] std::string joinAsList(const std::vector<std::string>&) const;
+    [[nodiscard]] std::string formatDuration(Duration) const;
 
     // symptoms.cpp
-    [[nodiscard]] std::vector<std::string> lasting(const Present&) const;
+    [[nodiscard]] std::vector<std::string> activeSymptomLines(const ClusterStatus&) const;
 
 private:
     // symptoms.cpp
-    [[nodiscard]] EpisodeText ofSymptoms() const;
+    [[nodiscard]] EpisodeText formatSymptoms() const;
     [[nodiscard]] std::vector<std::string> textsOf(std::vector<trace::Symptom>,
                                                    std::size_t maximum) const;
 
     // causes.cpp
-    [[nodiscard]] std::string clause(const analysis::requests::Wait&) const;
-    [[nodiscard]] std::string clause(std::span<const analysis::requests::RootCause>) const;
+    [[nodiscard]] std::string causeClause(const analysis::requests::Wait&) const;
+    [[nodiscard]] std::string causeClause(std::span<const analysis::requests::RootCause>) const;
     [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::requests::RootCause>) const;
     [[nodiscard]] std::string timeByNodeText() const;
 
     // faults.cpp
-    [[nodiscard]] EpisodeText fault() const;
-    [[nodiscard]] EpisodeText recovery() const;
-    [[nodiscard]] std::string lifeTitle() const;
-    [[nodiscard]] EpisodeText cut() const;
-    [[nodiscard]] EpisodeText condition() const;
+    [[nodiscard]] EpisodeText formatFault() const;
+    [[nodiscard]] EpisodeText formatRecovery() const;
+    [[nodiscard]] std::string lifecycleTitle() const;
+    [[nodiscard]] EpisodeText formatCut() const;
+    [[nodiscard]] EpisodeText formatCondition() const;
     [[nodiscard]] std::string ruleTitle() const;
-    [[nodiscard]] EpisodeText digest() const;
+    [[nodiscard]] EpisodeText formatDigest() const;
 
     // logs.cpp
-    [[nodiscard]] EpisodeText ofLog() const;
+    [[nodiscard]] EpisodeText formatLoggedEpisode() const;
     [[nodiscard]] std::string loggedTitle() const;
     [[nodiscard]] std::string loggedReason() const;
-    void addLoggedFigures(std::vector<std::string>& lines) const;
+    void addLoggedMetrics(std::vector<std::string>& lines) const;
 
     // effects.cpp
-    [[nodiscard]] EpisodeText start() const;
-    [[nodiscard]] EpisodeText election(bool isNested) const;
+    [[nodiscard]] EpisodeText formatStart() const;
+    [[nodiscard]] EpisodeText formatElection(bool isNested) const;
     [[nodiscard]] std::string winTitle(bool isNested) const;
-    [[nodiscard]] EpisodeText outage() const;
-    [[nodiscard]] EpisodeText requests() const;
-    [[nodiscard]] EpisodeText replica(bool isNested) const;
-    [[nodiscard]] EpisodeText lostWrite() const;
-    [[nodiscard]] EpisodeText ofProtocol() const;
-    [[nodiscard]] std::string because() const;
+    [[nodiscard]] EpisodeText formatOutage() const;
+    [[nodiscard]] EpisodeText formatRequests() const;
+    [[nodiscard]] EpisodeText formatReplica(bool isNested) const;
+    [[nodiscard]] EpisodeText formatLostWrite() const;
+    [[nodiscard]] EpisodeText formatProtocolEpisode() const;
+    [[nodiscard]] std::string triggerText() const;
 
     [[nodiscard]] std::string placeholderValue(std::string_view name, const Placeholders&) const;
     [[nodiscard]] std::string epochText(std::uint64_t) const;
     [[nodiscard]] std::string_view valueOf(std::string_view name) const;
-    [[nodiscard]] bool is(Type type) const { return m_episode.type == type; }
-    [[nodiscard]] bool isOne() const { return m_episode.nodes.size() == 1; }
+    [[nodiscard]] bool is(EpisodeType type) const { return m_episode.type == type; }
+    [[nodiscard]] bool hasOneNode() const { return m_episode.nodes.size() == 1; }
     [[nodiscard]] bool hasDuration() const;
 
     const Episode& m_episode;
@@ -98,6 +98,6 @@ private:
 };
 
 /// What can be said of the clients of real nodes; nullptr if the usual words are true.
-const char* patternOfUnwatchedClients(const Present&, const trace::About&);
+const char* patternOfUnwatchedClients(const ClusterStatus&, const trace::About&);
 
 } // namespace lightcone::explain::episodes

@@ -11,7 +11,7 @@ namespace lightcone::explain::episodes {
 void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, render::OverviewOptions& options)
 {
     const auto add = [&](std::vector<render::LabelledSpan>& spans, const Episode& episode) {
-        auto text = Narrator(episode, about, options.vocabulary).band();
+        auto text = EpisodeFormatter(episode, about, options.vocabulary).overviewLabel();
         if (!text.empty() && !episode.nodes.empty() && !episode.dropped) {
             spans.push_back(
                 {episode.nodes.front(),
@@ -20,11 +20,11 @@ void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, ren
         }
     };
     for (const auto& episode : episodeLog.episodes) {
-        if (episode.kind == Kind::Fault && episode.is(Type::Labelled)) {
+        if (episode.kind == EpisodeKind::Fault && episode.is(EpisodeType::Labelled)) {
             add(options.faults, episode);
         }
     }
-    for (const auto& spell : episodeLog.spells) {
+    for (const auto& spell : episodeLog.nodeStates) {
         add(options.states, spell);
     }
     std::ranges::stable_sort(options.states, {}, [](const auto& each) { return each.span.from; });
@@ -34,7 +34,7 @@ void showInOverview(const EpisodeLog& episodeLog, const trace::About& about, ren
             return each->from <= outage.from && each->to >= outage.to;
         };
         const auto tellsIt = [&](const Episode& each) {
-            return each.cost.unserved > Duration::zero()
+            return each.impact.outage > Duration::zero()
                 && (covers(&each)
                     || std::ranges::any_of(each.consequences, [&](const Episode& part) {
                            return part.from < outage.to && part.to > outage.from;

@@ -16,10 +16,10 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-class RequestNarrator
+class RequestFormatter
 {
 public:
-    RequestNarrator(const RequestExplanation& story, const trace::Trace& trace,
+    RequestFormatter(const RequestExplanation& story, const trace::Trace& trace,
                     const render::Vocabulary& vocabulary)
         : m_explanation(story)
         , m_request(story.request)
@@ -27,7 +27,7 @@ public:
         , m_about(trace.about())
         , m_vocabulary(vocabulary)
         // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
-        , m_narrator(m_none, m_about, vocabulary)
+        , m_formatter(m_none, m_about, vocabulary)
     {
     }
 
@@ -48,7 +48,7 @@ public:
             const bool wasGivenUp = m_request.outcome == analysis::requests::Outcome::Unknown;
             formatter.failure = {
                 {},
-                say(why.empty()      ? "The cause is not known."
+                formatPattern(why.empty()      ? "The cause is not known."
                         : wasGivenUp ? "Meanwhile, {text}."
                                      : "The cause: {text}.",
                     {{"text", why}}),
@@ -65,12 +65,12 @@ public:
             formatter.segmentGroups.push_back(
                 {trace::durationText(stage.length()), textOf(stage), linksTo(faults)});
         }
-        if (m_explanation.alike > 0) {
-            formatter.alike =
-                say(m_explanation.sequel           ? "{number} more timed out after the same waits."
-                        : m_explanation.alike == 1 ? "1 more request ended like this."
+        if (m_explanation.similarCount > 0) {
+            formatter.similar =
+                formatPattern(m_explanation.sequel           ? "{number} more timed out after the same waits."
+                        : m_explanation.similarCount == 1 ? "1 more request ended like this."
                                              : "{number} more requests ended like this.",
-                    {{"number", render::grouped(m_explanation.alike)}});
+                    {{"number", render::grouped(m_explanation.similarCount)}});
         }
         formatter.mainFault = m_explanation.faults.empty() ? "" : titleOf(m_explanation.faults.front().second);
         return formatter;
@@ -79,20 +79,20 @@ public:
 private:
     using Is = analysis::requests::PathSegment::Kind;
 
-    [[nodiscard]] std::string say(std::string_view pattern,
-                                  const Narrator::Placeholders& places = {}) const
+    [[nodiscard]] std::string formatPattern(std::string_view pattern,
+                                  const EpisodeFormatter::Placeholders& places = {}) const
     {
-        return m_narrator.say(pattern, places);
+        return m_formatter.formatPattern(pattern, places);
     }
 
-    [[nodiscard]] std::string sayOf(NodeId node, std::string_view pattern) const
+    [[nodiscard]] std::string formatPatternFor(NodeId node, std::string_view pattern) const
     {
-        return say(pattern, {{"who", m_about.nameOf(node)}});
+        return formatPattern(pattern, {{"who", m_about.nameOf(node)}});
     }
 
     [[nodiscard]] std::string clause(const analysis::requests::CausePtr& cause) const
     {
-        return cause ? m_narrator.clause(*cause) : "";
+        return cause ? m_formatter.causeClause(*cause) : "";
     }
 
     /// Chinese has no blank between its sentences.
@@ -118,10 +118,10 @@ private:
         constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown", "Still pending"};
         auto what = m_request.outcome == analysis::requests::Outcome::Failed
             ? capitalised(m_vocabulary.translate(m_about.card.pictures.failures[m_request.failure].words))
-            : say(m_explanation.isStale ? "Read a stale value"
+            : formatPattern(m_explanation.isStale ? "Read a stale value"
                                   : names.at(static_cast<std::size_t>(m_request.outcome)));
         return trace::capabilitiesOf(m_about).seesTimes
-            ? say("{what} after {time}",
+            ? formatPattern("{what} after {time}",
                   {{"what", what}, {"time", trace::durationText(m_explanation.latency)}})
             : what;
     }
@@ -132,28 +132,28 @@ private:
         if (m_request.outcome == analysis::requests::Outcome::Unknown) {
             append(
                 text,
-                say(render::gotNoAnswer(m_trace, m_request.end)
+                formatPattern(render::gotNoAnswer(m_trace, m_request.end)
                         ? "The client timed out, and does not know whether the request took effect."
                         : "The client does not know whether the request took effect."));
         }
         if (m_request.end && m_trace[m_request.end].payload
             && !render::gotNoAnswer(m_trace, m_request.end)) {
             append(text,
-                   say("The response was “{text}”.",
+                   formatPattern("The response was “{text}”.",
                        {{"text", render::labelOf(m_trace, m_request.end, m_vocabulary).text}}));
         }
         if (m_request.tries > 1) {
             append(text,
-                   say("The client tried {number} times.",
+                   formatPattern("The client tried {number} times.",
                        {{"number", render::grouped(m_request.tries)}}));
         }
-        if (m_explanation.usual > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
+        if (m_explanation.baselineLatency > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
             append(text,
-                   say("The baseline latency is {time}.",
-                       {{"time", trace::durationText(m_explanation.usual)}}));
+                   formatPattern("The baseline latency is {time}.",
+                       {{"time", trace::durationText(m_explanation.baselineLatency)}}));
         }
-        if (!m_explanation.isWhole) {
-            append(text, say("Only the first and last messages are shown."));
+        if (!m_explanation.isComplete) {
+            append(text, formatPattern("Only the first and last messages are shown."));
         }
         return text;
     }
@@ -161,10 +161,10 @@ private:
     [[nodiscard]] std::string dated(const std::string& what, EventId event) const
     {
         const auto when = instantText(m_trace[event].at, m_about);
-        return when.empty() ? what : say("{what}, at {time}", {{"what", what}, {"time", when}});
+        return when.empty() ? what : formatPattern("{what}, at {time}", {{"what", what}, {"time", when}});
     }
 
-    void addSequel(RequestText::Part& part) const
+    void addSequel(RequestText::Paragraph& part) const
     {
         if (!m_explanation.sequel) {
             return;
@@ -173,25 +173,25 @@ private:
         const auto event = sequel.effect ? sequel.effect->step : sequel.response;
         if (!event) {
             append(part.text,
-                   say(sequel.hasArrived
+                   formatPattern(sequel.hasArrived
                            ? "So far, nothing shows that the request took effect."
                            : "The request never reached a node, so it had no effect."));
             return;
         }
         const auto what = sequel.effect
-            ? m_narrator.clause(analysis::requests::CauseChain{{*sequel.effect}})
-            : say("{who} responded “{text}”",
+            ? m_formatter.causeClause(analysis::requests::CauseChain{{*sequel.effect}})
+            : formatPattern("{who} responded “{text}”",
                   {{"who", m_about.nameOf(m_trace[event].node)},
                    {"text", render::labelOf(m_trace, event, m_vocabulary).text}});
         append(part.text,
-               say(event > m_request.end ? "After the client had timed out, {text}."
+               formatPattern(event > m_request.end ? "After the client had timed out, {text}."
                                          : "The client did not learn in time that {text}.",
                    {{"text", what}}));
         part.links.push_back({dated(what, event), event});
     }
 
     /// The rule says why the node did not go on trying.
-    void addRefusal(RequestText::Part& part) const
+    void addRefusal(RequestText::Paragraph& part) const
     {
         const auto step = m_explanation.refusal;
         const auto rules =
@@ -206,9 +206,9 @@ private:
 
     [[nodiscard]] std::string titleOf(const Episode& fault) const
     {
-        const auto title = isChange(fault) ? Narrator(fault, m_about, m_vocabulary).alone().title
+        const auto title = isFaultOrRecovery(fault) ? EpisodeFormatter(fault, m_about, m_vocabulary).formatWithCauses().title
                                            : trace::textOf(m_trace[fault.event]);
-        return title.empty() ? say("An earlier fault") : title;
+        return title.empty() ? formatPattern("An earlier fault") : title;
     }
 
     [[nodiscard]] std::vector<RequestText::Link>
@@ -221,7 +221,7 @@ private:
                 auto text = dated(titleOf(episode), fault);
                 if (const auto past = m_explanation.pastFaults.find(fault);
                     past != m_explanation.pastFaults.end()) {
-                    text = say("{what} (ended at {time})",
+                    text = formatPattern("{what} (ended at {time})",
                                {{"what", text}, {"time", instantText(past->second, m_about)}});
                 }
                 links.push_back({text, episode.event});
@@ -239,15 +239,15 @@ private:
             route += (route.empty() ? "" : " → ") + m_about.nameOf(node);
             addNode(nodes, node);
         }
-        return say(nodes.size() < 2                     ? "the request was at {who}"
+        return formatPattern(nodes.size() < 2                     ? "the request was at {who}"
                        : group.route.size() > longest ? "messages passed between {who}"
                                                         : "the request went {route}",
-                   {{"route", route}, {"who", m_narrator.names(nodes)}});
+                   {{"route", route}, {"who", m_formatter.joinNodeNames(nodes)}});
     }
 
-    [[nodiscard]] std::string queueClause(const QueueStay& stay) const
+    [[nodiscard]] std::string queueClause(const RequestQueueWait& stay) const
     {
-        return say(stay.resource == trace::Resource::Cpu
+        return formatPattern(stay.resource == trace::Resource::Cpu
                        ? "the request was queued for the CPU of {from}"
                        : stay.resource == trace::Resource::Uplink
                        ? "the request was in the send queue of {from}"
@@ -255,7 +255,7 @@ private:
                    {{"from", m_about.nameOf(stay.node)}, {"to", m_about.nameOf(stay.peer)}});
     }
 
-    void appendAhead(std::string& text, const QueueStay& stay) const
+    void appendAhead(std::string& text, const RequestQueueWait& stay) const
     {
         constexpr std::size_t maxGroups = 3;
         std::vector<std::string> groups;
@@ -263,16 +263,16 @@ private:
         for (const auto& [type, count] : stay.ahead) {
             if (groups.size() < maxGroups) {
                 groups.push_back(render::grouped(count) + " × "
-                                 + (type.empty() ? say("timer") : type));
+                                 + (type.empty() ? formatPattern("timer") : type));
             } else {
                 others += count;
             }
         }
         if (others > 0) {
-            groups.push_back(say("{number} more", {{"number", render::grouped(others)}}));
+            groups.push_back(formatPattern("{number} more", {{"number", render::grouped(others)}}));
         }
         if (!groups.empty()) {
-            append(text, say("Ahead in the queue: {list}.", {{"list", m_narrator.listed(groups)}}));
+            append(text, formatPattern("Ahead in the queue: {list}.", {{"list", m_formatter.joinAsList(groups)}}));
         }
     }
 
@@ -282,24 +282,24 @@ private:
         const auto asked = isClient(segment.node) ? m_trace[m_request.begin].peer : segment.node;
         switch (segment.kind) {
         case Is::Travel:
-            return say("a message from {from} to {to} was slow to arrive",
+            return formatPattern("a message from {from} to {to} was slow to arrive",
                        {{"from", m_about.nameOf(segment.node)}, {"to", m_about.nameOf(segment.peer)}});
         case Is::Disk:
-            return sayOf(segment.node, "{who} waited for its disk");
+            return formatPatternFor(segment.node, "{who} waited for its disk");
         case Is::Work:
-            return sayOf(segment.node, "{who} processed the request");
+            return formatPatternFor(segment.node, "{who} processed the request");
         case Is::Queue:
         case Is::Lock:
-            return sayOf(segment.node, "the request was queued at {who}");
+            return formatPatternFor(segment.node, "the request was queued at {who}");
         case Is::Retry:
-            return sayOf(segment.node, "{who} waited to retry");
+            return formatPatternFor(segment.node, "{who} waited to retry");
         default:
             return segment.peer
-                ? say("{node} waited for {peers}",
+                ? formatPattern("{node} waited for {peers}",
                       {{"node", m_about.nameOf(segment.node)}, {"peers", m_about.nameOf(segment.peer)}})
-                : asked ? sayOf(
+                : asked ? formatPatternFor(
                       asked, "the request was at {who}; the trace does not show what it waited for")
-                        : say("the trace does not show where this time went");
+                        : formatPattern("the trace does not show where this time went");
         }
     }
 
@@ -309,7 +309,7 @@ private:
         auto cause = *group.main.cause;
         const auto first = cause.rootCauses.front();
         const bool isOfNode = cause.rootCauses.size() == 1 && first.kind != RootCause::Kind::Cut;
-        const auto over = sayOf(first.node,
+        const auto over = formatPatternFor(first.node,
                                 isOfNode                                ? "{who} was back"
                                     : cause.faults.size() > 1           ? "the faults were over"
                                     : first.kind == RootCause::Kind::Cut ? "the cut had healed"
@@ -319,11 +319,11 @@ private:
         const auto waiter = segment.kind == Is::Retry ? segment.node : group.triedAgain;
         const bool wasLost = segment.kind == Is::Silence && first.kind != RootCause::Kind::Paused
             && cause.waits.size() == 1 && cause.waits.front().kind == node::MarkKind::Waits;
-        const auto rest = waiter ? sayOf(waiter, "{who} waited to retry")
+        const auto rest = waiter ? formatPatternFor(waiter, "{who} waited to retry")
             : wasLost
-            ? sayOf(segment.node, "{who} was still waiting for a response to its last attempt")
-            : m_narrator.clause(cause);
-        return rest.empty() ? over : say("{what}, but {why}", {{"what", over}, {"why", rest}});
+            ? formatPatternFor(segment.node, "{who} was still waiting for a response to its last attempt")
+            : m_formatter.causeClause(cause);
+        return rest.empty() ? over : formatPattern("{what}, but {why}", {{"what", over}, {"why", rest}});
     }
 
     /// A node is not named again if the sentence has begun with it.
@@ -332,10 +332,10 @@ private:
         const auto add = [&](NodeId node, const char* unnamed, const char* named) {
             const auto who = m_about.nameOf(node);
             append(text,
-                   say(text.starts_with(who + " ") ? unnamed : named,
-                       {{"who", who}, {"number", render::grouped(group.asks)}}));
+                   formatPattern(text.starts_with(who + " ") ? unnamed : named,
+                       {{"who", who}, {"number", render::grouped(group.sendCount)}}));
         };
-        if (group.asks > 2) {
+        if (group.sendCount > 2) {
             add(group.main.cause->waits.back().node, "It made {number} attempts.",
                 "{who} made {number} attempts.");
         }
@@ -360,7 +360,7 @@ private:
         }
         return group.main.kind == Is::Retry
             ? ""
-            : m_narrator.clause(analysis::requests::CauseChain{cause->waits});
+            : m_formatter.causeClause(analysis::requests::CauseChain{cause->waits});
     }
 
     [[nodiscard]] std::string textOf(const SegmentGroup& group) const
@@ -370,7 +370,7 @@ private:
         const bool isOver = group.kind == SegmentGroup::Kind::Aftermath;
         auto text = isRoutine ? routine(group) : isOver ? aftermath(group) : newPartOf(group);
         if (!isRoutine && segment.kind == Is::ClientQueue) {
-            return say(text.empty() ? "The request waited for a free client."
+            return formatPattern(text.empty() ? "The request waited for a free client."
                                     : "The request waited for a free client, because earlier "
                                       "requests were delayed. For example, {text}.",
                        {{"text", text}});
@@ -379,26 +379,26 @@ private:
         if (group.queue.resource != trace::Resource::None && !group.queue.overflow) {
             text = text.empty()
                 ? queueClause(group.queue)
-                : say("{one}; {other}", {{"one", text}, {"other", queueClause(group.queue)}});
+                : formatPattern("{one}; {other}", {{"one", text}, {"other", queueClause(group.queue)}});
         }
         text = text.empty() ? plain(segment) : text;
         text = group.mainDuration < group.length() / 4 * 3
-            ? say(group.mainDuration < group.length() / 2 ? "Among other things, {text}."
+            ? formatPattern(group.mainDuration < group.length() / 2 ? "Among other things, {text}."
                                                       : "Mainly, {text}.",
                   {{"text", text}})
-            : m_narrator.sentence(m_vocabulary.phrases ? text : capitalised(text));
+            : m_formatter.asSentence(m_vocabulary.phrases ? text : capitalised(text));
         appendAhead(text, group.queue);
         if (isRoutine && group.disks > group.length() / 10) {
-            append(text, say("Disks took {time}.", {{"time", trace::durationText(group.disks)}}));
+            append(text, formatPattern("Disks took {time}.", {{"time", trace::durationText(group.disks)}}));
         }
         if (pauses && isClient(segment.node) && group.route.size() > 1) {
             append(text,
-                   say(group.route.size() > 4 ? "The client tried {number} nodes."
+                   formatPattern(group.route.size() > 4 ? "The client tried {number} nodes."
                                                 : "The client tried {who}.",
                        {{"number", render::grouped(group.route.size())},
-                        {"who", m_narrator.names(group.route)}}));
+                        {"who", m_formatter.joinNodeNames(group.route)}}));
         } else if (pauses && isClient(segment.node) && segment.length() > group.length() / 2) {
-            append(text, m_narrator.sentence(plain(segment)));
+            append(text, m_formatter.asSentence(plain(segment)));
         }
         if (!isRoutine) {
             appendTries(text, group);
@@ -412,7 +412,7 @@ private:
     const trace::About& m_about;
     const render::Vocabulary& m_vocabulary;
     Episode m_none;
-    Narrator m_narrator;
+    EpisodeFormatter m_formatter;
 };
 
 } // namespace
@@ -436,7 +436,7 @@ std::vector<std::string> RequestText::lines() const
             all.push_back(fmt::format("{:11}→ {}", "", link.text));
         }
     }
-    all.push_back(alike);
+    all.push_back(similar);
     std::erase(all, "");
     return all;
 }
@@ -444,7 +444,7 @@ std::vector<std::string> RequestText::lines() const
 RequestText formatRequest(const RequestExplanation& story, const trace::Trace& trace,
                          const render::Vocabulary& vocabulary)
 {
-    return RequestNarrator(story, trace, vocabulary).formatAll();
+    return RequestFormatter(story, trace, vocabulary).formatAll();
 }
 
 } // namespace lightcone::explain::episodes

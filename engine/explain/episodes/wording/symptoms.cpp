@@ -21,7 +21,7 @@ const char* patternOfLevel(Symptom::Level level)
 } // namespace
 
 /// All have one name. The lost connections of a node are one sentence, and each is told once.
-std::vector<std::string> Narrator::textsOf(std::vector<Symptom> all, std::size_t maximum) const
+std::vector<std::string> EpisodeFormatter::textsOf(std::vector<Symptom> all, std::size_t maximum) const
 {
     std::vector<std::string> texts;
     while (!all.empty() && texts.size() < maximum) {
@@ -37,28 +37,28 @@ std::vector<std::string> Narrator::textsOf(std::vector<Symptom> all, std::size_t
         auto& hub = *std::ranges::max_element(lost, {},
                                               [](const auto& each) { return each.second.size(); });
         std::ranges::sort(hub.second);
-        texts.push_back(say("{who} has no connection to {list}",
-                            {{"who", hub.first}, {"list", listed(hub.second)}}));
+        texts.push_back(formatPattern("{who} has no connection to {list}",
+                            {{"who", hub.first}, {"list", joinAsList(hub.second)}}));
         std::erase_if(all, [&](const Symptom& each) {
             return each.node == hub.first
                 || (each.peer == hub.first && std::ranges::binary_search(hub.second, each.node));
         });
     }
     if (!all.empty()) {
-        texts.back() = say("{text} (and {number} similar)",
+        texts.back() = formatPattern("{text} (and {number} similar)",
                            {{"text", texts.back()}, {"number", render::grouped(all.size())}});
     }
     return texts;
 }
 
-EpisodeText Narrator::ofSymptoms() const
+EpisodeText EpisodeFormatter::formatSymptoms() const
 {
     using describe::Tone;
     const auto& all = m_episode.symptoms;
     if (all.empty()) {
         return {m_episode.label};
     }
-    const bool isOver = m_episode.kind == Kind::Recovery;
+    const bool isOver = m_episode.kind == EpisodeKind::Recovery;
     const bool isUnseen = m_episode.label == "unseen";
     const auto level = all.front().level;
     const auto* pattern = isOver ? "Resolved: {text}"
@@ -71,18 +71,18 @@ EpisodeText Narrator::ofSymptoms() const
                         : level == Symptom::Level::Alarm                 ? Tone::Bad
                                                                          : Tone::Busy};
     for (const auto& text : textsOf(all, 6)) {
-        auto line = say(pattern, {{"text", text}});
+        auto line = formatPattern(pattern, {{"text", text}});
         if (episodeText.title.empty()) {
             episodeText.title = std::move(line);
         } else {
-            episodeText.lines.push_back(sentence(line));
+            episodeText.lines.push_back(asSentence(line));
         }
     }
     return episodeText;
 }
 
 /// Leaves out what the other sentences on the present say.
-std::vector<std::string> Narrator::lasting(const Present& present) const
+std::vector<std::string> EpisodeFormatter::activeSymptomLines(const ClusterStatus& present) const
 {
     auto rest = present.symptoms;
     std::erase_if(rest, [&](const Symptom& each) {
@@ -100,16 +100,16 @@ std::vector<std::string> Narrator::lasting(const Present& present) const
         constexpr std::size_t longText = 80;
         for (const auto& text :
              textsOf({rest.begin(), others}, first.text.size() > longText ? 1 : 3)) {
-            lines.push_back(sentence(say(patternOfLevel(first.level), {{"text", text}})));
+            lines.push_back(asSentence(formatPattern(patternOfLevel(first.level), {{"text", text}})));
         }
         rest.erase(rest.begin(), others);
     }
     return lines;
 }
 
-const char* patternOfUnwatchedClients(const Present& present, const trace::About& about)
+const char* patternOfUnwatchedClients(const ClusterStatus& present, const trace::About& about)
 {
-    using Service = Present::Service;
+    using Service = ClusterStatus::Availability;
     if (trace::capabilitiesOf(about).seesStart) {
         return nullptr;
     }

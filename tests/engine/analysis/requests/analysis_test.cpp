@@ -27,7 +27,7 @@ struct AnalysedRun
     }
 
     session::Recording recording;
-    Analysis analysis;
+    RequestAnalysis analysis;
 };
 
 TEST(Analysis, TheUsualLatencyDoesNotFollowAnOverload)

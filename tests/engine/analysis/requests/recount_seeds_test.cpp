@@ -8,7 +8,7 @@
 namespace lightcone::test {
 namespace {
 
-void recountRequest(const analysis::requests::Analysis& facts,
+void recountRequest(const analysis::requests::RequestAnalysis& facts,
                     const analysis::requests::Request& request, const Asked& asked,
                     const Trial& trial)
 {
@@ -38,7 +38,7 @@ void recountRequest(const analysis::requests::Analysis& facts,
 void recountTrial(const Trial& trial)
 {
     const auto recording = recorded(trial.text(trial.all()));
-    analysis::requests::Analysis facts(*recording.trace);
+    analysis::requests::RequestAnalysis facts(*recording.trace);
     facts.readEvents(EventId(recording.trace->size()));
     const auto all = askedIn(*recording.trace, Trial::end);
     ASSERT_EQ(all.size(), facts.requests().all().size());

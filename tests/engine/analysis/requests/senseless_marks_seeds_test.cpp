@@ -48,7 +48,7 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
         const auto real = recorded(trial.text(trial.all()));
         const auto trace = withSenselessMarks(*real.trace, Dice(seed));
         const EventId last(trace->size());
-        analysis::requests::Analysis analysis(*trace);
+        analysis::requests::RequestAnalysis analysis(*trace);
         analysis.readEvents(last);
         for (const auto& request : analysis.requests().all()) {
             auto reached = request.submittedAt;

@@ -236,7 +236,7 @@ void checkCosts(const ExplainedRun& run, const Witness& witness)
         unserved += outage.to - outage.from;
     }
     for (const auto& each : flattened(run.story.episodes)) {
-        unserved -= each.is(Type::Outage) ? each.cost.unserved : Duration::zero();
+        unserved -= each.is(EpisodeType::Outage) ? each.impact.outage : Duration::zero();
     }
     EXPECT_EQ(unserved, Duration::zero()) << "each outage is one episode";
 }
@@ -277,15 +277,15 @@ TEST_P(SeededCauses, DoNotDependOnThePortionsThatAreRead)
 {
     for (std::uint64_t seed = 1; seed <= test::scaledSeeds(4); ++seed) {
         const ExplainedRun run(randomFaults(GetParam(), seed));
-        Finder finder(run.recording.trace, run.recording.states);
+        EpisodeFinder finder(run.recording.trace, run.recording.states);
         Dice dice(seed);
         std::set<EventId> faults;
         while (finder.size() < run.last()) {
             finder.grow(EventId(finder.size().value + 1 + dice.below(400)));
-            std::set<std::tuple<Kind, std::string, EventId>> identities;
+            std::set<std::tuple<EpisodeKind, std::string, EventId>> identities;
             for (const auto& each : finder.episodeLog({}).episodes) {
                 EXPECT_TRUE(identities.emplace(each.kind, each.name(), each.event).second);
-                if (each.kind == Kind::Fault) {
+                if (each.kind == EpisodeKind::Fault) {
                     faults.insert(each.event);
                 }
             }
@@ -293,7 +293,7 @@ TEST_P(SeededCauses, DoNotDependOnThePortionsThatAreRead)
         const auto story = finder.episodeLog(run.story.now);
         EXPECT_TRUE(story == run.story) << textOf(story, run.trace().about()) << textOf(run);
         EXPECT_EQ(std::ssize(faults),
-                  std::ranges::count(story.episodes, Kind::Fault, &Episode::kind));
+                  std::ranges::count(story.episodes, EpisodeKind::Fault, &Episode::kind));
     }
 }
 

@@ -53,7 +53,7 @@ TEST(Costs, AFaultCountsTheRequestsThatMetItAndThoseThatMetAnotherToo)
                                                  {"partitioning", "pause s1", "isolate r2"},
                                                  {"load_balancer", "cut lb1 b4", "crash b1"}}) {
         const auto run = overlapping(protocol, first, second);
-        analysis::requests::Analysis facts(run.trace());
+        analysis::requests::RequestAnalysis facts(run.trace());
         facts.readEvents(run.last());
         for (const auto& fault : run.story.episodes) {
             std::array<std::uint64_t, 2> met{};
@@ -67,10 +67,10 @@ TEST(Costs, AFaultCountsTheRequestsThatMetItAndThoseThatMetAnotherToo)
             }
             std::uint64_t shared = 0;
             for (const auto& each : fault.shared) {
-                shared += each.cost.refused + each.cost.unanswered;
+                shared += each.impact.refused + each.impact.timedOut;
             }
-            if (fault.kind == Kind::Fault) {
-                EXPECT_EQ(met, (std::array{fault.cost.refused + fault.cost.unanswered, shared}))
+            if (fault.kind == EpisodeKind::Fault) {
+                EXPECT_EQ(met, (std::array{fault.impact.refused + fault.impact.timedOut, shared}))
                     << textOf(run);
             }
             joint += shared;
@@ -88,8 +88,8 @@ TEST(Costs, AnEjectionBeginsWithTheStepThatEjects)
             steps.insert(event.cause);
         }
     });
-    const auto first = std::ranges::find(run.story.spells, "ejected", &Episode::label);
-    ASSERT_NE(first, run.story.spells.end());
+    const auto first = std::ranges::find(run.story.nodeStates, "ejected", &Episode::label);
+    ASSERT_NE(first, run.story.nodeStates.end());
     EXPECT_TRUE(steps.contains(first->event));
 }
 

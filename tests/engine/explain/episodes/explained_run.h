@@ -63,7 +63,7 @@ inline std::string textOf(const EpisodeLog& episodeLog, const trace::About& abou
             text += "        " + line + "\n";
         }
     }
-    return text + fmt::format("Now: {}\n", fmt::join(presentOf(episodeLog, about, vocabulary), " "));
+    return text + fmt::format("Now: {}\n", fmt::join(formatClusterStatus(episodeLog, about, vocabulary), " "));
 }
 
 inline std::string textOf(const ExplainedRun& run)

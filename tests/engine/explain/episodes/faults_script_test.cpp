@@ -21,7 +21,7 @@ TEST_P(SingleFaults, AHealthyRunHasOnlyItsStart)
         EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start")) << textOf(run);
         EXPECT_THAT(formatEpisode(run.story.episodes.front(), run.trace().about(), {}).lines,
                     testing::IsEmpty());
-        EXPECT_EQ(run.story.present.service, Present::Service::Served) << textOf(run);
+        EXPECT_EQ(run.story.status.service, ClusterStatus::Availability::Served) << textOf(run);
     }
 }
 
@@ -60,7 +60,7 @@ TEST_P(SingleFaults, EachIsToldWithWhatFollowed)
         auto changes = run.story.episodes;
         std::erase_if(changes, [](const Episode& one) { return !one.act; });
         ASSERT_EQ(changes.size(), each.recovery.empty() ? 1U : 2U) << textOf(run);
-        EXPECT_EQ(changes.front().kind, Kind::Fault);
+        EXPECT_EQ(changes.front().kind, EpisodeKind::Fault);
         EXPECT_EQ(changes.front().name(), each.name);
         EXPECT_FALSE(changes.front().open) << lines;
         EXPECT_EQ(changes.back().name(), each.recovery.empty() ? each.name : each.recovery);

@@ -8,7 +8,7 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-Figures figuresOfRun(const ExplainedRun& run, const render::Vocabulary& vocabulary = {})
+FigureBuilder figuresOfRun(const ExplainedRun& run, const render::Vocabulary& vocabulary = {})
 {
     return {run.recording.trace, run.recording.states, run.last(), run.story.now, vocabulary};
 }
@@ -80,7 +80,7 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
         + fmt::format(
             "run 1s\ncrash {0}\nrun 1s\nisolate {1}\nrun 1s\nrestart {0}\nrun 1s\nheal\nrun 2s\n",
             subject.main == "coordinator" ? "tm1" : subject.main, subject.other));
-    Finder finder(run.recording.trace, nullptr);
+    EpisodeFinder finder(run.recording.trace, nullptr);
     finder.grow(run.last());
     const auto slowest =
         finder.explainRequest({.to = Instant::max(), .prefersFailed = true}, run.story.now);
@@ -89,7 +89,7 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios",
                             run.trace().about().card.id, "zh_CN", errors)));
     for (const auto& words : {render::Vocabulary(), chinese}) {
-        auto all = figuresOfRun(run, words).named("", "all").value();
+        auto all = figuresOfRun(run, words).figuresByName("", "all").value();
         all.push_back(figureOf(*slowest, run.trace(), words));
         EXPECT_TRUE(all.at(1).hasMessages() && all.back().hasMessages());
         for (const auto& figure : all) {
@@ -113,7 +113,7 @@ TEST(FigureOfEpisode, FoldsTheTriesOfOneRequest)
 {
     const ExplainedRun run("cluster saga clients=4\nload rate=20/s\nrun 1s\ncrash hotels\nrun "
                            "2s\nrestart hotels\nrun 1s\n");
-    const auto figures = figuresOfRun(run).named("", "1s").value();
+    const auto figures = figuresOfRun(run).figuresByName("", "1s").value();
     EXPECT_EQ(std::ranges::count_if(figures.at(0).diagram.lanes,
                                     [](const auto& lane) { return isClient(lane.node); }),
               1);
@@ -126,7 +126,7 @@ TEST(FigureOfEpisode, ShowsFromWhomANodeCatchesUp)
 {
     const ExplainedRun run("cluster raft clients=9\nrun 10ms\nfire n1 election\nload rate=30/s\n"
                            "at 1s crash n2\nat 3s restart n2\nrun 1s\n");
-    EXPECT_THAT(mermaidOf(figuresOfRun(run).named("", "3s").value(), {}),
+    EXPECT_THAT(mermaidOf(figuresOfRun(run).figuresByName("", "3s").value(), {}),
                 testing::ContainsRegex("caught up.*: restarts.*append.*ok, up to"));
 }
 
@@ -139,7 +139,7 @@ TEST(FigureOfRequest, NamesTheCutsThatBeganBeforeIt)
               {"n1 no messages from n5 · cannot reach n3 n4"}}}) {
         const ExplainedRun run("cluster raft nodes=5\nrun 10ms\nfire n1 election\nrun 1s\n" + cuts
                                + "\nrun 1ms\nrequest put x 1 to n1\nrun 60ms\nheal\nrun 1s\n");
-        const auto figures = figuresOfRun(run).named("c1#1", "").value();
+        const auto figures = figuresOfRun(run).figuresByName("c1#1", "").value();
         const auto texts = expectReadableFigure(drawFigures(figures, {}, render::SvgMeasure()));
         std::vector<std::string> drawn;
         for (const auto& bar : figures.at(0).diagram.bars) {
@@ -157,7 +157,7 @@ TEST(FigureOfEpisode, AHarmlessMessageRuleShowsWhatItDropped)
     const ExplainedRun run("cluster raft nodes=5\nrun 10ms\nfire n1 election\nrun 990ms\n"
                            "rule drop AppendEntries from n1 to n2\nrun 3s\n"
                            "rule drop AppendEntries from n1 to n4\nrun 80ms\n");
-    EXPECT_THAT(mermaidOf(figuresOfRun(run).named("", "4s").value(), {}),
+    EXPECT_THAT(mermaidOf(figuresOfRun(run).figuresByName("", "4s").value(), {}),
                 testing::ContainsRegex("p0 as n1\n.* p1 as n4\n.*p0-xp1"));
 }
 
@@ -166,14 +166,14 @@ TEST(FigureOfEpisode, ALeaderThatStepsDownBringsNoLanesOfOtherClients)
     const ExplainedRun run(
         "cluster raft nodes=3 clients=40\nrun 10ms\nfire n1 election\nrun 490ms\n"
         "load loop=open rate=30/s\ncrash n2\nrun 500ms\ncut n1 n3\nrun 1s\nheal\nrun 1s\n");
-    EXPECT_EQ(figuresOfRun(run).named("", "1s").value().at(0).diagram.lanes.size(), 4U);
+    EXPECT_EQ(figuresOfRun(run).figuresByName("", "1s").value().at(0).diagram.lanes.size(), 4U);
 }
 
 TEST(FigureOfEpisode, ASlowBackendHasABar)
 {
     const ExplainedRun run("cluster load_balancer clients=60\nload loop=open rate=100/s\nrun "
                            "1s\nrequest slow 10 from c60 to b1\nrun 2s\n");
-    EXPECT_THAT(expectReadableFigure(drawFigures(figuresOfRun(run).named("", "1s").value(), {},
+    EXPECT_THAT(expectReadableFigure(drawFigures(figuresOfRun(run).figuresByName("", "1s").value(), {},
                                                  render::SvgMeasure())),
                 testing::Contains("b1 is 10 times slower"));
 }
@@ -183,7 +183,7 @@ TEST(FigureOfEpisode, PrefersARequestThatMetNoOtherFault)
     const ExplainedRun run(
         "cluster partitioning clientTimeout=200ms clientPatience=500ms clients=42\n"
         "load loop=open rate=80/s arrivals=even keys=64\nat 1s pause s1\nat 2s crash r2\nrun 2s\n");
-    const auto diagram = figuresOfRun(run).named("", "1s").value().front().diagram;
+    const auto diagram = figuresOfRun(run).figuresByName("", "1s").value().front().diagram;
     EXPECT_EQ(std::ranges::count(diagram.bars, "paused", &render::SequenceDiagram::Bar::text), 1);
     EXPECT_EQ(std::ranges::count(diagram.bars, "crashed", &render::SequenceDiagram::Bar::text), 0);
 }
@@ -192,7 +192,7 @@ TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
 {
     const ExplainedRun run("cluster load_balancer clients=242\nload loop=open rate=240/s\n"
                            "at 1s crash b1\nat 1700ms pause b3\nrun 2s\n");
-    const auto diagram = figuresOfRun(run).named("", "1s").value().front().diagram;
+    const auto diagram = figuresOfRun(run).figuresByName("", "1s").value().front().diagram;
     EXPECT_EQ(std::ranges::count(diagram.rows, "700 ms", &render::SequenceDiagram::Row::text), 1);
 }
 
@@ -200,7 +200,7 @@ TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
 {
     const ExplainedRun run(
         "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
-    const auto rows = figuresOfRun(run).named("", "1s").value().front().diagram.rows;
+    const auto rows = figuresOfRun(run).figuresByName("", "1s").value().front().diagram.rows;
     EXPECT_TRUE(std::ranges::any_of(rows, [](const render::SequenceDiagram::Row& row) {
         return row.kind == render::SequenceDiagram::Row::Kind::Wait && row.color == render::ColorRole::Bad
             && row.followsGap;
@@ -242,10 +242,10 @@ TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
 TEST(FigureOfEpisode, AnElectionHasTheVotesOfAMajority)
 {
     const ExplainedRun run("cluster raft nodes=5\nrun 2s\ncrash leader\nrun 2s\n");
-    const auto figure = figuresOfRun(run).of(run.story.episodes.at(1));
+    const auto figure = figuresOfRun(run).figureFor(run.story.episodes.at(1));
     std::set<NodeId> voters;
     for (const auto& row : figure.diagram.rows) {
-        if (row.peer == run.story.present.leaders.at(0) && row.color == render::ColorRole::Good) {
+        if (row.peer == run.story.status.leaders.at(0) && row.color == render::ColorRole::Good) {
             voters.insert(row.node);
         }
     }

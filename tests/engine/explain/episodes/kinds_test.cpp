@@ -31,13 +31,13 @@ TEST(Episodes, ACrashOfTheLeaderHasItsElectionAndItsCost)
     const auto election = theOne(run, "elected");
     EXPECT_TRUE(crash.open);
     EXPECT_EQ(run.trace()[crash.act].kind, trace::Kind::Act);
-    EXPECT_EQ(election.former, crash.nodes.front());
+    EXPECT_EQ(election.formerLeader, crash.nodes.front());
     EXPECT_EQ(election.trigger.kind, Trigger::Kind::Down);
     EXPECT_EQ(election.trigger.evidence, crash.event);
     EXPECT_EQ(election.epoch, 2U);
-    EXPECT_GT(crash.cost.unserved, 150ms);
-    EXPECT_EQ(run.story.present.leaders, election.nodes);
-    EXPECT_EQ(run.story.present.down, crash.nodes);
+    EXPECT_GT(crash.impact.outage, 150ms);
+    EXPECT_EQ(run.story.status.leaders, election.nodes);
+    EXPECT_EQ(run.story.status.down, crash.nodes);
 }
 
 TEST(Episodes, FailedElectionsFoldAndTheLostQuorumIsTheCause)
@@ -98,7 +98,7 @@ TEST(Episodes, AWriteIsLostOnlyIfItsClientWasToldThatItIsDone)
             + "request put x 2\nrun 40ms\ncrash n1\nunrule\nrun 2s\n";
     };
     const ExplainedRun run(lines("async", ""));
-    EXPECT_EQ(theOne(run, "lostWrite").kind, Kind::LostWrite);
+    EXPECT_EQ(theOne(run, "lostWrite").kind, EpisodeKind::LostWrite);
     EXPECT_THAT(textOf(run), HasSubstr("An acknowledged write is lost: x=2."));
     EXPECT_THAT(textOf(ExplainedRun(lines("sync", ""))), Not(HasSubstr("is lost")));
     EXPECT_THAT(textOf(ExplainedRun(lines("async", "cut n1 -> c1\n"))), Not(HasSubstr("is lost")));
@@ -111,7 +111,7 @@ TEST(Episodes, ABrokenCheckIsNeverNested)
                                .value();
     const auto story =
         episodeLogOf(recording.trace, recording.states, EventId(recording.trace->size()), {});
-    const auto broken = std::ranges::find(story.episodes, Kind::BrokenCheck, &Episode::kind);
+    const auto broken = std::ranges::find(story.episodes, EpisodeKind::BrokenCheck, &Episode::kind);
     ASSERT_TRUE(broken != story.episodes.end());
     EXPECT_EQ((*recording.trace)[broken->event].kind, trace::Kind::Violation);
     EXPECT_THAT(formatEpisode(*broken, recording.trace->about(), {}).title,
@@ -121,14 +121,14 @@ TEST(Episodes, ABrokenCheckIsNeverNested)
 TEST(Episodes, ClientsCountAsServedOnlyByARequestThatBeganAfterTheFault)
 {
     const auto serviceAfter = [](const std::string& lines) {
-        return ExplainedRun(raftUnderLoad + lines).story.present.service;
+        return ExplainedRun(raftUnderLoad + lines).story.status.service;
     };
-    EXPECT_EQ(serviceAfter(""), Present::Service::Served);
-    EXPECT_EQ(serviceAfter("crash leader\n"), Present::Service::Unknown);
+    EXPECT_EQ(serviceAfter(""), ClusterStatus::Availability::Served);
+    EXPECT_EQ(serviceAfter("crash leader\n"), ClusterStatus::Availability::Unknown);
     EXPECT_EQ(serviceAfter("until kind == send and to == c1\ncrash leader\nrun 30ms\n"),
-              Present::Service::Unknown);
-    EXPECT_EQ(serviceAfter("isolate follower\n"), Present::Service::Unknown);
-    EXPECT_EQ(serviceAfter("isolate follower\nrun 100ms\n"), Present::Service::Served);
+              ClusterStatus::Availability::Unknown);
+    EXPECT_EQ(serviceAfter("isolate follower\n"), ClusterStatus::Availability::Unknown);
+    EXPECT_EQ(serviceAfter("isolate follower\nrun 100ms\n"), ClusterStatus::Availability::Served);
 }
 
 TEST(Episodes, OverloadNeedsNoFault)
@@ -136,7 +136,7 @@ TEST(Episodes, OverloadNeedsNoFault)
     const ExplainedRun queued(
         "cluster raft nodes=3 seed=1 clients=2\nrun 1s\nload loop=open rate=900/s\nrun 2s\n");
     EXPECT_THAT(namesOf(queued.story.episodes), ElementsAre("start", "overload"));
-    EXPECT_EQ(queued.story.present.service, Present::Service::Partly);
+    EXPECT_EQ(queued.story.status.service, ClusterStatus::Availability::Partly);
     const ExplainedRun later(raftUnderLoad
                              + "crash follower\nrun 1s\nload loop=open rate=900/s\nrun 2s\n");
     EXPECT_THAT(namesOf(later.story.episodes), ElementsAre("start", "crash", "overload"));
@@ -144,7 +144,7 @@ TEST(Episodes, OverloadNeedsNoFault)
         "cluster load_balancer backends=2 concurrency=1 queueLimit=5 seed=1 clients=100\n"
         "load loop=open rate=500/s keys=50\nrun 2s\n");
     EXPECT_THAT(namesOf(full.story.episodes), Contains("full")) << textOf(full);
-    EXPECT_GT(theOne(full, "refused").cost.refused, 10U);
+    EXPECT_GT(theOne(full, "refused").impact.refused, 10U);
 }
 
 TEST(Episodes, ADuelNeedsNoFault)
@@ -196,7 +196,7 @@ TEST(Episodes, TheListStaysShortAndKeepsTheWholeCost)
     EXPECT_EQ(crashes, 60U);
     Duration unserved{};
     for (const auto& each : run.story.episodes) {
-        unserved += each.cost.unserved;
+        unserved += each.impact.outage;
     }
     for (const auto& each : run.story.outages) {
         unserved -= each.to - each.from;

@@ -32,7 +32,7 @@ protected:
     /// Why n2 heard nothing from n1 in that time.
     [[nodiscard]] std::string_view why(Duration from, Duration to) const
     {
-        analysis::requests::Analysis facts(*run.trace);
+        analysis::requests::RequestAnalysis facts(*run.trace);
         facts.readEvents(EventId(run.trace->size()));
         const auto cause = facts.whySilent(NodeId(2), {NodeId(1)}, Instant(from), Instant(to));
         return cause ? toText(cause->rootCauses.front().kind) : "unknown";

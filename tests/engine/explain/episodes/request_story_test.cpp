@@ -50,7 +50,7 @@ struct ReportedRun : render::FreeRun
         finder.grow(state.event);
     }
 
-    [[nodiscard]] RequestExplanation tell(const RequestPick& pick) const
+    [[nodiscard]] RequestExplanation tell(const RequestSelector& pick) const
     {
         const auto story = finder.explainRequest(pick, {});
         return story ? *story : throw std::runtime_error("no request fits");
@@ -71,7 +71,7 @@ struct ReportedRun : render::FreeRun
         return board(which);
     }
 
-    Finder finder{trace, recording.states};
+    EpisodeFinder finder{trace, recording.states};
 };
 
 class RequestStories : public testing::TestWithParam<TwoFaults>
@@ -82,7 +82,7 @@ protected:
 
 TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
 {
-    analysis::requests::Analysis facts(*run.trace);
+    analysis::requests::RequestAnalysis facts(*run.trace);
     facts.readEvents(run.state.event);
     std::size_t blamed = 0;
     for (const auto& request : facts.requests().all()) {
@@ -114,8 +114,8 @@ TEST_P(RequestStories, EachFaultWithACostLeadsToARequestThatNamesIt)
 {
     std::size_t offered = 0;
     for (const auto& episode : run.finder.episodeLog({}).episodes) {
-        if (const auto pick = pickOf(episode, run.trace->about());
-            pick && episode.kind == Kind::Fault) {
+        if (const auto pick = exampleRequestOf(episode, run.trace->about());
+            pick && episode.kind == EpisodeKind::Fault) {
             EXPECT_THAT(run.text(run.tell(*pick)),
                         HasSubstr("→ " + formatEpisode(episode, run.trace->about(), {}).title));
             ++offered;
@@ -202,7 +202,7 @@ The cause: orchestrator waited for hotels to execute its step, but hotels had go
         }
     }
     EXPECT_THAT(lost, testing::ElementsAre("do room ×3", "undo room ×7"));
-    EXPECT_EQ(run.tell({story.nextAlike}).alike, story.alike);
+    EXPECT_EQ(run.tell({story.nextSimilar}).similarCount, story.similarCount);
 }
 
 TEST(ARequestsStory, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
@@ -319,7 +319,7 @@ TEST(AStoryOfNewRun, TellsQueuesThatOutlastTheirFaultsBesideTheHealthyLatency)
                                HasSubstr("ejected for time-outs"),
                                HasSubstr("You paused lb1, at 2.7 s (ended at 5.8 s)"),
                                Not(HasSubstr("health checks"))));
-    EXPECT_LT(late.usual, 35ms);
+    EXPECT_LT(late.baselineLatency, 35ms);
 }
 
 TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
@@ -504,7 +504,7 @@ TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
     }
     EXPECT_GT(byAnswer.size(), 1U);
     for (const auto& [answer, all] : byAnswer) {
-        EXPECT_LT(run.tell({all.back()}).alike, all.size()) << answer;
+        EXPECT_LT(run.tell({all.back()}).similarCount, all.size()) << answer;
     }
 }
 

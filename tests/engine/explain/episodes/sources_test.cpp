@@ -103,7 +103,7 @@ TEST(EpisodeSources, AClosedConnectionIsASilenceOnlyIfNothingFollowsSoon)
     const auto story = episodeLogOf(run.trace, nullptr, EventId(run.trace->size()), {});
     EXPECT_THAT(namesOf(story.episodes), testing::ElementsAre("start", "silence", "crash"));
     EXPECT_EQ(story.episodes.at(1).from, Instant(1s));
-    EXPECT_EQ(story.present.silent, std::vector{NodeId(1)});
+    EXPECT_EQ(story.status.silent, std::vector{NodeId(1)});
     EXPECT_THAT(run.narration(), HasSubstr("Now: No leader is known."));
 }
 
@@ -299,11 +299,11 @@ TEST(EpisodeSources, OfTwoSilentNodesTheOneThatARequestMetGetsTheOutage)
     for (const auto met : {1U, 2U}) {
         std::vector<Episode> all;
         for (const auto node : {1U, 2U}) {
-            all.push_back(episodeAt(Kind::Fault, Type::Silence, EventId(node), Instant(5s),
+            all.push_back(episodeAt(EpisodeKind::Fault, EpisodeType::Silence, EventId(node), Instant(5s),
                                     Instant(node * 9s)));
             all.back().nodes = {NodeId(node)};
         }
-        all.push_back(episodeAt(Kind::Outage, Type::Outage, EventId(3), Instant(3s), Instant(9s)));
+        all.push_back(episodeAt(EpisodeKind::Outage, EpisodeType::Outage, EventId(3), Instant(3s), Instant(9s)));
         all.back().reasons.emplace_back().cause.waits = {{.node = NodeId(met)}};
         explainByLateFaults(all, Instant(9s));
         EXPECT_EQ(all.back().follows, all[met - 1].id());
@@ -314,13 +314,13 @@ TEST(EpisodeSources, ASilenceTakesNoFailuresFromBeforeTheLastStep)
 {
     for (const auto lastStep : {1U, 7U}) {
         std::vector all{
-            episodeAt(Kind::Fault, Type::Silence, EventId(9), Instant(5s), Instant(9s)),
-            episodeAt(Kind::Outage, Type::Outage, EventId(2), Instant(3s), Instant(9s)),
-            episodeAt(Kind::Outage, Type::Failed, EventId(3), Instant(3s), Instant(4s)),
-            episodeAt(Kind::OfProtocol, Type::Labelled, EventId(4), Instant(3s), Instant(4s))};
+            episodeAt(EpisodeKind::Fault, EpisodeType::Silence, EventId(9), Instant(5s), Instant(9s)),
+            episodeAt(EpisodeKind::Outage, EpisodeType::Outage, EventId(2), Instant(3s), Instant(9s)),
+            episodeAt(EpisodeKind::Outage, EpisodeType::Failed, EventId(3), Instant(3s), Instant(4s)),
+            episodeAt(EpisodeKind::OfProtocol, EpisodeType::Labelled, EventId(4), Instant(3s), Instant(4s))};
         all[0].evidence = {EventId(lastStep), EventId(9)};
         all[0].nodes = all[2].nodes = all[3].nodes = {NodeId(1)};
-        all[2].cost.failed = 6;
+        all[2].impact.failed = 6;
         explainByLateFaults(all, Instant(9s));
         EXPECT_EQ(std::ranges::count(all, EventId(9), &Episode::follows), lastStep == 1 ? 3 : 0);
     }
@@ -474,7 +474,7 @@ TEST(EpisodeSources, RequestsThatGetSlowerAreToldUpToTheSlowest)
     });
     Duration reported{};
     for (const auto& episode : flattened(wholeStoryOf(run).episodes)) {
-        reported = std::max(reported, episode.cost.latency);
+        reported = std::max(reported, episode.impact.latency);
     }
     EXPECT_EQ(reported, slowest);
 }
@@ -502,15 +502,15 @@ TEST(EpisodeSources, TheListOutlivesDroppedEvents)
     WrittenRun whole(trace::watchedOrigin);
     whole.begin();
     whole.fallSilent(10s, 3);
-    Finder earlier(whole.trace, nullptr);
+    EpisodeFinder earlier(whole.trace, nullptr);
     earlier.grow(EventId(whole.trace->size()));
 
     WrittenRun rest(trace::watchedOrigin, 60s);
     rest.report(0s, 1, true, 4);
     rest.fallSilent(0s, 3);
     rest.report(5s, 3, false, 4);
-    Finder finder(rest.trace, nullptr);
-    finder.inherit(earlier);
+    EpisodeFinder finder(rest.trace, nullptr);
+    finder.inheritEpisodes(earlier);
     finder.grow(EventId(rest.trace->size()));
     const auto story = finder.episodeLog({});
     ASSERT_THAT(namesOf(story.episodes), testing::ElementsAre("start", "silence", "answer"));
@@ -530,7 +530,7 @@ TEST(EpisodeSources, ManyThousandFaultsStayCounted)
     }
     const auto story = episodeLogOf(run.trace, nullptr, EventId(run.trace->size()), {});
     EXPECT_LE(story.episodes.size(), 40U);
-    EXPECT_EQ(story.episodes.front().kind, Kind::Start);
+    EXPECT_EQ(story.episodes.front().kind, EpisodeKind::Start);
     std::uint64_t pauses = 0;
     for (const auto& each : flattened(story.episodes)) {
         pauses += each.name() == "pause" ? each.count : 0;

@@ -173,7 +173,7 @@ TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
     const ReportedRun run(busyRaft + "at 1s crash n1\nrun 1s\n");
     const auto& incident = run.incidents.at(0);
     const auto table =
-        Measurement(session::RunSoFar::of(run.recording), fail("it differs"), incident).table();
+        CostTableBuilder(session::RunSoFar::of(run.recording), fail("it differs"), incident).table();
     EXPECT_THAT(run.printed(incident, &table),
                 HasSubstr("cannot be repeated to measure the impact of each fault: it differs."));
 
@@ -203,7 +203,7 @@ TEST(Incidents, ClientsAreServedFromTheEndOfTheHarmAndNotOfTheFault)
 {
     const ReportedRun run(busyRaft + "at 1s crash n1\nat 4s restart n1\nat 7s stop\n");
     const auto& lines = run.incidents.at(0).lines;
-    const auto recovered = std::ranges::find(lines, Line::Kind::Recovered, &Line::kind);
+    const auto recovered = std::ranges::find(lines, IncidentEvent::Kind::Recovered, &IncidentEvent::kind);
     ASSERT_NE(recovered, lines.end());
     EXPECT_LT(recovered->at, run.incidents.at(0).range.to - std::chrono::seconds(1));
 }

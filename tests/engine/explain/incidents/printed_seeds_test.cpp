@@ -65,7 +65,7 @@ std::size_t wordsOfStory(const ReportedRun& run)
 {
     const auto& about = run.trace().about();
     auto text =
-        fmt::format("At the end, at 6.0 s: {}", fmt::join(presentOf(run.story, about, {}), " "));
+        fmt::format("At the end, at 6.0 s: {}", fmt::join(formatClusterStatus(run.story, about, {}), " "));
     for (const auto& entry : run.outline.entries) {
         const auto* episode = std::get_if<episodes::Episode>(&entry);
         const auto formatter = episode != nullptr
@@ -91,7 +91,7 @@ TEST_P(PrintedNumbers, EqualARecount)
         checkRanges(run);
         for (const auto& incident : run.incidents) {
             const auto table =
-                hasTable(incident) ? std::optional(run.tableOf(incident)) : std::nullopt;
+                hasCostTable(incident) ? std::optional(run.tableOf(incident)) : std::nullopt;
             SCOPED_TRACE(run.printed(incident, table ? &*table : nullptr));
             const Recount recount(trial, run, incident);
             recount.checkStory();
@@ -110,7 +110,7 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
         const auto trial = trialOf(GetParam(), seed);
         SCOPED_TRACE(test::replayCommand(seed) + "\n" + trial.text(trial.all(), endOfRun));
         const auto recording = test::recorded(trial.text(trial.all(), endOfRun));
-        episodes::Finder finder(recording.trace, recording.states);
+        episodes::EpisodeFinder finder(recording.trace, recording.states);
         std::multiset<std::string> before;
         for (Instant now{}; now < endOfRun; now += 70ms) {
             finder.grow(trace::eventAt(*recording.trace, now));
@@ -118,10 +118,10 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
             for (const auto& entry : outlineOf(finder, finder.episodeLog(now)).entries) {
                 const auto* incident = std::get_if<Incident>(&entry);
                 for (const auto& line :
-                     incident != nullptr ? incident->lines : std::vector<Line>()) {
+                     incident != nullptr ? incident->lines : std::vector<IncidentEvent>()) {
                     EXPECT_LE(line.at, now);
                     // A state is a figure, and new harm can take back that clients are served.
-                    if (line.kind != Line::Kind::State && line.kind != Line::Kind::Recovered) {
+                    if (line.kind != IncidentEvent::Kind::State && line.kind != IncidentEvent::Kind::Recovered) {
                         lines.insert(fmt::format("{} {}", toText(line.kind), line.episode.name()));
                     }
                 }

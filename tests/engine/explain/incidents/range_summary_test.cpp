@@ -16,7 +16,7 @@ protected:
 
     const ReportedRun run{"cluster saga clients=30\nload loop=open rate=10/s\n"
                       "at 1s pause hotels for 600ms\nat 3s pause flights for 600ms\nat 5s stop\n"};
-    analysis::requests::Analysis facts{run.trace()};
+    analysis::requests::RequestAnalysis facts{run.trace()};
 };
 
 TEST_F(SummarizedRange, EachRequestUnderWayIsInOneGroup)
@@ -59,7 +59,7 @@ TEST_F(SummarizedRange, FiguresEqualThoseOfIncidents)
         summaryOf(incident.range.from.time_since_epoch(), incident.range.to.time_since_epoch())
             .impact,
         incident.impact);
-    const auto cost = runCostOf(run.trace(), run.story.now, std::nullopt);
+    const auto cost = runImpactOf(run.trace(), run.story.now, std::nullopt);
     EXPECT_GT(cost.impact.slow, 0U);
     EXPECT_EQ(cost.impact, summaryOf(0s, 5s).impact);
     EXPECT_EQ(cost.episodeLog.outages, run.story.outages);

@@ -75,8 +75,8 @@ public:
             const auto other = otherSeed < table.seeds.size()
                 ? rerun(row, text.rows.size(), otherSeed)
                 : test::Figures{};
-            for (std::size_t i = 0; i < allColumns.size() && !other.empty(); ++i) {
-                EXPECT_EQ(table.seeds[otherSeed][row].of(allColumns[i]), other.at(columnNames[i]))
+            for (std::size_t i = 0; i < allImpactMetrics.size() && !other.empty(); ++i) {
+                EXPECT_EQ(table.seeds[otherSeed][row].valueOf(allImpactMetrics[i]), other.at(columnNames[i]))
                     << "seed " << otherSeed << ", " << text.rows[row].label << ": "
                     << columnNames[i];
             }
@@ -189,7 +189,7 @@ private:
         } else if (std::regex_match(sentence, found, aftermath)) {
             Instant repair{};
             for (const auto& line : m_incident.lines) {
-                repair = line.kind == Line::Kind::Change ? m_run.trace()[line.event].at : repair;
+                repair = line.kind == IncidentEvent::Kind::Change ? m_run.trace()[line.event].at : repair;
             }
             EXPECT_EQ(found[2],
                       shown((found[1] == "Service" ? m_incident.range.to : lastError) - repair));
@@ -199,7 +199,7 @@ private:
         return {};
     }
 
-    void checkLine(const IncidentText::Row& row, const Line& line) const
+    void checkLine(const IncidentText::Row& row, const IncidentEvent& line) const
     {
         static const std::regex keys(R"((\w+) has responded for (\d+) of (\d+) keys\.)");
         static const std::regex election(R"((\w+) (?:took over in|won|leads in) \w+ (\d+))");
@@ -210,7 +210,7 @@ private:
         SCOPED_TRACE(row.text);
         const auto& trace = m_run.trace();
         EXPECT_EQ(row.time,
-                  line.kind == Line::Kind::State
+                  line.kind == IncidentEvent::Kind::State
                       ? ""
                       : trace::secondsText(trace[line.event].at.time_since_epoch(), 1));
         std::smatch found;
@@ -218,7 +218,7 @@ private:
             std::regex_match(detail, found, keys) ? checkKeys(found)
                                                   : checkQuotes(detail, row, line);
         }
-        if (line.kind != Line::Kind::Reaction && line.kind != Line::Kind::State) {
+        if (line.kind != IncidentEvent::Kind::Reaction && line.kind != IncidentEvent::Kind::State) {
             checkQuotes(row.text, row, line);
         } else if (std::regex_match(row.text, found, election)) {
             bool isLane = false;
@@ -246,7 +246,7 @@ private:
     }
 
     /// Each number stands in the line of its act, or counts the events that this act has made.
-    void checkQuotes(const std::string& text, const IncidentText::Row& row, const Line& line) const
+    void checkQuotes(const std::string& text, const IncidentText::Row& row, const IncidentEvent& line) const
     {
         static const std::regex number(R"((?:^|[^a-z0-9.])([0-9]+(?:\.[0-9]+)?)(%?))");
         const auto numbersIn = [](const std::string& words) {
@@ -330,7 +330,7 @@ private:
         EXPECT_EQ(plain(found[2]), std::to_string(highest - own));
     }
 
-    void checkDoubt(const std::smatch& found, const Line& line) const
+    void checkDoubt(const std::smatch& found, const IncidentEvent& line) const
     {
         const auto& trace = m_run.trace();
         const auto node = trace[line.event].node;
@@ -421,7 +421,7 @@ private:
     }
 
     /// The sentence must follow from the table, whose figures are checked.
-    void checkConclusion(const TableText& text, const CostTable& table) const
+    void checkConclusion(const CostTableText& text, const CostTable& table) const
     {
         static const std::regex took(
             R"((?:Caused|The extra (.*?)(?: requests)? (?:was|were) caused|The drop in (successes) was caused) by (.*?)(, in this run)?\.)");
@@ -429,10 +429,10 @@ private:
             R"((?:The run is also worse with )?(?:(\d) of )?(\d) other seeds(?: agree)?\.)");
         SCOPED_TRACE(text.conclusion + " " + text.seeds);
         const auto conclusion = conclusionOf(m_incident, table);
-        const auto excess = [&](std::size_t seed, std::size_t row, Column column) {
+        const auto excess = [&](std::size_t seed, std::size_t row, ImpactMetric column) {
             const auto& rows = table.seeds[seed];
-            return (rows[row].of(column) - rows.back().of(column))
-                * (column == Column::Successes ? -1 : 1);
+            return (rows[row].valueOf(column) - rows.back().valueOf(column))
+                * (column == ImpactMetric::Successes ? -1 : 1);
         };
         std::smatch found;
         const bool namesSome = std::regex_match(text.conclusion, found, took);
@@ -443,9 +443,9 @@ private:
         }
         const auto holdsWith = [&](std::size_t seed) {
             if (text.conclusion.starts_with("The run is no better")) {
-                return std::ranges::all_of(allColumns, [&](Column each) {
+                return std::ranges::all_of(allImpactMetrics, [&](ImpactMetric each) {
                     return excess(seed, 0, each) <= 0
-                        || (each == Column::Successes
+                        || (each == ImpactMetric::Successes
                             && m_trial.opening.find("loop=open") != std::string::npos);
                 });
             }

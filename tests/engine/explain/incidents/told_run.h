@@ -15,7 +15,7 @@ struct ReportedRun
     explicit ReportedRun(const std::string& scenario)
         : recording(test::recorded(scenario))
     {
-        episodes::Finder finder(recording.trace, recording.states);
+        episodes::EpisodeFinder finder(recording.trace, recording.states);
         finder.grow(EventId(trace().size()));
         story = finder.episodeLog(recording.run->now());
         outline = outlineOf(finder, story);
@@ -39,7 +39,7 @@ struct ReportedRun
     {
         const auto text = textOf(incident, trace().about(), {});
         const auto costs =
-            table != nullptr ? textOf(incident, *table, trace().about(), {}) : TableText{};
+            table != nullptr ? textOf(incident, *table, trace().about(), {}) : CostTableText{};
         return fmt::format(
             "{}\n{}\n", text.headline,
             fmt::join(plainLinesOf(text, table != nullptr ? &costs : nullptr, isUnfolded), "\n"));
@@ -47,7 +47,7 @@ struct ReportedRun
 
     session::Recording recording;
     episodes::EpisodeLog story;
-    Outline outline;
+    RunOutline outline;
     std::vector<Incident> incidents;
 };
 

@@ -56,7 +56,7 @@ struct SpanPath
     void read(const trace::Trace& trace)
     {
         const auto& about = trace.about();
-        analysis::requests::Analysis facts(trace);
+        analysis::requests::RequestAnalysis facts(trace);
         facts.readEvents(EventId(trace.size()));
         const auto& request = facts.requests().all().at(0);
         const auto path = facts.pathOf(request, {});
@@ -114,7 +114,7 @@ TEST(SpanStory, SaysWhichServiceTookTheTime)
                          {1, "shop", "pay", 20, 480, "CLIENT"},
                          {2, "bank", "pay", 50, 450, "SERVER"}});
     const auto& trace = *path.run.trace;
-    explain::episodes::Finder finder(path.run.trace, nullptr);
+    explain::episodes::EpisodeFinder finder(path.run.trace, nullptr);
     finder.grow(EventId(trace.size()));
     const auto story = finder.explainRequest({.to = Instant::max()}, {});
     EXPECT_THAT(formatRequest(*story, trace, {}).lines(),

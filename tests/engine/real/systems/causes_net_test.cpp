@@ -14,12 +14,12 @@ void expectAllFailuresUnder(const std::string& cluster, const std::string& fault
     ASSERT_EQ(report.problem, "");
     const auto trace = report.states->trace();
     const auto story = explain::episodes::episodeLogOf(trace, report.states, EventId(trace->size()), {});
-    const auto reported = std::ranges::find(story.episodes, explain::episodes::Kind::Fault,
+    const auto reported = std::ranges::find(story.episodes, explain::episodes::EpisodeKind::Fault,
                                         &explain::episodes::Episode::kind);
     ASSERT_NE(reported, story.episodes.end());
     const auto failures = report.requests.refused + report.requests.unknown;
     EXPECT_GT(failures, 0U);
-    EXPECT_EQ(reported->cost.refused + reported->cost.unanswered, failures)
+    EXPECT_EQ(reported->impact.refused + reported->impact.timedOut, failures)
         << explain::episodes::textOf(story, trace->about());
 }
 

@@ -11,7 +11,7 @@
 namespace lightcone::search::experiment {
 namespace {
 
-using explain::incidents::Column;
+using explain::incidents::ImpactMetric;
 
 /// The saved session of somebody who has clicked these acts, each after that many milliseconds.
 std::string clickedSession(const std::string& start, const std::map<int, std::string>& clicks,
@@ -36,7 +36,7 @@ MitigationResults mitigationsOf(const explain::incidents::ReportedRun& run)
 }
 
 explain::incidents::Impact plainImpactOf(const std::string& scenario,
-                                         const explain::incidents::Range& range)
+                                         const explain::incidents::ImpactRange& range)
 {
     const auto run = recorded(scenario);
     EXPECT_TRUE(run.run->failures().empty()) << scenario;
@@ -94,7 +94,7 @@ TEST_P(MitigationsIn, AClickedFaultHaveTheFiguresOfPlainRuns)
     ASSERT_NE(found.winner(), nullptr);
     for (const auto& each : found.ranked) {
         EXPECT_EQ(plainImpactOf(each.scenario, found.range), each.impact) << each.scenario;
-        EXPECT_LT(each.impact.of(found.impactMetric), found.baseline.impact.of(found.impactMetric));
+        EXPECT_LT(each.impact.valueOf(found.impactMetric), found.baseline.impact.valueOf(found.impactMetric));
     }
 }
 
@@ -109,7 +109,7 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=300ms electionTimeoutHigh=400ms";
     const auto* fault = "at 1510ms crash leader";
     const auto found = mitigationsOf(explain::incidents::ReportedRun(text(own, 7, fault)));
-    ASSERT_EQ(found.impactMetric, Column::Outage);
+    ASSERT_EQ(found.impactMetric, ImpactMetric::Outage);
     ASSERT_NE(found.winner(), nullptr);
     const auto& winner = *found.winner();
     EXPECT_EQ(mitigationIn(found, "grouped"), nullptr) << "a faster answer is no shorter outage";
@@ -124,7 +124,7 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
         const auto outage = [&](const std::string& settings) {
             return static_cast<double>(
                 plainImpactOf(text(settings, 7 + screeningSeeds + i, fault), found.range)
-                    .of(Column::Outage));
+                    .valueOf(ImpactMetric::Outage));
         };
         const auto with = outage(better);
         const auto without = outage(own);
@@ -167,7 +167,7 @@ TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster replication acknowledge=async clients=20\nload loop=open arrivals=even rate=20/s "
         "mix=put:1\nat 400ms cut n1 n2\ncut n1 n3\nat 600ms crash n1\nat 1500ms stop\n"));
-    EXPECT_EQ(found.impactMetric, Column::LostWrites);
+    EXPECT_EQ(found.impactMetric, ImpactMetric::LostWrites);
     const auto* waits = mitigationIn(found, "acknowledge");
     ASSERT_TRUE(waits != nullptr && waits->isConfirmed);
     EXPECT_EQ(waits->impact.lostWrites, 0U);
@@ -195,7 +195,7 @@ TEST(Remedy, ARetryStormIsEnded)
         "stop\n"));
     ASSERT_NE(found.winner(), nullptr);
     const auto helped = plainImpactOf(found.winner()->scenario, found.range);
-    EXPECT_LT(2 * helped.of(found.impactMetric), found.baseline.impact.of(found.impactMetric));
+    EXPECT_LT(2 * helped.valueOf(found.impactMetric), found.baseline.impact.valueOf(found.impactMetric));
     for (const auto& each : found.tried) {
         EXPECT_THAT(each.card.name,
                     testing::Not(testing::AnyOf("serviceTime", "release", "mistake")));

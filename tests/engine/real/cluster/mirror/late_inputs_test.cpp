@@ -43,8 +43,8 @@ protected:
         const auto story = run.story();
         EXPECT_THAT(story.outages, ::testing::IsEmpty());
         for (const auto& each : explain::episodes::flattened(story.episodes)) {
-            EXPECT_TRUE(each.kind == explain::episodes::Kind::Start
-                        || each.kind == explain::episodes::Kind::OfProtocol)
+            EXPECT_TRUE(each.kind == explain::episodes::EpisodeKind::Start
+                        || each.kind == explain::episodes::EpisodeKind::OfProtocol)
                 << run.narration();
         }
     }

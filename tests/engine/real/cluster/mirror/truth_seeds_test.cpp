@@ -185,7 +185,7 @@ private:
                 ASSERT_TRUE(answered.contains(request) || !hasCome(place, at)) << toText(at);
             }
         }
-        EXPECT_THAT(story().present.silent, ::testing::IsEmpty());
+        EXPECT_THAT(story().status.silent, ::testing::IsEmpty());
         EXPECT_EQ(trace::traceHash(shown()), trace::traceHash(*watcher.trace));
     }
 

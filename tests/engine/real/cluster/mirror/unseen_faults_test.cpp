@@ -23,7 +23,7 @@ protected:
         bootAll();
         watch(1s);
         watch(500ms + GetParam() * 30ms, true);
-        leader = story().present.leaders.at(0).value - 1;
+        leader = story().status.leaders.at(0).value - 1;
     }
 
     ClusterNode& afterLeader(std::size_t places) { return *cluster.nodes[(leader + places) % 3]; }
@@ -85,7 +85,7 @@ TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
     watch(2s, true);
     afterLeader(0).setPaused(false);
     watch(3s, true);
-    auto& successor = *cluster.nodes[story().present.leaders.at(0).value - 1];
+    auto& successor = *cluster.nodes[story().status.leaders.at(0).value - 1];
     successor.crash();
     watch(1s, true);
     successor.boot(true);
@@ -94,12 +94,12 @@ TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
     watch(1s, true);
     const auto late = story();
     for (const auto& each : explain::episodes::flattened(late.episodes)) {
-        EXPECT_LT(each.cost.unserved, 1s) << narration();
-        EXPECT_FALSE(each.is(explain::episodes::Type::Elected) && (each.former || each.follows))
+        EXPECT_LT(each.impact.outage, 1s) << narration();
+        EXPECT_FALSE(each.is(explain::episodes::EpisodeType::Elected) && (each.formerLeader || each.follows))
             << narration();
     }
     EXPECT_THAT(narration(), ::testing::HasSubstr("did before is not recorded"));
-    EXPECT_EQ(late.present.leaders.size(), 1U);
+    EXPECT_EQ(late.status.leaders.size(), 1U);
 }
 
 TEST_F(WatchedRaft, ACardClaimsNoMoreThanIsRecorded)

@@ -19,7 +19,7 @@
 namespace lightcone::real::cluster::mirror {
 namespace {
 
-using explain::episodes::Type;
+using explain::episodes::EpisodeType;
 using ::testing::Contains;
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
@@ -126,7 +126,7 @@ protected:
         return storyIn(run->trace());
     }
 
-    std::ptrdiff_t found(Type type)
+    std::ptrdiff_t found(EpisodeType type)
     {
         return std::ranges::count(story().findings, type, &explain::episodes::Episode::type);
     }
@@ -134,11 +134,11 @@ protected:
     static void expectRemoved(const trace::TracePtr& trace, NodeId id)
     {
         const auto reported = storyIn(trace);
-        EXPECT_TRUE(reported.present.removed == std::vector{id});
+        EXPECT_TRUE(reported.status.removed == std::vector{id});
         EXPECT_EQ(
-            reported.present.down.size() + reported.present.silent.size() + reported.present.unseen.size(), 0U);
+            reported.status.down.size() + reported.status.silent.size() + reported.status.unseen.size(), 0U);
         for (const auto& each : reported.findings) {
-            EXPECT_FALSE(each.kind == explain::episodes::Kind::Fault && each.open) << each.name();
+            EXPECT_FALSE(each.kind == explain::episodes::EpisodeKind::Fault && each.open) << each.name();
         }
         EXPECT_EQ(render::unstartedLabel(trace->about(), trace.get(), id, reported.last, {}),
                   "removed");
@@ -171,7 +171,7 @@ TEST_F(PartlySeen, AMemberThatCameAndWentBeforeTheWatchBreaksNoCheck)
     member(4).crash();
     watch();
     EXPECT_FALSE(watcher->world.seesAll());
-    EXPECT_THAT(explain::episodes::presentOf(story(), plan->about, {}),
+    EXPECT_THAT(explain::episodes::formatClusterStatus(story(), plan->about, {}),
                 Contains("n4 is not seen."));
 
     peersReportRemoval(4);
@@ -179,7 +179,7 @@ TEST_F(PartlySeen, AMemberThatCameAndWentBeforeTheWatchBreaksNoCheck)
     ask("put x 2");
     EXPECT_GT(watcher->world.monitor().steps(), steps);
     EXPECT_THAT(broken(), IsEmpty());
-    EXPECT_EQ(found(Type::Removed), 1);
+    EXPECT_EQ(found(EpisodeType::Removed), 1);
     expectRemoved(run->trace(), NodeId(4));
 }
 
@@ -192,8 +192,8 @@ TEST_F(PartlySeen, AMemberThatStopsForItsRemovalIsNotDownInAnyPart)
     pass(10);
     member(3).crash();
     pass(300);
-    EXPECT_EQ(found(Type::Stop) + found(Type::Crash) + found(Type::Silence), 0);
-    EXPECT_EQ(found(Type::Removed), 1);
+    EXPECT_EQ(found(EpisodeType::Stop) + found(EpisodeType::Crash) + found(EpisodeType::Silence), 0);
+    EXPECT_EQ(found(EpisodeType::Removed), 1);
     expectRemoved(run->trace(), NodeId(3));
     EXPECT_TRUE(watcher->world.seesAll());
 
@@ -213,10 +213,10 @@ TEST_F(PartlySeen, ARemovalEndsTheCrashOfItsMember)
     member(3).crash();
     pass(200);
     ask("removeServer n3");
-    EXPECT_EQ(story().present.down.size(), 1U);
+    EXPECT_EQ(story().status.down.size(), 1U);
     peersReportRemoval(3);
     pass(10);
-    EXPECT_EQ(found(Type::Crash), 1);
+    EXPECT_EQ(found(EpisodeType::Crash), 1);
     expectRemoved(run->trace(), NodeId(3));
 }
 
@@ -250,7 +250,7 @@ TEST_F(PartlySeen, AWriteThatIsGoneAfterAGapIsTold)
         rollBack("put paid yes", [](const node::Member& each) { return each.name != "n1"; });
         ask("get paid");
         ask("put b 1");
-        EXPECT_GE(found(Type::MissedWrite), 1);
+        EXPECT_GE(found(EpisodeType::MissedWrite), 1);
         const bool hasSiblings = settings.ends_with("quorum"); // such answers are never judged
         EXPECT_EQ(session::linearizabilityOf(run->trace(), run->world().last(), 100'000)
                       .verdict.status(),
@@ -305,8 +305,8 @@ TEST_F(PartlySeen, AReadIsNotStaleIfItsWriteMayHaveDiedWithARecord)
     }
     pass(500);
     ask("get x");
-    EXPECT_EQ(found(Type::MissedWrite), 1);
-    EXPECT_EQ(found(Type::Stale), 0);
+    EXPECT_EQ(found(EpisodeType::MissedWrite), 1);
+    EXPECT_EQ(found(EpisodeType::Stale), 0);
     EXPECT_EQ(analysis::requests::RequestModel(*run->trace(), run->world().last()).staleReads().size(),
               0U);
     EXPECT_THAT(broken(), IsEmpty());
@@ -322,8 +322,8 @@ TEST_F(PartlySeen, StaleReadsAreCountedAgainAfterAGap)
     ask("put x 1");
     member(3).setPaused(false);
     ask("get x");
-    EXPECT_EQ(found(Type::MissedWrite), 0);
-    EXPECT_EQ(found(Type::Stale), 1);
+    EXPECT_EQ(found(EpisodeType::MissedWrite), 0);
+    EXPECT_EQ(found(EpisodeType::Stale), 1);
     EXPECT_EQ(analysis::requests::RequestModel(*run->trace(), run->world().last()).staleReads().size(),
               1U);
 }

@@ -12,12 +12,12 @@ namespace lightcone::lessons {
 namespace {
 
 /// All that a pointer can do to links, for the keyboard.
-std::vector<faults::actions::OfferedAct> actsOnLinks(const trace::About& about,
+std::vector<faults::actions::MenuAction> actsOnLinks(const trace::About& about,
                                                      const trace::ClusterState& state, NodeId node,
                                                      const render::Vocabulary& vocabulary)
 {
-    std::vector<faults::actions::OfferedAct> links;
-    std::vector<faults::actions::OfferedAct> pairs;
+    std::vector<faults::actions::MenuAction> links;
+    std::vector<faults::actions::MenuAction> pairs;
     for (const auto& other : about.members) {
         if (other.id == node || !render::stagingOf(vocabulary).shows(other.id)) {
             continue;
@@ -57,8 +57,8 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
     const faults::actions::MenuTarget target{
         about.nameOf(node), known != nullptr ? known->life : trace::Life::NotStarted,
         shownName(about, node, vocabulary)};
-    const auto of = [&](faults::actions::Menu menu) {
-        return offeredIn(menu, target, faults::actions::Surface::Window, vocabulary.phrases.get());
+    const auto of = [&](faults::actions::MenuSection menu) {
+        return menuActions(menu, target, faults::actions::Frontend::Window, vocabulary.phrases.get());
     };
     // A load takes the first free client, so the last one is the least likely to hang in a request.
     const auto from =
@@ -75,17 +75,17 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
     MenuGroup requests{Kind::Requests};
     if (!about.card.requests.empty() && !vocabulary.staging) { // the sample is not in a lesson's words
         const auto& sample = about.card.requests.front().sample;
-        requests.acts.push_back({"request " + sample + " to " + target.written,
+        requests.acts.push_back({"request " + sample + " to " + target.arguments,
                                  phrased(vocabulary, "Request {sample}", {sample})});
     }
-    return {{Kind::Bar, of(faults::actions::Menu::NodeBar)},
-            {Kind::Life, of(faults::actions::Menu::Life)},
+    return {{Kind::Bar, of(faults::actions::MenuSection::NodeBar)},
+            {Kind::Life, of(faults::actions::MenuSection::Life)},
             protocol,
-            {Kind::Network, of(faults::actions::Menu::Node)},
+            {Kind::Network, of(faults::actions::MenuSection::Node)},
             {Kind::Links, actsOnLinks(about, state, node, vocabulary), phrased(vocabulary, "Links")},
-            {Kind::Clock, of(faults::actions::Menu::Clock), phrased(vocabulary, "Clock")},
-            {Kind::Disk, of(faults::actions::Menu::Disk), phrased(vocabulary, "Disk")},
-            {Kind::Cpu, of(faults::actions::Menu::Cpu), phrased(vocabulary, "CPU")},
+            {Kind::Clock, of(faults::actions::MenuSection::Clock), phrased(vocabulary, "Clock")},
+            {Kind::Disk, of(faults::actions::MenuSection::Disk), phrased(vocabulary, "Disk")},
+            {Kind::Cpu, of(faults::actions::MenuSection::Cpu), phrased(vocabulary, "CPU")},
             requests};
 }
 

@@ -20,7 +20,7 @@ struct MenuGroup
         Cpu
     };
     Kind kind = Kind::Bar; ///< the bar has the acts of Life with short labels
-    std::vector<faults::actions::OfferedAct> acts{};
+    std::vector<faults::actions::MenuAction> acts{};
     std::string title{}; ///< of a submenu
 };
 

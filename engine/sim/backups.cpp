@@ -35,7 +35,7 @@ Backups::Backups(const MemberView& view)
     const auto count = view.memberCount();
     for (Slot member = 0; member < count; ++member) {
         m_members.push_back(
-            {{faults::disk_guard::Guard(view.idOf(member))}, std::vector<Link>(count)});
+            {{faults::disk_guard::AncestryGuard(view.idOf(member))}, std::vector<Link>(count)});
         boot(view, member, 0);
     }
     for (Slot from = 0; from < count; ++from) {
@@ -58,7 +58,7 @@ bool Backups::wouldRaiseAlarm(const World& world) const
         if (!markOf(member).empty()) {
             return true;
         }
-        trial.boot(view, member, m_members[member].stored.guard.own().disk);
+        trial.boot(view, member, m_members[member].stored.guard.ownAncestry().disk);
     }
     for (Slot from = 0; from < m_members.size(); ++from) {
         for (Slot to = 0; to < m_members.size(); ++to) {
@@ -116,7 +116,7 @@ void Backups::replace(const RecoveryPort& port, Slot slot, EventId act)
 {
     swap(port, slot, act, {}, Shared<node::Disk>(port.protocol().makeDisk()));
     auto& member = m_members[slot];
-    member.stored = {faults::disk_guard::Guard(port.idOf(slot))};
+    member.stored = {faults::disk_guard::AncestryGuard(port.idOf(slot))};
     member.skipped = port.storageOf(slot).durable();
     boot(port, slot, static_cast<std::int64_t>(++m_lastNumber));
 }
@@ -145,7 +145,7 @@ void Backups::boot(const MemberView& view, Slot slot, std::int64_t disk)
 
 bool Backups::start(const RecoveryPort& port, Slot slot)
 {
-    boot(port, slot, m_members[slot].stored.guard.own().disk);
+    boot(port, slot, m_members[slot].stored.guard.ownAncestry().disk);
     for (Slot peer = 0; peer < m_members.size(); ++peer) {
         if (port.processRuns(peer) && areConnected(port, slot, peer)) {
             if (auto why = refusalOf(port, slot, peer); !why.empty()) {
@@ -256,8 +256,8 @@ NodeId Backups::learn(const MemberView& view, Slot from, Slot to)
         return {};
     }
     auto& sender = m_members[from].stored.guard;
-    sender.advance(view.idOf(from), sender.own().boots.back().id, recordsOf(view, from));
-    const auto heard = receiver.stored.guard.hear(sender.knowledge());
+    sender.updateRecordCount(view.idOf(from), sender.ownAncestry().boots.back().id, recordsOf(view, from));
+    const auto heard = receiver.stored.guard.merge(sender.knowledge());
     if (heard.hasNewBoots) {
         receiver.version = ++m_lastNumber;
         m_hasUpdates = true;
@@ -267,10 +267,10 @@ NodeId Backups::learn(const MemberView& view, Slot from, Slot to)
 
 void Backups::hearRecords(const MemberView& view, Slot from, Slot to)
 {
-    const auto boot = m_members[from].stored.guard.own().boots.back().id;
+    const auto boot = m_members[from].stored.guard.ownAncestry().boots.back().id;
     auto& stored = m_members[to].stored;
     if (!m_comparesCounts) {
-        stored.guard.advance(view.idOf(from), boot, recordsOf(view, from));
+        stored.guard.updateRecordCount(view.idOf(from), boot, recordsOf(view, from));
     } else if (auto& known = stored.counts[from]; known.boot == boot) {
         known.records = recordsOf(view, from);
     }
@@ -291,7 +291,7 @@ std::string Backups::refusalOf(const MemberView& view, Slot from, Slot to) const
     const auto& checker = m_members[to].stored;
     const auto known = checker.counts.find(from);
     const auto why = !m_comparesCounts
-        ? checker.guard.whyRefused(name, view.idOf(from), m_members[from].stored.guard.own())
+        ? checker.guard.whyRefused(name, view.idOf(from), m_members[from].stored.guard.ownAncestry())
         : known != checker.counts.end()
         ? faults::disk_guard::whyOutdated(name, known->second, countsOf(from))
         : std::string();
@@ -307,9 +307,9 @@ EventId Backups::causeFor(Slot member) const
     return own != m_swaps.rend() ? own->act : m_swaps.empty() ? EventId{} : m_swaps.back().act;
 }
 
-faults::disk_guard::Counts Backups::countsOf(Slot member) const
+faults::disk_guard::LegacyDiskCounters Backups::countsOf(Slot member) const
 {
-    const auto& own = m_members[member].stored.guard.own();
+    const auto& own = m_members[member].stored.guard.ownAncestry();
     return {std::to_string(own.disk), own.disk, own.bootCount(), own.boots.back().id,
             own.boots.back().records};
 }

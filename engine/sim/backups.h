@@ -88,8 +88,8 @@ private:
     /// What a data directory has beside the protocol's data.
     struct Stored
     {
-        faults::disk_guard::Guard guard;
-        std::map<Slot, faults::disk_guard::Counts>
+        faults::disk_guard::AncestryGuard guard;
+        std::map<Slot, faults::disk_guard::LegacyDiskCounters>
             counts{}; ///< only with the guard of releases up to 0.5
         std::string mark{};
         node::DiscardedWrites discarded{};
@@ -123,7 +123,7 @@ private:
 
     [[nodiscard]] static bool areConnected(const MemberView&, Slot, Slot);
     [[nodiscard]] std::uint64_t recordsOf(const MemberView&, Slot) const;
-    [[nodiscard]] faults::disk_guard::Counts countsOf(Slot) const;
+    [[nodiscard]] faults::disk_guard::LegacyDiskCounters countsOf(Slot) const;
     [[nodiscard]] std::string refusalOf(const MemberView&, Slot from, Slot to) const;
     [[nodiscard]] EventId causeFor(Slot) const;
 

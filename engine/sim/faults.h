@@ -12,7 +12,7 @@ using faults::network::chanceText;
 using faults::network::ChangeLink;
 using faults::network::ChangeNetwork;
 using faults::network::ClearRules;
-using faults::network::Clock;
+using faults::network::DriftingClock;
 using faults::network::ClockCondition;
 using faults::network::Crash;
 using faults::network::Cut;

@@ -35,7 +35,7 @@ struct Writer
     [[nodiscard]] std::string fire(NodeId node, std::string timer, When when,
                                    std::uint64_t about = 0) const
     {
-        return toText(faults::actions::Fire{of(node), std::move(timer), about, when == When::Due});
+        return toText(faults::actions::TimerAction{of(node), std::move(timer), about, when == When::Due});
     }
 
     static std::vector<faults::actions::Setting> settings(const LinkChange& change)
@@ -118,18 +118,18 @@ struct Writer
     }
     std::string operator()(const ChangeNetwork& act) const
     {
-        return toText(faults::actions::Link{.settings = settings(act.change)});
+        return toText(faults::actions::ConfigureLink{.settings = settings(act.change)});
     }
     std::string operator()(const ChangeLink& act) const
     {
         return toText(
-            faults::actions::Link{of(act.from), of(act.to), isOneWay(act), settings(act.change)});
+            faults::actions::ConfigureLink{of(act.from), of(act.to), isOneWay(act), settings(act.change)});
     }
     std::string operator()(const ResetLink& act) const
     {
-        return toText(faults::actions::Link{of(act.from), of(act.to), isOneWay(act)});
+        return toText(faults::actions::ConfigureLink{of(act.from), of(act.to), isOneWay(act)});
     }
-    std::string operator()(const ResetNetwork&) const { return toText(faults::actions::Link{}); }
+    std::string operator()(const ResetNetwork&) const { return toText(faults::actions::ConfigureLink{}); }
     std::string operator()(const AddRule& act) const
     {
         const auto& rule = act.rule;

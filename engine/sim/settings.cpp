@@ -80,7 +80,7 @@ Row chance(std::string_view name, std::string_view text, double Settings::*membe
 
 Row time(std::string_view name, std::string_view text, Duration Settings::*member)
 {
-    return parsed(name, text, member, faults::network::readTime,
+    return parsed(name, text, member, faults::network::parseBoundedDuration,
                   [](Duration duration) { return toScenarioText(duration); });
 }
 

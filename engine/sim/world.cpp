@@ -102,7 +102,7 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
              EventId last, Instant now)
     : World(protocol, std::move(setup), settings)
 {
-    m_network.inherit(network);
+    m_network.copyFaultsFrom(network);
     m_agenda = Agenda(); // the members have been running; none boots by itself
     m_last = last;
     m_instant = now;

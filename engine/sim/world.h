@@ -229,7 +229,7 @@ private:
         Shared<node::Node> node{};
         Storage storage;
         Dice dice;
-        Clock clock{};
+        DriftingClock clock{};
         EventId lastStep{};
         std::vector<Outgoing> outbox{};
         std::vector<std::pair<node::TimerId, std::uint32_t>>

@@ -15,7 +15,7 @@ faults::network::DeliveryOutcome World::transmit(Packet& packet)
     const auto to = idOf(packet.to);
     const auto uplink =
         isMember(packet.from) && from != to ? settings().nodeBandwidth : faults::network::unlimited;
-    const bool isNarrow = m_network.isNarrow(from, to);
+    const bool isNarrow = m_network.hasBandwidthLimit(from, to);
     Bytes bytes;
     if (isNarrow || uplink != faults::network::unlimited) {
         packet.payload->encode(bytes);

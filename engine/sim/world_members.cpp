@@ -26,7 +26,7 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
     m_effects.clear();
     const auto notes = sink != nullptr ? node::Notes::Read : node::Notes::Unread;
     auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
-    handler(node, node::Moment{machine.clock.local(m_instant), machine.dice, notes, marks});
+    handler(node, node::Moment{machine.clock.localTime(m_instant), machine.dice, notes, marks});
     machine.lastStep = event;
     m_step = Step{event, place, boots, m_instant};
     performEffects(place, event, sink);
@@ -254,7 +254,7 @@ void World::arm(Slot place, node::TimerId id, Duration after, EventId cause)
     timer.id = id;
     timer.armed = m_instant;
     timer.cause = cause;
-    const auto due = m_instant + machine.clock.real(std::max(after, Duration::zero()));
+    const auto due = m_instant + machine.clock.realDuration(std::max(after, Duration::zero()));
     m_agenda.set(timer.alarm, {due, nextOrder(), found->second, DueKind::Timer});
 }
 
@@ -303,7 +303,7 @@ void World::setClock(const SetClock& set, EventId cause, trace::Sink* sink)
             const auto left = std::max(alarm.due - m_instant, Duration::zero());
             const auto own = static_cast<double>(left.count()) * before.rate;
             const auto due =
-                m_instant + machine.clock.real(Duration(static_cast<std::int64_t>(own)));
+                m_instant + machine.clock.realDuration(Duration(static_cast<std::int64_t>(own)));
             m_agenda.set(alarm, {due, nextOrder(), slot, DueKind::Timer});
         }
     }

@@ -43,7 +43,7 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
         return name;
     }
     const auto outcome =
-        settings().nodeBandwidth != faults::network::unlimited || m_network.isNarrow(from, to)
+        settings().nodeBandwidth != faults::network::unlimited || m_network.hasBandwidthLimit(from, to)
         ? transmit(packet)
         : m_network.send(from, to, packet.payload->name(), m_instant);
     packet.due = outcome.due;
@@ -52,7 +52,7 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
     if (sink != nullptr && packet.channel != Channel::Message) {
         markWaits(packet, name, *sink);
     }
-    if (outcome.twice) {
+    if (outcome.isDuplicated) {
         duplicate(packet, sink);
     }
     launch(std::move(packet));
@@ -182,7 +182,7 @@ void World::duplicate(const Packet& packet, trace::Sink* sink)
     const auto to = idOf(copy.to);
     // A copy is made on the way, so it does not overtake the queue in which its original waits.
     const auto made =
-        std::max(m_instant, m_network.isNarrow(from, to) ? packet.due : packet.uplinkDone);
+        std::max(m_instant, m_network.hasBandwidthLimit(from, to) ? packet.due : packet.uplinkDone);
     copy.due = made + m_network.drawLatency(from, to);
     launch(std::move(copy));
 }

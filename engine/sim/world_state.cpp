@@ -184,7 +184,7 @@ std::vector<Packet> World::packets() const
 std::size_t World::bytesBesideMembers() const
 {
     return m_clients.size() * sizeof(SimulatedClient) + m_packets.size() * sizeof(Packet)
-        + m_network.bytes();
+        + m_network.memoryUsage();
 }
 
 bool World::hasLoad() const

@@ -167,7 +167,7 @@ void FaultConditions::observeAct(EventId id, const trace::Event& event)
     if (act.verb == faults::actions::Verb::Close) {
         const auto node = act.nodes.empty() ? NodeId{} : act.nodes.front();
         begin(ConditionKind::Closed, id, node);
-        end(event.at + faults::network::Network::reconnect, ConditionKind::Closed, node);
+        end(event.at + faults::network::Network::reconnectDelay, ConditionKind::Closed, node);
     } else if (act.verb == faults::actions::Verb::ReplaceDisk && m_source.seesCauses) {
         // A line can name its node by a query. The next event is always that node's.
         m_replacement = id;
@@ -202,7 +202,7 @@ bool FaultConditions::restoresLinks(const trace::Event& event) const
     return model
         && model
         == (event.node && m_network ? m_network
-                                    : faults::actions::plannedLinkOf(m_trace->about().scenario));
+                                    : faults::actions::initialLinkModel(m_trace->about().scenario));
 }
 
 /// The event has all settings of the link. Only the act says which of them it has changed.

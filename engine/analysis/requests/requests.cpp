@@ -46,7 +46,7 @@ bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
     return request.cause && trace[request.cause].at == request.at
         && trace[request.cause].kind == trace::Kind::Act && trace::capabilitiesOf(about).seesStart
         && std::ranges::any_of(about.card.pictures.episodes, makesFault)
-        && faults::actions::actOf(about, trace[request.cause]).isOfOperator;
+        && faults::actions::actOf(about, trace[request.cause]).isOperatorRequest;
 }
 
 /// The answer to a request that makes or mends a fault is no service, so it ends no outage.

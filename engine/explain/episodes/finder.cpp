@@ -185,7 +185,7 @@ private:
         if (!act || act > m_newestText) {
             return false;
         }
-        const auto written = faults::actions::writtenActOf((*m_trace)[act]);
+        const auto written = faults::actions::parseActEvent((*m_trace)[act]);
         return written && std::ranges::count(m_scripted, *written) > 0;
     }
 

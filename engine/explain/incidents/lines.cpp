@@ -61,7 +61,7 @@ std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::About& 
 /// The clock stays off by what it has gained, but that is the doing of the drift before.
 bool onlyEndsDrift(const trace::Event& event)
 {
-    const auto act = faults::actions::writtenActOf(event);
+    const auto act = faults::actions::parseActEvent(event);
     const auto* clock = act ? std::get_if<faults::actions::SetClock>(&*act) : nullptr;
     return clock != nullptr && !clock->skew && clock->drift == 1.0;
 }
@@ -124,7 +124,7 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
     std::optional<double> rate;
     trace::forEach(trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
         const auto act =
-            event.kind == trace::Kind::Act ? faults::actions::writtenActOf(event) : std::nullopt;
+            event.kind == trace::Kind::Act ? faults::actions::parseActEvent(event) : std::nullopt;
         const auto* load = act ? std::get_if<faults::actions::Load>(&*act) : nullptr;
         if (load == nullptr) {
             return;

@@ -12,14 +12,14 @@ struct VerbOfForm
 {
     Verb operator()(const auto& act) const { return act.verb; }
     Verb operator()(const Partition&) const { return Verb::Partition; }
-    Verb operator()(const Link& act) const
+    Verb operator()(const ConfigureLink& act) const
     {
         if (act.settings.empty()) {
             return act.from ? Verb::ResetLink : Verb::ResetNetwork;
         }
         return act.from ? Verb::ChangeLink : Verb::ChangeNetwork;
     }
-    Verb operator()(const Fire& act) const { return act.picked ? Verb::Pick : Verb::FireTimer; }
+    Verb operator()(const TimerAction& act) const { return act.picked ? Verb::Pick : Verb::FireTimer; }
     Verb operator()(const AddRule&) const { return Verb::AddRule; }
     Verb operator()(const RemoveRule&) const { return Verb::RemoveRule; }
     Verb operator()(const SetClock&) const { return Verb::SetClock; }
@@ -46,18 +46,18 @@ Verb verbOf(const Act& act)
 std::optional<Act> parseAct(std::string_view line)
 try {
     const auto* card = findVerb(splitVerb(line).word);
-    const auto read = card != nullptr ? readText(line) : fail({});
-    if (!read || read->sentences.size() != 1) {
+    const auto read = card != nullptr ? splitLogicalLines(line) : fail({});
+    if (!read || read->lines.size() != 1) {
         return std::nullopt;
     }
-    WordReader words(read->sentences.front());
-    words.goTo(1);
+    WordReader words(read->lines.front());
+    words.seek(1);
     return card->read(words, card->verb);
 } catch (const Error&) {
     return std::nullopt;
 }
 
-Result<network::LinkChange> changeOf(const Link& act)
+Result<network::LinkChange> changeOf(const ConfigureLink& act)
 try {
     network::LinkChange change;
     const auto take = [](const Setting& setting, auto parsed, auto& into) {

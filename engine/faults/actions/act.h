@@ -80,13 +80,13 @@ struct Partition
 
 /// How one link treats messages; without ends, all links. Without settings the link is reset to the
 /// plan.
-struct Link
+struct ConfigureLink
 {
     std::optional<NodeReference> from{};
     std::optional<NodeReference> to{};
     bool oneWay = false;
     std::vector<Setting> settings{};
-    friend bool operator==(const Link&, const Link&) = default;
+    friend bool operator==(const ConfigureLink&, const ConfigureLink&) = default;
 };
 
 /// A message under way, by a name that stays valid when other lines change.
@@ -110,14 +110,14 @@ struct MessageAction
 
 /// A timer fires now or, if picked by hand, next. "disk" stands for the current sync, "retry" for a
 /// client's time-out, "arrival" for the next operation of an open loop.
-struct Fire
+struct TimerAction
 {
     NodeReference node;
     std::string timer;
     std::uint64_t about = 0;
     bool picked = false;
     SourcePosition timerPosition{};
-    friend bool operator==(const Fire& a, const Fire& b)
+    friend bool operator==(const TimerAction& a, const TimerAction& b)
     {
         return a.node == b.node && a.timer == b.timer && a.about == b.about && a.picked == b.picked;
     }
@@ -197,13 +197,13 @@ struct Reseed
     friend bool operator==(const Reseed&, const Reseed&) = default;
 };
 
-using Act = std::variant<NodeAction, LinkAction, Partition, Link, MessageAction, Fire, AddRule,
+using Act = std::variant<NodeAction, LinkAction, Partition, ConfigureLink, MessageAction, TimerAction, AddRule,
                          RemoveRule, SetClock, SetDisk, Request, Load, Reseed, SetCpu>;
 
 Verb verbOf(const Act&);
 
 /// The error names the wrong setting.
-Result<network::LinkChange> changeOf(const Link&);
+Result<network::LinkChange> changeOf(const ConfigureLink&);
 
 /// Reads a line that toText() has written. Any input is safe; nothing if it is no act.
 std::optional<Act> parseAct(std::string_view line);

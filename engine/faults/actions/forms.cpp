@@ -18,7 +18,7 @@ T parseNumber(const WordReader& words, const Setting& setting, std::string_view 
     const auto* end = begin + setting.value.size();
     const auto [last, error] = std::from_chars(begin, end, value);
     if (error != std::errc{} || last != end) {
-        words.wrong("expected " + std::string(expected) + " for '" + setting.key + "', found '"
+        words.throwError("expected " + std::string(expected) + " for '" + setting.key + "', found '"
                         + setting.value.substr(0, 40) + "'",
                     setting.valuePosition);
     }
@@ -35,7 +35,7 @@ double parseChance(const WordReader& words, Setting setting)
     }
     const auto value = parseNumber<double>(words, setting, expected) / (percent ? 100 : 1);
     if (!(value >= 0 && value <= 1)) {
-        words.wrong("expected " + std::string(expected) + ", found '" + setting.value
+        words.throwError("expected " + std::string(expected) + ", found '" + setting.value
                         + (percent ? "%'" : "'"),
                     setting.valuePosition);
     }
@@ -47,7 +47,7 @@ double parseReal(const WordReader& words, const Setting& setting, double minimum
 {
     const auto value = parseNumber<double>(words, setting, expected);
     if (!std::isfinite(value) || value < minimum || value > maximum) {
-        words.wrong("expected " + std::string(expected) + " for '" + setting.key + "', found '"
+        words.throwError("expected " + std::string(expected) + " for '" + setting.key + "', found '"
                         + setting.value.substr(0, 40) + "'",
                     setting.valuePosition);
     }
@@ -57,9 +57,9 @@ double parseReal(const WordReader& words, const Setting& setting, double minimum
 /// "a b" or "a -> b"
 LinkAction ends(WordReader& words, Verb verb)
 {
-    auto from = words.who();
+    auto from = words.readNodeReference();
     const bool oneWay = words.takeIf("->");
-    return {verb, std::move(from), words.who(), oneWay};
+    return {verb, std::move(from), words.readNodeReference(), oneWay};
 }
 
 MessageName messageName(WordReader& words)
@@ -67,18 +67,18 @@ MessageName messageName(WordReader& words)
     MessageName name;
     name.type = words.take("a message type");
     words.take("from");
-    name.from = words.who();
+    name.from = words.readNodeReference();
     if (!words.takeIf("to")) {
-        words.expect("to");
+        words.throwExpected("to");
     }
-    name.to = words.who();
+    name.to = words.readNodeReference();
     if (words.takeIf("number")) {
         const auto where = words.sourcePosition();
         const Setting number{"number", std::string(words.take("a number")), where, where};
         name.number =
             parseNumber<std::uint32_t>(words, number, "a whole number from 1 to 4294967295");
         if (name.number == 0) {
-            words.wrong("expected a number of at least 1", where);
+            words.throwError("expected a number of at least 1", where);
         }
     }
     return name;
@@ -93,26 +93,26 @@ void ruleOption(WordReader& words, AddRule& rule)
         return Setting{std::string(word), std::string(words.take(expected)), where, at};
     };
     if (word == "from") {
-        rule.from = words.who();
+        rule.from = words.readNodeReference();
     } else if (word == "to") {
-        rule.to = words.who();
+        rule.to = words.readNodeReference();
     } else if (word == "times") {
         rule.times = parseNumber<std::uint32_t>(words, value("a number"),
                                                 "a whole number from 1 to 4294967295");
         if (*rule.times == 0) {
-            words.wrong("expected a count of at least 1 for 'times'", where);
+            words.throwError("expected a count of at least 1 for 'times'", where);
         }
     } else if (word == "chance") {
         rule.chance = parseChance(words, value("a probability"));
     } else if (word == "as") {
         const auto name = value("a name");
         if (!isName(name.value)) {
-            words.wrong("expected a name, found '" + name.value.substr(0, 40) + "'",
+            words.throwError("expected a name, found '" + name.value.substr(0, 40) + "'",
                         name.valuePosition);
         }
         rule.name = name.value;
     } else {
-        words.wrong("expected from, to, times, chance or as, found '"
+        words.throwError("expected from, to, times, chance or as, found '"
                         + std::string(word.substr(0, 40)) + "'",
                     where);
     }
@@ -122,7 +122,7 @@ void ruleOption(WordReader& words, AddRule& rule)
 LogicalLine splitAt(std::string_view separators, SourceText source)
 {
     LogicalLine parts{std::move(source), {{0, 0}}};
-    const auto& text = parts.piece.text;
+    const auto& text = parts.source.text;
     std::size_t depth = 0;
     for (std::size_t i = 0; i < text.size(); ++i) {
         depth += text[i] == '(' ? 1 : 0;
@@ -152,68 +152,68 @@ std::vector<NodeReference> groupIn(SourceText source)
     WordReader names(inner);
     std::vector<NodeReference> group;
     do {
-        group.push_back(names.who());
+        group.push_back(names.readNodeReference());
     } while (!names.atEnd());
     return group;
 }
 
 } // namespace
 
-Act onNode(WordReader& words, Verb verb)
+Act parseNodeAction(WordReader& words, Verb verb)
 {
-    auto node = words.who();
-    words.end();
+    auto node = words.readNodeReference();
+    words.expectEnd();
     return NodeAction{verb, std::move(node)};
 }
 
-Act onLink(WordReader& words, Verb verb)
+Act parseLinkAction(WordReader& words, Verb verb)
 {
     auto act = ends(words, verb);
-    words.end();
+    words.expectEnd();
     return act;
 }
 
-Act onLinkOrNode(WordReader& words, Verb verb)
+Act parseLinkOrNodeAction(WordReader& words, Verb verb)
 {
-    return words.left() <= 1 ? LinkAction{verb, words.who()} : onLink(words, verb);
+    return words.remaining() <= 1 ? LinkAction{verb, words.readNodeReference()} : parseLinkAction(words, verb);
 }
 
-Act onAnyLinks(WordReader& words, Verb verb)
+Act parseAnyLinksAction(WordReader& words, Verb verb)
 {
-    return words.atEnd() ? LinkAction{verb} : onLinkOrNode(words, verb);
+    return words.atEnd() ? LinkAction{verb} : parseLinkOrNodeAction(words, verb);
 }
 
-Act partition(WordReader& words, Verb)
+Act parsePartition(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "groups such as {n1 n2} {n3 n4 n5}";
     Partition split;
-    const auto first = words.position();
+    const auto first = words.wordIndex();
     if (!words.atEnd()) {
-        const auto sides = splitAt("|", words.upTo(words.count(), expected));
-        words.goTo(first);
+        const auto sides = splitAt("|", words.readUpTo(words.count(), expected));
+        words.seek(first);
         if (sides.words.size() > 1) {
             for (const auto& side : sides.words) {
                 split.groups.push_back(groupIn(sides.part(side.begin, side.end)));
             }
-            words.goTo(words.count());
+            words.seek(words.count());
         }
     }
     while (!words.atEnd()) {
         const auto word = words.peek();
         if (word.front() != '{' || word.back() != '}' || word.size() < 3) {
-            words.expect(expected);
+            words.throwExpected(expected);
         }
-        split.groups.push_back(groupIn(words.upTo(words.position() + 1, expected)));
+        split.groups.push_back(groupIn(words.readUpTo(words.wordIndex() + 1, expected)));
     }
     if (split.groups.empty()) {
-        words.expect(expected);
+        words.throwExpected(expected);
     }
     return split;
 }
 
-Act link(WordReader& words, Verb verb)
+Act parseLinkSettings(WordReader& words, Verb verb)
 {
-    Link link;
+    ConfigureLink link;
     if (verb == Verb::ChangeLink) {
         auto between = ends(words, verb);
         link.from = std::move(between.from);
@@ -222,67 +222,67 @@ Act link(WordReader& words, Verb verb)
     }
     constexpr std::string_view expected = "a setting such as latency=50ms or loss=20%, or reset";
     if (words.takeIf("reset")) {
-        words.end();
+        words.expectEnd();
         return link;
     }
-    link.settings = words.settings(expected);
+    link.settings = words.readSettings(expected);
     if (link.settings.empty()) {
-        words.expect(expected);
+        words.throwExpected(expected);
     }
     return link;
 }
 
-Act pickOrFire(WordReader& words, Verb verb)
+Act parsePickOrFire(WordReader& words, Verb verb)
 {
     const bool picked = verb == Verb::Pick;
     if (picked && words.peek().starts_with('#')) {
-        const auto message = words.number("a message number such as #812");
-        words.end();
+        const auto message = words.readEventId("a message number such as #812");
+        words.expectEnd();
         return MessageAction{Verb::Pick, message, {}};
     }
     if (picked && words.atEnd()) {
-        words.expect("a message such as #812, or a node and its timer");
+        words.throwExpected("a message such as #812, or a node and its timer");
     }
-    Fire fire;
+    TimerAction fire;
     fire.picked = picked;
-    fire.node = words.who();
+    fire.node = words.readNodeReference();
     fire.timerPosition = words.sourcePosition();
     fire.timer = words.take("a timer name");
     if (!isName(fire.timer)) {
-        words.wrong("expected a timer name, found '" + fire.timer.substr(0, 40) + "'",
+        words.throwError("expected a timer name, found '" + fire.timer.substr(0, 40) + "'",
                     fire.timerPosition);
     }
     if (!words.atEnd()) {
-        const auto about = words.setting("about=NUMBER");
+        const auto about = words.readSetting("about=NUMBER");
         if (about.key != "about") {
-            words.wrong("expected about=NUMBER, found '" + about.key + "'", about.position);
+            words.throwError("expected about=NUMBER, found '" + about.key + "'", about.position);
         }
         fire.about = parseNumber<std::uint64_t>(words, about, "a whole number of zero or more");
     }
-    words.end();
+    words.expectEnd();
     return fire;
 }
 
-Act onMessage(WordReader& words, Verb verb)
+Act parseMessageAction(WordReader& words, Verb verb)
 {
     MessageAction act{verb};
     if (words.peek(1) == "from" && isName(words.peek())) {
         act.name = messageName(words);
     } else {
-        act.message = words.number("a message number such as #812");
+        act.message = words.readEventId("a message number such as #812");
     }
     if (verb == Verb::DelayMessage) {
         const auto where = words.sourcePosition();
-        act.by = words.duration("a duration such as 20ms");
+        act.by = words.readDuration("a duration such as 20ms");
         if (act.by <= Duration::zero()) {
-            words.wrong("expected a delay greater than 0", where);
+            words.throwError("expected a delay greater than 0", where);
         }
     }
-    words.end();
+    words.expectEnd();
     return act;
 }
 
-Act addRule(WordReader& words, Verb)
+Act parseAddRule(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "hold, drop, delay or duplicate";
     AddRule rule{};
@@ -294,18 +294,18 @@ Act addRule(WordReader& words, Verb)
         rule.verb = network::RuleAction::Drop;
     } else if (verb == "delay") {
         rule.verb = network::RuleAction::Delay;
-        rule.by = words.duration("a duration such as 20ms");
+        rule.by = words.readDuration("a duration such as 20ms");
     } else if (verb == "duplicate") {
         rule.verb = network::RuleAction::Duplicate;
     } else {
-        words.wrong("expected " + std::string(expected) + ", found '"
+        words.throwError("expected " + std::string(expected) + ", found '"
                         + std::string(verb.substr(0, 40)) + "'",
                     where);
     }
     rule.typePosition = words.sourcePosition();
     rule.type = words.take("a message type or 'any'");
     if (!isName(rule.type)) {
-        words.wrong("expected a message type or 'any', found '" + rule.type.substr(0, 40) + "'",
+        words.throwError("expected a message type or 'any', found '" + rule.type.substr(0, 40) + "'",
                     rule.typePosition);
     }
     while (!words.atEnd()) {
@@ -314,7 +314,7 @@ Act addRule(WordReader& words, Verb)
     return rule;
 }
 
-Act removeRule(WordReader& words, Verb)
+Act parseRemoveRule(WordReader& words, Verb)
 {
     if (words.atEnd()) {
         return RemoveRule{};
@@ -322,40 +322,40 @@ Act removeRule(WordReader& words, Verb)
     const auto where = words.sourcePosition();
     RemoveRule act{std::string(words.take("a rule name"))};
     if (!isName(act.name) && !std::ranges::all_of(act.name, isDigit)) {
-        words.wrong("expected a rule name, found '" + act.name.substr(0, 40) + "'", where);
+        words.throwError("expected a rule name, found '" + act.name.substr(0, 40) + "'", where);
     }
-    words.end();
+    words.expectEnd();
     return act;
 }
 
-Act setClock(WordReader& words, Verb)
+Act parseSetClock(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "skew=DURATION or drift=FACTOR";
-    SetClock act{words.who()};
-    for (const auto& setting : words.settings(expected)) {
+    SetClock act{words.readNodeReference()};
+    for (const auto& setting : words.readSettings(expected)) {
         if (setting.key == "skew") {
             act.skew = words.durationOf(setting.value, setting.valuePosition);
         } else if (setting.key == "drift") {
             act.drift = parseReal(words, setting, 0.01, 100.0, "a factor from 0.01 to 100");
         } else {
-            words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
+            words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
                         setting.position);
         }
     }
     if (!act.skew && !act.drift) {
-        words.expect(expected);
+        words.throwExpected(expected);
     }
     return act;
 }
 
-Act setCpu(WordReader& words, Verb)
+Act parseSetCpu(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "slow=FACTOR, slow=DURATION or ok";
-    SetCpu act{words.who()};
+    SetCpu act{words.readNodeReference()};
     if (!words.takeIf("ok")) {
-        const auto setting = words.setting(expected);
+        const auto setting = words.readSetting(expected);
         if (setting.key != "slow") {
-            words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
+            words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
                         setting.position);
         } else if (const auto time = parseDuration(setting.value);
                    time && *time > Duration::zero()) {
@@ -365,15 +365,15 @@ Act setCpu(WordReader& words, Verb)
                 parseReal(words, setting, 1.0, 1e6, "a duration or a factor from 1 to 1000000");
         }
     }
-    words.end();
+    words.expectEnd();
     return act;
 }
 
-Act setDisk(WordReader& words, Verb)
+Act parseSetDisk(WordReader& words, Verb)
 {
     constexpr std::string_view expected =
         "slow=FACTOR, slow=DURATION, full, forgets=COUNT, replace, save, restore or ok";
-    SetDisk act{words.who()};
+    SetDisk act{words.readNodeReference()};
     if (words.takeIf("ok")) {
         act.state = DiskState::Ok;
     } else if (words.takeIf("full")) {
@@ -385,13 +385,13 @@ Act setDisk(WordReader& words, Verb)
     } else if (words.takeIf("restore")) {
         act.state = DiskState::Restored;
     } else {
-        const auto setting = words.setting(expected);
+        const auto setting = words.readSetting(expected);
         if (setting.key == "forgets") {
             act.state = DiskState::Forgets;
             act.writes =
                 parseNumber<std::uint32_t>(words, setting, "a number of writes from 0 to 100000");
         } else if (setting.key != "slow") {
-            words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
+            words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
                         setting.position);
         } else if (const auto latency = parseDuration(setting.value);
                    latency && *latency > Duration::zero()) {
@@ -403,42 +403,42 @@ Act setDisk(WordReader& words, Verb)
                 parseReal(words, setting, 1.0, 1e6, "a duration or a factor from 1 to 1000000");
         }
     }
-    words.end();
+    words.expectEnd();
     return act;
 }
 
-Act request(WordReader& words, Verb)
+Act parseRequest(WordReader& words, Verb)
 {
     Request act;
     constexpr std::string_view expected = "a request such as put x 1";
     auto end = words.count();
-    const auto first = words.position() + 1;
+    const auto first = words.wordIndex() + 1;
     while (end >= first + 2 && (words.at(end - 2) == "from" || words.at(end - 2) == "to")) {
         end -= 2;
     }
-    act.body = words.upTo(std::min(end, words.count()), expected);
+    act.body = words.readUpTo(std::min(end, words.count()), expected);
     while (!words.atEnd()) {
         const auto where = words.sourcePosition();
         const bool from = words.take("from") == "from";
         auto& side = from ? act.from : act.to;
         if (side) {
-            words.wrong(std::string(from ? "'from'" : "'to'") + " is given twice", where);
+            words.throwError(std::string(from ? "'from'" : "'to'") + " is given twice", where);
         }
-        side = words.who();
+        side = words.readNodeReference();
     }
     return act;
 }
 
-Act reseed(WordReader& words, Verb)
+Act parseReseed(WordReader& words, Verb)
 {
     const auto where = words.sourcePosition();
     const Setting seed{"reseed", std::string(words.take("a seed such as 7")), where, where};
     const Reseed act{parseNumber<std::uint64_t>(words, seed, "a whole number of zero or more")};
-    words.end();
+    words.expectEnd();
     return act;
 }
 
-const std::vector<std::string>& loadSettings()
+const std::vector<std::string>& loadSettingKeys()
 {
     static const std::vector<std::string> known{"clients",      "loop",     "rate", "arrivals",
                                                 "think",        "duration", "mix",  "keys",
@@ -446,17 +446,17 @@ const std::vector<std::string>& loadSettings()
     return known;
 }
 
-Act load(WordReader& words, Verb)
+Act parseLoad(WordReader& words, Verb)
 {
-    const auto& known = loadSettings();
+    const auto& known = loadSettingKeys();
     if (words.takeIf("stop")) {
-        words.end();
+        words.expectEnd();
         return Load{true};
     }
-    Load act{false, words.settings("a setting such as clients=3 or rate=200/s, or stop")};
+    Load act{false, words.readSettings("a setting such as clients=3 or rate=200/s, or stop")};
     for (const auto& setting : act.settings) {
         if (std::ranges::find(known, setting.key) == known.end()) {
-            words.wrong("'" + setting.key
+            words.throwError("'" + setting.key
                             + "' is not a load setting: " + suggestion(setting.key, known),
                         setting.position);
         }

@@ -6,24 +6,24 @@
 /// The readers of what follows a verb. They throw an Error.
 namespace lightcone::faults::actions::forms {
 
-Act onNode(WordReader&, Verb); ///< n1
-Act onLink(WordReader&, Verb); ///< n1 n2, or n1 -> n2
-Act onLinkOrNode(WordReader&, Verb); ///< the same, or n1
-Act onAnyLinks(WordReader&, Verb); ///< the same, or nothing
-Act partition(WordReader&, Verb); ///< {n1 n2} {n3}
-Act link(WordReader&, Verb); ///< n1 n2 loss=20%; no ends for the network
-Act onMessage(WordReader&, Verb); ///< #812, or Vote from n2 to n1
-Act pickOrFire(WordReader&, Verb); ///< #812, or n1 election
-Act addRule(WordReader&, Verb); ///< hold Vote from n3 as votes
-Act removeRule(WordReader&, Verb); ///< votes
-Act setClock(WordReader&, Verb); ///< n1 skew=+50ms
-Act setDisk(WordReader&, Verb); ///< n1 slow=10
-Act setCpu(WordReader&, Verb); ///< n1 slow=5ms
-Act request(WordReader&, Verb); ///< put x 1 from c2 to n1
-Act reseed(WordReader&, Verb);
-Act load(WordReader&, Verb); ///< rate=20/s
+Act parseNodeAction(WordReader&, Verb); ///< n1
+Act parseLinkAction(WordReader&, Verb); ///< n1 n2, or n1 -> n2
+Act parseLinkOrNodeAction(WordReader&, Verb); ///< the same, or n1
+Act parseAnyLinksAction(WordReader&, Verb); ///< the same, or nothing
+Act parsePartition(WordReader&, Verb); ///< {n1 n2} {n3}
+Act parseLinkSettings(WordReader&, Verb); ///< n1 n2 loss=20%; no ends for the network
+Act parseMessageAction(WordReader&, Verb); ///< #812, or Vote from n2 to n1
+Act parsePickOrFire(WordReader&, Verb); ///< #812, or n1 election
+Act parseAddRule(WordReader&, Verb); ///< hold Vote from n3 as votes
+Act parseRemoveRule(WordReader&, Verb); ///< votes
+Act parseSetClock(WordReader&, Verb); ///< n1 skew=+50ms
+Act parseSetDisk(WordReader&, Verb); ///< n1 slow=10
+Act parseSetCpu(WordReader&, Verb); ///< n1 slow=5ms
+Act parseRequest(WordReader&, Verb); ///< put x 1 from c2 to n1
+Act parseReseed(WordReader&, Verb);
+Act parseLoad(WordReader&, Verb); ///< rate=20/s
 
 /// The keys of a load line.
-const std::vector<std::string>& loadSettings();
+const std::vector<std::string>& loadSettingKeys();
 
 } // namespace lightcone::faults::actions::forms

@@ -15,25 +15,25 @@ constexpr std::string_view blanks = " \t";
 
 /// What word processors type, and what is meant. Each replacement is one character, so that columns
 /// stay right.
-struct Typed
+struct SmartPunctuation
 {
     std::string_view typed;
     char meant;
 };
 constexpr std::array typographic{
-    Typed{"\u201C", '"'}, Typed{"\u201D", '"'}, Typed{"\u201E", '"'}, Typed{"\u00A0", ' '},
-    Typed{"\u2002", ' '}, Typed{"\u2003", ' '}, Typed{"\u2009", ' '}, Typed{"\u202F", ' '},
-    Typed{"\u3000", ' '}, Typed{"\u2212", '-'},
+    SmartPunctuation{"\u201C", '"'}, SmartPunctuation{"\u201D", '"'}, SmartPunctuation{"\u201E", '"'}, SmartPunctuation{"\u00A0", ' '},
+    SmartPunctuation{"\u2002", ' '}, SmartPunctuation{"\u2003", ' '}, SmartPunctuation{"\u2009", ' '}, SmartPunctuation{"\u202F", ' '},
+    SmartPunctuation{"\u3000", ' '}, SmartPunctuation{"\u2212", '-'},
 };
 
-const Typed* typographicAt(std::string_view text, std::size_t at)
+const SmartPunctuation* typographicAt(std::string_view text, std::size_t at)
 {
     if (static_cast<unsigned char>(text[at]) < 0x80U) {
         return nullptr;
     }
     const auto rest = text.substr(at);
     const auto found = std::ranges::find_if(
-        typographic, [&](const Typed& each) { return rest.starts_with(each.typed); });
+        typographic, [&](const SmartPunctuation& each) { return rest.starts_with(each.typed); });
     return found == typographic.end() ? nullptr : &*found;
 }
 
@@ -54,7 +54,7 @@ char closing(char opening)
 }
 
 /// Joins physical lines to logical ones, byte by byte.
-class Joiner
+class LineJoiner
 {
 public:
     std::optional<Error> line(std::string_view line)
@@ -91,7 +91,7 @@ public:
     }
 
 private:
-    struct Open
+    struct OpenBracket
     {
         char bracket;
         SourcePosition where;
@@ -102,7 +102,7 @@ private:
         // Title and summary are one block of lines.
         const bool opens = m_sentences.empty() && !m_current
             && (m_opening.empty() || m_line == m_opening.back().number + 1);
-        (opens ? m_opening : m_laterComments).emplace_back(openingLine(text)).number = m_line;
+        (opens ? m_opening : m_laterComments).emplace_back(parseCommentLine(text)).number = m_line;
     }
 
     /// Adds the physical line that begins at this byte to a logical line.
@@ -120,10 +120,10 @@ private:
             close();
             m_current.emplace();
         } else {
-            m_current->piece.text += ' ';
+            m_current->source.text += ' ';
         }
-        m_current->piece.marks.push_back(
-            {m_current->piece.text.size(),
+        m_current->source.segments.push_back(
+            {m_current->source.text.size(),
              SourcePosition{m_line, codePoints(m_text.substr(0, first)) + 1}});
         return std::nullopt;
     }
@@ -156,12 +156,12 @@ private:
             }
             put(c);
         }
-        auto& text = m_current->piece.text;
+        auto& text = m_current->source.text;
         while (!text.empty() && isBlank(text.back())) {
             text.pop_back();
         }
-        if (text.size() > longestSentence) {
-            return fail("this line is too long: at most " + std::to_string(longestSentence)
+        if (text.size() > maxLineBytes) {
+            return fail("this line is too long: at most " + std::to_string(maxLineBytes)
                             + " bytes",
                         m_line, 1);
         }
@@ -172,9 +172,9 @@ private:
     {
         if (c == '(' || c == '[' || c == '{') {
             m_open.push_back({c, here(at)});
-            if (m_open.size() > deepestBrackets) {
+            if (m_open.size() > maxBracketDepth) {
                 return fail("brackets are nested too deeply: at most "
-                                + std::to_string(deepestBrackets),
+                                + std::to_string(maxBracketDepth),
                             m_line, here(at).column);
             }
         } else if (c == ')' || c == ']' || c == '}') {
@@ -191,12 +191,12 @@ private:
 
     /// Whether to replace a typographic character. Inside a quoted text it stays, unless it closes
     /// a text that a typographic quote opened.
-    [[nodiscard]] bool means(const Typed& typed) const
+    [[nodiscard]] bool means(const SmartPunctuation& typed) const
     {
         return !m_quote || (m_curly && typed.meant == '"');
     }
 
-    void put(char c) { m_current->piece.text += c == '\t' && !m_quote ? ' ' : c; }
+    void put(char c) { m_current->source.text += c == '\t' && !m_quote ? ' ' : c; }
 
     [[nodiscard]] SourcePosition here(std::size_t at) const
     {
@@ -216,15 +216,15 @@ private:
     std::optional<LogicalLine> m_current{};
     std::optional<SourcePosition> m_quote{};
     bool m_curly = false; ///< the open text began with a typographic quote
-    std::vector<Open> m_open{};
+    std::vector<OpenBracket> m_open{};
     std::vector<LogicalLine> m_sentences{};
-    std::vector<OpeningLine> m_opening{};
-    std::vector<OpeningLine> m_laterComments{};
+    std::vector<CommentLine> m_opening{};
+    std::vector<CommentLine> m_laterComments{};
 };
 
 void cutIntoWords(LogicalLine& sentence)
 {
-    const std::string_view text = sentence.piece.text;
+    const std::string_view text = sentence.source.text;
     std::size_t depth = 0;
     bool quoted = false;
     bool inside = false;
@@ -250,7 +250,7 @@ void cutIntoWords(LogicalLine& sentence)
     }
 }
 
-void Joiner::close()
+void LineJoiner::close()
 {
     if (m_current) {
         cutIntoWords(*m_current);
@@ -283,8 +283,8 @@ std::size_t firstBad(std::string_view line)
 
 SourcePosition SourceText::positionAt(std::size_t offset) const
 {
-    const Mark* before = nullptr;
-    for (const auto& mark : marks) {
+    const Segment* before = nullptr;
+    for (const auto& mark : segments) {
         if (mark.offset <= offset || before == nullptr) {
             before = &mark;
         }
@@ -301,23 +301,23 @@ SourcePosition SourceText::positionAt(std::size_t offset) const
 bool LogicalLine::beginsContinuation(std::size_t index) const
 {
     return index < words.size()
-        && std::ranges::any_of(piece.marks, [&](const SourceText::Mark& mark) {
-               return mark.offset > 0 && mark.offset == words[index].begin;
+        && std::ranges::any_of(source.segments, [&](const SourceText::Segment& segment) {
+               return segment.offset > 0 && segment.offset == words[index].begin;
            });
 }
 
 SourceText LogicalLine::part(std::size_t begin, std::size_t end) const
 {
-    SourceText result{piece.text.substr(begin, end - begin), {{0, piece.positionAt(begin)}}};
-    for (const auto& mark : piece.marks) {
+    SourceText result{source.text.substr(begin, end - begin), {{0, source.positionAt(begin)}}};
+    for (const auto& mark : source.segments) {
         if (mark.offset > begin && mark.offset < end) {
-            result.marks.push_back({mark.offset - begin, mark.position});
+            result.segments.push_back({mark.offset - begin, mark.position});
         }
     }
     return result;
 }
 
-OpeningLine openingLine(std::string_view comment)
+CommentLine parseCommentLine(std::string_view comment)
 {
     constexpr std::string_view commentBlanks = " \t\r";
     const auto first = comment.find_first_not_of(commentBlanks);
@@ -328,20 +328,20 @@ OpeningLine openingLine(std::string_view comment)
     return {std::string(comment.substr(first, last - first + 1)), first};
 }
 
-Error tooLong()
+Error textTooLongError()
 {
-    return fail("the scenario is too long: at most " + std::to_string(longestText) + " bytes");
+    return fail("the scenario is too long: at most " + std::to_string(maxTextBytes) + " bytes");
 }
 
-Result<LogicalLines> readText(std::string_view text)
+Result<LogicalLines> splitLogicalLines(std::string_view text)
 {
-    if (text.size() > longestText) {
-        return tooLong();
+    if (text.size() > maxTextBytes) {
+        return textTooLongError();
     }
     if (text.starts_with("\xEF\xBB\xBF")) {
         text.remove_prefix(3);
     }
-    Joiner joiner;
+    LineJoiner joiner;
     std::size_t number = 0;
     while (!text.empty()) {
         ++number;

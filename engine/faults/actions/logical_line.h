@@ -20,12 +20,12 @@ struct LogicalLine
         std::size_t begin;
         std::size_t end;
     };
-    SourceText piece;
+    SourceText source;
     std::vector<Word> words{};
 
     [[nodiscard]] std::string_view word(std::size_t index) const
     {
-        return std::string_view(piece.text)
+        return std::string_view(source.text)
             .substr(words[index].begin, words[index].end - words[index].begin);
     }
 
@@ -37,7 +37,7 @@ struct LogicalLine
 };
 
 /// A comment line. Those before the first statement and the first blank line are the opening.
-struct OpeningLine
+struct CommentLine
 {
     std::string text; ///< without the blanks around it
     std::size_t indent = 0; ///< the number of blanks between # and the text
@@ -45,25 +45,25 @@ struct OpeningLine
 };
 
 /// Reads what follows the # of a comment line.
-OpeningLine openingLine(std::string_view comment);
+CommentLine parseCommentLine(std::string_view comment);
 
 struct LogicalLines
 {
-    std::vector<LogicalLine> sentences;
-    std::vector<OpeningLine> opening; ///< one block: the title and what follows it
-    std::vector<OpeningLine> laterComments; ///< all other comment lines
+    std::vector<LogicalLine> lines;
+    std::vector<CommentLine> headerComments; ///< one block: the title and what follows it
+    std::vector<CommentLine> laterComments; ///< all other comment lines
 };
 
 /// Splits a text into logical lines. Indented lines and lines inside brackets continue the line
 /// above. A comment begins with `#` after a blank, unless a digit follows. Word processors replace
 /// quotes and blanks by others; outside of texts these count as the plain ones.
-Result<LogicalLines> readText(std::string_view text);
+Result<LogicalLines> splitLogicalLines(std::string_view text);
 
 /// The error for a text of more than longestText bytes.
-Error tooLong();
+Error textTooLongError();
 
-constexpr std::size_t longestText = 1 << 20;
-constexpr std::size_t longestSentence = 1 << 15;
-constexpr std::size_t deepestBrackets = 64;
+constexpr std::size_t maxTextBytes = 1 << 20;
+constexpr std::size_t maxLineBytes = 1 << 15;
+constexpr std::size_t maxBracketDepth = 64;
 
 } // namespace lightcone::faults::actions

@@ -7,14 +7,14 @@ using trace::Life;
 namespace {
 
 /// The bar has no room for a pause that is not possible.
-bool fitsLife(Verb verb, Menu menu, Life life)
+bool fitsLife(Verb verb, MenuSection menu, Life life)
 {
     if (verb == Verb::Crash || verb == Verb::Restart || verb == Verb::Start) {
-        return verb == verbIn(life, Verb::Crash);
+        return verb == applicableVerb(life, Verb::Crash);
     }
     if (verb == Verb::Pause || verb == Verb::Resume) {
-        return verb == verbIn(life, Verb::Pause)
-            && (menu != Menu::NodeBar || verbIn(life, Verb::Crash) == Verb::Crash);
+        return verb == applicableVerb(life, Verb::Pause)
+            && (menu != MenuSection::NodeBar || applicableVerb(life, Verb::Crash) == Verb::Crash);
     }
     return true;
 }
@@ -32,7 +32,7 @@ std::string menuLabel(std::string label, const std::string& node, const language
 
 } // namespace
 
-Verb verbIn(Life life, Verb verb)
+Verb applicableVerb(Life life, Verb verb)
 {
     if (verb == Verb::Crash) {
         return life == Life::Crashed   ? Verb::Restart
@@ -42,18 +42,18 @@ Verb verbIn(Life life, Verb verb)
     return verb == Verb::Pause && life == Life::Paused ? Verb::Resume : verb;
 }
 
-std::vector<OfferedAct> offeredIn(Menu menu, const MenuTarget& target, Surface surface,
+std::vector<MenuAction> menuActions(MenuSection menu, const MenuTarget& target, Frontend surface,
                                   const language::Phrases* phrases)
 {
-    std::vector<OfferedAct> offered;
+    std::vector<MenuAction> offered;
     for (const auto& card : verbCards()) {
         for (const auto& entry : card.entries) {
-            const auto label = surface == Surface::Page ? entry.onPage : entry.label;
+            const auto label = surface == Frontend::Page ? entry.pageLabel : entry.label;
             if (entry.menu == menu && !label.empty() && fitsLife(card.verb, menu, target.life)) {
                 auto line =
-                    lineOf(card.verb, target.written) + (entry.arguments.empty() ? "" : " ");
+                    lineOf(card.verb, target.arguments) + (entry.arguments.empty() ? "" : " ");
                 offered.push_back({line.append(entry.arguments),
-                                   menuLabel(std::string(label), target.shown, phrases)});
+                                   menuLabel(std::string(label), target.displayName, phrases)});
             }
         }
     }

@@ -11,26 +11,26 @@ namespace lightcone::faults::actions {
 
 /// The verb that stands in for Crash or Pause while the node's life rules that out; otherwise the
 /// verb itself.
-Verb verbIn(trace::Life, Verb);
+Verb applicableVerb(trace::Life, Verb);
 
 /// What a menu is about.
 struct MenuTarget
 {
-    std::string written; ///< as in a line: "n1", "n1 n2", "#812"
+    std::string arguments; ///< as in a line: "n1", "n1 n2", "#812"
     trace::Life life = trace::Life::Up;
-    std::string shown{}; ///< the name of a node in a label
+    std::string displayName{}; ///< the name of a node in a label
 };
 
-struct OfferedAct
+struct MenuAction
 {
     std::string line;
     std::string label;
 };
 
-enum class Surface : std::uint8_t { Window, Page };
+enum class Frontend : std::uint8_t { Window, Page };
 
 /// Whether a line is possible now, only the session knows. `phrases` may be nullptr.
-std::vector<OfferedAct> offeredIn(Menu, const MenuTarget&, Surface,
+std::vector<MenuAction> menuActions(MenuSection, const MenuTarget&, Frontend,
                                   const language::Phrases* phrases);
 
 } // namespace lightcone::faults::actions

@@ -11,7 +11,7 @@ namespace {
 
 struct ActNarrator
 {
-    const Aftermath& after;
+    const StateAfterAct& after;
 
     std::string operator()(const NodeAction& act) const
     {
@@ -20,7 +20,7 @@ struct ActNarrator
     std::string operator()(const LinkAction& act) const
     {
         const bool heals = act.verb == Verb::Heal;
-        if (heals && !after.cuts) {
+        if (heals && !after.hasCuts) {
             return after.disturbed ? "No link is cut any more, but messages are still disturbed."
                                    : "The network is repaired.";
         }
@@ -45,7 +45,7 @@ struct ActNarrator
         return fmt::format("The network now keeps these groups apart: {}.",
                            fmt::join(groups, " | "));
     }
-    std::string operator()(const Link& act) const
+    std::string operator()(const ConfigureLink& act) const
     {
         const auto what = !act.from || !act.to ? "Each link"
             : act.oneWay
@@ -64,7 +64,7 @@ struct ActNarrator
             ? message + (after.dropped ? " cannot reach its receiver." : " arrives.")
             : fmt::format(fmt::runtime(pattern), message, lightcone::toText(act.by));
     }
-    std::string operator()(const Fire& act) const
+    std::string operator()(const TimerAction& act) const
     {
         return act.timer == "disk"
             ? "The writes of " + toText(act.node) + " become durable."
@@ -98,7 +98,7 @@ struct ActNarrator
     std::string operator()(const Reseed&) const { return "The run goes on with another seed."; }
     std::string operator()(const RemoveRule& act) const
     {
-        if (!after.cuts && !after.disturbed) {
+        if (!after.hasCuts && !after.disturbed) {
             return "Messages travel as usual again.";
         }
         return act.name.empty() ? "All rules for messages end." : "The rule " + act.name + " ends.";
@@ -172,7 +172,7 @@ struct ActNarrator
 
 } // namespace
 
-std::string narrationOf(const Act& act, const Aftermath& after)
+std::string narrationOf(const Act& act, const StateAfterAct& after)
 {
     return std::visit(ActNarrator{after}, act);
 }

@@ -5,18 +5,18 @@
 
 namespace lightcone::faults::actions {
 
-std::optional<network::LinkModel> plannedLinkOf(std::string_view scenario)
+std::optional<network::LinkModel> initialLinkModel(std::string_view scenario)
 {
-    const auto read = readText(scenario);
-    if (!read || read->sentences.empty() || read->sentences.front().word(0) != "cluster") {
+    const auto read = splitLogicalLines(scenario);
+    if (!read || read->lines.empty() || read->lines.front().word(0) != "cluster") {
         return std::nullopt;
     }
-    const auto& line = read->sentences.front();
+    const auto& line = read->lines.front();
     network::LinkModel model;
     for (std::size_t i = 2; i < line.words.size(); ++i) {
         // A cluster line writes the settings of its links as a network line does.
         const auto act = parseAct("network " + std::string(line.word(i)));
-        const auto* link = act ? std::get_if<Link>(&*act) : nullptr;
+        const auto* link = act ? std::get_if<ConfigureLink>(&*act) : nullptr;
         if (const auto change = link != nullptr ? changeOf(*link) : fail({})) {
             model = change->appliedTo(model);
         }

@@ -5,6 +5,6 @@
 namespace lightcone::faults::actions {
 
 /// How links treat messages at the start of a scenario. Nothing if the text has no cluster line.
-std::optional<network::LinkModel> plannedLinkOf(std::string_view scenario);
+std::optional<network::LinkModel> initialLinkModel(std::string_view scenario);
 
 } // namespace lightcone::faults::actions

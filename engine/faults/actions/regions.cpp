@@ -144,7 +144,7 @@ private:
 
     void readLatency(std::string_view pair, std::string_view value)
     {
-        const auto latency = network::readTime(value);
+        const auto latency = network::parseBoundedDuration(value);
         if (!latency) {
             wrong(latency.error().message);
         }

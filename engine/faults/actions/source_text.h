@@ -25,13 +25,13 @@ inline Error failAt(SourcePosition place, std::string message)
 /// joined, so each part remembers its position.
 struct SourceText
 {
-    struct Mark
+    struct Segment
     {
         std::size_t offset; ///< offset in `text`
         SourcePosition position;
     };
     std::string text;
-    std::vector<Mark> marks{};
+    std::vector<Segment> segments{};
 
     /// The source position of the byte at this offset.
     [[nodiscard]] SourcePosition positionAt(std::size_t offset) const;
@@ -55,7 +55,7 @@ struct Setting
     std::string value; ///< without quotes
     SourcePosition position{};
     SourcePosition valuePosition{};
-    SourceText written{}; ///< the value as written, with its quotes
+    SourceText rawValue{}; ///< the value as written, with its quotes
 
     /// The source position of the byte at this offset of the value.
     [[nodiscard]] SourcePosition positionAt(std::size_t offset) const;

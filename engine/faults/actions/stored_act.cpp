@@ -81,10 +81,10 @@ struct StoredActReader
         auto [name, rest] = splitVerb(act.body.text);
         const auto* protocol = node::findProtocol(about.card.id);
         stored.request = act.body.text;
-        stored.isOfOperator = needsOperator(about.card, name)
+        stored.isOperatorRequest = needsOperator(about.card, name)
             || (protocol != nullptr && needsOperator(protocol->card(), name));
         // "b1", "backend=b1", "{n1, n2}"
-        while (stored.isOfOperator && !rest.empty()) {
+        while (stored.isOperatorRequest && !rest.empty()) {
             const auto word = rest.substr(0, rest.find_first_of(" =,{}[]"));
             if (!rest.substr(word.size()).starts_with('=')) {
                 addMember(word);
@@ -97,7 +97,7 @@ struct StoredActReader
 
 } // namespace
 
-std::optional<Act> writtenActOf(const trace::Event& event)
+std::optional<Act> parseActEvent(const trace::Event& event)
 {
     return event.kind == trace::Kind::Act ? parseAct(trace::textOf(event)) : std::nullopt;
 }
@@ -105,13 +105,13 @@ std::optional<Act> writtenActOf(const trace::Event& event)
 std::vector<Act> scriptedActsOf(std::string_view scenario)
 {
     std::vector<Act> all;
-    const auto read = readText(scenario);
-    for (const auto& line : read ? read->sentences : std::vector<LogicalLine>()) {
+    const auto read = splitLogicalLines(scenario);
+    for (const auto& line : read ? read->lines : std::vector<LogicalLine>()) {
         const std::size_t verb = line.word(0) == "at" ? 2 : 0;
         if (verb >= line.words.size() || (verb > 0 && line.word(1).starts_with('#'))) {
             continue;
         }
-        auto text = line.piece.text.substr(line.words[verb].begin);
+        auto text = line.source.text.substr(line.words[verb].begin);
         if (const auto arrow = text.find("->"); arrow != std::string::npos) {
             text.replace(arrow, 2, " -> ");
         }
@@ -125,10 +125,10 @@ std::vector<Act> scriptedActsOf(std::string_view scenario)
 StoredAct actOf(const trace::About& about, const trace::Event& event)
 {
     StoredAct stored;
-    if (const auto act = writtenActOf(event)) {
+    if (const auto act = parseActEvent(event)) {
         stored.verb = verbOf(*act);
         std::visit(StoredActReader{about, stored}, *act);
-        const auto* link = std::get_if<Link>(&*act);
+        const auto* link = std::get_if<ConfigureLink>(&*act);
         if (const auto change = link != nullptr ? changeOf(*link) : fail({})) {
             stored.link = *change;
         }

@@ -24,7 +24,7 @@ struct StoredAct
     std::string request{}; ///< without its client and its receiver: "slow 4"
 
     /// A request that needs an operator. Files do not say so: their protocol must be loaded.
-    bool isOfOperator = false;
+    bool isOperatorRequest = false;
 };
 
 /// Verb::Other for an event that is no Act, and for a line that is not understood.
@@ -34,6 +34,6 @@ StoredAct actOf(const trace::About&, const trace::Event&);
 std::vector<Act> scriptedActsOf(std::string_view scenario);
 
 /// The whole act, without looking up its names. Nothing where actOf() has Verb::Other.
-std::optional<Act> writtenActOf(const trace::Event&);
+std::optional<Act> parseActEvent(const trace::Event&);
 
 } // namespace lightcone::faults::actions

@@ -34,7 +34,7 @@ std::size_t distance(std::string_view a, std::string_view b)
 
 } // namespace
 
-const std::string* nearestTo(std::string_view word, const std::vector<std::string>& known)
+const std::string* closestMatch(std::string_view word, const std::vector<std::string>& known)
 {
     constexpr std::size_t longest = 64;
     std::size_t best = std::max<std::size_t>(1, word.size() / 3) + 1;
@@ -55,7 +55,7 @@ std::string suggestion(std::string_view word, const std::vector<std::string>& kn
     if (known.empty()) {
         return {};
     }
-    if (const auto* nearest = nearestTo(word, known)) {
+    if (const auto* nearest = closestMatch(word, known)) {
         return "did you mean '" + *nearest + "'?";
     }
     std::string all = "expected one of: ";

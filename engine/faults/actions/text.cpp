@@ -59,7 +59,7 @@ std::string argumentsText(const Partition& act)
     return text;
 }
 
-std::string argumentsText(const Link& act)
+std::string argumentsText(const ConfigureLink& act)
 {
     return endsText(act.from, act.to, act.oneWay)
         + (act.settings.empty() ? " reset" : settingsText(act.settings));
@@ -77,7 +77,7 @@ std::string argumentsText(const MessageAction& act)
     return act.verb == Verb::DelayMessage ? text + " " + toScenarioText(act.by) : text;
 }
 
-std::string argumentsText(const Fire& act)
+std::string argumentsText(const TimerAction& act)
 {
     auto text = " " + toText(act.node) + " " + act.timer;
     return act.about == 0 ? text : fmt::format("{} about={}", text, act.about);

@@ -13,18 +13,18 @@ namespace lightcone::faults::actions {
 class WordReader;
 
 /// The groups of entries in the menus of window and page.
-enum class Menu : std::uint8_t { NodeBar, Life, Node, Clock, Disk, Link, Message, Cpu };
+enum class MenuSection : std::uint8_t { NodeBar, Life, Node, Clock, Disk, Link, Message, Cpu };
 
 struct MenuEntry
 {
-    Menu menu;
+    MenuSection menu;
     std::string_view label;
     std::string_view arguments{}; ///< what follows the node, link or message
-    std::string_view onPage{}; ///< its label on a playable page; empty: it is not offered there
+    std::string_view pageLabel{}; ///< its label on a playable page; empty: it is not offered there
 };
 
 /// A sentence for each number of ends that an act names.
-struct Sentences
+struct NarrationTemplates
 {
     std::string_view one{}; ///< a node or a message
     std::string_view both{};
@@ -37,7 +37,7 @@ struct VerbCard
     Verb verb;
     std::string_view word;
     Act (*read)(WordReader&, Verb) = nullptr;
-    Sentences
+    NarrationTemplates
         narrated{}; ///< in a scenario that a search has written; empty: its form has the words
     std::string_view step{}; ///< in the solution of a task; empty: the line itself
     std::vector<MenuEntry> entries{};
@@ -63,12 +63,12 @@ const VerbCard* findVerb(std::string_view word);
 std::vector<std::string> verbWords();
 
 /// The first word of any line, and what follows its blank.
-struct SplitLine
+struct VerbAndArguments
 {
     std::string_view word;
     std::string_view arguments;
 };
-SplitLine splitVerb(std::string_view line);
+VerbAndArguments splitVerb(std::string_view line);
 
 /// "crash n1"
 std::string lineOf(Verb, std::string_view arguments);

@@ -40,7 +40,7 @@ bool isName(std::string_view word)
 
 SourcePosition Setting::positionAt(std::size_t offset) const
 {
-    const std::string_view text = written.text;
+    const std::string_view text = rawValue.text;
     std::size_t at = 0;
     if (text.starts_with('"')) {
         at = 1;
@@ -51,54 +51,54 @@ SourcePosition Setting::positionAt(std::size_t offset) const
     } else {
         at = offset;
     }
-    return written.positionAt(at);
+    return rawValue.positionAt(at);
 }
 
 SourcePosition WordReader::sourcePosition(std::size_t back) const
 {
     const auto at = m_next - back;
-    return m_sentence->piece.positionAt(at < m_sentence->words.size() ? m_sentence->words[at].begin
-                                                                   : m_sentence->piece.text.size());
+    return m_line->source.positionAt(at < m_line->words.size() ? m_line->words[at].begin
+                                                                   : m_line->source.text.size());
 }
 
-void WordReader::wrong(std::string message, SourcePosition where) const
+void WordReader::throwError(std::string message, SourcePosition where) const
 {
     throw fail(std::move(message), where.line, where.column);
 }
 
-void WordReader::expect(std::string_view what) const
+void WordReader::throwExpected(std::string_view what) const
 {
     const auto found = atEnd() ? std::string("the end of the line")
-                               : "'" + std::string(peek().substr(0, 40)) + "'" + whyHere(m_next);
-    wrong("expected " + std::string(what) + ", found " + found, sourcePosition());
+                               : "'" + std::string(peek().substr(0, 40)) + "'" + continuationHint(m_next);
+    throwError("expected " + std::string(what) + ", found " + found, sourcePosition());
 }
 
 /// Adds a hint, because users may indent a line for layout and not mean a continuation.
-std::string WordReader::whyHere(std::size_t index) const
+std::string WordReader::continuationHint(std::size_t index) const
 {
-    return m_sentence->beginsContinuation(index) ? ": an indented line continues the line above it"
+    return m_line->beginsContinuation(index) ? ": an indented line continues the line above it"
                                                  : "";
 }
 
-void WordReader::end(std::string_view orWhat) const
+void WordReader::expectEnd(std::string_view orWhat) const
 {
     if (!atEnd()) {
-        expect(orWhat.empty() ? "the end of the line"
+        throwExpected(orWhat.empty() ? "the end of the line"
                               : std::string(orWhat) + " or the end of the line");
     }
 }
 
-SourceText WordReader::upTo(std::size_t last, std::string_view expected)
+SourceText WordReader::readUpTo(std::size_t last, std::string_view expected)
 {
     if (last <= m_next) {
-        expect(expected);
+        throwExpected(expected);
     }
-    auto piece = m_sentence->part(m_sentence->words[m_next].begin, m_sentence->words[last - 1].end);
+    auto piece = m_line->part(m_line->words[m_next].begin, m_line->words[last - 1].end);
     m_next = last;
     return piece;
 }
 
-Duration WordReader::duration(std::string_view example)
+Duration WordReader::readDuration(std::string_view example)
 {
     const auto where = sourcePosition();
     const auto word = take(example);
@@ -112,17 +112,17 @@ Duration WordReader::durationOf(std::string_view word, SourcePosition where) con
 {
     auto parsed = parseDuration(word);
     if (!parsed) {
-        wrong(parsed.error().message, where);
+        throwError(parsed.error().message, where);
     }
     return *parsed;
 }
 
-std::string WordReader::text(std::string_view expected)
+std::string WordReader::readQuotedText(std::string_view expected)
 {
     const auto where = sourcePosition();
     const auto word = take(expected);
     if (!word.starts_with('"')) {
-        wrong("expected " + std::string(expected) + " in quotes, found '"
+        throwError("expected " + std::string(expected) + " in quotes, found '"
                   + std::string(word.substr(0, 40)) + "'",
               where);
     }
@@ -135,16 +135,16 @@ std::string WordReader::unquoted(std::string_view word, SourcePosition where) co
     std::size_t wrongAt = 0;
     const auto length = describe::readQuoted(word, out, wrongAt);
     if (length == 0) {
-        wrong("this string has an unknown escape: expected \\\", \\\\, \\n, \\t or \\xNN",
+        throwError("this string has an unknown escape: expected \\\", \\\\, \\n, \\t or \\xNN",
               {where.line, where.column + wrongAt});
     }
     if (length != word.size()) {
-        wrong("expected a space after the closing quote", {where.line, where.column + length});
+        throwError("expected a space after the closing quote", {where.line, where.column + length});
     }
     return out;
 }
 
-EventId WordReader::number(std::string_view expected)
+EventId WordReader::readEventId(std::string_view expected)
 {
     const auto where = sourcePosition();
     const auto word = take(expected);
@@ -152,44 +152,44 @@ EventId WordReader::number(std::string_view expected)
     const auto* end = word.data() + word.size();
     if (word.size() < 2 || word.front() != '#'
         || std::from_chars(word.data() + 1, end, value) != std::from_chars_result{end, {}}) {
-        wrong("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
+        throwError("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
                   + "'",
               where);
     }
     return EventId(value);
 }
 
-NodeReference WordReader::who()
+NodeReference WordReader::readNodeReference()
 {
     const auto where = sourcePosition();
     constexpr std::string_view expected = "a node, a role or a query in parentheses";
     const auto index = m_next;
     const auto word = take(expected);
-    const auto& bounds = m_sentence->words[index];
+    const auto& bounds = m_line->words[index];
     if (word.front() == '(' && word.back() == ')') {
-        auto piece = m_sentence->part(bounds.begin + 1, bounds.end - 1);
+        auto piece = m_line->part(bounds.begin + 1, bounds.end - 1);
         if (piece.text.find_first_not_of(' ') == std::string::npos) {
-            wrong("expected a query between the parentheses", where);
+            throwError("expected a query between the parentheses", where);
         }
         return {std::move(piece), true};
     }
     if (!isName(word)) {
-        wrong("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
+        throwError("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
                   + "'",
               where);
     }
-    return {m_sentence->part(bounds.begin, bounds.end), false};
+    return {m_line->part(bounds.begin, bounds.end), false};
 }
 
-Setting WordReader::setting(std::string_view expected)
+Setting WordReader::readSetting(std::string_view expected)
 {
     const auto where = sourcePosition();
-    const auto& bounds = m_sentence->words[std::min(m_next, m_sentence->words.size() - 1)];
+    const auto& bounds = m_line->words[std::min(m_next, m_line->words.size() - 1)];
     const auto word = take(expected);
     const auto equals = word.find('=');
     if (equals == std::string_view::npos || !isName(word.substr(0, equals))) {
-        wrong("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
-                  + "'" + whyHere(m_next - 1),
+        throwError("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
+                  + "'" + continuationHint(m_next - 1),
               where);
     }
     Setting setting{
@@ -197,30 +197,30 @@ Setting WordReader::setting(std::string_view expected)
         {},
         where,
         {where.line, where.column + equals + 1},
-        m_sentence->part(bounds.begin + equals + 1, bounds.end),
+        m_line->part(bounds.begin + equals + 1, bounds.end),
     };
     const auto value = word.substr(equals + 1);
     if (value.empty()) {
-        wrong("expected a value after '='", setting.valuePosition);
+        throwError("expected a value after '='", setting.valuePosition);
     }
     setting.value =
         value.starts_with('"') ? unquoted(value, setting.valuePosition) : std::string(value);
     if (isNumber(value) && isTimeUnit(peek())) {
         const auto unit = m_next;
         setting.value += take(expected); // latency=5 ms
-        setting.written = m_sentence->part(bounds.begin + equals + 1, m_sentence->words[unit].end);
+        setting.rawValue = m_line->part(bounds.begin + equals + 1, m_line->words[unit].end);
     }
     return setting;
 }
 
-std::vector<Setting> WordReader::settings(std::string_view expected)
+std::vector<Setting> WordReader::readSettings(std::string_view expected)
 {
     std::vector<Setting> all;
     while (!atEnd()) {
-        all.push_back(setting(expected));
+        all.push_back(readSetting(expected));
         for (std::size_t i = 0; i + 1 < all.size(); ++i) {
             if (all[i].key == all.back().key) {
-                wrong("'" + all.back().key + "' is given twice", all.back().position);
+                throwError("'" + all.back().key + "' is given twice", all.back().position);
             }
         }
     }

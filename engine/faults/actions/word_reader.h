@@ -28,7 +28,7 @@ class WordReader
 {
 public:
     explicit WordReader(const LogicalLine& sentence)
-        : m_sentence(&sentence)
+        : m_line(&sentence)
         , m_end(sentence.words.size())
     {
     }
@@ -36,15 +36,15 @@ public:
     [[nodiscard]] bool atEnd() const { return m_next >= m_end; }
     [[nodiscard]] std::string_view peek(std::size_t ahead = 0) const
     {
-        return m_next + ahead < m_end ? m_sentence->word(m_next + ahead) : std::string_view{};
+        return m_next + ahead < m_end ? m_line->word(m_next + ahead) : std::string_view{};
     }
-    [[nodiscard]] std::size_t left() const { return m_end - m_next; }
+    [[nodiscard]] std::size_t remaining() const { return m_end - m_next; }
     std::string_view take(std::string_view expected)
     {
         if (atEnd()) {
-            expect(expected);
+            throwExpected(expected);
         }
-        return m_sentence->word(m_next++);
+        return m_line->word(m_next++);
     }
     bool takeIf(std::string_view word)
     {
@@ -56,47 +56,47 @@ public:
     /// The position of the next word, or the end of the line.
     [[nodiscard]] SourcePosition sourcePosition(std::size_t back = 0) const;
 
-    [[noreturn]] void wrong(std::string message, SourcePosition where) const;
+    [[noreturn]] void throwError(std::string message, SourcePosition where) const;
 
     /// Throws an error: the next word is not what was expected.
-    [[noreturn]] void expect(std::string_view what) const;
+    [[noreturn]] void throwExpected(std::string_view what) const;
 
-    void end(std::string_view orWhat = {}) const;
+    void expectEnd(std::string_view orWhat = {}) const;
 
     /// Everything from the next word up to the word with index `last`; at least one word.
-    SourceText upTo(std::size_t last, std::string_view expected);
+    SourceText readUpTo(std::size_t last, std::string_view expected);
 
-    [[nodiscard]] std::size_t position() const { return m_next; }
+    [[nodiscard]] std::size_t wordIndex() const { return m_next; }
     [[nodiscard]] std::size_t count() const { return m_end; }
 
     /// Stops before this word; another reader reads the rest.
     void endAt(std::size_t end) { m_end = end; }
-    void restoreEnd() { m_end = m_sentence->words.size(); }
+    void restoreEnd() { m_end = m_line->words.size(); }
 
     /// Continues at this word.
-    void goTo(std::size_t index) { m_next = index; }
-    [[nodiscard]] std::string_view at(std::size_t index) const { return m_sentence->word(index); }
-    [[nodiscard]] const LogicalLine& sentence() const { return *m_sentence; }
+    void seek(std::size_t index) { m_next = index; }
+    [[nodiscard]] std::string_view at(std::size_t index) const { return m_line->word(index); }
+    [[nodiscard]] const LogicalLine& logicalLine() const { return *m_line; }
 
-    Duration duration(std::string_view example);
+    Duration readDuration(std::string_view example);
     [[nodiscard]] Duration durationOf(std::string_view word, SourcePosition where) const;
 
-    std::string text(std::string_view expected);
+    std::string readQuotedText(std::string_view expected);
 
     [[nodiscard]] std::string unquoted(std::string_view word, SourcePosition where) const;
 
-    EventId number(std::string_view expected);
+    EventId readEventId(std::string_view expected);
 
-    NodeReference who();
+    NodeReference readNodeReference();
 
-    Setting setting(std::string_view expected);
+    Setting readSetting(std::string_view expected);
 
-    std::vector<Setting> settings(std::string_view expected);
+    std::vector<Setting> readSettings(std::string_view expected);
 
 private:
-    [[nodiscard]] std::string whyHere(std::size_t index) const;
+    [[nodiscard]] std::string continuationHint(std::size_t index) const;
 
-    const LogicalLine* m_sentence;
+    const LogicalLine* m_line;
     std::size_t m_next = 0;
     std::size_t m_end;
 };

@@ -82,7 +82,7 @@ std::string whyOutdated(std::string_view name, const Ancestry& known, const Ance
                       name, known.bootCount());
 }
 
-std::string whyOutdated(std::string_view name, const Counts& known, const Counts& now)
+std::string whyOutdated(std::string_view name, const LegacyDiskCounters& known, const LegacyDiskCounters& now)
 {
     if (now.disk > known.disk) {
         return {};

@@ -49,7 +49,7 @@ BOOST_DESCRIBE_STRUCT(Ancestry, (), (disk, isReadmitted, dropped, boots, records
 std::string whyOutdated(std::string_view name, const Ancestry& known, const Ancestry& now);
 
 /// All that releases up to 0.5 tell about a disk. An older copy can catch up with these numbers.
-struct Counts
+struct LegacyDiskCounters
 {
     std::string directory{}; ///< its random id
     std::int64_t disk = 0;
@@ -57,6 +57,6 @@ struct Counts
     std::uint64_t boot = 0; ///< the id of the newest
     std::uint64_t records = 0;
 };
-std::string whyOutdated(std::string_view name, const Counts& known, const Counts& now);
+std::string whyOutdated(std::string_view name, const LegacyDiskCounters& known, const LegacyDiskCounters& now);
 
 } // namespace lightcone::faults::disk_guard

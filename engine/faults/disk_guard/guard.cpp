@@ -25,7 +25,7 @@ void dropSupersededDisks(std::vector<Ancestry>& disks)
 
 } // namespace
 
-bool isValid(const Knowledge& knowledge)
+bool isValid(const KnownAncestries& knowledge)
 {
     const auto isOutOfOrder = [](const Ancestry& a, const Ancestry& b) { return a.disk >= b.disk; };
     return knowledge.size() <= maxMembers && std::ranges::all_of(knowledge, [&](const auto& each) {
@@ -36,13 +36,13 @@ bool isValid(const Knowledge& knowledge)
            });
 }
 
-Guard::Guard(NodeId self, Knowledge stored)
+AncestryGuard::AncestryGuard(NodeId self, KnownAncestries stored)
     : m_self(self)
     , m_known(std::move(stored))
 {
 }
 
-void Guard::boot(std::int64_t disk, Boot boot, bool isReadmitted)
+void AncestryGuard::boot(std::int64_t disk, Boot boot, bool isReadmitted)
 {
     auto& disks = m_known[m_self];
     if (disks.empty() || disks.back().disk != disk) {
@@ -55,13 +55,13 @@ void Guard::boot(std::int64_t disk, Boot boot, bool isReadmitted)
     own.keepNewest(maxBoots);
 }
 
-std::string Guard::whyRefused(std::string_view name, NodeId peer, const Ancestry& now) const
+std::string AncestryGuard::whyRefused(std::string_view name, NodeId peer, const Ancestry& now) const
 {
     const auto found = m_known.find(peer);
     return found == m_known.end() ? std::string() : whyOutdated(name, found->second.back(), now);
 }
 
-Guard::Heard Guard::hear(const Knowledge& theirs)
+AncestryGuard::MergeResult AncestryGuard::merge(const KnownAncestries& theirs)
 {
     for (const auto& [member, disks] : theirs) {
         for (const auto& disk : disks) {
@@ -70,19 +70,19 @@ Guard::Heard Guard::hear(const Knowledge& theirs)
             }
         }
     }
-    Heard heard;
+    MergeResult heard;
     for (const auto& [member, disks] : theirs) {
         for (const auto& disk : disks) {
-            heard.hasNewBoots = learn(member, disk) || heard.hasNewBoots;
+            heard.hasNewBoots = mergeAncestry(member, disk) || heard.hasNewBoots;
         }
     }
     return heard;
 }
 
-bool Guard::contradicts(NodeId member, const Ancestry& theirs) const
+bool AncestryGuard::contradicts(NodeId member, const Ancestry& theirs) const
 {
-    if (member == m_self && theirs.disk >= own().disk) {
-        return !own().descendsFrom(theirs);
+    if (member == m_self && theirs.disk >= ownAncestry().disk) {
+        return !ownAncestry().descendsFrom(theirs);
     }
     const auto found = m_known.find(member);
     if (found == m_known.end()) {
@@ -94,7 +94,7 @@ bool Guard::contradicts(NodeId member, const Ancestry& theirs) const
 }
 
 /// Returns whether it had a boot that was not known.
-bool Guard::learn(NodeId member, const Ancestry& theirs)
+bool AncestryGuard::mergeAncestry(NodeId member, const Ancestry& theirs)
 {
     if (m_known.size() >= maxMembers && !m_known.contains(member)) {
         return false;
@@ -116,7 +116,7 @@ bool Guard::learn(NodeId member, const Ancestry& theirs)
     return false;
 }
 
-bool Guard::advance(NodeId member, std::uint64_t boot, std::uint64_t records)
+bool AncestryGuard::updateRecordCount(NodeId member, std::uint64_t boot, std::uint64_t records)
 {
     const auto found = m_known.find(member);
     if (found == m_known.end()) {
@@ -131,9 +131,9 @@ bool Guard::advance(NodeId member, std::uint64_t boot, std::uint64_t records)
     return earlier == known.boots.end() || records <= std::next(earlier)->records;
 }
 
-void Guard::forgetOthers()
+void AncestryGuard::forgetOthers()
 {
-    m_known = Knowledge{{m_self, {own()}}};
+    m_known = KnownAncestries{{m_self, {ownAncestry()}}};
 }
 
 } // namespace lightcone::faults::disk_guard

@@ -22,7 +22,7 @@ std::string toText(const DiskCondition& disk)
     checkFailed("a known kind of disk", BOOST_CURRENT_LOCATION);
 }
 
-Duration Clock::real(Duration local) const
+Duration DriftingClock::realDuration(Duration local) const
 {
     if (m_rate == 1) {
         return local;

@@ -54,19 +54,19 @@ struct ClockCondition
 BOOST_DESCRIBE_STRUCT(ClockCondition, (), (offset, rate))
 
 /// A clock that was set at some instant and has run at its own rate since.
-class Clock
+class DriftingClock
 {
 public:
-    [[nodiscard]] Instant local(Instant now) const
+    [[nodiscard]] Instant localTime(Instant now) const
     {
         const auto since = now - m_since;
-        return now + m_offset + Duration(gained(since));
+        return now + m_offset + Duration(driftOver(since));
     }
 
     /// How much time passes while this clock advances by `local`.
-    [[nodiscard]] Duration real(Duration local) const;
+    [[nodiscard]] Duration realDuration(Duration local) const;
 
-    [[nodiscard]] ClockCondition condition(Instant now) const { return {local(now) - now, m_rate}; }
+    [[nodiscard]] ClockCondition condition(Instant now) const { return {localTime(now) - now, m_rate}; }
 
     void set(Instant now, const ClockCondition& condition)
     {
@@ -76,7 +76,7 @@ public:
     }
 
 private:
-    [[nodiscard]] std::int64_t gained(Duration since) const
+    [[nodiscard]] std::int64_t driftOver(Duration since) const
     {
         return m_rate == 1
             ? 0

@@ -38,7 +38,7 @@ Result<LatencyModel> readLongTailed(std::string_view text)
 {
     const auto words = trimmed(text);
     const auto space = words.rfind(' ');
-    const auto median = readTime(space == std::string_view::npos ? words : words.substr(0, space));
+    const auto median = parseBoundedDuration(space == std::string_view::npos ? words : words.substr(0, space));
     if (!median) {
         return median.error();
     }
@@ -66,7 +66,7 @@ std::string_view trimmed(std::string_view text)
     return text;
 }
 
-Result<Duration> readTime(std::string_view text)
+Result<Duration> parseBoundedDuration(std::string_view text)
 {
     const auto time = parseDuration(trimmed(text));
     if (!time) {
@@ -133,7 +133,7 @@ Result<LatencyModel> parseLatency(std::string_view text)
 {
     const auto whole = trimmed(text);
     if (whole.starts_with("exp ")) {
-        const auto mean = readTime(whole.substr(4));
+        const auto mean = parseBoundedDuration(whole.substr(4));
         return mean ? Result<LatencyModel>(LatencyModel::exponential(*mean)) : mean.error();
     }
     if (whole.starts_with("long ")) {
@@ -141,17 +141,17 @@ Result<LatencyModel> parseLatency(std::string_view text)
     }
     const auto dots = whole.find("..");
     if (dots == std::string_view::npos) {
-        const auto always = readTime(whole);
+        const auto always = parseBoundedDuration(whole);
         return always
             ? Result<LatencyModel>(LatencyModel::constant(*always))
             : fail("expected a latency such as 5ms, 1ms..5ms, 'exp 3ms' or 'long 2ms 1.2', found '"
                    + std::string(text) + "'");
     }
-    const auto low = readTime(whole.substr(0, dots));
+    const auto low = parseBoundedDuration(whole.substr(0, dots));
     if (!low) {
         return low.error();
     }
-    const auto high = readTime(whole.substr(dots + 2));
+    const auto high = parseBoundedDuration(whole.substr(dots + 2));
     if (!high) {
         return high.error();
     }
@@ -208,7 +208,7 @@ LinkModel LinkChange::appliedTo(LinkModel model) const
     return model;
 }
 
-LinkChange LinkChange::over(const LinkChange& before) const
+LinkChange LinkChange::mergedOver(const LinkChange& before) const
 {
     return {latency ? latency : before.latency,       loss ? loss : before.loss,
             duplicate ? duplicate : before.duplicate, reorder ? reorder : before.reorder,

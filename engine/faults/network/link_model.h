@@ -92,7 +92,7 @@ struct LinkChange
     [[nodiscard]] LinkModel appliedTo(LinkModel) const;
 
     /// Combines two changes. Values of this one win.
-    [[nodiscard]] LinkChange over(const LinkChange& before) const;
+    [[nodiscard]] LinkChange mergedOver(const LinkChange& before) const;
     friend bool operator==(const LinkChange&, const LinkChange&) = default;
 };
 BOOST_DESCRIBE_STRUCT(LinkChange, (), (latency, loss, duplicate, reorder, reorderBy, bandwidth))
@@ -106,7 +106,7 @@ Result<double> parseChance(std::string_view);
 std::string chanceText(double);
 
 /// Parses a duration from 0 to 24 hours.
-Result<Duration> readTime(std::string_view);
+Result<Duration> parseBoundedDuration(std::string_view);
 
 /// Without blanks at both ends.
 std::string_view trimmed(std::string_view);

@@ -7,7 +7,7 @@ namespace lightcone::faults::network {
 
 namespace {
 
-std::vector<NodeId> allOf(const Ends& ends)
+std::vector<NodeId> allOf(const Endpoints& ends)
 {
     std::vector<NodeId> all(ends.members.begin(), ends.members.end());
     all.insert(all.end(), ends.clients.begin(), ends.clients.end());
@@ -28,17 +28,17 @@ std::vector<LinkCut> linksTo(NodeId node, std::span<const NodeId> others, bool c
 
 } // namespace
 
-std::vector<LinkCut> linksOf(const Cut& cut, const Ends& /*ends*/)
+std::vector<LinkCut> linksOf(const Cut& cut, const Endpoints& /*ends*/)
 {
     return {{cut.from, cut.to, true, cut.direction}};
 }
 
-std::vector<LinkCut> linksOf(const Heal& heal, const Ends& /*ends*/)
+std::vector<LinkCut> linksOf(const Heal& heal, const Endpoints& /*ends*/)
 {
     return {{heal.from, heal.to, false, heal.direction}};
 }
 
-std::vector<LinkCut> linksOf(const Partition& partition, const Ends& ends)
+std::vector<LinkCut> linksOf(const Partition& partition, const Endpoints& ends)
 {
     // Nothing stands for a client that is not named: it reaches all groups.
     std::map<NodeId, std::optional<std::size_t>> groups;
@@ -64,17 +64,17 @@ std::vector<LinkCut> linksOf(const Partition& partition, const Ends& ends)
     return links;
 }
 
-std::vector<LinkCut> linksOf(const Isolate& isolate, const Ends& ends)
+std::vector<LinkCut> linksOf(const Isolate& isolate, const Endpoints& ends)
 {
     return linksTo(isolate.node, ends.members, true);
 }
 
-std::vector<LinkCut> linksOf(const Rejoin& rejoin, const Ends& ends)
+std::vector<LinkCut> linksOf(const Rejoin& rejoin, const Endpoints& ends)
 {
     return linksTo(rejoin.node, allOf(ends), false);
 }
 
-std::vector<LinkCut> linksOf(const HealAll&, const Ends& ends)
+std::vector<LinkCut> linksOf(const HealAll&, const Endpoints& ends)
 {
     const auto all = allOf(ends);
     std::vector<LinkCut> links;

@@ -18,18 +18,18 @@ struct LinkCut
 };
 
 /// The nodes whose links a fault can change.
-struct Ends
+struct Endpoints
 {
     std::span<const NodeId> members;
     std::span<const NodeId> clients{};
 };
 
 // Which links a fault cuts or heals, in a fixed order.
-std::vector<LinkCut> linksOf(const Cut&, const Ends&);
-std::vector<LinkCut> linksOf(const Heal&, const Ends&);
-std::vector<LinkCut> linksOf(const Partition&, const Ends&);
-std::vector<LinkCut> linksOf(const Isolate&, const Ends&);
-std::vector<LinkCut> linksOf(const Rejoin&, const Ends&);
-std::vector<LinkCut> linksOf(const HealAll&, const Ends&);
+std::vector<LinkCut> linksOf(const Cut&, const Endpoints&);
+std::vector<LinkCut> linksOf(const Heal&, const Endpoints&);
+std::vector<LinkCut> linksOf(const Partition&, const Endpoints&);
+std::vector<LinkCut> linksOf(const Isolate&, const Endpoints&);
+std::vector<LinkCut> linksOf(const Rejoin&, const Endpoints&);
+std::vector<LinkCut> linksOf(const HealAll&, const Endpoints&);
 
 } // namespace lightcone::faults::network

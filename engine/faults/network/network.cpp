@@ -33,10 +33,10 @@ Duration queueTime(double nanoseconds)
 }
 
 /// What each fault does to the network.
-struct Network::Applier
+struct Network::FaultApplier
 {
     Network& network;
-    std::vector<Change> changes{};
+    std::vector<FaultEffect> changes{};
 
     template <class Fault>
     void operator()(const Fault& fault)
@@ -53,7 +53,7 @@ struct Network::Applier
         }
     }
 
-    void operator()(const ChangeNetwork& all) { changeAll(all.change.over(network.m_change)); }
+    void operator()(const ChangeNetwork& all) { changeAll(all.change.mergedOver(network.m_change)); }
     void operator()(const ChangeLink& link) { change(link, &link.change); }
     void operator()(const ResetLink& link) { change(link, nullptr); }
 
@@ -66,7 +66,7 @@ struct Network::Applier
     void operator()(const AddRule& add)
     {
         network.m_rules.push_back({++network.m_ruleIds, 0, add.rule, add.name});
-        tell(trace::Kind::Rule, {}, 1, node::makePayload(add.rule));
+        addEffect(trace::Kind::Rule, {}, 1, node::makePayload(add.rule));
     }
 
     void operator()(const RemoveRule& remove)
@@ -123,7 +123,7 @@ struct Network::Applier
         const bool changesBack = link.direction == Direction::Both && set(back);
         if (changesThere || changesBack) {
             const auto ways = changesThere && changesBack ? Direction::Both : Direction::OneWay;
-            tell(link.cut ? trace::Kind::Cut : trace::Kind::Heal, changesThere ? there : back,
+            addEffect(link.cut ? trace::Kind::Cut : trace::Kind::Heal, changesThere ? there : back,
                  static_cast<std::uint8_t>(ways), {});
         }
     }
@@ -131,8 +131,8 @@ struct Network::Applier
     void changeAll(const LinkChange& all)
     {
         network.m_change = all;
-        network.m_usual = all.appliedTo(network.m_plan);
-        tell(trace::Kind::Link, {}, 0, payloadOfLink(network.m_usual));
+        network.m_defaultModel = all.appliedTo(network.m_plan);
+        addEffect(trace::Kind::Link, {}, 0, payloadOfLink(network.m_defaultModel));
     }
 
     /// Without a change, the link gets the network's settings again.
@@ -146,24 +146,24 @@ struct Network::Applier
         const auto back = link.direction == Direction::Both ? Link{link.to, link.from} : there;
         for (const auto& way : {there, back}) {
             if (how != nullptr) {
-                network.m_changes[way] = how->over(network.m_changes[way]);
+                network.m_changes[way] = how->mergedOver(network.m_changes[way]);
             } else {
                 network.m_changes.erase(way);
             }
         }
-        tell(trace::Kind::Link, there, static_cast<std::uint8_t>(link.direction),
+        addEffect(trace::Kind::Link, there, static_cast<std::uint8_t>(link.direction),
              payloadOfLink(network.model(link.from, link.to)));
     }
 
     void removeRule(std::size_t index)
     {
         const auto rule = network.m_rules.begin() + static_cast<std::ptrdiff_t>(index);
-        tell(trace::Kind::Rule, {}, 0, node::makePayload(rule->rule));
+        addEffect(trace::Kind::Rule, {}, 0, node::makePayload(rule->rule));
         changes.back().releases = rule->id;
         network.m_rules.erase(rule);
     }
 
-    void tell(trace::Kind kind, const Link& link, std::uint8_t detail, node::PayloadPtr payload)
+    void addEffect(trace::Kind kind, const Link& link, std::uint8_t detail, node::PayloadPtr payload)
     {
         changes.push_back({kind, link.first, link.second, detail, std::move(payload)});
     }
@@ -174,7 +174,7 @@ Network::Network(std::vector<NodeId> ends, const LinkModel& plan, const Dice& di
     , m_ends(std::make_shared<const std::vector<NodeId>>(std::move(ends)))
     , m_dice(dice)
     , m_plan(plan)
-    , m_usual(plan)
+    , m_defaultModel(plan)
     , m_tabledEnds(kind == Kind::Closed ? std::min(m_ends->size(), maxTabledEnds) : 0)
 {
     m_table.reserve(m_tabledEnds * m_tabledEnds);
@@ -185,9 +185,9 @@ Network::Network(std::vector<NodeId> ends, const LinkModel& plan, const Dice& di
     }
 }
 
-std::vector<Network::Change> Network::apply(const NetworkFault& fault)
+std::vector<Network::FaultEffect> Network::apply(const NetworkFault& fault)
 {
-    Applier applier{*this};
+    FaultApplier applier{*this};
     std::visit(applier, fault);
     return std::move(applier.changes);
 }
@@ -206,13 +206,13 @@ std::size_t Network::indexOf(NodeId end) const
 }
 
 /// The purpose of a link's dice is part of every run.
-Network::Traffic Network::unusedTraffic(NodeId from, NodeId to) const
+Network::LinkTraffic Network::unusedTraffic(NodeId from, NodeId to) const
 {
     return {m_dice.fork(m_kind == Kind::Closed ? indexOf(from) * m_ends->size() + indexOf(to) + 1
                                                : std::uint64_t{from.value} << 32 | to.value)};
 }
 
-Network::Traffic& Network::trafficOn(NodeId from, NodeId to)
+Network::LinkTraffic& Network::trafficOn(NodeId from, NodeId to)
 {
     if (m_kind == Kind::Closed) {
         const auto row = indexOf(from);
@@ -229,10 +229,10 @@ Network::Traffic& Network::trafficOn(NodeId from, NodeId to)
     return found->second;
 }
 
-std::size_t Network::bytes() const
+std::size_t Network::memoryUsage() const
 {
     constexpr std::size_t mapEntry = sizeof(Link) + 4 * sizeof(void*);
-    return m_table.size() * sizeof(Traffic) + m_otherTraffic.size() * (mapEntry + sizeof(Traffic))
+    return m_table.size() * sizeof(LinkTraffic) + m_otherTraffic.size() * (mapEntry + sizeof(LinkTraffic))
         + m_changes.size() * (mapEntry + sizeof(LinkChange)) + m_cuts.size() * sizeof(Link);
 }
 
@@ -243,7 +243,7 @@ bool Network::isPerfect(NodeId from, NodeId to) const
 
 LinkModel Network::model(NodeId from, NodeId to) const
 {
-    const auto usual = isPerfect(from, to) ? LinkModel{LatencyModel{}} : m_usual;
+    const auto usual = isPerfect(from, to) ? LinkModel{LatencyModel{}} : m_defaultModel;
     const auto own = m_changes.find({from, to});
     return own == m_changes.end() ? usual : own->second.appliedTo(usual);
 }
@@ -253,11 +253,11 @@ const Network::ActiveRule* Network::ruleFor(NodeId from, NodeId to, std::string_
 {
     for (auto& active : m_rules) {
         const auto& rule = active.rule;
-        const bool matches = (rule.limit == 0 || active.decided < rule.limit)
+        const bool matches = (rule.limit == 0 || active.timesApplied < rule.limit)
             && rule.from.value_or(from) == from && rule.to.value_or(to) == to
             && (rule.message.empty() || rule.message == type);
         if (matches && dice.chance(rule.chance)) {
-            ++active.decided;
+            ++active.timesApplied;
             return &active;
         }
     }
@@ -288,9 +288,9 @@ DeliveryOutcome Network::send(NodeId from, NodeId to, std::string_view type, Ins
             queuedAt = how.bandwidth;
         }
         outcome.due = std::max(outcome.due, now + handOver);
-        outcome.twice = outcome.twice || dice.chance(how.duplicate);
+        outcome.isDuplicated = outcome.isDuplicated || dice.chance(how.duplicate);
         const bool reordered = dice.chance(how.reorder);
-        outcome.due += how.latency.draw(dice) + distance(from, to);
+        outcome.due += how.latency.draw(dice) + regionLatency(from, to);
         if (reordered) {
             outcome.due += dice.between(Duration::zero(), how.reorderBy);
         } else if (m_kind == Kind::Closed) {
@@ -305,20 +305,20 @@ DeliveryOutcome Network::send(NodeId from, NodeId to, std::string_view type, Ins
     return outcome;
 }
 
-Instant Network::Requeued::moved(Instant planned) const
+Instant Network::QueueShift::moved(Instant planned) const
 {
     if (planned <= now) {
         return planned;
     }
-    if (planned >= endWas) {
-        return end + (planned - endWas);
+    if (planned >= oldEnd) {
+        return end + (planned - oldEnd);
     }
     const auto share =
-        static_cast<double>((planned - now).count()) / static_cast<double>((endWas - now).count());
+        static_cast<double>((planned - now).count()) / static_cast<double>((oldEnd - now).count());
     return std::min(end, now + queueTime(share * static_cast<double>((end - now).count())));
 }
 
-std::vector<Network::Requeued> Network::requeue(Instant now)
+std::vector<Network::QueueShift> Network::requeue(Instant now)
 {
     std::vector<Link> queued;
     for (std::size_t i = 0; i < m_table.size(); ++i) {
@@ -334,17 +334,17 @@ std::vector<Network::Requeued> Network::requeue(Instant now)
     std::ranges::sort(queued, {}, [this](const Link& link) {
         return std::pair(indexOf(link.first), indexOf(link.second));
     });
-    std::vector<Requeued> changed;
+    std::vector<QueueShift> changed;
     for (const auto& [from, to] : queued) {
         auto& traffic = trafficOn(from, to);
-        Requeued link{from, to, now, traffic.queueEnd, now};
+        QueueShift link{from, to, now, traffic.queueEnd, now};
         const auto bandwidth = model(link.from, link.to).bandwidth;
         if (bandwidth == traffic.queuedAt) {
             continue;
         }
         if (bandwidth != unlimited) {
             link.end +=
-                queueTime(static_cast<double>((link.endWas - now).count())
+                queueTime(static_cast<double>((link.oldEnd - now).count())
                           * static_cast<double>(traffic.queuedAt) / static_cast<double>(bandwidth));
         }
         traffic.lastArrival = link.moved(traffic.lastArrival);
@@ -371,15 +371,15 @@ void Network::close(NodeId from, NodeId to, Instant now)
 {
     auto& traffic = trafficOn(from, to);
     traffic.lastArrival = traffic.queueEnd = now;
-    traffic.closedUntil = now + reconnect;
+    traffic.closedUntil = now + reconnectDelay;
 }
 
 Duration Network::drawLatency(NodeId from, NodeId to)
 {
-    return model(from, to).latency.draw(trafficOn(from, to).dice) + distance(from, to);
+    return model(from, to).latency.draw(trafficOn(from, to).dice) + regionLatency(from, to);
 }
 
-Duration Network::distance(NodeId from, NodeId to) const
+Duration Network::regionLatency(NodeId from, NodeId to) const
 {
     if (!m_placement) {
         return {};
@@ -393,13 +393,13 @@ void Network::setRegions(const std::vector<trace::Region>& regions)
     if (regions.empty()) {
         return;
     }
-    Placement placement{regions, std::vector<std::size_t>(m_ends->size() + 1)};
+    RegionMap placement{regions, std::vector<std::size_t>(m_ends->size() + 1)};
     for (std::size_t i = 0; i < regions.size(); ++i) {
         for (const auto node : regions[i].nodes) {
             placement.regionOfEnd[indexOf(node)] = i;
         }
     }
-    m_placement = std::make_shared<const Placement>(std::move(placement));
+    m_placement = std::make_shared<const RegionMap>(std::move(placement));
 }
 
 void Network::reseed(const Dice& dice)
@@ -414,10 +414,10 @@ void Network::reseed(const Dice& dice)
     }
 }
 
-void Network::inherit(const Network& other)
+void Network::copyFaultsFrom(const Network& other)
 {
     m_change = other.m_change;
-    m_usual = m_change.appliedTo(m_plan);
+    m_defaultModel = m_change.appliedTo(m_plan);
     m_changes = other.m_changes;
     m_cuts = other.m_cuts;
     m_rules = other.m_rules;
@@ -450,7 +450,7 @@ std::vector<trace::LinkState> Network::links() const
     std::ranges::sort(all, {}, places);
     all.erase(std::unique(all.begin(), all.end()), all.end());
     // Describing a model is slow, and most links have the same one.
-    const auto usual = difference(m_usual, m_plan);
+    const auto usual = difference(m_defaultModel, m_plan);
     std::vector<trace::LinkState> links;
     for (const auto& [from, to] : all) {
         auto text = isPerfect(from, to)      ? difference(model(from, to), {LatencyModel{}})

@@ -29,7 +29,7 @@ struct DeliveryOutcome
     std::optional<trace::DropReason> lost{};
     Instant due{};
     std::uint32_t heldBy = 0; ///< the id of a rule
-    bool twice = false;
+    bool isDuplicated = false;
 };
 
 /// The links of a cluster with their cuts, settings and rules. Simulated nodes, hosted programs and
@@ -49,13 +49,13 @@ public:
     struct ActiveRule
     {
         std::uint32_t id = 0; ///< never reused
-        std::uint32_t decided = 0;
+        std::uint32_t timesApplied = 0;
         Rule rule{};
         std::string name{}; ///< may be empty
     };
 
     /// One consequence of a fault.
-    struct Change
+    struct FaultEffect
     {
         trace::Kind kind = trace::Kind::Link;
         NodeId from{};
@@ -74,15 +74,15 @@ public:
     Network(std::vector<NodeId> ends, const LinkModel& plan, const Dice&, Kind = Kind::Closed);
 
     /// Returns what has changed, in order. Links and rules that do not exist are left out.
-    std::vector<Change> apply(const NetworkFault&);
+    std::vector<FaultEffect> apply(const NetworkFault&);
 
     /// The queue of a link whose bandwidth has changed: it now ends at another time.
-    struct Requeued
+    struct QueueShift
     {
         NodeId from{};
         NodeId to{};
         Instant now{};
-        Instant endWas{};
+        Instant oldEnd{};
         Instant end{};
 
         /// The new time of something that was planned on this link. Order is kept.
@@ -101,18 +101,18 @@ public:
     void dropQueue(NodeId from, NodeId to, Instant now, Instant lastArrival);
 
     /// Lets what waits in queues leave at the links' present bandwidths. Only for a closed network.
-    std::vector<Requeued> requeue(Instant now);
+    std::vector<QueueShift> requeue(Instant now);
 
     /// Closes the connection that carries this direction. Its queue is gone, and what is sent
     /// within `reconnect` is lost.
     void close(NodeId from, NodeId to, Instant now);
-    static constexpr Duration reconnect = std::chrono::milliseconds(20);
+    static constexpr Duration reconnectDelay = std::chrono::milliseconds(20);
 
     /// Draws a latency of the link, ignoring its order.
     Duration drawLatency(NodeId from, NodeId to);
 
     /// Copies the cuts, settings and rules of another network of the same members.
-    void inherit(const Network& other);
+    void copyFaultsFrom(const Network& other);
 
     /// Messages between regions take longer by their latency. Only for a closed network.
     void setRegions(const std::vector<trace::Region>&);
@@ -127,9 +127,9 @@ public:
     {
         return !m_cuts.empty() && m_cuts.contains({from, to});
     }
-    [[nodiscard]] bool isNarrow(NodeId from, NodeId to) const
+    [[nodiscard]] bool hasBandwidthLimit(NodeId from, NodeId to) const
     {
-        return (m_usual.bandwidth != unlimited || !m_changes.empty()) && from != to
+        return (m_defaultModel.bandwidth != unlimited || !m_changes.empty()) && from != to
             && model(from, to).bandwidth != unlimited;
     }
     [[nodiscard]] bool hasCuts() const { return !m_cuts.empty(); }
@@ -138,7 +138,7 @@ public:
     [[nodiscard]] LinkModel model(NodeId from, NodeId to) const;
 
     /// The memory that a copy needs for the links.
-    [[nodiscard]] std::size_t bytes() const;
+    [[nodiscard]] std::size_t memoryUsage() const;
 
     /// The links that are cut or changed. Where there are many clients, a change of the whole
     /// network leaves out the links between them, which carry nothing.
@@ -149,7 +149,7 @@ public:
 
 private:
     using Link = std::pair<NodeId, NodeId>; ///< from, to
-    struct Traffic
+    struct LinkTraffic
     {
         Dice dice;
         Instant lastArrival{};
@@ -157,32 +157,32 @@ private:
         Bandwidth queuedAt = unlimited; ///< the bandwidth that gave that time
         Instant closedUntil{};
     };
-    struct Placement
+    struct RegionMap
     {
         std::vector<trace::Region> regions;
         std::vector<std::size_t> regionOfEnd;
     };
-    struct Applier;
+    struct FaultApplier;
 
     [[nodiscard]] std::size_t indexOf(NodeId) const;
-    [[nodiscard]] Duration distance(NodeId from, NodeId to) const;
+    [[nodiscard]] Duration regionLatency(NodeId from, NodeId to) const;
     [[nodiscard]] bool isPerfect(NodeId from, NodeId to) const;
-    [[nodiscard]] Traffic unusedTraffic(NodeId from, NodeId to) const;
-    Traffic& trafficOn(NodeId from, NodeId to);
+    [[nodiscard]] LinkTraffic unusedTraffic(NodeId from, NodeId to) const;
+    LinkTraffic& trafficOn(NodeId from, NodeId to);
     const ActiveRule* ruleFor(NodeId from, NodeId to, std::string_view type, Dice&);
 
     Kind m_kind;
     std::shared_ptr<const std::vector<NodeId>> m_ends;
-    std::shared_ptr<const Placement> m_placement; ///< nullptr: one site
+    std::shared_ptr<const RegionMap> m_placement; ///< nullptr: one site
     Dice m_dice;
     LinkModel m_plan;
     LinkChange m_change; ///< of the whole network
-    LinkModel m_usual; ///< the plan with that change
+    LinkModel m_defaultModel; ///< the plan with that change
     std::map<Link, LinkChange> m_changes;
     boost::container::flat_set<Link> m_cuts;
     std::size_t m_tabledEnds; ///< so many of the first ends have their links in a table, for speed
-    std::vector<Traffic> m_table; ///< by the places of both ends
-    std::map<Link, Traffic> m_otherTraffic; ///< made at a link's first use
+    std::vector<LinkTraffic> m_table; ///< by the places of both ends
+    std::map<Link, LinkTraffic> m_otherTraffic; ///< made at a link's first use
     std::vector<ActiveRule> m_rules;
     std::uint32_t m_ruleIds = 0;
 };

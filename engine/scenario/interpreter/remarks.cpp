@@ -89,7 +89,7 @@ void Script::rulesRemoved(const std::vector<ActiveRule>& before,
             || std::ranges::count(network.rules(), old.id, &ActiveRule::id) > 0) {
             continue;
         }
-        if (old.decided == 0) {
+        if (old.timesApplied == 0) {
             remark(std::move(rule->ifIdle));
         }
         m_rules.erase(rule);
@@ -106,7 +106,7 @@ std::vector<Remark> Script::remarks(bool over, const faults::network::Network* n
             continue;
         }
         const auto found = std::ranges::find(network->rules(), rule.id, &ActiveRule::id);
-        if (found != network->rules().end() && found->decided == 0) {
+        if (found != network->rules().end() && found->timesApplied == 0) {
             all.push_back(rule.ifIdle);
         }
     }

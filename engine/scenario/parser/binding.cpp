@@ -113,7 +113,7 @@ public:
         return partition;
     }
 
-    sim::Action operator()(const Link& act) const
+    sim::Action operator()(const ConfigureLink& act) const
     {
         if (!act.from || !act.to) {
             return act.settings.empty() ? sim::Action(sim::ResetNetwork{})
@@ -145,7 +145,7 @@ public:
         }
     }
 
-    sim::Action operator()(const Fire& act) const
+    sim::Action operator()(const TimerAction& act) const
     {
         const auto node = any(act.node);
         const auto when = act.picked ? sim::When::Due : sim::When::Now;
@@ -459,7 +459,7 @@ private:
         return act.type;
     }
 
-    static sim::LinkChange change(const Link& act)
+    static sim::LinkChange change(const ConfigureLink& act)
     {
         const auto read = faults::actions::changeOf(act);
         if (!read) {

@@ -14,7 +14,7 @@ void LoadWatch::grow(const trace::Trace& trace, EventId last)
         *this = {};
     }
     forEach(trace, EventId(m_read.value + 1), last, [this](EventId, const trace::Event& event) {
-        const auto act = faults::actions::writtenActOf(event);
+        const auto act = faults::actions::parseActEvent(event);
         const auto* load = act ? std::get_if<Load>(&*act) : nullptr;
         if (load != nullptr) {
             m_load = *load;
@@ -53,7 +53,7 @@ std::string LoadWatch::lineWithRate(int requestsASecond) const
 std::optional<std::string> openingLoadOf(const trace::Trace& trace)
 {
     for (EventId id(1); id.value <= trace.size() && trace[id].at == Instant{}; ++id.value) {
-        const auto act = faults::actions::writtenActOf(trace[id]);
+        const auto act = faults::actions::parseActEvent(trace[id]);
         const auto* load = act ? std::get_if<faults::actions::Load>(&*act) : nullptr;
         if (load != nullptr && !load->stop
             && std::ranges::count(load->settings, "duration", &faults::actions::Setting::key)

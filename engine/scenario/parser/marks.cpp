@@ -114,7 +114,7 @@ std::string strayMarkIn(const Cluster& cluster)
 {
     for (const auto& setting : cluster.settings) {
         // A setting from the command line has no written form.
-        const auto& written = setting.written.text;
+        const auto& written = setting.rawValue.text;
         if (auto found = written.starts_with('"') ? "" : strayMarkOf(written); !found.empty()) {
             return found;
         }

@@ -19,7 +19,7 @@ constexpr std::array<std::string_view, 5> openingKeys{"learned", "try", "task", 
                                                       "topics"};
 
 /// "key: text"; no key if the line has no colon.
-OpeningEntry entryIn(const OpeningLine& line)
+OpeningEntry entryIn(const CommentLine& line)
 {
     const auto colon = line.text.find(':');
     if (colon == std::string::npos) {
@@ -47,7 +47,7 @@ bool isDistinctPart(std::string_view word)
 class EntryReader
 {
 public:
-    explicit EntryReader(const std::vector<OpeningLine>& lines)
+    explicit EntryReader(const std::vector<CommentLine>& lines)
     {
         for (std::size_t i = 1; i < lines.size(); ++i) {
             const auto& line = lines[i];
@@ -74,7 +74,7 @@ private:
     void noteStrayLine(const OpeningEntry& line, const std::string& keyBelow)
     {
         const std::vector<std::string> offers{"try", "task", "control"};
-        const auto* meant = nearestTo(line.key, offers);
+        const auto* meant = closestMatch(line.key, offers);
         if (m_indent && std::ranges::count(partsOfEntry(entries.back().key), line.key) != 0) {
             typos.push_back({line.line,
                              fmt::format("expected '{}:' to be indented two spaces more than '{}:'",
@@ -88,7 +88,7 @@ private:
 
     /// Whether a line "word: …" begins a part, even a misspelt one. A wrapped sentence can look the
     /// same.
-    [[nodiscard]] bool beginsPart(const OpeningLine& line, const std::string& key) const
+    [[nodiscard]] bool beginsPart(const CommentLine& line, const std::string& key) const
     {
         const auto& open = entries.back();
         const auto known = partsOfEntry(open.key);
@@ -100,14 +100,14 @@ private:
             return true;
         }
         if (open.parts.empty()) {
-            const auto* meant = nearestTo(key, known);
+            const auto* meant = closestMatch(key, known);
             const bool isOver = open.key == "control" || open.text.ends_with('.');
             return meant != nullptr && (isOver || isDistinctPart(*meant));
         }
         return line.indent <= m_partIndent || (isKnown && open.parts.back().key != "hint");
     }
 
-    void addToEntry(const OpeningLine& line, OpeningEntry entry)
+    void addToEntry(const CommentLine& line, OpeningEntry entry)
     {
         auto& open = entries.back();
         if (beginsPart(line, entry.key)) {
@@ -130,18 +130,18 @@ private:
 };
 
 /// The entries of all comments, as if the opening had no title and no end.
-std::vector<OpeningEntry> entriesAnywhere(std::vector<OpeningLine> lines,
-                                          const std::vector<OpeningLine>& later)
+std::vector<OpeningEntry> entriesAnywhere(std::vector<CommentLine> lines,
+                                          const std::vector<CommentLine>& later)
 {
-    lines.insert(lines.begin(), OpeningLine());
+    lines.insert(lines.begin(), CommentLine());
     lines.insert(lines.end(), later.begin(), later.end());
     return EntryReader(lines).entries;
 }
 
 /// Offers and parts that stand where they are only comments. Prose can begin with "try:" or
 /// "control:" too, so these need a part.
-std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<OpeningLine>& lines,
-                                       const std::vector<OpeningLine>& later)
+std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<CommentLine>& lines,
+                                       const std::vector<CommentLine>& later)
 {
     const auto title = lines.empty() ? 0 : lines.front().number;
     const auto end = lines.empty() ? 0 : lines.back().number;
@@ -166,7 +166,7 @@ std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<OpeningLine>& 
 
 } // namespace
 
-Opening readOpening(const std::vector<OpeningLine>& lines, const std::vector<OpeningLine>& later)
+Opening readOpening(const std::vector<CommentLine>& lines, const std::vector<CommentLine>& later)
 {
     EntryReader read(lines);
     Opening opening;
@@ -190,15 +190,15 @@ Opening readOpening(const std::vector<OpeningLine>& lines, const std::vector<Ope
 
 std::string withoutSolutions(std::string_view text)
 {
-    const auto read = faults::actions::readText(text);
+    const auto read = faults::actions::splitLogicalLines(text);
     const auto entries =
-        read ? entriesAnywhere(read->opening, read->laterComments) : std::vector<OpeningEntry>();
+        read ? entriesAnywhere(read->headerComments, read->laterComments) : std::vector<OpeningEntry>();
     std::set<std::size_t> gone;
     for (const auto& entry : entries) {
         const auto known = partsOfEntry(entry.key);
         for (const auto& part : entry.parts) {
             // A misspelt or misplaced solution gives as much away.
-            const auto* meant = nearestTo(part.key, known);
+            const auto* meant = closestMatch(part.key, known);
             for (auto line = part.line;
                  meant != nullptr && *meant == "solution" && line <= part.lastLine; ++line) {
                 gone.insert(line);

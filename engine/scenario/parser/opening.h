@@ -10,7 +10,7 @@
 
 namespace lightcone::scenario::parser {
 
-using faults::actions::OpeningLine;
+using faults::actions::CommentLine;
 
 /// What the comment lines at the beginning of a scenario say.
 struct Opening
@@ -25,6 +25,6 @@ struct Opening
 
 /// A line that is indented deeper than "learned:", "try:" or such a word above it continues that
 /// text, or is one of its parts. An offer among the `later` comments counts only as a typo.
-Opening readOpening(const std::vector<OpeningLine>&, const std::vector<OpeningLine>& later = {});
+Opening readOpening(const std::vector<CommentLine>&, const std::vector<CommentLine>& later = {});
 
 } // namespace lightcone::scenario::parser

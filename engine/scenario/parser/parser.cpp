@@ -25,15 +25,15 @@ namespace {
 std::optional<Duration> within(WordReader& words)
 {
     const auto count = words.count();
-    for (auto i = words.position(); i < count; ++i) {
+    for (auto i = words.wordIndex(); i < count; ++i) {
         if (words.at(i) != "within") {
             continue;
         }
-        const auto& bounds = words.sentence().words[std::min(i + 1, count - 1)];
+        const auto& bounds = words.logicalLine().words[std::min(i + 1, count - 1)];
         const auto where =
-            words.sentence().piece.positionAt(i + 1 < count ? bounds.begin : bounds.end);
+            words.logicalLine().source.positionAt(i + 1 < count ? bounds.begin : bounds.end);
         if (i + 1 >= count) {
-            words.wrong("expected a duration such as 2s after 'within'", where);
+            words.throwError("expected a duration such as 2s after 'within'", where);
         }
         std::string written(words.at(i + 1));
         auto next = i + 2;
@@ -43,12 +43,12 @@ std::optional<Duration> within(WordReader& words)
         }
         const auto time = words.durationOf(written, where);
         if (next < count) {
-            words.wrong("expected the end of the line after 'within " + written + "', found '"
+            words.throwError("expected the end of the line after 'within " + written + "', found '"
                             + std::string(words.at(next).substr(0, 40)) + "'",
-                        words.sentence().piece.positionAt(words.sentence().words[next].begin));
+                        words.logicalLine().source.positionAt(words.logicalLine().words[next].begin));
         }
         if (time <= Duration::zero()) {
-            words.wrong("expected a duration greater than 0", where);
+            words.throwError("expected a duration greater than 0", where);
         }
         words.endAt(i);
         return time;
@@ -69,7 +69,7 @@ void addWord(std::string& choice, WordReader& words)
 /// that is a choice and ends before a "when" or the end of the line.
 std::string answer(WordReader& words, const std::vector<std::string>& choices)
 {
-    const auto first = words.position();
+    const auto first = words.wordIndex();
     const auto where = words.sourcePosition();
     std::string written;
     std::optional<std::string> shortest; ///< up to the first "when"
@@ -79,23 +79,23 @@ std::string answer(WordReader& words, const std::vector<std::string>& choices)
         shortest = shortest ? shortest : written;
         if (std::ranges::find(choices, written) != choices.end()) {
             found = written;
-            end = words.position();
+            end = words.wordIndex();
         }
     };
     while (!words.atEnd()) {
-        if (words.position() > first && words.peek() == "when") {
+        if (words.wordIndex() > first && words.peek() == "when") {
             finish();
         }
         addWord(written, words);
     }
     finish();
     if (written.empty()) {
-        words.expect("a choice");
+        words.throwExpected("a choice");
     }
     if (!found) {
-        words.wrong("the answer '" + *shortest + "' is not one of the choices", where);
+        words.throwError("the answer '" + *shortest + "' is not one of the choices", where);
     }
-    words.goTo(end);
+    words.seek(end);
     return std::move(*found);
 }
 
@@ -104,31 +104,31 @@ void readDecision(WordReader& words, Ask& ask)
 {
     words.take("when");
     const auto all = words.count();
-    auto end = words.position();
+    auto end = words.wordIndex();
     while (end < all && words.at(end) != "because") {
         ++end;
     }
     words.endAt(end);
     ask.within = within(words);
-    ask.when = words.upTo(words.count(), "a query");
+    ask.when = words.readUpTo(words.count(), "a query");
     words.restoreEnd();
-    words.goTo(end);
+    words.seek(end);
     if (words.takeIf("because")) {
-        ask.because = words.text("a string");
+        ask.because = words.readQuotedText("a string");
     }
-    words.end();
+    words.expectEnd();
 }
 
 /// Reads one thing that a text is about: nodes, events, or the link between two nodes.
 Subject subject(WordReader& words)
 {
-    const bool isLink = words.peek() == "link" && words.left() > 1;
+    const bool isLink = words.peek() == "link" && words.remaining() > 1;
     if (isLink) {
         words.take("link");
     }
-    Subject subject{words.who()};
+    Subject subject{words.readNodeReference()};
     if (words.takeIf("->") || isLink) {
-        subject.to = words.who();
+        subject.to = words.readNodeReference();
     }
     return subject;
 }
@@ -146,17 +146,17 @@ std::vector<Subject> subjects(WordReader& words, std::string_view end)
 Ask ask(WordReader& words)
 {
     Ask ask;
-    ask.text = words.text("a question");
+    ask.text = words.readQuotedText("a question");
     if (words.takeIf("about")) {
         ask.about = subjects(words, "choices");
     }
     if (!words.takeIf("choices")) {
-        words.expect("choices");
+        words.throwExpected("choices");
     }
     std::string choice;
     const auto finish = [&] {
         if (choice.empty()) {
-            words.expect("a choice");
+            words.throwExpected("a choice");
         }
         ask.choices.push_back(std::exchange(choice, {}));
     };
@@ -176,7 +176,7 @@ Ask ask(WordReader& words)
         ask.answer = answer(words, ask.choices);
     }
     if (ask.choices.size() < 2) {
-        words.expect("'|' and another choice");
+        words.throwExpected("'|' and another choice");
     }
     if (!words.atEnd()) {
         readDecision(words, ask);
@@ -186,11 +186,11 @@ Ask ask(WordReader& words)
 
 Say say(WordReader& words)
 {
-    Say say{words.text("a string")};
+    Say say{words.readQuotedText("a string")};
     if (words.takeIf("about")) {
         say.about = subjects(words, {});
     }
-    words.end("'about'");
+    words.expectEnd("'about'");
     return say;
 }
 
@@ -198,11 +198,11 @@ Statement until(WordReader& words)
 {
     Until until;
     until.within = within(words);
-    until.mayMiss = words.left() > 1 && words.takeIf("perhaps");
-    if (words.left() == 1 && words.peek() == "replied") {
+    until.mayMiss = words.remaining() > 1 && words.takeIf("perhaps");
+    if (words.remaining() == 1 && words.peek() == "replied") {
         return until;
     }
-    until.query = words.upTo(words.count(), "a query, or replied");
+    until.query = words.readUpTo(words.count(), "a query, or replied");
     return until;
 }
 
@@ -218,33 +218,33 @@ Statement expect(WordReader& words)
         expect.when = Expect::When::Eventually;
     } else if (words.peek(1) == "linearizable" && words.takeIf("history")) {
         words.take("linearizable");
-        words.end();
+        words.expectEnd();
         return Expect{Expect::When::Linearizable};
     } else if (words.peek(1) == "write" && words.peek(2) == "lost" && words.takeIf("no")) {
         words.take("write");
         words.take("lost");
-        words.end();
+        words.expectEnd();
         return Expect{Expect::When::NoWriteLost};
     } else if (words.peek(1) == "write" && words.peek(2) == "erased" && words.takeIf("no")) {
         words.take("write");
         words.take("erased");
-        words.end();
+        words.expectEnd();
         return Expect{Expect::When::NoWriteErased};
     } else if (words.takeIf("broken")) {
         expect.when = Expect::When::Broken;
         if (!words.atEnd()) {
-            expect.query.marks = {{0, words.sourcePosition()}};
-            expect.query.text = words.text("an invariant name");
+            expect.query.segments = {{0, words.sourcePosition()}};
+            expect.query.text = words.readQuotedText("an invariant name");
         }
-        words.end();
+        words.expectEnd();
         return expect;
     }
     if (expect.when == Expect::When::Eventually) {
         expect.within = within(words);
     }
-    expect.query = words.upTo(words.count(), "a query");
+    expect.query = words.readUpTo(words.count(), "a query");
     if (expect.when == Expect::When::Eventually && !expect.within) {
-        words.wrong("expected 'within' and a duration at the end of 'expect eventually'", where);
+        words.throwError("expected 'within' and a duration at the end of 'expect eventually'", where);
     }
     return expect;
 }
@@ -252,17 +252,17 @@ Statement expect(WordReader& words)
 Let readLet(WordReader& words)
 {
     if (!faults::actions::isName(words.peek())) {
-        words.expect("a name, as in: let old = leader");
+        words.throwExpected("a name, as in: let old = leader");
     }
-    auto name = words.who().source;
+    auto name = words.readNodeReference().source;
     if (!words.takeIf("=")) {
-        words.expect("'='");
+        words.throwExpected("'='");
     }
-    Let let{std::move(name), words.who()};
+    Let let{std::move(name), words.readNodeReference()};
     for (bool more = words.takeIf("except"); more; more = !words.atEnd()) {
-        let.except.push_back(words.who());
+        let.except.push_back(words.readNodeReference());
     }
-    words.end("'except'");
+    words.expectEnd("'except'");
     return let;
 }
 
@@ -283,16 +283,16 @@ When readWhen(WordReader& words)
     When when;
     if (word.starts_with('#')) {
         when.kind = When::Kind::Event;
-        when.event = words.number("an event number such as #812");
+        when.event = words.readEventId("an event number such as #812");
         if (words.peek().starts_with('+')) {
-            when.time = words.duration("a duration");
+            when.time = words.readDuration("a duration");
         }
     } else {
         when.kind = word.starts_with('+') ? When::Kind::After : When::Kind::At;
         const auto where = words.sourcePosition();
-        when.time = words.duration("a time such as 1.5s, +20ms or #812");
+        when.time = words.readDuration("a time such as 1.5s, +20ms or #812");
         if (when.time < Duration::zero()) {
-            words.wrong("expected a time of at least 0s, when the run begins", where);
+            words.throwError("expected a time of at least 0s, when the run begins", where);
         }
     }
     return when;
@@ -305,9 +305,9 @@ std::string asRequest(const WordReader& words, std::string_view protocol)
     if (known == nullptr || words.atEnd()) {
         return {};
     }
-    const auto& sentence = words.sentence();
+    const auto& sentence = words.logicalLine();
     return requestSuggestion(
-        std::string_view(sentence.piece.text).substr(sentence.words[words.position()].begin),
+        std::string_view(sentence.source.text).substr(sentence.words[words.wordIndex()].begin),
         known->card());
 }
 
@@ -341,30 +341,30 @@ Statement readStatement(WordReader& words, const std::string& request)
     }
     if (verb == "run"
         || (verb == "wait" && !words.atEnd() && faults::actions::isDigit(words.peek().front()))) {
-        RunFor run{words.duration("a duration such as 500ms")};
-        words.end();
+        RunFor run{words.readDuration("a duration such as 500ms")};
+        words.expectEnd();
         return run;
     }
     if (verb == "stop") {
-        words.end();
+        words.expectEnd();
         return Stop{};
     }
     if (verb == "cluster") {
-        words.wrong("the cluster line must be the first line of a scenario, and the only one",
+        words.throwError("the cluster line must be the first line of a scenario, and the only one",
                     where);
     }
     if (verb == "regions") {
-        words.wrong("expected one regions line, right after the cluster line", where);
+        words.throwError("expected one regions line, right after the cluster line", where);
     }
     if (isStageVerb(verb) && request.empty()) {
-        words.wrong("'" + std::string(verb)
+        words.throwError("'" + std::string(verb)
                         + "' is a stage line: it is only allowed in a scenario file, without 'at'",
                     where);
     }
     if (verb == "at") {
-        words.wrong("expected a statement, found another 'at'", where);
+        words.throwError("expected a statement, found another 'at'", where);
     }
-    words.wrong("'" + std::string(describe::utf8Prefix(verb, 40)) + "' is not a statement: "
+    words.throwError("'" + std::string(describe::utf8Prefix(verb, 40)) + "' is not a statement: "
                     + (request.empty() ? verbSuggestion(words) : request),
                 where);
 }
@@ -375,7 +375,7 @@ void separateArrows(faults::actions::LogicalLine& sentence)
     std::vector<faults::actions::LogicalLine::Word> words;
     bool inChoices = false;
     for (const auto& word : sentence.words) {
-        const std::string_view text(sentence.piece.text);
+        const std::string_view text(sentence.source.text);
         const auto arrow = text.substr(word.begin, word.end - word.begin).find("->");
         const char first = text[word.begin];
         inChoices = inChoices || text.substr(word.begin, word.end - word.begin) == "choices";
@@ -401,18 +401,18 @@ std::optional<Duration> readLength(WordReader& words)
     const auto* card = faults::actions::findVerb(words.peek());
     const auto count = words.count();
     const std::size_t taken = faults::actions::isTimeUnit(words.at(count - 1)) ? 3 : 2;
-    if (card == nullptr || card->verb == faults::actions::Verb::Request || words.left() <= taken
+    if (card == nullptr || card->verb == faults::actions::Verb::Request || words.remaining() <= taken
         || words.at(count - taken) != "for"
         || faults::actions::isName(words.at(count - taken + 1))) {
         return std::nullopt;
     }
     auto end = words;
-    end.goTo(count - taken + 1);
+    end.seek(count - taken + 1);
     const auto where = end.sourcePosition();
-    const auto length = end.duration("a duration such as 1s");
-    end.end();
+    const auto length = end.readDuration("a duration such as 1s");
+    end.expectEnd();
     if (length <= Duration::zero()) {
-        words.wrong("expected a duration greater than 0", where);
+        words.throwError("expected a duration greater than 0", where);
     }
     words.endAt(count - taken);
     return length;
@@ -443,7 +443,7 @@ void addLength(Line& line, Duration length, SourcePosition where)
 Line readLine(faults::actions::LogicalLine& sentence, std::string_view protocol)
 {
     Line line;
-    line.position = sentence.piece.position();
+    line.position = sentence.source.position();
     const auto isAt = sentence.word(0) == "at";
     const auto verbAt = isAt ? std::size_t{2} : std::size_t{0};
     for (auto i = verbAt; i < std::min(verbAt + 2, sentence.words.size()); ++i) {
@@ -462,9 +462,9 @@ Line readLine(faults::actions::LogicalLine& sentence, std::string_view protocol)
     const auto length = readLength(words);
     line.statement = readStatement(words, asRequest(words, protocol));
     if (length) {
-        addLength(line, *length, sentence.piece.positionAt(sentence.words[words.count()].begin));
+        addLength(line, *length, sentence.source.positionAt(sentence.words[words.count()].begin));
     }
-    line.lastLine = sentence.piece.marks.back().position.line;
+    line.lastLine = sentence.source.segments.back().position.line;
     return line;
 }
 
@@ -472,19 +472,19 @@ Cluster readCluster(const faults::actions::LogicalLine& sentence)
 {
     WordReader words(sentence);
     if (words.peek() != "cluster") {
-        words.expect("the cluster line first, such as: cluster raft nodes=5 seed=1");
+        words.throwExpected("the cluster line first, such as: cluster raft nodes=5 seed=1");
     }
     words.take("cluster");
     Cluster cluster;
-    cluster.firstLine = sentence.piece.position().line;
-    cluster.lastLine = sentence.piece.marks.back().position.line;
+    cluster.firstLine = sentence.source.position().line;
+    cluster.lastLine = sentence.source.segments.back().position.line;
     cluster.position = words.sourcePosition();
     cluster.protocol = fullProtocolName(words.take("a protocol name"));
     if (!faults::actions::isName(cluster.protocol)) {
-        words.wrong("expected a protocol name, found '" + cluster.protocol.substr(0, 40) + "'",
+        words.throwError("expected a protocol name, found '" + cluster.protocol.substr(0, 40) + "'",
                     cluster.position);
     }
-    cluster.settings = words.settings("a setting such as nodes=5");
+    cluster.settings = words.readSettings("a setting such as nodes=5");
     return cluster;
 }
 
@@ -495,13 +495,13 @@ void readRegions(const faults::actions::LogicalLine& sentence, Cluster& cluster)
     const auto where = words.sourcePosition();
     if (std::ranges::count(cluster.settings, faults::actions::geographySetting, &Setting::key)
         > 0) {
-        words.wrong("expected a regions line or the setting 'geography', not both", where);
+        words.throwError("expected a regions line or the setting 'geography', not both", where);
     }
     words.take("regions");
-    const auto rest = words.upTo(words.count(), "regions such as: eu us eu-us=40ms");
+    const auto rest = words.readUpTo(words.count(), "regions such as: eu us eu-us=40ms");
     cluster.settings.push_back(
         {std::string(faults::actions::geographySetting), rest.text, where, rest.position(), rest});
-    cluster.lastLine = sentence.piece.marks.back().position.line;
+    cluster.lastLine = sentence.source.segments.back().position.line;
 }
 
 /// "latency eu us 80ms" below the regions line is one more of its words: eu-us=80ms.
@@ -512,13 +512,13 @@ void readDistance(const faults::actions::LogicalLine& sentence, Cluster& cluster
     words.take("latency");
     const std::string one(words.take("a region"));
     const std::string other(words.take("another region"));
-    const auto time = words.duration("a duration such as 40ms");
-    words.end();
+    const auto time = words.readDuration("a duration such as 40ms");
+    words.expectEnd();
     auto& regions = cluster.settings.back();
-    regions.written.marks.push_back({regions.value.size() + 1, where});
+    regions.rawValue.segments.push_back({regions.value.size() + 1, where});
     regions.value += " " + one + "-" + other + "=" + toScenarioText(time);
-    regions.written.text = regions.value;
-    cluster.lastLine = sentence.piece.marks.back().position.line;
+    regions.rawValue.text = regions.value;
+    cluster.lastLine = sentence.source.segments.back().position.line;
 }
 
 void readBody(std::span<faults::actions::LogicalLine> sentences, Scenario& scenario)
@@ -551,8 +551,8 @@ void readBody(std::span<faults::actions::LogicalLine> sentences, Scenario& scena
 /// The text of a file in UTF-8. Windows programs save UTF-16 too.
 Result<std::string> textOf(std::string_view bytes)
 {
-    if (bytes.size() > 2 * faults::actions::longestText) {
-        return faults::actions::tooLong();
+    if (bytes.size() > 2 * faults::actions::maxTextBytes) {
+        return faults::actions::textTooLongError();
     }
     std::string text;
     auto source = describe::TextSource::of(bytes);
@@ -581,11 +581,11 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
     if (!text) {
         return in(file, text.error());
     }
-    auto read = faults::actions::readText(*text);
+    auto read = faults::actions::splitLogicalLines(*text);
     if (!read) {
         return in(file, read.error());
     }
-    if (read->sentences.empty()) {
+    if (read->lines.empty()) {
         return in(
             file,
             fail("the scenario is empty: expected a line such as: cluster raft nodes=5", 1, 1));
@@ -593,14 +593,14 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
     try {
         Scenario scenario;
         scenario.text = *text;
-        auto opening = readOpening(read->opening, read->laterComments);
+        auto opening = readOpening(read->headerComments, read->laterComments);
         scenario.title = std::move(opening.title);
         scenario.summary = std::move(opening.summary);
         scenario.learned = std::move(opening.learned);
         scenario.toTry = std::move(opening.toTry);
         scenario.offers = std::move(opening.offers);
-        scenario.cluster = readCluster(read->sentences.front());
-        readBody(std::span(read->sentences).subspan(1), scenario);
+        scenario.cluster = readCluster(read->lines.front());
+        readBody(std::span(read->lines).subspan(1), scenario);
         scenario.file = std::move(file);
         return scenario;
     } catch (const Error& error) {
@@ -615,17 +615,17 @@ Line parseLogicalLine(faults::actions::LogicalLine sentence, std::string_view pr
 
 Result<Line> parseLine(std::string_view text, std::string_view protocol)
 {
-    auto read = faults::actions::readText(text);
+    auto read = faults::actions::splitLogicalLines(text);
     if (!read) {
         return read.error();
     }
-    if (read->sentences.size() != 1) {
-        return fail(read->sentences.empty() ? "expected a line, found nothing"
+    if (read->lines.size() != 1) {
+        return fail(read->lines.empty() ? "expected a line, found nothing"
                                             : "expected one line, found several",
                     1, 1);
     }
     try {
-        return readLine(read->sentences.front(), protocol);
+        return readLine(read->lines.front(), protocol);
     } catch (const Error& error) {
         return error;
     }

@@ -136,7 +136,7 @@ private:
         constexpr std::size_t maxListed = 16;
         std::ranges::sort(known);
         known.erase(std::unique(known.begin(), known.end()), known.end());
-        const auto* nearest = nearestTo(word, known);
+        const auto* nearest = closestMatch(word, known);
         const auto hint =
             nearest != nullptr || known.size() <= maxListed ? suggestion(word, known) : "";
         auto diagnostic = fmt::format("the pictures of {} refer to an unknown {} '{}' in {}{}{}",
@@ -320,7 +320,7 @@ private:
                 known.emplace_back(each.kind);
             }
             unknown("board", board.kind, known);
-            const auto* nearest = nearestTo(board.kind, known);
+            const auto* nearest = closestMatch(board.kind, known);
             if (nearest == nullptr) {
                 return;
             }

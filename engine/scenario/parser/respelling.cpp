@@ -50,9 +50,9 @@ std::string respelled(const std::string& text, const Line& expected)
     if (!old) {
         return toText(expected) + "\n";
     }
-    const auto words = faults::actions::readText(text).value().sentences.front();
+    const auto words = faults::actions::splitLogicalLines(text).value().lines.front();
     const auto offsetOf = [&](std::size_t at) {
-        return byteOffsetOf(words.piece.positionAt(at), text);
+        return byteOffsetOf(words.source.positionAt(at), text);
     };
     std::size_t verb = words.word(0) == "at" ? 2 : 0;
     while (!faults::actions::isName(words.word(verb))
@@ -89,22 +89,22 @@ std::string respelled(const std::string& text, const Line& expected)
 
 std::string commentsOf(const std::string& text)
 {
-    const auto read = faults::actions::readText(text);
-    if (!read || read->sentences.empty()) {
+    const auto read = faults::actions::splitLogicalLines(text);
+    if (!read || read->lines.empty()) {
         return text;
     }
-    const auto& piece = read->sentences.front().piece;
+    const auto& piece = read->lines.front().source;
     std::string comments;
-    for (std::size_t i = 0; i < piece.marks.size(); ++i) {
-        const bool isLast = i + 1 == piece.marks.size();
-        const auto end = isLast ? piece.text.size() : piece.marks[i + 1].offset - 1;
-        const auto next = isLast ? text.size() : byteOffsetOf(piece.marks[i + 1].position, text);
+    for (std::size_t i = 0; i < piece.segments.size(); ++i) {
+        const bool isLast = i + 1 == piece.segments.size();
+        const auto end = isLast ? piece.text.size() : piece.segments[i + 1].offset - 1;
+        const auto next = isLast ? text.size() : byteOffsetOf(piece.segments[i + 1].position, text);
         if (const auto sign = text.find('#', byteOffsetOf(piece.positionAt(end), text)); sign < next) {
             comments +=
                 text.substr(sign, text.find_last_not_of(" \t\n", next - 1) + 1 - sign) + "\n";
         }
     }
-    return (read->opening.empty() ? "" : text.substr(0, byteOffsetOf(piece.position(), text)))
+    return (read->headerComments.empty() ? "" : text.substr(0, byteOffsetOf(piece.position(), text)))
         + comments;
 }
 

@@ -159,7 +159,7 @@ void BoundGauge::bindNodes(const NodeReference& on, const trace::About& about)
         throw failAt(on.source.position(), "unknown node '" + word + "': " + suggestion(word, known));
     }
     m_chosen = formulaOf(
-        SourceText{"up and " + roleFieldOf(about)->name + " == " + word, on.source.marks}, true);
+        SourceText{"up and " + roleFieldOf(about)->name + " == " + word, on.source.segments}, true);
 }
 
 BoundGauge::Formula BoundGauge::formulaOf(const std::optional<SourceText>& source,

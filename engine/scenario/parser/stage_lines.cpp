@@ -33,16 +33,16 @@ SourceText bareWord(WordReader& words, std::string_view expected)
     if (word.starts_with('"')) {
         return {words.unquoted(word, where), {{0, {where.line, where.column + 1}}}};
     }
-    const auto& bounds = words.sentence().words[words.position() - 1];
+    const auto& bounds = words.logicalLine().words[words.wordIndex() - 1];
     const std::size_t skipped =
         word.size() > 2 && word.front() == '(' && word.back() == ')' ? 1 : 0;
-    return words.sentence().part(bounds.begin + skipped, bounds.end - skipped);
+    return words.logicalLine().part(bounds.begin + skipped, bounds.end - skipped);
 }
 
 SourceText quotedText(WordReader& words, std::string_view expected)
 {
     const auto where = words.sourcePosition();
-    SourceText text{words.text(expected), {{0, {where.line, where.column + 1}}}};
+    SourceText text{words.readQuotedText(expected), {{0, {where.line, where.column + 1}}}};
     TextWithValues::of(text);
     return text;
 }
@@ -64,7 +64,7 @@ std::size_t takeOneOf(WordReader& words, const std::vector<std::string>& known,
     const auto word = bareWord(words, what);
     const auto found = std::ranges::find(known, word.text);
     if (found == known.end()) {
-        words.wrong("'" + word.text.substr(0, 40) + "' is not " + what + ": "
+        words.throwError("'" + word.text.substr(0, 40) + "' is not " + what + ": "
                         + suggestion(word.text, known),
                     word.position());
     }
@@ -74,14 +74,14 @@ std::size_t takeOneOf(WordReader& words, const std::vector<std::string>& known,
 RenameLine readRename(WordReader& words)
 {
     takeOneOf(words, {"node", "role", "message", "field", "word"}, "something to rename");
-    words.goTo(words.position() - 1);
+    words.seek(words.wordIndex() - 1);
     RenameLine line;
     line.kind = bareWord(words, {});
     line.name = bareWord(words, "the current name");
     if (!words.atEnd()) {
         line.text = quotedText(words, "the new name");
     }
-    words.end();
+    words.expectEnd();
     return line;
 }
 
@@ -91,11 +91,11 @@ void checkDrawParts(const DrawLine& line, const WordReader& words)
     const auto sources = std::ranges::count(
         std::array{line.value.has_value(), line.events.has_value(), line.since.has_value()}, true);
     if (sources > 1) {
-        words.wrong("expected only one of 'value', 'events' and 'since'", line.text.position());
+        words.throwError("expected only one of 'value', 'events' and 'since'", line.text.position());
     }
     if ((line.kind == GaugeKind::Tally || line.kind == GaugeKind::Bar)
         && (sources == 0 || !line.of)) {
-        words.wrong("a tally or a bar needs 'of', and one of 'value', 'events' and 'since'",
+        words.throwError("a tally or a bar needs 'of', and one of 'value', 'events' and 'since'",
                     words.sourcePosition());
     }
 }
@@ -117,10 +117,10 @@ DrawLine readDraw(WordReader& words)
         const auto index = takeOneOf(words, known, "a part of 'draw'");
         const bool isOn = index == drawParts.size();
         if (isOn ? line.on.has_value() : (line.*drawParts.at(index).member).has_value()) {
-            words.wrong("'" + known[index] + "' appears twice in this line", where);
+            words.throwError("'" + known[index] + "' appears twice in this line", where);
         }
         if (isOn) {
-            line.on = words.who();
+            line.on = words.readNodeReference();
         } else {
             line.*drawParts.at(index).member =
                 bareWord(words, "a word, or an expression in parentheses");

@@ -9,7 +9,7 @@
 
 namespace lightcone::scenario::parser {
 
-using faults::actions::nearestTo;
+using faults::actions::closestMatch;
 using faults::actions::suggestion;
 
 /// "did you mean 'request put x 1'?" for a statement that begins with a request's name; otherwise

@@ -48,28 +48,28 @@ void shareUnit(std::vector<std::string>& values)
 
 void readVariation(WordReader& words, Design& design)
 {
-    const auto rest = words.upTo(words.count(), "a setting and its values, such as nodes=3,5");
+    const auto rest = words.readUpTo(words.count(), "a setting and its values, such as nodes=3,5");
     std::string_view list = rest.text;
     const auto equals = list.find('=');
     Variation variation{
         std::string(faults::network::trimmed(list.substr(0, equals))), {}, rest.position()};
     if (equals == std::string_view::npos || !faults::actions::isName(variation.key)) {
-        words.wrong("expected a setting and its values, such as nodes=3,5", rest.position());
+        words.throwError("expected a setting and its values, such as nodes=3,5", rest.position());
     }
     auto& values = variation.values;
     for (list.remove_prefix(equals + 1); values.empty() || !list.empty();) {
         const auto where = rest.positionAt(rest.text.size() - list.size());
         if (values.emplace_back(takeValue(list)).empty()) {
-            words.wrong("expected comma-separated values", where);
+            words.throwError("expected comma-separated values", where);
         }
     }
     shareUnit(values);
     if (std::set(values.begin(), values.end()).size() < values.size()) {
-        words.wrong("expected each value once", rest.position());
+        words.throwError("expected each value once", rest.position());
     }
     if (design.variations.size() == maxVariations
         || std::ranges::count(design.variations, variation.key, &Variation::key) > 0) {
-        words.wrong("expected one or two different settings to vary", rest.position());
+        words.throwError("expected one or two different settings to vary", rest.position());
     }
     design.variations.push_back(std::move(variation));
 }
@@ -81,7 +81,7 @@ void readSeeds(WordReader& words, Design& design)
     const auto read = std::from_chars(word.data(), word.data() + word.size(), design.seeds);
     if (read.ec != std::errc() || read.ptr != word.data() + word.size() || design.seeds == 0
         || design.seeds > maxRuns) {
-        words.expect(fmt::format("a number of seeds from 1 to {}", maxRuns));
+        words.throwExpected(fmt::format("a number of seeds from 1 to {}", maxRuns));
     }
     words.take("a number");
 }
@@ -89,21 +89,21 @@ void readSeeds(WordReader& words, Design& design)
 void readMeasure(WordReader& words, Design& design)
 {
     if (words.takeIf("from")) {
-        design.from = words.duration("a time such as 2s");
+        design.from = words.readDuration("a time such as 2s");
         if (design.from < Duration::zero()) {
-            words.wrong("expected a time of 0s or later", words.sourcePosition(1));
+            words.throwError("expected a time of 0s or later", words.sourcePosition(1));
         }
         return;
     }
     auto& chosen = design.measure;
     if (!chosen.name.empty()) {
-        words.wrong("expected one measure, found a second", words.sourcePosition());
+        words.throwError("expected one measure, found a second", words.sourcePosition());
     }
     chosen.takesMean = words.takeIf("mean");
     chosen.location = words.sourcePosition();
     chosen.name = words.take("a measure such as p99");
     if (!words.atEnd()) {
-        chosen.query = words.upTo(words.count(), "a query");
+        chosen.query = words.readUpTo(words.count(), "a query");
     }
 }
 
@@ -112,17 +112,17 @@ std::vector<Setting> readCase(WordReader& words)
 {
     std::vector<Setting> settings;
     do {
-        settings.push_back(words.setting("a varied value such as nodes=3"));
+        settings.push_back(words.readSetting("a varied value such as nodes=3"));
     } while (!words.atEnd() && words.peek() != "than");
     return settings;
 }
 
 Expectation readExpectation(WordReader& words)
 {
-    Expectation expectation{words.sentence().piece.text, words.sentence().piece.position()};
+    Expectation expectation{words.logicalLine().source.text, words.logicalLine().source.position()};
     const auto oneOf = [&](std::initializer_list<std::string_view> known, const char* expected) {
         if (std::ranges::count(known, words.peek()) == 0) {
-            words.expect(expected);
+            words.throwExpected(expected);
         }
         return words.take(expected);
     };
@@ -148,8 +148,8 @@ void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
     WordReader words(sentence);
     const auto verb = words.take("a keyword");
     if (verb == "if") {
-        const auto only = words.setting("a varied value such as down=2");
-        const auto taken = static_cast<std::ptrdiff_t>(words.position());
+        const auto only = words.readSetting("a varied value such as down=2");
+        const auto taken = static_cast<std::ptrdiff_t>(words.wordIndex());
         words.take("a line");
         sentence.words.erase(sentence.words.begin(), sentence.words.begin() + taken);
         design.lines.push_back(
@@ -164,13 +164,13 @@ void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
         readMeasure(words, design);
     } else if (verb == "published") {
         design.published.push_back({std::string(words.take("a value such as 475ms")),
-                                    words.text("its source"),
+                                    words.readQuotedText("its source"),
                                     words.takeIf("with") ? readCase(words) : std::vector<Setting>(),
-                                    sentence.piece.position()});
+                                    sentence.source.position()});
     } else {
         design.expectations.push_back(readExpectation(words));
     }
-    words.end();
+    words.expectEnd();
 }
 
 } // namespace
@@ -178,7 +178,7 @@ void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
 Result<Design> parseDesign(std::string_view text, const std::string& file)
 {
     const auto parsed = scenario::parser::parseScenario(text, file);
-    const auto all = parsed ? faults::actions::readText(parsed->text) : parsed.error();
+    const auto all = parsed ? faults::actions::splitLogicalLines(parsed->text) : parsed.error();
     if (!all) {
         return all.error();
     }
@@ -208,13 +208,13 @@ Result<Design> parseDesign(std::string_view text, const std::string& file)
 
 Result<void> addLine(Design& design, const std::string& line)
 {
-    auto read = faults::actions::readText(line);
-    if (!read || read->sentences.size() != 1) {
+    auto read = faults::actions::splitLogicalLines(line);
+    if (!read || read->lines.size() != 1) {
         return fail(read ? "expected one line" : read.error().message);
     }
     try {
-        read->sentences.front().piece.marks = {{0, nowhere}};
-        readDesignLine(read->sentences.front(), design);
+        read->lines.front().source.segments = {{0, nowhere}};
+        readDesignLine(read->lines.front(), design);
         return {};
     } catch (const Error& error) {
         return fail(error.message);

@@ -381,7 +381,7 @@ bool isFault(const trace::About& about, const trace::Event& event)
     }
     const auto act = faults::actions::actOf(about, event);
     return act.verb == faults::actions::Verb::Request
-        ? act.isOfOperator
+        ? act.isOperatorRequest
         : act.verb != faults::actions::Verb::Load && act.verb != faults::actions::Verb::Reseed;
 }
 

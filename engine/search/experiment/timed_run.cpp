@@ -275,7 +275,7 @@ Result<TimedRun> timedRunOf(const session::RunSoFar& run, Instant end, const Pro
     for (EventId id(1); id <= last; ++id.value) {
         const auto& event = events[id];
         const auto act =
-            event.kind == trace::Kind::Act ? faults::actions::writtenActOf(event) : std::nullopt;
+            event.kind == trace::Kind::Act ? faults::actions::parseActEvent(event) : std::nullopt;
         if (act && std::holds_alternative<faults::actions::MessageAction>(*act)) {
             timed.leftOut.push_back(faults::actions::toText(*act));
         } else if (act) {

@@ -28,7 +28,7 @@ When atTime(Instant at)
 bool isTransferable(const faults::actions::Act& act)
 {
     return !std::holds_alternative<faults::actions::MessageAction>(act)
-        && !std::holds_alternative<faults::actions::Fire>(act)
+        && !std::holds_alternative<faults::actions::TimerAction>(act)
         && !std::holds_alternative<faults::actions::Reseed>(act);
 }
 
@@ -120,7 +120,7 @@ std::map<EventId, faults::actions::Act> actsAfter(const trace::Trace& events, Ev
     trace::forEach(events, EventId(after.value + 1), EventId(events.size()),
                    [&](EventId id, const trace::Event& event) {
                        if (auto act = event.kind == trace::Kind::Act
-                               ? faults::actions::writtenActOf(event)
+                               ? faults::actions::parseActEvent(event)
                                : std::nullopt) {
                            all.emplace(id, std::move(*act));
                        }
@@ -148,7 +148,7 @@ public:
     Design design() &&
     {
         m_keepsNames = std::ranges::any_of(m_plan.lines, [](const auto& each) {
-            return formOf<faults::actions::Fire>(each.line) != nullptr;
+            return formOf<faults::actions::TimerAction>(each.line) != nullptr;
         });
         keepScript();
         m_keepsNames = false;
@@ -254,7 +254,7 @@ private:
         auto act = std::move(m_acts.extract(id).mapped());
         m_reached = m_past.timeOf(id);
         if (!isTransferable(act)
-            && !(m_keepsNames && std::holds_alternative<faults::actions::Fire>(act))) {
+            && !(m_keepsNames && std::holds_alternative<faults::actions::TimerAction>(act))) {
             m_design.leftOut.push_back(faults::actions::toText(act));
             return;
         }

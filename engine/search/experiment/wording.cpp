@@ -440,7 +440,7 @@ private:
                 : valueText(sim::settingText(m_experiment.cluster->settings, key), m_say);
         };
         const bool changes = std::ranges::any_of(design.lines, [](const RunLine& each) {
-            return formOf<faults::actions::Link>(each.line) != nullptr
+            return formOf<faults::actions::ConfigureLink>(each.line) != nullptr
                 || formOf<faults::actions::SetDisk>(each.line) != nullptr;
         });
         auto text = withDistances(m_say("Simulated: network latency {a}, loss {b}, bandwidth {c}, "

@@ -19,7 +19,7 @@ namespace lightcone::search::find {
 namespace {
 
 /// What is true right after a line.
-struct StateAfterLine : faults::actions::Aftermath
+struct StateAfterLine : faults::actions::StateAfterAct
 {
     std::string changesText{}; ///< the new leaders before the line, or else the changes of roles
 };
@@ -124,7 +124,7 @@ private:
 bool disturbsMessages(const faults::network::Network& network)
 {
     return network.isChanged() || std::ranges::any_of(network.rules(), [](const auto& active) {
-               return active.rule.limit == 0 || active.decided < active.rule.limit
+               return active.rule.limit == 0 || active.timesApplied < active.rule.limit
                    || active.rule.action == faults::network::RuleAction::Hold;
            });
 }

@@ -147,7 +147,7 @@ private:
         default:
             break;
         }
-        const auto act = faults::actions::writtenActOf(event);
+        const auto act = faults::actions::parseActEvent(event);
         return act && isRepeatable(*act) ? trace::textOf(event) : "";
     }
 
@@ -170,7 +170,7 @@ private:
         }
         const auto number = m_clients.try_emplace(event.node, m_clients.size()).first->second;
         const auto cause =
-            event.cause ? faults::actions::writtenActOf(m_trace[event.cause]) : std::nullopt;
+            event.cause ? faults::actions::parseActEvent(m_trace[event.cause]) : std::nullopt;
         const auto* asked = cause ? std::get_if<scenario::parser::Request>(&*cause) : nullptr;
         const auto& about = m_trace.about();
         auto line = sim::toLine(sim::Request{clientId(1), event.payload, {}}, about.names(), {});

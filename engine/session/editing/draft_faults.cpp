@@ -210,7 +210,7 @@ void Draft::narrowRepairs(const DraftLine& fault, Instant to)
         const auto repair = scenario::parser::repairOf(act);
         return repair
             && (std::holds_alternative<faults::actions::LinkAction>(*repair)
-                || std::holds_alternative<faults::actions::Link>(*repair));
+                || std::holds_alternative<faults::actions::ConfigureLink>(*repair));
     };
     if (!isOfLinks(*fault.pinned)) {
         return;

@@ -196,7 +196,7 @@ Result<void> Draft::readTargets(const SimulationView& view, const Progress& prog
     std::unique_ptr<Runner> run;
     for (auto& line : m_lines) {
         line.pinned =
-            line.event ? faults::actions::writtenActOf((*m_trace)[line.event]) : std::nullopt;
+            line.event ? faults::actions::parseActEvent((*m_trace)[line.event]) : std::nullopt;
         if (!line.pinned) {
             line.event = {};
             continue;

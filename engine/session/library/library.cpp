@@ -40,11 +40,11 @@ void addMistakes(std::string_view line, std::vector<std::string>& mistakes)
 
 void readText(std::ifstream& in, LibraryEntry& entry)
 {
-    std::vector<scenario::parser::OpeningLine> opening;
+    std::vector<scenario::parser::CommentLine> opening;
     bool cluster = false;
     std::size_t bytes = 0;
     std::string line;
-    for (std::size_t number = 0; bytes < faults::actions::longestText && std::getline(in, line);
+    for (std::size_t number = 0; bytes < faults::actions::maxTextBytes && std::getline(in, line);
          ++number) {
         bytes += line.size() + 1;
         // A mistake on the cluster line is active in this run, so it does not count as a
@@ -57,7 +57,7 @@ void readText(std::ifstream& in, LibraryEntry& entry)
             addMistakes(line, entry.mistakes);
         }
         if (line.starts_with('#') && opening.size() == number && number < maxHeaderLines) {
-            opening.push_back(faults::actions::openingLine(std::string_view(line).substr(1)));
+            opening.push_back(faults::actions::parseCommentLine(std::string_view(line).substr(1)));
         }
     }
     const auto read = scenario::parser::readOpening(opening);

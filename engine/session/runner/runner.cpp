@@ -79,7 +79,7 @@ Runner::Runner(scenario::parser::PlanPtr plan)
     }
     if (const auto& lines = m_plan->scenario.experiment; !lines.empty()) {
         m_script.remark(
-            {lines.front().piece.position().line,
+            {lines.front().source.position().line,
              {},
              "this is a single run: only 'lightcone-cli experiment' reads the experiment lines"});
     }

@@ -85,10 +85,10 @@ private:
     }
 
     /// As buttons, or as the options of a list.
-    void offer(faults::actions::Menu group, const faults::actions::MenuTarget& target,
+    void offer(faults::actions::MenuSection group, const faults::actions::MenuTarget& target,
                Block* list = nullptr)
     {
-        for (const auto& each : offeredIn(group, target, faults::actions::Surface::Page,
+        for (const auto& each : menuActions(group, target, faults::actions::Frontend::Page,
                                           m_page.translations.pictures.phrases.get())) {
             if (list != nullptr) {
                 list->options.emplace_back(each.line, each.label);
@@ -317,10 +317,10 @@ private:
             ? offer(m_page.own("Heal"), "heal " + from + " " + to)
             : offer(m_page.own("Cut"), "cut " + from + " " + to);
         if (link.kind == Subject::Kind::Flight) {
-            offer(faults::actions::Menu::Message, {fmt::format("#{}", link.event.value)});
+            offer(faults::actions::MenuSection::Message, {fmt::format("#{}", link.event.value)});
         }
         Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
-        offer(faults::actions::Menu::Link, {from + " " + to}, &more);
+        offer(faults::actions::MenuSection::Link, {from + " " + to}, &more);
         m_blocks.push_back(std::move(more));
         if (tells() && link.event <= m_session.end().event) {
             if (const auto message = render::messageBehind(*m_session.branch().trace, link.event)) {

@@ -109,7 +109,7 @@ TEST(Close, losesWhatIsSentUntilItOpensAgain)
     run.until(400ms);
     EXPECT_FALSE(run.all(trace::Kind::Drop, c1, act).empty());
     ASSERT_FALSE(run.arrivals().empty());
-    EXPECT_GE(run.arrivals().front(), at(faults::network::Network::reconnect + takes));
+    EXPECT_GE(run.arrivals().front(), at(faults::network::Network::reconnectDelay + takes));
 }
 
 TEST(Close, isNoticedByEachSender)

@@ -137,7 +137,7 @@ TEST(LinkChange, changesOnlyWhatItGives)
     first.latency = LatencyModel::constant(9ms);
     LinkChange second;
     second.loss = 0.25;
-    const auto both = second.over(first);
+    const auto both = second.mergedOver(first);
     EXPECT_EQ(both.loss, 0.25);
     EXPECT_EQ(both.latency, LatencyModel::constant(9ms));
     EXPECT_EQ(faults::network::difference(both.appliedTo({}), {}), "latency 9ms, loss 25%");
@@ -146,13 +146,13 @@ TEST(LinkChange, changesOnlyWhatItGives)
 
 TEST(Clock, runsAtItsOwnRate)
 {
-    Clock clock;
-    EXPECT_EQ(clock.local(Instant(5s)), Instant(5s));
+    DriftingClock clock;
+    EXPECT_EQ(clock.localTime(Instant(5s)), Instant(5s));
     clock.set(Instant(10s), {-2s, 1.5});
-    EXPECT_EQ(clock.local(Instant(10s)), Instant(8s));
-    EXPECT_EQ(clock.local(Instant(20s)), Instant(23s));
+    EXPECT_EQ(clock.localTime(Instant(10s)), Instant(8s));
+    EXPECT_EQ(clock.localTime(Instant(20s)), Instant(23s));
     EXPECT_EQ(clock.condition(Instant(20s)).offset, 3s);
-    EXPECT_EQ(clock.real(3s), 2s);
+    EXPECT_EQ(clock.realDuration(3s), 2s);
 }
 
 } // namespace

@@ -24,11 +24,11 @@ using render::Subject;
 
 using NodeGroup = lessons::MenuGroup::Kind;
 
-void Topology::offer(QMenu& menu, faults::actions::Menu group,
+void Topology::offer(QMenu& menu, faults::actions::MenuSection group,
                      const faults::actions::MenuTarget& target)
 {
     for (const auto& each :
-         offeredIn(group, target, faults::actions::Surface::Window,
+         menuActions(group, target, faults::actions::Frontend::Window,
                    common::run::Glossary::of(m_run.trace()->about().card.id).get())) {
         offer(menu, q(each.label), each.line);
     }
@@ -195,7 +195,7 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     offer(*menu, (back ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(to), shownName(from))),
           (back ? "heal " : "cut ") + b + " -> " + a);
     menu->addSeparator();
-    offer(*menu, faults::actions::Menu::Link, {a + " " + b});
+    offer(*menu, faults::actions::MenuSection::Link, {a + " " + b});
     connect(menu->addAction(tr("Set…")), &QAction::triggered, this,
             [this, from, to] { emit linkDialogRequested(from, to); });
     return menu;
@@ -206,7 +206,7 @@ QMenu* Topology::messageMenu(const Subject& flight)
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     const auto number = "#" + std::to_string(flight.event.value);
-    offer(*menu, faults::actions::Menu::Message, {number});
+    offer(*menu, faults::actions::MenuSection::Message, {number});
     auto* other = menu->addAction(tr("Delay…"));
     connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
         const auto text =

@@ -124,7 +124,7 @@ private:
     [[nodiscard]] QPointF whole(QPointF seen) const;
     void toggleLink(NodeId from, NodeId to, bool oneWay);
     void partitionAlong(QPointF from, QPointF to);
-    void offer(QMenu& menu, faults::actions::Menu group, const faults::actions::MenuTarget& target);
+    void offer(QMenu& menu, faults::actions::MenuSection group, const faults::actions::MenuTarget& target);
     void offer(QMenu& menu, const QString& text, const std::string& line);
     QMenu* regionMenu(const trace::Region& region, QWidget* parent);
     void openRegionMenu(const render::Subject& region, QPoint at);

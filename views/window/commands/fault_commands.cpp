@@ -237,8 +237,8 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
 {
     const auto name = selectedName();
     const auto life = lifeOf(m_shared.cursor.node());
-    m_crashes = verbIn(life, Verb::Crash);
-    m_pauses = verbIn(life, Verb::Pause);
+    m_crashes = applicableVerb(life, Verb::Crash);
+    m_pauses = applicableVerb(life, Verb::Pause);
     m_actions["crash"]->setText(life == Life::Crashed          ? tr("Restart")
                                     : life == Life::NotStarted ? tr("Start")
                                                                : tr("Crash"));
@@ -411,7 +411,7 @@ void FaultCommands::fillNodes(QMenu& menu, Verb verb)
     }
     for (const auto& member : m_shared.run.trace()->about().members) {
         const auto name = q(member.name);
-        const auto now = verbIn(lifeOf(member.id), verb);
+        const auto now = applicableVerb(lifeOf(member.id), verb);
         const auto line = q(faults::actions::lineOf(now, name.toStdString()));
         const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
         auto* action = menu.addAction(sentenceOf(now, name), this, [this, line] { act(line); });
@@ -426,7 +426,7 @@ QStringList FaultCommands::linesFor(NodeId node) const
     const auto life = lifeOf(node);
     const auto name = q(m_shared.run.trace()->about().nameOf(node));
     for (const auto each : {Verb::Crash, Verb::Pause, Verb::Isolate}) {
-        const auto line = q(faults::actions::lineOf(verbIn(life, each), name.toStdString()));
+        const auto line = q(faults::actions::lineOf(applicableVerb(life, each), name.toStdString()));
         if (!m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event())) {
             lines << line;
         }

@@ -71,7 +71,7 @@ Result<std::unique_ptr<DiskGuard>> DiskGuard::open(Filesystem& files, const Stor
     opened->joinLineage(footing.lineage);
     for (const auto peer : opened->peers()) {
         const auto& data = opened->m_records->recordOf(peer).data;
-        opened->m_guard.advance(peer, data.boot, data.durable);
+        opened->m_guard.updateRecordCount(peer, data.boot, data.durable);
     }
     if (const auto kept = opened->store(); !kept) {
         return kept.error();
@@ -93,9 +93,9 @@ void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Foo
     if (settlement != Settlement::Merge) {
         known.erase(m_self);
         // A log that has not gone on has taken nothing from the other copies that it has met.
-        m_guard = faults::disk_guard::Guard(m_self,
+        m_guard = faults::disk_guard::AncestryGuard(m_self,
                                             settlement == Settlement::ChooseLog
-                                                ? faults::disk_guard::Knowledge()
+                                                ? faults::disk_guard::KnownAncestries()
                                                 : std::move(known));
     }
     m_guard.boot(disk, {id, storage.durable()},
@@ -105,14 +105,14 @@ void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Foo
 
 Bytes DiskGuard::newestBoots() const
 {
-    auto own = m_guard.own();
+    auto own = m_guard.ownAncestry();
     own.keepNewest(bootsInGreeting);
     return describe::toBytes(own);
 }
 
 Bytes DiskGuard::knownDisks(std::uint64_t durable)
 {
-    m_guard.advance(m_self, m_guard.own().boots.back().id, durable);
+    m_guard.updateRecordCount(m_self, m_guard.ownAncestry().boots.back().id, durable);
     return describe::toBytes(m_guard.knowledge());
 }
 
@@ -152,8 +152,8 @@ std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& 
         return {};
     }
     return faults::disk_guard::whyOutdated(
-        name, faults::disk_guard::Counts{{}, known.replaced, 0, known.boot, known.durable},
-        faults::disk_guard::Counts{{}, theirs.disk, 1, next->id, next->records});
+        name, faults::disk_guard::LegacyDiskCounters{{}, known.replaced, 0, known.boot, known.durable},
+        faults::disk_guard::LegacyDiskCounters{{}, theirs.disk, 1, next->id, next->records});
 }
 
 void DiskGuard::refuse(const std::string& name, Peer& peer, std::uint64_t boot,
@@ -179,7 +179,7 @@ bool DiskGuard::advance(NodeId id, std::uint64_t durable)
     // A full disk has its own alarm, and the peer's next report tries again.
     static_cast<void>(m_records->advance(id, durable));
     auto& peer = m_peers[id];
-    if (m_guard.advance(id, peer.boot, durable) || peer.fork) {
+    if (m_guard.updateRecordCount(id, peer.boot, durable) || peer.fork) {
         return false;
     }
     peer.fork = id;
@@ -192,12 +192,12 @@ Result<bool> DiskGuard::hear(const std::string& name, NodeId id, BytesView bytes
         return false;
     }
     ByteReader reader(bytes);
-    const auto theirs = describe::decode<faults::disk_guard::Knowledge>(reader);
+    const auto theirs = describe::decode<faults::disk_guard::KnownAncestries>(reader);
     if (!reader.ok() || !faults::disk_guard::isValid(theirs) || !theirs.contains(id)) {
         return fail("expected the boots of each known disk after the news, found invalid bytes");
     }
     auto& peer = m_peers[id];
-    const auto heard = m_guard.hear(theirs);
+    const auto heard = m_guard.merge(theirs);
     const auto before = std::exchange(peer.fork, heard.forked);
     if (!heard.forked) {
         m_isStored = m_isStored && !heard.hasNewBoots;

@@ -76,7 +76,7 @@ private:
     std::string m_directory;
     NodeId m_self;
     std::int64_t m_lineage;
-    faults::disk_guard::Guard m_guard;
+    faults::disk_guard::AncestryGuard m_guard;
     Log m_log;
     std::unique_ptr<PeerRecords> m_records;
     std::map<NodeId, Peer> m_peers;

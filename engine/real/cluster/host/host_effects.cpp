@@ -119,7 +119,7 @@ void Host::leave(const Outgoing& outgoing)
         dropped(outgoing, *outcome.lost);
         return;
     }
-    for (int copies = outcome.twice ? 2 : 1; copies > 0; --copies) {
+    for (int copies = outcome.isDuplicated ? 2 : 1; copies > 0; --copies) {
         if (outcome.heldBy != 0 || outcome.due > Instant()) {
             detain(outgoing, outcome);
         } else {

@@ -107,7 +107,7 @@ Result<void> saveDiskUpdates(Filesystem&, const std::string& directory, const Fo
 struct FolderAncestry
 {
     std::int64_t lineage = 0; ///< FolderFooting::lineage, when it learned that
-    faults::disk_guard::Knowledge known{};
+    faults::disk_guard::KnownAncestries known{};
 };
 BOOST_DESCRIBE_STRUCT(FolderAncestry, (), (lineage, known))
 

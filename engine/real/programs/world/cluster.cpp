@@ -226,7 +226,7 @@ void Cluster::leave(Message message, NodeId from, NodeId to, EventId cause, Requ
     }
     const auto outcome = m_network.send(from, to, flight.body.payload->name(), Instant());
     flight.heldBy = outcome.heldBy;
-    if (outcome.twice) {
+    if (outcome.isDuplicated) {
         auto copy = flight;
         copy.event = record(copy, Kind::Duplicate, flight.event, channel);
         launch(std::move(copy), m_network.drawLatency(from, to));

@@ -173,7 +173,7 @@ Result<Order> orderOf(const scenario::parser::Statement& statement, const Settin
     if (std::holds_alternative<faults::actions::Reseed>(*act)) {
         return fail("only a simulation can be reseeded");
     }
-    if (std::holds_alternative<scenario::parser::Fire>(*act)
+    if (std::holds_alternative<scenario::parser::TimerAction>(*act)
         || std::holds_alternative<scenario::parser::SetClock>(*act)
         || std::holds_alternative<scenario::parser::SetDisk>(*act)) {
         return fail("a program has its own timers, clock and disk, which cannot be changed");

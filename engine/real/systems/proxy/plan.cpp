@@ -130,7 +130,7 @@ Result<void> readOwnSetting(Plan& plan, const scenario::parser::Setting& setting
         return readRandomKinds(setting.value, plan);
     }
     if (setting.key == "interval" || setting.key == "faultsFor") {
-        const auto time = faults::network::readTime(setting.value);
+        const auto time = faults::network::parseBoundedDuration(setting.value);
         if (!time || *time < std::chrono::milliseconds(100)) {
             return time ? fail("expected at least 100ms") : time.error();
         }
@@ -277,7 +277,7 @@ Result<sim::Action> actionOf(const scenario::parser::Act& act, const Plan& plan,
     if (std::holds_alternative<faults::actions::Reseed>(act)) {
         return fail("only a simulation can be reseeded");
     }
-    if (std::holds_alternative<scenario::parser::Fire>(act)
+    if (std::holds_alternative<scenario::parser::TimerAction>(act)
         || std::holds_alternative<scenario::parser::SetClock>(act)
         || std::holds_alternative<scenario::parser::SetDisk>(act)) {
         return fail("a program has its own timers, clock and disk, which cannot be changed");

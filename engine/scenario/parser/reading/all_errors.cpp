@@ -14,10 +14,10 @@ constexpr std::size_t maxReportedErrors = 20;
 /// the statements cannot be told apart.
 std::optional<faults::actions::LogicalLine> takeStatementAt(std::size_t line, std::string& text)
 {
-    const auto read = faults::actions::readText(text);
-    for (std::size_t i = 1; read && i < read->sentences.size(); ++i) {
-        const auto first = read->sentences[i].piece.position().line;
-        const auto last = read->sentences[i].piece.marks.back().position.line;
+    const auto read = faults::actions::splitLogicalLines(text);
+    for (std::size_t i = 1; read && i < read->lines.size(); ++i) {
+        const auto first = read->lines[i].source.position().line;
+        const auto last = read->lines[i].source.segments.back().position.line;
         if (first <= line && line <= last) {
             std::string rest;
             std::size_t number = 1;
@@ -28,7 +28,7 @@ std::optional<faults::actions::LogicalLine> takeStatementAt(std::size_t line, st
                 number += c == '\n' ? 1 : 0;
             }
             text = std::move(rest);
-            return read->sentences[i];
+            return read->lines[i];
         }
     }
     return std::nullopt;

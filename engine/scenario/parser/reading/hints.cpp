@@ -56,20 +56,20 @@ std::vector<Rewording> rewordingsOf(std::string_view verb, const faults::actions
             all.push_back({std::string(ours)});
         }
     }
-    if (words.left() == 1 && isVerb(words.peek())) {
+    if (words.remaining() == 1 && isVerb(words.peek())) {
         all.push_back({fmt::format("{} {}", words.peek(), verb), 1});
     }
     // "latency n1 n2 80ms", "loss 5%"
-    if (const auto last = words.left() - 1; last == 0 || last == 2) {
+    if (const auto last = words.remaining() - 1; last == 0 || last == 2) {
         const faults::actions::Setting setting{std::string(verb), std::string(words.peek(last))};
         if (faults::actions::changeOf({.settings = {setting}})) {
             const auto ends =
                 last == 0 ? "network" : fmt::format("link {} {}", words.peek(), words.peek(1));
             all.push_back(
-                {ends + " " + faults::actions::toText(std::vector{setting}), words.left()});
+                {ends + " " + faults::actions::toText(std::vector{setting}), words.remaining()});
         }
     }
-    if (const auto* nearest = faults::actions::nearestTo(verb, verbs)) {
+    if (const auto* nearest = faults::actions::closestMatch(verb, verbs)) {
         all.push_back({*nearest});
     }
     return all;
@@ -100,9 +100,9 @@ const std::vector<std::string>& allVerbs()
 
 std::string verbSuggestion(const faults::actions::WordReader& words)
 {
-    const auto& sentence = words.sentence();
-    const std::string_view text = sentence.piece.text;
-    const auto verb = words.position() - 1;
+    const auto& sentence = words.logicalLine();
+    const std::string_view text = sentence.source.text;
+    const auto verb = words.wordIndex() - 1;
     const auto before = text.substr(0, sentence.words[verb].begin);
     for (const auto& [meant, replaced] : rewordingsOf(sentence.word(verb), words)) {
         const auto after = text.substr(sentence.words[verb + replaced].end);
@@ -129,7 +129,7 @@ std::string settingSuggestion(const faults::actions::Setting& setting, const nod
         }
     }
     // A word that the card itself uses is no typo: "shards" does not mean "spares".
-    const auto* nearest = faults::actions::nearestTo(setting.key, known);
+    const auto* nearest = faults::actions::closestMatch(setting.key, known);
     const auto mentions = [word = " " + setting.key + " "](const node::ParameterCard& each) {
         return each.text.find(word) != std::string::npos;
     };

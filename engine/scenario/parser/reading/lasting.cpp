@@ -34,9 +34,9 @@ struct RepairOfForm
 
     Repair operator()(const Partition&) const { return LinkAction{Verb::Heal}; }
 
-    Repair operator()(const Link& act) const
+    Repair operator()(const ConfigureLink& act) const
     {
-        return act.settings.empty() ? std::nullopt : Repair(Link{act.from, act.to, act.oneWay});
+        return act.settings.empty() ? std::nullopt : Repair(ConfigureLink{act.from, act.to, act.oneWay});
     }
 
     Repair operator()(const AddRule& act) const

@@ -73,7 +73,7 @@ Candidates actCandidates(faults::actions::Verb verb, std::string_view statement,
         words.clear();
     }
     if (verb == Verb::Load) {
-        for (const auto& key : faults::actions::forms::loadSettings()) {
+        for (const auto& key : faults::actions::forms::loadSettingKeys()) {
             words.insert(key + "=");
         }
     } else if (verb == Verb::Request && arguments == 0) {

@@ -20,7 +20,7 @@ std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::World& 
     }
     const auto everyone = world.everyone();
     const auto members = world.sights().size();
-    const faults::network::Ends ends{std::span(everyone).first(members),
+    const faults::network::Endpoints ends{std::span(everyone).first(members),
                                      std::span(everyone).subspan(members)};
     const auto placeOf = [&](NodeId id) {
         return static_cast<sim::Slot>(std::ranges::find(everyone, id) - everyone.begin());
@@ -136,7 +136,7 @@ std::string needOfChance(const sim::World& world)
         if (world.network().model(ends[link / places], ends[link % places]).duplicate > 0) {
             return "a network that duplicates messages at random";
         }
-        if (world.network().isNarrow(ends[link / places], ends[link % places])) {
+        if (world.network().hasBandwidthLimit(ends[link / places], ends[link % places])) {
             return "a link with a bandwidth limit";
         }
     }

@@ -125,11 +125,11 @@ TEST(Acts, KnowOperatorsAlsoWhereAFileDoesNot)
 {
     auto about = clusterOf("load_balancer")->about;
     about.card.requests.clear();
-    EXPECT_TRUE(stored(about, "request slow 4 to b1").isOfOperator);
+    EXPECT_TRUE(stored(about, "request slow 4 to b1").isOperatorRequest);
     EXPECT_EQ(stored(about, "request slow 4 to b1").request, "slow 4");
     EXPECT_EQ(namesIn(about, "request drain b2 to lb1"), "b2lb1");
     EXPECT_EQ(namesIn(about, "request drain backend=b2"), "b2");
-    EXPECT_FALSE(stored(clusterOf("raft")->about, "request put x 1").isOfOperator);
+    EXPECT_FALSE(stored(clusterOf("raft")->about, "request put x 1").isOperatorRequest);
 }
 
 TEST(Acts, LeaveOtherLinesAlone)
@@ -162,16 +162,16 @@ TEST(Acts, ADamagedLineIsRefusedOrKeepsItsVerb)
 
 TEST(Acts, MenusFollowTheLifeOfANode)
 {
-    const auto labels = [](Menu menu, trace::Life life) {
+    const auto labels = [](MenuSection menu, trace::Life life) {
         std::string all;
-        for (const auto& each : offeredIn(menu, {"n1", life, "Ann"}, Surface::Window, nullptr)) {
+        for (const auto& each : menuActions(menu, {"n1", life, "Ann"}, Frontend::Window, nullptr)) {
             all += each.label + ": " + each.line + ";";
         }
         return all;
     };
-    EXPECT_EQ(labels(Menu::NodeBar, trace::Life::Paused), "Crash: crash n1;Resume: resume n1;");
-    EXPECT_EQ(labels(Menu::NodeBar, trace::Life::Crashed), "Restart: restart n1;");
-    EXPECT_EQ(labels(Menu::Life, trace::Life::NotStarted),
+    EXPECT_EQ(labels(MenuSection::NodeBar, trace::Life::Paused), "Crash: crash n1;Resume: resume n1;");
+    EXPECT_EQ(labels(MenuSection::NodeBar, trace::Life::Crashed), "Restart: restart n1;");
+    EXPECT_EQ(labels(MenuSection::Life, trace::Life::NotStarted),
               "Start Ann: start n1;Pause Ann: pause n1;");
 }
 
@@ -185,11 +185,11 @@ TEST(Acts, EveryEntryIsALineAndHasItsChinese)
             EXPECT_TRUE(text.empty() || phrases.find(text)) << text;
         }
         for (const auto& entry : card.entries) {
-            std::string target = entry.menu == Menu::Link ? "n1 n2 "
-                : entry.menu == Menu::Message             ? "#7 "
+            std::string target = entry.menu == MenuSection::Link ? "n1 n2 "
+                : entry.menu == MenuSection::Message             ? "#7 "
                                                           : "n1 ";
             EXPECT_TRUE(parseAct(lineOf(card.verb, target.append(entry.arguments)))) << entry.label;
-            for (const auto label : {entry.label, entry.onPage}) {
+            for (const auto label : {entry.label, entry.pageLabel}) {
                 EXPECT_TRUE(label.empty()
                             || !phrases("menu/" + std::string(label)).starts_with("menu/"))
                     << label;
@@ -197,7 +197,7 @@ TEST(Acts, EveryEntryIsALineAndHasItsChinese)
         }
     }
     EXPECT_EQ(
-        offeredIn(Menu::Life, {"n1", trace::Life::Up, "n1"}, Surface::Window, &phrases)[0].label,
+        menuActions(MenuSection::Life, {"n1", trace::Life::Up, "n1"}, Frontend::Window, &phrases)[0].label,
         "让 n1 崩溃");
 }
 

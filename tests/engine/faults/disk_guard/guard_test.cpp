@@ -28,34 +28,34 @@ protected:
         write(second, 10);
         for (const auto* from : {&second, &third, &first}) {
             for (auto* to : {&first, &second, &third}) {
-                to->hear(from->knowledge());
+                to->merge(from->knowledge());
             }
         }
         copy = second;
     }
 
-    void boot(Guard& guard, std::uint64_t records, std::int64_t disk = 0)
+    void boot(AncestryGuard& guard, std::uint64_t records, std::int64_t disk = 0)
     {
         guard.boot(disk, {++m_boots, records});
     }
-    static void write(Guard& guard, std::uint64_t records)
+    static void write(AncestryGuard& guard, std::uint64_t records)
     {
-        guard.advance(n2, guard.own().boots.back().id, records);
+        guard.updateRecordCount(n2, guard.ownAncestry().boots.back().id, records);
     }
 
     /// Only n1 hears of further records. Then the copy starts, and n3 works with it.
     void fork()
     {
         write(second, 20);
-        first.hear(second.knowledge());
+        first.merge(second.knowledge());
         boot(copy, 10);
-        ASSERT_TRUE(third.hear(copy.knowledge()).hasNewBoots);
+        ASSERT_TRUE(third.merge(copy.knowledge()).hasNewBoots);
     }
 
-    Guard first{n1};
-    Guard second{n2};
-    Guard third{n3};
-    Guard copy{n2};
+    AncestryGuard first{n1};
+    AncestryGuard second{n2};
+    AncestryGuard third{n3};
+    AncestryGuard copy{n2};
 
 private:
     std::uint64_t m_boots = 0;
@@ -64,21 +64,21 @@ private:
 TEST_F(GuardOfThree, ACopyThatLacksRecordsStaysRefusedWhenItHasMore)
 {
     fork();
-    EXPECT_THAT(first.whyRefused("n2", n2, copy.own()), HasSubstr("it had 20, and it has 10"));
+    EXPECT_THAT(first.whyRefused("n2", n2, copy.ownAncestry()), HasSubstr("it had 20, and it has 10"));
     boot(copy, 500);
-    EXPECT_THAT(first.whyRefused("n2", n2, copy.own()), HasSubstr("it had 20, and it has 10"));
-    EXPECT_EQ(whyOutdated("n2", Counts{"d", 0, 1, 2, 20}, Counts{"d", 0, 3, 5, 500}), "");
+    EXPECT_THAT(first.whyRefused("n2", n2, copy.ownAncestry()), HasSubstr("it had 20, and it has 10"));
+    EXPECT_EQ(whyOutdated("n2", LegacyDiskCounters{"d", 0, 1, 2, 20}, LegacyDiskCounters{"d", 0, 3, 5, 500}), "");
     boot(second, 20);
-    EXPECT_EQ(first.whyRefused("n2", n2, second.own()), "");
+    EXPECT_EQ(first.whyRefused("n2", n2, second.ownAncestry()), "");
 }
 
 TEST_F(GuardOfThree, ACopyThatLacksABootStaysRefusedWhenItHasMore)
 {
     boot(second, 10);
-    first.hear(second.knowledge());
+    first.merge(second.knowledge());
     for (std::size_t i = 0; i < maxBoots; ++i) {
         boot(copy, 10 + i);
-        ASSERT_THAT(first.whyRefused("n2", n2, copy.own()), HasSubstr("lacks boot 2")) << i;
+        ASSERT_THAT(first.whyRefused("n2", n2, copy.ownAncestry()), HasSubstr("lacks boot 2")) << i;
     }
 }
 
@@ -87,10 +87,10 @@ TEST_F(GuardOfThree, ANodeIsNotRefusedForBootsThatItHasDropped)
     for (std::size_t i = 0; i < 2 * maxBoots; ++i) {
         boot(second, 10);
     }
-    EXPECT_EQ(second.own().boots.size(), maxBoots);
-    EXPECT_EQ(first.whyRefused("n2", n2, second.own()), "");
-    EXPECT_FALSE(second.hear(first.knowledge()).forked);
-    EXPECT_TRUE(first.hear(second.knowledge()).hasNewBoots);
+    EXPECT_EQ(second.ownAncestry().boots.size(), maxBoots);
+    EXPECT_EQ(first.whyRefused("n2", n2, second.ownAncestry()), "");
+    EXPECT_FALSE(second.merge(first.knowledge()).forked);
+    EXPECT_TRUE(first.merge(second.knowledge()).hasNewBoots);
 }
 
 TEST_F(GuardOfThree, NodesThatKnowTwoCopiesIgnoreEachOtherAndLearnNothing)
@@ -98,54 +98,54 @@ TEST_F(GuardOfThree, NodesThatKnowTwoCopiesIgnoreEachOtherAndLearnNothing)
     fork();
     boot(third, 0);
     const auto before = first.knowledge();
-    EXPECT_EQ(first.hear(third.knowledge()).forked, n2);
+    EXPECT_EQ(first.merge(third.knowledge()).forked, n2);
     EXPECT_EQ(first.knowledge(), before);
-    EXPECT_EQ(third.hear(first.knowledge()).forked, n2);
-    EXPECT_EQ(first.whyRefused("n3", n3, third.own()), "");
-    EXPECT_EQ(copy.hear(first.knowledge()).forked, n2);
+    EXPECT_EQ(third.merge(first.knowledge()).forked, n2);
+    EXPECT_EQ(first.whyRefused("n3", n3, third.ownAncestry()), "");
+    EXPECT_EQ(copy.merge(first.knowledge()).forked, n2);
 }
 
 TEST_F(GuardOfThree, ANodeThatWasAwayLearnsFromAPeerWhomToRefuse)
 {
     write(second, 20);
-    first.hear(second.knowledge());
+    first.merge(second.knowledge());
     boot(copy, 10);
-    EXPECT_EQ(third.whyRefused("n2", n2, copy.own()), "");
-    EXPECT_FALSE(third.hear(first.knowledge()).hasNewBoots);
-    EXPECT_NE(third.whyRefused("n2", n2, copy.own()), "");
+    EXPECT_EQ(third.whyRefused("n2", n2, copy.ownAncestry()), "");
+    EXPECT_FALSE(third.merge(first.knowledge()).hasNewBoots);
+    EXPECT_NE(third.whyRefused("n2", n2, copy.ownAncestry()), "");
 }
 
 TEST_F(GuardOfThree, ALateReportOfTheOtherBranchIsNoticed)
 {
     fork();
-    const auto boot = second.own().boots.back().id;
-    EXPECT_TRUE(third.advance(n2, boot, 10));
-    EXPECT_FALSE(third.advance(n2, boot, 11));
+    const auto boot = second.ownAncestry().boots.back().id;
+    EXPECT_TRUE(third.updateRecordCount(n2, boot, 10));
+    EXPECT_FALSE(third.updateRecordCount(n2, boot, 11));
 }
 
 TEST_F(GuardOfThree, ReplacingTheDiskLeavesTwoHistoriesApart)
 {
     fork();
-    Guard blank(n2);
+    AncestryGuard blank(n2);
     boot(blank, 0, 7);
-    first.hear(blank.knowledge());
-    third.hear(blank.knowledge());
-    EXPECT_EQ(first.hear(third.knowledge()).forked, n2);
-    EXPECT_FALSE(blank.hear(first.knowledge()).forked);
-    EXPECT_EQ(blank.hear(third.knowledge()).forked, n2);
-    EXPECT_THAT(third.whyRefused("n2", n2, copy.own()), HasSubstr("another data directory"));
+    first.merge(blank.knowledge());
+    third.merge(blank.knowledge());
+    EXPECT_EQ(first.merge(third.knowledge()).forked, n2);
+    EXPECT_FALSE(blank.merge(first.knowledge()).forked);
+    EXPECT_EQ(blank.merge(third.knowledge()).forked, n2);
+    EXPECT_THAT(third.whyRefused("n2", n2, copy.ownAncestry()), HasSubstr("another data directory"));
 }
 
 TEST_F(GuardOfThree, ReadmittingACopyJoinsThem)
 {
     fork();
     boot(copy, 10, 7);
-    EXPECT_EQ(first.whyRefused("n2", n2, copy.own()), "");
-    EXPECT_TRUE(first.hear(copy.knowledge()).hasNewBoots);
-    const auto heard = first.hear(third.knowledge());
+    EXPECT_EQ(first.whyRefused("n2", n2, copy.ownAncestry()), "");
+    EXPECT_TRUE(first.merge(copy.knowledge()).hasNewBoots);
+    const auto heard = first.merge(third.knowledge());
     EXPECT_FALSE(heard.forked);
     EXPECT_FALSE(heard.hasNewBoots) << "or two nodes would tell each other for ever";
-    EXPECT_FALSE(third.hear(first.knowledge()).forked);
+    EXPECT_FALSE(third.merge(first.knowledge()).forked);
 }
 
 TEST(Knowledge, IsCheckedBeforeUse)
@@ -167,7 +167,7 @@ TEST(Ancestry, DescendsExactlyFromWhatItContains)
 {
     struct Disk
     {
-        Guard guard{n1};
+        AncestryGuard guard{n1};
         std::set<std::uint64_t> has{};
     };
     Dice dice(1);
@@ -175,13 +175,13 @@ TEST(Ancestry, DescendsExactlyFromWhatItContains)
     std::vector<Disk> moments(1);
     for (int boots = 0; boots < 60; ++boots) {
         auto disk = moments[dice.below(moments.size())];
-        auto records = disk.has.empty() ? 0 : disk.guard.own().records;
+        auto records = disk.has.empty() ? 0 : disk.guard.ownAncestry().records;
         const auto boot = ++names;
         disk.guard.boot(0, {boot, records});
         disk.has.insert(boot);
         moments.push_back(disk);
         while (dice.chance(0.6)) {
-            disk.guard.advance(n1, boot, ++records);
+            disk.guard.updateRecordCount(n1, boot, ++records);
             disk.has.insert(++names);
             moments.push_back(disk);
         }
@@ -190,8 +190,8 @@ TEST(Ancestry, DescendsExactlyFromWhatItContains)
     for (const auto& known : moments) {
         for (const auto& now : moments) {
             // One process keeps its records, so its reports may arrive in any order.
-            const bool isSameBoot = now.guard.own().boots == known.guard.own().boots;
-            ASSERT_EQ(now.guard.own().descendsFrom(known.guard.own()),
+            const bool isSameBoot = now.guard.ownAncestry().boots == known.guard.ownAncestry().boots;
+            ASSERT_EQ(now.guard.ownAncestry().descendsFrom(known.guard.ownAncestry()),
                       isSameBoot || std::ranges::includes(now.has, known.has));
         }
     }

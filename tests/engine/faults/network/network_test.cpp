@@ -98,15 +98,15 @@ TEST(Network, KeepsOnlyTheLinksThatAreUsedAndTheirDice)
     }
     const LinkModel model{LatencyModel::exponential(1ms)};
     Network network(ends, model, Dice(7));
-    const auto unused = network.bytes();
+    const auto unused = network.memoryUsage();
     EXPECT_LT(unused, 100'000U);
     for (std::size_t place = 0; place < ends.size(); ++place) {
         auto dice = Dice(7).fork(place * ends.size() + 2);
         ASSERT_EQ(network.drawLatency(ends[place], n2), model.latency.draw(dice)) << place;
         ASSERT_EQ(network.drawLatency(ends[place], n2), model.latency.draw(dice)) << place;
     }
-    EXPECT_GT(network.bytes(), unused);
-    EXPECT_LT(network.bytes(), 300'000U);
+    EXPECT_GT(network.memoryUsage(), unused);
+    EXPECT_LT(network.memoryUsage(), 300'000U);
     network.apply(ChangeNetwork{{.loss = 0.1}});
     EXPECT_EQ(network.links().size(), 2U + 4 * 1000);
 }

@@ -287,8 +287,8 @@ private:
         case 3:
             return Partition{{{who(), who()}, {who()}}};
         case 4:
-            return m_dice.chance(0.5) ? Link{{}, {}, false, settings()}
-                                      : Link{who(), who(), m_dice.chance(0.5), settings()};
+            return m_dice.chance(0.5) ? ConfigureLink{{}, {}, false, settings()}
+                                      : ConfigureLink{who(), who(), m_dice.chance(0.5), settings()};
         case 5: {
             const auto verb = static_cast<faults::actions::Verb>(
                 static_cast<unsigned>(faults::actions::Verb::DeliverMessage) + m_dice.below(5));
@@ -296,7 +296,7 @@ private:
                                  verb == faults::actions::Verb::DelayMessage ? time() : Duration{}};
         }
         case 6:
-            return Fire{who(), "election", m_dice.below(3), m_dice.chance(0.5)};
+            return TimerAction{who(), "election", m_dice.below(3), m_dice.chance(0.5)};
         case 7: {
             AddRule rule{static_cast<faults::network::RuleAction>(m_dice.below(4)),
                          {},

@@ -82,7 +82,7 @@ TEST(Typing, AnyLineCanBeCompletedAndRespelled)
             line->when = When{When::Kind::At, Duration(7)};
             EXPECT_EQ(parseLine(respelled(text + "\n", *line)).value(), *line) << text;
             EXPECT_TRUE(
-                faults::actions::readText(commentsOf(text + "\n")).value().sentences.empty())
+                faults::actions::splitLogicalLines(commentsOf(text + "\n")).value().lines.empty())
                 << text;
         }
     }

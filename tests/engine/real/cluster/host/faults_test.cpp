@@ -26,7 +26,7 @@ TEST(Faults, ChangeNothingByDefault)
     auto faults = faultsOf(first);
     EXPECT_TRUE(faults.none());
     const auto outcome = faults.deliveryOutcomeOf(second, "Vote");
-    EXPECT_FALSE(outcome.lost || outcome.heldBy != 0 || outcome.twice);
+    EXPECT_FALSE(outcome.lost || outcome.heldBy != 0 || outcome.isDuplicated);
     EXPECT_EQ(outcome.due, Instant());
 }
 
@@ -113,9 +113,9 @@ TEST(Faults, RuleStopsAtItsLimit)
     auto faults = faultsOf(first);
     ASSERT_TRUE(faults.apply(faults::network::AddRule{
         {faults::network::RuleAction::Duplicate, "", {}, {}, 1, {}, 2}, "twice"}));
-    EXPECT_TRUE(faults.deliveryOutcomeOf(second, "Vote").twice);
-    EXPECT_TRUE(faults.deliveryOutcomeOf(third, "Vote").twice);
-    EXPECT_FALSE(faults.deliveryOutcomeOf(second, "Vote").twice);
+    EXPECT_TRUE(faults.deliveryOutcomeOf(second, "Vote").isDuplicated);
+    EXPECT_TRUE(faults.deliveryOutcomeOf(third, "Vote").isDuplicated);
+    EXPECT_FALSE(faults.deliveryOutcomeOf(second, "Vote").isDuplicated);
 }
 
 TEST(Faults, ChancesHaveTheGivenProbability)

@@ -77,7 +77,7 @@ std::string smallImageOf(const Store& store)
 /// An encoded store is the number of its entries, the entries, and then its other members.
 struct ImageReader::Index
 {
-    struct Mark
+    struct SeekPoint
     {
         std::size_t byte = 0;
         Entries::const_iterator entry{};
@@ -103,7 +103,7 @@ struct ImageReader::Index
     [[nodiscard]] Bytes bytes(std::size_t begin, std::size_t end) const
     {
         const auto mark = std::prev(
-            std::ranges::upper_bound(marks.begin() + 1, marks.end(), begin, {}, &Mark::byte));
+            std::ranges::upper_bound(marks.begin() + 1, marks.end(), begin, {}, &SeekPoint::byte));
         auto out = mark == marks.begin() ? head : Bytes();
         const auto first = mark->byte - out.size();
         for (auto each = mark->entry; first + out.size() < end; ++each) {
@@ -120,7 +120,7 @@ struct ImageReader::Index
     Store store;
     Bytes head;
     Bytes tail;
-    std::vector<Mark> marks;
+    std::vector<SeekPoint> marks;
     std::size_t size; ///< in bytes
 };
 

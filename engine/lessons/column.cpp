@@ -29,10 +29,10 @@ std::vector<std::string> requestsOf(const scenario::parser::Task& task)
     return lines;
 }
 
-class ColumnWriter
+class SidebarBuilder
 {
 public:
-    ColumnWriter(const LessonMachine& machine, const ColumnHost& host)
+    SidebarBuilder(const LessonMachine& machine, const SidebarContext& host)
         : m_machine(machine)
         , m_host(host)
         , m_attempt(machine.attempt())
@@ -40,34 +40,34 @@ public:
     {
     }
 
-    Column write()
+    LessonSidebar write()
     {
-        if (!m_machine.isTelling()) {
+        if (!m_machine.isOnLessonPath()) {
             addAttempt();
         } else if (m_machine.hasEnded()) {
-            tellEnd();
-        } else if (const auto* line = m_machine.line()) {
-            m_machine.stop()->kind == Stop::Kind::Verdict ? tellVerdict(*line) : tellText(*line);
-            tellRefusal();
+            addEnd();
+        } else if (const auto* line = m_machine.currentLine()) {
+            m_machine.currentStop()->kind == StopPoint::Kind::Verdict ? addVerdict(*line) : addStopText(*line);
+            addRefusal();
         }
-        return std::move(m_column);
+        return std::move(m_sidebar);
     }
 
 private:
-    using Kind = Entry::Kind;
+    using Kind = SidebarEntry::Kind;
 
     [[nodiscard]] std::string translated(const std::string& text) const { return m_formatter.translate(text); }
     [[nodiscard]] const trace::Trace& run() const { return *m_machine.snapshot().branch().trace; }
     [[nodiscard]] std::string own(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
     {
-        return phrased(m_host.vocabulary, pattern, values);
+        return translateAndFill(m_host.vocabulary, pattern, values);
     }
 
     void add(Kind kind, std::string text, std::string input = {})
     {
         if (!text.empty() || !input.empty()) {
-            m_column.entries.push_back({kind, std::move(text), std::move(input)});
+            m_sidebar.entries.push_back({kind, std::move(text), std::move(input)});
         }
     }
 
@@ -94,35 +94,35 @@ private:
                                                : "This time it went differently."));
     }
 
-    void addFigures()
+    void addMetrics()
     {
-        m_column.compared = m_formatter.comparison();
-        if (m_column.compared) {
-            m_column.entries.push_back({Kind::Figures});
+        m_sidebar.compared = m_formatter.comparison();
+        if (m_sidebar.compared) {
+            m_sidebar.entries.push_back({Kind::Metrics});
         }
     }
 
-    void tellText(const LineResult& line)
+    void addStopText(const LineResult& line)
     {
         if (m_machine.stopIndex() > 0) {
             const auto& before = m_machine.outline().stops()[m_machine.stopIndex() - 1];
             const auto& earlier = m_machine.lines()[before.line];
             add(Kind::Earlier,
-                translated(before.kind == Stop::Kind::Verdict ? earlier.because : earlier.text));
+                translated(before.kind == StopPoint::Kind::Verdict ? earlier.because : earlier.text));
         }
         addText(translated(line.text));
-        if (m_machine.asksNow()) {
+        if (m_machine.isAwaitingAnswer()) {
             for (std::size_t i = 0; i < line.choices.size(); ++i) {
                 add(Kind::Choice, translated(line.choices[i]), fmt::format("answer {}", i));
             }
-        } else if (const auto given = m_machine.latestAnswer(m_machine.stop()->line)) {
+        } else if (const auto given = m_machine.latestAnswer(m_machine.currentStop()->line)) {
             add(Kind::Note, own("Your answer: {answer}", {translated(*given)}));
         }
     }
 
-    void tellVerdict(const LineResult& line)
+    void addVerdict(const LineResult& line)
     {
-        const auto given = m_machine.latestAnswer(m_machine.stop()->line);
+        const auto given = m_machine.latestAnswer(m_machine.currentStop()->line);
         const bool isWrong = given && given != line.answer;
         const auto answer = translated(line.answer.value_or(""));
         add(Kind::Earlier, translated(line.text));
@@ -133,16 +133,16 @@ private:
         addOutcome(line.because, !isWrong);
     }
 
-    void tellRefusal()
+    void addRefusal()
     {
         const auto refusal = m_machine.refusal();
         const auto& staging = render::stagingOf(m_host.vocabulary);
-        if (!refusal || m_machine.asksNow() || !staging.shows("reasons")
+        if (!refusal || m_machine.isAwaitingAnswer() || !staging.shows("reasons")
             || !staging.showsMessage(run(), refusal)) {
             return;
         }
-        const auto who = shownName(run().about(), run()[refusal].node, m_host.vocabulary);
-        if (!m_machine.peeked()) {
+        const auto who = nodeDisplayName(run().about(), run()[refusal].node, m_host.vocabulary);
+        if (!m_machine.peekedEvent()) {
             add(Kind::Link, own("Show {node}'s refusal", {who}), "refusal");
             return;
         }
@@ -152,7 +152,7 @@ private:
         add(Kind::Link, own("Return to this step"), "now");
     }
 
-    bool tellFailedLine()
+    bool addFailedLine()
     {
         const auto& lines = m_machine.lines();
         const auto failed = std::ranges::find_if(lines, [](const LineResult& line) {
@@ -164,11 +164,11 @@ private:
         return failed != lines.end();
     }
 
-    void tellEnd()
+    void addEnd()
     {
         if (m_machine.outline().hasMore()) {
             addText(own("The lesson ends here: it no longer matches this run."));
-            tellFailedLine();
+            addFailedLine();
             return;
         }
         const auto score = m_machine.score();
@@ -200,15 +200,15 @@ private:
     {
         const auto& all = m_machine.offers();
         if (m_host.mistake != nullptr) {
-            tellMistake();
+            addInjectedBug();
         } else if (m_attempt.task) {
             const auto& task = all.tasks[*m_attempt.task];
-            m_attempt.mode == AttemptState::Mode::Solution ? tellSolution(task) : tellTask(task);
+            m_attempt.mode == AttemptState::Mode::Solution ? addSolution(task) : addTask(task);
         } else if (m_attempt.mode == AttemptState::Mode::Try) {
-            tellTry(all.tries[m_attempt.tried]);
+            addTry(all.tries[m_attempt.tryIndex]);
         } else if (const auto compared = m_formatter.comparison()) {
             addText(compared->title);
-            addFigures();
+            addMetrics();
         } else {
             if (m_machine.isNarrating()) {
                 addText(
@@ -221,7 +221,7 @@ private:
         }
     }
 
-    void tellTry(const scenario::parser::Try& tried)
+    void addTry(const scenario::parser::Try& tried)
     {
         add(m_machine.isInTransition() ? Kind::Text : Kind::Earlier, translated(tried.text));
         if (!m_machine.isInTransition()) {
@@ -230,34 +230,34 @@ private:
         }
     }
 
-    void tellMistake()
+    void addInjectedBug()
     {
         addText(own("This run has an injected bug: {mistake}", {translated(m_host.mistake->text)}));
         if (m_machine.isInTransition()) {
             return;
         }
-        const auto before = m_column.entries.size();
+        const auto before = m_sidebar.entries.size();
         for (const auto& check : m_machine.snapshot().checks) {
             if (check.verdict.isViolated()) {
                 add(Kind::Alarm, own("Violated: {check}", {translated(check.card.name)}));
                 add(Kind::Note, translated(check.verdict.text));
             }
         }
-        if (m_column.entries.size() == before && !tellFailedLine()) {
+        if (m_sidebar.entries.size() == before && !addFailedLine()) {
             add(Kind::Note, own("The bug violated no invariant in this run."));
         }
     }
 
-    void tellSolution(const scenario::parser::Task& task)
+    void addSolution(const scenario::parser::Task& task)
     {
         add(Kind::Earlier, translated(task.text));
         addText(
             own(m_machine.isInTransition() ? "Watch one way to do it." : "That is one way to do it."));
-        addList("The steps", m_formatter.solution());
+        addList("The steps", m_formatter.solutionSteps());
         add(Kind::Link, own("Now do it yourself"), "task");
     }
 
-    void tellTask(const scenario::parser::Task& task)
+    void addTask(const scenario::parser::Task& task)
     {
         add(Kind::Earlier, own("Task"));
         addText(translated(task.text));
@@ -274,14 +274,14 @@ private:
             add(Kind::Button, translated(task.buttons[i].label), fmt::format("taskButton {}", i));
         }
         add(isLost ? Kind::Wrong : Kind::Status, m_formatter.statusText());
-        if (m_machine.held()) {
-            m_column.entries.push_back({Kind::Bar});
+        if (m_machine.holdProgress()) {
+            m_sidebar.entries.push_back({Kind::Bar});
         }
         if (m_attempt.showsHint) {
-            tellHint(task);
+            addHint(task);
         }
         if (!isLost) {
-            addFigures();
+            addMetrics();
             add(Kind::Note, m_host.howToAct);
         }
         if (!m_attempt.showsHint && !(task.hint.empty() && requestsOf(task).empty())) {
@@ -293,7 +293,7 @@ private:
         add(Kind::Link, own("Restart the task"), "task");
     }
 
-    void tellHint(const scenario::parser::Task& task)
+    void addHint(const scenario::parser::Task& task)
     {
         add(Kind::Note, task.hint.empty() ? task.hint : own("Hint: {hint}", {translated(task.hint)}));
         for (int i = 0; const auto& line : requestsOf(task)) {
@@ -307,10 +307,10 @@ private:
     }
 
     const LessonMachine& m_machine;
-    const ColumnHost& m_host;
+    const SidebarContext& m_host;
     const AttemptState& m_attempt;
     AttemptFormatter m_formatter;
-    Column m_column;
+    LessonSidebar m_sidebar;
 };
 
 std::vector<std::string> followInTask(LessonMachine& machine, const scenario::parser::Task& task,
@@ -330,9 +330,9 @@ std::vector<std::string> followInTask(LessonMachine& machine, const scenario::pa
 
 } // namespace
 
-Column columnOf(const LessonMachine& machine, const ColumnHost& host)
+LessonSidebar sidebarOf(const LessonMachine& machine, const SidebarContext& host)
 {
-    return ColumnWriter(machine, host).write();
+    return SidebarBuilder(machine, host).write();
 }
 
 std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Vocabulary& vocabulary)
@@ -345,20 +345,20 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Voc
     const bool isIdle = machine.hasEnded()
         && (!trial.task || trial.mode != AttemptState::Mode::FreePlay
             || trial.status.state == TaskStatus::State::Solved);
-    std::vector<OfferGroup> groups{{Kind::Tries, phrased(vocabulary, "Try it"), isIdle}};
+    std::vector<OfferGroup> groups{{Kind::Tries, translateAndFill(vocabulary, "Try it"), isIdle}};
     const auto add = [&](std::string text, std::string input, bool isOn) {
         groups.back().entries.push_back(
-            {Entry::Kind::Button, std::move(text), std::move(input), isOn});
+            {SidebarEntry::Kind::Button, std::move(text), std::move(input), isOn});
     };
     for (std::size_t i = 0; i < all.tries.size(); ++i) {
         if (!all.tries[i].lines.empty()) {
             add(reported(all.tries[i].button), fmt::format("try {}", i),
-                trial.mode == AttemptState::Mode::Try && trial.tried == i);
+                trial.mode == AttemptState::Mode::Try && trial.tryIndex == i);
             groups.back().tips.push_back(reported(all.tries[i].text));
         }
     }
     groups.push_back(
-        {Kind::Tasks, phrased(vocabulary, language::plural(all.tasks.size(), "Task", "Tasks")), isIdle});
+        {Kind::Tasks, translateAndFill(vocabulary, language::plural(all.tasks.size(), "Task", "Tasks")), isIdle});
     for (std::size_t i = 0; i < all.tasks.size(); ++i) {
         add((machine.isSolved(i) ? "✓  " : "") + reported(all.tasks[i].text), fmt::format("task {}", i),
             trial.task == i);
@@ -375,7 +375,7 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Voc
     return groups;
 }
 
-std::vector<std::string> follow(LessonMachine& machine, std::string_view input)
+std::vector<std::string> handleSidebarInput(LessonMachine& machine, std::string_view input)
 {
     const auto& all = machine.offers();
     const auto task = machine.attempt().task;
@@ -383,8 +383,8 @@ std::vector<std::string> follow(LessonMachine& machine, std::string_view input)
     auto index = std::string::npos;
     auto choice = std::string::npos;
     std::istringstream(std::string(input)) >> verb >> index >> choice;
-    if (verb == "answer" && machine.asksNow() && index < machine.line()->choices.size()) {
-        machine.answer(std::string(machine.line()->choices[index]));
+    if (verb == "answer" && machine.isAwaitingAnswer() && index < machine.currentLine()->choices.size()) {
+        machine.answer(std::string(machine.currentLine()->choices[index]));
     } else if (verb == "askAgain" && machine.latestAnswer(index)) {
         machine.askAgain(index);
     } else if (verb == "refusal" || verb == "now") {

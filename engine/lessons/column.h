@@ -7,7 +7,7 @@
 /// The column beside a lesson's pictures. The window and playable pages only draw it.
 namespace lightcone::lessons {
 
-struct Entry
+struct SidebarEntry
 {
     enum class Kind : std::uint8_t {
         Earlier, ///< muted: the text before, or what is being tried
@@ -24,7 +24,7 @@ struct Entry
         Alarm,
         Paper, ///< the source whose section the text cites
         Bar, ///< stands for LessonMachine::held()
-        Figures, ///< stands for Column::compared
+        Metrics, ///< stands for Column::compared
     };
     Kind kind = Kind::Note;
     std::string text{};
@@ -32,14 +32,14 @@ struct Entry
     std::optional<bool> isOn{};
 };
 
-struct Column
+struct LessonSidebar
 {
-    std::vector<Entry> entries{};
+    std::vector<SidebarEntry> entries{};
     std::optional<ComparedChoices> compared{};
 };
 
 /// What only the host knows.
-struct ColumnHost
+struct SidebarContext
 {
     render::Vocabulary vocabulary; ///< of the pictures, with their stage
     std::vector<std::string> learned{}; ///< translated
@@ -48,7 +48,7 @@ struct ColumnHost
     const node::MistakeCard* mistake = nullptr; ///< that the current branch shows
 };
 
-Column columnOf(const LessonMachine&, const ColumnHost&);
+LessonSidebar sidebarOf(const LessonMachine&, const SidebarContext&);
 
 /// The tries, the tasks, or the choices of one control.
 struct OfferGroup
@@ -57,7 +57,7 @@ struct OfferGroup
     Kind kind = Kind::Tries;
     std::string title{};
     bool isShown = false;
-    std::vector<Entry> entries{};
+    std::vector<SidebarEntry> entries{};
     std::vector<std::string> tips{}; ///< for each try
 };
 
@@ -66,7 +66,7 @@ std::vector<OfferGroup> offersOf(const LessonMachine&, const render::Vocabulary&
 
 /// Does what an entry's input says. Returns the acts that the host must give to the session. Any
 /// text is safe.
-std::vector<std::string> follow(LessonMachine&, std::string_view input);
+std::vector<std::string> handleSidebarInput(LessonMachine&, std::string_view input);
 
 /// The key of an answer: its number, or a letter if any answer begins with a digit.
 char keyOfChoice(std::span<const std::string> choices, std::size_t index);

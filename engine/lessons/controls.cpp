@@ -19,7 +19,7 @@ constexpr Duration longestSpan = std::chrono::seconds(60);
 constexpr std::array<std::string_view, 5> plainFigures{"p50", "p99", "done", "failed", "broken"};
 
 /// nullptr for a figure that is not about requests.
-const analysis::metrics::MeasureDefinition* tableRowOf(Measure::Kind kind)
+const analysis::metrics::MeasureDefinition* tableRowOf(MetricDefinition::Kind kind)
 {
     constexpr std::array rows{analysis::metrics::Measure::P50, analysis::metrics::Measure::P99,
                               analysis::metrics::Measure::Done,
@@ -28,7 +28,7 @@ const analysis::metrics::MeasureDefinition* tableRowOf(Measure::Kind kind)
     return index < rows.size() ? &analysis::metrics::definitionOf(rows.at(index)) : nullptr;
 }
 
-Result<Measure> measureOf(const scenario::parser::Figure& figure)
+Result<MetricDefinition> measureOf(const scenario::parser::Figure& figure)
 {
     auto words = scenario::parser::splitOutsideQuotes(figure.measure, ' ');
     const auto take = [&](std::string_view word) {
@@ -36,23 +36,23 @@ Result<Measure> measureOf(const scenario::parser::Figure& figure)
         words.erase(words.begin(), words.begin() + (isThere ? 1 : 0));
         return isThere;
     };
-    Measure measure{Measure::Kind::State, Measure::Better::Neither, figure.label};
+    MetricDefinition measure{MetricDefinition::Kind::State, MetricDefinition::BetterDirection::Neither, figure.label};
     if (take("less")) {
-        measure.better = Measure::Better::Less;
+        measure.better = MetricDefinition::BetterDirection::Less;
     } else if (take("more")) {
-        measure.better = Measure::Better::More;
+        measure.better = MetricDefinition::BetterDirection::More;
     }
     const auto plain = std::ranges::find(plainFigures, words.size() == 1 ? words.front() : "");
     if (plain != plainFigures.end()) {
-        measure.kind = static_cast<Measure::Kind>(plain - plainFigures.begin());
-        if (measure.better == Measure::Better::Neither) {
+        measure.kind = static_cast<MetricDefinition::Kind>(plain - plainFigures.begin());
+        if (measure.better == MetricDefinition::BetterDirection::Neither) {
             const auto* row = tableRowOf(measure.kind);
             const bool isMore = row != nullptr && row->better == analysis::metrics::BetterDirection::More;
-            measure.better = isMore ? Measure::Better::More : Measure::Better::Less;
+            measure.better = isMore ? MetricDefinition::BetterDirection::More : MetricDefinition::BetterDirection::Less;
         }
         return measure;
     }
-    measure.kind = take("events") ? Measure::Kind::Events : measure.kind;
+    measure.kind = take("events") ? MetricDefinition::Kind::Events : measure.kind;
     const auto of = std::ranges::find(words, "of");
     measure.query = fmt::to_string(fmt::join(words.begin(), of, " "));
     measure.whole = of == words.end() ? "" : fmt::to_string(fmt::join(of + 1, words.end(), " "));
@@ -65,10 +65,10 @@ Result<Measure> measureOf(const scenario::parser::Figure& figure)
 }
 
 /// Reads figures from a finished run, from an instant on.
-class FigureReader
+class MetricReader
 {
 public:
-    FigureReader(const session::Recording& recording, Instant from)
+    MetricReader(const session::Recording& recording, Instant from)
         : m_recording(recording)
         , m_from(from)
     {
@@ -81,7 +81,7 @@ public:
         }
     }
 
-    [[nodiscard]] Result<Reading> read(const Measure& measure) const
+    [[nodiscard]] Result<MetricValue> read(const MetricDefinition& measure) const
     {
         auto reading = valueOf(measure);
         if (reading && !measure.whole.empty()) {
@@ -95,23 +95,23 @@ public:
     }
 
 private:
-    [[nodiscard]] Result<Reading> valueOf(const Measure& measure) const
+    [[nodiscard]] Result<MetricValue> valueOf(const MetricDefinition& measure) const
     {
         if (const auto* row = tableRowOf(measure.kind)) {
-            Reading reading{row->read(m_totals), row->unit == analysis::metrics::Unit::Time};
-            if (measure.kind == Measure::Kind::Failed && measure.label.empty()) {
-                reading.whole = static_cast<double>(m_totals.ended());
+            MetricValue value{row->read(m_totals), row->unit == analysis::metrics::Unit::Time};
+            if (measure.kind == MetricDefinition::Kind::Failed && measure.label.empty()) {
+                value.whole = static_cast<double>(m_totals.ended());
             }
-            return reading;
+            return value;
         }
-        if (measure.kind == Measure::Kind::Broken) {
-            return Reading{static_cast<double>(brokenInvariants())};
+        if (measure.kind == MetricDefinition::Kind::Violations) {
+            return MetricValue{static_cast<double>(violatedInvariants())};
         }
-        return measure.kind == Measure::Kind::State ? amountOf(measure.query)
+        return measure.kind == MetricDefinition::Kind::State ? amountOf(measure.query)
                                                     : eventsOf(measure.query);
     }
 
-    [[nodiscard]] std::size_t brokenInvariants() const
+    [[nodiscard]] std::size_t violatedInvariants() const
     {
         std::set<std::uint16_t> broken;
         forEach(*m_recording.trace, EventId(1), m_recording.run->last(),
@@ -123,17 +123,17 @@ private:
         return broken.size();
     }
 
-    [[nodiscard]] Result<Reading> amountOf(const std::string& text) const
+    [[nodiscard]] Result<MetricValue> amountOf(const std::string& text) const
     {
         const auto amount = analysis::query::Query::evaluateNumber(
             text,
             analysis::query::QueryContext::forRun(m_recording.trace->about(),
                                          analysis::query::Scope::Cluster),
             m_recording.run->cluster());
-        return amount ? Result<Reading>(Reading{amount->number, amount->isTime}) : amount.error();
+        return amount ? Result<MetricValue>(MetricValue{amount->number, amount->isTime}) : amount.error();
     }
 
-    [[nodiscard]] Result<Reading> eventsOf(const std::string& text) const
+    [[nodiscard]] Result<MetricValue> eventsOf(const std::string& text) const
     {
         const auto& trace = m_recording.trace;
         auto parsed = analysis::query::Query::parse(
@@ -146,7 +146,7 @@ private:
         for (EventId id(1); id <= m_recording.run->last(); ++id.value) {
             count += filter.matchNext() && (*trace)[id].at >= m_from ? 1 : 0;
         }
-        return filter.problem() ? Result<Reading>(*filter.problem()) : Reading{count};
+        return filter.problem() ? Result<MetricValue>(*filter.problem()) : MetricValue{count};
     }
 
     const session::Recording& m_recording;
@@ -154,11 +154,11 @@ private:
     analysis::metrics::RunTotals m_totals;
 };
 
-Result<Figures> measureRun(const std::string& text, const scenario::parser::Control& control,
+Result<ChoiceMetrics> measureRun(const std::string& text, const scenario::parser::Control& control,
                            const Progress& work)
 {
-    const auto measures = measuresOf(control);
-    const auto span = measures ? spanOf(control) : measures.error();
+    const auto measures = metricDefinitionsOf(control);
+    const auto span = measures ? measuringTimeOf(control) : measures.error();
     auto parsed = span
         ? scenario::parser::parseScenario(fmt::format("{}run {}ns\n", text, span->count() + 1))
         : span.error();
@@ -167,7 +167,7 @@ Result<Figures> measureRun(const std::string& text, const scenario::parser::Cont
     if (!recording) {
         return recording.error();
     }
-    Figures figures;
+    ChoiceMetrics figures;
     const auto lines = recording->run->report();
     for (std::size_t i = 0; i < lines.size(); ++i) {
         // Only an act or a wait that fails keeps the later lines from running.
@@ -182,7 +182,7 @@ Result<Figures> measureRun(const std::string& text, const scenario::parser::Cont
             figures.missesAWait || lines[i].is == scenario::interpreter::LineReport::Is::NotChecked;
     }
     // The choice's lines were executed just before the span.
-    const FigureReader reader(*recording,
+    const MetricReader reader(*recording,
                               control.setting.empty() ? recording->run->now() - *span - Duration(2)
                                                       : Instant{});
     for (const auto& measure : *measures) {
@@ -191,74 +191,74 @@ Result<Figures> measureRun(const std::string& text, const scenario::parser::Cont
             return fail(
                 fmt::format("the figure \"{}\": {}", measure.label, reading.error().message));
         }
-        figures.readings.push_back(*reading);
+        figures.values.push_back(*reading);
     }
     return figures;
 }
 
 /// Whether one choice is better than another, for the lesson's seed and for nine of ten others.
 Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Control control,
-                        const scenario::parser::Claim& claim, const Progress& work)
+                        const scenario::parser::Claim& ranking, const Progress& work)
 {
-    auto name = claim.figure;
+    auto name = ranking.figure;
     std::erase(name, '"');
     const auto own = std::ranges::find(control.figures, name, &scenario::parser::Figure::label);
     control.figures = {own != control.figures.end() ? *own : scenario::parser::Figure{{}, name}};
     const auto measure = measureOf(control.figures.front());
-    if (!measure || measure->better == Measure::Better::Neither) {
+    if (!measure || measure->better == MetricDefinition::BetterDirection::Neither) {
         return fail(fmt::format("expected 'better: A than B in FIGURE' with {}, or the label of a "
                                 "figure that has 'less' or 'more'",
                                 fmt::join(plainFigures, ", ")));
     }
-    const auto readingOf = [&](const std::string& value, int seed) -> Result<Reading> {
+    const auto readingOf = [&](const std::string& value, int seed) -> Result<MetricValue> {
         const auto choice =
             std::ranges::find(control.choices, value, &scenario::parser::Choice::value);
         if (choice == control.choices.end()) {
             return fail(fmt::format("expected one of its choices, found '{}'", value));
         }
-        Variation before;
+        LessonVariation before;
         if (seed > 0) {
             before.settings.push_back({"seed", std::to_string(seed)});
         }
         const auto figures =
-            figuresOf(lesson.run->plan().scenario, {lesson.run->last(), lesson.run->now()}, before,
+            measureChoice(lesson.run->plan().scenario, {lesson.run->last(), lesson.run->now()}, before,
                       control, static_cast<std::size_t>(choice - control.choices.begin()), work);
-        return figures.readings.empty() ? Reading{} : figures.readings.front();
+        return figures.values.empty() ? MetricValue{} : figures.values.front();
     };
     int held = 0;
     for (int seed = 0; seed <= claimSeeds; ++seed) {
-        const auto better = readingOf(claim.better, seed);
-        const auto worse = better ? readingOf(claim.than, seed) : better;
+        const auto better = readingOf(ranking.better, seed);
+        const auto worse = better ? readingOf(ranking.than, seed) : better;
         if (!worse) {
             return worse.error();
         }
         if (seed == 0 && !better->number) {
             return fail(
                 fmt::format("the run with {} has no {}: expected a load or requests to measure",
-                            claim.better, claim.figure));
+                            ranking.better, ranking.figure));
         }
         const bool holds = isBetter(*measure, *better, *worse);
         if (seed == 0 && !holds) {
             return fail(fmt::format("{} is not better than {} in {} with the lesson's seed",
-                                    claim.better, claim.than, claim.figure));
+                                    ranking.better, ranking.than, ranking.figure));
         }
         held += seed > 0 && holds ? 1 : 0;
     }
     if (held < claimSeeds - 1) {
         return fail(
             fmt::format("{} is better than {} in {} for {} of {} seeds, expected at least {}",
-                        claim.better, claim.than, claim.figure, held, claimSeeds, claimSeeds - 1));
+                        ranking.better, ranking.than, ranking.figure, held, claimSeeds, claimSeeds - 1));
     }
     return {};
 }
 
 } // namespace
 
-Result<std::vector<Measure>> measuresOf(const scenario::parser::Control& control)
+Result<std::vector<MetricDefinition>> metricDefinitionsOf(const scenario::parser::Control& control)
 {
     static const std::vector<scenario::parser::Figure> usual{
         {"", "broken"}, {"", "p50"}, {"", "p99"}, {"", "done"}, {"", "failed"}};
-    std::vector<Measure> measures;
+    std::vector<MetricDefinition> measures;
     for (const auto& figure : control.figures.empty() ? usual : control.figures) {
         auto measure = measureOf(figure);
         if (!measure) {
@@ -269,13 +269,13 @@ Result<std::vector<Measure>> measuresOf(const scenario::parser::Control& control
     return measures;
 }
 
-std::string_view labelOf(Measure::Kind kind)
+std::string_view labelOf(MetricDefinition::Kind kind)
 {
     const auto* row = tableRowOf(kind);
     return row != nullptr ? row->label : "Violations";
 }
 
-Result<Duration> spanOf(const scenario::parser::Control& control)
+Result<Duration> measuringTimeOf(const scenario::parser::Control& control)
 {
     const auto span = control.span.empty() ? usualSpan : parseDuration(control.span);
     if (!span || *span < Duration{} || *span > longestSpan) {
@@ -285,14 +285,14 @@ Result<Duration> spanOf(const scenario::parser::Control& control)
     return span;
 }
 
-bool isBetter(const Measure& measure, const Reading& reading, const Reading& than)
+bool isBetter(const MetricDefinition& measure, const MetricValue& value, const MetricValue& than)
 {
-    if (!reading.number || measure.better == Measure::Better::Neither) {
+    if (!value.number || measure.better == MetricDefinition::BetterDirection::Neither) {
         return false;
     }
     return !than.number
-        || (measure.better == Measure::Better::Less ? *reading.number < *than.number
-                                                    : *reading.number > *than.number);
+        || (measure.better == MetricDefinition::BetterDirection::Less ? *value.number < *than.number
+                                                    : *value.number > *than.number);
 }
 
 std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario& lesson,
@@ -313,7 +313,7 @@ std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario& lesson,
     return control.from.empty() ? newest : std::nullopt;
 }
 
-Variation withChoice(Variation variation, const scenario::parser::Control& control,
+LessonVariation withChoice(LessonVariation variation, const scenario::parser::Control& control,
                      std::size_t choice)
 {
     const auto& value = control.choices.at(choice).value;
@@ -328,13 +328,13 @@ Variation withChoice(Variation variation, const scenario::parser::Control& contr
     return variation;
 }
 
-Figures figuresOf(const scenario::parser::Scenario& lesson, const LessonEnd& end,
-                  const Variation& before, const scenario::parser::Control& control,
+ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const LessonEnd& end,
+                  const LessonVariation& before, const scenario::parser::Control& control,
                   std::size_t choice, const Progress& work)
 {
     auto figures =
         measureRun(scenarioOf(lesson, end, withChoice(before, control, choice)), control, work);
-    return figures ? std::move(*figures) : Figures{.failure = figures.error().message};
+    return figures ? std::move(*figures) : ChoiceMetrics{.failure = figures.error().message};
 }
 
 Result<void> checkMetricSyntax(const scenario::parser::Scenario& lesson,
@@ -345,8 +345,8 @@ Result<void> checkMetricSyntax(const scenario::parser::Scenario& lesson,
                                 "'{}'",
                                 control.from));
     }
-    const auto measures = measuresOf(control);
-    const auto span = measures ? spanOf(control) : measures.error();
+    const auto measures = metricDefinitionsOf(control);
+    const auto span = measures ? measuringTimeOf(control) : measures.error();
     return span ? Result<void>() : span.error();
 }
 
@@ -360,7 +360,7 @@ Result<void> checkControl(const session::Recording& lesson,
     const auto& text = lesson.run->plan().scenario;
     for (std::size_t choice = 0; choice < control.choices.size(); ++choice) {
         const auto figures =
-            figuresOf(text, {lesson.run->last(), lesson.run->now()}, {}, control, choice, work);
+            measureChoice(text, {lesson.run->last(), lesson.run->now()}, {}, control, choice, work);
         if (!figures.failure.empty()) {
             return fail(fmt::format("with {}: {}", control.choices[choice].value, figures.failure));
         }

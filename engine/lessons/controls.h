@@ -13,19 +13,19 @@ struct Recording;
 namespace lightcone::lessons {
 
 /// How one figure is measured.
-struct Measure
+struct MetricDefinition
 {
-    enum class Kind : std::uint8_t { P50, P99, Done, Failed, Broken, State, Events };
-    enum class Better : std::uint8_t { Neither, Less, More };
+    enum class Kind : std::uint8_t { P50, P99, Done, Failed, Violations, State, Events };
+    enum class BetterDirection : std::uint8_t { Neither, Less, More };
     Kind kind = Kind::P50;
-    Better better = Better::Less;
+    BetterDirection better = BetterDirection::Less;
     std::string label{}; ///< empty: the kind's own name
     std::string query{}; ///< for State and Events
     std::string whole{}; ///< the expression after "of"
 };
 
 /// The value of one figure.
-struct Reading
+struct MetricValue
 {
     std::optional<double> number{}; ///< a time in nanoseconds; none: a latency without answers
     bool isTime = false;
@@ -33,23 +33,23 @@ struct Reading
 };
 
 /// What came of one choice.
-struct Figures
+struct ChoiceMetrics
 {
-    std::vector<Reading> readings{}; ///< one for each of measuresOf(); none after a failure
+    std::vector<MetricValue> values{}; ///< one for each of measuresOf(); none after a failure
     std::string failure{}; ///< why the choice could not be run or measured
     bool missesAWait = false; ///< something that the lesson waits for did not happen
 };
 
 /// The control's own figures, or else broken promises, latencies and answers.
-Result<std::vector<Measure>> measuresOf(const scenario::parser::Control&);
+Result<std::vector<MetricDefinition>> metricDefinitionsOf(const scenario::parser::Control&);
 
 /// Of a figure without a label of its own.
-std::string_view labelOf(Measure::Kind);
+std::string_view labelOf(MetricDefinition::Kind);
 
 /// How long a choice runs on while it is measured.
-Result<Duration> spanOf(const scenario::parser::Control&);
+Result<Duration> measuringTimeOf(const scenario::parser::Control&);
 
-bool isBetter(const Measure&, const Reading&, const Reading& than);
+bool isBetter(const MetricDefinition&, const MetricValue&, const MetricValue& than);
 
 /// The number of the text, from 0, from which the control is offered. Nothing if no text has the
 /// words of its `from:`.
@@ -57,12 +57,12 @@ std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario&,
                                        const scenario::parser::Control&);
 
 /// A setting counts from the beginning; lines are executed at the variation's end.
-Variation withChoice(Variation, const scenario::parser::Control&, std::size_t choice);
+LessonVariation withChoice(LessonVariation, const scenario::parser::Control&, std::size_t choice);
 
 /// Runs a choice on for the control's span. A setting is measured over the whole run, and lines
 /// over the span alone.
-Figures figuresOf(const scenario::parser::Scenario& lesson, const LessonEnd&,
-                  const Variation& before, const scenario::parser::Control&, std::size_t choice,
+ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const LessonEnd&,
+                  const LessonVariation& before, const scenario::parser::Control&, std::size_t choice,
                   const Progress& = {});
 
 /// What is wrong in `from:`, `figure:` and `span:` without a run.

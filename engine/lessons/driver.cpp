@@ -26,7 +26,7 @@ LessonDriver::LessonDriver(const scenario::parser::PlanPtr& plan, Progress progr
     , m_progress(std::move(progress))
     , m_view(m_core.takeView())
 {
-    m_machine.setMoves(false);
+    m_machine.setAnimated(false);
     m_machine.open(snapshot());
 }
 
@@ -37,17 +37,17 @@ void LessonDriver::endCommand()
     while (!m_progress.cancelled() && m_core.runSlice(m_progress.cancelled) == Duration{}) { }
 }
 
-void LessonDriver::report()
+void LessonDriver::reportToMachine()
 {
     if (auto view = m_core.takeView()) {
         m_view = std::move(view);
     }
     m_problem = snapshot().problem.empty() ? m_problem : snapshot().problem;
-    m_machine.see(snapshot());
+    m_machine.updateSnapshot(snapshot());
     m_machine.engineReported(!m_progress.cancelled());
 }
 
-void LessonDriver::settle()
+void LessonDriver::runUntilIdle()
 {
     while (!m_progress.cancelled()) {
         const auto output = m_machine.takeOutput();
@@ -55,10 +55,10 @@ void LessonDriver::settle()
             return;
         }
         for (const auto& command : output.commands) {
-            giveTo(m_core, command);
+            sendToSession(m_core, command);
             endCommand();
         }
-        report();
+        reportToMachine();
         for (const auto& job : output.jobs) {
             if (m_compares || job.kind != LessonJob::Kind::Comparing) {
                 m_machine.jobDone(job, job.run(m_progress));
@@ -70,10 +70,10 @@ void LessonDriver::settle()
 void LessonDriver::finish()
 {
     m_machine.skipTo({.isEnd = true});
-    settle();
+    runUntilIdle();
 }
 
-Result<void> LessonDriver::act(std::string_view line)
+Result<void> LessonDriver::executeLine(std::string_view line)
 {
     const auto name = m_view->current()->read(line);
     if (!name) {
@@ -81,10 +81,10 @@ Result<void> LessonDriver::act(std::string_view line)
     }
     m_core.act({std::string(line), *name}, m_view->current()->last);
     endCommand();
-    m_machine.acted();
+    m_machine.handleUserAct();
     m_problem.clear();
-    report();
-    settle();
+    reportToMachine();
+    runUntilIdle();
     return m_problem.empty() ? Result<void>() : fail(m_problem);
 }
 
@@ -92,8 +92,8 @@ void LessonDriver::runFor(Duration time)
 {
     m_core.start({.kind = session::Goal::Kind::Until, .time = time});
     endCommand();
-    report();
-    settle();
+    reportToMachine();
+    runUntilIdle();
 }
 
 void LessonDriver::runTo(const LessonEnd& began, Duration after, std::uint64_t events)
@@ -109,13 +109,13 @@ void LessonDriver::runTo(const LessonEnd& began, Duration after, std::uint64_t e
            && snapshot().branch().now <= until && !m_progress.cancelled()) {
         m_core.step(1);
         endCommand();
-        report();
-        settle();
+        reportToMachine();
+        runUntilIdle();
     }
     runUntil(until);
 }
 
-void LessonDriver::choose(const scenario::parser::Setting& setting)
+void LessonDriver::applySetting(const scenario::parser::Setting& setting)
 {
     const auto& controls = m_machine.offers().controls;
     const auto control =
@@ -128,19 +128,19 @@ void LessonDriver::choose(const scenario::parser::Setting& setting)
     if (choice != choices.end()) {
         m_machine.choose(static_cast<std::size_t>(control - controls.begin()),
                          static_cast<std::size_t>(choice - choices.begin()));
-        settle();
+        runUntilIdle();
     }
 }
 
-Result<TaskStatus> LessonDriver::attempt(std::size_t task, const Variation& variation)
+Result<TaskStatus> LessonDriver::replayAttempt(std::size_t task, const LessonVariation& variation)
 {
     const auto& trial = m_machine.attempt();
     m_problem = "the lesson has no such task, or no text";
     m_machine.startTask(task);
-    settle();
+    runUntilIdle();
     m_compares = false;
     for (const auto& setting : variation.settings) {
-        choose(setting);
+        applySetting(setting);
     }
     m_compares = true;
     const LessonEnd began{EventId(snapshot().branch().events), snapshot().branch().now};
@@ -150,7 +150,7 @@ Result<TaskStatus> LessonDriver::attempt(std::size_t task, const Variation& vari
     };
     for (auto each = variation.acts.begin(); each != variation.acts.end() && isOpen(); ++each) {
         runTo(began, each->after, each->events);
-        std::ignore = isOpen() ? act(each->line) : Result<void>();
+        std::ignore = isOpen() ? executeLine(each->line) : Result<void>();
     }
     if (isOpen()) {
         runTo(began, variation.length, variation.events);

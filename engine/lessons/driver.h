@@ -20,25 +20,25 @@ public:
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_view->snapshot; }
 
     /// Executes the machine's commands and jobs until it has no more.
-    void settle();
+    void runUntilIdle();
 
     /// Tells the lesson to its end, with the right answers.
     void finish();
-    [[nodiscard]] LessonEnd end() const { return m_machine.lessonEnd(); }
+    [[nodiscard]] LessonEnd lessonEnd() const { return m_machine.lessonEnd(); }
 
     /// Executes a line of the reader at the end of the current branch.
-    Result<void> act(std::string_view line);
+    Result<void> executeLine(std::string_view line);
     void runFor(Duration);
 
     /// Replays an attempt at a task after finish(), and judges it. An act that is impossible here
     /// does nothing.
-    Result<TaskStatus> attempt(std::size_t task, const Variation&);
+    Result<TaskStatus> replayAttempt(std::size_t task, const LessonVariation&);
 
 private:
     void endCommand();
-    void report();
+    void reportToMachine();
     void runTo(const LessonEnd& began, Duration after, std::uint64_t events);
-    void choose(const scenario::parser::Setting&);
+    void applySetting(const scenario::parser::Setting&);
 
     session::SessionCore m_core;
     Progress m_progress;

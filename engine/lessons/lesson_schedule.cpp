@@ -49,18 +49,18 @@ EventId endOfDecision(const trace::Trace& trace, EventId decided)
 ScheduledText presentTextOf(const LessonMachine& machine, const trace::Trace& trace)
 {
     const auto& translate = machine.translations().translate;
-    const auto& line = *machine.line();
-    ScheduledText text{machine.stop()->kind, translate(line.text), machine.shownAt(machine.stop()->at)};
-    text.stands = machine.readingTime();
+    const auto& line = *machine.currentLine();
+    ScheduledText text{machine.currentStop()->kind, translate(line.text), machine.eventShownFor(machine.currentStop()->at)};
+    text.displayTime = machine.readingTime();
     text.focus = machine.focus();
-    text.covered = machine.covered();
+    text.coveredFields = machine.coveredFields();
     text.answer = line.answer ? translate(*line.answer) : std::string();
     for (const auto& choice : line.choices) {
         text.choices.push_back(translate(choice));
     }
     if (text.kind == ScheduledText::Kind::Verdict) {
         text.text = line.because.empty() ? text.answer : translate(line.because);
-        text.at = std::max(text.at, endOfDecision(trace, machine.stop()->at));
+        text.at = std::max(text.at, endOfDecision(trace, machine.currentStop()->at));
     }
     return text;
 }
@@ -70,14 +70,14 @@ std::vector<ScheduledText> textsOf(const session::Recording& recording,
                               const scenario::parser::Narration& narration)
 {
     LessonMachine machine;
-    machine.setMoves(false);
+    machine.setAnimated(false);
     machine.setTranslations({[&](const std::string& text) { return narration(text); }});
     machine.open(snapshotOf(recording));
-    machine.tell();
+    machine.startOrResume();
     std::vector<ScheduledText> texts;
-    while (machine.isTelling() && !machine.hasEnded()) {
+    while (machine.isOnLessonPath() && !machine.hasEnded()) {
         texts.push_back(presentTextOf(machine, *recording.trace));
-        machine.asksNow() ? machine.answer(machine.line()->choices.at(0)) : machine.goOn();
+        machine.isAwaitingAnswer() ? machine.answer(machine.currentLine()->choices.at(0)) : machine.goForward();
     }
     return texts;
 }
@@ -98,8 +98,8 @@ LessonSchedule scheduleOf(const session::Recording& recording,
     };
     for (auto& text : schedule.texts) {
         pass(text.at);
-        text.comes = schedule.length;
-        schedule.length += text.stands;
+        text.appearsAfter = schedule.length;
+        schedule.length += text.displayTime;
     }
     pass(EventId(recording.trace->size()));
     return schedule;

@@ -16,16 +16,16 @@ namespace lightcone::lessons {
 /// A text at which a lesson stops.
 struct ScheduledText
 {
-    using Kind = Stop::Kind;
+    using Kind = StopPoint::Kind;
     Kind kind = Kind::Text;
     std::string text;
     EventId at{};
-    Duration comes{}; ///< from the beginning of the lesson
-    Duration stands{}; ///< its reading time, with a question's choices and a verdict's answer
+    Duration appearsAfter{}; ///< from the beginning of the lesson
+    Duration displayTime{}; ///< its reading time, with a question's choices and a verdict's answer
     scenario::pacing::Focus focus{};
     std::vector<std::string> choices{}; ///< of a question and its verdict
     std::string answer{}; ///< the right choice; empty if there is none
-    std::vector<std::string> covered{}; ///< the state fields that decide a question
+    std::vector<std::string> coveredFields{}; ///< the state fields that decide a question
 };
 
 /// How a lesson is told at the automatic pace.

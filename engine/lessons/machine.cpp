@@ -28,10 +28,10 @@ void LessonMachine::setTranslations(LessonTranslations words)
     m_output.changed = true;
 }
 
-void LessonMachine::remember(const Grades& grades)
+void LessonMachine::restoreFromGrades(const Grades& grades)
 {
     for (std::size_t i = 0; i < grades.tasks.size(); ++i) {
-        if (grades.tasks[i].is == TaskGrade::Is::Solved) {
+        if (grades.tasks[i].outcome == TaskGrade::Outcome::Solved) {
             m_solved.insert(i);
         }
     }
@@ -39,58 +39,58 @@ void LessonMachine::remember(const Grades& grades)
     for (std::size_t i = 0; i < lines().size() && graded != grades.answers.end(); ++i) {
         if (lines()[i].kind == session::LineResult::Kind::Ask) {
             if (const auto& answer = (graded++)->answer) {
-                m_first.emplace(i, *answer);
+                m_firstAnswers.emplace(i, *answer);
             }
         }
     }
     m_output.changed = true;
 }
 
-void LessonMachine::setAutomatic(bool automatic)
+void LessonMachine::setAutoplay(bool automatic)
 {
-    if (std::exchange(m_automatic, automatic) != automatic) {
-        holdStill();
+    if (std::exchange(m_autoplay, automatic) != automatic) {
+        stopRepeating();
         m_elapsed = m_transition ? m_elapsed : Duration{};
         m_output.changed = true;
     }
 }
 
-const Stop* LessonMachine::stop() const
+const StopPoint* LessonMachine::currentStop() const
 {
     return m_stopIndex < m_outline.stops().size() ? &m_outline.stops()[m_stopIndex] : nullptr;
 }
 
-const session::LineResult* LessonMachine::line() const
+const session::LineResult* LessonMachine::currentLine() const
 {
-    const auto* at = stop();
+    const auto* at = currentStop();
     return at != nullptr && at->line < lines().size() ? &lines()[at->line] : nullptr;
 }
 
-EventId LessonMachine::here() const
+EventId LessonMachine::currentStopEvent() const
 {
-    return stop() != nullptr ? stop()->at : EventId{};
+    return currentStop() != nullptr ? currentStop()->at : EventId{};
 }
 
 std::optional<std::string> LessonMachine::latestAnswer(std::size_t line) const
 {
-    const auto again = m_again.find(line);
-    if (again != m_again.end()) {
+    const auto again = m_repeatedAnswers.find(line);
+    if (again != m_repeatedAnswers.end()) {
         return again->second;
     }
     return line < lines().size() && lines()[line].userAnswer != "" ? lines()[line].userAnswer : std::nullopt;
 }
 
-bool LessonMachine::asksNow() const
+bool LessonMachine::isAwaitingAnswer() const
 {
-    if (line() == nullptr || stop()->kind != Stop::Kind::Question || m_transition
+    if (currentLine() == nullptr || currentStop()->kind != StopPoint::Kind::Question || m_transition
         || m_phase == Phase::Trying) {
         return false;
     }
     const auto& question = m_snapshot.question;
-    return m_asked == stop()->line || (question && question->line == line()->line);
+    return m_asked == currentStop()->line || (question && question->line == currentLine()->line);
 }
 
-std::vector<std::string> LessonMachine::covered() const
+std::vector<std::string> LessonMachine::coveredFields() const
 {
     // Fields stay hidden while the reader browses the run: earlier moments reveal the answer too.
     const auto& question = m_snapshot.question;
@@ -106,13 +106,13 @@ std::vector<std::string> LessonMachine::covered() const
     return asked == lines().end() ? std::vector<std::string>() : asked->covered;
 }
 
-void LessonMachine::tell()
+void LessonMachine::startOrResume()
 {
-    if (isTelling() || !hasTexts()) {
+    if (isOnLessonPath() || !hasTexts()) {
         return;
     }
-    if (m_left) {
-        comeBack();
+    if (m_resumePoint) {
+        returnToLesson();
         return;
     }
     if (m_snapshot.running) {
@@ -122,17 +122,17 @@ void LessonMachine::tell()
         m_stopIndex = 0;
     }
     setPhase(Phase::Reading);
-    stop() != nullptr ? stand(m_stopIndex) : goOn();
+    currentStop() != nullptr ? enterStop(m_stopIndex) : goForward();
 }
 
 Bookmark LessonMachine::bookmark() const
 {
-    if (m_left || m_skip) {
-        return m_left ? m_left->bookmark : m_skip->to;
+    if (m_resumePoint || m_skip) {
+        return m_resumePoint ? m_resumePoint->bookmark : m_skip->to;
     }
     Bookmark mark{.isEnd = m_phase == Phase::Over};
-    if (line() != nullptr) {
-        mark = {m_outline.textOf(*stop()), line()->text, stop()->kind == Stop::Kind::Verdict,
+    if (currentLine() != nullptr) {
+        mark = {m_outline.textIndexOf(*currentStop()), currentLine()->text, currentStop()->kind == StopPoint::Kind::Verdict,
                 mark.isEnd};
     }
     for (const auto text : m_outline.texts()) {
@@ -153,37 +153,37 @@ void LessonMachine::skipTo(Bookmark to)
         to.number = same != texts.end() ? static_cast<std::size_t>(same - texts.begin())
                                         : std::min(to.number, texts.size() - 1);
     }
-    m_skip = Skip{std::move(to)};
-    tell();
+    m_skip = SkipTarget{std::move(to)};
+    startOrResume();
     if (m_transition && m_transition->pacing) {
-        arrive();
+        finishTransition();
     }
-    skipOn();
+    continueSkipping();
 }
 
 bool LessonMachine::isAt(const Bookmark& mark) const
 {
-    return !mark.isEnd && line() != nullptr && m_outline.textOf(*stop()) == mark.number
-        && (!mark.isVerdict || !line()->isDecidedByEvent || stop()->kind == Stop::Kind::Verdict);
+    return !mark.isEnd && currentLine() != nullptr && m_outline.textIndexOf(*currentStop()) == mark.number
+        && (!mark.isVerdict || !currentLine()->isDecidedByEvent || currentStop()->kind == StopPoint::Kind::Verdict);
 }
 
-void LessonMachine::skipOn()
+void LessonMachine::continueSkipping()
 {
-    while (m_skip && isTelling() && !m_transition && !m_starting && !isReturning()) {
+    while (m_skip && isOnLessonPath() && !m_transition && !m_starting && !isReturning()) {
         if (m_phase == Phase::Over || isAt(m_skip->to)) {
             const auto choice = m_skip->choice;
             m_skip.reset();
             if (choice) {
                 choose(choice->first, choice->second);
             }
-        } else if (asksNow()) {
-            const auto& choices = line()->choices;
-            const auto known = m_skip->to.answers.find(line()->text);
+        } else if (isAwaitingAnswer()) {
+            const auto& choices = currentLine()->choices;
+            const auto known = m_skip->to.answers.find(currentLine()->text);
             const bool fits =
                 known != m_skip->to.answers.end() && std::ranges::count(choices, known->second) > 0;
-            answer(fits ? known->second : line()->answer.value_or(choices.at(0)));
+            answer(fits ? known->second : currentLine()->answer.value_or(choices.at(0)));
         } else {
-            goOn();
+            goForward();
         }
     }
 }
@@ -199,61 +199,61 @@ void LessonMachine::cancelTransition()
 }
 
 /// Gives up a question that was asked again.
-void LessonMachine::leaveQuestion()
+void LessonMachine::cancelRepeatedQuestion()
 {
     if (std::exchange(m_asked, {})) {
         hideNothing();
     }
 }
 
-void LessonMachine::goOn()
+void LessonMachine::goForward()
 {
     if (m_transition && m_transition->pacing) {
-        arrive();
+        finishTransition();
         checkTask();
         return;
     }
-    if (m_transition || !isTelling() || m_phase == Phase::Over || isReturning() || asksNow()) {
+    if (m_transition || !isOnLessonPath() || m_phase == Phase::Over || isReturning() || isAwaitingAnswer()) {
         return;
     }
     const auto& stops = m_outline.stops();
-    const auto next = stop() != nullptr ? m_stopIndex + 1 : std::size_t{0};
-    if (next < stops.size() && stops[next].at <= shownAt(here())) {
-        stand(next);
+    const auto next = currentStop() != nullptr ? m_stopIndex + 1 : std::size_t{0};
+    if (next < stops.size() && stops[next].at <= eventShownFor(currentStopEvent())) {
+        enterStop(next);
     } else if (next < stops.size()) {
-        move({here(), stops[next].at, next});
+        startTransition({currentStopEvent(), stops[next].at, next});
     } else if (!branch().can.grow) {
-        move({here(), last(), next});
+        startTransition({currentStopEvent(), lastEvent(), next});
     } else {
-        runOn();
+        runToNextStop();
     }
 }
 
 /// Lets the engine run to the next text. The new events stay hidden until the lesson reaches them.
-void LessonMachine::runOn()
+void LessonMachine::runToNextStop()
 {
     followEnd();
-    hideAfter(last(), now());
-    send({Command::TellOn});
-    move({last(), {}, std::nullopt, true});
+    hideAfter(lastEvent(), now());
+    send({Command::RunToNextStop});
+    startTransition({lastEvent(), {}, std::nullopt, true});
 }
 
-void LessonMachine::move(Transition transition)
+void LessonMachine::startTransition(Transition transition)
 {
     m_transition = std::move(transition);
-    m_shown = {};
+    m_display = {};
     m_starting = false;
     setPhase(m_phase == Phase::Trying ? m_phase : Phase::Moving);
-    await();
+    prepareTransition();
 }
 
 /// Starts to show the transition as soon as its last event is known.
-void LessonMachine::await()
+void LessonMachine::prepareTransition()
 {
     auto& way = *m_transition;
     if (!way.targetStop) {
         const LessonOutline all(lines(), branch().events);
-        const auto next = std::ranges::upper_bound(all.stops(), way.from, {}, &Stop::at);
+        const auto next = std::ranges::upper_bound(all.stops(), way.from, {}, &StopPoint::at);
         if (next == all.stops().end() && !hasFinished()) {
             return;
         }
@@ -262,8 +262,8 @@ void LessonMachine::await()
     }
     // What prepares the first text is not shown: nothing would explain it.
     const bool opens = !way.from && m_phase != Phase::Trying;
-    if (opens || way.to <= way.from || !m_moves || m_skip) {
-        arrive();
+    if (opens || way.to <= way.from || !m_animated || m_skip) {
+        finishTransition();
         return;
     }
     way.pacing = pacingOf(way.from, way.to);
@@ -279,52 +279,52 @@ scenario::pacing::Pacing LessonMachine::pacingOf(EventId from, EventId to) const
 /// A question is about the present state, so its picture stands.
 void LessonMachine::prepareRepeat()
 {
-    if (!m_repeats || m_automatic || m_phase != Phase::Reading || m_stopIndex == 0 || !m_moves) {
+    if (!m_repeats || m_autoplay || m_phase != Phase::Reading || m_stopIndex == 0 || !m_animated) {
         return;
     }
-    const auto from = shownAt(m_outline.stops()[m_stopIndex - 1].at);
-    if (from >= here() || here().value - from.value > maxRepeated) {
+    const auto from = eventShownFor(m_outline.stops()[m_stopIndex - 1].at);
+    if (from >= currentStopEvent() || currentStopEvent().value - from.value > maxRepeated) {
         return;
     }
     const auto& trace = *branch().trace;
     const auto staging = m_showsEverything
         ? nullptr
-        : scenario::parser::StageDirector(branch().trace).stagingAt(here());
+        : scenario::parser::StageDirector(branch().trace).stagingAt(currentStopEvent());
     const auto isSeen = [&](EventId message) {
         return !staging || staging->boardPicture
             || (staging->nodesPicture && staging->showsMessage(trace, message));
     };
     // Nothing moves before the first message.
-    for (EventId id(from.value + 1); id <= here(); ++id.value) {
+    for (EventId id(from.value + 1); id <= currentStopEvent(); ++id.value) {
         const auto& event = trace[id];
         const bool leaves = event.kind == trace::Kind::Send;
         const bool ends =
             event.cause && (event.kind == trace::Kind::Deliver || event.kind == trace::Kind::Drop);
         if ((leaves || ends) && isSeen(leaves ? id : event.cause)) {
             if (const auto first = leaves ? EventId(id.value - 1) : from;
-                timeOf(first) < timeOf(here())) {
-                m_shown.repeat.emplace(branch().trace, first, here(), isSeen);
-                m_shown.repeated = -betweenRepeats;
+                timeOf(first) < timeOf(currentStopEvent())) {
+                m_display.repeat.emplace(branch().trace, first, currentStopEvent(), isSeen);
+                m_display.repeated = -betweenRepeats;
             }
             return;
         }
     }
 }
 
-void LessonMachine::repeatOn(Duration time)
+void LessonMachine::advanceRepeat(Duration time)
 {
     const bool moved = isRepeating();
-    m_shown.repeated += time;
-    if (m_shown.repeated >= m_shown.repeat.value().length()) {
-        m_shown.repeated = -betweenRepeats;
+    m_display.repeated += time;
+    if (m_display.repeated >= m_display.repeat.value().length()) {
+        m_display.repeated = -betweenRepeats;
     }
     m_output.changed = m_output.changed || moved != isRepeating();
 }
 
-void LessonMachine::holdStill()
+void LessonMachine::stopRepeating()
 {
     m_output.changed = m_output.changed || isRepeating();
-    m_shown.repeat.reset();
+    m_display.repeat.reset();
 }
 
 std::optional<render::Replay> LessonMachine::replay() const
@@ -332,19 +332,19 @@ std::optional<render::Replay> LessonMachine::replay() const
     if (!isRepeating()) {
         return std::nullopt;
     }
-    const auto& pacing = m_shown.repeat.value();
-    return render::Replay{pacing.eventAt(m_shown.repeated), pacing.instantAt(m_shown.repeated)};
+    const auto& pacing = m_display.repeat.value();
+    return render::Replay{pacing.eventAt(m_display.repeated), pacing.instantAt(m_display.repeated)};
 }
 
 const scenario::pacing::Focus& LessonMachine::focus() const
 {
-    return m_shown.focus;
+    return m_display.focus;
 }
 
 bool LessonMachine::needsTime() const
 {
     return m_transition ? m_transition->pacing.has_value()
-                 : m_phase == Phase::Reading && (m_automatic || m_shown.repeat) && !m_shown.peeked;
+                 : m_phase == Phase::Reading && (m_autoplay || m_display.repeat) && !m_display.peeked;
 }
 
 void LessonMachine::advance(Duration time)
@@ -352,13 +352,13 @@ void LessonMachine::advance(Duration time)
     if (!needsTime()) {
         return;
     }
-    if (m_shown.repeat) {
-        m_moves ? repeatOn(time) : holdStill();
+    if (m_display.repeat) {
+        m_animated ? advanceRepeat(time) : stopRepeating();
         return;
     }
     m_elapsed += time;
-    if (m_transition ? m_elapsed >= m_transition->pacing->length() : read() >= 1) {
-        goOn();
+    if (m_transition ? m_elapsed >= m_transition->pacing->length() : readingProgress() >= 1) {
+        goForward();
     } else if (m_transition) {
         const auto event = m_transition->pacing->eventAt(m_elapsed);
         const auto instant = m_transition->pacing->instantAt(m_elapsed);
@@ -366,7 +366,7 @@ void LessonMachine::advance(Duration time)
     }
 }
 
-void LessonMachine::arrive()
+void LessonMachine::finishTransition()
 {
     const auto place = m_transition->targetStop.value_or(0);
     m_transition.reset();
@@ -374,33 +374,33 @@ void LessonMachine::arrive()
     if (m_phase == Phase::Trying) {
         m_output.changed = true;
     } else if (place < m_outline.stops().size()) {
-        stand(place);
+        enterStop(place);
     } else {
-        end();
+        endLesson();
     }
 }
 
-void LessonMachine::end()
+void LessonMachine::endLesson()
 {
     m_stopIndex = m_outline.stops().empty() ? 0 : m_outline.stops().size() - 1;
-    m_shown = {};
-    putCursor(last());
+    m_display = {};
+    moveCursorToStop(lastEvent());
     setPhase(Phase::Over);
 }
 
 /// Shows a stop that the lesson has already reached.
-void LessonMachine::stand(std::size_t place)
+void LessonMachine::enterStop(std::size_t place)
 {
     m_stopIndex = place;
     // A recording has no open question, so each is asked like one that is asked again.
-    const auto asked = stop()->line;
-    if (!branch().can.grow && isTelling() && !m_asked && stop()->kind == Stop::Kind::Question
+    const auto asked = currentStop()->line;
+    if (!branch().can.grow && isOnLessonPath() && !m_asked && currentStop()->kind == StopPoint::Kind::Question
         && lines()[asked].isDecidedByEvent && !latestAnswer(asked)) {
         m_asked = asked;
-        hideAfter(shownAt(here()), timeOf(here()));
+        hideAfter(eventShownFor(currentStopEvent()), timeOf(currentStopEvent()));
         rebuildOutline();
     }
-    putCursor(shownAt(here()));
+    moveCursorToStop(eventShownFor(currentStopEvent()));
     showCurrentStop();
     prepareRepeat();
     startNodes();
@@ -410,30 +410,30 @@ void LessonMachine::stand(std::size_t place)
 /// running.
 void LessonMachine::startNodes()
 {
-    const bool atStart = isTelling() && !m_transition && m_phase != Phase::Over && last()
-        && last().value < maxBeforeStart && timeOf(last()) == Instant{};
-    if (!atStart || m_stepped == last() || m_snapshot.running || m_snapshot.question
+    const bool atStart = isOnLessonPath() && !m_transition && m_phase != Phase::Over && lastEvent()
+        && lastEvent().value < maxBeforeStart && timeOf(lastEvent()) == Instant{};
+    if (!atStart || m_stepped == lastEvent() || m_snapshot.running || m_snapshot.question
         || !branch().can.grow) {
         return;
     }
     const auto& trace = *branch().trace;
     auto missing = std::ranges::count(trace.about().members, false, &node::Member::spare);
-    for (std::uint64_t id = 1; id <= last().value; ++id) {
+    for (std::uint64_t id = 1; id <= lastEvent().value; ++id) {
         missing -= trace[EventId(id)].kind == trace::Kind::Start ? 1 : 0;
     }
     if (missing > 0) {
         m_starting = true;
-        m_stepped = last(); // do not ask again until there are new events
+        m_stepped = lastEvent(); // do not ask again until there are new events
         send({.kind = Command::Step, .number = static_cast<std::uint64_t>(missing)});
     }
 }
 
 /// It passes later texts too, but not what is done after them.
-EventId LessonMachine::shownAt(EventId text) const
+EventId LessonMachine::eventShownFor(EventId text) const
 {
     auto shown = text;
     bool later = false;
-    for (auto id = text.value + 1; text && id <= last().value; ++id) {
+    for (auto id = text.value + 1; text && id <= lastEvent().value; ++id) {
         const auto& event = (*branch().trace)[EventId(id)];
         later = later || event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask;
         if (event.at != Instant{} || (later && event.kind == trace::Kind::Act)) {
@@ -446,57 +446,57 @@ EventId LessonMachine::shownAt(EventId text) const
 
 void LessonMachine::peek(EventId event)
 {
-    if (m_transition || !isTelling() || stop() == nullptr || event > here()) {
+    if (m_transition || !isOnLessonPath() || currentStop() == nullptr || event > currentStopEvent()) {
         return;
     }
     if (!event) {
-        stand(m_stopIndex);
+        enterStop(m_stopIndex);
         return;
     }
-    m_shown.repeat.reset();
+    m_display.repeat.reset();
     moveCursor(event, timeOf(event));
     m_starting = false;
-    m_put = m_shown.peeked = event;
-    m_shown.focus = scenario::pacing::focusOn(*branch().trace, {&event, 1}, event);
+    m_stopCursor = m_display.peeked = event;
+    m_display.focus = scenario::pacing::focusOn(*branch().trace, {&event, 1}, event);
     m_output.changed = true;
 }
 
 void LessonMachine::showCurrentStop()
 {
-    m_shown = {};
-    if (const auto* reported = line()) {
+    m_display = {};
+    if (const auto* reported = currentLine()) {
         const auto& trace = *branch().trace;
-        const auto at = here();
+        const auto at = currentStopEvent();
         const auto before = m_stopIndex > 0 ? m_outline.stops()[m_stopIndex - 1].at : EventId{};
-        m_shown.focus = stop()->kind == Stop::Kind::Verdict
+        m_display.focus = currentStop()->kind == StopPoint::Kind::Verdict
             ? scenario::pacing::focusOn(trace, {&at, 1}, at)
             : reported->about.empty() ? scenario::pacing::focusOf(trace, before, at)
                                   : reported->about;
-        m_shown.refusal = scenario::pacing::refusalOf(trace, before, at, m_shown.focus);
+        m_display.refusal = scenario::pacing::refusalOf(trace, before, at, m_display.focus);
     }
     m_elapsed = {};
-    setPhase(asksNow() ? Phase::Asking : Phase::Reading);
+    setPhase(isAwaitingAnswer() ? Phase::Asking : Phase::Reading);
 }
 
 void LessonMachine::goBack()
 {
     if (m_phase == Phase::Trying) {
-        tell();
+        startOrResume();
         return;
     }
     if (!isNarrating() || isReturning()) {
         return;
     }
-    leaveQuestion();
+    cancelRepeatedQuestion();
     if (m_transition) {
         const auto from = m_transition->from; // the text that was just left
         cancelTransition();
         m_stopIndex = m_outline.stopIndexAt(from);
-    } else if (m_phase != Phase::Over && stop() != nullptr && m_stopIndex > 0) {
+    } else if (m_phase != Phase::Over && currentStop() != nullptr && m_stopIndex > 0) {
         --m_stopIndex;
     }
-    if (stop() != nullptr) {
-        stand(m_stopIndex);
+    if (currentStop() != nullptr) {
+        enterStop(m_stopIndex);
     }
 }
 
@@ -506,68 +506,68 @@ void LessonMachine::goTo(std::size_t stop)
         return;
     }
     cancelTransition();
-    leaveQuestion();
+    cancelRepeatedQuestion();
     if (stop >= m_outline.stops().size()) {
         return;
     }
     if (isNarrating()) {
-        stand(stop);
+        enterStop(stop);
     } else {
         m_stopIndex = stop;
-        putCursor(here());
+        moveCursorToStop(currentStopEvent());
         m_output.changed = true;
     }
 }
 
 void LessonMachine::answer(const std::string& choice)
 {
-    if (!asksNow()) {
+    if (!isAwaitingAnswer()) {
         return;
     }
-    const auto asked = stop()->line;
+    const auto asked = currentStop()->line;
     if (!choice.empty()) {
-        m_first.emplace(asked, latestAnswer(asked).value_or(choice));
+        m_firstAnswers.emplace(asked, latestAnswer(asked).value_or(choice));
     }
     if (std::exchange(m_asked, {})) {
         // The next part of the run is already recorded, so it is only replayed.
-        m_again[asked] = choice;
-        move({here(), {}, std::nullopt, true});
+        m_repeatedAnswers[asked] = choice;
+        startTransition({currentStopEvent(), {}, std::nullopt, true});
         return;
     }
-    m_again.erase(asked);
-    const auto counted = m_first.contains(asked) ? m_first[asked] : choice;
+    m_repeatedAnswers.erase(asked);
+    const auto counted = m_firstAnswers.contains(asked) ? m_firstAnswers[asked] : choice;
     if (!choice.empty() && choice != counted) {
-        m_again[asked] = choice;
+        m_repeatedAnswers[asked] = choice;
     }
     send({.kind = Command::Answer, .text = counted});
     if (isNarrating()) {
-        runOn();
+        runToNextStop();
     }
 }
 
 void LessonMachine::askAgain(std::size_t line)
 {
-    const auto question = std::ranges::find_if(m_outline.stops(), [&](const Stop& each) {
-        return each.kind == Stop::Kind::Question && each.line == line;
+    const auto question = std::ranges::find_if(m_outline.stops(), [&](const StopPoint& each) {
+        return each.kind == StopPoint::Kind::Question && each.line == line;
     });
-    if (question == m_outline.stops().end() || !isTelling()) {
+    if (question == m_outline.stops().end() || !isOnLessonPath()) {
         return;
     }
     const auto at = question->at;
     cancelTransition();
-    leaveQuestion();
+    cancelRepeatedQuestion();
     m_asked = line;
     hideAfter(at, timeOf(at)); // later events would reveal the answer
     rebuildOutline();
-    stand(m_outline.stopIndexAt(at));
+    enterStop(m_outline.stopIndexAt(at));
 }
 
 Duration LessonMachine::readingTime() const
 {
-    return line() != nullptr ? timeToRead(*line(), stop()->kind, m_translations.translate) : Duration{};
+    return currentLine() != nullptr ? timeToRead(*currentLine(), currentStop()->kind, m_translations.translate) : Duration{};
 }
 
-double LessonMachine::read() const
+double LessonMachine::readingProgress() const
 {
     const auto whole = m_transition || !needsTime() ? Duration{} : readingTime();
     return whole <= Duration{}
@@ -576,7 +576,7 @@ double LessonMachine::read() const
                    static_cast<double>(m_elapsed.count()) / static_cast<double>(whole.count()));
 }
 
-std::optional<Duration> LessonMachine::skipping() const
+std::optional<Duration> LessonMachine::skippedIdleTime() const
 {
     return m_transition && m_transition->pacing ? m_transition->pacing->skippedAt(m_elapsed) : std::nullopt;
 }

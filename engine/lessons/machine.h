@@ -51,15 +51,15 @@ struct AttemptState
     enum class Mode : std::uint8_t { FreePlay, Try, Solution };
 
     /// The last two choices of a control: the one before, and the present one.
-    struct Comparison
+    struct ChoiceComparison
     {
         std::size_t control = 0;
         std::array<std::size_t, 2> choices{};
-        std::optional<std::array<Figures, 2>> figures{}; ///< none while they are measured
+        std::optional<std::array<ChoiceMetrics, 2>> metrics{}; ///< none while they are measured
     };
 
     Mode mode = Mode::FreePlay;
-    std::size_t tried = 0;
+    std::size_t tryIndex = 0;
     std::optional<std::size_t> task{};
     bool showsHint = false;
     TaskStatus status{}; ///< of the task on this branch
@@ -67,7 +67,7 @@ struct AttemptState
         true; ///< false if this branch continues a try or a solution, or leaves the lesson early
     std::string problem{}; ///< why the task cannot be judged
     std::vector<std::size_t> chosen{}; ///< for each control
-    std::optional<Comparison> comparison{};
+    std::optional<ChoiceComparison> comparison{};
     /// Controls and their choices that wait until the engine has executed all commands.
     std::vector<std::pair<std::size_t, std::size_t>> deferred{};
 };
@@ -92,7 +92,7 @@ public:
     /// Another session; a snapshot without a branch stands for none.
     void open(const session::Snapshot&);
     /// The snapshot or the cursor has changed. A host without a cursor of its own passes none.
-    void see(const session::Snapshot&, const std::optional<LessonCursor>& = {});
+    void updateSnapshot(const session::Snapshot&, const std::optional<LessonCursor>& = {});
     /// Call it after see() whenever the snapshot is new. hasExecutedAll: the snapshot shows the
     /// effects of all commands so far. If it is not running either, the engine has finished.
     void engineReported(bool hasExecutedAll);
@@ -102,11 +102,11 @@ public:
     /// The jobs under way will not be reported, so they are asked for again.
     void jobsLost();
     /// Takes the answers and the solved tasks from the grades of this session.
-    void remember(const Grades&);
+    void restoreFromGrades(const Grades&);
     void setTranslations(LessonTranslations);
-    void setAutomatic(bool automatic);
+    void setAutoplay(bool automatic);
     /// Without motion, each transition is a jump.
-    void setMoves(bool moves) { m_moves = moves; }
+    void setAnimated(bool moves) { m_animated = moves; }
     /// Whether the messages that led to a text repeat while the text stands.
     void setRepeats(bool repeats) { m_repeats = repeats; }
 
@@ -124,19 +124,19 @@ public:
     // From the reader
 
     /// Starts the lesson, or returns to the place where it was left.
-    void tell();
+    void startOrResume();
     /// Tells it without transitions up to that place. Questions on the way get the bookmark's
     /// answer, or else the right one.
     void skipTo(Bookmark);
     /// Goes to the next text. If the picture is already moving, jumps there at once.
-    void goOn();
+    void goForward();
     void goBack();
     /// Shows a stop that the lesson has already reached.
     void goTo(std::size_t stop);
     /// Shows an earlier event, and keeps the text. None: the text's own moment again.
     void peek(EventId);
     /// Ends the repetitions of this step, and shows the text's own moment.
-    void holdStill();
+    void stopRepeating();
     /// The first answer to a question counts. An empty one passes the question.
     void answer(const std::string& choice);
     /// Repeats a question that is already decided. The argument is an index into lines().
@@ -147,11 +147,11 @@ public:
     /// The same on a new branch without the scenario's lines and questions. It begins to play.
     void exploreFreely();
     /// Sets the story aside and lets the run go on; or keeps it from going on by itself.
-    void playOn(bool plays = true);
+    void setPlaying(bool plays = true);
     /// The session was given an act of the reader.
-    void acted();
+    void handleUserAct();
     /// Forgets where the lesson was left, because the run is another one.
-    void startOver();
+    void forgetResumePoint();
 
     /// Tries and tasks begin at the lesson's end. Before it, these do nothing.
     void startTry(std::size_t index);
@@ -170,20 +170,20 @@ public:
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool isNarrating() const { return m_phase != Phase::Exploring; }
     /// Whether the story itself is shown.
-    [[nodiscard]] bool isTelling() const { return isNarrating() && m_phase != Phase::Trying; }
+    [[nodiscard]] bool isOnLessonPath() const { return isNarrating() && m_phase != Phase::Trying; }
     /// Whether the story's branch is awaited.
-    [[nodiscard]] bool isReturning() const { return m_left && m_left->returns; }
+    [[nodiscard]] bool isReturning() const { return m_resumePoint && m_resumePoint->returns; }
     /// Whether the picture moves at the lesson's pace towards a known end, or is about to.
-    [[nodiscard]] bool isInTransition() const { return m_transition || m_variant != Awaited::Nothing; }
+    [[nodiscard]] bool isInTransition() const { return m_transition || m_variant != PendingVariant::Nothing; }
     [[nodiscard]] bool isRepeating() const
     {
-        return m_shown.repeat && m_shown.repeated >= Duration{};
+        return m_display.repeat && m_display.repeated >= Duration{};
     }
-    [[nodiscard]] bool isAutomatic() const { return m_automatic; }
+    [[nodiscard]] bool isAutoplay() const { return m_autoplay; }
     /// Whether the run has texts that can be told.
-    [[nodiscard]] bool hasTexts() const { return !m_outline.texts().empty() || m_left; }
+    [[nodiscard]] bool hasTexts() const { return !m_outline.texts().empty() || m_resumePoint; }
     /// Whether the run goes on without the scenario's lines.
-    [[nodiscard]] bool hasLeftScript() const { return m_left && m_left->script; }
+    [[nodiscard]] bool hasLeftScript() const { return m_resumePoint && m_resumePoint->script; }
     /// Whether the lesson is over, or was when it was set aside.
     [[nodiscard]] bool hasEnded() const;
     /// The story's branch; nullptr if it was removed.
@@ -197,33 +197,33 @@ public:
     [[nodiscard]] const LessonOutline::Lines& lines() const { return m_snapshot.lessons; }
     /// The present place as an index of Story::stops(); its size before the first.
     [[nodiscard]] std::size_t stopIndex() const { return m_stopIndex; }
-    [[nodiscard]] const Stop* stop() const;
+    [[nodiscard]] const StopPoint* currentStop() const;
     /// The line of the present place; nullptr before the first.
-    [[nodiscard]] const session::LineResult* line() const;
+    [[nodiscard]] const session::LineResult* currentLine() const;
     /// The event to show for a text: its own, advanced past the nodes' starts at the same instant.
-    [[nodiscard]] EventId shownAt(EventId text) const;
+    [[nodiscard]] EventId eventShownFor(EventId text) const;
     /// Whether the present place is a question that waits for its answer.
-    [[nodiscard]] bool asksNow() const;
+    [[nodiscard]] bool isAwaitingAnswer() const;
     /// The reader's newest answer to that line's question.
     [[nodiscard]] std::optional<std::string> latestAnswer(std::size_t line) const;
-    [[nodiscard]] Score score() const { return scoreOf(lines(), m_first); }
-    [[nodiscard]] const Answers& firstAnswers() const { return m_first; }
+    [[nodiscard]] QuizScore score() const { return scoreOf(lines(), m_firstAnswers); }
+    [[nodiscard]] const Answers& firstAnswers() const { return m_firstAnswers; }
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_snapshot; }
 
     /// What the present text is about. Nothing while the picture moves.
     [[nodiscard]] const scenario::pacing::Focus& focus() const;
     /// The moment whose messages are repeated now. The cursor stays at the text.
     [[nodiscard]] std::optional<render::Replay> replay() const;
-    [[nodiscard]] EventId peeked() const { return m_shown.peeked; }
+    [[nodiscard]] EventId peekedEvent() const { return m_display.peeked; }
     /// The refusal that the present text is about; none if there is none.
-    [[nodiscard]] EventId refusal() const { return m_shown.refusal; }
+    [[nodiscard]] EventId refusal() const { return m_display.refusal; }
     /// The state fields that would give the answer to the open question away.
-    [[nodiscard]] std::vector<std::string> covered() const;
+    [[nodiscard]] std::vector<std::string> coveredFields() const;
     /// The idle time that is passing now.
-    [[nodiscard]] std::optional<Duration> skipping() const;
+    [[nodiscard]] std::optional<Duration> skippedIdleTime() const;
     [[nodiscard]] Duration readingTime() const;
     /// The share of the reading time that has passed, from 0 to 1; 0 without the automatic pace.
-    [[nodiscard]] double read() const;
+    [[nodiscard]] double readingProgress() const;
     [[nodiscard]] const LessonTranslations& translations() const { return m_translations; }
 
     [[nodiscard]] const scenario::parser::Offers& offers() const { return m_lesson->offers; }
@@ -233,7 +233,7 @@ public:
     [[nodiscard]] bool isOffered(std::size_t control) const;
     [[nodiscard]] const AttemptState& attempt() const { return m_attempt; }
     /// How much of the time has passed for which the task's step must hold, from 0 to 1.
-    [[nodiscard]] std::optional<double> held() const;
+    [[nodiscard]] std::optional<double> holdProgress() const;
     /// Whether a line of the try did not come true. The lesson's own lines do not count.
     [[nodiscard]] bool hasTryFailed() const;
     /// Whether the reader has ever solved that task in this lesson.
@@ -243,7 +243,7 @@ private:
     using Command = LessonCommand::Kind;
 
     /// How the variant that the engine runs will be shown.
-    enum class Awaited : std::uint8_t { Nothing, FromWhereItParts, FromItsEnd };
+    enum class PendingVariant : std::uint8_t { Nothing, FromWhereItParts, FromItsEnd };
 
     /// The transition from one stop to the next.
     struct Transition
@@ -256,7 +256,7 @@ private:
     };
 
     /// Where the reader left the lesson.
-    struct Left
+    struct ResumePoint
     {
         session::BranchId branch{};
         EventId at{};
@@ -268,7 +268,7 @@ private:
         bool returns = false; ///< the branch is asked for again
     };
 
-    struct Shown
+    struct StopDisplay
     {
         scenario::pacing::Focus focus{};
         EventId peeked{};
@@ -277,7 +277,7 @@ private:
         Duration repeated{}; ///< negative while the picture rests
     };
 
-    struct Skip
+    struct SkipTarget
     {
         Bookmark to{};
         std::optional<std::pair<std::size_t, std::size_t>> choice{}; ///< to make there
@@ -294,63 +294,63 @@ private:
     };
 
     // machine.cpp: the story
-    void runOn();
-    void move(Transition);
-    void await();
-    void arrive();
+    void runToNextStop();
+    void startTransition(Transition);
+    void prepareTransition();
+    void finishTransition();
     void cancelTransition();
-    void leaveQuestion();
-    void stand(std::size_t place);
+    void cancelRepeatedQuestion();
+    void enterStop(std::size_t place);
     void startNodes();
-    void end();
+    void endLesson();
     void showCurrentStop();
     void prepareRepeat();
-    void repeatOn(Duration);
+    void advanceRepeat(Duration);
     [[nodiscard]] scenario::pacing::Pacing pacingOf(EventId from, EventId to) const;
-    void skipOn();
+    void continueSkipping();
     [[nodiscard]] bool isAt(const Bookmark&) const;
-    [[nodiscard]] EventId here() const;
+    [[nodiscard]] EventId currentStopEvent() const;
 
     // machine_run.cpp: the run, and what is shown of it
     void send(LessonCommand);
     void setPhase(Phase);
     void syncWithOutline();
-    void takeBranch();
-    void settleOnCursor();
+    void handleBranchChange();
+    void selectStopAtCursor();
     void hideAfter(EventId, Instant);
     void hideNothing();
     void moveCursor(EventId, Instant);
     void followEnd();
-    void putCursor(EventId);
-    void rebuildOutline() { m_outline = LessonOutline(lines(), last().value); }
+    void moveCursorToStop(EventId);
+    void rebuildOutline() { m_outline = LessonOutline(lines(), lastEvent().value); }
     [[nodiscard]] const session::Branch& branch() const;
-    [[nodiscard]] EventId last() const;
+    [[nodiscard]] EventId lastEvent() const;
     [[nodiscard]] Instant now() const;
     [[nodiscard]] Instant timeOf(EventId) const;
     [[nodiscard]] bool hasFinished() const { return !m_waits && !m_snapshot.running; }
 
     // machine_aside.cpp: leaving the story, and coming back
-    void leave();
-    void setAside();
-    void showVariant(std::string scenario, std::string name, Awaited);
+    void saveResumePoint();
+    void suspendLesson();
+    void showVariant(std::string scenario, std::string name, PendingVariant);
     void updateWhileSuspended();
-    void takeVariant();
-    void comeBack();
-    void land();
+    void enterVariant();
+    void returnToLesson();
+    void finishReturn();
 
     // machine_offers.cpp: tries, tasks and controls
     void resetAttempt();
-    void compare();
+    void compareChoices();
     void dropChecker();
     void createChecker();
     [[nodiscard]] bool forksBefore(EventId) const;
     void checkTask();
-    void waitForStep();
-    void hurry();
+    void runUntilHoldEnds();
+    void speedUpDuringHold();
 
     LessonTranslations m_translations;
-    bool m_automatic = false;
-    bool m_moves = true;
+    bool m_autoplay = false;
+    bool m_animated = true;
     bool m_repeats = false;
     bool m_showsEverything = false;
     LessonOutput m_output;
@@ -365,19 +365,19 @@ private:
     LessonOutline m_outline;
     std::size_t m_stopIndex = 0;
     Phase m_phase = Phase::Exploring;
-    Shown m_shown;
-    EventId m_put{}; ///< where the cursor was put for this place
+    StopDisplay m_display;
+    EventId m_stopCursor{}; ///< where the cursor was put for this place
     Duration m_elapsed{}; ///< on the way, or at the text
     std::optional<Transition> m_transition;
-    std::optional<Skip> m_skip;
+    std::optional<SkipTarget> m_skip;
     std::optional<std::size_t> m_asked; ///< the line that is asked again
-    Answers m_first; ///< on any branch
-    Answers m_again;
+    Answers m_firstAnswers; ///< on any branch
+    Answers m_repeatedAnswers;
     bool m_starting = false; ///< the nodes were asked to start
     EventId m_stepped{}; ///< the end of the run at that time
 
-    std::optional<Left> m_left;
-    Awaited m_variant = Awaited::Nothing;
+    std::optional<ResumePoint> m_resumePoint;
+    PendingVariant m_variant = PendingVariant::Nothing;
     bool m_plays = false; ///< set aside, the run goes on, also on another branch
     bool m_wantsPlay = false; ///< as soon as the engine has executed all commands
 
@@ -385,7 +385,7 @@ private:
     session::BranchId m_resumed{}; ///< it shares no events with the story, but has the same ones
     bool m_hurries = false;
     std::set<std::size_t> m_solved;
-    Variation m_compared; ///< the run up to the newest choice
+    LessonVariation m_compared; ///< the run up to the newest choice
     TaskCheckState m_taskCheck;
     std::array<std::uint64_t, 2> m_jobs{};
 };

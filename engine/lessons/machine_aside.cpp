@@ -26,43 +26,43 @@ EventId lastInCommon(const trace::Trace& one, const trace::Trace& other, std::ui
 
 const session::Branch* LessonMachine::lessonBranch() const
 {
-    const auto id = m_left ? m_left->branch : m_snapshot.current;
+    const auto id = m_resumePoint ? m_resumePoint->branch : m_snapshot.current;
     const auto found = std::ranges::find(m_snapshot.branches, id, &session::Branch::id);
     return found == m_snapshot.branches.end() ? nullptr : &*found;
 }
 
 bool LessonMachine::hasEnded() const
 {
-    return m_phase == Phase::Over || (m_phase == Phase::Trying && m_left && m_left->bookmark.isEnd);
+    return m_phase == Phase::Over || (m_phase == Phase::Trying && m_resumePoint && m_resumePoint->bookmark.isEnd);
 }
 
 LessonEnd LessonMachine::lessonEnd() const
 {
-    if (m_left) {
-        return m_left->end;
+    if (m_resumePoint) {
+        return m_resumePoint->end;
     }
-    if (m_phase == Phase::Over || stop() == nullptr) {
-        return {last(), now()};
+    if (m_phase == Phase::Over || currentStop() == nullptr) {
+        return {lastEvent(), now()};
     }
     // A verdict's lines are not known, so the last text or question before it counts.
     auto place = m_stopIndex;
-    while (place > 0 && m_outline.stops()[place].kind == Stop::Kind::Verdict) {
+    while (place > 0 && m_outline.stops()[place].kind == StopPoint::Kind::Verdict) {
         --place;
     }
     const auto& text = m_outline.stops()[place];
-    return {text.at, timeOf(text.at), m_outline.textOf(text) + 1};
+    return {text.at, timeOf(text.at), m_outline.textIndexOf(text) + 1};
 }
 
 /// Remembers the place in the story.
-void LessonMachine::leave()
+void LessonMachine::saveResumePoint()
 {
     m_starting = false;
-    m_shown = {};
+    m_display = {};
     m_skip.reset();
-    if (!m_left) {
-        m_left = Left{m_snapshot.current, here(), EventId(branch().events), lessonEnd(), bookmark()};
+    if (!m_resumePoint) {
+        m_resumePoint = ResumePoint{m_snapshot.current, currentStopEvent(), EventId(branch().events), lessonEnd(), bookmark()};
     }
-    m_left->returns = false;
+    m_resumePoint->returns = false;
 }
 
 void LessonMachine::explore()
@@ -70,59 +70,59 @@ void LessonMachine::explore()
     if (!isNarrating()) {
         return;
     }
-    holdStill();
+    stopRepeating();
     cancelTransition();
-    leaveQuestion();
-    leave();
-    m_variant = Awaited::Nothing;
+    cancelRepeatedQuestion();
+    saveResumePoint();
+    m_variant = PendingVariant::Nothing;
     setPhase(Phase::Exploring);
 }
 
 void LessonMachine::exploreFreely()
 {
     if (isNarrating()) {
-        playOn();
-        m_variant = Awaited::Nothing;
+        setPlaying();
+        m_variant = PendingVariant::Nothing;
         setPhase(Phase::Exploring);
     }
 }
 
 /// Stops the story where it is. Events ahead stay hidden until the engine has caught up.
-void LessonMachine::setAside()
+void LessonMachine::suspendLesson()
 {
     m_transition.reset();
     m_asked.reset();
-    leave();
-    if (!std::exchange(m_left->script, true)) {
+    saveResumePoint();
+    if (!std::exchange(m_resumePoint->script, true)) {
         send({Command::Pause});
         send({.kind = Command::FollowScript, .number = 0});
     }
     setPhase(Phase::Trying);
 }
 
-void LessonMachine::acted()
+void LessonMachine::handleUserAct()
 {
     if (isNarrating()) {
-        setAside();
+        suspendLesson();
         m_waits = m_plays = m_wantsPlay = true;
         // A solution that the reader goes on from is not the reader's own.
         m_attempt.task = m_attempt.mode == AttemptState::Mode::Solution ? std::nullopt : m_attempt.task;
         m_attempt.mode = AttemptState::Mode::FreePlay;
     }
-    if (m_left && m_left->branch == m_snapshot.current) {
-        m_left->changed = true;
+    if (m_resumePoint && m_resumePoint->branch == m_snapshot.current) {
+        m_resumePoint->changed = true;
     }
 }
 
-void LessonMachine::playOn(bool plays)
+void LessonMachine::setPlaying(bool plays)
 {
     if (!plays || !isNarrating()) {
         m_plays = m_wantsPlay = false;
         return;
     }
-    holdStill();
-    const bool parts = isTelling() || m_transition;
-    setAside();
+    stopRepeating();
+    const bool parts = isOnLessonPath() || m_transition;
+    suspendLesson();
     m_plays = m_wantsPlay = true;
     if (parts) {
         // The story keeps its branch as it is.
@@ -131,11 +131,11 @@ void LessonMachine::playOn(bool plays)
     updateWhileSuspended();
 }
 
-void LessonMachine::showVariant(std::string scenario, std::string name, Awaited how)
+void LessonMachine::showVariant(std::string scenario, std::string name, PendingVariant how)
 {
-    setAside();
+    suspendLesson();
     m_plays = m_wantsPlay = false;
-    if (how == Awaited::FromWhereItParts) {
+    if (how == PendingVariant::FromWhereItParts) {
         send({Command::StopPlayback});
     }
     m_variant = how;
@@ -148,8 +148,8 @@ void LessonMachine::updateWhileSuspended()
     if (m_waits || m_transition) {
         return;
     }
-    if (m_variant != Awaited::Nothing) {
-        takeVariant();
+    if (m_variant != PendingVariant::Nothing) {
+        enterVariant();
         return;
     }
     if (m_limit) {
@@ -161,34 +161,34 @@ void LessonMachine::updateWhileSuspended()
     }
 }
 
-void LessonMachine::takeVariant()
+void LessonMachine::enterVariant()
 {
-    const auto how = std::exchange(m_variant, Awaited::Nothing);
+    const auto how = std::exchange(m_variant, PendingVariant::Nothing);
     if (!m_snapshot.problem.empty()) {
-        comeBack();
+        returnToLesson();
         return;
     }
     followEnd();
     const auto* story = lessonBranch();
-    if (how == Awaited::FromItsEnd || story == nullptr) {
-        playOn();
+    if (how == PendingVariant::FromItsEnd || story == nullptr) {
+        setPlaying();
         return;
     }
-    const auto end = last();
+    const auto end = lastEvent();
     const auto from = lastInCommon(*story->trace, *branch().trace,
-                                   std::min({end.value, m_left->last.value, story->events}));
+                                   std::min({end.value, m_resumePoint->last.value, story->events}));
     hideAfter(from, timeOf(from));
-    move({from, end, 0, true});
+    startTransition({from, end, 0, true});
 }
 
-void LessonMachine::comeBack()
+void LessonMachine::returnToLesson()
 {
     m_plays = m_wantsPlay = false;
-    m_variant = Awaited::Nothing;
+    m_variant = PendingVariant::Nothing;
     send({Command::StopPlayback});
     cancelTransition();
     hideNothing();
-    auto& left = *m_left;
+    auto& left = *m_resumePoint;
     if (lessonBranch() == nullptr) {
         // The reader has removed the lesson's branch: the first one has its beginning.
         left = {.branch = m_snapshot.branches.front().id, .changed = true, .script = left.script};
@@ -205,23 +205,23 @@ void LessonMachine::comeBack()
     }
     left.returns = true;
     setPhase(Phase::Moving);
-    land();
+    finishReturn();
 }
 
 /// Shows the place where the lesson was left, as soon as its branch is there.
-void LessonMachine::land()
+void LessonMachine::finishReturn()
 {
     if (m_waits) {
         return;
     }
-    const auto left = *std::exchange(m_left, {});
+    const auto left = *std::exchange(m_resumePoint, {});
     rebuildOutline();
     m_stopIndex = m_outline.stopIndexAt(left.at);
     setPhase(Phase::Reading);
     if (left.bookmark.isEnd) {
-        end();
+        endLesson();
     } else {
-        stop() != nullptr ? stand(m_stopIndex) : goOn();
+        currentStop() != nullptr ? enterStop(m_stopIndex) : goForward();
     }
 }
 

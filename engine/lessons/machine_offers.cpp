@@ -59,22 +59,22 @@ void LessonMachine::startTry(std::size_t index)
     const auto& tried = offers().tries.at(index);
     resetAttempt();
     m_attempt.mode = AttemptState::Mode::Try;
-    m_attempt.tried = index;
-    showVariant(lessonWith(*m_lesson, tried.lines, tried.then), m_translations.translate(tried.button),
-                Awaited::FromWhereItParts);
+    m_attempt.tryIndex = index;
+    showVariant(lessonWithLines(*m_lesson, tried.lines, tried.then), m_translations.translate(tried.button),
+                PendingVariant::FromWhereItParts);
 }
 
 void LessonMachine::showOtherRun(std::string scenario, std::string name)
 {
     if (hasEnded()) {
         resetAttempt();
-        showVariant(std::move(scenario), std::move(name), Awaited::FromWhereItParts);
+        showVariant(std::move(scenario), std::move(name), PendingVariant::FromWhereItParts);
     }
 }
 
 bool LessonMachine::hasTryFailed() const
 {
-    const auto own = std::ranges::count(lessonWith(*m_lesson, {}), '\n');
+    const auto own = std::ranges::count(lessonWithLines(*m_lesson, {}), '\n');
     return std::ranges::any_of(lines(), [own](const session::LineResult& line) {
         return line.kind == session::LineResult::Kind::Expect
             && line.state == session::LineResult::State::Failed && std::cmp_greater(line.line, own);
@@ -90,13 +90,13 @@ void LessonMachine::startTask(std::size_t index)
     resetAttempt();
     m_attempt.task = index;
     m_attempt.showsHint = hint;
-    setAside();
-    m_variant = Awaited::Nothing;
+    suspendLesson();
+    m_variant = PendingVariant::Nothing;
     m_plays = m_wantsPlay = false;
     send({Command::StopPlayback});
-    send({.kind = Command::SwitchTo, .number = m_left->branch.value});
+    send({.kind = Command::SwitchTo, .number = m_resumePoint->branch.value});
     send({.kind = Command::Fork,
-          .event = m_left->last,
+          .event = m_resumePoint->last,
           .text = render::fill(m_translations.task, {std::to_string(index + 1)})});
     followEnd();
 }
@@ -115,7 +115,7 @@ void LessonMachine::resumeTask(std::size_t index, session::BranchId branch,
     m_attempt.task = index;
     m_attempt.chosen = chosen;
     m_resumed = branch;
-    setAside();
+    suspendLesson();
     send({.kind = Command::SwitchTo, .number = branch.value});
     followEnd();
 }
@@ -137,9 +137,9 @@ void LessonMachine::showSolution()
     for (std::size_t i = 0; i < offers().controls.size(); ++i) {
         m_attempt.chosen[i] = choiceAfter(offers().tasks[*task].solution, offers().controls[i]);
     }
-    showVariant(lessonWith(*m_lesson, offers().tasks[*task].solution),
+    showVariant(lessonWithLines(*m_lesson, offers().tasks[*task].solution),
                 render::fill(m_translations.solution, {std::to_string(*task + 1)}),
-                Awaited::FromWhereItParts);
+                PendingVariant::FromWhereItParts);
 }
 
 bool LessonMachine::isOffered(std::size_t control) const
@@ -150,7 +150,7 @@ bool LessonMachine::isOffered(std::size_t control) const
     }
     const auto texts = lessonEnd().texts;
     return hasEnded()
-        || (!asksNow() && texts > 0 && texts > firstTextOf(*m_lesson, which).value_or(texts));
+        || (!isAwaitingAnswer() && texts > 0 && texts > firstTextOf(*m_lesson, which).value_or(texts));
 }
 
 void LessonMachine::choose(std::size_t control, std::size_t choice)
@@ -159,7 +159,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
         return;
     }
     // If the previous choice has not run yet, this one replaces it.
-    const bool replaces = m_variant != Awaited::Nothing && m_attempt.comparison;
+    const bool replaces = m_variant != PendingVariant::Nothing && m_attempt.comparison;
     // Any other choice continues the current branch. A pending command may switch that branch.
     if (m_phase == Phase::Trying && m_waits && !replaces) {
         m_attempt.deferred.emplace_back(control, choice);
@@ -168,8 +168,8 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     if (choice == m_attempt.chosen[control]) {
         return;
     }
-    holdStill();
-    if (isTelling() && !hasEnded() && lessonEnd().texts == m_outline.texts().size()) {
+    stopRepeating();
+    if (isOnLessonPath() && !hasEnded() && lessonEnd().texts == m_outline.texts().size()) {
         // The lines below the last text belong to the lesson, so they run first.
         skipTo({.isEnd = true});
         if (m_skip) {
@@ -199,17 +199,17 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
                 render::fill(m_translations.choice,
                              {m_translations.translate(which.label),
                               m_translations.translate(which.choices.at(choice).label)}),
-                goesOn ? Awaited::FromItsEnd : Awaited::FromWhereItParts);
-    compare();
+                goesOn ? PendingVariant::FromItsEnd : PendingVariant::FromWhereItParts);
+    compareChoices();
 }
 
-void LessonMachine::compare()
+void LessonMachine::compareChoices()
 {
     const auto measure = [lesson = m_lesson, end = lessonEnd(), before = m_compared,
                           compared = m_attempt.comparison.value()](const Progress& progress) {
         const auto& control = lesson->offers.controls[compared.control];
         const auto of = [&](std::size_t choice) {
-            return figuresOf(*lesson, end, before, control, choice, progress);
+            return measureChoice(*lesson, end, before, control, choice, progress);
         };
         return LessonJob::Outcome(std::array{of(compared.choices[0]), of(compared.choices[1])});
     };
@@ -245,12 +245,12 @@ void LessonMachine::createChecker()
     const EventId all(branch().events);
     const auto variation = variationIn(*m_lesson, lessonEnd(), *trace, {}, {});
     const auto end = lessonEndIn(*m_lesson, lessonEnd(), *trace, all);
-    auto made = end ? TaskChecker::of(offers().tasks[m_attempt.task.value()], trace, end->event,
+    auto made = end ? TaskChecker::create(offers().tasks[m_attempt.task.value()], trace, end->event,
                                     !variation.settings.empty())
                     : fail("a line of the lesson fails with these choices");
     m_taskCheck.trace = trace;
     m_attempt.status = {};
-    m_attempt.counts = !variation.isShown && !(end && forksBefore(end->event));
+    m_attempt.counts = !variation.continuesTryOrSolution && !(end && forksBefore(end->event));
     m_attempt.problem = made ? std::string() : made.error().message;
     if (made && m_attempt.counts) {
         m_taskCheck.checker = std::make_shared<TaskChecker>(std::move(*made));
@@ -260,7 +260,7 @@ void LessonMachine::createChecker()
 }
 
 /// Time stands still once no further event is possible, but a step may have to last.
-void LessonMachine::waitForStep()
+void LessonMachine::runUntilHoldEnds()
 {
     const auto& status = m_attempt.status;
     if (!status.holdsSince || !m_snapshot.finished || m_limit) {
@@ -274,7 +274,7 @@ void LessonMachine::waitForStep()
 }
 
 /// At the pace of lessons, two seconds of heartbeats take most of a minute.
-void LessonMachine::hurry()
+void LessonMachine::speedUpDuringHold()
 {
     using session::Pace;
     m_hurries = m_hurries && m_snapshot.running;
@@ -292,7 +292,7 @@ void LessonMachine::hurry()
     }
 }
 
-std::optional<double> LessonMachine::held() const
+std::optional<double> LessonMachine::holdProgress() const
 {
     const auto& status = m_attempt.status;
     if (!status.holdsSince) {
@@ -317,18 +317,18 @@ void LessonMachine::checkTask()
     }
     const auto& checked = m_taskCheck.checkedUpTo;
     const bool isNew =
-        !checked || last() > checked->first || (m_attempt.status.holdsSince && now() > checked->second);
+        !checked || lastEvent() > checked->first || (m_attempt.status.holdsSince && now() > checked->second);
     if (!m_taskCheck.checker || m_attempt.status.state != TaskStatus::State::Open
-        || last() < m_taskCheck.after) {
+        || lastEvent() < m_taskCheck.after) {
         return;
     }
     if (!isNew) {
-        waitForStep();
+        runUntilHoldEnds();
         return;
     }
     m_taskCheck.isBusy = true;
-    m_taskCheck.checkedUpTo = {last(), now()};
-    const auto advance = [checker = m_taskCheck.checker, states = branch().states, last = last(),
+    m_taskCheck.checkedUpTo = {lastEvent(), now()};
+    const auto advance = [checker = m_taskCheck.checker, states = branch().states, last = lastEvent(),
                           now = now()](const Progress& progress) {
         checker->advance(*states, last, progress, now);
         return LessonJob::Outcome(checker->status());
@@ -342,8 +342,8 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
     if (job.number != requestedJob(job.kind)) {
         return;
     }
-    if (const auto* figures = std::get_if<std::array<Figures, 2>>(&outcome)) {
-        m_attempt.comparison.value().figures = *figures;
+    if (const auto* figures = std::get_if<std::array<ChoiceMetrics, 2>>(&outcome)) {
+        m_attempt.comparison.value().metrics = *figures;
         m_output.changed = true;
         return;
     }
@@ -352,12 +352,12 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
     m_output.changed =
         std::exchange(m_attempt.status, status) != status || status.holdsSince || m_output.changed;
     if (status.state == TaskStatus::State::Solved && m_attempt.task) {
-        playOn(false);
+        setPlaying(false);
         send({Command::StopPlayback});
         if (m_solved.insert(*m_attempt.task).second) {
             // The grader needs this run, which an undo or the next choice would take away.
             send({.kind = Command::Fork,
-                  .event = last(),
+                  .event = lastEvent(),
                   .text = "✓ " + render::fill(m_translations.task, {std::to_string(*m_attempt.task + 1)})});
             send({.kind = Command::SwitchTo, .number = m_snapshot.current.value});
         }
@@ -369,8 +369,8 @@ void LessonMachine::jobsLost()
 {
     dropChecker();
     checkTask();
-    if (m_attempt.comparison && !m_attempt.comparison->figures) {
-        compare();
+    if (m_attempt.comparison && !m_attempt.comparison->metrics) {
+        compareChoices();
     }
 }
 

@@ -14,7 +14,7 @@ const session::Branch& LessonMachine::branch() const
     return m_snapshot.branches.empty() ? none : m_snapshot.branch();
 }
 
-EventId LessonMachine::last() const
+EventId LessonMachine::lastEvent() const
 {
     return std::min(EventId(branch().events), m_limit ? m_limit->first : trace::newestEvent);
 }
@@ -26,7 +26,7 @@ Instant LessonMachine::now() const
 
 Instant LessonMachine::timeOf(EventId event) const
 {
-    return event > last() ? now() : event ? (*branch().trace)[event].at : Instant{};
+    return event > lastEvent() ? now() : event ? (*branch().trace)[event].at : Instant{};
 }
 
 void LessonMachine::send(LessonCommand command)
@@ -48,8 +48,8 @@ void LessonMachine::hideAfter(EventId event, Instant instant)
 {
     m_limit.emplace(event, instant);
     send({Command::HideAfter, event, instant});
-    if (m_cursor.followsEnd || m_cursor.event > last()) {
-        m_cursor = {last(), now()};
+    if (m_cursor.followsEnd || m_cursor.event > lastEvent()) {
+        m_cursor = {lastEvent(), now()};
     }
 }
 
@@ -57,7 +57,7 @@ void LessonMachine::hideNothing()
 {
     if (std::exchange(m_limit, {})) {
         send({Command::HideNothing});
-        m_cursor = m_cursor.followsEnd ? LessonCursor{last(), now()} : m_cursor;
+        m_cursor = m_cursor.followsEnd ? LessonCursor{lastEvent(), now()} : m_cursor;
     }
     rebuildOutline();
 }
@@ -70,65 +70,65 @@ void LessonMachine::moveCursor(EventId event, Instant instant)
 
 void LessonMachine::followEnd()
 {
-    m_cursor = {last(), now()};
-    send({Command::FollowEnd, last(), now()});
+    m_cursor = {lastEvent(), now()};
+    send({Command::FollowEnd, lastEvent(), now()});
 }
 
 /// At the end of the run the cursor follows new events, so that acts continue this branch.
-void LessonMachine::putCursor(EventId event)
+void LessonMachine::moveCursorToStop(EventId event)
 {
     const bool nothingAfter = m_stopIndex + 1 >= m_outline.stops().size();
-    if (!event || event > last() || (nothingAfter && timeOf(last()) == timeOf(event))) {
+    if (!event || event > lastEvent() || (nothingAfter && timeOf(lastEvent()) == timeOf(event))) {
         followEnd();
     } else {
         moveCursor(event, timeOf(event));
     }
-    m_put = m_cursor.event;
+    m_stopCursor = m_cursor.event;
 }
 
 void LessonMachine::open(const session::Snapshot& snapshot)
 {
-    m_left.reset();
+    m_resumePoint.reset();
     m_limit.reset();
     m_waits = false;
-    m_first.clear();
+    m_firstAnswers.clear();
     m_solved.clear();
     m_cursor = {};
     m_snapshot = snapshot;
-    startOver();
+    forgetResumePoint();
     m_stopIndex = m_outline.stopIndexAt({});
 }
 
-void LessonMachine::startOver()
+void LessonMachine::forgetResumePoint()
 {
     if (hasLeftScript()) {
         send({.kind = Command::FollowScript, .number = 1});
     }
     m_transition.reset();
     m_skip.reset();
-    m_left.reset();
+    m_resumePoint.reset();
     m_asked.reset();
-    m_again.clear();
+    m_repeatedAnswers.clear();
     m_starting = m_plays = m_wantsPlay = false;
-    m_variant = Awaited::Nothing;
+    m_variant = PendingVariant::Nothing;
     hideNothing();
     m_stopIndex = 0;
-    m_shown = {};
-    m_stepped = m_put = {};
+    m_display = {};
+    m_stepped = m_stopCursor = {};
     const auto text = branch().trace ? branch().trace->about().scenario : std::string();
     if (text != m_lesson->text) {
         auto parsed = scenario::parser::parseScenario(text);
         auto lesson = parsed ? std::move(*parsed) : scenario::parser::Scenario();
         lesson.text = text;
         m_lesson = std::make_shared<scenario::parser::Scenario>(std::move(lesson));
-        m_first.clear();
+        m_firstAnswers.clear();
         m_solved.clear();
     }
     resetAttempt();
     setPhase(Phase::Exploring);
 }
 
-void LessonMachine::see(const session::Snapshot& snapshot,
+void LessonMachine::updateSnapshot(const session::Snapshot& snapshot,
                         const std::optional<LessonCursor>& cursor)
 {
     const auto trace = branch().trace;
@@ -143,19 +143,19 @@ void LessonMachine::see(const session::Snapshot& snapshot,
     const auto before = m_cursor.event;
     if (cursor) {
         m_cursor = *cursor;
-    } else if (m_cursor.followsEnd || m_cursor.event > last()) {
-        m_cursor = {last(), now()};
+    } else if (m_cursor.followsEnd || m_cursor.event > lastEvent()) {
+        m_cursor = {lastEvent(), now()};
     }
     // A variant has a story of its own, but belongs to the lesson.
     if (branch().scenarioRoot != story && m_phase != Phase::Trying && !isReturning()) {
-        startOver();
+        forgetResumePoint();
     }
     if (isAnother) {
-        takeBranch();
+        handleBranchChange();
     }
     const bool isSteered = m_transition || m_starting || isReturning() || m_phase == Phase::Trying;
     if ((isAnother || m_cursor.event != before) && !isSteered) {
-        settleOnCursor();
+        selectStopAtCursor();
     }
 }
 
@@ -163,21 +163,21 @@ void LessonMachine::engineReported(bool hasExecutedAll)
 {
     m_waits = m_waits && !hasExecutedAll;
     if (isReturning()) {
-        land();
+        finishReturn();
     } else if (hasLeftScript()) {
         updateWhileSuspended();
     }
     if (m_transition && !m_transition->pacing) {
-        await();
+        prepareTransition();
     } else if (!m_transition && m_phase != Phase::Trying && !isReturning()) {
         syncWithOutline();
     }
-    skipOn();
+    continueSkipping();
     for (const auto& [control, choice] : std::exchange(m_attempt.deferred, {})) {
         choose(control, choice);
     }
     checkTask();
-    hurry();
+    speedUpDuringHold();
 }
 
 /// Follows new texts while the reader plays freely, and answers that were given elsewhere.
@@ -185,59 +185,59 @@ void LessonMachine::syncWithOutline()
 {
     const auto before = m_outline.stops();
     rebuildOutline();
-    if (m_starting && stop() != nullptr) {
+    if (m_starting && currentStop() != nullptr) {
         // The steps that start the nodes may pass further texts. The reader stays at this one.
         m_starting = !hasFinished();
-        stand(m_stopIndex);
+        enterStop(m_stopIndex);
         return;
     }
-    if (before != m_outline.stops() || (m_phase == Phase::Asking) != asksNow()) {
-        settleOnCursor();
+    if (before != m_outline.stops() || (m_phase == Phase::Asking) != isAwaitingAnswer()) {
+        selectStopAtCursor();
     } else if (!m_snapshot.running) {
         m_output.changed = true;
     }
-    if (stop() != nullptr) {
+    if (currentStop() != nullptr) {
         startNodes();
     }
 }
 
 /// Another branch: after an act in the past, an undo, or by choice.
-void LessonMachine::takeBranch()
+void LessonMachine::handleBranchChange()
 {
     const bool moved = std::exchange(m_transition, {}).has_value();
     m_asked.reset();
     m_starting = false;
-    m_put = {};
-    m_shown = {};
+    m_stopCursor = {};
+    m_display = {};
     rebuildOutline();
     if (hasLeftScript()) {
         m_wantsPlay = m_plays;
-        m_left->changed = m_left->changed || m_left->branch == m_snapshot.current;
+        m_resumePoint->changed = m_resumePoint->changed || m_resumePoint->branch == m_snapshot.current;
         return;
     }
     if (isReturning()) {
         return;
     }
-    m_again.clear();
+    m_repeatedAnswers.clear();
     if (isNarrating() && branch().trace) {
         m_stopIndex = m_outline.stopIndexAt(m_cursor.event);
-        moved ? runOn() : showCurrentStop();
+        moved ? runToNextStop() : showCurrentStop();
     }
 }
 
 /// Shows the text of the moment that the reader looks at.
-void LessonMachine::settleOnCursor()
+void LessonMachine::selectStopAtCursor()
 {
     rebuildOutline();
-    if (m_shown.peeked && m_cursor.event == m_shown.peeked) {
+    if (m_display.peeked && m_cursor.event == m_display.peeked) {
         return;
     }
     const auto place = m_outline.stopIndexAt(m_cursor.event);
-    const bool stays = isNarrating() && stop() != nullptr && m_cursor.event == m_put;
+    const bool stays = isNarrating() && currentStop() != nullptr && m_cursor.event == m_stopCursor;
     const bool same =
-        stop() != nullptr && place < m_outline.stops().size() && m_outline.stops()[place].at == here();
+        currentStop() != nullptr && place < m_outline.stops().size() && m_outline.stops()[place].at == currentStopEvent();
     if (!same && !stays) {
-        m_put = {};
+        m_stopCursor = {};
         m_stopIndex = place;
     }
     if (isNarrating() && m_phase != Phase::Over) {

@@ -22,18 +22,18 @@ std::vector<faults::actions::MenuAction> actsOnLinks(const trace::About& about,
         if (other.id == node || !render::stagingOf(vocabulary).shows(other.id)) {
             continue;
         }
-        const auto shown = shownName(about, other.id, vocabulary);
+        const auto shown = nodeDisplayName(about, other.id, vocabulary);
         const bool cut = isCut(state, node, other.id);
         links.push_back(
             {(cut ? "heal " : "cut ") + about.nameOf(node) + " " + other.name,
-             phrased(vocabulary, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
+             translateAndFill(vocabulary, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
         render::Split sides;
         for (const auto& each : about.members) {
             sides.at(each.id == node || each.id == other.id ? 0 : 1).push_back(each.id);
         }
         if (!sides[1].empty()) {
             pairs.push_back({render::partitionLine(about, sides),
-                             phrased(vocabulary, "Isolate together with {node}", {shown})});
+                             translateAndFill(vocabulary, "Isolate together with {node}", {shown})});
         }
     }
     links.insert(links.end(), pairs.begin(), pairs.end());
@@ -56,7 +56,7 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
     const auto* known = state.node(node);
     const faults::actions::MenuTarget target{
         about.nameOf(node), known != nullptr ? known->life : trace::Life::NotStarted,
-        shownName(about, node, vocabulary)};
+        nodeDisplayName(about, node, vocabulary)};
     const auto of = [&](faults::actions::MenuSection menu) {
         return menuActions(menu, target, faults::actions::Frontend::Window, vocabulary.phrases.get());
     };
@@ -76,16 +76,16 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
     if (!about.card.requests.empty() && !vocabulary.staging) { // the sample is not in a lesson's words
         const auto& sample = about.card.requests.front().sample;
         requests.acts.push_back({"request " + sample + " to " + target.arguments,
-                                 phrased(vocabulary, "Request {sample}", {sample})});
+                                 translateAndFill(vocabulary, "Request {sample}", {sample})});
     }
     return {{Kind::Bar, of(faults::actions::MenuSection::NodeBar)},
             {Kind::Life, of(faults::actions::MenuSection::Life)},
             protocol,
             {Kind::Network, of(faults::actions::MenuSection::Node)},
-            {Kind::Links, actsOnLinks(about, state, node, vocabulary), phrased(vocabulary, "Links")},
-            {Kind::Clock, of(faults::actions::MenuSection::Clock), phrased(vocabulary, "Clock")},
-            {Kind::Disk, of(faults::actions::MenuSection::Disk), phrased(vocabulary, "Disk")},
-            {Kind::Cpu, of(faults::actions::MenuSection::Cpu), phrased(vocabulary, "CPU")},
+            {Kind::Links, actsOnLinks(about, state, node, vocabulary), translateAndFill(vocabulary, "Links")},
+            {Kind::Clock, of(faults::actions::MenuSection::Clock), translateAndFill(vocabulary, "Clock")},
+            {Kind::Disk, of(faults::actions::MenuSection::Disk), translateAndFill(vocabulary, "Disk")},
+            {Kind::Cpu, of(faults::actions::MenuSection::Cpu), translateAndFill(vocabulary, "CPU")},
             requests};
 }
 

@@ -16,8 +16,8 @@ namespace {
 Result<session::Recording> recordWith(const scenario::parser::Scenario& lesson,
                                       const std::vector<std::string>& lines, const Progress& work)
 {
-    const auto own = static_cast<std::size_t>(std::ranges::count(lessonWith(lesson, {}), '\n'));
-    auto scenario = scenario::parser::parseScenario(lessonWith(lesson, lines));
+    const auto own = static_cast<std::size_t>(std::ranges::count(lessonWithLines(lesson, {}), '\n'));
+    auto scenario = scenario::parser::parseScenario(lessonWithLines(lesson, lines));
     const auto plan = scenario ? prepare(std::move(*scenario)) : scenario.error();
     auto recording = plan ? session::recordScenario(*plan, work) : plan.error();
     if (!recording) {
@@ -47,7 +47,7 @@ Result<void> checkSolutionSyntax(const scenario::parser::Plan& plan, std::vector
 {
     const auto isChoice = [](const auto& line) { return settingIn(line).has_value(); };
     const auto chosen = scenario::parser::parseScenario(
-        lessonWith(plan.scenario, {lines.begin(), std::ranges::find_if_not(lines, isChoice)}));
+        lessonWithLines(plan.scenario, {lines.begin(), std::ranges::find_if_not(lines, isChoice)}));
     if (!chosen || !choicesIn(chosen->cluster, plan.scenario)) {
         return fail("expected a choice of one of the lesson's controls after 'set'");
     }
@@ -147,7 +147,7 @@ Result<TaskStatus> checkTaskAfterLines(const scenario::parser::Scenario& lesson,
     std::erase_if(choices, [](const auto& line) { return !settingIn(line); });
     const auto before = recordWith(lesson, choices, work);
     const auto run = before ? recordWith(lesson, lines, work) : before;
-    auto checker = run ? TaskChecker::of(task, run->trace, before->run->last(),
+    auto checker = run ? TaskChecker::create(task, run->trace, before->run->last(),
                                      run->run->plan().scenario.cluster != lesson.cluster)
                      : run.error();
     if (!checker) {
@@ -165,7 +165,7 @@ std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::
         diagnostics.add(checkSyntax(plan, each.lines), each.line, "try", each.text);
     }
     for (const auto& task : offers.tasks) {
-        const auto checker = TaskChecker::of(task, std::make_shared<trace::Trace>(plan.about), {});
+        const auto checker = TaskChecker::create(task, std::make_shared<trace::Trace>(plan.about), {});
         diagnostics.add(checker, checker ? 0 : checker.error().line, "task", task.text);
         diagnostics.add(checkSolutionSyntax(plan, task.solution), task.solutionLine, "task", task.text);
         for (const auto& button : task.buttons) {

@@ -5,11 +5,11 @@
 
 namespace lightcone::lessons {
 
-void giveTo(session::Session& session, const LessonCommand& command)
+void sendToSession(session::Session& session, const LessonCommand& command)
 {
     using Kind = LessonCommand::Kind;
     switch (command.kind) {
-    case Kind::TellOn:
+    case Kind::RunToNextStop:
         session.tellOn();
         break;
     case Kind::Step:
@@ -44,11 +44,11 @@ void giveTo(session::Session& session, const LessonCommand& command)
     }
 }
 
-void giveTo(session::SessionCore& core, const LessonCommand& command)
+void sendToSession(session::SessionCore& core, const LessonCommand& command)
 {
     using Kind = LessonCommand::Kind;
     switch (command.kind) {
-    case Kind::TellOn:
+    case Kind::RunToNextStop:
         core.tellOn();
         break;
     case Kind::Step:

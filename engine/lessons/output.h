@@ -23,7 +23,7 @@ struct LessonCommand
 {
     enum class Kind : std::uint8_t {
         // For the session, which explains them.
-        TellOn,
+        RunToNextStop,
         Step, ///< `number` steps
         RunFor, ///< `number` nanoseconds
         Answer, ///< `text`
@@ -52,14 +52,14 @@ struct LessonCommand
 };
 
 /// Does nothing for a command that is not for the session.
-void giveTo(session::Session&, const LessonCommand&);
-void giveTo(session::SessionCore&, const LessonCommand&);
+void sendToSession(session::Session&, const LessonCommand&);
+void sendToSession(session::SessionCore&, const LessonCommand&);
 
 /// Slow work, which any thread may do. It shares nothing with the machine that either changes.
 struct LessonJob
 {
     enum class Kind : std::uint8_t { Checking, Comparing };
-    using Outcome = std::variant<TaskStatus, std::array<Figures, 2>>;
+    using Outcome = std::variant<TaskStatus, std::array<ChoiceMetrics, 2>>;
     Kind kind = Kind::Checking;
     std::uint64_t number = 0; ///< it can be cancelled once LessonMachine::wantedJob() is another
     std::function<Outcome(const Progress&)> run{};

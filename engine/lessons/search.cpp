@@ -82,7 +82,7 @@ std::string narrationIn(const std::filesystem::path& file, std::string_view lang
     return all;
 }
 
-std::vector<SearchTerm> termsOf(const Findable& lesson)
+std::vector<SearchTerm> termsOf(const SearchableLesson& lesson)
 {
     std::vector<SearchTerm> terms;
     const auto add = [&, more = lesson.core ? 5 : 0](const std::string& text, int whole, int part) {
@@ -96,7 +96,7 @@ std::vector<SearchTerm> termsOf(const Findable& lesson)
         add(title, exactRank + 10, 50);
     }
     add(lesson.path, exactRank, 40);
-    add(lesson.summary, clearRank, clearRank);
+    add(lesson.summary, relevantRank, relevantRank);
     add(lesson.narration, 12, 12);
     return terms;
 }

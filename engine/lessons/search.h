@@ -8,7 +8,7 @@
 namespace lightcone::lessons {
 
 /// What a search reads of a lesson.
-struct Findable
+struct SearchableLesson
 {
     std::vector<std::string> topics{};
     std::vector<std::string> titles{};
@@ -25,17 +25,17 @@ std::string narrationIn(const std::filesystem::path& file, std::string_view lang
 struct SearchTerm
 {
     std::string text;
-    int whole = 0; ///< the rank if exactly this is typed
-    int part = 0; ///< the rank if it contains what is typed
+    int exactMatchRank = 0; ///< the rank if exactly this is typed
+    int partialMatchRank = 0; ///< the rank if it contains what is typed
 };
 
 /// A site carries these terms, and resources/web/site.js looks them up as rankOf() does.
-std::vector<SearchTerm> termsOf(const Findable&);
+std::vector<SearchTerm> termsOf(const SearchableLesson&);
 
 /// From this rank on, the typed words are exactly a lesson's topic or title, or its path's title.
 constexpr int exactRank = 80;
 /// Below this rank, a lesson only mentions them.
-constexpr int clearRank = 20;
+constexpr int relevantRank = 20;
 
 /// How well a lesson answers what is typed; zero unless it has at least half of the words. Of equal
 /// ranks, the earlier lesson should be shown first.

@@ -27,29 +27,29 @@ LessonOutline::LessonOutline(const Lines& lines, std::uint64_t events)
             continue;
         }
         const bool asks = line.kind == session::LineResult::Kind::Ask;
-        m_stops.push_back({asks ? Stop::Kind::Question : Stop::Kind::Text, i, line.at});
+        m_stops.push_back({asks ? StopPoint::Kind::Question : StopPoint::Kind::Text, i, line.at});
         if (asks && line.isDecidedByEvent && line.userAnswer && reported(line.decidedAt)) {
-            m_stops.push_back({Stop::Kind::Verdict, i, line.decidedAt});
+            m_stops.push_back({StopPoint::Kind::Verdict, i, line.decidedAt});
         }
     }
-    std::ranges::stable_sort(m_stops, {}, &Stop::at);
+    std::ranges::stable_sort(m_stops, {}, &StopPoint::at);
 }
 
 std::size_t LessonOutline::stopIndexAt(EventId event) const
 {
-    const auto after = std::ranges::upper_bound(m_stops, event, {}, &Stop::at);
+    const auto after = std::ranges::upper_bound(m_stops, event, {}, &StopPoint::at);
     return after == m_stops.begin() ? m_stops.size()
                                     : static_cast<std::size_t>(after - m_stops.begin()) - 1;
 }
 
-std::size_t LessonOutline::textOf(const Stop& stop) const
+std::size_t LessonOutline::textIndexOf(const StopPoint& stop) const
 {
     return static_cast<std::size_t>(std::ranges::find(m_texts, stop.line) - m_texts.begin());
 }
 
-Score scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
+QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
 {
-    Score score;
+    QuizScore score;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto& line = lines[i];
         if (!line.isDecidedByEvent || !line.userAnswer || !line.decidedAt) {
@@ -69,9 +69,9 @@ Score scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
     return score;
 }
 
-Duration timeToRead(const session::LineResult& line, Stop::Kind kind, const Translate& translate)
+Duration timeToRead(const session::LineResult& line, StopPoint::Kind kind, const Translate& translate)
 {
-    if (kind == Stop::Kind::Verdict) {
+    if (kind == StopPoint::Kind::Verdict) {
         return scenario::pacing::readingTime(translate(line.answer.value_or("")) + " "
                                              + translate(line.because));
     }
@@ -92,7 +92,7 @@ scenario::pacing::Pacing stagedPacing(const trace::TracePtr& trace, EventId from
     return {trace, from, to, isSeen};
 }
 
-Duration rounded(Duration time)
+Duration roundedToTwoDigits(Duration time)
 {
     std::int64_t step = 1;
     while (time.count() / step >= 100) {
@@ -107,9 +107,9 @@ Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& line
     Duration left{};
     for (auto i = reported; i < outline.texts().size(); ++i) {
         const auto& line = lines[outline.texts()[i]];
-        left += typicalTransition + timeToRead(line, Stop::Kind::Text, translate);
+        left += typicalTransition + timeToRead(line, StopPoint::Kind::Text, translate);
         if (line.isDecidedByEvent) {
-            left += typicalTransition + timeToRead(line, Stop::Kind::Verdict, translate);
+            left += typicalTransition + timeToRead(line, StopPoint::Kind::Verdict, translate);
         }
     }
     return left;

@@ -18,13 +18,13 @@ namespace lightcone::lessons {
 using Translate = std::function<std::string(const std::string&)>;
 
 /// A place where a lesson waits for the person.
-struct Stop
+struct StopPoint
 {
     enum class Kind : std::uint8_t { Text, Question, Verdict };
     Kind kind = Kind::Text;
     std::size_t line = 0; ///< its index in Snapshot::lessons
     EventId at{};
-    friend bool operator==(const Stop&, const Stop&) = default;
+    friend bool operator==(const StopPoint&, const StopPoint&) = default;
 };
 
 /// The user's answers, by the index of their line in Snapshot::lessons. They override the session's
@@ -32,7 +32,7 @@ struct Stop
 using Answers = std::map<std::size_t, std::string>;
 
 /// How many of the decided questions were answered right.
-struct Score
+struct QuizScore
 {
     std::size_t right = 0;
     std::size_t decided = 0;
@@ -51,13 +51,13 @@ public:
     LessonOutline(const Lines& lines, std::uint64_t events);
 
     /// The stops that the lesson has reached, in run order.
-    [[nodiscard]] const std::vector<Stop>& stops() const { return m_stops; }
+    [[nodiscard]] const std::vector<StopPoint>& stops() const { return m_stops; }
 
     /// All texts and questions in the order of the scenario, as indices into Snapshot::lessons.
     [[nodiscard]] const std::vector<std::size_t>& texts() const { return m_texts; }
 
     /// The position of a stop's line in texts().
-    [[nodiscard]] std::size_t textOf(const Stop&) const;
+    [[nodiscard]] std::size_t textIndexOf(const StopPoint&) const;
 
     /// Whether a text or a question is still to come.
     [[nodiscard]] bool hasMore() const { return m_ahead > 0; }
@@ -67,12 +67,12 @@ public:
     [[nodiscard]] std::size_t stopIndexAt(EventId event) const;
 
 private:
-    std::vector<Stop> m_stops;
+    std::vector<StopPoint> m_stops;
     std::vector<std::size_t> m_texts;
     std::size_t m_ahead = 0;
 };
 
-Score scoreOf(const LessonOutline::Lines& lines, const Answers& answers);
+QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers);
 
 /// The time that the texts after the first `told` texts take at the automatic pace.
 Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t reported,
@@ -83,9 +83,9 @@ Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& line
 scenario::pacing::Pacing stagedPacing(const trace::TracePtr&, EventId from, EventId to);
 
 /// Two digits are enough for a time that is read in passing: 160 ms, not 162.82 ms.
-Duration rounded(Duration time);
+Duration roundedToTwoDigits(Duration time);
 
 /// The time to read a text, a question with its choices, or a verdict with its answer.
-Duration timeToRead(const session::LineResult& line, Stop::Kind, const Translate& translate);
+Duration timeToRead(const session::LineResult& line, StopPoint::Kind, const Translate& translate);
 
 } // namespace lightcone::lessons

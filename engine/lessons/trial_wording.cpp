@@ -15,7 +15,7 @@ namespace {
 std::string formatChoice(const AttemptFormatter& formatter, const scenario::parser::Control& control,
                           const scenario::parser::Choice& choice)
 {
-    return phrased(formatter.vocabulary, "{control}: {choice}",
+    return translateAndFill(formatter.vocabulary, "{control}: {choice}",
                    {formatter.translate(control.label), formatter.translate(choice.label)});
 }
 
@@ -37,7 +37,7 @@ std::string solutionStep(const AttemptFormatter& formatter, std::span<const std:
         const bool isLast = std::ranges::all_of(lines.subspan(1), [](const auto& each) {
             return scenario::parser::isLineOf<scenario::parser::Expect>(each);
         });
-        return phrased(words,
+        return translateAndFill(words,
                        isLast || line.starts_with("until replied") ? "Wait for the result"
                                                                    : "Wait for the right moment");
     }
@@ -47,46 +47,46 @@ std::string solutionStep(const AttemptFormatter& formatter, std::span<const std:
         : word == "run"                           ? "Let {time} pass"
                                                   : "";
     if (step.empty() || arguments.empty()) {
-        return line == "heal" ? phrased(words, "Heal all links") : words.translate(line);
+        return line == "heal" ? translateAndFill(words, "Heal all links") : words.translate(line);
     }
     // The lesson's own name for a node counts before a translation of the real one.
     const std::string rest(arguments);
     const auto renamed = render::Vocabulary{.staging = words.staging}.translate(rest);
-    return phrased(words, step, {renamed != rest ? renamed : words.translate(rest)});
+    return translateAndFill(words, step, {renamed != rest ? renamed : words.translate(rest)});
 }
 
-std::string formatMetricValue(const render::Vocabulary& vocabulary, const Reading& reading)
+std::string formatMetricValue(const render::Vocabulary& vocabulary, const MetricValue& value)
 {
     const auto textOf = [&](double number) {
-        if (std::abs(number) >= 1e18 || (!reading.isTime && std::abs(number) < 100)) {
+        if (std::abs(number) >= 1e18 || (!value.isTime && std::abs(number) < 100)) {
             return fmt::format("{:.3g}", number);
         }
         const auto whole = std::llround(number);
-        return reading.isTime
-            ? lightcone::toText(rounded(Duration(whole)))
+        return value.isTime
+            ? lightcone::toText(roundedToTwoDigits(Duration(whole)))
             : (whole < 0 ? "-" : "") + render::grouped(static_cast<std::uint64_t>(std::abs(whole)));
     };
-    if (!reading.number) {
+    if (!value.number) {
         return "–";
     }
-    return reading.whole
-        ? phrased(vocabulary, "{part} of {whole}", {textOf(*reading.number), textOf(*reading.whole)})
-        : textOf(*reading.number);
+    return value.whole
+        ? translateAndFill(vocabulary, "{part} of {whole}", {textOf(*value.number), textOf(*value.whole)})
+        : textOf(*value.number);
 }
 
-ComparedFigure comparedFigure(const AttemptFormatter& formatter, const Measure& measure,
-                              std::size_t index, const std::optional<std::array<Figures, 2>>& all)
+ComparedMetric comparedFigure(const AttemptFormatter& formatter, const MetricDefinition& measure,
+                              std::size_t index, const std::optional<std::array<ChoiceMetrics, 2>>& all)
 {
-    auto title = measure.label.empty() ? phrased(formatter.vocabulary, labelOf(measure.kind))
+    auto title = measure.label.empty() ? translateAndFill(formatter.vocabulary, labelOf(measure.kind))
                                        : formatter.translate(measure.label);
     if (measure.label.empty() && title[0] >= 'a' && title[0] <= 'z') {
         title[0] = static_cast<char>(title[0] - 'a' + 'A');
     }
-    ComparedFigure figure{std::move(title)};
+    ComparedMetric figure{std::move(title)};
     for (std::size_t side = 0; side < 2; ++side) {
-        auto& reading = figure.readings.at(side);
-        if (all && index < all->at(side).readings.size()) {
-            reading = all->at(side).readings[index];
+        auto& reading = figure.values.at(side);
+        if (all && index < all->at(side).values.size()) {
+            reading = all->at(side).values[index];
         }
         figure.texts.at(side) = all ? formatMetricValue(formatter.vocabulary, reading) : "…";
         figure.maxValue =
@@ -95,7 +95,7 @@ ComparedFigure comparedFigure(const AttemptFormatter& formatter, const Measure& 
     // A difference that rounding hides does not count, nor one from a choice that has failed.
     for (std::size_t side = 0; all && figure.texts[0] != figure.texts[1] && side < 2; ++side) {
         if (all->at(1 - side).failure.empty()
-            && isBetter(measure, figure.readings.at(side), figure.readings.at(1 - side))) {
+            && isBetter(measure, figure.values.at(side), figure.values.at(1 - side))) {
             figure.better = side;
         }
     }
@@ -104,9 +104,9 @@ ComparedFigure comparedFigure(const AttemptFormatter& formatter, const Measure& 
 
 std::string formatMeasuringTime(const render::Vocabulary& vocabulary, const scenario::parser::Control& control)
 {
-    const auto read = spanOf(control);
+    const auto read = measuringTimeOf(control);
     const auto span = read ? *read : Duration{};
-    return phrased(vocabulary,
+    return translateAndFill(vocabulary,
                    control.setting.empty()
                        ? "Both runs are measured for {time} after this choice, with the same seed."
                        : span == Duration{}
@@ -117,7 +117,7 @@ std::string formatMeasuringTime(const render::Vocabulary& vocabulary, const scen
 
 } // namespace
 
-std::string phrased(const render::Vocabulary& vocabulary, std::string_view pattern,
+std::string translateAndFill(const render::Vocabulary& vocabulary, std::string_view pattern,
                     std::initializer_list<std::string_view> values)
 {
     auto text = vocabulary.phrases ? (*vocabulary.phrases)(pattern) : std::string(pattern);
@@ -135,22 +135,22 @@ std::string AttemptFormatter::statusText() const
 {
     const auto& status = attempt.status;
     if (!attempt.problem.empty()) {
-        return phrased(vocabulary, "This task cannot be checked: {why}", {attempt.problem});
+        return translateAndFill(vocabulary, "This task cannot be checked: {why}", {attempt.problem});
     }
     if (!attempt.counts) {
-        return phrased(vocabulary,
+        return translateAndFill(vocabulary,
                        "This run does not count: it continues an example or a solution, or changes "
                        "earlier events.");
     }
     const bool failed = status.state == TaskStatus::State::Failed;
     const auto why = status.holdsSince && !failed
-        ? phrased(vocabulary, "Keep it that way for {time}.", {lightcone::toText(status.holdsFor)})
+        ? translateAndFill(vocabulary, "Keep it that way for {time}.", {lightcone::toText(status.holdsFor)})
         : !status.reason.empty() ? translate(status.reason)
         : status.part.empty()
         ? std::string()
-        : phrased(vocabulary, failed ? "Not allowed: {part}" : "Still missing: {part}", {status.part});
+        : translateAndFill(vocabulary, failed ? "Not allowed: {part}" : "Still missing: {part}", {status.part});
     const auto headline =
-        phrased(vocabulary,
+        translateAndFill(vocabulary,
                 failed                ? "Not solved"
                     : status.step > 0 ? "Not solved yet: {step} of {steps} steps done"
                                       : "Not solved yet",
@@ -158,7 +158,7 @@ std::string AttemptFormatter::statusText() const
     return why.empty() ? headline : headline + "\n" + why;
 }
 
-std::vector<std::string> AttemptFormatter::solution() const
+std::vector<std::string> AttemptFormatter::solutionSteps() const
 {
     const auto& task = offers.tasks.at(attempt.task.value());
     std::vector<std::string> steps;
@@ -188,28 +188,28 @@ std::optional<ComparedChoices> AttemptFormatter::comparison() const
         .names = {translate(control.choices[choices[0]].label), translate(control.choices[choices[1]].label)},
         .isLessonsOwn = !control.figures.empty(),
         .notes = {formatMeasuringTime(vocabulary, control)}};
-    const auto measures = measuresOf(control);
+    const auto measures = metricDefinitionsOf(control);
     for (std::size_t i = 0; measures && i < measures->size(); ++i) {
         auto figure = comparedFigure(*this, (*measures)[i], i, figures);
-        if ((*measures)[i].kind != Measure::Kind::Broken || figure.maxValue > 0
+        if ((*measures)[i].kind != MetricDefinition::Kind::Violations || figure.maxValue > 0
             || compared.isLessonsOwn) {
-            compared.figures.push_back(std::move(figure));
+            compared.metrics.push_back(std::move(figure));
         }
     }
     for (std::size_t side = 0; figures && side < 2; ++side) {
         const auto& name = compared.names.at(side);
         if (const auto& failure = figures->at(side).failure; !failure.empty()) {
             compared.failures.push_back(
-                phrased(vocabulary, "With “{choice}” the lesson cannot run: {why}", {name, failure}));
+                translateAndFill(vocabulary, "With “{choice}” the lesson cannot run: {why}", {name, failure}));
         } else if (side == 1 && figures->at(side).missesAWait) {
             compared.notes.push_back(
-                phrased(vocabulary, "With “{choice}”, the run differs from the lesson.", {name}));
+                translateAndFill(vocabulary, "With “{choice}”, the run differs from the lesson.", {name}));
         }
     }
     return compared;
 }
 
-std::string shownName(const trace::About& about, NodeId node, const render::Vocabulary& vocabulary)
+std::string nodeDisplayName(const trace::About& about, NodeId node, const render::Vocabulary& vocabulary)
 {
     const auto& names = render::stagingOf(vocabulary).nodeNames;
     return names.contains(node) ? names.at(node) : about.nameOf(node);

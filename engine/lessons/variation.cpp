@@ -172,7 +172,7 @@ std::optional<scenario::parser::Setting> settingIn(std::string_view line)
                                      value};
 }
 
-std::string lessonWith(const scenario::parser::Scenario& scenario,
+std::string lessonWithLines(const scenario::parser::Scenario& scenario,
                        const std::vector<std::string>& lines, const std::string& then)
 {
     std::vector<scenario::parser::Setting> settings;
@@ -191,11 +191,11 @@ std::string lessonWith(const scenario::parser::Scenario& scenario,
 }
 
 std::string scenarioOf(const scenario::parser::Scenario& lesson, const LessonEnd& end,
-                       const Variation& variation)
+                       const LessonVariation& variation)
 {
     const auto settings = changesIn(lesson, variation.settings);
     auto text = lessonUpTo(lesson, end, settings);
-    text += variation.isShown ? std::string_view() : readersActs;
+    text += variation.continuesTryOrSolution ? std::string_view() : readersActs;
     Duration before{};
     const auto add = [&](Duration after, std::string_view line) {
         text += settings.empty()
@@ -239,16 +239,16 @@ std::vector<TimedAct> actsAfter(const trace::Trace& trace, const LessonEnd& end,
     return acts;
 }
 
-Variation variationIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
+LessonVariation variationIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
                       const trace::Trace& trace, EventId last, Instant now)
 {
-    Variation variation;
+    LessonVariation variation;
     if (const auto run = scenario::parser::parseScenario(trace.about().scenario)) {
         const auto lines = [](const scenario::parser::Scenario& of) {
             return std::ranges::count_if(of.lines, std::not_fn(isIntervention));
         };
         variation.settings = settingsChosenIn(lesson, run->cluster);
-        variation.isShown = run->text.find(readersActs) == std::string::npos
+        variation.continuesTryOrSolution = run->text.find(readersActs) == std::string::npos
             && !isChoiceOfOldRelease(lesson, *run)
             && (!variation.settings.empty() ? marksItsEnd(*run) : lines(*run) > lines(lesson));
     }

@@ -29,19 +29,19 @@ struct TimedAct
 };
 
 /// What a reader did with a lesson, apart from the numbers of its events.
-struct Variation
+struct LessonVariation
 {
     std::vector<scenario::parser::Setting> settings{}; ///< that replace those of the cluster line
     std::vector<TimedAct> acts{};
     Duration length{}; ///< from the lesson's end to the run's
     std::uint64_t events = 0; ///< the same in events, as in TimedAct
-    bool isShown = false; ///< it continues a try or a solution
+    bool continuesTryOrSolution = false; ///< it continues a try or a solution
 };
 
 /// The lesson, then the lines, then a text that says `then` unless that is empty. Its run has the
 /// events of the lesson, and more. A line `set KEY=VALUE` changes the cluster line instead, as in
 /// scenarioOf().
-std::string lessonWith(const scenario::parser::Scenario&, const std::vector<std::string>& lines,
+std::string lessonWithLines(const scenario::parser::Scenario&, const std::vector<std::string>& lines,
                        const std::string& then = {});
 
 /// The setting of a line `set KEY=VALUE`; nothing for any other line.
@@ -51,7 +51,7 @@ std::optional<scenario::parser::Setting> settingIn(std::string_view line);
 /// waits run as lines, but its texts and expectations are left out: they speak of another run. A
 /// wait that does not come true then ends after its time.
 std::string scenarioOf(const scenario::parser::Scenario& lesson, const LessonEnd&,
-                       const Variation&);
+                       const LessonVariation&);
 
 /// Where the lesson ends in a run of it, of lessonWith() or of scenarioOf(). `own` is the end in
 /// the lesson's own run. Nothing if a line has failed before that.
@@ -63,7 +63,7 @@ std::vector<TimedAct> actsAfter(const trace::Trace&, const LessonEnd&, EventId l
 
 /// What such a run adds to the lesson, up to `last` and `now`. Only a choice of one of the lesson's
 /// controls counts as a setting.
-Variation variationIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
+LessonVariation variationIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
                       const trace::Trace&, EventId last, Instant now);
 
 /// Whether a scenario gives its clients a load.

@@ -126,7 +126,7 @@ Script scriptOf(const Storyboard& storyboard, bool onlyStills)
                                 now,
                                 now - way.instantAt(elapsed - fallingTime),
                                 {},
-                                step.covered,
+                                step.coveredFields,
                                 step.text.empty()};
             script.moments.push_back(stands ? Moment::at(storyboard, step) : moving);
             script.beats.push_back({i, number, stands});
@@ -137,7 +137,7 @@ Script scriptOf(const Storyboard& storyboard, bool onlyStills)
         }
         script.steps.push_back(
             boost::json::object{{"moves", jumps ? 0 : beats * beat / milliseconds(1)},
-                                {"stands", step.stands / milliseconds(1)},
+                                {"stands", step.displayTime / milliseconds(1)},
                                 {"clock", std::move(clock)}});
     }
     return script;

@@ -37,7 +37,7 @@ struct Listed
 constexpr std::size_t picturedLessons = 3;
 
 /// As an attribute: "100,60,log replication;…"
-std::string searchTermsOf(const lessons::Findable& lesson)
+std::string searchTermsOf(const lessons::SearchableLesson& lesson)
 {
     std::string all;
     for (const auto& [text, whole, part] : termsOf(lesson)) {

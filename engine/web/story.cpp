@@ -325,7 +325,7 @@ Result<Storyboard> storyboardOf(const Source& source, const Progress& progress)
                                 maxSteps, story->steps.size()));
     }
     for (auto& step : story->steps) {
-        step.stands = std::max(step.stands, scenario::pacing::readingTime(step.text));
+        step.displayTime = std::max(step.displayTime, scenario::pacing::readingTime(step.text));
     }
     return story;
 }

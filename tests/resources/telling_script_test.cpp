@@ -36,8 +36,8 @@ TEST_P(ReportedLesson, HasAGoodPace)
         for (std::size_t i = 0; i < schedule.texts.size(); ++i) {
             const auto& text = schedule.texts[i];
             const auto next =
-                i + 1 < schedule.texts.size() ? schedule.texts[i + 1].comes : schedule.length;
-            EXPECT_GE(next - text.comes, scenario::pacing::readingTime(text.text)) << text.text;
+                i + 1 < schedule.texts.size() ? schedule.texts[i + 1].appearsAfter : schedule.length;
+            EXPECT_GE(next - text.appearsAfter, scenario::pacing::readingTime(text.text)) << text.text;
         }
     }
 }

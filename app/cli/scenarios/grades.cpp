@@ -65,8 +65,8 @@ Arguments sessionFilesIn(const Arguments& paths, const std::string& lesson)
 
 std::string resultOf(const TaskGrade& grade)
 {
-    return grade.is == TaskGrade::Is::Solved       ? "solved"
-        : grade.is == TaskGrade::Is::SolutionShown ? "solution shown"
+    return grade.outcome == TaskGrade::Outcome::Solved       ? "solved"
+        : grade.outcome == TaskGrade::Outcome::SolutionShown ? "solution shown"
                                                    : "not solved";
 }
 
@@ -85,7 +85,7 @@ public:
     {
         for (std::size_t i = 0; i < m_tasks.size(); ++i) {
             const auto& grade = grades.tasks[i];
-            const auto remark = grade.is == TaskGrade::Is::Solved
+            const auto remark = grade.outcome == TaskGrade::Outcome::Solved
                 ? fmt::format("at {}, event {}", toText(grade.at), grade.status.event.value)
                 : reasonOf(grade);
             std::cout << fmt::format("{}{:<10}  {}{}\n", indent, resultOf(grade),
@@ -109,7 +109,7 @@ public:
         boost::json::array tasks;
         for (std::size_t i = 0; i < m_tasks.size(); ++i) {
             const auto& grade = grades.tasks[i];
-            const bool solved = grade.is == TaskGrade::Is::Solved;
+            const bool solved = grade.outcome == TaskGrade::Outcome::Solved;
             tasks.push_back(
                 boost::json::object{{"task", m_narration(m_tasks[i].text)},
                                     {"solved", solved},
@@ -174,14 +174,14 @@ private:
     [[nodiscard]] std::string reasonOf(const TaskGrade& grade) const
     {
         const auto& status = grade.status;
-        switch (grade.is) {
-        case TaskGrade::Is::NotTried:
+        switch (grade.outcome) {
+        case TaskGrade::Outcome::NotTried:
             return "nothing was done after the lesson's end";
-        case TaskGrade::Is::AfterTry:
+        case TaskGrade::Outcome::AfterTry:
             return "the run continues a suggested try";
-        case TaskGrade::Is::OtherRun:
+        case TaskGrade::Outcome::OtherRun:
             return "this is not the lesson's run";
-        case TaskGrade::Is::NotSolved:
+        case TaskGrade::Outcome::NotSolved:
             if (status.holdsSince) {
                 return "the session ends before the goal has held for " + toText(status.holdsFor);
             }
@@ -198,7 +198,7 @@ private:
     [[nodiscard]] Arguments cellsOf(const lessons::Grades& grades) const
     {
         Arguments cells{
-            std::to_string(std::ranges::count(grades.tasks, TaskGrade::Is::Solved, &TaskGrade::is)),
+            std::to_string(std::ranges::count(grades.tasks, TaskGrade::Outcome::Solved, &TaskGrade::outcome)),
             std::to_string(std::ranges::count_if(
                 grades.answers, [](const auto& each) { return each.isRight.value_or(false); }))};
         for (const auto& grade : grades.tasks) {
@@ -230,7 +230,7 @@ int statusOfGrades(const Result<lessons::Grades>& grades)
     if (!grades) {
         return reportError("lesson", grades.error());
     }
-    const auto isSolved = [](const TaskGrade& each) { return each.is == TaskGrade::Is::Solved; };
+    const auto isSolved = [](const TaskGrade& each) { return each.outcome == TaskGrade::Outcome::Solved; };
     return std::ranges::all_of(grades->tasks, isSolved) ? exitSuccess : exitFailed;
 }
 

@@ -69,7 +69,7 @@ boost::json::object toJson(const lessons::LessonSchedule& schedule)
     boost::json::array texts;
     for (const auto& text : schedule.texts) {
         texts.push_back(
-            boost::json::object{{"text", text.text}, {"seconds", secondsOf(text.stands)}});
+            boost::json::object{{"text", text.text}, {"seconds", secondsOf(text.displayTime)}});
     }
     return {{"texts", std::move(texts)},
             {"longestWait", secondsOf(schedule.longestWait)},
@@ -80,8 +80,8 @@ void print(const lessons::LessonSchedule& schedule, const std::string& title)
 {
     std::cout << title << "\n\n";
     for (const auto& text : schedule.texts) {
-        std::cout << fmt::format("{:>6}  {:>6}  {:<8}  {}\n", minutesAndSeconds(text.comes),
-                                 trace::durationText(text.stands, std::chrono::seconds(1)),
+        std::cout << fmt::format("{:>6}  {:>6}  {:<8}  {}\n", minutesAndSeconds(text.appearsAfter),
+                                 trace::durationText(text.displayTime, std::chrono::seconds(1)),
                                  word(text.kind), text.text);
     }
     std::cout << fmt::format("\n{:>6}  in total, with {}. The longest wait is {}.\n",

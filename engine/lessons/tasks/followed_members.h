@@ -11,15 +11,15 @@ namespace lightcone::lessons {
 
 /// The members at one moment after the other. Describing whole states after each step is slow, so
 /// running members are asked for single fields. The rest comes from `setup`, an older state.
-class FollowedMembers final : public analysis::query::ClusterView
+class LazyClusterView final : public analysis::query::ClusterView
 {
 public:
-    explicit FollowedMembers(const trace::ClusterState& setup)
+    explicit LazyClusterView(const trace::ClusterState& setup)
         : m_setup(setup)
     {
     }
 
-    void follow(const trace::MemberFields& fields, Instant now)
+    void advanceTo(const trace::MemberFields& fields, Instant now)
     {
         m_source = &fields;
         m_now = now;

@@ -33,7 +33,7 @@ Result<scenario::parser::PlanPtr> planWithAText(const scenario::parser::PlanPtr&
     if (std::ranges::any_of(lesson->lines, isText)) {
         return lesson;
     }
-    auto text = lessonWith(lesson->scenario, {}); // its cluster is one line
+    auto text = lessonWithLines(lesson->scenario, {}); // its cluster is one line
     std::size_t belowCluster = 0;
     for (std::size_t line = 0; line < lesson->scenario.cluster.firstLine; ++line) {
         belowCluster = text.find('\n', belowCluster) + 1;
@@ -42,7 +42,7 @@ Result<scenario::parser::PlanPtr> planWithAText(const scenario::parser::PlanPtr&
 }
 
 /// What the student did, for the teacher's lesson. Numbers of events count only in the same run.
-Result<Variation> variationFor(const scenario::parser::Scenario& lesson,
+Result<LessonVariation> variationFor(const scenario::parser::Scenario& lesson,
                                const StudentBranch& branch, const Progress& work)
 {
     auto variation = branch.variation;
@@ -50,7 +50,7 @@ Result<Variation> variationFor(const scenario::parser::Scenario& lesson,
     for (const auto& setting : variation.settings) {
         choices.push_back(fmt::format("set {}={}", setting.key, setting.value));
     }
-    const auto plan = planOfLessonText(lessonWith(lesson, choices), lesson.file);
+    const auto plan = planOfLessonText(lessonWithLines(lesson, choices), lesson.file);
     const auto run = plan ? session::recordScenario(*plan, work) : plan.error();
     if (!run) {
         return run.error();
@@ -64,15 +64,15 @@ Result<Variation> variationFor(const scenario::parser::Scenario& lesson,
     return variation;
 }
 
-Result<TaskGrade> gradeAttempt(LessonDriver& driver, std::size_t task, const Variation& variation)
+Result<TaskGrade> gradeAttempt(LessonDriver& driver, std::size_t task, const LessonVariation& variation)
 {
-    const auto status = driver.attempt(task, variation);
+    const auto status = driver.replayAttempt(task, variation);
     if (!status) {
         return status.error();
     }
     const bool solved = status->state == TaskStatus::State::Solved;
     const auto& trace = *driver.snapshot().branch().trace;
-    return TaskGrade{.is = solved ? TaskGrade::Is::Solved : TaskGrade::Is::NotSolved,
+    return TaskGrade{.outcome = solved ? TaskGrade::Outcome::Solved : TaskGrade::Outcome::NotSolved,
                      .status = *status,
                      .at = status->event ? trace[status->event].at : Instant{}};
 }
@@ -82,9 +82,9 @@ Result<TaskGrade> gradeAttempt(LessonDriver& driver, std::size_t task, const Var
 bool isBetterGrade(const TaskGrade& one, const TaskGrade& other, std::size_t task)
 {
     const auto rank = [suffix = fmt::format(" {}", task + 1)](const TaskGrade& grade) {
-        return std::tuple(grade.is, grade.status.step, grade.branch.ends_with(suffix));
+        return std::tuple(grade.outcome, grade.status.step, grade.branch.ends_with(suffix));
     };
-    return other.is == TaskGrade::Is::Solved ? false : rank(one) >= rank(other);
+    return other.outcome == TaskGrade::Outcome::Solved ? false : rank(one) >= rank(other);
 }
 
 Result<void> gradeBranch(LessonDriver& driver, const scenario::parser::Scenario& lesson,
@@ -97,16 +97,16 @@ Result<void> gradeBranch(LessonDriver& driver, const scenario::parser::Scenario&
         if (!grade) {
             return Error{grade.error().message, lesson.file, lesson.offers.tasks[i].line};
         }
-        const bool solved = grade->is == TaskGrade::Is::Solved;
+        const bool solved = grade->outcome == TaskGrade::Outcome::Solved;
         const bool isShown = branch.solutionsShown.contains(i);
         if (isShown || (solved && !branch.solutionsShown.empty())) {
-            grade->is = TaskGrade::Is::SolutionShown;
+            grade->outcome = TaskGrade::Outcome::SolutionShown;
         } else if (!branch.solutionsShown.empty()) {
             continue;
         } else if (branch.continuesTry) {
-            *grade = {TaskGrade::Is::AfterTry};
+            *grade = {TaskGrade::Outcome::AfterTry};
         } else if (!solved && branch.isOtherRun) {
-            grade->is = TaskGrade::Is::OtherRun;
+            grade->outcome = TaskGrade::Outcome::OtherRun;
         }
         grade->branch = branch.name;
         grade->branchIndex = place;
@@ -208,7 +208,7 @@ Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view s
     return grades;
 }
 
-std::string begunAgain(const scenario::parser::Plan& lesson, std::string_view session,
+std::string restartedSession(const scenario::parser::Plan& lesson, std::string_view session,
                        const Grades& grades, bool keepsCurrent)
 {
     session::SavedMarks marks;
@@ -227,7 +227,7 @@ std::string begunAgain(const scenario::parser::Plan& lesson, std::string_view se
     const auto all = session::readBranches(session, {});
     for (std::size_t i = 0; all && i < all->size(); ++i) {
         const auto decides = [i](const TaskGrade& each) {
-            return (each.is != TaskGrade::Is::NotTried && each.branchIndex == i)
+            return (each.outcome != TaskGrade::Outcome::NotTried && each.branchIndex == i)
                 || (each.sawSolution && each.solutionBranchIndex == i);
         };
         if (std::ranges::any_of(grades.tasks, decides)) {

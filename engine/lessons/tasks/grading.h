@@ -16,8 +16,8 @@ namespace lightcone::lessons {
 struct TaskGrade
 {
     /// From the worst to the best. A session gets the best of its branches.
-    enum class Is : std::uint8_t { NotTried, AfterTry, OtherRun, NotSolved, SolutionShown, Solved };
-    Is is = Is::NotTried;
+    enum class Outcome : std::uint8_t { NotTried, AfterTry, OtherRun, NotSolved, SolutionShown, Solved };
+    Outcome outcome = Outcome::NotTried;
     std::string branch{}; ///< its name may be empty
     TaskStatus status{}; ///< in the teacher's run
     Instant at{}; ///< of the event of the status
@@ -51,7 +51,7 @@ Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view s
 /// A session that stands at the lesson's beginning, and gets the same grades as this one. It keeps
 /// the answers, and the branches that decide a grade. keepsCurrent: the current branch stays too,
 /// as the last but one.
-std::string begunAgain(const scenario::parser::Plan& lesson, std::string_view session,
+std::string restartedSession(const scenario::parser::Plan& lesson, std::string_view session,
                        const Grades&, bool keepsCurrent = false);
 
 } // namespace lightcone::lessons

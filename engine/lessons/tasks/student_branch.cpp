@@ -250,7 +250,7 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
     StudentBranch read{branch.saved.name, {std::move(choices)}};
     read.isOtherRun = !count && !isCutShort && std::ranges::any_of(own, isAnAct);
     if (!isChoice
-        || variationIn(lesson.scenario, {}, *branch.simulation->trace(), {}, {}).isShown) {
+        || variationIn(lesson.scenario, {}, *branch.simulation->trace(), {}, {}).continuesTryOrSolution) {
         read.solutionsShown =
             solutionsIn(added, isChoice, lesson.scenario.offers, plan.scenario.offers);
         const auto plays = [&](const scenario::parser::Try& each) {

@@ -15,7 +15,7 @@ namespace lightcone::lessons {
 struct StudentBranch
 {
     std::string name;
-    Variation variation{}; ///< its acts name no event by its number
+    LessonVariation variation{}; ///< its acts name no event by its number
     Instant lessonEndsAt{};
     std::set<std::size_t> solutionsShown{}; ///< the tasks whose solution it plays or continues
     bool continuesTry = false;

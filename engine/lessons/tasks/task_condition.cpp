@@ -9,80 +9,80 @@
 
 namespace lightcone::lessons {
 
-Result<TaskCondition> TaskCondition::of(const scenario::parser::Condition& written,
+Result<TaskCondition> TaskCondition::create(const scenario::parser::Condition& written,
                                         const trace::TracePtr& trace)
 {
     TaskCondition bound;
-    bound.m_written = written;
+    bound.m_parsed = written;
     bound.m_trace = trace;
     const auto done = bound.bind();
     return done ? Result<TaskCondition>(std::move(bound))
                 : fail(done.error().message, written.line);
 }
 
-bool TaskCondition::asksStates() const
+bool TaskCondition::needsStates() const
 {
-    return m_is == Is::Connected || (m_query && (m_query->usesStates() || !asksEvents()));
+    return m_kind == Kind::Connected || (m_query && (m_query->usesStates() || !needsEvents()));
 }
 
 bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState& state,
                             const analysis::query::ClusterView& cluster)
 {
-    if (m_is == Is::Confirmed) {
+    if (m_kind == Kind::Confirmed) {
         return isConfirmation((*m_trace)[id], cluster);
     }
-    if (m_is == Is::Arrived) {
-        followMessages(id, cluster);
+    if (m_kind == Kind::Arrived) {
+        trackMessages(id, cluster);
         return m_inFlight.empty();
     }
     if (m_filter) {
         m_filter->skipTo(EventId(id.value - 1));
         return m_filter->matchNext(&cluster);
     }
-    if (const auto& event = (*m_trace)[id]; m_is == Is::Broken
+    if (const auto& event = (*m_trace)[id]; m_kind == Kind::Violated
         && event.kind == trace::Kind::Violation && m_invariant.value_or(event.tag) == event.tag) {
-        m_broken = id;
+        m_violation = id;
     }
-    return m_broken > since && m_broken <= id ? true : holdsIn(state, cluster);
+    return m_violation > since && m_violation <= id ? true : holdsIn(state, cluster);
 }
 
 bool TaskCondition::holdsIn(const trace::ClusterState& state,
                             const analysis::query::ClusterView& cluster) const
 {
-    if (m_is == Is::Arrived) {
+    if (m_kind == Kind::Arrived) {
         return state.flights.empty();
     }
-    return m_is == Is::Connected ? isConnected(state)
+    return m_kind == Kind::Connected ? isConnected(state)
                                  : m_query && !m_filter && m_query->holds(cluster);
 }
 
 Result<void> TaskCondition::bind()
 {
-    const auto& text = m_written.text;
+    const auto& text = m_parsed.text;
     const auto words = scenario::parser::splitOutsideQuotes(text, ' ');
     if (words.empty()) {
         return fail("expected a condition, found nothing");
     }
     if (text == "not linearizable" || text == "other settings") {
-        m_is = words.front() == "not" ? Is::NotLinearizable : Is::OtherSettings;
+        m_kind = words.front() == "not" ? Kind::NotLinearizable : Kind::OtherSettings;
         return {};
     }
     if (words.front() == "broken") {
-        m_is = Is::Broken;
+        m_kind = Kind::Violated;
         return words.size() > 1 ? bindInvariant(text.substr(text.find(words[1], words[0].size())))
                                 : Result<void>();
     }
     if (words.front() == "connected") {
-        m_is = Is::Connected;
+        m_kind = Kind::Connected;
         return bindNodes({words.begin() + 1, words.end()});
     }
     constexpr std::string_view confirmation = "confirmation of ";
     constexpr std::string_view arrival = "arrival of ";
-    m_is = text.starts_with(confirmation) ? Is::Confirmed
-        : text.starts_with(arrival)       ? Is::Arrived
-                                          : Is::Query;
-    const auto asked = text.substr(m_is == Is::Confirmed     ? confirmation.size()
-                                       : m_is == Is::Arrived ? arrival.size()
+    m_kind = text.starts_with(confirmation) ? Kind::Confirmed
+        : text.starts_with(arrival)       ? Kind::Arrived
+                                          : Kind::Query;
+    const auto asked = text.substr(m_kind == Kind::Confirmed     ? confirmation.size()
+                                       : m_kind == Kind::Arrived ? arrival.size()
                                                              : 0);
     auto query = analysis::query::Query::parse(
         asked, analysis::query::QueryContext::forRun(m_trace->about(), analysis::query::Scope::Both));
@@ -92,14 +92,14 @@ Result<void> TaskCondition::bind()
     if (query->usesPastStates()) {
         return fail("expected a goal without state conditions after 'preceded by'");
     }
-    if (m_is == Is::Confirmed && !query->usesEvents()) {
+    if (m_kind == Kind::Confirmed && !query->usesEvents()) {
         return fail("expected a query about a request after 'confirmation of'");
     }
-    if (m_is == Is::Arrived && !query->usesEvents()) {
+    if (m_kind == Kind::Arrived && !query->usesEvents()) {
         return fail("expected a query about a message after 'arrival of'");
     }
     if (query->usesEvents()) {
-        (m_is == Is::Arrived ? m_sends : m_filter).emplace(*query, m_trace);
+        (m_kind == Kind::Arrived ? m_sends : m_filter).emplace(*query, m_trace);
     }
     m_query = std::move(*query);
     return {};
@@ -167,7 +167,7 @@ bool TaskCondition::isConnected(const trace::ClusterState& state) const
         && std::ranges::none_of(state.rules, touchesOurs);
 }
 
-void TaskCondition::followMessages(EventId last, const analysis::query::ClusterView& cluster)
+void TaskCondition::trackMessages(EventId last, const analysis::query::ClusterView& cluster)
 {
     using trace::Kind;
     while (m_followed < last) {

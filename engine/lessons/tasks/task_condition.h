@@ -16,16 +16,16 @@ class TaskCondition
 {
 public:
     /// The error has the condition's line.
-    static Result<TaskCondition> of(const scenario::parser::Condition&, const trace::TracePtr&);
+    static Result<TaskCondition> create(const scenario::parser::Condition&, const trace::TracePtr&);
 
-    [[nodiscard]] const scenario::parser::Condition& written() const { return m_written; }
-    [[nodiscard]] bool asksEvents() const { return m_filter.has_value(); }
-    [[nodiscard]] bool asksHistory() const { return m_is == Is::NotLinearizable; }
-    [[nodiscard]] bool asksSettings() const { return m_is == Is::OtherSettings; }
-    [[nodiscard]] bool asksStates() const;
+    [[nodiscard]] const scenario::parser::Condition& parsed() const { return m_parsed; }
+    [[nodiscard]] bool needsEvents() const { return m_filter.has_value(); }
+    [[nodiscard]] bool needsHistory() const { return m_kind == Kind::NotLinearizable; }
+    [[nodiscard]] bool needsSettings() const { return m_kind == Kind::OtherSettings; }
+    [[nodiscard]] bool needsStates() const;
 
     /// For "not linearizable": the first answer that no order explains.
-    void setImpossibleAnswer(EventId answer) { m_broken = answer; }
+    void setNonLinearizableReply(EventId answer) { m_violation = answer; }
 
     /// Ask it for the events in order. The cluster and the network of the state are those after the
     /// event's step. What is broken stays broken, if that happened after `since`.
@@ -36,11 +36,11 @@ public:
     [[nodiscard]] bool holdsIn(const trace::ClusterState&, const analysis::query::ClusterView&) const;
 
 private:
-    enum class Is : std::uint8_t {
+    enum class Kind : std::uint8_t {
         Query,
         Confirmed,
         Arrived,
-        Broken,
+        Violated,
         NotLinearizable,
         Connected,
         OtherSettings
@@ -50,16 +50,16 @@ private:
     Result<void> bindInvariant(std::string name);
     Result<void> bindNodes(const std::vector<std::string>& names);
     [[nodiscard]] bool isConfirmation(const trace::Event&, const analysis::query::ClusterView&) const;
-    void followMessages(EventId last, const analysis::query::ClusterView&);
+    void trackMessages(EventId last, const analysis::query::ClusterView&);
     [[nodiscard]] bool isConnected(const trace::ClusterState&) const;
 
-    scenario::parser::Condition m_written;
+    scenario::parser::Condition m_parsed;
     trace::TracePtr m_trace;
-    Is m_is = Is::Query;
+    Kind m_kind = Kind::Query;
     std::optional<analysis::query::Query> m_query;
     std::optional<analysis::query::EventFilter> m_filter; ///< for a query about events
     std::optional<std::size_t> m_invariant;
-    EventId m_broken{}; ///< the newest violation, or the impossible answer
+    EventId m_violation{}; ///< the newest violation, or the impossible answer
     std::set<std::string> m_nodes;
     std::optional<analysis::query::EventFilter> m_sends; ///< for "arrival of"
     std::set<EventId> m_inFlight;

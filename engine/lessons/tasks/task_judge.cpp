@@ -20,7 +20,7 @@ boundConditions(const std::vector<scenario::parser::Condition>& all, const trace
 {
     std::vector<TaskCondition> conditions;
     for (const auto& each : all) {
-        auto bound = TaskCondition::of(each, trace);
+        auto bound = TaskCondition::create(each, trace);
         if (!bound) {
             return bound.error();
         }
@@ -36,16 +36,16 @@ Result<BoundTaskStep> boundStep(const scenario::parser::TaskStep& step,
     if (!conditions) {
         return conditions.error();
     }
-    if (const auto found = std::ranges::find_if(*conditions, &TaskCondition::asksSettings);
+    if (const auto found = std::ranges::find_if(*conditions, &TaskCondition::needsSettings);
         found != conditions->end()) {
-        return fail("expected 'other settings' only after 'never:'", found->written().line);
+        return fail("expected 'other settings' only after 'never:'", found->parsed().line);
     }
     const auto& written = step.duration;
     const auto duration = written.text.empty() ? Duration::zero() : parseDuration(written.text);
     if (!duration) {
         return fail(duration.error().message, written.line);
     }
-    if (!written.text.empty() && std::ranges::any_of(*conditions, &TaskCondition::asksEvents)) {
+    if (!written.text.empty() && std::ranges::any_of(*conditions, &TaskCondition::needsEvents)) {
         return fail("expected conditions about states above 'for:', found one about events",
                     written.line);
     }
@@ -89,10 +89,10 @@ bool changesSetup(trace::Kind kind)
 } // namespace
 
 /// Goes through the run moment by moment. A moment is a step or an act, with its effects.
-class TaskChecker::Watch
+class TaskChecker::Impl
 {
 public:
-    Watch(trace::TracePtr trace, EventId after, bool changedSettings)
+    Impl(trace::TracePtr trace, EventId after, bool changedSettings)
         : m_trace(std::move(trace))
         , m_after(after)
         , m_checkedUpTo(after)
@@ -122,10 +122,10 @@ public:
         m_verbs = std::move(*verbs);
         m_only = task.only;
         m_status.steps = m_steps.size();
-        say(m_steps.front().conditions.front().written());
-        const auto keepsSettings = std::ranges::find_if(m_forbidden, &TaskCondition::asksSettings);
+        say(m_steps.front().conditions.front().parsed());
+        const auto keepsSettings = std::ranges::find_if(m_forbidden, &TaskCondition::needsSettings);
         if (m_changedSettings && keepsSettings != m_forbidden.end()) {
-            say(keepsSettings->written());
+            say(keepsSettings->parsed());
             end(TaskStatus::State::Failed, m_after);
         } else if (m_changedSettings) {
             checkAct("set", m_after);
@@ -148,7 +148,7 @@ public:
                 ends.emplace_back(id);
             }
         }
-        FollowedMembers members(m_setup);
+        LazyClusterView members(m_setup);
         const auto see = [&](EventId end) {
             checkMoment(end, members);
             return isOpen() && !work.cancelled();
@@ -156,7 +156,7 @@ public:
         if (isOpen() && !ends.empty() && readAhead(last)) {
             states.visitFields(ends, [&](EventId end, const trace::MemberFields& fields) {
                 followSetup(states, end);
-                members.follow(fields, timeOf(end));
+                members.advanceTo(fields, timeOf(end));
                 return see(end);
             });
         } else if (isOpen()) {
@@ -189,10 +189,10 @@ private:
         bool asksStates = false;
         std::optional<analysis::checkers::Verdict> history;
         const auto prepare = [&](TaskCondition& condition) {
-            asksStates = asksStates || condition.asksStates();
-            if (condition.asksHistory()) {
+            asksStates = asksStates || condition.needsStates();
+            if (condition.needsHistory()) {
                 history = history ? history : session::linearizabilityOf(m_trace, last).verdict;
-                condition.setImpossibleAnswer(history->isViolated() ? history->event : EventId{});
+                condition.setNonLinearizableReply(history->isViolated() ? history->event : EventId{});
             }
         };
         std::ranges::for_each(m_forbidden, prepare);
@@ -208,11 +208,11 @@ private:
         const analysis::query::RecordedCluster cluster(m_setup);
         auto& step = m_steps.front();
         const auto missing = std::ranges::find_if(step.conditions, [&](const auto& each) {
-            return !each.asksEvents() && !each.holdsIn(m_setup, cluster);
+            return !each.needsEvents() && !each.holdsIn(m_setup, cluster);
         });
-        const auto event = std::ranges::find_if(step.conditions, &TaskCondition::asksEvents);
+        const auto event = std::ranges::find_if(step.conditions, &TaskCondition::needsEvents);
         if (missing != step.conditions.end() || event != step.conditions.end()) {
-            say((missing != step.conditions.end() ? missing : event)->written());
+            say((missing != step.conditions.end() ? missing : event)->parsed());
         } else if (m_changedSettings || step.duration > Duration::zero()) {
             hold(m_after);
         }
@@ -239,9 +239,9 @@ private:
     void checkForbidden(bool endsMoment, const analysis::query::ClusterView& cluster)
     {
         for (auto& each : m_forbidden) {
-            if ((endsMoment || each.asksEvents() || !each.asksStates())
+            if ((endsMoment || each.needsEvents() || !each.needsStates())
                 && each.holdsAt(m_checkedUpTo, m_after, m_setup, cluster)) {
-                say(each.written());
+                say(each.parsed());
                 end(TaskStatus::State::Failed, m_checkedUpTo);
                 return;
             }
@@ -266,7 +266,7 @@ private:
     [[nodiscard]] bool asksOnlyStates() const
     {
         return std::ranges::all_of(m_steps[m_status.step].conditions, [](const auto& each) {
-            return each.asksStates() && !each.asksEvents();
+            return each.needsStates() && !each.needsEvents();
         });
     }
 
@@ -279,14 +279,14 @@ private:
         const TaskCondition* missing = nullptr;
         for (auto& each : m_steps[m_status.step].conditions) {
             if (!each.holdsAt(m_checkedUpTo, m_stepBegin, m_setup, cluster)
-                && (missing == nullptr || (missing->asksEvents() && !each.asksEvents()))) {
+                && (missing == nullptr || (missing->needsEvents() && !each.needsEvents()))) {
                 missing = &each;
             }
         }
         if (missing != nullptr) {
             m_status.holdsSince.reset();
             m_status.holdsFor = {};
-            say(missing->written());
+            say(missing->parsed());
         } else {
             hold(m_checkedUpTo);
         }
@@ -314,7 +314,7 @@ private:
         m_status.holdsFor = {};
         m_stepBegin = m_checkedUpTo;
         if (++m_status.step < m_steps.size()) {
-            say(m_steps[m_status.step].conditions.front().written());
+            say(m_steps[m_status.step].conditions.front().parsed());
         } else {
             say({});
             end(TaskStatus::State::Solved, m_checkedUpTo);
@@ -349,8 +349,8 @@ private:
     TaskStatus m_status;
 };
 
-TaskChecker::TaskChecker(std::unique_ptr<Watch> watch)
-    : m_watch(std::move(watch))
+TaskChecker::TaskChecker(std::unique_ptr<Impl> watch)
+    : m_impl(std::move(watch))
 {
 }
 
@@ -358,10 +358,10 @@ TaskChecker::TaskChecker(TaskChecker&&) noexcept = default;
 TaskChecker& TaskChecker::operator=(TaskChecker&&) noexcept = default;
 TaskChecker::~TaskChecker() = default;
 
-Result<TaskChecker> TaskChecker::of(const scenario::parser::Task& task, trace::TracePtr trace,
+Result<TaskChecker> TaskChecker::create(const scenario::parser::Task& task, trace::TracePtr trace,
                                 EventId after, bool changedSettings)
 {
-    auto watch = std::make_unique<Watch>(std::move(trace), after, changedSettings);
+    auto watch = std::make_unique<Impl>(std::move(trace), after, changedSettings);
     if (const auto bound = watch->bind(task); !bound) {
         return bound.error();
     }
@@ -371,13 +371,13 @@ Result<TaskChecker> TaskChecker::of(const scenario::parser::Task& task, trace::T
 EventId TaskChecker::advance(const trace::StateSource& states, EventId last, const Progress& work,
                            Instant now)
 {
-    m_watch->advance(states, last, work, now);
+    m_impl->advance(states, last, work, now);
     return status().state == TaskStatus::State::Solved ? status().event : EventId{};
 }
 
 const TaskStatus& TaskChecker::status() const
 {
-    return m_watch->status();
+    return m_impl->status();
 }
 
 } // namespace lightcone::lessons

@@ -18,7 +18,7 @@ public:
     /// The attempt is what follows the event `after`. changedSettings: the run has another cluster
     /// line than the lesson, which counts as the act `set`. The error has the line of the task's
     /// part that cannot be read.
-    static Result<TaskChecker> of(const scenario::parser::Task&, trace::TracePtr, EventId after,
+    static Result<TaskChecker> create(const scenario::parser::Task&, trace::TracePtr, EventId after,
                                 bool changedSettings = false);
 
     TaskChecker(TaskChecker&&) noexcept;
@@ -35,10 +35,10 @@ public:
     [[nodiscard]] const TaskStatus& status() const;
 
 private:
-    class Watch;
-    explicit TaskChecker(std::unique_ptr<Watch>);
+    class Impl;
+    explicit TaskChecker(std::unique_ptr<Impl>);
 
-    std::unique_ptr<Watch> m_watch;
+    std::unique_ptr<Impl> m_impl;
 };
 
 } // namespace lightcone::lessons

@@ -42,7 +42,7 @@ public:
         if (m_page.isFree() || m_page.machine().hasEnded()) {
             addKeeping();
         }
-        if (m_page.stage.hasStageLines() && !m_page.machine().asksNow()) {
+        if (m_page.stage.hasStageLines() && !m_page.machine().isAwaitingAnswer()) {
             m_blocks.push_back({"link", m_page.own("Show everything"), "everything",
                                 m_page.choices.showsEverything});
         }

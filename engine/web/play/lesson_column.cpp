@@ -23,10 +23,10 @@ Block barOf(std::string_view kind, std::string text, double share)
 
 void addFigures(Blocks& blocks, const lessons::ComparedChoices& compared)
 {
-    for (const auto& figure : compared.figures) {
+    for (const auto& figure : compared.metrics) {
         blocks.push_back({"heading", figure.title});
         for (std::size_t side = 0; side < 2; ++side) {
-            const double value = figure.readings.at(side).number.value_or(0);
+            const double value = figure.values.at(side).number.value_or(0);
             blocks.push_back(barOf(figure.better == side ? "bar good"
                                        : figure.better   ? "bar bad"
                                                          : "bar",
@@ -42,9 +42,9 @@ void addFigures(Blocks& blocks, const lessons::ComparedChoices& compared)
     }
 }
 
-lessons::ColumnHost hostOf(const PageState& page)
+lessons::SidebarContext hostOf(const PageState& page)
 {
-    lessons::ColumnHost host{page.stage.vocabulary()};
+    lessons::SidebarContext host{page.stage.vocabulary()};
     host.plays = true; // a text that changed at each pause would move the tools below it
     for (const auto& text : page.lesson.learned) {
         host.learned.push_back(page.translations.translate(text));
@@ -84,23 +84,23 @@ void addMistakes(Blocks& blocks, const PageState& page)
 
 std::vector<std::string> PageState::answers() const
 {
-    auto texts = machine().asksNow() ? machine().line()->choices : std::vector<std::string>();
+    auto texts = machine().isAwaitingAnswer() ? machine().currentLine()->choices : std::vector<std::string>();
     std::ranges::transform(texts, texts.begin(), machine().translations().translate);
     return texts;
 }
 
 std::pair<Blocks, Blocks> narrationOf(const PageState& page)
 {
-    using Kind = lessons::Entry::Kind;
+    using Kind = lessons::SidebarEntry::Kind;
     const auto& machine = page.machine();
-    const auto column = columnOf(machine, hostOf(page));
+    const auto column = sidebarOf(machine, hostOf(page));
     Blocks blocks;
     Blocks closing;
     for (std::size_t choice = 0; const auto& [kind, text, input, isOn] : column.entries) {
-        if (kind == Kind::Figures) {
+        if (kind == Kind::Metrics) {
             addFigures(blocks, column.compared.value());
         } else if (kind == Kind::Bar) {
-            blocks.push_back(barOf("bar", " ", machine.held().value_or(0)));
+            blocks.push_back(barOf("bar", " ", machine.holdProgress().value_or(0)));
         } else if (kind == Kind::Choice) {
             blocks.push_back({.kind = "choice",
                               .text = text,
@@ -109,7 +109,7 @@ std::pair<Blocks, Blocks> narrationOf(const PageState& page)
         } else {
             const bool isPast = kind == Kind::Text && machine.phase() == Phase::Moving;
             const bool closes =
-                machine.isTelling() && (kind == Kind::Heading || kind == Kind::Item);
+                machine.isOnLessonPath() && (kind == Kind::Heading || kind == Kind::Item);
             (closes ? closing : blocks)
                 .push_back(
                     {isPast ? "text past" : classesOfEntries.at(static_cast<std::size_t>(kind)),
@@ -120,7 +120,7 @@ std::pair<Blocks, Blocks> narrationOf(const PageState& page)
     if (isSolved) {
         blocks.push_back({"button", page.own("Save the session"), "save"});
     }
-    if (page.hasNext && machine.hasEnded() && !machine.isTelling()) {
+    if (page.hasNext && machine.hasEnded() && !machine.isOnLessonPath()) {
         blocks.push_back({isSolved ? "button" : "link", page.own("Next lesson"), "leave"});
     }
     return {blocks, closing};
@@ -148,7 +148,7 @@ Blocks offersOf(const PageState& page)
         }
         if (group.kind == Kind::Tries) {
             addMistakes(own, page);
-            if (page.hasNext || !page.machine().isTelling()) {
+            if (page.hasNext || !page.machine().isOnLessonPath()) {
                 own.push_back({"button", page.own("Play freely"), "free"});
             }
         }
@@ -186,7 +186,7 @@ Blocks footerOf(const PageState& page)
                                     : Block{"main", page.own("Play freely"), "free"});
         return keys;
     }
-    keys.push_back({"key", "▷", "automatic", machine.isAutomatic(), true, page.own("Autoplay")});
+    keys.push_back({"key", "▷", "automatic", machine.isAutoplay(), true, page.own("Autoplay")});
     keys.push_back({"main",
                     phase == Phase::Asking ? page.own("Choose an answer") : page.own("Continue"),
                     "next",

@@ -121,9 +121,9 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
     return {.event = cursor.event,
             .now = cursor.instant,
             .falling = moving - m_recent.front().second,
-            .highlight = machine.isTelling() ? render::Highlight{focus.nodes, focus.links, focus.messages}
+            .highlight = machine.isOnLessonPath() ? render::Highlight{focus.nodes, focus.links, focus.messages}
                                        : render::Highlight{},
-            .covered = machine.covered(),
+            .covered = machine.coveredFields(),
             .selected = choices.selected,
             .replay = replay};
 }

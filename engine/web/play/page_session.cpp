@@ -152,7 +152,7 @@ void PageSession::execute(const lessons::LessonCommand& command)
         break;
     case Kind::SetPace:
         if (m_plays) {
-            giveTo(m_core, command);
+            sendToSession(m_core, command);
             m_core.endCommand();
         }
         break;
@@ -168,7 +168,7 @@ void PageSession::execute(const lessons::LessonCommand& command)
         break;
     default:
         stopPlayback();
-        giveTo(m_core, command);
+        sendToSession(m_core, command);
         finishCommand();
     }
 }
@@ -204,7 +204,7 @@ void PageSession::report()
         }
         m_view = std::move(view);
     }
-    m_machine.see(m_view->snapshot, cursor());
+    m_machine.updateSnapshot(m_view->snapshot, cursor());
     m_machine.engineReported(true);
 }
 
@@ -314,13 +314,13 @@ void PageSession::stopPlayback()
 
 void PageSession::play()
 {
-    m_machine.isNarrating() ? m_machine.playOn() : startPlayback();
+    m_machine.isNarrating() ? m_machine.setPlaying() : startPlayback();
     settle();
 }
 
 void PageSession::pause()
 {
-    m_machine.playOn(false);
+    m_machine.setPlaying(false);
     stopPlayback();
     report();
     settle();
@@ -338,24 +338,24 @@ void PageSession::setPace(session::Pace pace)
 void PageSession::setMoves(bool moves)
 {
     m_moves = moves;
-    m_machine.setMoves(moves);
+    m_machine.setAnimated(moves);
 }
 
 void PageSession::jumpTo(std::size_t stop)
 {
     using Phase = lessons::LessonMachine::Phase;
-    m_machine.setMoves(false);
-    m_machine.tell();
+    m_machine.setAnimated(false);
+    m_machine.startOrResume();
     settle();
     m_machine.goTo(std::min(stop, m_machine.outline().stops().size() - 1));
     settle();
     // Each text has at most two stops.
     for (auto left = 2 * m_machine.outline().texts().size() + 1;
          left > 0 && m_machine.stopIndex() < stop && m_machine.phase() != Phase::Over; --left) {
-        m_machine.asksNow() ? m_machine.answer({}) : m_machine.goOn();
+        m_machine.isAwaitingAnswer() ? m_machine.answer({}) : m_machine.goForward();
         settle();
     }
-    m_machine.setMoves(m_moves);
+    m_machine.setAnimated(m_moves);
     if (m_machine.phase() == Phase::Reading) {
         m_machine.goTo(m_machine.stopIndex()); // now its movement repeats
         settle();
@@ -449,7 +449,7 @@ void PageSession::act(std::string_view line)
     const auto problem = m_core.takeView()->snapshot.problem;
     m_core.endCommand();
     if (problem.empty()) {
-        m_machine.acted();
+        m_machine.handleUserAct();
         m_cursor = {};
     }
     report();

@@ -31,7 +31,7 @@ struct PageState
     [[nodiscard]] const lessons::LessonMachine& machine() const { return session->machine(); }
     [[nodiscard]] bool isLesson() const;
     /// Whether the reader drives the run, and not the lesson.
-    [[nodiscard]] bool isFree() const { return !machine().isTelling() && !machine().isInTransition(); }
+    [[nodiscard]] bool isFree() const { return !machine().isOnLessonPath() && !machine().isInTransition(); }
     /// Episodes speak the protocol's language, which a lesson's stage may not have taught yet.
     [[nodiscard]] bool showsEpisodes() const { return isFree() && !stage.vocabulary().staging; }
 

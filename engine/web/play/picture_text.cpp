@@ -52,8 +52,8 @@ void addPrimitive(std::string& json, const Primitive& each, double opacity)
 std::string messageDescription(const trace::Trace& trace, EventId id, const render::Vocabulary& vocabulary)
 {
     const auto& event = trace[id];
-    return fmt::format("{} → {} {}", lessons::shownName(trace.about(), event.node, vocabulary),
-                       lessons::shownName(trace.about(), event.peer, vocabulary),
+    return fmt::format("{} → {} {}", lessons::nodeDisplayName(trace.about(), event.node, vocabulary),
+                       lessons::nodeDisplayName(trace.about(), event.peer, vocabulary),
                        render::labelOf(trace, id, vocabulary).text);
 }
 
@@ -129,8 +129,8 @@ std::string descriptionOf(const render::Drawing& drawing, bool isTimeline,
     for (const auto& link : state.links) {
         if (hasLinks && link.cut) {
             parts.push_back(render::fill(vocabulary.cut,
-                                         {lessons::shownName(trace.about(), link.from, vocabulary),
-                                          lessons::shownName(trace.about(), link.to, vocabulary)}));
+                                         {lessons::nodeDisplayName(trace.about(), link.from, vocabulary),
+                                          lessons::nodeDisplayName(trace.about(), link.to, vocabulary)}));
         }
     }
     parts.resize(std::min(parts.size(), maxDescribedParts));

@@ -71,7 +71,7 @@ bool PageState::isLesson() const
 
 std::string PageState::nameOf(NodeId node) const
 {
-    return lessons::shownName(session->about(), node, stage.vocabulary());
+    return lessons::nodeDisplayName(session->about(), node, stage.vocabulary());
 }
 
 class Player::Page : PageState
@@ -152,7 +152,7 @@ Result<void> Player::Page::open(const boost::json::object& opening)
     if (isLesson() && lesson.lines.size() == parsed->lines.size()) {
         resume({});
     }
-    session->machine().tell();
+    session->machine().startOrResume();
     session->settle();
     return {};
 }
@@ -191,11 +191,11 @@ void Player::Page::resume(const std::string& work, std::string_view attempt)
     const auto plan = scenario::parser::prepare(lesson).value();
     const auto grades = work.empty() ? lessons::Grades() : gradeInPage(plan, work);
     const auto begun =
-        grades ? begin(begunAgain(*plan, work, *grades, !attempt.empty())) : grades.error();
+        grades ? begin(restartedSession(*plan, work, *grades, !attempt.empty())) : grades.error();
     if (begun) {
-        session->machine().remember(*grades);
+        session->machine().restoreFromGrades(*grades);
         session->takeProblem(); // an attempt from an older lesson replays differently
-        session->machine().tell();
+        session->machine().startOrResume();
         session->settle();
         m_isOwn = true;
         if (!attempt.empty() && !work.empty()) {
@@ -223,7 +223,7 @@ void Player::Page::returnToLesson()
 {
     if (!machine().isNarrating() && isLesson()) {
         restart();
-    } else if (!machine().isTelling()) {
+    } else if (!machine().isOnLessonPath()) {
         choices.showsEverything = false;
         choices.tab.reset();
         session->machine().goBack();
@@ -258,14 +258,14 @@ bool Player::Page::takeForLesson(std::string_view verb, const Arguments& argumen
 {
     auto& telling = session->machine();
     if (verb == "next") {
-        telling.goOn();
+        telling.goForward();
     } else if (verb == "back") {
-        telling.isTelling() ? telling.goBack() : returnToLesson();
+        telling.isOnLessonPath() ? telling.goBack() : returnToLesson();
     } else if (verb == "step" && isLesson()) {
         returnToLesson();
         session->jumpTo(static_cast<std::size_t>(std::max(arguments.number(0).value_or(1), 1) - 1));
     } else if (verb == "automatic") {
-        telling.setAutomatic(!telling.isAutomatic());
+        telling.setAutoplay(!telling.isAutoplay());
     } else if (verb == "restart") {
         restart();
     } else if (verb == "free" && telling.hasEnded()) {
@@ -280,7 +280,7 @@ bool Player::Page::takeForLesson(std::string_view verb, const Arguments& argumen
 
 void Player::Page::act(std::string_view line)
 {
-    if (!machine().asksNow()) {
+    if (!machine().isAwaitingAnswer()) {
         session->act(line);
         select({});
     }
@@ -341,7 +341,7 @@ bool Player::Page::takeForRun(std::string_view verb, const Arguments& arguments)
 void Player::Page::select(const Subject& subject)
 {
     const bool isNode = subject.kind == Subject::Kind::Node || subject.kind == Subject::Kind::Lane;
-    selected = machine().asksNow() ? Subject{} : subject;
+    selected = machine().isAwaitingAnswer() ? Subject{} : subject;
     selected.kind = isNode && selected.node ? Subject::Kind::Node : selected.kind;
     choices.selected = isNode ? selected.node : NodeId{};
 }
@@ -373,7 +373,7 @@ bool Player::Page::takeForStage(std::string_view verb, const Arguments& argument
         if (const auto step = stage.tapRule(m_tapped); step && step <= session->end().event) {
             session->seek(step);
         }
-    } else if (verb == "drag" && !machine().asksNow()) {
+    } else if (verb == "drag" && !machine().isAwaitingAnswer()) {
         choices.drag = {arguments.point(0), arguments.point(2)};
     } else if (verb == "drop") {
         choices.drag.reset();
@@ -458,7 +458,7 @@ void Player::Page::save()
     if (machine().isNarrating() && !machine().offers().tasks.empty()
         && progressOf(machine()) != "solved") {
         if (const auto grades = gradeInPage(scenario::parser::prepare(lesson).value(), text)) {
-            session->machine().remember({grades->tasks});
+            session->machine().restoreFromGrades({grades->tasks});
         }
     }
     m_once += R"(,"file":)"
@@ -530,7 +530,7 @@ void Player::Page::take(std::string_view verb, const Arguments& arguments)
         m_kept += machine().attempt().task ? "?" : "";
     }
     if (verb == "tap" || verb == "drag" || verb == "act") {
-        session->machine().holdStill();
+        session->machine().stopRepeating();
         session->settle();
     }
     session->machine().setShowsEverything(choices.showsEverything);
@@ -545,12 +545,12 @@ void Player::Page::take(std::string_view verb, const Arguments& arguments)
         if (!takeForLesson(verb, arguments) && !takeForKeeping(verb, arguments)) {
             const auto input =
                 fmt::format("{}{}{}", verb, arguments.text.empty() ? "" : " ", arguments.text);
-            std::ranges::for_each(follow(session->machine(), input),
+            std::ranges::for_each(handleSidebarInput(session->machine(), input),
                                   [this](const auto& line) { act(line); });
         }
     }
     session->settle();
-    if (machine().isTelling() || (verb != "mistake" && session->branch().trace != trace)) {
+    if (machine().isOnLessonPath() || (verb != "mistake" && session->branch().trace != trace)) {
         mistake.reset();
     }
 }
@@ -580,7 +580,7 @@ bool Player::Page::isMeasuring() const
 
 std::string Player::Page::clockText() const
 {
-    const auto skipped = machine().skipping();
+    const auto skipped = machine().skippedIdleTime();
     const auto now = session->cursor().instant.time_since_epoch();
     // A step may be a millisecond long.
     const bool isExact = isFree() && now >= std::chrono::seconds(1);
@@ -620,10 +620,10 @@ void Player::Page::addColumn(std::string& json)
     json += fmt::format(
         R"(,"parts":{{{}}},"mode":"{}","step":{},"progress":"{}","menuAt":[{},{},{}])", changed,
         isFree()                   ? "free"
-            : telling.asksNow()    ? "asking"
+            : telling.isAwaitingAnswer()    ? "asking"
             : telling.isInTransition() ? "moving"
                                    : "standing",
-        !telling.isTelling()                                ? 0
+        !telling.isOnLessonPath()                                ? 0
             : telling.phase() == LessonMachine::Phase::Over ? stops + 1
                                                             : std::min(telling.stopIndex(), stops) + 1,
         progressOf(machine()), around.centre().x, around.y, around.y + around.height);
@@ -647,11 +647,11 @@ std::string Player::Page::frame(Duration passed)
         notice = translations.own.find(problem).value_or(translations.translate(problem));
         m_hasInput = true;
     }
-    if (machine().asksNow()) {
+    if (machine().isAwaitingAnswer()) {
         select({});
     }
     // A new text may speak of a picture that the chosen tab hides.
-    if (machine().isTelling() && std::exchange(m_lastStopIndex, machine().stopIndex()) != machine().stopIndex()) {
+    if (machine().isOnLessonPath() && std::exchange(m_lastStopIndex, machine().stopIndex()) != machine().stopIndex()) {
         choices.tab.reset();
     }
     // While a run plays, the machine reports a change at each event.

@@ -13,7 +13,7 @@ Moment Moment::at(const Storyboard& storyboard, const Step& step)
 {
     const auto& focus = step.focus;
     return {step.at,      storyboard.instantOf(step.at), {}, {focus.nodes, focus.links, focus.messages},
-            step.covered, step.text.empty()};
+            step.coveredFields, step.text.empty()};
 }
 
 Scene::Scene(trace::TracePtr trace, const Moment& moment, const trace::ClusterState& state,

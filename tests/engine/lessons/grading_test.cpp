@@ -11,7 +11,7 @@
 namespace lightcone::session {
 namespace {
 
-using Graded = lessons::TaskGrade::Is;
+using Graded = lessons::TaskGrade::Outcome;
 
 constexpr std::string_view homeworkOpening = R"(# Homework
 # try: Cut n2 off.
@@ -84,17 +84,17 @@ constexpr std::string_view ownSolution = "restart n3; run 100ms; pause n1; run 1
 TEST(Grading, ReplaysTheStudentsActs)
 {
     const auto grades = gradesOf(savedAfter(homework(), ownSolution));
-    EXPECT_EQ(grades.tasks.at(0).is, Graded::Solved);
-    EXPECT_EQ(grades.tasks.at(1).is, Graded::NotSolved);
-    EXPECT_EQ(gradesOf(savedAfter(homework(), "")).tasks.at(0).is, Graded::NotTried);
+    EXPECT_EQ(grades.tasks.at(0).outcome, Graded::Solved);
+    EXPECT_EQ(grades.tasks.at(1).outcome, Graded::NotSolved);
+    EXPECT_EQ(gradesOf(savedAfter(homework(), "")).tasks.at(0).outcome, Graded::NotTried);
     const auto crashed = gradesOf(savedAfter(homework(), "restart n3; crash n1; run 1s")).tasks[0];
-    EXPECT_EQ(crashed.is, Graded::NotSolved);
+    EXPECT_EQ(crashed.outcome, Graded::NotSolved);
     EXPECT_EQ(crashed.status.reason, "A node has crashed.");
 }
 
 TEST(Grading, EndsWhereTheStudentStopped)
 {
-    EXPECT_EQ(gradesOf(savedAfter(homework(), "restart n3; pause n1; run 20ms")).tasks[0].is,
+    EXPECT_EQ(gradesOf(savedAfter(homework(), "restart n3; pause n1; run 20ms")).tasks[0].outcome,
               Graded::NotSolved);
 }
 
@@ -104,23 +104,23 @@ TEST(Grading, SurvivesTheTeachersEdits)
     const auto dropped = savedAfter(homework(), "run 15ms; drop next; run 10ms");
     for (const auto& edited : {homework("crash n3\n", "say \"Watch.\"\ncrash n3\nsay \"Gone.\"\n"),
                                homework("run 10ms\nfire", "run 12ms\nfire")}) {
-        EXPECT_EQ(gradesOf(solved, edited).tasks[0].is, Graded::Solved);
-        EXPECT_EQ(gradesOf(dropped, edited).tasks[1].is, Graded::Solved);
+        EXPECT_EQ(gradesOf(solved, edited).tasks[0].outcome, Graded::Solved);
+        EXPECT_EQ(gradesOf(dropped, edited).tasks[1].outcome, Graded::Solved);
     }
 }
 
 TEST(Grading, IgnoresTheStudentsOwnGoalsAndLines)
 {
     const auto easier = homework("any(role == leader and up and id != n1)", "n2.paused");
-    EXPECT_EQ(gradesOf(savedAfter(easier, "pause n2; run 1s")).tasks[0].is, Graded::NotSolved);
+    EXPECT_EQ(gradesOf(savedAfter(easier, "pause n2; run 1s")).tasks[0].outcome, Graded::NotSolved);
     const auto other = homework("crash n3\n", "pause n1\nrun 1s\n");
-    EXPECT_EQ(gradesOf(savedAfter(other, "heal; run 1s")).tasks[0].is, Graded::OtherRun);
+    EXPECT_EQ(gradesOf(savedAfter(other, "heal; run 1s")).tasks[0].outcome, Graded::OtherRun);
 }
 
 TEST(Grading, TakesOnlyTheChoicesThatTheLessonOffers)
 {
     const auto chosen = savedAfter(homework("latency=2ms", "latency=9ms"), ownSolution);
-    EXPECT_EQ(gradesOf(chosen).tasks[0].is, Graded::Solved);
+    EXPECT_EQ(gradesOf(chosen).tasks[0].outcome, Graded::Solved);
     for (const auto* other : {"latency=1ns", "latency=2ms preVote=false"}) {
         const auto grades =
             lessons::grade(planOfHomework(homework()), homework("latency=2ms", other), "s");
@@ -134,11 +134,11 @@ TEST(Grading, ABranchThatContinuesAShownSolutionIsShown)
     for (const auto& session : {savedAfter(shown, ""), savedAfter(shown, "heal; run 1s"),
                                 savedAfter(homework() + "restart n3\n", "isolate n1; run 2s")}) {
         const auto grades = gradesOf(session);
-        EXPECT_EQ(grades.tasks[0].is, Graded::SolutionShown);
-        EXPECT_NE(grades.tasks[1].is, Graded::Solved);
+        EXPECT_EQ(grades.tasks[0].outcome, Graded::SolutionShown);
+        EXPECT_NE(grades.tasks[1].outcome, Graded::Solved);
     }
     const auto newer = homework("restart n3; isolate n1", "pause n1; restart n3");
-    EXPECT_EQ(gradesOf(savedAfter(shown, "heal"), newer).tasks[0].is, Graded::SolutionShown);
+    EXPECT_EQ(gradesOf(savedAfter(shown, "heal"), newer).tasks[0].outcome, Graded::SolutionShown);
 }
 
 TEST(Grading, AnOwnSolutionCountsAfterAShownOne)
@@ -149,7 +149,7 @@ TEST(Grading, AnOwnSolutionCountsAfterAShownOne)
                                              {"solution 1", 1, {}, false, shown},
                                              {"task 1", 1, {}, true, own}}))
                            .tasks[0];
-    EXPECT_EQ(grade.is, Graded::Solved);
+    EXPECT_EQ(grade.outcome, Graded::Solved);
     EXPECT_EQ(grade.branch, "task 1");
     EXPECT_TRUE(grade.sawSolution);
 }
@@ -159,12 +159,12 @@ TEST(Grading, TellsAChoiceFromAShownSolutionThatAChoiceContinues)
     const auto plan = planOfHomework(homework());
     const auto end = recordScenario(plan).value().run;
     const auto chosen = [&](bool isShown) {
-        lessons::Variation variation{{{"latency", "9ms"}},
+        lessons::LessonVariation variation{{{"latency", "9ms"}},
                                      {{{}, "restart n3"}, {{}, "isolate n1"}},
                                      std::chrono::seconds(2)};
-        variation.isShown = isShown;
+        variation.continuesTryOrSolution = isShown;
         const auto text = scenarioOf(plan->scenario, {end->last(), end->now()}, variation);
-        return gradesOf(savedAfter(text, "")).tasks[0].is;
+        return gradesOf(savedAfter(text, "")).tasks[0].outcome;
     };
     EXPECT_EQ(chosen(false), Graded::Solved);
     EXPECT_EQ(chosen(true), Graded::SolutionShown);
@@ -189,16 +189,16 @@ TEST(Grading, KeepsAnActBetweenTheEventsOfOneInstant)
     for (int step = 0; step < 4; ++step) {
         simulation.advance();
     }
-    EXPECT_EQ(gradesOf(scenarioOf(*plan, simulation.view()), text).tasks[0].is, Graded::Solved);
+    EXPECT_EQ(gradesOf(scenarioOf(*plan, simulation.view()), text).tasks[0].outcome, Graded::Solved);
 }
 
 TEST(Grading, ATryIsNoAttempt)
 {
     const auto tried = savedAfter(homework() + "isolate n2\nrun 10ms\n", "run 1s");
-    EXPECT_EQ(gradesOf(tried).tasks[1].is, Graded::NotTried);
+    EXPECT_EQ(gradesOf(tried).tasks[1].outcome, Graded::NotTried);
     const auto continued =
         savedAfter(homework() + "isolate n2\nrun 10ms\n", "disk n1 slow=2; run 1s");
-    EXPECT_EQ(gradesOf(continued).tasks[1].is, Graded::AfterTry);
+    EXPECT_EQ(gradesOf(continued).tasks[1].outcome, Graded::AfterTry);
 }
 
 TEST(Grading, TakesTheFirstAnswerThatWasGiven)

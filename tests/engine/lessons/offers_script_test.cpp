@@ -69,9 +69,9 @@ say "Choose."
     const auto lesson = recordScenario(plan).value();
     for (const std::size_t choice : {0U, 1U}) {
         const auto failed =
-            lessons::figuresOf(plan->scenario, {lesson.run->last(), lesson.run->now()}, {},
+            lessons::measureChoice(plan->scenario, {lesson.run->last(), lesson.run->now()}, {},
                                plan->scenario.offers.controls.at(0), choice)
-                .readings.at(0);
+                .values.at(0);
         EXPECT_GT(failed.whole.value(), 30);
         EXPECT_EQ(failed.number.value(), choice == 0 ? *failed.whole : 0);
     }

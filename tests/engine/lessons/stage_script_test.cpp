@@ -70,7 +70,7 @@ TEST_P(StagedPictures, KeepTheirLastStageUnderEachSettingOfAControl)
     const auto lesson = session::scenarioNamed(GetParam());
     for (const auto& control : lesson.offers.controls) {
         for (const auto& choice : control.choices) {
-            const lessons::Variation chosen{{{control.setting, choice.value}}};
+            const lessons::LessonVariation chosen{{{control.setting, choice.value}}};
             EXPECT_TRUE(control.setting.empty()
                         || lastStageOf(lessons::scenarioOf(lesson, {}, chosen))
                             == lastStageOf(lesson.text))

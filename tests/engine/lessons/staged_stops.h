@@ -39,7 +39,7 @@ public:
         options.gauges = director.gaugesAt(state, state.now);
         if (text != nullptr) {
             options.highlight = {text->focus.nodes, text->focus.links, text->focus.messages};
-            options.covered = text->covered;
+            options.covered = text->coveredFields;
         }
         const auto& staging = stagingOf(options.vocabulary);
         const double whole = screen.stage + screen.timeline + 50;

@@ -71,7 +71,7 @@ public:
         options.height = place.height;
         options.now = state(stop).now;
         options.highlight = {focus.nodes, focus.links, focus.messages};
-        options.covered = text(stop).covered;
+        options.covered = text(stop).coveredFields;
         options.scale = 0;
         options.vocabulary = words;
         return options;

@@ -187,12 +187,12 @@ TEST(TaskParts, AJudgeThatFollowsARunAgreesWithOneThatReadsItAtOnce)
 {
     const auto lesson = lessonThatOffers("# task: T.\n#   goal: n1.paused\n#   for: 100ms\n"
                                          "#   then: kind == send and msg is RequestVote\n");
-    const auto text = lessons::lessonWith(lesson, {"pause n1", "run 1s"});
+    const auto text = lessons::lessonWithLines(lesson, {"pause n1", "run 1s"});
     const auto run =
         recordScenario(prepare(scenario::parser::parseScenario(text).value()).value()).value();
     const auto status = [&](std::uint64_t portion) {
         auto checker =
-            lessons::TaskChecker::of(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
+            lessons::TaskChecker::create(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
         for (std::uint64_t last = 1; last < run.trace->size() + portion; last += portion) {
             checker.advance(*run.states, EventId(std::min(last, run.trace->size())));
         }
@@ -215,7 +215,7 @@ TEST(TaskParts, ASolutionIsListedAsAReaderWouldDoIt)
         attemptState,
         std::identity(),
         {.staging = std::make_shared<render::Staging>(std::move(staging))}};
-    EXPECT_THAT(formatter.solution(),
+    EXPECT_THAT(formatter.solutionSteps(),
                 ElementsAre("Save", "Wait for the result", "Wait for the right moment",
                             "Crash server 1", "Heal all links", "Wait for the result"));
 }

@@ -58,7 +58,7 @@ protected:
     void does(Input input, Arguments... arguments)
     {
         (machine.*input)(arguments...);
-        driver.settle();
+        driver.runUntilIdle();
     }
 
     void goTo(const std::string& text)
@@ -75,15 +75,15 @@ protected:
         return found;
     }
 
-    [[nodiscard]] std::array<lessons::Figures, 2> figures() const
+    [[nodiscard]] std::array<lessons::ChoiceMetrics, 2> figures() const
     {
-        return machine.attempt().comparison.value().figures.value();
+        return machine.attempt().comparison.value().metrics.value();
     }
 
-    [[nodiscard]] lessons::Variation variation() const
+    [[nodiscard]] lessons::LessonVariation variation() const
     {
         const auto& branch = driver.snapshot().branch();
-        return lessons::variationIn(plan->scenario, driver.end(), *branch.trace,
+        return lessons::variationIn(plan->scenario, driver.lessonEnd(), *branch.trace,
                                     EventId(branch.events), branch.now);
     }
 
@@ -94,14 +94,14 @@ protected:
 
 TEST_F(DrivenLesson, StopsAtEachTextQuestionAndVerdict)
 {
-    does(&lessons::LessonMachine::tell);
+    does(&lessons::LessonMachine::startOrResume);
     std::vector<std::string> reported;
     while (!machine.hasEnded() && reported.size() < 9) {
-        reported.push_back(machine.stop()->kind == lessons::Stop::Kind::Verdict
-                           ? machine.line()->because
-                           : machine.line()->text);
-        machine.asksNow() ? does(&lessons::LessonMachine::answer, "No")
-                          : does(&lessons::LessonMachine::goOn);
+        reported.push_back(machine.currentStop()->kind == lessons::StopPoint::Kind::Verdict
+                           ? machine.currentLine()->because
+                           : machine.currentLine()->text);
+        machine.isAwaitingAnswer() ? does(&lessons::LessonMachine::answer, "No")
+                          : does(&lessons::LessonMachine::goForward);
     }
     EXPECT_THAT(reported,
                 testing::ElementsAre("One leads.", "It will crash.", "Does another one lead?",
@@ -112,18 +112,18 @@ TEST_F(DrivenLesson, StopsAtEachTextQuestionAndVerdict)
 TEST_F(DrivenLesson, EndsOnlyWhenItIsToldThatTheEngineHasFinished)
 {
     goTo("That was all.");
-    machine.goOn();
-    EXPECT_EQ(machine.takeOutput().commands.back().kind, lessons::LessonCommand::Kind::TellOn);
+    machine.goForward();
+    EXPECT_EQ(machine.takeOutput().commands.back().kind, lessons::LessonCommand::Kind::RunToNextStop);
     machine.advance(seconds(60));
     machine.engineReported(false);
     EXPECT_EQ(machine.phase(), LessonPhase::Moving);
     auto running = driver.snapshot();
     running.running = true;
     ++running.revision;
-    machine.see(running);
+    machine.updateSnapshot(running);
     machine.engineReported(true);
     EXPECT_EQ(machine.phase(), LessonPhase::Moving);
-    machine.see(driver.snapshot());
+    machine.updateSnapshot(driver.snapshot());
     machine.engineReported(true);
     EXPECT_EQ(machine.phase(), LessonPhase::Over);
 }
@@ -131,14 +131,14 @@ TEST_F(DrivenLesson, EndsOnlyWhenItIsToldThatTheEngineHasFinished)
 TEST_F(DrivenLesson, MovesAndReadsByTheTimeThatItIsGiven)
 {
     goTo("One leads.");
-    machine.setMoves(true);
-    machine.setAutomatic(true);
+    machine.setAnimated(true);
+    machine.setAutoplay(true);
     does(&lessons::LessonMachine::advance, machine.readingTime() / 2);
-    EXPECT_DOUBLE_EQ(machine.read(), 0.5);
+    EXPECT_DOUBLE_EQ(machine.readingProgress(), 0.5);
     does(&lessons::LessonMachine::advance, machine.readingTime());
     EXPECT_EQ(machine.phase(), LessonPhase::Moving);
     does(&lessons::LessonMachine::advance, seconds(60));
-    EXPECT_EQ(machine.line()->text, "It will crash.");
+    EXPECT_EQ(machine.currentLine()->text, "It will crash.");
 }
 
 TEST(LessonPace, HiddenMessagesTakeNoTimeUnlessABoardOrEverythingIsShown)
@@ -149,16 +149,16 @@ TEST(LessonPace, HiddenMessagesTakeNoTimeUnlessABoardOrEverythingIsShown)
                           + "\nrun 1ms\nsay \"A.\"\nfire n1 election\nuntil "
                             "all(commitIndex == 1)\nsay \"B.\"\n"));
         auto& machine = driver.machine();
-        machine.tell();
-        driver.settle();
-        machine.setMoves(true);
+        machine.startOrResume();
+        driver.runUntilIdle();
+        machine.setAnimated(true);
         machine.setShowsEverything(everything);
-        machine.goOn();
-        driver.settle();
+        machine.goForward();
+        driver.runUntilIdle();
         Duration time{};
         for (; machine.phase() == LessonPhase::Moving; time += milliseconds(100)) {
             machine.advance(milliseconds(100));
-            driver.settle();
+            driver.runUntilIdle();
         }
         return time;
     };
@@ -177,9 +177,9 @@ TEST_F(DrivenLesson, ABookmarkFindsItsStepInAnEditedLesson)
     text.insert(text.find("run 5ms"), "say \"New.\"\n");
     lessons::LessonDriver edited(machinePlanOf(text));
     edited.machine().skipTo(machine.bookmark());
-    edited.settle();
-    EXPECT_EQ(edited.machine().stop()->kind, lessons::Stop::Kind::Verdict);
-    EXPECT_EQ(edited.machine().latestAnswer(edited.machine().stop()->line), "No");
+    edited.runUntilIdle();
+    EXPECT_EQ(edited.machine().currentStop()->kind, lessons::StopPoint::Kind::Verdict);
+    EXPECT_EQ(edited.machine().latestAnswer(edited.machine().currentStop()->line), "No");
 }
 
 TEST_F(DrivenLesson, AControlIsOfferedFromItsText)
@@ -191,28 +191,28 @@ TEST_F(DrivenLesson, AControlIsOfferedFromItsText)
     does(&lessons::LessonMachine::choose, 1U, 1U);
     EXPECT_EQ(count(trace::Kind::Crash), 0) << "the lesson runs only as far as that text";
     does(&lessons::LessonMachine::goBack);
-    EXPECT_EQ(machine.line()->text, "It will crash.");
+    EXPECT_EQ(machine.currentLine()->text, "It will crash.");
     goTo("That was all.");
     ASSERT_TRUE(machine.isOffered(0));
     does(&lessons::LessonMachine::choose, 0U, 1U);
     EXPECT_TRUE(machine.hasEnded());
-    EXPECT_GT(figures()[1].readings.at(3).number, 50) << "the load below the last text has run";
+    EXPECT_GT(figures()[1].values.at(3).number, 50) << "the load below the last text has run";
 }
 
 TEST_F(DrivenLesson, ASettingRunsTheLinesAsLinesAndKeepsTheReadersActs)
 {
     driver.finish();
-    ASSERT_TRUE(driver.act("pause leader"));
+    ASSERT_TRUE(driver.executeLine("pause leader"));
     driver.runFor(milliseconds(30));
-    ASSERT_TRUE(driver.act("resume (paused)"));
+    ASSERT_TRUE(driver.executeLine("resume (paused)"));
     const auto before = variation();
     does(&lessons::LessonMachine::choose, 0U, 1U);
     EXPECT_EQ(count(trace::Kind::Crash), 1) << "'crash leader' has waited for a leader";
     EXPECT_EQ(count(trace::Kind::Say), 0);
     EXPECT_EQ(variation().acts, before.acts);
     EXPECT_EQ(variation().settings.size(), 1U);
-    EXPECT_FALSE(variation().isShown);
-    EXPECT_GT(figures()[1].readings.at(1).number, figures()[0].readings.at(1).number);
+    EXPECT_FALSE(variation().continuesTryOrSolution);
+    EXPECT_GT(figures()[1].values.at(1).number, figures()[0].values.at(1).number);
     does(&lessons::LessonMachine::choose, 0U, 0U);
     EXPECT_EQ(variation().acts, before.acts);
     EXPECT_TRUE(variation().settings.empty());
@@ -222,11 +222,11 @@ TEST_F(DrivenLesson, AControlMeasuresItsOwnFiguresOverItsSpan)
 {
     driver.finish();
     does(&lessons::LessonMachine::choose, 1U, 1U);
-    EXPECT_NEAR(figures()[0].readings.at(0).number.value(), 40, 2);
-    EXPECT_NEAR(figures()[1].readings.at(0).number.value(), 100, 2);
-    EXPECT_EQ(figures()[1].readings.at(1).number, 2);
-    EXPECT_EQ(figures()[1].readings.at(1).whole, 3);
-    EXPECT_EQ(figures()[1].readings.at(2).number, 0) << "the crash was before the span";
+    EXPECT_NEAR(figures()[0].values.at(0).number.value(), 40, 2);
+    EXPECT_NEAR(figures()[1].values.at(0).number.value(), 100, 2);
+    EXPECT_EQ(figures()[1].values.at(1).number, 2);
+    EXPECT_EQ(figures()[1].values.at(1).whole, 3);
+    EXPECT_EQ(figures()[1].values.at(2).number, 0) << "the crash was before the span";
 }
 
 TEST_F(DrivenLesson, ASolutionThatWasShownSolvesNothing)
@@ -236,24 +236,24 @@ TEST_F(DrivenLesson, ASolutionThatWasShownSolvesNothing)
     does(&lessons::LessonMachine::showSolution);
     EXPECT_EQ(count(trace::Kind::Crash), 3);
     does(&lessons::LessonMachine::choose, 0U, 1U);
-    EXPECT_TRUE(variation().isShown) << "also after a choice";
+    EXPECT_TRUE(variation().continuesTryOrSolution) << "also after a choice";
     EXPECT_FALSE(machine.isSolved(0));
     does(&lessons::LessonMachine::startTask, 0U);
-    ASSERT_TRUE(driver.act("crash (up)"));
+    ASSERT_TRUE(driver.executeLine("crash (up)"));
     EXPECT_EQ(machine.attempt().status.state, TaskState::Open);
-    ASSERT_TRUE(driver.act("crash (up)"));
+    ASSERT_TRUE(driver.executeLine("crash (up)"));
     EXPECT_TRUE(machine.isSolved(0));
 }
 
 TEST_F(DrivenLesson, AnAttemptFromElsewhereIsReplayed)
 {
     driver.finish();
-    lessons::Variation attempt{.acts = {{{}, "restart (up)"}, {milliseconds(5), "crash (up)"}}};
-    EXPECT_EQ(driver.attempt(0, attempt).value().state, TaskState::Open);
+    lessons::LessonVariation attempt{.acts = {{{}, "restart (up)"}, {milliseconds(5), "crash (up)"}}};
+    EXPECT_EQ(driver.replayAttempt(0, attempt).value().state, TaskState::Open);
     attempt.acts.push_back({milliseconds(9), "crash (up)"});
     attempt.settings.push_back({"latency", "9ms"});
-    EXPECT_EQ(driver.attempt(0, attempt).value().state, TaskState::Solved);
-    EXPECT_FALSE(driver.attempt(7, attempt));
+    EXPECT_EQ(driver.replayAttempt(0, attempt).value().state, TaskState::Solved);
+    EXPECT_FALSE(driver.replayAttempt(7, attempt));
 }
 
 TEST(LessonTasks, AStepLastsAlsoWhenNothingMoreCanHappen)
@@ -263,8 +263,8 @@ TEST(LessonTasks, AStepLastsAlsoWhenNothingMoreCanHappen)
                       "cluster raft nodes=1 seed=1\nrun 1s\nsay \"Done.\"\n"));
     driver.finish();
     driver.machine().startTask(0);
-    driver.settle();
-    ASSERT_TRUE(driver.act("crash n1"));
+    driver.runUntilIdle();
+    ASSERT_TRUE(driver.executeLine("crash n1"));
     driver.runFor(std::chrono::seconds(1));
     EXPECT_TRUE(driver.machine().isSolved(0));
 }
@@ -278,10 +278,10 @@ TEST(LessonTasks, AChoiceDoesNotShowTheLessonAgain)
     driver.finish();
     auto& machine = driver.machine();
     machine.startTask(0);
-    driver.settle();
-    machine.setMoves(true);
+    driver.runUntilIdle();
+    machine.setAnimated(true);
     machine.choose(0, 1);
-    driver.settle();
+    driver.runUntilIdle();
     EXPECT_FALSE(machine.isInTransition());
 }
 
@@ -294,21 +294,21 @@ TEST(LessonTasks, AChoiceDoesNotContinueTheBranchThatTheEngineHasNotLeftYet)
     driver.finish();
     auto& machine = driver.machine();
     machine.startTask(0);
-    driver.settle();
+    driver.runUntilIdle();
     machine.showSolution();
-    driver.settle();
+    driver.runUntilIdle();
     machine.startTask(0);
     machine.choose(0, 1);
     machine.choose(0, 2);
-    driver.settle();
+    driver.runUntilIdle();
     EXPECT_THAT(machine.attempt().chosen, testing::ElementsAre(2));
     EXPECT_TRUE(machine.attempt().counts);
     EXPECT_EQ(machine.attempt().status.state, TaskState::Open);
-    ASSERT_TRUE(driver.act("crash n2"));
+    ASSERT_TRUE(driver.executeLine("crash n2"));
     EXPECT_TRUE(machine.isSolved(0));
 }
 
-lessons::Figures figuresOfOtherChoice(const std::string& lines)
+lessons::ChoiceMetrics figuresOfOtherChoice(const std::string& lines)
 {
     lessons::LessonDriver driver(
         machinePlanOf("# T\n# control: C\n#   set: latency\n#   switch: 1ms | 400ms\n"
@@ -317,15 +317,15 @@ lessons::Figures figuresOfOtherChoice(const std::string& lines)
                       + lines + "say \"Done.\"\n"));
     driver.finish();
     driver.machine().choose(0, 1);
-    driver.settle();
-    return driver.machine().attempt().comparison.value().figures.value()[1];
+    driver.runUntilIdle();
+    return driver.machine().attempt().comparison.value().metrics.value()[1];
 }
 
 TEST(LessonControls, AWaitInVainIsSaidAndTheLinesGoOn)
 {
     const auto figures = figuresOfOtherChoice("until any(role == leader) within 1s\ncrash n1\n");
     EXPECT_TRUE(figures.missesAWait);
-    EXPECT_EQ(figures.readings.at(0).number, 2);
+    EXPECT_EQ(figures.values.at(0).number, 2);
 }
 
 TEST(LessonControls, AnActThatCannotBeDoneIsSaid)

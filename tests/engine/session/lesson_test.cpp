@@ -324,16 +324,16 @@ TEST(LessonSchedule, GivesEachTextItsReadingTime)
     const auto schedule = lessons::scheduleOf(recordingOf(lessonText));
     ASSERT_EQ(schedule.texts.size(), 5U);
     EXPECT_EQ(schedule.texts[0].text, "The token begins.");
-    EXPECT_EQ(schedule.texts[0].stands, milliseconds(1900));
+    EXPECT_EQ(schedule.texts[0].displayTime, milliseconds(1900));
     EXPECT_EQ(schedule.texts[1].kind, lessons::ScheduledText::Kind::Question);
-    EXPECT_EQ(schedule.texts[1].stands, milliseconds(1000 + 6 * 300)) << "with its choices";
+    EXPECT_EQ(schedule.texts[1].displayTime, milliseconds(1000 + 6 * 300)) << "with its choices";
     EXPECT_EQ(schedule.texts[2].text, "It goes on.");
     EXPECT_EQ(schedule.texts[3].kind, lessons::ScheduledText::Kind::Verdict);
     EXPECT_EQ(schedule.texts[3].text, "The ring has one direction.");
-    EXPECT_EQ(schedule.texts[3].stands, milliseconds(1000 + 6 * 300)) << "with the answer";
+    EXPECT_EQ(schedule.texts[3].displayTime, milliseconds(1000 + 6 * 300)) << "with the answer";
     for (std::size_t i = 1; i < schedule.texts.size(); ++i) {
-        EXPECT_GE(schedule.texts[i].comes,
-                  schedule.texts[i - 1].comes + schedule.texts[i - 1].stands);
+        EXPECT_GE(schedule.texts[i].appearsAfter,
+                  schedule.texts[i - 1].appearsAfter + schedule.texts[i - 1].displayTime);
     }
     EXPECT_LE(schedule.longestWait, seconds(3));
     EXPECT_LT(schedule.length, seconds(60));
@@ -345,7 +345,7 @@ TEST(LessonSchedule, IsTranslated)
     ASSERT_TRUE(narration);
     const auto schedule = lessons::scheduleOf(recordingOf(lessonText), *narration);
     EXPECT_EQ(schedule.texts[2].text, "它继续。");
-    EXPECT_EQ(schedule.texts[2].stands, milliseconds(1600));
+    EXPECT_EQ(schedule.texts[2].displayTime, milliseconds(1600));
 }
 
 } // namespace

@@ -17,7 +17,7 @@ TEST(TaskJudge, ReadsNoMoreStatesOnceItIsCancelled)
     const auto reached = [&](bool cancelled) {
         Progress progress;
         progress.cancelled = [cancelled] { return cancelled; };
-        auto checker = lessons::TaskChecker::of(task, run.trace, EventId(5)).value();
+        auto checker = lessons::TaskChecker::create(task, run.trace, EventId(5)).value();
         return checker.advance(*run.states, EventId(run.trace->size()), progress);
     };
     EXPECT_GT(reached(false).value, 10U);

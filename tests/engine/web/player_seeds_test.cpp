@@ -146,8 +146,8 @@ TEST(PlayedLessons, KeepAnOpenAttemptOverAReload)
         student.send("undo");
         EXPECT_THAT(student.reader.texts("narration"), HasSubstr("You solved it before"));
         const auto lesson = quiz().recording.run->planPtr();
-        EXPECT_EQ(lessons::grade(lesson, student.reader.session(), {})->tasks.at(0).is,
-                  lessons::TaskGrade::Is::Solved);
+        EXPECT_EQ(lessons::grade(lesson, student.reader.session(), {})->tasks.at(0).outcome,
+                  lessons::TaskGrade::Outcome::Solved);
     }
 }
 
@@ -163,7 +163,7 @@ TEST(PlayedLessons, GiveRandomStudentsTheGradesThatTheySaw)
         student.send("step 99");
         SCOPED_TRACE(fmt::format("seed {}{}", seed, student.done));
         const auto grades = lessons::grade(quiz().recording.run->planPtr(), saved, {}).value();
-        EXPECT_EQ(grades.tasks.at(0).is == lessons::TaskGrade::Is::Solved, student.sawSolved);
+        EXPECT_EQ(grades.tasks.at(0).outcome == lessons::TaskGrade::Outcome::Solved, student.sawSolved);
         EXPECT_EQ(student.reader.shownText("progress") == "solved", student.sawSolved);
         EXPECT_EQ(grades.answers.at(0).isRight, student.wasRight);
         EXPECT_THAT(student.reader.texts("narration"),

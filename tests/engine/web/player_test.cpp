@@ -117,13 +117,13 @@ TEST(Player, ATaskThatIsSolvedInThePageIsSolvedForTheGrader)
     reader.press("Make two nodes lead at once.");
     reader.press("Skip 1 s");
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Not solved yet\nStill missing"));
-    EXPECT_NE(gradesOf(reader.session()).tasks.at(0).is, lessons::TaskGrade::Is::Solved);
+    EXPECT_NE(gradesOf(reader.session()).tasks.at(0).outcome, lessons::TaskGrade::Outcome::Solved);
     reader.send("act isolate n1");
     reader.press("Skip 1 s");
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Solved"));
     EXPECT_EQ(reader.shownText("progress"), "solved");
     const auto saved = reader.session();
-    EXPECT_EQ(gradesOf(saved).tasks.at(0).is, lessons::TaskGrade::Is::Solved);
+    EXPECT_EQ(gradesOf(saved).tasks.at(0).outcome, lessons::TaskGrade::Outcome::Solved);
 
     // The work stays in the session when the student opens it, and begins the lesson again.
     Reader later(quiz());
@@ -131,7 +131,7 @@ TEST(Player, ATaskThatIsSolvedInThePageIsSolvedForTheGrader)
     later.send("back");
     EXPECT_EQ(later.last.at("step"), 1);
     later.send("step 99");
-    EXPECT_EQ(gradesOf(later.session()).tasks.at(0).is, lessons::TaskGrade::Is::Solved);
+    EXPECT_EQ(gradesOf(later.session()).tasks.at(0).outcome, lessons::TaskGrade::Outcome::Solved);
 }
 
 TEST(Player, ADigitChoosesTheAnswerThatIsThisDigit)
@@ -176,7 +176,7 @@ TEST(Player, HurriesWhileAStepMustHold)
             page.advance(milliseconds(250));
         }
         EXPECT_EQ(page.view().snapshot.pace.factor == 500, holds);
-        EXPECT_EQ(page.machine().held().has_value(), holds);
+        EXPECT_EQ(page.machine().holdProgress().has_value(), holds);
     }
 }
 
@@ -202,7 +202,7 @@ TEST(Player, AShownSolutionSolvesNothing)
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Isolate leader"));
     reader.press("Skip 1 s");
     EXPECT_EQ(reader.shownText("progress"), "read");
-    EXPECT_EQ(gradesOf(reader.session()).tasks.at(0).is, lessons::TaskGrade::Is::SolutionShown);
+    EXPECT_EQ(gradesOf(reader.session()).tasks.at(0).outcome, lessons::TaskGrade::Outcome::SolutionShown);
 }
 
 TEST(Player, SolutionsThatWereLeftOutAreNowhere)

@@ -145,16 +145,16 @@ say "Two"
 ask "Who leads?" choices "one" | "two" answer "two"
 )"));
     ASSERT_TRUE(waitUntil([&] {
-        if (!window().lesson().asksNow()) {
+        if (!window().lesson().isAwaitingAnswer()) {
             window().findChild<pages::lesson::Panel*>()->goOn();
         }
-        return window().lesson().asksNow();
+        return window().lesson().isAwaitingAnswer();
     }));
     paintWhile([&] {
         window().open(write(QStringLiteral("short.scenario"), "cluster paxos\nsay \"Other\"\n"));
     });
-    ASSERT_TRUE(waitUntil([&] { return window().lesson().line() != nullptr; }));
-    EXPECT_EQ(window().lesson().line()->text, "Other");
+    ASSERT_TRUE(waitUntil([&] { return window().lesson().currentLine() != nullptr; }));
+    EXPECT_EQ(window().lesson().currentLine()->text, "Other");
 }
 
 } // namespace

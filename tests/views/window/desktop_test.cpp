@@ -168,7 +168,7 @@ TEST_F(RealWindow, PeoplesTextIsNeverTakenForHtml)
     window().open(write("tags.scenario",
                         "# <h1>MINE</h1>\n# <h1>MINE</h1>\ncluster raft nodes=3\n"
                         "say \"<h1>MINE</h1>\"\nrun 10ms\nsay \"end\"\n"));
-    ASSERT_TRUE(waitUntil([&] { return window().lesson().line() != nullptr; }));
+    ASSERT_TRUE(waitUntil([&] { return window().lesson().currentLine() != nullptr; }));
     run().session().rename(run().snapshot().current, "<h1>MINE</h1>");
     ASSERT_TRUE(waitUntil([&] { return run().snapshot().branch().name != "main"; }));
     int seen = 0;

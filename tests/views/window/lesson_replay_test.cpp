@@ -22,13 +22,13 @@ protected:
     {
         window().open(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios/") + lesson);
         ASSERT_TRUE(waitUntil([&] {
-            if (player().line() == nullptr) {
+            if (player().currentLine() == nullptr) {
                 return false;
             }
-            if (!player().isInTransition() && player().line()->text.starts_with(text)) {
+            if (!player().isInTransition() && player().currentLine()->text.starts_with(text)) {
                 return true;
             }
-            player().asksNow() ? player().answer(player().line()->choices.front())
+            player().isAwaitingAnswer() ? player().answer(player().currentLine()->choices.front())
                                : player().goOn();
             return false;
         }));

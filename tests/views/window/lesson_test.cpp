@@ -62,7 +62,7 @@ protected:
 TEST_F(LessonWindow, LessonBeginsWithItsFirstTextAndRunningNodes)
 {
     open("raft/an_election");
-    ASSERT_NE(player().line(), nullptr);
+    ASSERT_NE(player().currentLine(), nullptr);
     EXPECT_EQ(player().stopIndex(), 0U);
     EXPECT_TRUE(waitUntil([&] {
         return run.state()
@@ -119,7 +119,7 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
     const auto ended = waitUntil([&] {
         auto& lesson = player();
         if (lesson.phase() == Player::Phase::Asking) {
-            lesson.answer(lesson.line()->choices.front());
+            lesson.answer(lesson.currentLine()->choices.front());
         } else if (lesson.phase() == Player::Phase::Reading) {
             texts = std::max(texts, lesson.stopIndex() + 1);
             lesson.goOn();
@@ -173,8 +173,8 @@ TEST_F(Opened, EveryLessonOpensOnItsFirstText)
                 return run.snapshot().branch().name == name && !run.snapshot().running;
             }));
         }
-        ASSERT_NE(player.stop(), nullptr) << path;
-        EXPECT_EQ(player.stop()->line, player.outline().texts().front()) << path;
+        ASSERT_NE(player.currentStop(), nullptr) << path;
+        EXPECT_EQ(player.currentStop()->line, player.outline().texts().front()) << path;
     }
     EXPECT_GT(lessons, 100);
 }

@@ -159,7 +159,7 @@ protected:
     {
         const auto text = session::scenarioTextOf(entry.file.string()).value();
         ASSERT_TRUE(waitUntil([&] {
-            return player().isTelling() && player().line() != nullptr
+            return player().isOnLessonPath() && player().currentLine() != nullptr
                 && player().scenario().starts_with(text.substr(0, text.find('\n') + 1));
         }));
         EXPECT_EQ(player().stopIndex(), 0U) << "it opens on its first text";
@@ -168,7 +168,7 @@ protected:
             photograph(entry.file.stem().string(),
                        QStringLiteral("%1").arg(stop, 2, 10, QLatin1Char('0')));
             const auto place = player().stopIndex();
-            ASSERT_NO_FATAL_FAILURE(click(player().asksNow() ? "choice" : "continue"));
+            ASSERT_NO_FATAL_FAILURE(click(player().isAwaitingAnswer() ? "choice" : "continue"));
             ASSERT_TRUE(waitUntil([&] {
                 hurry();
                 return player().stopIndex() != place || player().phase() == WalkPhase::Over;
@@ -361,7 +361,7 @@ TEST_P(RealPathRun, RunsALessonHereOrNamesThePackage)
     qputenv("PATH", path);
     EXPECT_TRUE(missing.contains(QString::fromStdString(protocol + "-server")))
         << missing.toStdString();
-    ASSERT_TRUE(waitUntil([&] { return player().isTelling(); }));
+    ASSERT_TRUE(waitUntil([&] { return player().isOnLessonPath(); }));
     const auto kept = player().lessonBranch()->trace;
     EXPECT_TRUE(open(entries.front(), true).contains(QStringLiteral("bin/")));
     ASSERT_NO_FATAL_FAILURE(take(entries.front()));

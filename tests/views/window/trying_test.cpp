@@ -136,7 +136,7 @@ protected:
             if (text.isEmpty() ? player().phase() == phase : label(text) != nullptr) {
                 return true;
             }
-            if (auto* next = player().asksNow() ? button("1   ") : button("Continue")) {
+            if (auto* next = player().isAwaitingAnswer() ? button("1   ") : button("Continue")) {
                 next->click();
             }
             return false;
@@ -259,7 +259,7 @@ TEST_F(TryingWindow, ALinkLeadsToTheRefusalAndKeepsTheText)
     EXPECT_LT(run().cursor().event(), text);
     EXPECT_EQ((*run().trace())[run().cursor().event()].node, NodeId(2));
     EXPECT_TRUE(comesToSay("n2 refused: "));
-    EXPECT_EQ(player().line()->text, "One vote each.");
+    EXPECT_EQ(player().currentLine()->text, "One vote each.");
     follow("now");
     EXPECT_EQ(run().cursor().event(), text);
 }
@@ -451,11 +451,11 @@ TEST_F(TryingWindow, FiguresAreThoseThatTheLessonChooses)
     ASSERT_TRUE(comesToSay("Answers other than green"));
     ASSERT_TRUE(waitUntil([&] {
         const auto& compared = player().attempt().comparison;
-        return compared && compared->figures;
+        return compared && compared->metrics;
     }));
-    const auto figures = player().attempt().comparison.value().figures.value();
-    EXPECT_GT(figures[0].readings.at(0).number, 0);
-    EXPECT_EQ(figures[1].readings.at(0).number, 0);
+    const auto figures = player().attempt().comparison.value().metrics.value();
+    EXPECT_GT(figures[0].values.at(0).number, 0);
+    EXPECT_EQ(figures[1].values.at(0).number, 0);
 }
 
 TEST_F(TryingWindow, AControlGoesOnFromTheSameTimeAndComparesBothChoices)
@@ -465,8 +465,8 @@ TEST_F(TryingWindow, AControlGoesOnFromTheSameTimeAndComparesBothChoices)
     const auto end = run().now();
     const auto& compared = player().attempt().comparison;
     const auto figures = [&] {
-        EXPECT_TRUE(waitUntil([&] { return compared && compared->figures; }));
-        return compared.value().figures.value();
+        EXPECT_TRUE(waitUntil([&] { return compared && compared->metrics; }));
+        return compared.value().metrics.value();
     };
     (void)places(); // lets the layout settle
     const auto place = placeOf(button("Far"));
@@ -475,8 +475,8 @@ TEST_F(TryingWindow, AControlGoesOnFromTheSameTimeAndComparesBothChoices)
     EXPECT_GE(run().now(), end);
     EXPECT_EQ(run().trace()->about().seed, 5U);
     EXPECT_TRUE(timePasses());
-    EXPECT_GT(figures()[1].readings.at(1).number,
-              figures()[0].readings.at(1).number.value() + 20e6);
+    EXPECT_GT(figures()[1].values.at(1).number,
+              figures()[0].values.at(1).number.value() + 20e6);
     ASSERT_TRUE(comesToSay("P99 response time"));
     EXPECT_TRUE(label("P99 response time")->text().contains("Near"));
     EXPECT_TRUE(button("Far")->isChecked());
@@ -484,7 +484,7 @@ TEST_F(TryingWindow, AControlGoesOnFromTheSameTimeAndComparesBothChoices)
     auto* slider = panel().findChild<QSlider*>();
     QTest::mouseClick(slider, Qt::LeftButton, {}, {slider->width() - 2, 8});
     ASSERT_TRUE(waitUntil([&] { return run().snapshot().branch().name == "Rate: 200"; }));
-    EXPECT_GT(figures()[1].readings.at(3).number, figures()[0].readings.at(3).number);
+    EXPECT_GT(figures()[1].values.at(3).number, figures()[0].values.at(3).number);
     EXPECT_NE(player().scenario(), run().trace()->about().scenario);
     EXPECT_NE(run().trace()->about().scenario.find("latency=20ms"), std::string::npos);
     EXPECT_TRUE(timePasses());
@@ -520,7 +520,7 @@ say "Last."
     EXPECT_EQ(label("Slowest"), nullptr);
     click("Back");
     ASSERT_TRUE(reaches(Phase::Reading));
-    EXPECT_EQ(player().line()->text, "Switch now.");
+    EXPECT_EQ(player().currentLine()->text, "Switch now.");
 }
 
 TEST_F(TryingWindow, ATaskSaysWhatIsMissingAndHasButtons)

@@ -19,7 +19,7 @@ int rankOf(const QString& typed, const Findable& lesson, const QString& path)
     auto& terms = known[QStringList{language, lesson.file, path, lesson.title, lesson.summary}
                         + lesson.topics];
     if (terms.empty() && !typed.isEmpty()) {
-        lessons::Findable read{
+        lessons::SearchableLesson read{
             {},
             {lesson.title.toStdString(), lesson.englishTitle.toStdString()},
             path.toStdString(),

@@ -7,7 +7,7 @@
 
 namespace lightcone::pages::lesson {
 
-using lessons::ComparedFigure;
+using lessons::ComparedMetric;
 using render::ColorRole;
 
 namespace {
@@ -51,7 +51,7 @@ private:
                 QStringLiteral(R"(<td align="right" valign="bottom" width="29%"><b>%1</b></td>)")
                     .arg(escaped(name));
         }
-        for (const auto& figure : m_compared.figures) {
+        for (const auto& figure : m_compared.metrics) {
             html += QStringLiteral("</tr><tr><td>%1</td>").arg(escaped(figure.title));
             for (std::size_t side = 0; side < 2; ++side) {
                 html += QStringLiteral(
@@ -63,9 +63,9 @@ private:
         return html + QStringLiteral("</tr></table>");
     }
 
-    [[nodiscard]] QString bar(const ComparedFigure& figure, std::size_t side, ColorRole color) const
+    [[nodiscard]] QString bar(const ComparedMetric& figure, std::size_t side, ColorRole color) const
     {
-        const auto [number, isTime, whole] = figure.readings.at(side);
+        const auto [number, isTime, whole] = figure.values.at(side);
         const auto value = std::max(number.value_or(0), 0.0);
         if (whole && !isTime && *whole <= maxDots && value <= *whole
             && value == std::round(value)) {
@@ -83,7 +83,7 @@ private:
     [[nodiscard]] QString bars() const
     {
         QString html;
-        for (const auto& figure : m_compared.figures) {
+        for (const auto& figure : m_compared.metrics) {
             html +=
                 QStringLiteral(R"(<p style="margin-bottom:2px"><b>%1</b></p><table width="100%">)")
                     .arg(escaped(figure.title));

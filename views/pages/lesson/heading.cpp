@@ -25,8 +25,8 @@ constexpr double widestRow = 170;
 /// The index of the current text, in scenario order.
 int textOf(const Player& player)
 {
-    const auto* stop = player.stop();
-    return stop == nullptr ? -1 : static_cast<int>(player.outline().textOf(*stop));
+    const auto* stop = player.currentStop();
+    return stop == nullptr ? -1 : static_cast<int>(player.outline().textIndexOf(*stop));
 }
 
 } // namespace
@@ -45,7 +45,7 @@ Dots::Dots(const common::theme::Theme& theme, Player& player, QWidget* parent)
 
 void Dots::refresh()
 {
-    if ((!m_player.isTelling() || m_player.isReturning()) && m_count > 0) {
+    if ((!m_player.isOnLessonPath() || m_player.isReturning()) && m_count > 0) {
         return; // the run is not the story's
     }
     const auto count = static_cast<int>(m_player.outline().texts().size());
@@ -53,7 +53,7 @@ void Dots::refresh()
     const int now = over ? count : textOf(m_player);
     int reported = 0;
     for (const auto& stop : m_player.outline().stops()) {
-        reported += stop.kind == Stop::Kind::Verdict ? 0 : 1;
+        reported += stop.kind == StopPoint::Kind::Verdict ? 0 : 1;
     }
     if (count == m_count && now == m_now && reported == m_reachedCount) {
         return;
@@ -117,7 +117,7 @@ bool Dots::event(QEvent* event)
         const auto* help = static_cast<QHelpEvent*>(event);
         const int index = indexAt(help->pos());
         const auto& texts = m_player.outline().texts();
-        if (index >= 0 && index < m_reachedCount && m_player.isTelling()
+        if (index >= 0 && index < m_reachedCount && m_player.isOnLessonPath()
             && static_cast<std::size_t>(index) < texts.size()) {
             const auto line = texts[static_cast<std::size_t>(index)];
             QToolTip::showText(help->globalPos(),
@@ -133,13 +133,13 @@ bool Dots::event(QEvent* event)
 void Dots::mousePressEvent(QMouseEvent* event)
 {
     const int index = indexAt(event->position());
-    if (index < 0 || event->button() != Qt::LeftButton || !m_player.isTelling()
+    if (index < 0 || event->button() != Qt::LeftButton || !m_player.isOnLessonPath()
         || static_cast<std::size_t>(index) >= m_player.outline().texts().size()) {
         return;
     }
     const auto line = m_player.outline().texts()[static_cast<std::size_t>(index)];
     const auto& stops = m_player.outline().stops();
-    const auto stop = std::ranges::find(stops, line, &Stop::line);
+    const auto stop = std::ranges::find(stops, line, &StopPoint::line);
     if (stop != stops.end()) {
         m_player.goTo(static_cast<std::size_t>(stop - stops.begin()));
     }
@@ -184,7 +184,7 @@ void Heading::setLesson(const LessonCard& lesson)
 
 void Heading::refresh()
 {
-    if (m_player.phase() == Player::Phase::Over || !m_player.isTelling()) {
+    if (m_player.phase() == Player::Phase::Over || !m_player.isOnLessonPath()) {
         m_left->clear();
         return;
     }

@@ -65,7 +65,7 @@ void LoadChart::refresh()
 {
     m_drawn.start();
     m_curves.clear();
-    if (!m_player.isTelling() || m_player.isReturning() || m_player.hasEnded() || !m_run.trace()
+    if (!m_player.isOnLessonPath() || m_player.isReturning() || m_player.hasEnded() || !m_run.trace()
         || m_run.events() == 0) {
         hide();
         return;
@@ -85,13 +85,13 @@ void LoadChart::refresh()
     // One bucket of a curve holds too few requests for a number.
     const auto span = std::min(captionSpan, seen.to - seen.from);
     const auto answers = analysis::metrics::latencyIn(*m_meter, {end - span, end});
-    m_span = tr("Measured over the last %1").arg(EventFormatter::time(rounded(span)));
+    m_span = tr("Measured over the last %1").arg(EventFormatter::time(roundedToTwoDigits(span)));
     const auto cut = analysis::metrics::TimeBuckets::covering(seen, buckets);
     const auto latency =
         analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Latency, cut);
     if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {
         m_curves.push_back(
-            {tr("p99 latency: %1").arg(EventFormatter::time(rounded(answers.quantile(0.99)))),
+            {tr("p99 latency: %1").arg(EventFormatter::time(roundedToTwoDigits(answers.quantile(0.99)))),
              slowest->values, ColorRole::Cursor});
     }
     const auto throughput =

@@ -111,7 +111,7 @@ Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Playe
     connect(&player, &Player::offersChanged, this, [this] { m_typos = m_player.typos(); });
     connect(&run, &common::run::RunView::stagingChanged, this, &Panel::refresh,
             Qt::QueuedConnection);
-    connect(&player, &Player::ticked, this, [this] { m_continue->setProgress(m_player.read()); });
+    connect(&player, &Player::ticked, this, [this] { m_continue->setProgress(m_player.readingProgress()); });
     connect(&theme, &common::theme::Theme::changed, this, &Panel::refresh);
     refresh();
 }
@@ -253,7 +253,7 @@ void Panel::refresh()
     // and Space would then go back. This also happens while another window is active.
     const auto* focus = window()->focusWidget();
     const bool mine = focus == this || isAncestorOf(focus);
-    if (mine && (focus == m_continue || m_player.asksNow() != m_choices->isVisible())) {
+    if (mine && (focus == m_continue || m_player.isAwaitingAnswer() != m_choices->isVisible())) {
         setFocus(Qt::OtherFocusReason);
     }
     if (!m_player.isReturning()) { // the page stays until the lesson's branch is there
@@ -288,12 +288,12 @@ void Panel::refreshButtons()
     }
     m_back->setEnabled(over || tries || m_player.stopIndex() > 0 || phase == Player::Phase::Moving);
     m_back->setToolTip(tries ? tr("Back to the lesson") : QString());
-    m_automatic->setChecked(m_player.isAutomatic());
+    m_automatic->setChecked(m_player.isAutoplay());
     m_automatic->setVisible(!over && !tries);
     m_next->setText(over ? tr("Resume") : tr("Next lesson"));
     m_next->setVisible(over ? m_run.takesActs() : m_player.hasEnded() && hasNext);
     m_explore->setVisible(!over || hasNext); // otherwise the large button does that
-    m_continue->setProgress(m_player.read());
+    m_continue->setProgress(m_player.readingProgress());
 }
 
 void Panel::showPage(const Page& page)
@@ -389,15 +389,15 @@ void Panel::arrange()
 
 void Panel::follow(const QString& link)
 {
-    if (link == QStringLiteral("event") && m_player.stop() != nullptr) {
-        emit eventRequested(m_player.stop()->at);
+    if (link == QStringLiteral("event") && m_player.currentStop() != nullptr) {
+        emit eventRequested(m_player.currentStop()->at);
     } else if (link == QStringLiteral("start")) {
         emit restartRequested();
     } else if (link == QStringLiteral("twin")) {
         emit twinRequested();
     } else {
         m_player.follow(link.toStdString());
-        if (m_player.asksNow()) {
+        if (m_player.isAwaitingAnswer()) {
             takeFocus();
         }
     }
@@ -413,7 +413,7 @@ QString Panel::emphasised(const QString& text) const
     const auto colour = m_theme.colour(ColorRole::Cursor).name();
     for (const auto node : m_player.focus().nodes) {
         const auto name =
-            q(lessons::shownName(m_run.trace()->about(), node, m_player.pictureVocabulary()))
+            q(lessons::nodeDisplayName(m_run.trace()->about(), node, m_player.pictureVocabulary()))
                 .toHtmlEscaped();
         // "server 1" can begin a sentence, but the word "a" is not the node A.
         const auto capital = name.left(1).toUpper() + name.mid(1);

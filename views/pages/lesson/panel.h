@@ -89,7 +89,7 @@ private:
 
     // panel_pages.cpp
     [[nodiscard]] Page page() const;
-    void draw(const lessons::Entry&, const lessons::Column&, Page&) const;
+    void draw(const lessons::SidebarEntry&, const lessons::LessonSidebar&, Page&) const;
     [[nodiscard]] QString warnings() const;
     [[nodiscard]] QString howToAct() const;
 

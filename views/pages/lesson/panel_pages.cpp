@@ -55,9 +55,9 @@ QString Panel::howToAct() const
               "run then continues and shows the effects.");
 }
 
-void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Page& page) const
+void Panel::draw(const lessons::SidebarEntry& entry, const lessons::LessonSidebar& column, Page& page) const
 {
-    using Kind = lessons::Entry::Kind;
+    using Kind = lessons::SidebarEntry::Kind;
     using render::ColorRole;
     const auto text = q(entry.text);
     const auto add = [&](const char* form, ColorRole color = ColorRole::Text) {
@@ -100,9 +100,9 @@ void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Pag
     case Kind::Paper:
         return add(R"(<p style="color:INK"><small>%1</small></p>)", ColorRole::Muted);
     case Kind::Bar:
-        page.more += barOf(m_player.machine().held().value_or(0), ColorRole::Calm, m_theme);
+        page.more += barOf(m_player.machine().holdProgress().value_or(0), ColorRole::Calm, m_theme);
         break;
-    case Kind::Figures:
+    case Kind::Metrics:
         page.more += comparisonOf(column.compared, m_theme);
         break;
     }
@@ -111,13 +111,13 @@ void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Pag
 /// The links that it adds lead to other parts of the window.
 Panel::Page Panel::page() const
 {
-    lessons::ColumnHost host{.vocabulary = m_player.pictureVocabulary(),
+    lessons::SidebarContext host{.vocabulary = m_player.pictureVocabulary(),
                              .howToAct = m_run.isRecorded() ? "" : howToAct().toStdString(),
                              .plays = m_playing};
     for (const auto& text : m_lesson.learned) {
         host.learned.push_back(text.toStdString());
     }
-    const auto column = columnOf(m_player.machine(), host);
+    const auto column = sidebarOf(m_player.machine(), host);
     const auto phase = m_player.phase();
     Page page{.text = m_lesson.title,
               .past = column.entries.empty() || phase == Player::Phase::Moving};
@@ -127,11 +127,11 @@ Panel::Page Panel::page() const
     for (const auto& entry : column.entries) {
         draw(entry, column, page);
     }
-    const auto* stop = m_player.stop();
+    const auto* stop = m_player.currentStop();
     if (phase == Player::Phase::Over) {
         page.more += link(QStringLiteral("start"), tr("Start again"));
     } else if (phase == Player::Phase::Reading && stop != nullptr
-               && stop->kind == Stop::Kind::Verdict && !m_player.peeked() && !m_run.staging()) {
+               && stop->kind == StopPoint::Kind::Verdict && !m_player.peekedEvent() && !m_run.staging()) {
         // The timeline has words that a lesson with a stage may not have used yet.
         page.more += link(QStringLiteral("event"),
                           tr("Show the deciding event: %1")

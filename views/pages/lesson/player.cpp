@@ -40,7 +40,7 @@ Player::Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     connect(&cursor, &common::theme::Cursor::changed, this, &Player::syncWithRun);
     connect(&run, &common::run::RunView::stagingChanged, this,
             [this] { setShowsEverything(m_run.staged().showsEverything()); });
-    connect(&run, &common::run::RunView::acted, this, [this] { input(&Machine::acted); });
+    connect(&run, &common::run::RunView::acted, this, [this] { input(&Machine::handleUserAct); });
     connect(&run, &common::run::RunView::changed, this, [this] {
         syncWithRun();
         if (!m_executes && m_run.isOpen()) {
@@ -90,8 +90,8 @@ render::Vocabulary Player::pictureVocabulary() const
 
 void Player::follow(const std::string& requested)
 {
-    setMoves(!m_theme.reducedMotion());
-    const auto acts = lessons::follow(*this, requested);
+    setAnimated(!m_theme.reducedMotion());
+    const auto acts = lessons::handleSidebarInput(*this, requested);
     executeOutput();
     // The first act may begin a branch at the cursor. The others follow it there.
     for (auto at = m_sharedCursor.event(); const auto& line : acts) {
@@ -121,10 +121,10 @@ void Player::syncWithRun()
         Machine::open(m_run.snapshot());
     }
     const auto& cursor = m_sharedCursor;
-    input(&Machine::see, m_run.snapshot(),
+    input(&Machine::updateSnapshot, m_run.snapshot(),
           lessons::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
     if (std::exchange(m_selected, cursor.node()) != cursor.node()) {
-        input(&Machine::holdStill);
+        input(&Machine::stopRepeating);
     }
 }
 
@@ -188,7 +188,7 @@ void Player::execute(const lessons::LessonCommand& command)
         m_sharedCursor.setInstant(command.event, command.instant);
         break;
     default:
-        giveTo(m_run.session(), command);
+        sendToSession(m_run.session(), command);
         m_run.soon();
     }
 }

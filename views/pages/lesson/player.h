@@ -15,8 +15,8 @@
 
 namespace lightcone::pages::lesson {
 
-using lessons::rounded;
-using lessons::Stop;
+using lessons::roundedToTwoDigits;
+using lessons::StopPoint;
 using lessons::LessonOutline;
 
 /// Translates a text of the scenario, or returns it unchanged.
@@ -46,45 +46,45 @@ public:
     /// Does what an entry of the column says.
     void follow(const std::string& requested);
 
-    void tell() { input(&Machine::tell); }
+    void tell() { input(&Machine::startOrResume); }
     void skipTo(const lessons::Bookmark& to) { input(&Machine::skipTo, to); }
-    void goOn() { input(&Machine::goOn); }
+    void goOn() { input(&Machine::goForward); }
     void goBack() { input(&Machine::goBack); }
     void goTo(std::size_t stop) { input(&Machine::goTo, stop); }
     void answer(const std::string& choice) { input(&Machine::answer, choice); }
     void askAgain(std::size_t line) { input(&Machine::askAgain, line); }
     void explore() { input(&Machine::explore); }
     void exploreFreely() { input(&Machine::exploreFreely); }
-    void playOn(bool plays = true) { input(&Machine::playOn, plays); }
-    void startOver() { input(&Machine::startOver); }
-    void setAutomatic(bool automatic) { input(&Machine::setAutomatic, automatic); }
+    void playOn(bool plays = true) { input(&Machine::setPlaying, plays); }
+    void startOver() { input(&Machine::forgetResumePoint); }
+    void setAutomatic(bool automatic) { input(&Machine::setAutoplay, automatic); }
 
-    using Machine::asksNow;
+    using Machine::isAwaitingAnswer;
     using Machine::bookmark;
-    using Machine::covered;
+    using Machine::coveredFields;
     using Machine::focus;
     using Machine::latestAnswer;
     using Machine::hasEnded;
     using Machine::hasLeftScript;
     using Machine::hasTexts;
-    using Machine::isAutomatic;
+    using Machine::isAutoplay;
     using Machine::isNarrating;
     using Machine::isInTransition;
     using Machine::isReturning;
-    using Machine::isTelling;
-    using Machine::line;
+    using Machine::isOnLessonPath;
+    using Machine::currentLine;
     using Machine::lines;
     using Machine::offers;
-    using Machine::peeked;
+    using Machine::peekedEvent;
     using Machine::Phase;
     using Machine::phase;
     using Machine::stopIndex;
-    using Machine::read;
+    using Machine::readingProgress;
     using Machine::scenario;
     using Machine::score;
     using Machine::setRepeats;
-    using Machine::skipping;
-    using Machine::stop;
+    using Machine::skippedIdleTime;
+    using Machine::currentStop;
     using Machine::outline;
     using Machine::lessonBranch;
     using Machine::attempt;
@@ -106,7 +106,7 @@ private:
     template <class Input, class... Arguments>
     void input(Input what, Arguments&&... arguments)
     {
-        setMoves(!m_theme.reducedMotion());
+        setAnimated(!m_theme.reducedMotion());
         (this->*what)(std::forward<Arguments>(arguments)...);
         executeOutput();
     }

@@ -76,7 +76,7 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
         m_player.goTo(m_player.stopIndex() + 1);
     });
     connect(m_close, &QToolButton::clicked, this, [this] {
-        m_closed = m_player.stop() != nullptr ? m_player.stop()->at : EventId{};
+        m_closed = m_player.currentStop() != nullptr ? m_player.currentStop()->at : EventId{};
         hide();
     });
     connect(m_choices, &Choices::chosen, this, [this](int index) {
@@ -104,7 +104,7 @@ void Strip::refresh()
     }
     const auto& question = m_run.snapshot().question;
     const bool asks = question && m_cursor.followsEnd();
-    const auto* line = m_player.line();
+    const auto* line = m_player.currentLine();
     for (auto* each : {m_previous, m_next, m_close}) {
         each->setVisible(!asks && !m_player.hasLeftScript());
     }
@@ -132,7 +132,7 @@ void Strip::refresh()
     m_position->setText(tr("%1 of %2").arg(place + 1).arg(count));
     m_previous->setEnabled(place > 0);
     m_next->setEnabled(place + 1 < count);
-    setVisible(m_player.stop()->at != m_closed);
+    setVisible(m_player.currentStop()->at != m_closed);
 }
 
 void Strip::ask(const session::Question& question)

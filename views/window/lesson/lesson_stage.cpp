@@ -90,7 +90,7 @@ void LessonStage::connectLesson()
             [this] { m_panel->setPlaying(m_shared.transport.isPlaying()); });
     // Free playback leaves the story.
     connect(&transport, &common::run::Transport::started, this, [this] {
-        if (m_player.isTelling()) {
+        if (m_player.isOnLessonPath()) {
             m_player.explore();
         }
     });
@@ -122,7 +122,7 @@ void LessonStage::takeOver(const LessonStage& old)
 {
     m_player.takeOver(old.m_player);
     setPath(m_path);
-    if (m_player.isTelling()) {
+    if (m_player.isOnLessonPath()) {
         m_panel->takeFocus();
     }
 }
@@ -188,7 +188,7 @@ void LessonStage::tell(bool tells)
         m_player.explore();
         return;
     }
-    if (m_player.isTelling() || !m_player.hasTexts()) {
+    if (m_player.isOnLessonPath() || !m_player.hasTexts()) {
         return;
     }
     m_shared.transport.pause();
@@ -212,8 +212,8 @@ void LessonStage::refresh()
         && !m_shared.settings.hasFinished(m_path)) {
         m_shared.settings.finished(m_path);
     }
-    if (m_player.isAutomatic() != m_shared.settings.goesOnByItself()) {
-        m_shared.settings.setGoesOnByItself(m_player.isAutomatic());
+    if (m_player.isAutoplay() != m_shared.settings.goesOnByItself()) {
+        m_shared.settings.setGoesOnByItself(m_player.isAutoplay());
     }
     light();
     positionSkipLabel();
@@ -262,24 +262,24 @@ void LessonStage::sizeColumn()
 void LessonStage::light()
 {
     m_shared.run.staged().setTelling(
-        m_player.isNarrating(), m_player.phase() == Player::Phase::Over || !m_player.isTelling());
-    const auto highlighted = m_player.isTelling() ? highlightOf(m_player.focus()) : render::Highlight{};
+        m_player.isNarrating(), m_player.phase() == Player::Phase::Over || !m_player.isOnLessonPath());
+    const auto highlighted = m_player.isOnLessonPath() ? highlightOf(m_player.focus()) : render::Highlight{};
     m_topology.setHighlight(highlighted);
     emit highlightChanged(highlighted);
-    const auto covered = m_player.covered();
+    const auto covered = m_player.coveredFields();
     m_topology.setCovered(covered);
     emit coveredChanged(!covered.empty());
 }
 
 void LessonStage::positionSkipLabel()
 {
-    const auto skipped = m_player.skipping();
+    const auto skipped = m_player.skippedIdleTime();
     m_skipped->setVisible(skipped.has_value());
     if (!skipped) {
         return;
     }
     m_skipped->setText(
-        tr("%1 later").arg(common::run::EventFormatter::time(pages::lesson::rounded(*skipped))));
+        tr("%1 later").arg(common::run::EventFormatter::time(pages::lesson::roundedToTwoDigits(*skipped))));
     m_skipped->adjustSize();
     const auto picture = m_topology.geometry();
     m_skipped->move(picture.center().x() - m_skipped->width() / 2, picture.top() + Space::small);

@@ -113,7 +113,7 @@ void LessonWriter::read()
     const auto step = m_files.path() == path() ? m_player.bookmark() : lessons::Bookmark{};
     const auto before = m_shared.run.trace();
     m_files.open(path());
-    if (m_shared.run.trace() != before && m_player.isTelling()) {
+    if (m_shared.run.trace() != before && m_player.isOnLessonPath()) {
         m_player.skipTo(step);
     }
 }

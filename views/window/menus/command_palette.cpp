@@ -81,7 +81,7 @@ std::optional<std::pair<Match, int>> matchOf(const QString& typed, const Command
 {
     if (const int rank = command.rank ? command.rank(typed) : 0; rank > 0) {
         return std::pair(rank >= lessons::exactRank       ? Match::Topic
-                             : rank >= lessons::clearRank ? Match::Lesson
+                             : rank >= lessons::relevantRank ? Match::Lesson
                                                           : Match::Mention,
                          -rank);
     }

@@ -18,10 +18,10 @@ TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
     const LessonOutline::Lines lines{sayLine(2, "One.", EventId(4)), asked, expected,
                              sayLine(9, "Two.", EventId(10)), sayLine(11, "Three.")};
     const LessonOutline outline(lines, 20);
-    const std::vector<Stop> stops{{Stop::Kind::Text, 0, EventId(4)},
-                                  {Stop::Kind::Question, 1, EventId(7)},
-                                  {Stop::Kind::Text, 3, EventId(10)},
-                                  {Stop::Kind::Verdict, 1, EventId(12)}};
+    const std::vector<StopPoint> stops{{StopPoint::Kind::Text, 0, EventId(4)},
+                                  {StopPoint::Kind::Question, 1, EventId(7)},
+                                  {StopPoint::Kind::Text, 3, EventId(10)},
+                                  {StopPoint::Kind::Verdict, 1, EventId(12)}};
     EXPECT_EQ(outline.stops(), stops);
     EXPECT_EQ(outline.texts(), (std::vector<std::size_t>{0, 1, 3, 4}));
     EXPECT_TRUE(outline.hasMore());
@@ -50,9 +50,9 @@ TEST(Story, CountsAnswersThatWereDecided)
 
 TEST(Story, SkippedTimeHasTwoDigits)
 {
-    EXPECT_EQ(rounded(std::chrono::microseconds(162'820)), std::chrono::milliseconds(160));
-    EXPECT_EQ(rounded(std::chrono::microseconds(11'988)), std::chrono::milliseconds(12));
-    EXPECT_EQ(rounded(Duration(7)), Duration(7));
+    EXPECT_EQ(roundedToTwoDigits(std::chrono::microseconds(162'820)), std::chrono::milliseconds(160));
+    EXPECT_EQ(roundedToTwoDigits(std::chrono::microseconds(11'988)), std::chrono::milliseconds(12));
+    EXPECT_EQ(roundedToTwoDigits(Duration(7)), Duration(7));
 }
 
 TEST(Story, TimeLeftShrinksWithEachText)
@@ -72,7 +72,7 @@ TEST_F(Reported, StandsAtEachTextUntilThePersonGoesOn)
     player.goTo(0);
     player.tell();
     EXPECT_EQ(player.phase(), Phase::Reading);
-    EXPECT_EQ(player.line()->text, "Three nodes wait.");
+    EXPECT_EQ(player.currentLine()->text, "Three nodes wait.");
     EXPECT_EQ(cursor.event(), EventId(4));
     session->log.clear();
     settle();
@@ -103,17 +103,17 @@ TEST_F(Reported, AnswerLeadsToTheEventThatDecides)
     reach(1, 5);
     skip();
     ASSERT_EQ(player.phase(), Phase::Asking);
-    EXPECT_EQ(player.covered(), std::vector<std::string>{"role"});
+    EXPECT_EQ(player.coveredFields(), std::vector<std::string>{"role"});
     session->log.clear();
     player.goOn();
     EXPECT_TRUE(session->log.empty()) << "a question waits for its answer";
     player.answer("n2");
     EXPECT_EQ(session->log, (std::vector<std::string>{"answer n2", "tell on"}));
     const auto decided = decide(1, "n2");
-    EXPECT_TRUE(player.covered().empty());
+    EXPECT_TRUE(player.coveredFields().empty());
     skip();
-    ASSERT_NE(player.stop(), nullptr);
-    EXPECT_EQ(player.stop()->kind, Stop::Kind::Verdict);
+    ASSERT_NE(player.currentStop(), nullptr);
+    EXPECT_EQ(player.currentStop()->kind, StopPoint::Kind::Verdict);
     EXPECT_EQ(cursor.event(), decided);
     EXPECT_EQ(player.score().wrong, std::vector<std::size_t>{1});
 }
@@ -131,12 +131,12 @@ TEST_F(Reported, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
     player.askAgain(1);
     EXPECT_EQ(player.phase(), Phase::Asking);
     EXPECT_EQ(run.events(), asked.value);
-    EXPECT_EQ(player.covered(), std::vector<std::string>{"role"});
+    EXPECT_EQ(player.coveredFields(), std::vector<std::string>{"role"});
     session->log.clear();
     player.answer("n1");
     EXPECT_TRUE(session->log.empty()) << "the run is known";
     skip();
-    EXPECT_EQ(player.stop()->kind, Stop::Kind::Verdict);
+    EXPECT_EQ(player.currentStop()->kind, StopPoint::Kind::Verdict);
     EXPECT_EQ(player.latestAnswer(1), "n1");
     EXPECT_EQ(player.score().right, 0U) << "the first answer counts";
     EXPECT_EQ(run.events(), end);
@@ -149,14 +149,14 @@ TEST_F(Reported, BackShowsTheTextBefore)
     reach(1, 5);
     skip();
     player.goBack();
-    EXPECT_EQ(player.line()->text, "Three nodes wait.");
+    EXPECT_EQ(player.currentLine()->text, "Three nodes wait.");
     EXPECT_EQ(cursor.event(), EventId(4));
     player.goBack();
-    EXPECT_EQ(player.line()->text, "Three nodes wait.") << "there is nothing before it";
+    EXPECT_EQ(player.currentLine()->text, "Three nodes wait.") << "there is nothing before it";
     player.goOn();
     EXPECT_EQ(player.phase(), Phase::Moving);
     player.goBack();
-    EXPECT_EQ(player.line()->text, "Three nodes wait.") << "back from the way";
+    EXPECT_EQ(player.currentLine()->text, "Three nodes wait.") << "back from the way";
 }
 
 TEST_F(Reported, EndsWhenNothingMoreIsTold)
@@ -170,7 +170,7 @@ TEST_F(Reported, EndsWhenNothingMoreIsTold)
     EXPECT_TRUE(
         QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, test::longestWait.count()));
     player.goBack();
-    EXPECT_EQ(player.line()->text, "That was all.");
+    EXPECT_EQ(player.currentLine()->text, "That was all.");
 }
 
 TEST_F(Reported, ExploringReturnsToTheSamePlace)
@@ -196,16 +196,16 @@ TEST_F(Reported, ReturningLeavesWhatThePersonTriedOnItsBranch)
     EXPECT_EQ(last(), "fork @18 lesson");
     settle();
     EXPECT_EQ(player.phase(), Phase::Reading);
-    EXPECT_EQ(player.line()->text, "Three nodes wait.");
+    EXPECT_EQ(player.currentLine()->text, "Three nodes wait.");
 }
 
 TEST_F(Reported, AutomaticPaceGivesATextItsTime)
 {
     player.goTo(0);
     player.tell();
-    EXPECT_EQ(player.read(), 0);
+    EXPECT_EQ(player.readingProgress(), 0);
     player.setAutomatic(true);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return player.read() > 0; }, test::longestWait.count()));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return player.readingProgress() > 0; }, test::longestWait.count()));
     EXPECT_EQ(player.phase(), Phase::Reading);
     EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Moving; },
                                 test::longestWait.count()));
